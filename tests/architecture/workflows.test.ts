@@ -12,6 +12,7 @@ const FIRST_ON_NODE_24: Readonly<Record<string, number>> = {
   'actions/checkout': 5,
   'actions/configure-pages': 6,
   'actions/deploy-pages': 5,
+  'actions/download-artifact': 7,
   'actions/setup-node': 5,
   'actions/upload-artifact': 6,
   'actions/upload-pages-artifact': 5,

@@ -10,7 +10,7 @@ function Panel({ manifest }: { readonly manifest: string }) {
   const { run, busy, outcome, answeredProblems, warnings } = useManifest(manifest);
   return (
     <>
-      <button onClick={() => run({ type: 'apply', manifest })}>Apply</button>
+      <button onClick={() => void run({ type: 'apply', manifest })}>Apply</button>
       <Outcome busy={busy} outcome={outcome} problems={answeredProblems} warnings={warnings} />
     </>
   );

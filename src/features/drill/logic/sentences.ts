@@ -73,7 +73,7 @@ export function headlineOf(
 }
 
 /** Where the data was, and how many pods lost theirs. */
-export function lossText(say: Say, { image, storage, volume = '', path, pods, before }: DataLoss): string {
+function lossText(say: Say, { image, storage, volume = '', path, pods, before }: DataLoss): string {
   const place = say(`loss.${storage}`, { image, volume, path });
   return pods < before ? `${place} ${say('loss.some', { pods, before })}` : place;
 }
