@@ -94,7 +94,11 @@ async function open(address, { commands, atSeconds, view = 'cluster', theme = 'l
   const page = await (
     await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: theme, locale: language })
   ).newPage();
-  const topology = topologyOf(3, { cpu: '4', memory: '8Gi' }, { storage: true, metrics: true });
+  const topology = topologyOf(
+    3,
+    { cpu: '4', memory: '8Gi' },
+    { storage: true, metrics: true, kubernetesVersion: '1.37' },
+  );
   await page.goto(
     `${address}?view=${view}` + linkTo({ seed: 'gallery', topology, commands, playheadUs: commands.at(-1).atUs }),
   );
@@ -119,7 +123,7 @@ async function still(address, scene) {
 async function animation(address) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 800 }, locale: 'en-US' });
   const page = await context.newPage();
-  await page.goto(`${address}#start=demo`);
+  await page.goto(`${address}#start=demo@1.37`);
   await page.waitForFunction(() => globalThis.kubeglass);
   await page.evaluate(async (recoveryUs) => {
     const { kubeglass } = globalThis;

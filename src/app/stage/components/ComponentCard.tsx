@@ -53,7 +53,7 @@ export const ComponentCard = memo(function ComponentCard({ actor, width, height,
   const outage = useOutage(actor);
   const failure = !replicated && height >= THREE_LINES ? outage : undefined;
   const elected = replicated ? leads : undefined;
-  // A body would say that all is well, since it doesn't know of any decision.
+  // While decisions are concealed, the card's body would wrongly report a healthy state.
   const isConcealed = useConcealed();
   const Body = state === 'running' && !isConcealed ? bodies[id] : undefined;
   const sharesHead = useHasPending(id === 'kube-scheduler' && !replicated && height < PENDING_MIN_CARD);

@@ -19,7 +19,7 @@ interface FittedPictureProps {
   readonly room: Room;
 }
 
-/** Fits anew for another room, subject or lesson step, and otherwise keeps the picture steady. */
+/** Fits again for another room, subject or lesson step, and otherwise keeps the picture steady. */
 function useSteadyFit({ figure, room }: FittedPictureProps, frame: { readonly current: Element | null }): Placed {
   const { playback, highlight } = useAppStore();
   const shown = useStore(highlight, (state) => state.shown);

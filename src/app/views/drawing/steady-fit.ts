@@ -2,7 +2,7 @@ import { fit, fitAsBefore, type Choice, type Fitted } from './fit.ts';
 import type { Figure, Room } from './model.ts';
 
 /** How many reviews in a row must find the same better fit before it is taken, at first and at most. */
-const [LEAST_PATIENCE, MOST_PATIENCE] = [3, 24];
+const [MIN_REVIEWS, MAX_REVIEWS] = [3, 24];
 /** A drawing that is off center by less than this many pixels stays where it is. */
 const TOLERANCE = 24;
 
@@ -26,7 +26,7 @@ export class SteadyFit {
   private readonly room: Room;
   private last: { readonly figure: Figure; readonly placed: Placed } | undefined;
   private better: { readonly choice: Choice; readonly reviews: number } | undefined;
-  private patience = LEAST_PATIENCE;
+  private reviewsNeeded = MIN_REVIEWS;
   private hasGrown = false;
 
   constructor(room: Room) {
@@ -37,7 +37,8 @@ export class SteadyFit {
     const { last, room } = this;
     if (last?.figure === figure) return last.placed;
     const kept = last && fitAsBefore(figure, room, last.placed);
-    if (!kept && this.hasGrown) [this.patience, this.hasGrown] = [Math.min(MOST_PATIENCE, 2 * this.patience), false];
+    if (!kept && this.hasGrown)
+      [this.reviewsNeeded, this.hasGrown] = [Math.min(MAX_REVIEWS, 2 * this.reviewsNeeded), false];
     const placed = kept ? { ...kept, offset: Math.min(last.placed.offset, kept.spare) } : centered(fit(figure, room));
     this.last = { figure, placed };
     return placed;
@@ -51,7 +52,7 @@ export class SteadyFit {
     const isBest = isSame(best, placed) && Math.abs(best.offset - placed.offset) <= (isStill ? 0 : TOLERANCE);
     const reviews = this.better && isSame(best, this.better.choice) ? this.better.reviews + 1 : 1;
     this.better = isBest ? undefined : { choice: best, reviews };
-    if (isBest || (!isStill && reviews < this.patience)) return false;
+    if (isBest || (!isStill && reviews < this.reviewsNeeded)) return false;
     [this.last, this.better, this.hasGrown] = [{ figure, placed: best }, undefined, true];
     return true;
   }

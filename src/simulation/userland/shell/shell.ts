@@ -32,8 +32,8 @@ interface Common {
 /**
  * A shell's state and script execution. Containers and the page's terminal use the same class with different Worlds.
  * Source: POSIX 2017 Shell Command Language, busybox 1.36 shell/ash.c and bash(1) (behavior only). Differs: in every
- * image, `sh` supports what busybox ash and bash have in common. Files are executable without
- * `chmod`. Commands take no virtual time, except in long sequences.
+ * image, `sh` supports what busybox ash and bash have in common. Outside containers, files are
+ * executable without `chmod`. Commands take no virtual time, except in long sequences.
  */
 export class Shell {
   variables = new Variables();
