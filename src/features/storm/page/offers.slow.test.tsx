@@ -3,7 +3,7 @@ import { ReactFlowProvider } from '@xyflow/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { stormOf } from '../logic/draw.ts';
-import { Explain } from '../../../app/panels/inspector/Explain.tsx';
+import { State } from '../../../app/panels/inspector/Explain.tsx';
 import { TrafficInside } from '../../../app/registry/components/inside/TrafficInside.tsx';
 import { faultMenuItems, possibleFaults } from '../../../app/registry/faults/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
@@ -40,7 +40,7 @@ async function offersAt(seconds: number, seed?: string) {
         <Tray open={false} over={false} ref={null} />
       </ReactFlowProvider>
       <MultiSelectBar />
-      <Explain target={node} />
+      <State target={node} />
       <TrafficInside actor="users/traffic" />
       <BuildPanel />
       <DesiredState width={320} height={120} />
