@@ -25,7 +25,7 @@ test('controls appear when they are useful, and the opening ends with three butt
   await find('button', 'Step');
   await captionShows('Kubernetes replaced the pods');
   const labels = [...guide().querySelectorAll('.button:not(.button--icon)')].map(({ textContent }) => textContent);
-  expect(labels).toEqual(['Try to lose no requests', 'Power on node-2', 'Start the first lesson']);
+  expect(labels).toEqual(['Be the control plane', 'Power on node-2', 'Start the first lesson']);
   await click('tab', 'Events');
   await find('tab', 'Metrics');
 });

@@ -84,8 +84,7 @@ test('after a recovery the user can try again, and the ending compares the two r
   await shows(/The scheduler picks node-[13]/, ending);
   await press('Other things to try', ending);
   await find('menuitem', 'Replay');
-  await app.user.keyboard('{Escape}');
-  await press('Try to lose no requests', ending);
+  await app.user.click(await find('menuitem', 'Try to lose no requests'));
   await caption(/^Last time, [\d,]+ requests failed/);
 
   await app.command({ type: 'speed', speed: 60 });
