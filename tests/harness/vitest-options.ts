@@ -7,6 +7,11 @@ const isWatching = !process.argv.includes('run');
 
 export const plugins = isWatching ? [] : [simulationBundle];
 
+/** From Node.js 25 on, its own `localStorage` would hide that of jsdom or of a test. Node.js 20 rejects the flag. */
+const withoutWebStorage = ['--no-experimental-webstorage'].filter((flag) =>
+  process.allowedNodeEnvironmentFlags.has(flag),
+);
+
 /** The options that every Vitest configuration shares. */
 export const nodeTests = {
   root: join(import.meta.dirname, '../..'),
@@ -16,7 +21,7 @@ export const nodeTests = {
   isolate: false,
   maxWorkers: 2,
   // The simulation makes many short-lived objects. A larger young generation collects them less often.
-  execArgv: ['--max-semi-space-size=64'],
+  execArgv: ['--max-semi-space-size=64', ...withoutWebStorage],
   // Keeps transformed modules between runs.
   experimental: { fsModuleCache: true },
 } satisfies TestUserConfig;
