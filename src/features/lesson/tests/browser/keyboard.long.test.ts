@@ -59,6 +59,8 @@ test('a lesson can be played from the list to its end with the keyboard alone', 
   await skipTo(page, 'Recover within two minutes');
   for (const name of ['Hint', 'Hint', 'Show the solution', 'Run'])
     await lesson(page).getByRole('button', { name, exact: true }).press('Enter');
+  await says(page, /^Solved/);
+  await keys('Enter');
   await says(page, 'Will users see fewer errors?');
   await keys('ArrowDown', 'Enter');
   await skipTo(page, /^This time it took \d\d seconds$/);
