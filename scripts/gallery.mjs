@@ -64,7 +64,7 @@ const scenes = [
     view: 'pod',
     theme: 'dark',
     commands: [
-      apply(30, deployment('crashing', 3, 'busybox:1.36', ', command: [sh, -c, "echo no configuration; exit 1"]')),
+      apply(30, deployment('worker', 3, 'busybox:1.36', ', command: [sh, -c, "echo no configuration; exit 1"]')),
     ],
   },
   {
@@ -94,13 +94,15 @@ async function open(address, { commands, atSeconds, view = 'cluster', theme = 'l
   const page = await (
     await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: theme, locale: language })
   ).newPage();
+  const { CURRENT_REVISION: revision } = await import('../src/protocol/revision.ts');
   const topology = topologyOf(
     3,
     { cpu: '4', memory: '8Gi' },
     { storage: true, metrics: true, kubernetesVersion: '1.37' },
   );
   await page.goto(
-    `${address}?view=${view}` + linkTo({ seed: 'gallery', topology, commands, playheadUs: commands.at(-1).atUs }),
+    `${address}?view=${view}` +
+      linkTo({ seed: 'gallery', revision, topology, commands, playheadUs: commands.at(-1).atUs }),
   );
   await page.evaluate(() => globalThis.kubeglass.when((state) => state.ready));
   await page.evaluate(async (toUs) => {
