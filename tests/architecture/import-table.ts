@@ -72,6 +72,8 @@ export const importTable: readonly Room[] = [
     packages: [...types, 'acorn', '@gabrielbryk/jq-ts'],
   },
   { room: 'simulation/cluster', mayImport: ['simulation/**', 'protocol', ...shown, 'yaml'], packages: types },
+  // Korean grammar, which the page's text and the grading command share.
+  { room: 'protocol/korean', mayImport: [], packages: [] },
   { room: 'protocol/insides', mayImport: [], typesOnly: ['simulation/contracts'], packages: [] },
   {
     room: 'protocol',
@@ -88,7 +90,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'features/*/logic',
     // Lessons read objects with the simulation's own functions.
-    mayImport: ['features/*/logic', 'session/**', 'simulation/**', 'protocol', 'yaml'],
+    mayImport: ['features/*/logic', 'session/**', 'simulation/**', 'protocol', 'protocol/korean', 'yaml'],
     packages: [...types, 'js-yaml', 'markdown-it', 'markdown-it-cjk-friendly', 'zod'],
   },
   {
@@ -124,7 +126,7 @@ export const importTable: readonly Room[] = [
     packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws'],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
-  { room: 'app/i18n', mayImport: ['protocol'], packages: ['i18next', 'react'] },
+  { room: 'app/i18n', mayImport: ['protocol/korean'], packages: ['i18next', 'react'] },
   { room: 'app/ui', mayImport: ['app/i18n'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
   { room: 'app/state', mayImport: ['app/state/session', 'protocol', 'simulation/apimachinery'], packages: ['zustand'] },

@@ -7,7 +7,7 @@ const TEXT_FILE = /^(app\/i18n|features\/\w+\/text|app\/(?:views|guide\/status)\
 
 const allowed = [
   // Korean grammar and units, not text.
-  'protocol/particles.ts',
+  'protocol/korean/particles.ts',
   'app/i18n/clock.ts',
   // Search terms, which apply whichever language the page is in.
   'app/search/synonyms.ts',

@@ -3,5 +3,5 @@ export { addTexts, terminalDialogTexts, textBundle, type PageTexts } from './tex
 export { changeLanguage, loadTexts, messagesOf, translate, useLanguage, useTexts } from './texts.ts';
 export type { Language, Translate } from './texts.ts';
 export { fillIn, whyExactly, whyText, type WhyParams } from './why.ts';
-export { withParticles } from '../../protocol/particles.ts';
+export { withParticles } from '../../protocol/korean/particles.ts';
 export type { TextBundle } from './texts.ts';

@@ -4,7 +4,7 @@ import { formatNumber } from './clock.ts';
 import type * as initial from './en/index.ts';
 import type * as lazy from './en/lazy.ts';
 import type * as terminalDialogs from './en/terminal-dialogs.ts';
-import { withParticles } from '../../protocol/particles.ts';
+import { withParticles } from '../../protocol/korean/particles.ts';
 import type { Translation } from './translation.ts';
 
 export type Language = 'en' | 'ko';

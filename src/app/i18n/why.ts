@@ -1,4 +1,4 @@
-import { withParticles } from '../../protocol/particles.ts';
+import { withParticles } from '../../protocol/korean/particles.ts';
 import { messagesOf, type Language } from './texts.ts';
 
 export type WhyParams = Readonly<Record<string, string | number | boolean>>;

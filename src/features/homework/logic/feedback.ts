@@ -1,4 +1,4 @@
-import { withParticles } from '../../../protocol/particles.ts';
+import { withParticles } from '../../../protocol/korean/particles.ts';
 import {
   cleanName,
   type Criterion,
