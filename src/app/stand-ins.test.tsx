@@ -8,6 +8,7 @@ import { describeStandIn } from './registry/stand-ins/describe.ts';
 import { PodStandIns } from './registry/stand-ins/PodStandIns.tsx';
 import { imageProblemsOf } from './registry/stand-ins/problems.ts';
 import { PodField } from './stage/nodes/PodField.tsx';
+import { CLUSTER_VIEW } from './state/stage-view.ts';
 import { StageText } from './views/text/StageText.tsx';
 import { Status } from './guide/status/Status.tsx';
 
@@ -40,6 +41,8 @@ test("the status says that it can't run an unknown image, and its offer makes th
     </>,
   );
   expect(screen.getByRole('heading', { name: "Kubeglass can't run this image." })).toBeVisible();
+  // The diagnosis loads on demand, and then opens the view of the problem.
+  await waitFor(() => expect(store.view.getState().name).toBe('pod'));
   await userEvent.click(await screen.findByRole('button', OFFER));
   await wait(10);
   const pod = screen.getByRole('button', { name: 'app' });
@@ -50,6 +53,7 @@ test("the status says that it can't run an unknown image, and its offer makes th
   expect(store.playback.getState().upcoming).toEqual([]);
   const { method, about } = store.marks.lastAct(Infinity)!;
   expect(describeStandIn(method, about, 'en')).toBe(`Using a stand-in for ${UNKNOWN}, with a start-up time of 5 s.`);
+  act(() => store.view.setState(CLUSTER_VIEW));
   render(<StageText onClose={ignore} />);
   expect(await screen.findByRole('list', { name: 'Pods on node-1' })).toHaveTextContent(/app Running · stand-in/);
 });
