@@ -8,7 +8,6 @@ import { loadFirstFrame, prefetch, simulationWorker } from './simulation-worker.
 import { App } from './app/App.tsx';
 import { changeLanguage } from './app/i18n/index.ts';
 import { afterFrame, beforeFrame, nextFrame } from './app/ui/frames.ts';
-import { askedBy } from './app/state/session/link-request.ts';
 import { embedIn, embedSettings } from './app/shell/links/embed.ts';
 import { linkOptionsIn, showLinkedView, withoutLinkOptions } from './app/shell/links/link-options.ts';
 import { givenBefore, shop } from './protocol/index.ts';
@@ -30,7 +29,8 @@ import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import { applyTheme } from './app/theme.ts';
 import { contributions, registerFeatures } from './app/registry/feature/index.ts';
-import { admitsSession, arrive, sessionOf } from './app/shell/links/sessions.ts';
+import { openAddress } from './app/shell/links/open-address.ts';
+import { admitsSession, sessionOf } from './app/shell/links/sessions.ts';
 import { onFailedDownload } from './app/ui/lazy.tsx';
 import { serverTag } from './app/ui/server-tags.ts';
 import { features } from './features/registry.ts';
@@ -95,17 +95,6 @@ onFailedDownload(() =>
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 
-/** Opens the URL's link and then removes it from the URL, so that a reload resumes the saved session. */
-async function openAddress(isFirst: boolean): Promise<void> {
-  const asked = askedBy(location.hash);
-  const isLink = asked.opens !== '' || asked.at !== undefined || asked.slide !== undefined;
-  const { topology } = store.playback.getState();
-  if (isLink) void arrive(asked, topology);
-  if (isFirst || asked.opens !== '') await store.open(asked.opens);
-  // An embedded stage isn't saved, so it needs its link again after a reload.
-  if (isLink && !embed) history.replaceState(null, '', location.pathname + location.search);
-}
-
 // If the user overrides a link option such as the language, remove it from the URL so the choice survives a reload.
 store.settings.subscribe((settings) => {
   const search = withoutLinkOptions(location.search, settings);
@@ -115,8 +104,8 @@ store.settings.subscribe((settings) => {
 // A hidden page may never be shown again, and on a phone no other event fires before the page is discarded.
 addEventListener('pagehide', () => store.session.saveAtOnce());
 document.addEventListener('visibilitychange', () => void (document.hidden && store.session.saveAtOnce()));
-addEventListener('hashchange', () => void openAddress(false));
-void openAddress(true);
+addEventListener('hashchange', () => void openAddress('hashchange'));
+void openAddress('load');
 if (embed && parent !== window) (await import('./app/shell/links/parent-input.ts')).shareInputWithParent();
 // The translations load while the worker starts.
 await texts;

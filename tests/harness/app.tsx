@@ -116,6 +116,18 @@ export class App {
     await this.load(hash);
   }
 
+  /** Like `reload`, but as in a browser, where a closing page doesn't unmount and so doesn't leave its lesson. */
+  async revisit(hash: string, where: 'same tab' | 'new tab'): Promise<void> {
+    dispatchEvent(new Event('pagehide'));
+    const writes = (['setItem', 'removeItem'] as const).map((name) =>
+      vi.spyOn(Storage.prototype, name).mockReturnValue(),
+    );
+    this.close();
+    for (const write of writes) write.mockRestore();
+    if (where === 'new tab') sessionStorage.clear();
+    await this.load(hash);
+  }
+
   /** Loads the page and waits until its cluster is shown. */
   async load(hash: string): Promise<void> {
     history.replaceState(null, '', `/${hash}`);

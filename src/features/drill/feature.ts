@@ -4,7 +4,7 @@ import type { Feature } from '../../app/registry/feature/feature.ts';
 import { store } from '../../app/state/index.ts';
 import { lazy, lazyModule } from '../../app/ui/lazy.tsx';
 import { drillOffer } from './page/offer.ts';
-import { drillPanel, openDrill } from './page/open.ts';
+import { drillPanel, lastDrill, openDrill } from './page/open.ts';
 import { drillTexts, texts } from './text/index.ts';
 
 function useIsOpen(): boolean {
@@ -24,6 +24,7 @@ export const drillFeature: Feature = {
   slots: {
     breakPanel: { View: lazy(() => import('./page/DrillButton.tsx').then((module) => module.DrillButton)) },
   },
+  lastOpen: lastDrill,
   statusBlocks: drillOffer,
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.drillChoices)),
   afterImport: { label: () => translate('drillMenu')('afterImport'), run: openDrill },

@@ -6,6 +6,7 @@ import { OWN_LESSON } from '../../app/state/session/link-request.ts';
 import { activePlayer } from './page/active-player.ts';
 import { withGradedText } from './page/graded/entry.ts';
 import { shownRun } from './page/graded/shown.ts';
+import { lastLesson } from './page/last-open.ts';
 import { lessonMenus } from './page/menus.ts';
 import { useLessonStartup } from './page/useLessonStartup.ts';
 import { OpenLesson } from './page/view.ts';
@@ -73,6 +74,7 @@ export const lessonFeature: Feature = {
     () => import('./page/graded/describe-attempt.ts').then((module) => module.describeAttempt),
     withGradedText,
   ),
+  lastOpen: lastLesson,
   links: {
     matches: ({ opens }) => /^#(lesson|exam|curriculum)=/.test(opens) || OWN_LESSON.test(opens),
     sessionOf: lazyAction(() => import('./page/link.ts').then((module) => module.lessonSession), { skipsText: true }),

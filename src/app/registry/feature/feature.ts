@@ -37,6 +37,7 @@ export interface Feature {
   /** The lessons that the status can offer for a problem. */
   readonly course?: LazyModule<Course>;
   readonly links?: LinkRoute;
+  readonly lastOpen?: LastOpen;
   /** Whether a link's session may be opened. If not, it tells the user why. */
   readonly admitsSession?: (session: SessionFile) => boolean | Promise<boolean>;
   /** Recognizes the feature's own sessions in the list of saved sessions. */
@@ -157,6 +158,14 @@ export interface LinkRoute {
    * the time to show, in which case the link's `at` is ignored. `before` is the cluster that was open.
    */
   readonly arrive?: (link: Asked, before: SessionFile['topology'] | null) => Promise<boolean | void>;
+}
+
+/** What a feature had open before the page loaded. `openAddress` calls one of these, before any cluster is open. */
+export interface LastOpen {
+  /** Opens it again. Check `isWanted` after waiting for anything, because a link may have been opened since. */
+  readonly resume: (isWanted: () => boolean) => void;
+  /** A link opens instead, so a reload of this tab must not resume it either. Saved work and other tabs stay as is. */
+  readonly forget: () => void;
 }
 
 export interface SessionDescription {

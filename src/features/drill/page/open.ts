@@ -1,9 +1,10 @@
 import { createStore } from 'zustand/vanilla';
-import { kept } from '../../../app/state/index.ts';
+import type { LastOpen } from '../../../app/registry/feature/feature.ts';
+import { keep, kept } from '../../../app/state/index.ts';
 
 /** Whether the guide shows the drill. `requests` counts how often the user has asked for it since the page loaded. */
 export const drillPanel = createStore<{ readonly isOpen: boolean; readonly requests: number }>()(() => ({
-  isOpen: kept('kubeglass.drill.open', 'tab') !== undefined,
+  isOpen: false,
   requests: 0,
 }));
 
@@ -12,3 +13,8 @@ export const drillPanel = createStore<{ readonly isOpen: boolean; readonly reque
  * starting, the drill waits for that one.
  */
 export const openDrill = (): void => drillPanel.setState(({ requests }) => ({ isOpen: true, requests: requests + 1 }));
+
+export const lastDrill: LastOpen = {
+  resume: () => drillPanel.setState({ isOpen: kept('kubeglass.drill.open', 'tab') !== undefined }),
+  forget: () => void keep('kubeglass.drill.open', undefined, 'tab'),
+};

@@ -106,7 +106,7 @@ async function begin(isAsked: boolean): Promise<void> {
   const shown = showsFailure() ? undefined : kept('kubeglass.drill.open', 'tab');
   if (!showsFailure()) keepOpen();
   // A reload opens the failure's copy of the cluster, without the way back.
-  if (shown && !isAsked) await whenLoaded(store()).then(() => (location.hash ? true : leaveActivity(store())));
+  if (shown && !isAsked) await whenLoaded(store()).then(() => leaveActivity(store()));
   const session = await loadedSession();
   if (ownTurn !== turn) return;
   if (!session || !showReportOn(session)) return isAsked ? start(session) : hideDrill();

@@ -2,6 +2,7 @@ import type { Visit } from '../logic/playthrough.ts';
 import { findEntry } from './course/catalog.ts';
 import { loadLesson, type LoadedLesson } from './course/load.ts';
 import { keep, kept, type Store } from '../../../app/state/index.ts';
+import { when } from '../../../app/state/waiting.ts';
 import { enterLesson } from './activity.ts';
 import { concealEarly } from './conceal-early.ts';
 
@@ -76,14 +77,15 @@ export function lessonToResume(seed: string): string | undefined {
 }
 
 /** After a reload, enters the lesson that was in progress if the restored cluster belongs to it. */
-export async function resumeLesson(store: Store): Promise<void> {
+export async function resumeLesson(store: Store, isWanted = () => true): Promise<void> {
+  await when(store, ({ ready }) => ready);
   const key = lessonToResume(store.playback.getState().seed);
-  if (key === undefined) return;
+  if (key === undefined || !isWanted()) return;
   if (!findEntry(key) && kept(KEY, 'tab') === undefined) {
     // A new tab opens the session that was saved last, which may be that of a stale tab.
     const lesson = await loadLesson(key).catch(() => undefined);
-    if (store.session.next || lessonToResume(store.session.file.seed) !== key || lesson?.assignment?.catchUp(lesson))
-      return;
+    const isOvertaken = !isWanted() || store.session.next || lessonToResume(store.session.file.seed) !== key;
+    if (isOvertaken || lesson?.assignment?.catchUp(lesson)) return;
   }
   concealEarly(store, key);
   enterLesson(key, store);

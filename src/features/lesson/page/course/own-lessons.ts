@@ -29,15 +29,24 @@ export function addOwnLesson(id: string, lesson: OwnLesson): string {
   return key;
 }
 
+/** Another tab may have opened the same lesson since, under a new key. */
 function stored(key: string, text = ''): OwnLesson | undefined {
   try {
     const { key: storedKey, source, translation } = JSON.parse(text) as Readonly<Record<string, unknown>>;
-    if (storedKey !== key || typeof source !== 'string') return undefined;
+    if (progressKeyOf(String(storedKey)) !== progressKeyOf(key) || typeof source !== 'string') return undefined;
     return { source, translation: typeof translation === 'string' ? translation : undefined };
   } catch {
     return undefined;
   }
 }
 
+/** Copies the lesson that any tab opened last into this tab, because the next one overwrites it. */
+function adopt(key: string): OwnLesson | undefined {
+  const text = kept(STORAGE_KEY);
+  const lesson = stored(key, text);
+  if (lesson) keep(STORAGE_KEY, text, 'tab');
+  return lesson;
+}
+
 export const findOwnLesson = (key: string): OwnLesson | undefined =>
-  opened.get(key) ?? stored(key, kept(STORAGE_KEY, 'tab')) ?? stored(key, kept(STORAGE_KEY));
+  opened.get(key) ?? stored(key, kept(STORAGE_KEY, 'tab')) ?? adopt(key);

@@ -69,9 +69,11 @@ export async function openAttempt(key: string, subject: Subject, outer?: string)
   show(run);
 }
 
-export async function resumeAttempt(key: string): Promise<void> {
+/** Opens a stored attempt, if it `isWanted` once its lesson has been downloaded. */
+export async function resumeAttempt(key: string, isWanted = () => true): Promise<void> {
   const attempt = findAttempt(key);
-  if (attempt) await openAttempt(key, attempt);
+  if (typeof attempt?.lesson === 'string') await lessonOf(attempt);
+  if (attempt && isWanted()) await openAttempt(key, attempt);
 }
 
 /** Opens `#exam=cka`, `#exam=cka/TASK` to practice one task, or `#curriculum=cka`. */

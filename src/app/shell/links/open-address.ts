@@ -1,0 +1,26 @@
+// Decides what the page opens: what its URL names, or else what was open last.
+import { contributions } from '../../registry/feature/index.ts';
+import { store } from '../../state/index.ts';
+import { askedBy } from '../../state/session/link-request.ts';
+import { arrive } from './sessions.ts';
+
+/** How many links have named something to open. */
+let linkCount = 0;
+
+/** Opens the URL's link and then removes it from the URL, so that a reload resumes what the link opened. */
+export async function openAddress(cause: 'load' | 'hashchange'): Promise<void> {
+  const { options, playback } = store();
+  const asked = askedBy(location.hash);
+  const namesTarget = asked.opens !== '';
+  const isLink = namesTarget || asked.at !== undefined || asked.slide !== undefined;
+  const count = namesTarget ? ++linkCount : linkCount;
+  if (cause === 'load' && !options.embedded)
+    for (const { forget, resume } of contributions('lastOpen')) {
+      if (namesTarget) forget();
+      else resume(() => count === linkCount);
+    }
+  if (isLink) void arrive(asked, playback.getState().topology);
+  if (cause === 'load' || namesTarget) await store().open(asked.opens);
+  // An embedded stage isn't saved, so it needs its link again after a reload.
+  if (isLink && !options.embedded) history.replaceState(null, '', location.pathname + location.search);
+}
