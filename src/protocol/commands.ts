@@ -15,6 +15,12 @@ const as = z.optional(text(63));
 /** Identifies an external API request within a run. */
 const call = whole(1, 2 ** 52);
 
+const copySource = z.union([z.literal('editor'), whole(0, 2 ** 52), z.null()]);
+/** The text that the editor opened, the stored object as it was that many writes ago, or null for neither. */
+export type CopySource = Taken<typeof copySource>;
+/** Added when the command is logged: the source of each object in it that has a resourceVersion or a uid. */
+const copiedFrom = z.optional(z.array(copySource));
+
 /** The faults that can be injected into machines, processes, links and containers. */
 export const faultTypes = [
   'power-off',
@@ -107,6 +113,7 @@ const visible = [
   /** `kubectl apply -f -` with a manifest of one or more YAML or JSON documents. */
   z.object({
     type: z.literal('apply'),
+    copiedFrom,
     as,
     manifest,
     dryRun: z.optional(z.enum(['server', 'client'])),
@@ -117,7 +124,7 @@ const visible = [
   /** `kubectl delete -f -`. */
   z.object({ type: z.literal('delete-manifest'), as, manifest, namespace: z.optional(text()) }),
   /** A kubectl command line, without or with the leading `kubectl`. */
-  z.object({ type: z.literal('kubectl'), as, line: text(100_000), stdin: z.optional(manifest) }),
+  z.object({ type: z.literal('kubectl'), copiedFrom, as, line: text(100_000), stdin: z.optional(manifest) }),
   /**
    * Input for a terminal on the user's machine: whole lines with their newlines, `\u0003` for Ctrl-C and `\u0004` for
    * Ctrl-D. It goes to the foreground command, or else to the shell. The command completes when the shell is ready for
@@ -125,6 +132,7 @@ const visible = [
    */
   z.object({
     type: z.literal('terminal'),
+    copiedFrom,
     as,
     terminal,
     input: manifest,
@@ -151,6 +159,7 @@ const visible = [
    */
   z.object({
     type: z.literal('editor'),
+    copiedFrom,
     as,
     terminal,
     edit: whole(0, 2 ** 52),
@@ -161,14 +170,19 @@ const visible = [
    * Writes files below the terminal's home directory and creates their folders. Prints one line per file, in order:
    * `PATH: created`, `PATH: overwritten`, `PATH: unchanged`, or the reason why it wasn't written.
    */
-  z.object({ type: z.literal('write-files'), as, files: list(z.object({ path: text(1_000), text: manifest }), 1_000) }),
+  z.object({
+    type: z.literal('write-files'),
+    copiedFrom,
+    as,
+    files: list(z.object({ path: text(1_000), text: manifest }), 1_000),
+  }),
 ] as const;
 
 /** The commands that change the simulation. Only these are recorded in the command log. */
 export const simulationCommand = z.discriminatedUnion('type', [
   ...visible,
   /** One request to kube-apiserver that came from outside, such as from a real kubectl. */
-  z.object({ type: z.literal('api'), call, request: apiRequest }),
+  z.object({ type: z.literal('api'), call, copiedFrom, request: apiRequest }),
   /** Standard input from the client of an open exec or attach connection. Null means end of input. */
   z.object({ type: z.literal('input'), call, data: z.nullable(text(1_500_000)) }),
   /** The client of that call disconnected, which ends its watch. */

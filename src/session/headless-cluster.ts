@@ -65,6 +65,13 @@ export class HeadlessCluster {
     return call;
   }
 
+  /** Like `execute`, for a command from a log. The objects in it get this cluster's generated values. */
+  executeLogged(command: SimulationCommand): Call {
+    const call: Call = {};
+    this.run.executeLogged(command, (result) => (call.result = result));
+    return call;
+  }
+
   /** Runs until the call ends, but for at most `limitUs`. Returns undefined if it hasn't ended. */
   finish(call: Call, limitUs: number): CommandResult | undefined {
     const { cluster } = this.run;

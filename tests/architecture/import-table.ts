@@ -256,6 +256,7 @@ export const clusterFolders: Readonly<Record<string, readonly string[]>> = {
   'node-tools': ['kubectl', 'configuration', 'assembly'],
   terminal: ['policies', 'kubectl', 'assembly', 'trace', 'node-tools'],
   commands: ['kubectl', 'assembly', 'terminal'],
+  copies: ['terminal'],
   queries: ['assembly', 'terminal'],
 };
 

@@ -105,6 +105,11 @@ export const lazyScenarios: readonly LazyScenario[] = [
     [apply(regexpLocation), kubectl('get pods'), kubectl('exec web -- ls /etc/nginx')],
   ),
   scenario(
+    'an object with a resourceVersion',
+    ['kubectl', 'copied objects'],
+    [apply('{ "apiVersion": "v1", "kind": "Namespace", "metadata": { "name": "default", "resourceVersion": "1" } }')],
+  ),
+  scenario(
     'a custom resource',
     ['kubectl', 'CRD validation', 'CEL', 'regular expressions'],
     [

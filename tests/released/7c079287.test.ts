@@ -7,6 +7,7 @@ import { loadLesson } from '../../src/features/lesson/page/course/load.ts';
 import type { Attempt } from '../../src/features/lesson/page/graded/stored-attempt.ts';
 import { readProgress } from '../../src/features/lesson/page/progress.ts';
 import { parseSessionFile, type SessionFile } from '../../src/protocol/index.ts';
+import { addStartupWrites } from '../harness/extra-writes.ts';
 import { builtInLesson } from '../harness/lessons.ts';
 import { openRun } from '../harness/session-run.ts';
 import { accepted, samplesOf } from './artefacts.ts';
@@ -44,7 +45,8 @@ test("the backup's progress is read, and the course has its question to review",
 });
 
 // An attempt holds only a seed and commands, so it depends on the exam's tasks and on the names that the seed picks.
-test("the commands in the backup's exam attempt earn the points that they earned", async () => {
+test.each([0, 1])("the backup's exam attempt keeps its points with %i extra writes", async (writes) => {
+  addStartupWrites(writes);
   const { seedName, work } = JSON.parse(backup.items['kubeglass.graded:exam-ckad']!) as Attempt;
   const exam = lessonFor((await loadLesson('exam-ckad'))!, seedName);
   const at = exam.steps.findIndex(({ id }) => id === 'rollback');

@@ -113,7 +113,9 @@ export class Branches {
   /** Makes a command that just ran part of the same undo step as the one before it. */
   joinToPrevious(command: SimulationCommand): void {
     const text = JSON.stringify(command);
-    const entry = this.store.session.file.commands.findLast((logged) => JSON.stringify(logged.command) === text);
+    const entry = this.store.session.file.commands.findLast(
+      (logged) => JSON.stringify({ ...logged.command, copiedFrom: undefined }) === text,
+    );
     if (entry) this.joined.add(JSON.stringify(entry));
   }
 

@@ -239,7 +239,7 @@ export class WorkerHost {
     if (!this.run) return;
     const { branch } = this;
     // Logged first, so that the page has the command even if it hangs.
-    this.world.post({ type: 'logged', entry: { atUs: this.run.cluster.nowUs, command } });
+    this.world.post({ type: 'logged', entry: { atUs: this.run.cluster.nowUs, command: this.run.asLogged(command) } });
     this.run.execute(command, (result) => {
       if (branch === this.branch) this.world.post({ type: 'result', id, result });
     });

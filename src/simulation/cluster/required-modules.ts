@@ -9,6 +9,8 @@ import { type Release, releaseOf } from '../versions/index.ts';
 import { jsonErrorsModule } from '../kinds/json-errors/lazy.ts';
 import { cloudModule } from './assembly/lazy.ts';
 import { standInsModule } from './commands/lazy.ts';
+import { mayContainCopy } from './copies/command-texts.ts';
+import { copiesModule } from './copies/lazy.ts';
 import { kubectlModule, objectNotesModule } from './kubectl/lazy.ts';
 import { completionsModule, manifestAnswersModule, schemaAnswersModule } from './queries/lazy.ts';
 import { restoreModule } from './restore/lazy.ts';
@@ -39,7 +41,8 @@ export const modulesForTopology = (topology: Topology): readonly LazyModule[] =>
 
 export const modulesForCommand = (command: SimulationCommand): readonly LazyModule[] => {
   if (command.type === 'stand-in') return [standInsModule];
-  return 'terminal' in command || command.type === 'write-files' ? [terminalsModule] : [];
+  const usesTerminals = 'terminal' in command || command.type === 'write-files';
+  return [...(usesTerminals ? [terminalsModule] : []), ...(mayContainCopy(command) ? [copiesModule] : [])];
 };
 
 const byQuestion: { readonly [About in Question['about']]?: readonly LazyModule[] } = {

@@ -8,6 +8,9 @@ import { SimulationCrash } from '../engine/index.ts';
 import type { ApiSink } from './commands/api-calls.ts';
 import { Checkpoints } from './checkpoints.ts';
 import { Cluster, type ClusterOptions, type ResultListener } from './cluster.ts';
+import { mayContainCopy } from './copies/command-texts.ts';
+import type { CopiedObjects } from './copies/copied-objects.ts';
+import { copiesModule } from './copies/lazy.ts';
 import { Observer } from './observe/observer.ts';
 import { modulesForCommand, modulesForTopology } from './required-modules.ts';
 
@@ -47,6 +50,7 @@ export class RunningSession {
   private readonly checkpoints: Checkpoints;
   private readonly arrivesAt: Arrival | undefined;
   private readonly ownObserver: Observer | undefined;
+  private copiedObjects: CopiedObjects | undefined;
   private calls = 0;
   private eventfulSamples = 0;
   private sampledUs = 0;
@@ -74,6 +78,11 @@ export class RunningSession {
     return this.ownObserver;
   }
 
+  /** Needs `copiesModule`. */
+  private get copies(): CopiedObjects {
+    return (this.copiedObjects ??= new (copiesModule.get().CopiedObjects)(this.cluster));
+  }
+
   /** Runs the events that are due. Returns false if they or the command need a module that isn't loaded yet. */
   prepare(command: SimulationCommand): boolean {
     const { cluster } = this;
@@ -91,6 +100,26 @@ export class RunningSession {
    * have returned true.
    */
   execute(command: SimulationCommand, onResult?: ResultListener): LoggedCommand {
+    return this.perform(this.asLogged(command), () => command, onResult);
+  }
+
+  /** Returns a new command as `execute` would log it now. */
+  asLogged(command: SimulationCommand): SimulationCommand {
+    if (!mayContainCopy(command)) return command;
+    this.cluster.runUntil(this.cluster.nowUs);
+    return this.copies.recorded(command);
+  }
+
+  /** Like `execute`, for a command from a log. The objects in it get this run's generated values. */
+  executeLogged(command: SimulationCommand, onResult?: ResultListener): LoggedCommand {
+    return this.perform(command, () => (mayContainCopy(command) ? this.copies.replayed(command) : command), onResult);
+  }
+
+  private perform(
+    command: SimulationCommand,
+    executed: () => SimulationCommand,
+    onResult?: ResultListener,
+  ): LoggedCommand {
     if (command.type === 'api' && command.call > this.calls) this.calls = command.call;
     const { cluster } = this;
     const entry: LoggedCommand = { atUs: cluster.nowUs, command };
@@ -99,7 +128,7 @@ export class RunningSession {
     this.ownObserver?.onCommand(this.log.length);
     cluster.origins.track(this.log.push(entry) - 1, command, () => {
       this.onCommand?.(command);
-      cluster.execute(command, onResult);
+      cluster.execute(executed(), onResult);
     });
     this.onCommandDone?.();
     return entry;
@@ -126,6 +155,7 @@ export class RunningSession {
   *replay(commands: readonly LoggedCommand[], toUs: number): Generator<number, void, void> {
     const { arrivesAt, cluster } = this;
     while (!cluster.engine.require(modulesForTopology(cluster.topology))) yield 0;
+    yield* this.followCopies(commands);
     let rest = commands.filter((entry) => entry.atUs <= toUs);
     if (arrivesAt !== undefined && cluster.nowUs < arrivesAt.atUs && arrivesAt.atUs <= toUs) {
       yield* this.carryOut(
@@ -141,12 +171,19 @@ export class RunningSession {
     yield* this.carryOut(rest, toUs, toUs);
   }
 
+  private *followCopies(log: readonly LoggedCommand[]): Generator<number, void, void> {
+    const commands = log.map(({ command }) => command).filter((one) => !('copiedFrom' in one) && mayContainCopy(one));
+    if (commands.length === 0) return;
+    while (!this.cluster.engine.require([copiesModule])) yield 0;
+    this.copies.follow(commands);
+  }
+
   private *carryOut(commands: readonly LoggedCommand[], toUs: number, endUs: number): Generator<number, void, void> {
     for (const entry of commands) {
       yield* this.runTo(entry.atUs, endUs);
       while (!this.prepare(entry.command)) yield this.done(endUs);
       const { onReplayed } = this;
-      this.execute(entry.command, onReplayed && ((result) => onReplayed(entry.command, result)));
+      this.executeLogged(entry.command, onReplayed && ((result) => onReplayed(entry.command, result)));
       while (!this.finishHeldEvent()) yield this.done(endUs);
     }
     yield* this.runTo(toUs, endUs);

@@ -110,7 +110,8 @@ export const setupAfter = ({ steps }: Lesson, visits: readonly Visit[], step: nu
     (action) => commandOf(action, SETUP_TERMINAL) ?? [],
   );
 
-const canonical = (command: SimulationCommand): string => JSON.stringify(command, Object.keys(command).sort());
+const canonical = (command: SimulationCommand): string =>
+  JSON.stringify({ ...command, copiedFrom: undefined }, Object.keys(command).sort());
 
 export const isSameCommand = (a: SimulationCommand, b: SimulationCommand): boolean =>
   a.type === b.type && canonical(a) === canonical(b);

@@ -220,7 +220,7 @@ export class Replay {
   private execute(): void {
     const { command, atUs } = this.next!;
     this.log.push({ atUs: atUs + this.delayUs, command });
-    this.cluster.execute(command);
+    this.cluster.executeLogged(command);
     this.playthrough.retestAt(this.isPatient ? this.cluster.nowUs + TEST_DELAY_US : 0);
   }
 }

@@ -27,7 +27,6 @@ import {
   type Tool,
   type ToolCall,
 } from '../../userland/terminal/index.ts';
-import { instant } from '../../userland/tools/call.ts';
 import type { Assembly } from '../assembly/assembly.ts';
 import { ClosableClient } from '../kubectl/closable-client.ts';
 import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
@@ -45,6 +44,7 @@ import { etcdTools } from './etcd-tools.ts';
 import { Fetches } from './fetches.ts';
 import { commandLine, kubectlTerminal } from './kubectl-terminal.ts';
 import { minikubeTool } from './minikube.ts';
+import { teacherOnly } from './teacher-only.ts';
 import { machineNetwork, usersNetwork } from './users-network.ts';
 import { writeFiles } from './write-files.ts';
 
@@ -52,11 +52,6 @@ import { writeFiles } from './write-files.ts';
 const MAX_ANSWER = 1_000_000;
 /** ssh connections aren't offered as requests to follow. */
 const SSH = ':22';
-
-const teacherOnly = instant(({ words, err }) => {
-  err(`${words[0]}: only the teacher can use this in a class, because it affects the whole cluster\n`);
-  return 1;
-});
 
 /** What the terminals use of the cluster. Their commands run as the `users/kubectl` actor. */
 interface Callers {
@@ -204,6 +199,10 @@ export class Terminals {
     const own = this.terminals.get(terminal);
     const problem = own ? own.edited(edit, text ?? undefined, keepOpen) : NOT_EDITING;
     return { exitCode: Number(problem !== undefined), stdout: '', stderr: problem ?? '', problems: [] };
+  }
+
+  openedText(id: string): string {
+    return this.terminals.get(id)?.openedText ?? '';
   }
 
   writeFiles(command: WriteFilesCommand): CommandResult {

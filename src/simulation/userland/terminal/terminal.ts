@@ -49,6 +49,7 @@ interface EditedFile {
 }
 
 interface Editing {
+  readonly opened: string;
   readonly editor: OpenEditor;
   readonly saved: Future<string | undefined>;
   readonly file: EditedFile | undefined;
@@ -368,6 +369,11 @@ export class Terminal {
     return this.editing !== undefined;
   }
 
+  /** The text that the editor was opened with, or '' if it's closed. */
+  get openedText(): string {
+    return this.editing?.opened ?? '';
+  }
+
   /** Opens text in the editor, started as `program` ('' for any). Returns the saved text, or undefined if it wasn't saved. */
   *edit(text: string, program: string, file?: EditedFile): Process<string | undefined> {
     const saved = new Future<string | undefined>();
@@ -376,7 +382,7 @@ export class Terminal {
       ...(file && { file: file.name }),
       ...(program !== '' && { isVi: /^(\S*\/)?n?vim?(\s|$)/.test(program) }),
     };
-    this.editing = { editor, saved, file };
+    this.editing = { editor, saved, file, opened: text };
     this.listener.editor(text, editor);
     try {
       return yield* saved.wait();

@@ -90,7 +90,7 @@ export class TaskCluster {
     const { commands, playheadUs } = sessionAfter(this.start, work);
     for (const { atUs, command } of commands.slice(this.start.session.commands.length)) {
       this.runTo(atUs);
-      this.replayed.push(this.cluster.execute(command));
+      this.replayed.push(this.cluster.executeLogged(command));
     }
     this.runTo(playheadUs);
   }

@@ -2,7 +2,7 @@
 
 /**
  * By lesson, the IDs of the steps that the numbers 1, 2, 3… name in a link. Don't change a row when you edit its lesson.
- * The order is that of release 7c079287. Where a lesson was longer in f19bb757, that release's last numbers follow.
+ * The order is that of release bce8a69d. Where a lesson was longer in f19bb757, that release's last numbers follow.
  */
 export const numberedSteps: Readonly<Record<string, string>> = {
   'first-visit': 'apply running power-off replaced power-on step-6',
@@ -14,6 +14,9 @@ export const numberedSteps: Readonly<Record<string, string>> = {
   watch: 'poll predict open scale events question goal summary summary',
   'etcd-remembers': 'change old predict compacted question goal summary summary',
   'container-runtime': 'runtimes build predict run push pull start question goal summary',
+  'be-the-control-plane':
+    'schedule replicas heartbeats predict all-roles failure your-result quiet back question its-failure its-cut ' +
+    'compare summary',
   'push-once': 'predict power-off failing noticed replaced orchestrators question goal summary',
   'pod-dies': 'predict-delete delete replaced predict-crash crash restarted bare-pod try adopted quarantine summary',
   deployment: 'order update rolling unavailable predict-typo undo trigger no-surge summary',
