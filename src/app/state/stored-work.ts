@@ -59,6 +59,16 @@ export class StoredWork {
     return (this.seen = kept(this.key));
   }
 
+  /** Whether another tab or a restore has written since this page last read or wrote. */
+  hasChanged(): boolean {
+    return kept(this.key) !== this.seen;
+  }
+
+  remove(): void {
+    writeWork(this.key, undefined);
+    this.seen = undefined;
+  }
+
   /** Stores what `next` returns after another tab's text was kept. If that fails, show a `StorageWarning`. */
   write(next: () => string): Outcome {
     const { key, guard } = this;

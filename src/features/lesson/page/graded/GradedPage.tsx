@@ -103,8 +103,20 @@ function Question({ children, ...props }: QuestionProps) {
 function StaleDialog({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const reload = (): void => void resumeAttempt(run.key);
+  useEffect(() => {
+    const check = (): void => run.checkStale();
+    // A tab that the browser suspended may have missed the storage events.
+    const events = ['storage', 'focus', 'pageshow'];
+    for (const event of events) addEventListener(event, check);
+    return () => events.forEach((event) => removeEventListener(event, check));
+  }, [run]);
   return (
-    <Dialog open={useStore(run.isStale)} onClose={reload} title={t('stale.title')} text={t('stale.text')}>
+    <Dialog
+      open={useStore(run.isStale)}
+      onClose={reload}
+      title={t('stale.title')}
+      text={t(run.hasLostChange ? 'stale.text' : 'stale.outdated')}
+    >
       <Button look="primary" onClick={reload}>
         {t('stale.open')}
       </Button>

@@ -9,6 +9,7 @@ import { Blocks, titleOf } from './blocks.tsx';
 import { CurriculumLink } from './CurriculumLink.tsx';
 import { practice } from './open.ts';
 import type { AttemptController } from './attempt-controller.ts';
+import { Scores } from './Scores.tsx';
 import { Sheet } from './Sheet.tsx';
 
 /** The rules and the Start button. The time starts to run only here. */
@@ -37,6 +38,7 @@ export function Introduction({ run }: { readonly run: AttemptController }) {
         </Button>
         <CurriculumLink run={run} />
       </div>
+      <Scores run={run} />
       {!run.now.student && (
         <details>
           <summary>{t('introduction.practice')}</summary>

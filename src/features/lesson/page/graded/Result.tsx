@@ -10,7 +10,9 @@ import { CurriculumLink } from './CurriculumLink.tsx';
 import { practice, resumeAttempt, show, startOver } from './open.ts';
 import { openReview, timeOn } from './review.ts';
 import type { AttemptController } from './attempt-controller.ts';
+import { Scores } from './Scores.tsx';
 import { Sheet } from './Sheet.tsx';
+import { latestKey } from './stored-attempt.ts';
 
 const pointsIn = ({ now }: AttemptController, id: string): number | undefined => entryOf(now.scores, id)?.points;
 
@@ -25,8 +27,9 @@ export function Result({ run }: { readonly run: AttemptController }) {
   const { points, possible, percent } = totalOf(lesson, (id) => pointsIn(run, id));
   const { passPercent } = lesson.graded!;
   const hasPassed = percent >= (passPercent ?? 0);
+  const latest = latestKey(run.key);
   return (
-    <Sheet title={t('result.title')}>
+    <Sheet title={t(run.key === latest ? 'result.title' : 'result.earlier')}>
       {now.finishedAtMs === run.deadlineAtMs && <p>{t('timeUp')}</p>}
       <p role="status" className={isScored ? 'graded__score' : undefined}>
         {isScored
@@ -48,9 +51,14 @@ export function Result({ run }: { readonly run: AttemptController }) {
       <Tasks run={run} />
       <div className="guide__actions">
         {error !== undefined && <Button onClick={() => setError(undefined)}>{t('tryAgain')}</Button>}
-        <Button onClick={() => startOver(run)}>{t('result.again')}</Button>
+        {run.key === latest ? (
+          <Button onClick={() => startOver(run)}>{t('result.again')}</Button>
+        ) : (
+          <Button onClick={() => void resumeAttempt(latest)}>{t('result.latest')}</Button>
+        )}
         <CurriculumLink run={run} />
       </div>
+      <Scores run={run} />
       {typeof now.lesson === 'string' && <p className="guide__note">{t('notAffiliated')}</p>}
     </Sheet>
   );

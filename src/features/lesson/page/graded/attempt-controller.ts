@@ -8,7 +8,7 @@ import { type GradedTask, tasksOf } from '../../logic/graded/tasks.ts';
 import { lessonFor } from '../../logic/student.ts';
 import { durationUs } from '../../logic/values.ts';
 import type { LoadedLesson } from '../course/load.ts';
-import { type Attempt, storedAttempt } from './stored-attempt.ts';
+import { type Attempt, findAttempt, storedAttempt, supersedes } from './stored-attempt.ts';
 import { TaskJobs } from './task-jobs.ts';
 
 /** An open attempt: its rules, its saving and its scoring. `TaskSession` connects it to the cluster on the page. */
@@ -21,6 +21,8 @@ export class AttemptController {
   readonly jobs: TaskJobs;
   /** Another tab has changed the attempt, so this one no longer saves it. */
   readonly isStale = createStore<boolean>()(() => false);
+  /** Whether it took a change in this tab, which was then dropped, to find out that it's stale. */
+  hasLostChange = false;
   /** What leaving this attempt returns to: the key of another one, or the curriculum page. */
   outer: string | undefined;
   /** Records the work in the open cluster. */
@@ -81,7 +83,15 @@ export class AttemptController {
 
   change(changes: Partial<Attempt>): void {
     this.attempt.setState({ ...changes, changes: this.now.changes + 1 });
-    if (this.write() === 'behind') this.isStale.setState(true, true);
+    if (this.isStale.getState() || this.write() !== 'behind') return;
+    this.hasLostChange = true;
+    this.isStale.setState(true, true);
+  }
+
+  /** Looks for changes from another tab, so that the user doesn't work on an outdated copy. */
+  checkStale(): void {
+    const stored = findAttempt(this.key);
+    if (stored && supersedes(stored, this.now)) this.isStale.setState(true, true);
   }
 
   /** Saves the passing of time, unless another tab is at work. */

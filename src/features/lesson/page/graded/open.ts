@@ -9,7 +9,7 @@ import { readFiles } from '../editor/reading.ts';
 import { openCurriculum } from '../exams/open-curriculum.ts';
 import { AttemptController } from './attempt-controller.ts';
 import { shownRun } from './shown.ts';
-import { type Attempt, findAttempt } from './stored-attempt.ts';
+import { type Attempt, findAttempt, keepAsEarlier, latestKey } from './stored-attempt.ts';
 import { leaveTaskCluster } from './task-session.ts';
 
 type Subject = Pick<Attempt, 'lesson' | 'student' | 'practiced'>;
@@ -94,7 +94,7 @@ export async function openOwnLesson({ key, id, revision }: LoadedLesson): Promis
 }
 
 export const practice = ({ key, now: { lesson } }: AttemptController, practiced: string): Promise<void> =>
-  openAttempt(`${key}/${practiced}`, { lesson, practiced }, key);
+  openAttempt(`${latestKey(key)}/${practiced}`, { lesson, practiced }, key);
 
 /** Goes back to where the run was opened. A notice leads back to one that isn't finished. */
 export function leave(run: AttemptController): void {
@@ -107,8 +107,16 @@ export function leave(run: AttemptController): void {
     tell(translate('graded')(!canSaveWork() ? 'notSaved' : isTimed ? 'left.timed' : 'left.saved'), { action });
 }
 
-/** Replaces an attempt with a new one, which has other names and values. A notice offers to undo that. */
+/**
+ * Replaces an attempt with a new one, which has other names and values. A finished attempt stays in the list of scores.
+ * For any other, a notice offers to undo this.
+ */
 export function startOver(run: AttemptController): void {
+  run.checkStale();
+  if (run.isStale.getState()) return;
+  const isFinished = run.phase === 'end';
+  if (isFinished && !keepAsEarlier(run.key, run.now))
+    return tell(translate('graded')('scores.noRoom'), { tone: 'error' });
   const replace = (attempt: Attempt): void => {
     const current = shownRun.getState();
     current?.record();
@@ -123,7 +131,7 @@ export function startOver(run: AttemptController): void {
   run.record();
   replace(newAttempt(run.now, run.lesson));
   beforeReplacing(run.now, {
-    isWork: () => run.tasks.some((task) => run.isTouched(task)),
+    isWork: () => !isFinished && run.tasks.some((task) => run.isTouched(task)),
     keep: (old) => tell(translate('graded')('startedOver'), { action: { label: 'undo', run: () => replace(old) } }),
   });
 }

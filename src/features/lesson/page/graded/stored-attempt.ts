@@ -66,8 +66,12 @@ const isSameAttempt = (one: Attempt, other: Attempt): boolean =>
 function isAhead(storedText: string, ownText: string): boolean {
   const [stored, own] = [attemptIn(storedText), attemptIn(ownText)];
   if (!stored || !own) return stored !== undefined;
-  return stored.changes >= own.changes || (stored.startedAtMs !== undefined && !isSameAttempt(stored, own));
+  return stored.changes === own.changes || supersedes(stored, own);
 }
+
+/** Whether a stored attempt has changes that a tab's own copy lacks. */
+export const supersedes = (stored: Attempt, own: Attempt): boolean =>
+  stored.changes > own.changes || (stored.startedAtMs !== undefined && !isSameAttempt(stored, own));
 
 /** Where a tab saves an attempt. It never overwrites changes that it hasn't seen. */
 export const storedAttempt = (key: string): StoredWork => new StoredWork(`${PREFIX}${key}`, { isAhead });
@@ -77,6 +81,36 @@ export const findAttempt = (key: string): Attempt | undefined => attemptIn(workT
 
 export const attemptsStartingWith = (start: string): Attempt[] =>
   workKeys().flatMap((key) => (key.startsWith(PREFIX + start) && attemptIn(workText(key))) || []);
+
+/** Where a finished attempt is kept once a new one takes its key. */
+export const earlierKey = (key: string, { seedName }: Attempt): string => `earlier:${key}#${seedName}`;
+
+/** The inverse of `earlierKey`. Any other key is returned as it is. */
+export const latestKey = (key: string): string => /^earlier:(.*)#/.exec(key)?.[1] ?? key;
+
+/** The finished attempts at the lesson that a key belongs to, the latest first. */
+export function finishedAttempts(key: string): { readonly key: string; readonly attempt: Attempt }[] {
+  const base = latestKey(key);
+  const latest = findAttempt(base);
+  const earlier = attemptsStartingWith(`earlier:${base}#`).map((attempt) => ({
+    key: earlierKey(base, attempt),
+    attempt,
+  }));
+  // A restore can bring back as the latest attempt one that is also kept as an earlier one.
+  const all =
+    latest?.finishedAtMs === undefined
+      ? earlier
+      : [{ key: base, attempt: latest }, ...earlier.filter(({ attempt }) => !isSameAttempt(attempt, latest))];
+  return all.sort((a, b) => b.attempt.finishedAtMs! - a.attempt.finishedAtMs!);
+}
+
+/** Copies a finished attempt to its `earlierKey`. Returns false if storage has the attempt, but no room for the copy. */
+export function keepAsEarlier(key: string, attempt: Attempt): boolean {
+  const copy = storedAttempt(earlierKey(key, attempt));
+  if (copy.write(() => JSON.stringify(attempt)) !== 'failed' || storedAttempt(key).read() === undefined) return true;
+  copy.remove();
+  return false;
+}
 
 /** Reads the text under a storage key. Returns undefined for other work. */
 export const attemptAt = (key: string, text: string): Attempt | undefined =>
@@ -95,5 +129,9 @@ function contains(one: Attempt, other: Attempt): boolean {
 }
 
 /** Of a stored attempt and a backup's, the one that continues the other. Returns undefined if neither does. */
-export const mergeAttempts = (key: string, stored: string, restored: string): string | undefined =>
-  containingText([stored, restored], (text) => attemptAt(key, text), contains);
+export function mergeAttempts(key: string, stored: string, restored: string): string | undefined {
+  const attempt = attemptAt(key, restored);
+  const earlier = attempt && findAttempt(earlierKey(key.slice(PREFIX.length), attempt));
+  if (earlier && contains(earlier, attempt)) return stored;
+  return containingText([stored, restored], (text) => attemptAt(key, text), contains);
+}

@@ -105,6 +105,7 @@ export const graded = {
   stale: {
     title: 'This attempt was changed in another tab',
     text: "Your last change in this tab wasn't saved.",
+    outdated: 'This tab shows an earlier version of your work.',
     open: 'Continue with the saved work',
   },
   result: {
@@ -117,6 +118,22 @@ export const graded = {
     tasks: 'By task',
     select: 'Select a task to see its replay and a model answer.',
     again: 'Start a new attempt',
+    earlier: 'Result of an earlier attempt',
+    latest: 'Go to the latest attempt',
+  },
+  scores: {
+    title: 'Your scores',
+    select: 'Select an attempt to review it.',
+    shown: '{{time}} (this attempt)',
+    pending: 'Not scored yet',
+    passed: 'Passed',
+    failed: 'Not passed',
+    delete: 'Delete',
+    cancel: 'Cancel',
+    deleteTitle: 'Delete this attempt?',
+    deleteText: "The work and the score from {{time}} will be deleted. You can't undo this.",
+    noRoom:
+      "This browser's storage is too full to keep this attempt and start another. Delete an earlier attempt or a draft, and try again.",
   },
   review: {
     label: 'Task review',

@@ -107,6 +107,7 @@ export const graded: Translation<typeof english> = {
   stale: {
     title: '다른 탭에서 답안이 바뀌었습니다',
     text: '이 탭에서 마지막으로 바꾼 내용은 저장되지 않았습니다.',
+    outdated: '이 탭에는 이전 답안이 표시되어 있습니다.',
     open: '저장된 작업으로 계속',
   },
   result: {
@@ -119,6 +120,22 @@ export const graded: Translation<typeof english> = {
     tasks: '문제별 점수',
     select: '문제를 선택하면 풀이 과정을 재생하고 모범 답안을 볼 수 있습니다.',
     again: '새로 응시',
+    earlier: '이전 응시 결과',
+    latest: '최근 응시로 이동',
+  },
+  scores: {
+    title: '응시 기록',
+    select: '기록을 선택하면 결과를 다시 볼 수 있습니다.',
+    shown: '{{time}} (지금 보는 기록)',
+    pending: '채점 전',
+    passed: '합격',
+    failed: '불합격',
+    delete: '삭제',
+    cancel: '취소',
+    deleteTitle: '이 응시 기록을 삭제할까요?',
+    deleteText: '{{time}}에 마친 답안과 점수를 삭제합니다. 삭제하면 되돌릴 수 없습니다.',
+    noRoom:
+      '브라우저 저장 공간이 부족해 이 기록을 보관하고 새로 응시할 수 없습니다. 이전 응시 기록이나 초안을 삭제한 뒤 다시 시도하세요.',
   },
   review: {
     label: '문제 검토',
