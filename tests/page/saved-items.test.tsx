@@ -3,6 +3,7 @@ import { act, screen, within } from '@testing-library/react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { draft as manifestDraft } from '../../src/app/panels/manifest/draft.ts';
 import { createLineEditor } from '../../src/app/panels/terminal/line-editor.ts';
+import { keepEdit } from '../../src/app/panels/terminal/unsaved-edits.ts';
 import { scenarioDraft } from '../../src/app/shell/cluster-editor/useScenario.ts';
 import { openDropped } from '../../src/app/shell/files/open-dropped.ts';
 import { createBackup, readBackup, restoreBackup, type Backup } from '../../src/app/shell/sessions/backup-file.ts';
@@ -80,6 +81,25 @@ const items: Record<(typeof WORK_KEYS)[number], SavedItem> = {
     open: () => {
       const progress = new SavedProgress();
       return { save: (word) => progress.add({ finished: { [word]: { right: 1, of: 1 } } }) };
+    },
+  },
+  'kubeglass.editors': {
+    theirs: JSON.stringify([['theirs', THEIRS]]),
+    open: () => ({ save: (word) => keepEdit('mine', word) }),
+  },
+  'kubeglass.unfinished:*': {
+    key: 'kubeglass.unfinished:web',
+    theirs: JSON.stringify({
+      ...{ lesson: 'web', revision: lessonFrom(source).revision, answers: { [THEIRS]: 0 } },
+      visits: [1, 2, 3].map((us) => ({ us, values: {} })),
+    }),
+    open: async (tab) => {
+      const player = new Player(tab.store, lessonFrom(source));
+      onTestFinished(player.begin());
+      await tab.until(() => player.state.getState().at === 0);
+      player.next();
+      await tab.until(() => player.state.getState().at === 1);
+      return { save: (word) => player.state.setState({ answers: { [word]: 0 } }) };
     },
   },
   'kubeglass.notes': {

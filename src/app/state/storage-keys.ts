@@ -11,7 +11,9 @@ export const DRAFT_KEYS = [
 /** What a user made. It is written through `StoredWork`, and is part of a backup. */
 export const WORK_KEYS = [
   ...DRAFT_KEYS,
+  'kubeglass.editors',
   'kubeglass.lessons',
+  'kubeglass.unfinished:*',
   'kubeglass.notes',
   'kubeglass.graded:*',
   'kubeglass.homework:*',
@@ -47,7 +49,6 @@ export type StateKey =
   | `kubeglass.answer.${string}`
   // Kubeglass's own records.
   | `${DraftKey}.example`
-  | `kubeglass.unfinished:${string}`
   | 'kubeglass.probe'
   | 'kubeglass.lessons.unreadable'
   | 'kubeglass.lent-slides'

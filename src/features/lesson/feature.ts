@@ -71,7 +71,7 @@ export const lessonFeature: Feature = {
   describeSession: lazyModule(() => import('./page/listings.ts').then((module) => module.describeLesson)),
   mergeWork: lazyModule(() => import('./page/merge-work.ts').then((module) => module.mergeWork)),
   describeWork: lazyModule(
-    () => import('./page/graded/describe-attempt.ts').then((module) => module.describeAttempt),
+    () => import('./page/describe-work.ts').then((module) => module.describeWork),
     withGradedText,
   ),
   lastOpen: lastLesson,

@@ -4,7 +4,8 @@ export const backup = {
   evictable:
     'This browser hasn’t granted persistent storage, so it can delete your work. Safari does that after seven days without a visit.',
   persistent: 'This browser has granted persistent storage, so your work stays until you clear the site’s data.',
-  contents: 'A backup is one file with your sessions, slides, drafts, notes, lesson progress and homework.',
+  contents:
+    'A backup is one file with your sessions, slides, drafts, notes, finished and unfinished lessons, exams and homework.',
   download: 'Back up everything',
   restore: 'Restore a backup',
   reload: 'Reload',
@@ -19,6 +20,11 @@ export const backup = {
     inUse: 'Version in use: {{details}}',
     use: 'Use this version',
     failed: 'This browser couldn’t save the change. Free up storage and try again.',
+  },
+  edits: {
+    title: 'Unsaved text in editors',
+    details_one: '1 text, {{length}} characters',
+    details_other: '{{count}} texts, {{length}} characters',
   },
   failed_one: '1 item is damaged or couldn’t be saved. Keep the file, free up storage and try again.',
   failed_other: '{{count}} items are damaged or couldn’t be saved. Keep the file, free up storage and try again.',

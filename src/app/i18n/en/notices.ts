@@ -55,6 +55,7 @@ export const notices = {
   'slide-deleted': 'Deleted the slide “{{name}}”.',
   'draft-kept': 'Your previous text was moved to Drafts.',
   'draft-not-saved': 'This browser couldn’t save your draft. Download it to keep it after you close the page.',
+  'work-not-saved': 'This browser couldn’t save your latest work. To keep it, select “Back up everything” in Sessions.',
   'progress-not-saved': 'This browser couldn’t save your lesson progress. Download it to keep it.',
   eviction: 'Safari deletes your saved work if you don’t visit this site for seven days. Download a backup to keep it.',
   'export-unchecked': 'Kubeglass couldn’t check this for Secrets and imported values. Continue anyway?',

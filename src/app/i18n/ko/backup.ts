@@ -6,7 +6,7 @@ export const backup: Translation<typeof english> = {
   evictable:
     '이 브라우저는 영구 저장소를 허용하지 않아 작업을 삭제할 수 있습니다. Safari는 7일 동안 방문하지 않으면 삭제합니다.',
   persistent: '이 브라우저가 영구 저장소를 허용했으므로 사이트 데이터를 지우기 전까지 작업이 남아 있습니다.',
-  contents: '백업 파일 하나에 세션, 슬라이드, 초안, 노트, 레슨 진도, 숙제가 모두 들어갑니다.',
+  contents: '백업 파일 하나에 세션, 슬라이드, 초안, 노트, 레슨 진도, 진행 중인 레슨, 시험, 숙제가 모두 들어갑니다.',
   download: '전체 백업',
   restore: '백업 복원',
   reload: '새로 고침',
@@ -21,6 +21,11 @@ export const backup: Translation<typeof english> = {
     inUse: '사용 중인 버전: {{details}}',
     use: '이 버전 사용',
     failed: '이 브라우저에 변경 사항을 저장하지 못했습니다. 저장 공간을 확보한 뒤 다시 시도하세요.',
+  },
+  edits: {
+    title: '편집기에서 저장하지 않은 내용',
+    details_one: '1개, {{length}}자',
+    details_other: '{{count}}개, {{length}}자',
   },
   failed_one: '항목 1개는 손상되었거나 저장하지 못했습니다. 파일을 보관하고, 저장 공간을 확보한 뒤 다시 시도하세요.',
   failed_other:

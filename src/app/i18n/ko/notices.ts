@@ -57,6 +57,7 @@ export const notices: Translation<typeof english> = {
   'slide-deleted': '“{{name}}” 슬라이드를 삭제했습니다.',
   'draft-kept': '이전 내용은 초안 목록으로 옮겼습니다.',
   'draft-not-saved': '초안을 이 브라우저에 저장하지 못했습니다. 페이지를 닫은 뒤에도 보관하려면 내려받으세요.',
+  'work-not-saved': '최근 작업을 이 브라우저에 저장하지 못했습니다. 보관하려면 세션에서 백업을 내려받으세요.',
   'progress-not-saved': '레슨 진도를 이 브라우저에 저장하지 못했습니다. 보관하려면 내려받으세요.',
   eviction: 'Safari는 7일 동안 이 사이트를 방문하지 않으면 저장된 작업을 삭제합니다. 보관하려면 백업을 내려받으세요.',
   'export-unchecked': '시크릿이나 가져온 값이 들어 있는지 확인하지 못했습니다. 그래도 계속할까요?',

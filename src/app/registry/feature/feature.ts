@@ -187,4 +187,6 @@ export interface WorkDescription {
   readonly title: string;
   /** What tells this version from another, such as its date and how far it got. */
   readonly details: string;
+  /** Called before the page switches to another version and reloads, so that this tab's own copy doesn't win. */
+  readonly beforeSwitch?: () => void;
 }

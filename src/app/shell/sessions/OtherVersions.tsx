@@ -1,9 +1,10 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { describeEdits } from '../../panels/terminal/unsaved-edits.ts';
 import type { WorkDescription } from '../../registry/feature/feature.ts';
 import { contributions } from '../../registry/feature/index.ts';
-import { store, type Language } from '../../state/index.ts';
+import type { Language } from '../../state/index.ts';
 import { unsavedWork, workText } from '../../state/stored-work.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
@@ -22,6 +23,7 @@ async function listVersions(language: Language): Promise<Listed[]> {
   if (otherVersions().length === 0) return [];
   const merge = await loadMerge();
   const describers = await Promise.all(contributions('describeWork').map((module) => module.load()));
+  describers.push(describeEdits);
   return otherVersions().flatMap((version) => {
     const { key, text } = version;
     const describe = (one: string) => describers.map((describer) => describer(key, one, language)).find(Boolean);
@@ -67,11 +69,9 @@ function Row({ version }: { readonly version: Listed }) {
   const { t } = useTexts('backup');
   const { t: tSessions } = useTexts('sessions');
   const [state, setState] = useState<'idle' | 'deleting' | 'failed'>('idle');
-  const { key, title, details, inUse } = version;
+  const { title, details, inUse } = version;
   const choose = (): void => {
-    const { activity } = store();
-    // After the reload, open homework would save its own cluster over this version.
-    if (key === `kubeglass.${activity.current.lesson}`) activity.endLesson();
+    version.beforeSwitch?.();
     if (switchTo(version)) saveAndReload();
     else setState('failed');
   };

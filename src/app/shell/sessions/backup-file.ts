@@ -1,5 +1,6 @@
 /** One file with all the work in this browser. docs/FORMATS.md describes it. */
 import * as z from 'zod/mini';
+import { mergeEdits } from '../../panels/terminal/unsaved-edits.ts';
 import { contributions } from '../../registry/feature/index.ts';
 import { newEarlierKey } from '../../state/draft.ts';
 import { keep, kept } from '../../state/local-storage.ts';
@@ -66,6 +67,7 @@ type Merge = (key: WorkKey, stored: string, restored: string) => string | undefi
 
 export async function loadMerge(): Promise<Merge> {
   const mergers = await Promise.all(contributions('mergeWork').map((module) => module.load()));
+  mergers.push(mergeEdits);
   return (key, stored, restored) =>
     stored === restored ? stored : mergers.map((one) => one(key, stored, restored)).find((one) => one !== undefined);
 }

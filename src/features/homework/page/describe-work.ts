@@ -1,5 +1,6 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { WorkDescription } from '../../../app/registry/feature/feature.ts';
+import { store } from '../../../app/state/index.ts';
 import { readFiles } from '../../lesson/page/editor/index.ts';
 import { homeworkAt } from './kept-homework.ts';
 import { ORIGINAL_KEY, originalIn } from './original.ts';
@@ -14,8 +15,10 @@ export function describeHomework(key: string, text: string, language: Language):
   if (!lesson) return undefined;
   const { name, visits, commands } = homework.work;
   const count = Math.max(0, commands.length - lesson.session.commands.length);
+  const { activity } = store();
   return {
     title: `${lesson.text.title} · ${name}`,
     details: `${t('work.atStep', { step: Math.max(1, visits.length) })} · ${translate('sessions', language)('commands', { count })}`,
+    beforeSwitch: () => void (key === `kubeglass.${activity.current.lesson}` && activity.endLesson()),
   };
 }

@@ -13,9 +13,10 @@ import { performQuietly } from './perform.ts';
 import { keepPlace, placeIn, type LessonPlace } from './place.ts';
 import { feedbackOf, identityOf, initialState, stepStart, taskStart, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
+import type { Unfinished } from './stored-unfinished.ts';
 import { isGoal, loadChecklists } from './task-tests/load.ts';
 import type { TaskTests } from './task-tests/task-tests.ts';
-import { findUnfinished, openUnfinished, recordUnfinished, type Unfinished } from './unfinished.ts';
+import { findUnfinished, isBegun, openUnfinished, recordUnfinished } from './unfinished.ts';
 
 /** An action gets this long to take effect. Then a task says what is missing. */
 const EFFECT_US = 12_000_000;
@@ -68,6 +69,7 @@ export class Player {
       recordUnfinished(this.store, this),
     );
     this.conceal();
+    this.keep();
     this.update();
     return () => {
       this.reopening = undefined;
@@ -81,8 +83,9 @@ export class Player {
   private open(): void {
     const { store, lesson } = this;
     const [unfinished, isFresh] = [findUnfinished(store, lesson), isUntouched(store, lesson.session)];
-    // A link opens the cluster at its start, which has none of the learner's work.
-    const resumption = unfinished && isFresh ? 'none' : this.resume(placeIn(lesson, this.keepsPlace));
+    const place = placeIn(lesson, this.keepsPlace);
+    // After a link or a restore, the open cluster may have none of the learner's work.
+    const resumption = unfinished && (isFresh || !isBegun(store, lesson, place)) ? 'none' : this.resume(place);
     if (resumption === 'resumed') return;
     if (unfinished?.revision === lesson.revision) return void this.reopen(unfinished);
     if (!isFresh || !isClusterReady(store, lesson.session)) this.startOver();

@@ -1,52 +1,71 @@
 // Where the learner stopped in each unfinished lesson, with the commands that bring its cluster back.
-import { keep, kept, type Store } from '../../../app/state/index.ts';
+import { kept, type Store } from '../../../app/state/index.ts';
 import { foundSaved } from '../../../app/state/session/found.ts';
+import { StorageWarning } from '../../../app/state/storage-warning.ts';
+import { StoredWork } from '../../../app/state/stored-work.ts';
 import { startSession, whenLoaded } from '../../../app/state/waiting.ts';
 import { TOUR } from '../logic/first-lessons.ts';
 import type { LoadedLesson } from './course/load.ts';
-import { progressKeyOf } from './course/own-lessons.ts';
+import { findOwnLesson } from './course/own-lessons.ts';
 import { wasPlayed } from './editor/played.ts';
-import { readPlace, type LessonPlace } from './place.ts';
+import type { LessonPlace } from './place.ts';
 import type { Player } from './player.ts';
-
-export interface Unfinished extends LessonPlace {
-  /** The fields in which the session differs from the lesson's. They aren't validated. */
-  readonly cluster: object;
-}
-
-const keyOf = ({ key }: LoadedLesson) => `kubeglass.unfinished:${progressKeyOf(key)}` as const;
+import { isFurther, unfinishedAt, unfinishedKey, type Unfinished } from './stored-unfinished.ts';
 
 /** The tour, an embedded lesson and an author's trial always start from the beginning. Homework has its own storage. */
 const continues = ({ options }: Store, { key, assignment }: LoadedLesson): boolean =>
   key !== TOUR && !options.embedded && !wasPlayed(key) && !assignment;
 
 export function findUnfinished(store: Store, lesson: LoadedLesson): Unfinished | undefined {
-  const text = (continues(store, lesson) && kept(keyOf(lesson))) || '';
-  const place = readPlace(text);
+  const key = unfinishedKey(lesson.key);
+  const unfinished = continues(store, lesson) ? unfinishedAt(key, kept(key)) : undefined;
   // An own lesson gets a new key each time it's opened.
-  return place && { ...place, lesson: lesson.key, cluster: (JSON.parse(text) as Unfinished).cluster };
+  return unfinished && { ...unfinished, lesson: lesson.key };
 }
 
-/** Stores the place after each step and command. Returns a function that stores it once more and stops. */
+/** Whether the learner has left the first step, or given a command in the open cluster. */
+export const isBegun = (store: Store, { session, steps }: LoadedLesson, place: LessonPlace | undefined): boolean =>
+  (place?.visits.length ?? 0) > 1 ||
+  store.session.file.commands.length > session.commands.length + steps[0]!.setup.length;
+
+/**
+ * Stores the place after each step and command, unless another tab or a restore has stored one that is further.
+ * Returns a function that stores it once more and stops.
+ */
 export function recordUnfinished(store: Store, player: Player): () => void {
   const { lesson, state } = player;
+  const key = unfinishedKey(lesson.key);
+  const files = findOwnLesson(lesson.key);
+  const own = files && { ...files, title: lesson.text.title };
+  const warning = new StorageWarning((notice) => store.tell(notice));
+  let isLeaving = false;
+  const isAhead = (otherText: string, text: string): boolean => {
+    const other = unfinishedAt(key, otherText);
+    return other !== undefined && (isLeaving || isFurther(other, unfinishedAt(key, text)!));
+  };
+  const stored = new StoredWork(key, { isAhead });
   const record = (): void => {
     const { at, left } = state.getState();
+    // The lesson is about to continue from what is stored, or to start over in spite of it.
+    if (at < 0) return void stored.read();
     const { seed, revision, commands, playheadUs } = store.session.file;
     const { place } = player;
     const isOwnCluster = !left && seed === place.seed && !store.playback.getState().progress;
-    if (at < 0 || !isOwnCluster || !continues(store, lesson) || playheadUs < (place.visits.at(-1)?.us ?? 0)) return;
-    const given = lesson.session.commands.length + lesson.steps[0]!.setup.length;
-    const isBegun = place.visits.length > 1 || commands.length > given;
-    const unfinished: Unfinished = { ...place, cluster: { revision, commands, playheadUs } };
-    keep(keyOf(lesson), isBegun && place.visits.length < lesson.steps.length ? JSON.stringify(unfinished) : undefined);
+    if (!isOwnCluster || !continues(store, lesson) || playheadUs < (place.visits.at(-1)?.us ?? 0)) return;
+    const unfinished: Unfinished = { ...place, cluster: { revision, commands, playheadUs }, own };
+    if (isBegun(store, lesson, place) && place.visits.length < lesson.steps.length)
+      warning.report(stored.write(() => JSON.stringify(unfinished)) === 'failed', { key: 'work-not-saved' });
+    else if (place.visits.length === lesson.steps.length || !stored.hasChanged()) stored.remove();
   };
+  record();
   const stops = [
     state.subscribe(record),
     store.playback.subscribe(({ done }, before) => done !== before.done && record()),
   ];
   return () => {
+    isLeaving = true;
     record();
+    warning.clear();
     for (const stop of stops) stop();
   };
 }

@@ -47,12 +47,15 @@ class GoalDraft {
   private readonly manifest: GoalManifest;
   private readonly id: string;
   private isApplying = false;
+  /** Without a stored text of its own, it must not remove one from another tab or from a backup. */
+  private isKept: boolean;
 
   constructor(manifest: GoalManifest, id: string) {
     this.manifest = manifest;
     this.id = id;
     const draft = keptDraft(id);
     this.original = draft.base;
+    this.isKept = unsavedEdit(id) !== undefined;
     this.state = createStore<DraftState>()(() => ({ ...draft, isPending: false, drift: [] }));
   }
 
@@ -118,7 +121,9 @@ class GoalDraft {
     const next = { ...draft, isPending: pending, drift: this.manifest.file ? driftOf(text, tables) : [] };
     if (JSON.stringify(next) === JSON.stringify(this.state.getState())) return;
     this.state.setState(next);
-    keepEdit(this.id, pending && text !== base ? JSON.stringify(draft) : undefined);
+    const isEdited = pending && text !== base;
+    if (isEdited || this.isKept) keepEdit(this.id, isEdited ? JSON.stringify(draft) : undefined);
+    this.isKept = isEdited;
   }
 }
 

@@ -4,12 +4,15 @@ import { exportFile } from '../../../../app/export/exports.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { openLessonEditor, pickLesson } from '../editor/pick.ts';
 import { store } from '../../../../app/state/index.ts';
-import { lazy } from '../../../../app/ui/lazy.tsx';
+import { lazy, lazyAction } from '../../../../app/ui/lazy.tsx';
 import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from '../progress.ts';
+import { allUnfinished } from '../stored-unfinished.ts';
 
 const GlossaryDialog = lazy(() =>
   import('../../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog),
 );
+
+const openLesson = lazyAction(() => import('../editor/open.ts').then((module) => module.openLesson));
 
 const MAX_FILE_BYTES = 200_000;
 
@@ -31,6 +34,19 @@ export function CourseLinks() {
         {t('course.glossary')}
       </button>
       {showsGlossary && <GlossaryDialog onClose={() => setShowsGlossary(false)} />}
+      {allUnfinished().map(
+        ({ lesson, own }) =>
+          own && (
+            <button
+              key={lesson}
+              type="button"
+              className="link"
+              onClick={() => void openLesson(own.source, own.translation)}
+            >
+              {t('course.continueOwn', { title: own.title })}
+            </button>
+          ),
+      )}
       <button type="button" className="link" onClick={() => pickLesson()}>
         {t('course.open')}
       </button>

@@ -10,6 +10,8 @@ export const lesson = {
   },
   editor: { saved: '(saved in the editor)', closed: '(closed the editor)' },
   continued: 'This is where you left off.',
+  unfinished_one: 'Step {{step}} · {{count}} command',
+  unfinished_other: 'Step {{step}} · {{count}} commands',
   restarted: 'This lesson has changed since you left it, so it starts from the beginning.',
   waiting: 'Watch the cluster. The lesson continues by itself.',
   setup: {
@@ -65,6 +67,7 @@ export const lesson = {
     close: 'Close',
   },
   course: {
+    continueOwn: 'Continue “{{title}}”',
     label: 'Course',
     tour: 'New here? Take a quick tour',
     chapters: {

@@ -12,6 +12,8 @@ export const lesson: Translation<typeof english> = {
   },
   editor: { saved: '(편집기에서 저장)', closed: '(편집기 닫음)' },
   continued: '지난번에 멈춘 곳부터 이어서 진행합니다.',
+  unfinished_one: '{{step}}단계 · 명령 {{count}}개',
+  unfinished_other: '{{step}}단계 · 명령 {{count}}개',
   restarted: '그동안 레슨 내용이 바뀌어 처음부터 다시 시작합니다.',
   waiting: '클러스터를 지켜보세요. 레슨은 자동으로 이어집니다.',
   setup: {
@@ -67,6 +69,7 @@ export const lesson: Translation<typeof english> = {
     close: '닫기',
   },
   course: {
+    continueOwn: '“{{title}}” 이어서 하기',
     label: '코스',
     tour: '처음이라면 빠르게 둘러보기',
     chapters: {
