@@ -1,6 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { store } from '../../../../app/state/index.ts';
 import { canSaveWork } from '../../../../app/state/stored-work.ts';
 import { contributions } from '../../../../app/registry/feature/index.ts';
 import { Notices } from '../../../../app/shell/Notices.tsx';
@@ -31,6 +32,9 @@ const idOf = (run: AttemptController): number => runIds.get(run) ?? (runIds.set(
 /** The whole page during a graded lesson or an exam. It has no timeline and no undo. */
 export function GradedPage() {
   const run = useStore(shownRun);
+  // That notice is about the user's own session, which this page hides.
+  const restored = useStore(store().notices, ({ notices }) => notices.find(({ key }) => key === 'restored'));
+  useEffect(() => void (restored && store().notices.getState().dismiss(restored.id)), [restored]);
   return run && <RunPage key={idOf(run)} run={run} />;
 }
 

@@ -93,7 +93,7 @@ export class TaskSession {
   }
 
   private async show(task: GradedTask, start: TaskStart, isWanted: () => boolean): Promise<boolean> {
-    const { session, concealment, lesson, notices } = store();
+    const { session, concealment, lesson } = store();
     await whenLoaded(store());
     if (!isWanted()) return false;
     if (!session.keeper.held || session.isServed) returnsToServer = session.isServed;
@@ -105,7 +105,6 @@ export class TaskSession {
     // With these, the terminal offers nothing that would give the task away.
     concealment.set({ seed: file.seed, fromUs: start.session.playheadUs });
     lesson.setState({ id: this.run.lesson.id });
-    for (const { id, key } of notices.getState().notices) if (key === 'restored') notices.getState().dismiss(id);
     session.clock({ type: 'speed', speed: 1 });
     session.clock({ type: 'play' });
     return true;
