@@ -1,7 +1,16 @@
 // Every kind of link, opened by someone who left something else open.
-import { afterEach, beforeEach, describe, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { drillPanel } from '../../src/features/drill/page/open.ts';
 import { samplesOf } from '../released/artefacts.ts';
-import { hashOf, inExam, inLesson, linkTo, settlesOn, sharedLesson, web } from './returning-visitor.ts';
+import {
+  hashOf,
+  inExam,
+  inLesson,
+  linkTo,
+  settlesOn,
+  sharedLesson,
+  web,
+} from '../../src/features/lesson/tests/returning-visitor.ts';
 
 const { textOf } = samplesOf('bce8a69d');
 const files: Record<string, string> = { '/monday.yaml': 'nodes: 1', '/lesson.md': textOf('lesson.md') };
@@ -37,6 +46,7 @@ describe.each(links)('a link (%s)', (_, hash, expected) => {
     const app = await inExam();
     sessionStorage.setItem('kubeglass.drill.open', '');
     await app.revisit(hash, 'same tab');
+    expect(drillPanel.getState().isOpen).toBe(false);
     await settlesOn(app, expected);
   });
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { says } from '../../src/features/lesson/tests/lesson-page.ts';
 import { press } from '../harness/app/find.ts';
-import { inLesson, linkTo, settlesOn, sharedLesson, web } from './returning-visitor.ts';
+import { inLesson, linkTo, settlesOn, sharedLesson, web } from '../../src/features/lesson/tests/returning-visitor.ts';
 
 test.each([
   ['#exam=cka', 'exam-cka'],

@@ -9,7 +9,7 @@ import { memorySessions } from '../../src/app/state/session/index.ts';
 import { says } from '../../src/features/lesson/tests/lesson-page.ts';
 import { openApp } from '../harness/app.tsx';
 import { press, shows } from '../harness/app/find.ts';
-import { inLesson, linkTo, web } from './returning-visitor.ts';
+import { inLesson, linkTo, web } from '../../src/features/lesson/tests/returning-visitor.ts';
 
 test('a backup continues a lesson from a link in a clean browser, with the text in its editor', async () => {
   const app = await inLesson();

@@ -83,7 +83,7 @@ export const attemptsStartingWith = (start: string): Attempt[] =>
   workKeys().flatMap((key) => (key.startsWith(PREFIX + start) && attemptIn(workText(key))) || []);
 
 /** Where a finished attempt is kept once a new one takes its key. */
-export const earlierKey = (key: string, { seedName }: Attempt): string => `earlier:${key}#${seedName}`;
+const earlierKey = (key: string, { seedName }: Attempt): string => `earlier:${key}#${seedName}`;
 
 /** The inverse of `earlierKey`. Any other key is returned as it is. */
 export const latestKey = (key: string): string => /^earlier:(.*)#/.exec(key)?.[1] ?? key;

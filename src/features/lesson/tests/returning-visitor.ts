@@ -1,17 +1,16 @@
 // A visitor who left a lesson or an exam open.
 import { waitFor } from '@testing-library/react';
 import { expect } from 'vitest';
-import { pageState, store } from '../../src/app/state/index.ts';
-import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
-import { drillPanel } from '../../src/features/drill/page/open.ts';
-import { lessonLink } from '../../src/features/lesson/page/editor/link.ts';
-import { shownRun } from '../../src/features/lesson/page/graded/shown.ts';
-import graded from '../../src/features/lesson/tests/graded-example.md?raw';
-import { taskShows } from '../../src/features/lesson/tests/graded-page.ts';
-import { pressInLesson, says } from '../../src/features/lesson/tests/lesson-page.ts';
-import { openApp, type App } from '../harness/app.tsx';
-import { press } from '../harness/app/find.ts';
-import { lessonFrom, webLesson } from '../harness/lessons.ts';
+import { pageState, store } from '../../../app/state/index.ts';
+import { encodeShareLink } from '../../../app/state/session/share-link.ts';
+import { lessonLink } from '../page/editor/link.ts';
+import { shownRun } from '../page/graded/shown.ts';
+import graded from './graded-example.md?raw';
+import { taskShows } from './graded-page.ts';
+import { pressInLesson, says } from './lesson-page.ts';
+import { openApp, type App } from '../../../../tests/harness/app.tsx';
+import { press } from '../../../../tests/harness/app/find.ts';
+import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 
 export const hashOf = (link: string): string => /#\S+/.exec(link)![0];
 export const linkTo = (source: string): string => lessonLink({ source, translation: '' });
@@ -28,7 +27,6 @@ function opened(): string {
     ['lesson', 'homework', 'storm'].includes(kind) && lesson,
     deck.state.getState().shown && 'slide',
     storyPlayer.state.getState().story && 'story',
-    drillPanel.getState().isOpen && 'drill',
     pageState.getState().dialog,
   ];
   return parts.flatMap((part) => (part ? part.split('@')[0] : [])).join();
