@@ -27,7 +27,7 @@ export async function endurance(minutes: number): Promise<Figure[]> {
   const startMs = tab.nowMs();
   const figures: Figure[] = [];
   for (let part = 1; part <= PARTS; part++) {
-    await tab.until(() => tab.nowMs() >= startMs + (part * minutes * 60_000) / PARTS);
+    await tab.until(() => tab.nowMs() >= startMs + (part * minutes * 60_000) / PARTS, Infinity);
     const { nowUs, earliestUs } = store.playback.getState();
     figures.push({
       name: `${part === 1 ? 'a tab at full speed' : '…'} after ${(part * minutes) / PARTS} min, day ${Math.floor(nowUs / DAY_US)}, looking back ${((nowUs - earliestUs) / DAY_US).toFixed(1)} days: heap`,

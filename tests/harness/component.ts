@@ -15,5 +15,5 @@ export async function openStore({
   await changeLanguage(language);
   const tab = await openTab({ languages: [language], ...options }, createAppStore);
   onTestFinished(() => tab.close());
-  return { ...tab, until: (holds) => act(() => tab.until(holds)) };
+  return { ...tab, until: (holds, timeoutMs) => act(() => tab.until(holds, timeoutMs)) };
 }

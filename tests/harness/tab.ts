@@ -1,6 +1,7 @@
 import { memorySessions } from '../../src/app/state/session/index.ts';
 import { Store, type StoreOptions } from '../../src/app/state/index.ts';
 import { WorkerHost } from '../../src/hosts/worker/worker-host.ts';
+import { describeCommand } from '../../src/protocol/index.ts';
 import '../../src/simulation/cluster/preload.ts';
 
 // Not from the registry, because the descriptors need a DOM.
@@ -16,8 +17,11 @@ export interface Tab {
   readonly store: Store;
   /** CPU time of this process in ms, so that other work on the machine doesn't shorten a run. */
   nowMs(): number;
-  /** Runs the simulation, and delivers its frames to the store, until the condition is true. */
-  until(holds: () => boolean): Promise<void>;
+  /**
+   * Runs the simulation, and delivers its frames to the store, until the condition is true. After `timeoutMs` of real
+   * time, it rejects with the condition and the tab's state.
+   */
+  until(holds: () => boolean, timeoutMs?: number): Promise<void>;
   close(): void;
 }
 
@@ -31,12 +35,28 @@ function nowMs(): number {
   return (user + system) / 1_000;
 }
 
+/** Shorter than the time limit of a test with or without a DOM, whose error wouldn't say what the test waited for. */
+const TIMEOUT_MS = 'document' in globalThis ? 50_000 : 150_000;
+
+function stateOf({ playback, session, activity, notices }: Store): string {
+  const { seed, ready, nowUs, playheadUs, clock, progress } = playback.getState();
+  const state = {
+    playback: { seed, ready, nowUs, playheadUs, clock, progress },
+    startingSeed: session.next?.session.seed,
+    activity: activity.current.kind,
+    lastCommands: session.file.commands.slice(-3).map((one) => ({ ...one, command: describeCommand(one.command) })),
+    notices: notices.getState().notices.map(({ key, params }) => ({ key, params })),
+  };
+  return JSON.stringify(state, null, 2);
+}
+
 /** Opens a session and waits for its first frame. Messages are cloned, as they are between real threads. */
 export async function openTab(
   { hash = '', ...options }: TabOptions = {},
   createStore = (all: StoreOptions) => new Store(all),
 ): Promise<Tab> {
-  let tick = (): void => {};
+  // There are two while a session is starting, and each needs its own turns.
+  const workers = new Set<{ tick?: () => void }>();
   let closed = false;
   const shown: (() => void)[] = [];
   const store = createStore({
@@ -44,19 +64,28 @@ export async function openTab(
     loadSlidePlayer,
     nextFrame: (callback) => void shown.push(callback),
     connect: (listener) => {
+      const worker: { tick?: () => void } = {};
+      workers.add(worker);
       const workerHost = new WorkerHost({
         post: (message) => listener.message(structuredClone(message)),
         nowMs,
-        later: (callback) => void (tick = callback),
+        later: (callback) => void (worker.tick = callback),
       });
-      return { post: (message) => workerHost.receive(structuredClone(message)), close: () => (tick = () => {}) };
+      return {
+        post: (message) => workerHost.receive(structuredClone(message)),
+        close: () => void workers.delete(worker),
+      };
     },
     ...options,
   });
-  const until = async (holds: () => boolean): Promise<void> => {
+  const until = async (holds: () => boolean, timeoutMs = TIMEOUT_MS): Promise<void> => {
+    // Fake timers don't affect the uptime.
+    const deadlineAtMs = process.uptime() * 1_000 + timeoutMs;
     while (!holds()) {
       if (closed) throw new Error('The tab was closed before the condition became true.');
-      tick();
+      if (process.uptime() * 1_000 > deadlineAtMs)
+        throw new Error(`Still false after ${timeoutMs} ms: ${String(holds)}\n${stateOf(store)}`);
+      for (const worker of workers) worker.tick?.();
       for (const callback of shown.splice(0)) callback();
       // Lets the page's promises and timers run.
       await new Promise((resolve) => setImmediate(resolve));

@@ -91,7 +91,6 @@ test('after a reload, a lesson continues at the same step with the same values',
 async function begun(tab: Tab, lesson = web): Promise<{ player: Player; leave: () => void }> {
   const player = new Player(tab.store, lesson);
   const leave = player.begin();
-  await vi.dynamicImportSettled();
   await tab.until(() => player.state.getState().at >= 0);
   return { player, leave };
 }
