@@ -21,7 +21,7 @@ export interface Session {
   /** The revision of the simulation's rules that the session replays under. */
   readonly revision?: number;
   readonly topology: object;
-  readonly commands: readonly { readonly atUs: number; readonly command: object }[];
+  readonly commands: readonly { readonly atUs: number; readonly command: object; readonly exitCode?: number }[];
   /** The virtual time since the cluster started, in microseconds. */
   readonly playheadUs: number;
 }
@@ -86,6 +86,11 @@ export interface FaultOptions {
 
 /** A simulated cluster. Its clock moves only during `run` and `advance`, and there is nothing to close. */
 export interface Cluster {
+  /**
+   * How the replay of a saved session differs from the original, as lines of text: the first command that ended
+   * differently, then the objects whose status differs. Empty if nothing differs.
+   */
+  readonly differences: readonly string[];
   /** Runs a command line or a script in a new shell. A command that fails resolves with its exit code. */
   run(command: string, options?: RunOptions): Promise<RunResult>;
   /** Injects a fault, or repairs one. Rejects if the target doesn't exist. */

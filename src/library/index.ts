@@ -1,4 +1,5 @@
 // The entry of `import … from 'kubeglass'`. It runs in Node.js and in browsers. api.ts documents it.
+import { differenceLines } from '../protocol/differences.ts';
 import { parseCommand, parseFaultCommand, type SessionFile, unknownFields } from '../protocol/index.ts';
 import { packText } from '../protocol/packed-text.ts';
 import { MAX_US } from '../protocol/schema.ts';
@@ -62,10 +63,17 @@ function linkTo(session: SessionFile, page: unknown): string {
   return `${page.replace(/#.*/, '')}#s=${code}`;
 }
 
+function differencesOf({ divergence }: HeadlessCluster): string[] {
+  if (!divergence) return [];
+  const lines = differenceLines(divergence);
+  return lines.length > 0 ? lines : ['details such as times, addresses or stored data differ'];
+}
+
 export const createCluster: typeof api.createCluster = async (source = {}) => {
   const { session, hasManifests } = readSource(source);
   const cluster = hasManifests ? startWithManifests(session) : new HeadlessCluster(session);
   return {
+    differences: differencesOf(cluster),
     run: async (command, options) => run(cluster, command, options),
     fault: async (fault, target, options) => inject(cluster, fault, target, options),
     advance: async (duration) => cluster.advance(durationUs('duration', duration, remainingUs(cluster))),

@@ -159,6 +159,8 @@ export type HostMessage =
   | { readonly type: 'result'; readonly id: number; readonly result: CommandResult }
   | { readonly type: 'answer'; readonly id: number; readonly answer: Answer }
   | { readonly type: 'logged'; readonly entry: LoggedCommand }
+  /** The command at `index` of the log has ended. Precedes its `result`. Only workers send this. */
+  | { readonly type: 'exited'; readonly index: number; readonly exitCode: number }
   /** Progress of a long operation. `fraction` is in [0, 1], and `done` marks the end. */
   | { readonly type: 'progress'; readonly what: 'replay' | 'start'; readonly fraction: number; readonly done: boolean }
   /** The simulation violated one of its invariants. The host can be restarted from `session`. */

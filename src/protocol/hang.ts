@@ -1,6 +1,7 @@
 /** The watchdog's policy, shared by the page and `kubeglass serve`: when the simulation hangs, and how it recovers. */
 import type { SimulationCommand } from './commands.ts';
 import { isFleet } from './fleet.ts';
+import { withoutOutcomes } from './outcomes.ts';
 import type { SessionFile } from './session-file.ts';
 import type { Topology } from './topology.ts';
 
@@ -58,12 +59,11 @@ export class HangPolicy {
     const indexes = new Set(cause ?? changesUntil(original, atUs).slice(-(2 ** this.guesses++)));
     const removed = original.commands.filter((_, index) => indexes.has(index));
     this.emptyRestarts = removed.length === 0 ? this.emptyRestarts + 1 : 0;
-    // The saved state hash doesn't apply to a shorter log.
-    const { arrivesAt: _, ...rest } = original;
+    const rest = withoutOutcomes(original);
     return {
       session: {
         ...rest,
-        commands: original.commands.filter((_, index) => !indexes.has(index)),
+        commands: rest.commands.filter((_, index) => !indexes.has(index)),
         playheadUs: Math.max(original.playheadUs, atUs),
       },
       report: {

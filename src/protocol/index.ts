@@ -33,6 +33,7 @@ export { describeCommand, type Hang, HangPolicy, type HangReport } from './hang.
 export type * from './insides/index.ts';
 export { Messages } from './messages.ts';
 export * from './objects.ts';
+export { withoutExitCode, withoutOutcomes } from './outcomes.ts';
 export * from './records.ts';
 export { groupsOf } from './node-groups.ts';
 export type { NodeGroup } from './node-groups-file.ts';

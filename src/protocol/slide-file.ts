@@ -27,7 +27,12 @@ export const stageView = {
 const isTempo = (value: unknown): boolean =>
   value === 'auto' || (typeof value === 'number' && value >= 0.01 && value <= 10_000);
 
-const loggedCommand = z.object({ atUs: instant, command: simulationCommand });
+const loggedCommand = z.object({
+  atUs: instant,
+  command: simulationCommand,
+  /** Added when the command ends. A replay compares its own exit code with this one, and never acts on it. */
+  exitCode: z.optional(whole(0, 255)),
+});
 
 /** A command log, in order of time. */
 export const commandLog = list(loggedCommand, 1_000_000).check(

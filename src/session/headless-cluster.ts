@@ -1,3 +1,4 @@
+import type { Divergence } from '../protocol/differences.ts';
 import type { CommandResult, SessionFile, SimulationCommand, Topology } from '../protocol/index.ts';
 import type { KubeObject, NodeObject, PodObject } from '../simulation/cluster/objects.ts';
 import { Keys } from '../simulation/cluster/observe/keys.ts';
@@ -51,6 +52,11 @@ export class HeadlessCluster {
   /** The session that reproduces this cluster. */
   get session(): SessionFile {
     return this.run.session();
+  }
+
+  /** How the replay differed from the session that was saved, if it did. */
+  get divergence(): Divergence | undefined {
+    return this.run.divergence;
   }
 
   /** The session with a hash of the cluster's state, which lets a later replay notice that it differs. */

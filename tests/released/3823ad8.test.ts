@@ -72,7 +72,11 @@ test('updating a copy keeps the original, and names what the current rules break
   notice('earlier-rules')!.action!.run();
   await until(() => store.session.file.revision === CURRENT_REVISION && notice('earlier-rules') === undefined);
   await loadTexts('en');
-  expect(divergenceText(notice('astray')!.divergence!)).toBe('deployment/db was 1/1 and is now 0/1.');
+  expect(divergenceText(notice('astray')!.divergence!)).toBe(
+    'The first command that ended differently is “kubectl exec deploy/db -- psql -U postgres -c ' +
+      `"create table notes (t text); insert into notes values ('week 3')"” at 00:01:38.000. ` +
+      'Its exit code was 0 and is now 1. deployment/db was 1/1 and is now 0/1.',
+  );
   expect(store.session.saved.present).not.toBe(original);
   expect(await store.session.saved.peek(original)).toMatchObject({ revision: 2 });
 

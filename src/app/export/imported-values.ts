@@ -67,12 +67,12 @@ export class ImportedValues {
     return [...this.placeholders.keys()].some((use) => !/=hidden-\d+$/.test(use));
   }
 
-  /** The session with placeholders for the values. It has no state hash, because its objects differ. */
+  /** The session with placeholders for the values. It has no state hash or exit codes, because its objects differ. */
   hideIn(session: SessionFile): SessionFile {
     if (!this.hasValues) return session;
     const hide = <Run extends Log>(run: Run): Run => ({
       ...run,
-      commands: run.commands.map((entry) => ({ ...entry, command: this.hideInCommand(entry.command) })),
+      commands: run.commands.map(({ atUs, command }) => ({ atUs, command: this.hideInCommand(command) })),
     });
     return {
       ...hide(session),

@@ -1,5 +1,5 @@
-import type { Difference, Divergence } from '../../protocol/differences.ts';
-import { translate } from '../i18n/index.ts';
+import type { ChangedExit, Difference, Divergence } from '../../protocol/differences.ts';
+import { formatVirtual, translate } from '../i18n/index.ts';
 
 const MAX_NAMED = 3;
 
@@ -19,11 +19,18 @@ function describe({ key, saved, replayed }: Difference, hasSummary: boolean): st
   });
 }
 
+function describeExit({ atUs, line, saved, replayed }: ChangedExit): string {
+  const values = { time: formatVirtual(atUs), line, saved, replayed: replayed ?? '' };
+  return translate('notices')(replayed === undefined ? 'difference.running' : 'difference.exit', values);
+}
+
 /** Sentences that name what differs in a replay. */
-export function divergenceText({ differences, hasSummary }: Divergence): string {
+export function divergenceText({ changedExit, differences, hasSummary }: Divergence): string {
   const t = translate('notices');
-  if (differences.length === 0) return t(hasSummary ? 'difference.none' : 'difference.unknown');
+  const command = changedExit && describeExit(changedExit);
+  if (differences.length === 0) return command ?? t(hasSummary ? 'difference.none' : 'difference.unknown');
   return [
+    ...(command ? [command] : []),
     ...(hasSummary ? [] : [t('difference.unhealthy')]),
     ...differences.slice(0, MAX_NAMED).map((one) => describe(one, hasSummary)),
     ...(differences.length > MAX_NAMED ? [t('difference.more', { number: differences.length - MAX_NAMED })] : []),

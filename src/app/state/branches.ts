@@ -1,4 +1,10 @@
-import { newestThatFit, type SavedBranch, type LoggedCommand, type SimulationCommand } from '../../protocol/index.ts';
+import {
+  newestThatFit,
+  type SavedBranch,
+  type LoggedCommand,
+  type SimulationCommand,
+  withoutExitCode,
+} from '../../protocol/index.ts';
 import { beforeReplacing } from './session/index.ts';
 import { backUp } from './backup.ts';
 import type { Store } from './store.ts';
@@ -9,6 +15,8 @@ import { hadNoEffect } from './no-effect.ts';
 const GHOST_BUCKETS = 120;
 /** Leases and Events change constantly, so they don't count toward a branch's activity. */
 const QUIET = /^(leases|events)\//;
+
+const keyOf = (entry: LoggedCommand): string => JSON.stringify(withoutExitCode(entry));
 
 const isSame = (a: LoggedCommand, b: LoggedCommand): boolean =>
   a === b || (a.atUs === b.atUs && JSON.stringify(a.command) === JSON.stringify(b.command));
@@ -116,13 +124,13 @@ export class Branches {
     const entry = this.store.session.file.commands.findLast(
       (logged) => JSON.stringify({ ...logged.command, copiedFrom: undefined }) === text,
     );
-    if (entry) this.joined.add(JSON.stringify(entry));
+    if (entry) this.joined.add(keyOf(entry));
   }
 
   /** The index of the command that Undo goes back to, or -1. In a lesson, a read counts, because it can end a task. */
   private lastStep(commands: readonly LoggedCommand[]): number {
     const { lesson, playback } = this.store;
-    const isStep = (entry: LoggedCommand): boolean => isDone(entry) && !this.joined.has(JSON.stringify(entry));
+    const isStep = (entry: LoggedCommand): boolean => isDone(entry) && !this.joined.has(keyOf(entry));
     if (lesson.getState().id !== '') return commands.findLastIndex(isStep);
     const index = commands.findLastIndex((entry) => isStep(entry) && !hadNoEffect(this.store, entry));
     return index < commands.length - playback.getState().done ? -1 : index;

@@ -1,7 +1,7 @@
 import { CURRENT_REVISION, type SessionFile } from '../../protocol/index.ts';
 import type { Store } from './store.ts';
 
-/** The same commands and slides under the current rules. It keeps `arrivesAt`, so its replay reports what changed. */
+/** The same commands and slides under the current rules. It keeps the outcomes, so its replay reports what changed. */
 function updated({ bookmarks, engine: _, ...session }: SessionFile): SessionFile {
   const revision = CURRENT_REVISION;
   const slides = bookmarks?.map((slide) =>

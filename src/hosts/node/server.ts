@@ -65,7 +65,7 @@ export async function startServer(options: ServeOptions, surroundings: ServerSur
   const { astrayUs, divergence } = serverHost.run;
   if (astrayUs !== undefined)
     console.error(
-      `serve: --scenario: at ${astrayUs / 1e6} s this session differs from the one that was saved, because the simulation has changed`,
+      `serve: ${options.data === undefined ? '--scenario' : '--data'}: at ${astrayUs / 1e6} s this session differs from the one that was saved, because the simulation has changed`,
     );
   for (const line of divergence ? differenceLines(divergence) : []) console.error(`  ${line}`);
   const streams = new StreamHandler(serverHost);

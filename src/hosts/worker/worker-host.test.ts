@@ -86,6 +86,14 @@ describe('conductor', () => {
     expect(bench.frames.at(-1)).toMatchObject({ seq: seq + 1, nowUs: nowUs + 808_000 });
   });
 
+  it("ignores the acknowledgment of a frame that it hasn't sent", () => {
+    const bench = started();
+    bench.say({ type: 'ack', seq: 500 });
+    bench.say({ type: 'clock', command: { type: 'play' } });
+    bench.pass(80, false);
+    expect(bench.frames.length).toBe(2);
+  });
+
   it('runs a new session to its playhead and sends the whole world once', () => {
     const bench = started();
     expect(bench.last('reset')).toMatchObject({ branch: 1, keepsPast: false, atUs: 30_000_000 });

@@ -154,6 +154,8 @@ export class WorkerHost {
       case 'rush':
         return this.driver.pace.receive(message);
       case 'ack':
+        // After a hang, the page may still acknowledge a frame of the worker that this one replaced.
+        if (message.seq > this.seq) return;
         this.acked = Math.max(this.acked, message.seq);
         if (this.waitsForAck) this.tickAfter(0);
         return;
@@ -212,6 +214,7 @@ export class WorkerHost {
       this.dirty = true;
       if (pauses) this.driver.pause();
       run.observer.look(this.looksAt);
+      run.onExit = (index, exitCode) => this.world.post({ type: 'exited', index, exitCode });
       this.world.post({
         type: 'reset',
         branch: this.branch,

@@ -15,7 +15,7 @@ const isOpening = ({ log, cluster: { topology } }: RunningSession): boolean =>
 /** Limits how long a command's effects play slower than 1× in free play. The opening has no limit. */
 export class SlowMotion {
   private run: RunningSession | undefined;
-  private command: LoggedCommand | undefined;
+  private commands = 0;
   private leftMs: typeof SHARES | undefined;
   private nowUs = 0;
   private spentAtUs = -Infinity;
@@ -25,8 +25,8 @@ export class SlowMotion {
     const command = run.log.at(-1);
     this.nowUs = run.cluster.nowUs;
     if (run !== this.run) this.spentAtUs = -Infinity;
-    else if (command === this.command) return;
-    [this.run, this.command] = [run, command];
+    else if (run.log.length === this.commands) return;
+    [this.run, this.commands] = [run, run.log.length];
     if (!command || isOpening(run)) this.leftMs = undefined;
     else this.leftMs = command.atUs - this.spentAtUs < INTERRUPTS_US ? { messages: 0, decisions: 0 } : { ...SHARES };
   }

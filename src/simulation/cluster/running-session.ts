@@ -1,5 +1,5 @@
 import type { ApiCommand, CommandResult, SimulationCommand } from '../../protocol/commands.ts';
-import type { Divergence } from '../../protocol/differences.ts';
+import { type Divergence, firstChangedExit } from '../../protocol/differences.ts';
 import { CURRENT_REVISION } from '../../protocol/revision.ts';
 import type { Arrival, LoggedCommand, Naming, SessionFile } from '../../protocol/session-file.ts';
 import { SETTLED_US } from '../../protocol/fresh-session.ts';
@@ -31,14 +31,18 @@ const BEGIN_POD_MS = 0.1;
 const SECOND_MS = 1;
 const SECOND_NODE_MS = 0.02;
 
+/** The logged exit code of a command whose terminal was closed, as after SIGHUP. */
+const HUNG_UP = 129;
+
 /**
  * A running session: a cluster, its observer, and the command log that reproduces both. It has no real clock, so a host
  * must advance it.
  */
 export class RunningSession {
   readonly cluster: Cluster;
+  /** An entry is replaced by one with an `exitCode` when its command ends in this run. */
   readonly log: LoggedCommand[] = [];
-  /** The time of the saved checkpoint that this replay didn't match, or undefined if there was no mismatch. */
+  /** The time of the saved checkpoint that this replay didn't match, or else of a command that ended differently. */
   astrayUs: number | undefined;
   /** How the replay differed at `astrayUs`. */
   divergence: Divergence | undefined;
@@ -47,10 +51,14 @@ export class RunningSession {
   onCommandDone: (() => void) | undefined;
   /** Called when a command of a replay ends. */
   onReplayed: ((command: SimulationCommand, result: CommandResult) => void) | undefined;
+  /** Called when an entry of the log gets its exit code. */
+  onExit: ((index: number, exitCode: number) => void) | undefined;
   private readonly checkpoints: Checkpoints;
   private readonly arrivesAt: Arrival | undefined;
   private readonly ownObserver: Observer | undefined;
   private copiedObjects: CopiedObjects | undefined;
+  /** The index of the command that is closing a terminal right now. */
+  private closing: number | undefined;
   private calls = 0;
   private eventfulSamples = 0;
   private sampledUs = 0;
@@ -126,12 +134,25 @@ export class RunningSession {
     // Events that were already due must not be attributed to this command.
     cluster.runUntil(entry.atUs);
     this.ownObserver?.onCommand(this.log.length);
-    cluster.origins.track(this.log.push(entry) - 1, command, () => {
+    const index = this.log.push(entry) - 1;
+    if (command.type === 'api')
+      cluster.calls.onWriteStatus(command, (code) => this.recordExit(index, code > 0 && code < 400 ? 0 : 1));
+    if (command.type === 'terminal' && command.close) this.closing = index;
+    cluster.origins.track(index, command, () => {
       this.onCommand?.(command);
-      cluster.execute(executed(), onResult);
+      cluster.execute(executed(), (result) => {
+        this.recordExit(index, (this.closing ?? index) === index ? result.exitCode & 0xff : HUNG_UP);
+        onResult?.(result);
+      });
     });
+    this.closing = undefined;
     this.onCommandDone?.();
     return entry;
+  }
+
+  private recordExit(index: number, exitCode: number): void {
+    this.log[index] = { ...this.log[index]!, exitCode };
+    this.onExit?.(index, exitCode);
   }
 
   /** Sends an external request to kube-apiserver. Returns the call number to pass to `hangUp`. */
@@ -154,6 +175,7 @@ export class RunningSession {
    */
   *replay(commands: readonly LoggedCommand[], toUs: number): Generator<number, void, void> {
     const { arrivesAt, cluster } = this;
+    const firstIndex = this.log.length;
     while (!cluster.engine.require(modulesForTopology(cluster.topology))) yield 0;
     yield* this.followCopies(commands);
     let rest = commands.filter((entry) => entry.atUs <= toUs);
@@ -169,6 +191,17 @@ export class RunningSession {
       if (this.divergence) this.astrayUs = arrivesAt.atUs;
     }
     yield* this.carryOut(rest, toUs, toUs);
+    this.compareExits(commands, firstIndex);
+  }
+
+  /** A log can be cut off before a command's end, so one that is still running counts only if the state differs too. */
+  private compareExits(saved: readonly LoggedCommand[], firstIndex: number): void {
+    const { divergence } = this;
+    const found = firstChangedExit(saved, this.log.slice(firstIndex), { isComplete: divergence !== undefined });
+    if (!found || divergence?.changedExit) return;
+    const changedExit = { ...found, index: firstIndex + found.index };
+    this.divergence = { differences: [], hasSummary: false, ...divergence, changedExit };
+    this.astrayUs ??= found.atUs;
   }
 
   private *followCopies(log: readonly LoggedCommand[]): Generator<number, void, void> {

@@ -69,6 +69,9 @@ export const notices = {
   astray:
     'At {{time}}, this session differs from the one that was saved{{maker}}, because the simulation has changed. {{details}}',
   difference: {
+    exit: 'The first command that ended differently is “{{line}}” at {{time}}. Its exit code was {{saved}} and is now {{replayed}}.',
+    running:
+      "The first command that ended differently is “{{line}}” at {{time}}. Its exit code was {{saved}}, but now it's still running.",
     changed: '{{name}} was {{saved}} and is now {{replayed}}.',
     missing: '{{name}} is missing.',
     new: '{{name}} is new.',

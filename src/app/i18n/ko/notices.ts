@@ -70,6 +70,8 @@ export const notices: Translation<typeof english> = {
   tryAgain: '다시 시도',
   astray: '시뮬레이션이 달라져 {{time}} 시점의 상태가 저장 당시{{maker}}와 다릅니다. {{details}}',
   difference: {
+    exit: '결과가 달라진 첫 명령은 {{time}}의 “{{line}}”입니다. 종료 코드: {{saved}} → {{replayed}}.',
+    running: '결과가 달라진 첫 명령은 {{time}}의 “{{line}}”입니다. 종료 코드: {{saved}} → 아직 실행 중.',
     changed: '{{name}}: {{saved}} → {{replayed}}.',
     missing: '{{name}}: 없어졌습니다.',
     new: '{{name}}: 새로 생겼습니다.',

@@ -83,10 +83,15 @@ export async function restoreBackup({ sessions, items }: Backup, saved: SavedSes
   return counts;
 }
 
-/** A session apart from its clock, which runs by itself. */
+/** A `JSON.stringify` replacer. A fault's `exitCode` is part of its command, and stays. */
+function skipExitCodes(this: object, key: string, value: unknown): unknown {
+  return key === 'exitCode' && 'atUs' in this ? undefined : value;
+}
+
+/** A session apart from its clock and its outcomes, which change without the user. */
 function contentOf(session: unknown): string {
   const fields = Object.entries({ ...(session as object), playheadUs: undefined, arrivesAt: undefined });
-  return JSON.stringify(Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1))));
+  return JSON.stringify(Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1))), skipExitCodes);
 }
 
 async function savedContents(saved: SavedSessions): Promise<Set<string>> {

@@ -17,6 +17,12 @@ export function withCommands(session: SessionFile, entries: readonly LoggedComma
   };
 }
 
+/** Records how the command at `index` of the log ended. */
+export const withExitCode = (session: SessionFile, index: number, exitCode: number): SessionFile => ({
+  ...session,
+  commands: session.commands.map((entry, at) => (at === index ? { ...entry, exitCode } : entry)),
+});
+
 /** Appends commands that haven't run yet, at the session's current time. */
 export function withGiven(session: SessionFile, commands: readonly SimulationCommand[]): SessionFile {
   if (commands.length === 0) return session;

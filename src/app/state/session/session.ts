@@ -16,7 +16,7 @@ import { Connection } from './connection.ts';
 import { Crashes } from './crashes.ts';
 import type { HostPort } from './host-port.ts';
 import { accepted, foundInLink, foundLast, foundSaved, originOfLink, standsAlone } from './found.ts';
-import { afterReset, notesOf, noticesOf, withCommands, withGiven } from './given.ts';
+import { afterReset, notesOf, noticesOf, withCommands, withExitCode, withGiven } from './given.ts';
 import { Autosave } from './autosave.ts';
 import type { Next, Reset, SessionListener, SessionNotice, StartOptions, PageSurroundings } from './listener.ts';
 import { Replies } from './replies.ts';
@@ -108,9 +108,8 @@ export class Session {
 
   /** Like `whole`, plus the state hash that lets a later replay check its result. */
   async signed(): Promise<SessionFile> {
-    if (this.attached || !this.hasWorld) return this.whole();
-    await this.sign().catch(() => undefined);
-    return this.file;
+    if (!this.attached && this.hasWorld) await this.sign().catch(() => undefined);
+    return this.whole();
   }
 
   private async sign(): Promise<void> {
@@ -298,13 +297,16 @@ export class Session {
       case 'reset':
         return this.reset(message);
       case 'frame':
-        return this.frame(message);
+        return this.frame(message, this.port);
       case 'logged':
         this.signing.logged();
         this.given.shift();
         this.current = withCommands(this.current, [message.entry]);
         void this.saveNow();
         return this.listener?.logged(message.entry);
+      case 'exited':
+        this.current = withExitCode(this.current, message.index, message.exitCode);
+        return this.keeper.soon();
       case 'result':
       case 'answer':
         return this.replies.take(message);
@@ -341,8 +343,8 @@ export class Session {
     void this.saveNow();
   }
 
-  private frame(frame: Frame): void {
-    const acknowledge = (): void => this.port?.post({ type: 'ack', seq: frame.seq });
+  private frame(frame: Frame, sender: HostPort | undefined): void {
+    const acknowledge = (): void => void (sender === this.port && sender?.post({ type: 'ack', seq: frame.seq }));
     if (frame.branch !== this.branchNumber) return acknowledge();
     this.plays = !frame.clock.paused;
     this.crashes.ran();

@@ -17,13 +17,13 @@ const done: SessionFile = {
   playheadUs: 40_000_000,
 };
 
-async function opened(found?: unknown) {
+async function opened(found?: unknown, nextFrame = (callback: () => void) => callback()) {
   const heard: ViewerMessage[] = [];
   const told: SessionNotice[] = [];
   const hosts: HostListener[] = [];
   const session = new Session({
     saved: memorySessions(found),
-    nextFrame: (callback) => callback(),
+    nextFrame,
     connect: (listener) => {
       hosts.push(listener);
       return { post: (message) => void heard.push(message), close: () => undefined };
@@ -112,4 +112,16 @@ test('one that a newer Kubeglass made keeps its place', async () => {
   expect(told).toMatchObject([{ about: 'saved-session-broken', refusal: { code: 'newer' } }]);
   await session.saveNow();
   expect((await session.saved.read('current')).session).toEqual(newer);
+});
+
+test("an old worker's frame isn't acknowledged to the new worker", async () => {
+  const waiting: (() => void)[] = [];
+  const { session, heard, ready, frames } = await opened(undefined, (callback) => void waiting.push(callback));
+  ready();
+  frames(3);
+  session.start(done);
+  ready();
+  frames(1);
+  for (const acknowledge of waiting) acknowledge();
+  expect(heard.filter(({ type }) => type === 'ack')).toEqual([{ type: 'ack', seq: 1 }]);
 });

@@ -1,4 +1,4 @@
-import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
+import { type LoggedCommand, type SessionFile, withoutExitCode } from '../../../protocol/index.ts';
 
 const READ_ONLY_LINE = /^\s*(?:(?:kubectl|k) +(?:get|describe|logs|top|explain|events) [^|;&\n`$]*)?\s*$/;
 
@@ -22,7 +22,8 @@ export function freshnessOf(tested: SessionFile, now: SessionFile): 'same' | 're
     commands.flatMap(({ command }) => (command.type === 'import' ? command.manifest : [])),
   ];
   if (!isEqual(identity(tested), identity(now))) return 'other';
-  if (isEqual(tested.commands, now.commands)) return 'same';
-  const changes = ({ commands }: SessionFile) => commands.filter((entry) => !onlyReads(entry));
+  const log = ({ commands }: SessionFile) => commands.map(withoutExitCode);
+  if (isEqual(log(tested), log(now))) return 'same';
+  const changes = (session: SessionFile) => log(session).filter((entry) => !onlyReads(entry));
   return isEqual(changes(tested), changes(now)) ? 'read' : 'changed';
 }

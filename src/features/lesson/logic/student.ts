@@ -1,3 +1,4 @@
+import { withoutOutcomes } from '../../../protocol/outcomes.ts';
 import { fnv1a32 } from '../../../simulation/apimachinery/hash.ts';
 import type { Lesson } from './lesson.ts';
 
@@ -18,7 +19,7 @@ export const cleanName = (name: string): string =>
 
 /** The lesson with a student's own cluster: their name is part of its seed, so generated names differ between them. */
 export function lessonFor<T extends Lesson>(lesson: T, name: string): T {
-  const { arrivesAt: _, ...session } = lesson.session;
+  const session = withoutOutcomes(lesson.session);
   const seed = `${session.seed.slice(0, 200)} for ${fnv1a32(cleanName(name)).toString(36)}`;
   return { ...lesson, session: { ...session, seed } };
 }

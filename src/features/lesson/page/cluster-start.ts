@@ -1,10 +1,11 @@
 // Whether the open cluster is the one that a lesson starts in.
 import type { Store } from '../../../app/state/index.ts';
-import type { SessionFile } from '../../../protocol/index.ts';
+import { type SessionFile, withoutExitCode } from '../../../protocol/index.ts';
 
 const START_US = 1_000_000;
 
-const startOf = ({ seed, topology, commands }: SessionFile): string => JSON.stringify([seed, topology, commands]);
+const startOf = ({ seed, topology, commands }: SessionFile): string =>
+  JSON.stringify([seed, topology, commands.map(withoutExitCode)]);
 
 /** Whether the lesson's cluster has loaded, and is within a virtual second of its start. */
 export function isClusterReady(store: Store, session: SessionFile): boolean {

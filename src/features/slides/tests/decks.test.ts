@@ -95,7 +95,10 @@ async function show(tab: Tab, index: number) {
 test('a lesson becomes slides without touching the open cluster, and its prediction is answered by the reveal step', async () => {
   const tab = await open(talk);
   const { slides, stuckAt } = await made(tab, LESSON);
-  expect([stuckAt, tab.store.session.file.commands]).toEqual([undefined, talk.commands]);
+  expect([stuckAt, tab.store.session.file.commands]).toEqual([
+    undefined,
+    talk.commands.map((entry) => ({ ...entry, exitCode: 0 })),
+  ]);
   expect(slides).toMatchObject([
     { text: 'Run this:\n\n```sh run\nkubectl create namespace team\n```', notes: 'Ask who uses **namespaces**.' },
     { predict: 'guess', right: 1 },

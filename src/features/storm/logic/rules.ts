@@ -6,6 +6,7 @@ import {
   stormDayOf,
   voidsResult,
   type VoidingAction,
+  withoutExitCode,
 } from '../../../protocol/index.ts';
 import { isDay, SHOP_IMAGE, stormOf } from './draw.ts';
 
@@ -37,7 +38,8 @@ export function foulOf(session: SessionFile, images: readonly (readonly string[]
   const day = stormDayOf(session);
   if (day === undefined || isForged(session)) return 'forged';
   const given = givenBefore(session);
-  if (canonical(session.commands.slice(0, given)) !== canonical(stormOf(day).commands)) return 'forged';
+  if (canonical(session.commands.slice(0, given).map(withoutExitCode)) !== canonical(stormOf(day).commands))
+    return 'forged';
   const own = session.commands.slice(given);
   const did = (action: VoidingAction): boolean =>
     own.some(({ atUs, command }) => actionOf(command) === action && voidsResult(session.topology.storm!, action, atUs));

@@ -32,10 +32,13 @@ const open = (...flags: string[]): DataDirectory =>
 async function serve(...flags: string[]) {
   const data = open(...flags);
   const onFailure = vi.fn<(error: Error) => void>();
+  const onHost = vi.fn(data.surroundings.onHost);
   const server = await startServer(data.options, {
     onCrash: (error) => expect.fail(String(error)),
     ...data.surroundings,
+    onHost,
   });
+  const [{ run }] = onHost.mock.calls[0]!;
   data.record(server, onFailure);
   const create = (name: string): Promise<Response> =>
     fetch(`${server.url}/api/v1/namespaces`, {
@@ -43,7 +46,7 @@ async function serve(...flags: string[]) {
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ metadata: { name } }),
     });
-  return { ...data.surroundings, onFailure, create, stop: () => server.close().then(() => data.close()) };
+  return { ...data.surroundings, run, onFailure, create, stop: () => server.close().then(() => data.close()) };
 }
 
 test('a write gets no response unless its sync succeeds, and a full disk is reported', async () => {
@@ -118,4 +121,22 @@ test('a changed list is stored without its unchanged items, and a newer format i
   expect(record).toMatchObject({ parts: [[1, 2], { item: { name: 'new' } }, [0, 1], { item: [1, 2] }] });
   expect(restore([valueRecord('students', undefined, before), record]).values.get('students')).toEqual(after);
   expect(() => restore([{ type: 'format', version: 2 }])).toThrow('newer version of Kubeglass');
+});
+
+test('exit codes survive restarts, also that of a command that ended after it was written', async () => {
+  const { run, create, stop } = await serve('--nodes', '1');
+  run.execute({ type: 'terminal', terminal: 'page', input: 'sleep 60; false\n' });
+  await create('twice');
+  await create('twice');
+  run.cluster.runUntil(run.cluster.nowUs + 61_000_000);
+  await stop();
+  const savedCodes = () => {
+    const data = open();
+    data.close();
+    return data.options.session.commands.map(({ exitCode }) => exitCode);
+  };
+  expect(readFileSync(journal, 'utf8')).toContain('"exits":[[0,1]]');
+  expect(savedCodes()).toEqual([1, 0, 1]);
+  await (await serve()).stop();
+  expect(savedCodes()).toEqual([1, 0, 1]);
 });

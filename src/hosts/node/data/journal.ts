@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { HangPolicy, isChange } from '../../../protocol/hang.ts';
+import { withoutExitCode } from '../../../protocol/outcomes.ts';
 import type { ApiSink } from '../../../simulation/cluster/api.ts';
 import type { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import type { Speed } from '../options.ts';
@@ -26,6 +27,8 @@ export class Journal {
   /** The run in the file, and how many of its commands are there. */
   private run: RunningSession;
   private commands: number;
+  /** The exit codes that those commands have gotten since, by index. */
+  private readonly exits = new Map<number, number>();
   private clock: SavedClock | undefined;
   private clockWrittenAtMs = 0;
   private needsSync = false;
@@ -48,6 +51,7 @@ export class Journal {
     this.onFailure = onFailure;
     this.run = source.run;
     this.commands = source.run.log.length;
+    this.followExits();
   }
 
   /** Calls `respond` once everything so far is saved. Calls keep their order, and those of one turn share a sync. */
@@ -134,7 +138,19 @@ export class Journal {
     [this.run, this.commands] = [run, run.log.length];
     const added = run.log.slice(count);
     this.needsSync ||= run !== before || added.some(({ command }) => isChange(command));
-    return run === before ? added.map(commandRecord) : [sessionRecord(before.log.slice(0, count), run.session())];
+    if (run === before) return added.map(commandRecord);
+    const written = before.log
+      .slice(0, count)
+      .map((one, index) => (this.exits.has(index) ? withoutExitCode(one) : one));
+    this.followExits();
+    return [sessionRecord(written, run.session())];
+  }
+
+  private followExits(): void {
+    this.exits.clear();
+    this.run.onExit = (index, exitCode) => {
+      if (index < this.commands) this.exits.set(index, exitCode);
+    };
   }
 
   private clockRecords(): readonly JournalRecord[] {
@@ -142,10 +158,12 @@ export class Journal {
     const before = this.clock;
     this.clock = { atUs: run.cluster.nowUs, speed, paused };
     const isSet = speed !== before?.speed || paused !== before.paused;
-    if (!isSet && this.clock.atUs === before.atUs) return [];
+    const exits = [...this.exits];
+    if (!isSet && this.clock.atUs === before.atUs && exits.length === 0) return [];
+    this.exits.clear();
     this.needsSync ||= isSet;
     this.clockWrittenAtMs = performance.now();
-    return [{ type: 'clock', ...this.clock }];
+    return [{ type: 'clock', ...this.clock, ...(exits.length > 0 && { exits }) }];
   }
 
   private write(work: () => void): void {

@@ -14,12 +14,15 @@ export interface SavedClock {
 /** A run of items from the list's previous value, or one new item. */
 type ListPart = readonly [start: number, count: number] | { readonly item: unknown };
 
+type Exit = readonly [index: number, exitCode: number];
+
 export type JournalRecord =
   | { readonly type: 'format'; readonly version: number }
   /** Replaces the session. Its log is the first `keep` commands of the previous one, followed by its own. */
   | { readonly type: 'session'; readonly keep: number; readonly session: SessionFile }
   | ({ readonly type: 'command' } & LoggedCommand)
-  | ({ readonly type: 'clock' } & SavedClock)
+  /** `exits` are for commands that ended after they were written. Earlier releases would refuse a new type of record. */
+  | ({ readonly type: 'clock'; readonly exits?: readonly Exit[] } & SavedClock)
   | { readonly type: 'value'; readonly key: string; readonly value: unknown }
   | { readonly type: 'list'; readonly key: string; readonly parts: readonly ListPart[] };
 
@@ -43,9 +46,15 @@ export function restore(records: readonly JournalRecord[]): Saved {
       ({ session } = record);
       ({ playheadUs } = session);
       commands = commands.slice(0, record.keep).concat(session.commands);
-    } else if (record.type === 'command') commands.push({ atUs: (playheadUs = record.atUs), command: record.command });
-    else if (record.type === 'clock') playheadUs = (clock = record).atUs;
-    else if (record.type === 'value') values.set(record.key, record.value);
+    } else if (record.type === 'command') {
+      const { type: _, ...entry } = record;
+      commands.push(entry);
+      playheadUs = entry.atUs;
+    } else if (record.type === 'clock') {
+      const { exits = [], ...rest } = record;
+      for (const [index, exitCode] of exits) commands[index] &&= { ...commands[index], exitCode };
+      playheadUs = (clock = rest).atUs;
+    } else if (record.type === 'value') values.set(record.key, record.value);
     else if (record.type === 'list') values.set(record.key, listFrom(values.get(record.key), record.parts));
     else if (record.version !== FORMAT_VERSION)
       throw new Error('was written by a newer version of Kubeglass. Update Kubeglass, or choose another directory');
@@ -70,7 +79,8 @@ export const commandRecord = (entry: LoggedCommand): JournalRecord => ({ type: '
 export function sessionRecord(before: readonly LoggedCommand[], session: SessionFile): JournalRecord {
   const { commands } = session;
   const differsAt = commands.findIndex(
-    ({ atUs, command }, index) => before[index]?.command !== command || before[index].atUs !== atUs,
+    ({ atUs, command, exitCode }, index) =>
+      before[index]?.command !== command || before[index].atUs !== atUs || before[index].exitCode !== exitCode,
   );
   const keep = differsAt < 0 ? commands.length : differsAt;
   return { type: 'session', keep, session: { ...session, commands: commands.slice(keep) } };

@@ -84,7 +84,9 @@ export class Viewer implements ConnectedPage {
   private tellReset(keepsPast: boolean): void {
     const { serverHost } = this;
     const readOnly = this.readOnly && !this.seat?.mayRunCommands;
-    const { astrayUs, divergence } = serverHost.run;
+    const { astrayUs, divergence: full } = serverHost.run;
+    // A command's text can contain a Secret, or another student's work.
+    const divergence = full && this.readOnly ? { ...full, changedExit: undefined } : full;
     const { topology, nowUs } = serverHost.run.cluster;
     this.wire.send({
       type: 'reset',

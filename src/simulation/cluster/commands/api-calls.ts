@@ -37,6 +37,7 @@ const TIMEOUT_US = 60_000_000;
  */
 export class ApiCalls {
   private readonly sinks = new Map<number, ApiSink>();
+  private readonly statusListeners = new Map<number, (code: number) => void>();
   private readonly open = new Map<number, Stream | undefined>();
   private readonly clients = new Map<string, Client>();
   private readonly callers: Callers;
@@ -48,6 +49,11 @@ export class ApiCalls {
   /** Registers the sink for a call. Call this before `place`. */
   listen(call: number, sink: ApiSink): void {
     this.sinks.set(call, sink);
+  }
+
+  /** If the request is a write, the listener gets its status code before the sink does. Call this before `place`. */
+  onWriteStatus({ call, request }: ApiCommand, listener: (code: number) => void): void {
+    if (isWrite(request)) this.statusListeners.set(call, listener);
   }
 
   /** Whether the call's client is still waiting for a response or for events. */
@@ -100,6 +106,8 @@ export class ApiCalls {
     const reply = yield* this.clientOf(request).send<unknown>(request, { timeoutUs: TIMEOUT_US });
     const stream = (reply.body as Partial<WatchAnswer> | undefined)?.stream;
     if (stream === undefined) this.open.delete(call);
+    this.statusListeners.get(call)?.(reply.code);
+    this.statusListeners.delete(call);
     sink.onAnswer(reply);
     if (stream !== undefined) this.follow(call, stream, sink);
   }

@@ -116,7 +116,7 @@ const MAX_IDLE_US = 600_000_000;
 export function sessionAfter({ session }: TaskStart, work: TaskWork | undefined): SessionFile {
   if (!work) return session;
   const shifted = (us: number): number => session.playheadUs + Math.max(0, us - work.startUs);
-  const commands = work.commands.map(({ atUs, command }) => ({ atUs: shifted(atUs), command }));
+  const commands = work.commands.map((entry) => ({ ...entry, atUs: shifted(entry.atUs) }));
   const lastUs = commands.at(-1)?.atUs ?? session.playheadUs;
   const playheadUs = Math.min(Math.max(shifted(work.endUs), lastUs), lastUs + MAX_IDLE_US);
   return { ...session, commands: [...session.commands, ...commands], playheadUs };

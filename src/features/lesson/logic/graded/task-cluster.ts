@@ -1,4 +1,4 @@
-import type { CommandResult } from '../../../../protocol/index.ts';
+import { type CommandResult, withoutOutcomes } from '../../../../protocol/index.ts';
 import { type Call, SECOND_US } from '../../../../session/headless-cluster.ts';
 import { SETUP_TERMINAL } from '../actions.ts';
 import { evaluate, type Timers } from '../conditions/evaluate.ts';
@@ -52,7 +52,7 @@ export class TaskCluster {
   constructor(lesson: Lesson, at: number) {
     const step = (this.step = lesson.steps[at]!);
     const { seed, revision } = lesson.session;
-    const { arrivesAt: _, ...session } = step.session ?? lesson.session;
+    const session = withoutOutcomes(step.session ?? lesson.session);
     this.cluster = new LessonCluster({ ...session, seed, revision });
     this.values = variablesOf(step, seed);
     this.fromUs = this.cluster.nowUs;
