@@ -12,7 +12,7 @@ import {
   tasksOf,
 } from '../../lesson/logic/index.ts';
 import { reportTexts } from './report-texts.ts';
-import type { Row } from './result.ts';
+import { confirmedScores, type Row } from './result.ts';
 
 function labelOf({ steps }: LessonText, { at, step }: GradedTask, { field, index }: Criterion): string {
   const { tests, labels } = steps[at]!;
@@ -29,7 +29,7 @@ export function feedbackOf(
   { grade }: Row,
   language: LessonLanguage,
 ): string[] {
-  const { scores, attempted } = grade ?? {};
+  const [scores, attempted] = [confirmedScores(grade), grade?.attempted];
   if (!scores || !attempted) return [];
   const texts = reportTexts[language].feedback;
   const text = lesson.translation?.language === language ? lesson.translation : lesson.text;

@@ -1,3 +1,4 @@
+import { type ChangedExit, firstChangedExit } from '../../../protocol/differences.ts';
 import { thisEngine } from '../../../protocol/engine.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import {
@@ -14,7 +15,7 @@ import {
   type Values,
 } from '../../lesson/logic/index.ts';
 import { TaskCluster } from '../../lesson/logic/headless.ts';
-import type { HandIn } from './hand-in.ts';
+import { type HandIn, isFromOtherVersion } from './hand-in.ts';
 import { firstViolation } from './means.ts';
 import type { Grade, Note, Score } from './result.ts';
 
@@ -40,6 +41,8 @@ function violationIn(lesson: Lesson, { step }: GradedTask, { cluster, start }: T
 interface TaskResult {
   readonly score: TaskScore;
   readonly means?: string;
+  /** The first command that ended differently, if that may be why the task lost points. */
+  readonly changedExit?: ChangedExit | undefined;
   /** Absent if the student skipped the task. */
   readonly values?: Values;
 }
@@ -57,8 +60,11 @@ function gradeTask(lesson: Lesson, task: GradedTask, handIn: HandIn): TaskResult
   cluster.replay(work!);
   const means = violationIn(lesson, task, cluster);
   const score = cluster.score();
-  const { values } = cluster.start;
-  return means === undefined ? { score, values } : { score: { ...score, points: 0 }, means, values };
+  const { values, session } = cluster.start;
+  if (means !== undefined) return { score: { ...score, points: 0 }, means, values };
+  if (score.points === task.step.points) return { score, values };
+  const replayed = cluster.cluster.session.commands.slice(session.commands.length);
+  return { score, values, changedExit: firstChangedExit(work!.commands, replayed, { isComplete: true }) };
 }
 
 /** A task's clock runs in real time, and only while the task is shown. */
@@ -82,7 +88,9 @@ export function gradeTasks(lesson: Lesson, handIn: HandIn): Grade {
     total: some.length,
   });
   const work = results.flatMap(({ step }) => entryOf(handIn.tasks ?? {}, step.id) ?? []);
+  const reason: Note['reason'] = isFromOtherVersion(handIn) ? 'taskUnconfirmed' : 'taskDiffers';
   const notes: (Note | false)[] = [
+    ...results.map(({ changedExit }, step) => changedExit !== undefined && { reason, step, changedExit }),
     ...results.map(
       ({ means }, step) => means !== undefined && { reason: 'taskNotAllowed' as const, step, detail: means },
     ),

@@ -1,10 +1,11 @@
 import { isTask, type Lesson, SETUP_TERMINAL, type Step } from '../../lesson/logic/index.ts';
 import { gradeTasks } from './grade-tasks.ts';
-import { type HandIn, lessonOf } from './hand-in.ts';
+import { type HandIn, isFromOtherVersion, lessonOf } from './hand-in.ts';
 import { firstViolation, ownCommands, passedSteps, type Violation } from './means.ts';
 import type { Grade, HandInProblem, Note, Row, Score } from './result.ts';
+import { firstChangedExit } from '../../../protocol/differences.ts';
 import { thisEngine } from '../../../protocol/engine.ts';
-import { CURRENT_REVISION, type LoggedCommand } from '../../../protocol/index.ts';
+import type { LoggedCommand } from '../../../protocol/index.ts';
 import { Replay } from './replay.ts';
 
 /**
@@ -44,12 +45,13 @@ function confirmed(lesson: Lesson, handIn: HandIn): Replayed {
   const exact = replayed(lesson, handIn, false);
   const patient = exact.notes.some(isMismatch) ? replayed(lesson, handIn, true) : exact;
   const best = patient.steps.passed > exact.steps.passed ? patient : exact;
-  if (handIn.simulationRevision === CURRENT_REVISION && handIn.engine === thisEngine.version) return best;
+  if (!isFromOtherVersion(handIn)) return best;
   // With another simulation, honest work can start in a different cluster and end differently.
-  const differs = best.notes.some(isMismatch);
+  const mismatch = best.notes.find(isMismatch);
   const isDisallowed = best.notes.some(({ reason }) => reason === 'notAllowed');
-  if (!differs || isDisallowed) return { ...best, notes: best.notes.filter(({ reason }) => reason !== 'otherCluster') };
-  return { ...best, notes: [{ reason: 'unconfirmed', step: best.steps.passed }] };
+  if (!mismatch || isDisallowed)
+    return { ...best, notes: best.notes.filter(({ reason }) => reason !== 'otherCluster') };
+  return { ...best, notes: [{ reason: 'unconfirmed', step: best.steps.passed, changedExit: mismatch.changedExit }] };
 }
 
 function replayed(lesson: Lesson, handIn: HandIn, isPatient: boolean): Replayed {
@@ -71,11 +73,15 @@ function replayed(lesson: Lesson, handIn: HandIn, isPatient: boolean): Replayed 
           means: 'setup',
         };
   const passed = Math.min(passedSteps(lesson, visits, violation), passedSteps(lesson, visits, forgery));
+  const changedExit = firstChangedExit(
+    handIn.commands,
+    replay.cluster.session.commands.slice(lesson.session.commands.length),
+  );
   const notes: (Note | false | undefined)[] = [
     violation && { reason: 'notAllowed', step: violation.step, detail: violation.means },
     forgery &&
       !replay.notes.some(({ reason }) => reason === 'setupChanged') && { reason: 'setupChanged', step: forgery.step },
-    ...replay.notes,
+    ...replay.notes.map((note) => (changedExit && isMismatch(note) ? { ...note, changedExit } : note)),
     visits.length > 0 && visits[0]!.fingerprint !== handIn.fingerprint && { reason: 'otherCluster' },
     handIn.engine !== thisEngine.version && { reason: 'otherVersion', detail: handIn.engine },
   ];

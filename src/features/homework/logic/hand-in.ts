@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { thisEngine } from '../../../protocol/engine.ts';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import { packText, unpackText } from '../../../protocol/packed-text.ts';
-import { LAST_UNRECORDED_REVISION } from '../../../protocol/revision.ts';
+import { CURRENT_REVISION, LAST_UNRECORDED_REVISION } from '../../../protocol/revision.ts';
 import { instant, list, meets, take, text, whole, type Taken } from '../../../protocol/schema.ts';
 import { commandLog, revision as simulationRevision } from '../../../protocol/slide-file.ts';
 import { cleanName, type Lesson, lessonFor, MAX_NAME_LENGTH, type Visit } from '../../lesson/logic/index.ts';
@@ -80,6 +80,10 @@ export const revisionFor = (
   { revision }: SessionFile,
   { simulationRevision = 0 }: Pick<Work, 'simulationRevision'>,
 ): number => Math.min(revision, Math.max(simulationRevision, LAST_UNRECORDED_REVISION));
+
+/** Whether the work was done in another simulation than this one, so that honest work may replay differently. */
+export const isFromOtherVersion = (value: HandIn): boolean =>
+  value.simulationRevision !== CURRENT_REVISION || value.engine !== thisEngine.version;
 
 /** The original lesson with the cluster that a hand-in was made in. */
 export function lessonOf(original: Lesson, value: HandIn): Lesson {

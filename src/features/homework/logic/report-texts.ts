@@ -1,3 +1,4 @@
+import type { ChangedExit } from '../../../protocol/differences.ts';
 import type { LessonLanguage } from '../../lesson/logic/index.ts';
 import type { HandInProblem, Note } from './result.ts';
 
@@ -16,6 +17,7 @@ interface ReportTexts {
   };
   readonly problems: Readonly<Record<HandInProblem['reason'], (detail: string) => string>>;
   readonly notes: Readonly<Record<Note['reason'], (step: number, detail: string) => string>>;
+  readonly changedExit: (exit: ChangedExit) => string;
   readonly identical: (names: string) => string;
   readonly sameName: string;
   readonly sameId: string;
@@ -67,6 +69,9 @@ const en: ReportTexts = {
       means === 'setup'
         ? `Task ${task} earns no points, because the hand-in was edited to run commands outside the student's terminal.`
         : `Task ${task} earns no points, because the student used "${means}", which the lesson doesn't allow.`,
+    taskUnconfirmed: (task) =>
+      `Not graded: this hand-in is from another version of the simulation, and task ${task} replays differently and loses points. The work may be correct. Review the commands, or grade it with the student's version of Kubeglass.`,
+    taskDiffers: (task) => `Task ${task} replays differently. The hand-in may have been edited.`,
     late: () => 'The work took longer than the time limit. No points were deducted.',
     notReproduced: (step) => `The replay doesn't confirm step ${step}.`,
     setupChanged: (step) => `The setup commands at step ${step} aren't those of the original lesson.`,
@@ -76,6 +81,8 @@ const en: ReportTexts = {
     otherVersion: (_, version) => `Made with Kubeglass ${version}, so the replay may differ.`,
     unseenFailure: (step) => `A condition of step ${step} failed between two of the page's checks.`,
   },
+  changedExit: ({ line, saved, replayed }) =>
+    `The first command that ended differently is “${line}”. Its exit code was ${saved}${replayed === undefined ? ", but now it doesn't end" : ` and is now ${replayed}`}.`,
   identical: (names) => `Same commands as ${names}.`,
   sameName: 'Another hand-in has the same name.',
   sameId: 'Another hand-in has the same student ID, so gradebook files leave out both.',
@@ -126,6 +133,9 @@ const ko: ReportTexts = {
       means === 'setup'
         ? `학생의 터미널 밖에서 명령을 실행하도록 제출물이 수정되어 ${task}번 문제는 0점입니다.`
         : `레슨이 허용하지 않는 방법("${means}")을 사용하여 ${task}번 문제는 0점입니다.`,
+    taskUnconfirmed: (task) =>
+      `채점하지 않았습니다. 다른 버전의 시뮬레이션에서 만든 제출물이며, ${task}번 문제는 재실행 결과가 기록과 다르고 감점이 있습니다. 올바른 풀이일 수 있으니 명령을 직접 검토하거나 학생이 사용한 버전의 Kubeglass로 채점하세요.`,
+    taskDiffers: (task) => `${task}번 문제의 재실행 결과가 기록과 다릅니다. 제출물이 수정되었을 수 있습니다.`,
     late: () => '제한 시간을 넘긴 작업입니다. 감점하지는 않았습니다.',
     notReproduced: (step) => `재실행에서 ${step}단계가 확인되지 않습니다.`,
     setupChanged: (step) => `${step}단계의 준비 명령이 원본 레슨과 다릅니다.`,
@@ -135,6 +145,8 @@ const ko: ReportTexts = {
     otherVersion: (_, version) => `Kubeglass ${version} 버전에서 만든 제출물이므로 재실행 결과가 다를 수 있습니다.`,
     unseenFailure: (step) => `페이지가 확인하지 않은 사이에 ${step}단계의 조건이 깨진 적이 있습니다.`,
   },
+  changedExit: ({ line, saved, replayed }) =>
+    `결과가 달라진 첫 명령은 “${line}”입니다. 종료 코드: ${saved} → ${replayed ?? '끝나지 않음'}.`,
   identical: (names) => `명령 기록이 같은 학생: ${names}.`,
   sameName: '이름이 같은 제출물이 더 있습니다.',
   sameId: '학번이 같은 제출물이 더 있어 성적부 파일에서는 모두 제외됩니다.',

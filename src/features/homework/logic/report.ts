@@ -2,7 +2,13 @@ import { cleanName, entryOf, type Lesson, type LessonLanguage, tasksOf, totalOf 
 import { findCopies } from './copies.ts';
 import { feedbackOf } from './feedback.ts';
 import { reportTexts } from './report-texts.ts';
-import { isUnconfirmed, type Row } from './result.ts';
+import { confirmedScores, isUnconfirmed, type Note, type Row } from './result.ts';
+
+export function noteText({ reason, step = 0, detail = '', changedExit }: Note, language: LessonLanguage): string {
+  const texts = reportTexts[language];
+  const text = texts.notes[reason](step + 1, detail);
+  return changedExit ? `${text} ${texts.changedExit(changedExit)}` : text;
+}
 
 /** For each row, the sentences that tell the teacher why it wasn't graded or what to look at. Steps count from 1. */
 export function remarksOf(original: Lesson, rows: readonly Row[], language: LessonLanguage): string[][] {
@@ -12,7 +18,7 @@ export function remarksOf(original: Lesson, rows: readonly Row[], language: Less
     const others = [...new Set(copies[index]!.map((other) => rows[other]!.name))];
     return [
       ...(problem ? [texts.problems[problem.reason](problem.detail ?? '')] : []),
-      ...(grade?.notes ?? []).map(({ reason, step = 0, detail = '' }) => texts.notes[reason](step + 1, detail)),
+      ...(grade?.notes ?? []).map((note) => noteText(note, language)),
       ...(others.length > 0 ? [texts.identical(others.join(', '))] : []),
       ...(name !== '' && rows.some((row, other) => other !== index && row.name === name) ? [texts.sameName] : []),
       ...(studentId && grade && rows.some((row, other) => other !== index && row.grade && row.studentId === studentId)
@@ -41,8 +47,10 @@ function cellOf(value: Cell): string {
 export const csvText = (lines: readonly (readonly Cell[])[]): string =>
   lines.map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('');
 
-export const totalIn = (lesson: Lesson, { grade }: Pick<Row, 'grade'>) =>
-  grade?.scores && totalOf(lesson, (id) => entryOf(grade.scores!, id)?.points);
+export function totalIn(lesson: Lesson, { grade }: Pick<Row, 'grade'>) {
+  const scores = confirmedScores(grade);
+  return scores && totalOf(lesson, (id) => entryOf(scores, id)?.points);
+}
 
 /** A valid ID has no quotes. Excel would turn `007` into 7, and `1-2` into a date. */
 function pointCells(lesson: Lesson, row: Row, language: LessonLanguage): Cell[] {
@@ -51,7 +59,7 @@ function pointCells(lesson: Lesson, row: Row, language: LessonLanguage): Cell[] 
   return [
     /\d/.test(studentId) ? { digits: studentId } : studentId,
     ...[total?.points, total?.possible, total?.percent],
-    ...tasksOf(lesson).map(({ step }) => entryOf(grade?.scores ?? {}, step.id)?.points),
+    ...tasksOf(lesson).map(({ step }) => entryOf(confirmedScores(grade) ?? {}, step.id)?.points),
     feedbackOf(lesson, row, language).join(' '),
   ];
 }

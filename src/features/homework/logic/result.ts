@@ -1,3 +1,4 @@
+import type { ChangedExit } from '../../../protocol/differences.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import type { TaskScore, Values } from '../../lesson/logic/index.ts';
 
@@ -39,8 +40,10 @@ export interface Note {
    *   may be right. The hand-in has no score.
    *
    * In a graded lesson, `taskNotAllowed` is like `notAllowed`, but costs only the points of the task at `step`.
+   * `taskUnconfirmed` is like `unconfirmed`: that task lost points, and one of its commands ended differently.
    *
    * These don't change the count:
+   * - `taskDiffers`: like `taskUnconfirmed`, but the hand-in is from this version.
    * - `late`: the work took longer than a graded lesson's time limit.
    * - `otherCluster`: the student's cluster didn't start as the original's does under their name.
    * - `otherVersion`: `detail` is the student's version of Kubeglass.
@@ -55,9 +58,13 @@ export interface Note {
     | 'otherVersion'
     | 'unseenFailure'
     | 'taskNotAllowed'
+    | 'taskUnconfirmed'
+    | 'taskDiffers'
     | 'late';
   /** The index of the step, or in a graded lesson of the task. */
   readonly step?: number | undefined;
+  /** The first command that ended differently, in the hand-in or in the task. */
+  readonly changedExit?: ChangedExit | undefined;
   readonly detail?: string | undefined;
 }
 
@@ -88,7 +95,12 @@ export interface Grade {
 }
 
 /** Whether the replay could neither confirm nor refute a hand-in. Its counts must not be shown as a score. */
-export const isUnconfirmed = ({ notes }: Grade): boolean => notes.some(({ reason }) => reason === 'unconfirmed');
+export const isUnconfirmed = ({ notes }: Grade): boolean =>
+  notes.some(({ reason }) => reason === 'unconfirmed' || reason === 'taskUnconfirmed');
+
+/** The tasks' scores, if they may be shown as a result. */
+export const confirmedScores = (grade: Grade | undefined): Grade['scores'] =>
+  grade && !isUnconfirmed(grade) ? grade.scores : undefined;
 
 /** One row of the teacher's table. It has either a grade or a problem. */
 export interface Row {

@@ -2,6 +2,7 @@ import { useState, type FormEvent } from 'react';
 import { useStore } from 'zustand';
 import { exportFile } from '../../../app/export/exports.ts';
 import { csvOf } from '../logic/report.ts';
+import { isUnconfirmed } from '../logic/result.ts';
 import { gradebookCsv, gradebooks } from '../logic/gradebook.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
@@ -65,7 +66,7 @@ function Toolbar({ entries, onClear }: { readonly entries: readonly Entry[]; rea
   const isCanceled = useStore(grader.state, (state) => state.isCanceled);
   const total = entries.length;
   const done = entries.filter((entry) => !isWaiting(entry)).length;
-  const graded = entries.filter(({ grade }) => grade).length;
+  const graded = entries.filter(({ grade }) => grade && !isUnconfirmed(grade)).length;
   const phase = !lesson ? 'noLesson' : done === total ? 'done' : isCanceled ? 'canceled' : 'running';
   const [format, setFormat] = useState('');
   const download = (): void => {

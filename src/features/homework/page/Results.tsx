@@ -107,11 +107,15 @@ function Value({ column, grade, lesson }: ValueProps) {
   if (column === 'steps' || column === 'answers')
     return isUnconfirmed(grade) ? t('table.unconfirmed') : scoreOf(grade[column]);
   const total = totalIn(lesson, { grade });
-  if (column === 'points') return total && scoreOf({ passed: total.points, total: total.possible });
+  if (column === 'points')
+    return total ? scoreOf({ passed: total.points, total: total.possible }) : t('table.unconfirmed');
   if (column === 'byTask')
-    return tasksOf(lesson)
-      .map(({ step }) => grade.scores?.[step.id]?.points)
-      .join(' · ');
+    return (
+      total &&
+      tasksOf(lesson)
+        .map(({ step }) => grade.scores?.[step.id]?.points)
+        .join(' · ')
+    );
   if (column === 'time') return formatSpan(grade.seconds * 1_000_000);
   return (
     <>

@@ -2,7 +2,7 @@ import { translate } from '../../../app/i18n/index.ts';
 import { tasksOf } from '../../lesson/logic/index.ts';
 import { openReview } from '../../lesson/page/graded/index.ts';
 import { lessonOf, replayOf } from '../logic/hand-in.ts';
-import { reportTexts } from '../logic/report-texts.ts';
+import { noteText } from '../logic/report.ts';
 import { openTeacherDialog } from './open.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { LoadedLesson } from '../../lesson/page/index.ts';
@@ -28,9 +28,9 @@ export let lastReplayedId: Entry['id'] | undefined;
 
 function reviewTasks(original: LoadedLesson, { name, studentId = '', handIn, grade }: Entry): void {
   const tasks = tasksOf(original);
-  const { taskNotAllowed } = reportTexts[store().settings.getState().language].notes;
-  const remarks = grade!.notes.flatMap(({ reason, step = 0, detail = '' }) =>
-    reason === 'taskNotAllowed' ? [[tasks[step]!.step.id, taskNotAllowed(step + 1, detail)] as const] : [],
+  const { language } = store().settings.getState();
+  const remarks = grade!.notes.flatMap((note) =>
+    note.step === undefined ? [] : [[tasks[note.step]!.step.id, noteText(note, language)] as const],
   );
   const reviewed = {
     lesson: { ...original, ...lessonOf(original, handIn!) },

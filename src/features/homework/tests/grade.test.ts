@@ -141,6 +141,13 @@ describe('after an update', () => {
     expect(outcome({ ...other, simulationRevision: CURRENT_REVISION })).toEqual([2, 'notReproduced']);
   });
 
+  test('the note names the first command that ended differently', () => {
+    const other = JSON.parse(JSON.stringify(honest).replace('--replicas=3', '--removed-flag')) as HandIn;
+    expect(csvOf(lesson, [graded(lesson, { ...other, engine: '0.4.9' })], 'en')).toMatch(
+      /Not graded: .*“kubectl scale deploy web --removed-flag”\. Its exit code was 0 and is now 1\./,
+    );
+  });
+
   test("work replays under its own rules, but a student can't ask for those from before homework", () => {
     const later = { ...lesson, session: { ...lesson.session, revision: 9 } };
     const revisions = [1, 5, 12].map(

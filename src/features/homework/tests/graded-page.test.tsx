@@ -71,4 +71,9 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
   await shows(/Cy.*0 of 6 points.*kubectl set env/s, await region('Task review'));
   screen.getByText('Back to the table').click();
   await shows('Graded 3 of 3');
+
+  const older = { ...(JSON.parse(honest.replace('set env', 'set removed')) as HandIn), engine: '0.4.9' };
+  await drop({ 'older.json': JSON.stringify(older) });
+  await shows('Graded 3 of 4');
+  expect(rowOf('older.json')).toMatch(/\|Unconfirmed\|\|.*Not graded: .*kubectl set removed.*was 0 and is now 1/);
 });

@@ -11,7 +11,7 @@ import { feedbackOf } from '../logic/feedback.ts';
 import { gradeHandIn } from '../logic/grade.ts';
 import { gradebookCsv } from '../logic/gradebook.ts';
 import { handInOf, readHandIns, type HandIn } from '../logic/hand-in.ts';
-import { csvOf, remarksOf } from '../logic/report.ts';
+import { csvOf, remarksOf, totalIn } from '../logic/report.ts';
 import type { Row } from '../logic/result.ts';
 
 const source = readFileSync(new URL('../../lesson/tests/graded-example.md', import.meta.url), 'utf8').replace(
@@ -59,7 +59,7 @@ function handIn(name: string, studentId: string, actions: readonly Action[], ter
   const { commands, playheadUs: endUs } = task.cluster.session;
   const work = { name, commands: [], nowUs: 0, visits: [], answers: { who: 1 }, hints: {}, seconds: 60 };
   const tasks = { repair: { startUs, endUs, commands: commands.slice(setup.length) } };
-  return { ...handInOf(lesson, work), studentId, tasks };
+  return { ...handInOf(lesson, { ...work, simulationRevision: lesson.session.revision }), studentId, tasks };
 }
 
 const rowOf = (value: HandIn): Row => ({ ...value, source: 'file', ...gradeHandIn(original, value) });
@@ -133,4 +133,36 @@ test('feedback tells failed tests, wrong answers and skipped tasks apart, in bot
   expect(feedbackOf(original, row, 'ko')[0]).toMatch(
     /^2번 문제 실패: “교체 금지”\(필수 조건\), “[\da-f-]{36} 응답”\.$/,
   );
+});
+
+/** The hand-in as a simulation would have written it in which every command ended with this code. */
+function endedWith(exitCode: number | undefined, value: HandIn, changes: Partial<HandIn> = { engine: '0.4.9' }): Row {
+  const work = value.tasks!['repair']!;
+  const tasks = { repair: { ...work, commands: work.commands.map((entry) => ({ ...entry, exitCode })) } };
+  const [read] = readHandIns(JSON.stringify({ ...value, ...changes, tasks }));
+  return read!.ok ? rowOf(read!.value) : expect.fail('unreadable');
+}
+
+const failing = handIn('Bo', '1', ['kubectl get pods', 'kubectl get pod none']);
+
+test("another version's hand-in isn't graded if a task ends differently and loses points", () => {
+  const row = endedWith(0, failing);
+  expect(remarksOf(original, [row], 'en')[0]![0]).toMatch(
+    /^Not graded: .* task 2 .*“kubectl get pod none”\. Its exit code was 0 and is now 1\.$/,
+  );
+  expect(remarksOf(original, [row], 'ko')[0]![0]).toMatch(/^채점하지 않았습니다.*2번 문제.*pod none.*0 → 1\.$/);
+  expect(csvOf(original, [row], 'en').split('\r\n')[1]).toMatch(/^"Bo",,3,,2,,1,.*"=""1"{3},,,,,,,""$/);
+  expect(gradebookCsv(original, [row], 'moodle')).not.toContain('Bo');
+  const stuck = endedWith(0, handIn('Bo', '1', ['kubectl get pods -w']), { simulationRevision: 99 });
+  expect(totalIn(original, stuck)).toBeUndefined();
+});
+
+test('recorded exit codes never change the points', () => {
+  const outcome = (row: Row) => [totalIn(original, row)?.points, ...row.grade!.notes.map(({ reason }) => reason)];
+  expect(outcome(endedWith(0, failing, {}))).toEqual([1, 'taskDiffers']);
+  expect(outcome(endedWith(undefined, failing))).toEqual([1, 'otherVersion']);
+  expect(outcome(rowOf({ ...failing, engine: '0.4.9' }))).toEqual([1, 'otherVersion']);
+  expect(outcome(endedWith(7, honest))).toEqual([4, 'otherVersion']);
+  const forbidden = handIn('Bo', '1', ['kubectl label service web a=b']);
+  expect(outcome(endedWith(7, forbidden))).toEqual([1, 'taskNotAllowed', 'otherVersion']);
 });
