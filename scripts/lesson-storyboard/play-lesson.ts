@@ -1,0 +1,54 @@
+import type { Page } from 'playwright-core';
+import { isTask, type Lesson, type LessonLanguage, type Step } from '../../src/features/lesson/logic/lesson.ts';
+import { fillAll } from '../../src/features/lesson/logic/values.ts';
+import type { LessonPlace } from '../../src/features/lesson/page/place.ts';
+import { goal as englishGoal } from '../../src/features/lesson/text/en/goal.ts';
+import { lesson as english } from '../../src/features/lesson/text/en/lesson.ts';
+import { goal as koreanGoal } from '../../src/features/lesson/text/ko/goal.ts';
+import { lesson as korean } from '../../src/features/lesson/text/ko/lesson.ts';
+import { pressIfShown, waitForGuide } from './guide.ts';
+import { perform } from './perform.ts';
+import type { Storyboard } from './storyboard.ts';
+
+const texts = { en: { ...english, solved: englishGoal.solved }, ko: { ...korean, solved: koreanGoal.solved } };
+
+/** The steps that the player has reached, with the pod names and other values of this run. */
+async function visitsOf(page: Page): Promise<LessonPlace['visits']> {
+  const stored = await page.evaluate(() => sessionStorage.getItem('kubeglass.lesson'));
+  return stored ? (JSON.parse(stored) as LessonPlace).visits : [];
+}
+
+/** Plays the open lesson with the correct answers and the solutions. Captures each step and each solved goal. */
+export async function playLesson(board: Storyboard, { steps }: Lesson, language: LessonLanguage): Promise<void> {
+  for (const [index, step] of steps.entries()) {
+    await reach(board, index, language);
+    await board.capture(`Step ${index + 1} (${step.id})`);
+    if (index < steps.length - 1) await complete(board.page, step, index);
+  }
+}
+
+async function reach(board: Storyboard, index: number, language: LessonLanguage): Promise<void> {
+  const [{ page }, { skip, solved, stuck }] = [board, texts[language]];
+  await waitForGuide(page, `step ${index + 1}`, async ({ title }) => {
+    if ((await visitsOf(page)).length > index) return true;
+    if (title === stuck.title) throw new Error(`The lesson can't reach step ${index + 1}.`);
+    if (title === solved) {
+      await board.capture(`Step ${index}`);
+      await page.locator('.guide__next').click();
+    } else await pressIfShown(page, skip);
+    return false;
+  });
+}
+
+async function complete(page: Page, step: Step, index: number): Promise<void> {
+  if (step.choices) {
+    const correct = step.choices.findIndex((choice) => choice.correct);
+    await page.locator('.guide__choices input').nth(Math.max(0, correct)).check();
+    await page.locator('.guide__next').click();
+    // Submitting a prediction also leaves its step.
+    if (step.predict) return;
+  }
+  if (!isTask(step)) return page.locator('.guide__next').click();
+  const { values } = (await visitsOf(page))[index]!;
+  await perform(page, fillAll(step.solution, values));
+}

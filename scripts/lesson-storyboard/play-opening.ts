@@ -1,0 +1,42 @@
+import { status as english } from '../../src/app/i18n/en/status.ts';
+import { status as korean } from '../../src/app/i18n/ko/status.ts';
+import { isReady, state } from '../../tests/browser/steps.ts';
+import type { View } from '../../tests/browser/visit.ts';
+import { pressIfShown, waitForGuide } from './guide.ts';
+import type { Storyboard } from './storyboard.ts';
+
+/** Requests have started to fail by then, and Kubernetes hasn't noticed. */
+const UNNOTICED_MS = 15_000;
+
+/** Matches a text with any values in its placeholders. */
+const patternOf = (text: string): RegExp =>
+  new RegExp(text.replace(/[.()?]/g, '\\$&').replace(/\{\{\w+\}\}\S*/g, '.+'));
+
+/** Powers off a node on the first screen, captures each stage of the recovery, and powers the node on again. */
+export async function playOpening(board: Storyboard, language: View['language']): Promise<void> {
+  const { page } = board;
+  const { opening, recovery, ending, returned, skip } = { en: english, ko: korean }[language];
+  const press = (label: string) =>
+    page
+      .locator('.guide__document')
+      .getByRole('button', { name: patternOf(label) })
+      .click();
+  const reach = (heading: string) => waitForGuide(page, `"${heading}"`, ({ title }) => patternOf(heading).test(title));
+  await isReady(page);
+  await board.capture('First screen');
+  await press(opening.powerOff);
+  const { nowMs: faultAtMs } = await state(page);
+  await board.capture('Power off');
+  await waitForGuide(page, 'the clock to run', async () => (await state(page)).nowMs > faultAtMs + UNNOTICED_MS);
+  await board.capture('Requests fail', 0);
+  const tolerating = await reach(recovery.tolerating.title);
+  await board.capture('NotReady');
+  await pressIfShown(page, skip);
+  await waitForGuide(page, 'the eviction', ({ title }) => title !== tolerating.title);
+  await board.capture('Eviction');
+  await reach(ending.recovered);
+  await board.capture('Recovered');
+  await press(ending.powerOn);
+  await reach(returned.title);
+  await board.capture('Power on');
+}
