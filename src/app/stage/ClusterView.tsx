@@ -23,6 +23,8 @@ import { useKeys } from './interactions/useKeys.ts';
 import { useNodeDrag } from './interactions/useNodeDrag.ts';
 import { useDraggedNodes } from './interactions/useDraggedNodes.ts';
 import { usePodDrag } from './interactions/usePodDrag.ts';
+import { LayersContext } from './layers/layers.ts';
+import { useLayers } from './layers/useLayers.ts';
 import { MessageLayer } from './messages/MessageLayer.tsx';
 import { WorkloadLegend } from './nodes/WorkloadLegend.tsx';
 import { useHighlighted } from './useHighlighted.ts';
@@ -74,14 +76,27 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const hasMessageLegend = useStore(store().settings, ({ instruments }) => instruments);
   const mayScroll = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length > MAX_FITTED_NODES);
   const hasButtons = mayScroll || (!isReadOnly && (hasTray || hasMessageLegend));
-  const viewport = useMemo(() => size && viewportOf(size, minText, hasButtons), [size, minText, hasButtons]);
+  const hasFewNodes = useHasFewNodes();
+  const layers = useLayers();
+  const viewport = useMemo(
+    () => size && viewportOf(size, minText, hasButtons, hasFewNodes),
+    [size, minText, hasButtons, hasFewNodes],
+  );
   return (
     <div ref={element} className="cluster-view">
       <InvolvedContext value={involved}>
-        {viewport && <SizedStage viewport={viewport} watching={isReadOnly} bar={bar} />}
+        <LayersContext value={layers}>
+          {viewport && <SizedStage viewport={viewport} watching={isReadOnly} bar={bar} />}
+        </LayersContext>
       </InvolvedContext>
     </div>
   );
+}
+
+function useHasFewNodes(): boolean {
+  const { machinesByRole } = store().world;
+  const hasFewWorkers = useStore(machinesByRole.cell('worker'), (names) => names.length <= 4);
+  return useStore(machinesByRole.cell('control-plane'), (names) => names.length <= 1) && hasFewWorkers;
 }
 
 interface SizedProps {
@@ -93,7 +108,7 @@ function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'
   const { t } = useTexts('stage');
   const names = useNames();
   const [fold, setFold] = useFold(names.count);
-  const routes = useLayout(props.viewport.size, fold, names.prefix);
+  const routes = useLayout(props.viewport, fold, names.prefix);
   if (!routes) return null;
   const note = (
     <span className="shared-prefix">
@@ -159,8 +174,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
           onNodeDragStart={drag.start}
           onNodeDrag={drag.move}
           onNodeDragStop={drag.stop}
-          onMove={fit.onMove}
-          panOnScroll={fit.overflows && !large}
+          {...fit.gestures}
           nodesDraggable={!watching && !fingers && !isLocked && !isConcealed}
           noPanClassName={fingers ? 'nopan-by-finger' : 'nopan'}
           maxZoom={layout.grid ? mostZoom(layout.grid.pitch.width) : 3}
@@ -168,9 +182,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
         />
         {fit.overflows && <div className="stage__toolbar" style={{ height: viewport.toolbar }} />}
         <MessageLayer routes={drag.routes} watching={watching} />
-        {(fit.overflows || fit.isMoved || layout.grid) && (
-          <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />
-        )}
+        {fit.isMovable && <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />}
         {!watching && <Tray ref={drag.tray} open={isDragging} over={over} held={drag.routes.layout.held} />}
         {!layout.hasRows && <WorkloadLegend style={{ height: viewport.toolbar }} zoom={viewport.zoom} />}
         {taken && <NodesGhost {...taken} />}

@@ -1,4 +1,4 @@
-import { useReactFlow, type OnMove, type Viewport as FlowViewport } from '@xyflow/react';
+import { useReactFlow, type OnMove, type ReactFlowProps, type Viewport as FlowViewport } from '@xyflow/react';
 import { useCallback, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../registry/components/use-app-store.ts';
@@ -20,17 +20,17 @@ interface Fit {
   readonly overflows: boolean;
   /** Whether content is hidden below the default view. */
   readonly hasMoreBelow: boolean;
-  /** Whether the user has panned or zoomed. */
-  readonly isMoved: boolean;
+  /** Whether the user can pan and zoom. A drawing that fits holds still. */
+  readonly isMovable: boolean;
   /** Returns to the default view. */
   readonly reset: () => void;
   readonly scrollDown: () => void;
-  readonly onMove: OnMove;
+  readonly gestures: ReactFlowProps;
 }
 
 /** The default view: the content at the viewport's zoom, scrolled down by `scroll` stage pixels if it overflows. */
 function defaultView({ height }: Layout, { zoom, margin, size }: Viewport, scroll = 0): FlowViewport {
-  const y = height <= size.height ? (size.height - height) / 2 : -scroll;
+  const y = height <= size.height ? 0 : -scroll;
   return { x: margin, y: Math.round(TOP_MARGIN + y * zoom), zoom };
 }
 
@@ -45,15 +45,14 @@ export function useFit(layout: Layout, viewport: Viewport): Fit {
   const scroll = Math.min(wanted, maxScroll);
   const { x, y, zoom } = defaultView(layout, viewport, scroll);
   const moved = useRef(false);
-  const [isMoved, setMoved] = useState(false);
+  const isMovable = maxScroll > 0 || layout.width > viewport.size.width || layout.grid !== undefined;
   const shownScroll = useRef(scroll);
   useLayoutEffect(() => {
     const scrolled = shownScroll.current !== scroll;
     shownScroll.current = scroll;
-    if (scrolled) moved.current = false;
-    setMoved(moved.current);
+    if (scrolled || !isMovable) moved.current = false;
     if (!moved.current) void setViewport({ x, y, zoom }, { duration: scrolled && !isStill() ? SCROLL_MS : 0 });
-  }, [setViewport, x, y, zoom, scroll]);
+  }, [setViewport, x, y, zoom, scroll, isMovable]);
   // A step with subjects of its own doesn't keep the position that the previous step left.
   const isNamed = useContext(InvolvedContext).length > 0;
   useEffect(() => setScroll((before) => (isNamed ? home : clamp(before, home, top))), [top, home, isNamed]);
@@ -62,13 +61,11 @@ export function useFit(layout: Layout, viewport: Viewport): Fit {
       // Without an event, the page itself moved the view.
       if (event !== null && (view.zoom !== zoom || Math.hypot(view.x - x, view.y - y) > DRAG_THRESHOLD))
         moved.current = true;
-      setMoved(moved.current);
     },
     [x, y, zoom],
   );
   const reset = (): void => {
     moved.current = false;
-    setMoved(false);
     setScroll(home);
     void setViewport(defaultView(layout, viewport, home));
   };
@@ -76,10 +73,20 @@ export function useFit(layout: Layout, viewport: Viewport): Fit {
     view: { x, y, zoom },
     overflows: maxScroll > 0,
     hasMoreBelow: scroll < maxScroll - 4,
-    isMoved,
+    isMovable,
     reset,
     scrollDown: () => setScroll(Math.min(maxScroll, scroll + viewport.size.height * 0.7)),
-    onMove,
+    gestures: {
+      onMove,
+      panOnScroll: maxScroll > 0 && !layout.grid,
+      panOnDrag: isMovable,
+      zoomOnScroll: isMovable,
+      zoomOnPinch: isMovable,
+      preventScrolling: isMovable,
+      autoPanOnNodeFocus: isMovable,
+      panActivationKeyCode: null,
+      ...(!isMovable && { zoomActivationKeyCode: null }),
+    },
   };
 }
 

@@ -46,9 +46,8 @@ function choiceOf(world: World): StoreApi<Choice> {
 export const FoldContext = createContext<(fold: Fold) => void>(() => undefined);
 
 /**
- * The control plane is open while it is the subject, and folded while the guide's step is about something else. In free
- * play it is open if it fits. After the user's first action, it folds if the nodes need its room, as they do with
- * many `workloads`.
+ * The control plane is open while it is the subject, and otherwise if it fits. In a step about something else, and after
+ * the user's first action, it folds if the nodes need its room, as they do with many `workloads`.
  */
 export function useFold(workloads: number): readonly [Fold, (fold: Fold) => void] {
   const { world, highlight, selection, storyPlayer, playback, topology } = useAppStore();
@@ -62,7 +61,9 @@ export function useFold(workloads: number): readonly [Fold, (fold: Fold) => void
   const isSubject = isSelected || isTold || isBeingBuilt || isBroken || shown.some(isInControlPlane);
   const situation = `${seed} ${isSubject} ${shown.join()}`;
   const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));
-  const isInTheWay = shown.length > 0 || workloads >= MANY_WORKLOADS;
-  const fold = chosen ?? (isSubject ? 'open' : isInTheWay ? 'folded' : isFresh ? 'if-needed' : 'auto');
+  const isInTheWay = workloads >= MANY_WORKLOADS;
+  const fold =
+    chosen ??
+    (isSubject ? 'open' : isInTheWay ? 'folded' : shown.length > 0 ? 'aside' : isFresh ? 'if-needed' : 'auto');
   return useMemo(() => [fold, (next) => choiceOf(world).setState({ situation, fold: next })], [fold, world, situation]);
 }

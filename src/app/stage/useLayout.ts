@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { inspectionOf, MAX_DETAILED_NODES } from '../../protocol/index.ts';
@@ -7,7 +7,9 @@ import { useAppStore } from '../registry/components/use-app-store.ts';
 import { listedPods, refersTo, useConcealed, type PlaybackState } from '../state/index.ts';
 import { useThrottled } from '../ui/index.ts';
 import { isExternalEtcd, type ControlPlaneInput } from './layout/control-plane.ts';
-import { isCompact, isTight, layoutStage, type Fold, type LayoutInput, type Size } from './layout/layout.ts';
+import { layoutStage, type Fold, type LayoutInput } from './layout/layout.ts';
+import { LayersContext } from './layers/layers.ts';
+import type { Viewport } from './layout/viewport.ts';
 import { Routes } from './layout/route.ts';
 import type { TrafficInput } from './layout/traffic.ts';
 import { troubledServices } from './traffic/endpoints.ts';
@@ -15,11 +17,11 @@ import { rulesFor, useEntries } from './traffic/entries.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
-export function useLayout(size: Size, fold: Fold, prefix: string): Routes | undefined {
+export function useLayout({ size, isProjected }: Viewport, fold: Fold, prefix: string): Routes | undefined {
   const { world, highlight, playback } = useAppStore();
   const names = useStore(world.machinesByRole.cell('worker'));
   const controlPlane = useControlPlane();
-  const traffic = useTraffic(isCompact(size), isTight(size), controlPlane.detailed);
+  const traffic = useTraffic(controlPlane.detailed);
   const urgent = useUrgent(traffic.services);
   const namesZones = useStore(highlight, ({ shown }) => shown.some((name) => /^zone\b/.test(name)));
   const [first = '', second] = controlPlane.controlPlanes;
@@ -38,8 +40,34 @@ export function useLayout(size: Size, fold: Fold, prefix: string): Routes | unde
     const all = hasCard ? [first, ...names] : names;
     const workers = all.map((name) => ({ name, zone: world.get('machines', name)?.zone ?? '' }));
     const machineCards = controlPlane.machineCards && !hasCard;
-    return { size, workers, fold, prefix, urgent, namesZones, failed, ...controlPlane, machineCards, ...traffic };
-  }, [world, size, names, first, runsPods, fold, prefix, urgent, namesZones, failed, controlPlane, traffic]);
+    return {
+      size,
+      isProjected,
+      workers,
+      fold,
+      prefix,
+      urgent,
+      namesZones,
+      failed,
+      ...controlPlane,
+      machineCards,
+      ...traffic,
+    };
+  }, [
+    world,
+    size,
+    isProjected,
+    names,
+    first,
+    runsPods,
+    fold,
+    prefix,
+    urgent,
+    namesZones,
+    failed,
+    controlPlane,
+    traffic,
+  ]);
   const usual = useMemo(() => input && new Routes(layoutStage(input)), [input]);
   // While every node has a card, a new subject changes nothing, so nothing is drawn again.
   return useMemo(
@@ -98,8 +126,8 @@ function useControlPlane(): ControlPlaneInput {
 /** The Services that the cluster creates for itself. */
 const SYSTEM_SERVICE = /^services\/(kube-system\/|default\/kubernetes$)/;
 
-/** Storage appears with the first claim, and the registry only if there is room, unless details are on or the guide names them. */
-function useTraffic(compact: boolean, tight: boolean, detailed: boolean): TrafficInput {
+/** Storage appears with the first claim, and the registry with its layer, unless details are on or the guide names them. */
+function useTraffic(detailed: boolean): TrafficInput {
   const { world, session, highlight } = useAppStore();
   const services = useStore(
     world.byResource.cell('services'),
@@ -107,6 +135,7 @@ function useTraffic(compact: boolean, tight: boolean, detailed: boolean): Traffi
   );
   const actors = useStore(world.actorsByMachine.cell('outside'));
   const entries = useEntries();
+  const hasRegistry = useContext(LayersContext).registry === true;
   const named = useStore(
     highlight,
     useShallow(({ shown }) => shown.filter((name) => actors.includes(`outside/${name}`))),
@@ -123,8 +152,7 @@ function useTraffic(compact: boolean, tight: boolean, detailed: boolean): Traffi
   });
   return useMemo(() => {
     const users = used.length > 0;
-    const hasRoom = !tight || (users && !compact);
-    const isRelevant = (id: string): boolean => (id === 'storage' ? hasClaims : id !== 'registry' || hasRoom);
+    const isRelevant = (id: string): boolean => (id === 'storage' ? hasClaims : id !== 'registry' || hasRegistry);
     return {
       services,
       entries: entries.map(({ key, rules }) => ({ key, service: rules[0]?.service ?? '' })),
@@ -136,5 +164,5 @@ function useTraffic(compact: boolean, tight: boolean, detailed: boolean): Traffi
         ({ id }) => detailed || named.includes(id) || isRelevant(id),
       ),
     };
-  }, [session, services, entries, used, direct, actors, hasClaims, compact, tight, detailed, named]);
+  }, [session, services, entries, used, direct, actors, hasClaims, hasRegistry, detailed, named]);
 }

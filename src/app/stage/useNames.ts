@@ -2,7 +2,7 @@ import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import type { World } from '../state/index.ts';
-import { fitsIn } from './layout/names.ts';
+import { fitsIn, textWidth } from './layout/names.ts';
 import { nameParts } from './pod-view.ts';
 import { type Fits, sharedPrefix, shorten, shortNames } from './short-names.ts';
 
@@ -12,6 +12,8 @@ export interface Names {
   readonly prefix: string;
   /** The number of the user's workloads. */
   readonly count: number;
+  /** The width of the longest label in 12 px type, in pixels. */
+  readonly width: number;
   /** The label of a workload in a space `width` pixels wide. No two workloads get the same one. */
   readonly labelOf: (name: string, width: number) => string;
 }
@@ -27,7 +29,8 @@ export function namesOf(workloads: readonly string[], services: readonly string[
     if (!byWidth.has(width)) byWidth.set(width, shortNames(workloads, fitsIn(width), prefix));
     return byWidth.get(width)!.get(name) ?? systemLabel(name, fitsIn(width));
   };
-  return { prefix, count: new Set(workloads).size, labelOf };
+  const width = Math.ceil(Math.max(0, ...workloads.map((name) => textWidth(name.replace(prefix, '')))));
+  return { prefix, width, count: new Set(workloads).size, labelOf };
 }
 
 export const NamesContext = createContext(namesOf([]));

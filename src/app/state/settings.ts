@@ -23,6 +23,8 @@ export interface Settings {
   readonly inspectorHeight: number;
   readonly columnWidth: number;
   readonly columnCollapsed: boolean;
+  /** The layers of the Cluster view that are always shown. */
+  readonly layers: readonly string[];
   /** Kinds of messages that the stage does not show. */
   readonly hiddenMessages: readonly string[];
   /** The rail's open tab, or '' when the rail is collapsed. */
@@ -73,6 +75,7 @@ function sanitised(value: Readonly<Record<string, unknown>>, language: Language)
     inspectorHeight: size(value['inspectorHeight']),
     columnWidth: size(value['columnWidth']),
     columnCollapsed: flag(value['columnCollapsed'], false),
+    layers: texts(value['layers']),
     hiddenMessages: texts(value['hiddenMessages']),
     railTab: oneOf(value['railTab'], ['', 'learn', 'build', 'break', 'slides'], ''),
     tourSeen: flag(value['tourSeen'], false),

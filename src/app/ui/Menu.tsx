@@ -11,6 +11,8 @@ export type MenuItem =
       readonly shortcut?: string;
       readonly danger?: boolean;
       readonly disabled?: boolean;
+      /** Makes it a checkbox, which keeps the menu open. */
+      readonly checked?: boolean;
       readonly onSelect: () => void;
     }
   | { readonly kind: 'label'; readonly id: string; readonly label: string }
@@ -78,6 +80,13 @@ export function MenuAt({
 function MenuItems({ items }: { readonly items: readonly MenuItem[] }) {
   return items.map((item) => {
     if (item.kind === 'separator') return <Radix.Separator key={item.id} className="menu__separator" />;
+    if (item.kind !== 'label' && item.checked !== undefined)
+      return (
+        <Radix.CheckboxItem key={item.id} className="menu__item" checked={item.checked} onCheckedChange={item.onSelect} onSelect={(event) => event.preventDefault()}>
+          <span className="menu__check" aria-hidden="true" data-text={item.checked ? '✓' : ''} />
+          {item.label}
+        </Radix.CheckboxItem>
+      );
     if (item.kind === 'label')
       return (
         <Radix.Label key={item.id} className="menu__label">

@@ -1,18 +1,18 @@
 /** The text on each component's card: its role, and a title or short name if those differ from its id. */
 export const components = {
   'kube-apiserver': {
-    role: 'All components and kubectl read and write through it',
+    role: 'Every component talks through it',
   },
   'kube-scheduler': {
     short: 'scheduler',
-    role: 'Assigns each new pod to a node',
+    role: 'Picks a node for each pod',
   },
   'kube-controller-manager': {
     short: 'controllers',
-    role: 'Makes actual state match desired state',
+    role: 'Watches heartbeats, replaces pods',
   },
   etcd: {
-    role: 'Stores every object, including the desired state',
+    role: 'Stores the desired state',
   },
   'cloud-controller-manager': {
     short: 'cloud-controller',
@@ -23,7 +23,7 @@ export const components = {
     role: 'Adds and removes nodes',
   },
   kubectl: {
-    role: 'Declare the desired state',
+    role: 'Sends your commands',
     title: 'You',
   },
   kubelet: {

@@ -2,7 +2,7 @@
 export const mechanism = {
   desiredState: 'Desired state',
   desiredStateInEtcd: 'Desired state in etcd',
-  noWorkloads: 'No workloads yet. Deployments that you create appear here.',
+  noWorkloads: 'No workloads yet',
   moreWorkloads: '+ {{count}} more. Open the App view.',
   ready: '{{ready}} of {{desired}} ready',
   completed: '{{ready}} of {{desired}} completed',
@@ -13,6 +13,7 @@ export const mechanism = {
     done: 'completed',
     missing: 'A desired pod that is missing',
   },
+  desiredReplicas: 'Desired replicas',
   scaleUp: 'Scale {{name}} up',
   scaleDown: 'Scale {{name}} down',
   changeImage: 'Change the image of {{name}}',
@@ -20,7 +21,7 @@ export const mechanism = {
   imageHint: 'Type an image such as nginx:1.28, without spaces, and press Enter.',
   autoscalerRange: '{{range}} replicas',
   autoscalerTargets: 'Current value / target value',
-  shortRole: { scheduler: 'Assigns pods to nodes', controllers: 'Keep the desired state' },
+  shortRole: { scheduler: 'Places pods', controllers: 'Watches heartbeats' },
   everythingMatches: 'Everything matches',
   nothingToSchedule: 'No pods waiting',
   controller: {
@@ -166,6 +167,7 @@ export const mechanism = {
     toleration: 'Toleration',
     selector: 'Selector',
     labels: 'Labels',
+    noLabels: 'no app label',
     disruptions: 'disruptions allowed: {{allowed}}',
     blocksEviction: '✕ blocks an eviction',
     watches: 'Open watches: {{watchers}} ({{resources}}, …)',

@@ -77,6 +77,8 @@ export const stage = {
   },
   requested: '{{percent}}% requested',
   used: '{{percent}}% used',
+  layers: { title: 'Layers', always: 'Always show', meters: 'CPU and memory', images: 'Images', addresses: 'IP addresses', labels: 'Labels', replicaSets: 'ReplicaSets', registry: 'Image registry' },
+  heartbeatsOf: 'Heartbeats of {{node}}. {{state}}',
   lease: {
     fresh: 'Lease renewed {{seconds}} s ago',
     missed: 'No heartbeat for {{seconds}} s (NotReady at {{grace}} s)',

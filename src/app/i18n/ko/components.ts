@@ -3,18 +3,18 @@ import type { Translation } from '../translation.ts';
 
 export const components: Translation<typeof english> = {
   'kube-apiserver': {
-    role: '모든 컴포넌트와 kubectl이 이곳을 통해 읽고 씁니다',
+    role: '모든 컴포넌트가 이곳을 통해 통신합니다',
   },
   'kube-scheduler': {
     short: '스케줄러',
-    role: '새 파드를 노드에 할당합니다',
+    role: '파드의 노드를 고릅니다',
   },
   'kube-controller-manager': {
     short: '컨트롤러',
-    role: '현재 상태를 의도한 상태에 맞춥니다',
+    role: '하트비트를 보고 파드를 교체합니다',
   },
   etcd: {
-    role: '의도한 상태를 포함해 모든 오브젝트를 저장합니다',
+    role: '의도한 상태를 저장합니다',
   },
   'cloud-controller-manager': {
     short: '클라우드 컨트롤러',
@@ -25,7 +25,7 @@ export const components: Translation<typeof english> = {
     role: '노드를 추가하고 제거합니다',
   },
   kubectl: {
-    role: '의도한 상태를 선언합니다',
+    role: '명령을 보냅니다',
     title: '나',
   },
   kubelet: {

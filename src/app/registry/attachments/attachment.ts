@@ -63,6 +63,14 @@ export const nameOf = (key: string): string => splitObjectKey(key).name;
 export const keyIn = ({ metadata }: PodLike, resource: string, name = ''): string =>
   `${resource}/${metadata.namespace}/${name}`;
 export const podKey = ({ object }: ObjectRecord): string => keyIn(object, 'pods', object.metadata.name);
+/** The labels that controllers and admission add to pods. */
+const GENERATED_LABEL =
+  /-hash$|^pod-template-generation$|controller-uid$|^(topology|statefulset|apps|batch)\.kubernetes\.io\//;
+
+/** A pod's labels as its author wrote them. */
+export const ownLabels = ({ metadata: { labels = {} } }: PodLike): string =>
+  labelText(Object.fromEntries(Object.entries(labels).filter(([key]) => !GENERATED_LABEL.test(key))));
+
 export const labelText = (labels: object = {}): string =>
   Object.entries(labels)
     .map(([key, value]) => `${key}=${value}`)

@@ -7,7 +7,7 @@ import { probe } from './probe.ts';
 import { disruptionBudget, gpu, nodeSelector, selector, toleration } from './scheduling.ts';
 import { volume } from './volume.ts';
 
-export { podKey, type Context, type Description, type PodMark } from './attachment.ts';
+export { ownLabels, podKey, type Context, type Description, type PodMark } from './attachment.ts';
 export { GPU, gpusOf } from './scheduling.ts';
 
 /** In the order in which their lines are shown. */

@@ -4,6 +4,7 @@ import { conditionOf, nodeNameOf } from '../../state/index.ts';
 import {
   keyIn,
   labelText,
+  ownLabels,
   lastMark,
   nameOf,
   RECENT_US,
@@ -78,7 +79,7 @@ export const selector: AttachmentKind = {
   find: (pod) => (pod.metadata.labels ? [keyIn(pod, 'selectors')] : []),
   describe(_, { t, workload, sample }) {
     const labels = workload.object['spec']?.selector?.matchLabels as object | undefined;
-    const name = labelText(labels ?? sample.metadata.labels);
+    const name = labels ? labelText(labels) : ownLabels(sample) || t('attached.noLabels');
     return { kind: t(labels ? 'attached.selector' : 'attached.labels'), name, markOf: () => ({ text: name }) };
   },
 };

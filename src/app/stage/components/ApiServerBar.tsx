@@ -34,13 +34,13 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const named = useStore(useAppStore().highlight, ({ shown }) => shown.includes('watch'));
   const version = useActorVersion(actor);
   const outage = useOutage(actor);
-  const failure = !replicated && rect.width >= 560 ? outage : undefined;
+  const failure = !replicated && rect.width >= 480 ? outage : undefined;
   const mark = useDecision('refusal');
   const refusal = mark?.actor === actor && state === 'running' && !failure ? mark : undefined;
   const running = state === 'running' && !failure && !refusal;
   return (
     <div className={classNames('api-server', `api-server--${failure ? 'stopped' : state}`, selected && 'is-selected')}>
-      <b className={rect.width >= 140 ? 'mono' : undefined}>
+      <b className={rect.width >= 480 ? 'card__title--large' : undefined}>
         {rect.width < 170 && (!running || version) ? 'API' : 'kube-apiserver'}
       </b>
       {running && version && stages.length === 0 && <VersionTag of="kube-apiserver" version={version} />}
@@ -49,7 +49,11 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
       {running &&
         stages.length === 0 &&
         !replicated &&
-        (selected || named ? <OpenWatches actor={actor} /> : <span>{rect.width >= 500 ? role : t('apiserver')}</span>)}
+        (selected || named ? (
+          <OpenWatches actor={actor} />
+        ) : (
+          <span className="api-server__role">{rect.width >= 400 ? role : t('apiserver')}</span>
+        ))}
       {running &&
         stages.map(({ x, y, width, height }, index) => (
           <span key={x} className="api-server__stage" style={{ left: x - rect.x, top: y - rect.y, width, height }}>

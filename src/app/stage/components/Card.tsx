@@ -7,6 +7,8 @@ export interface CardProps {
   /** The key of the actor or object that the card shows. */
   readonly subject: string;
   readonly title: string;
+  /** Whether the title has room for large type. */
+  readonly isLarge?: boolean;
   readonly icon?: ReactNode;
   readonly aside?: ReactNode;
   readonly state?: ShownState;
@@ -22,6 +24,8 @@ export interface CardProps {
 export const TWO_LINES = 32;
 /** A card lower than this has no room for a description. */
 export const ROOMY = 72;
+/** The height that such a card's name, padding and border take. */
+export const CARD_HEAD = 28;
 
 /** The card of a control plane component. */
 export function Card({ subject, title, aside, state = 'running', explainsState, width, height, ...rest }: CardProps) {
@@ -35,7 +39,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
     >
       <div className="card__head">
         {rest.icon}
-        <b className={width >= 140 ? 'card__title mono' : 'card__title'}>{title}</b>
+        <b className={classNames('card__title', rest.isLarge && 'card__title--large')}>{title}</b>
         {state === 'running' ? (
           aside
         ) : (

@@ -9,14 +9,15 @@ import { useConcealed } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useOutage } from '../failures/useOutage.ts';
-import type { BodyProps } from '../decisions/body.tsx';
+import { ROLE_HEIGHT, type BodyProps } from '../decisions/body.tsx';
 import { ControllerBody } from '../decisions/ControllerBody.tsx';
 import { EtcdWrite } from '../decisions/EtcdWrite.tsx';
 import { SchedulerBody } from '../decisions/SchedulerBody.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
-import { PENDING_MIN_CARD } from '../layout/layout.ts';
+import { pendingHeightIn } from '../layout/layout.ts';
+import { textWidth } from '../layout/names.ts';
 import { placeOf } from '../layout/route.ts';
-import { Card, Crown, ROOMY, TWO_LINES } from './Card.tsx';
+import { Card, CARD_HEAD, Crown, ROOMY, TWO_LINES } from './Card.tsx';
 import { useActorState } from './useActor.ts';
 import { useActorVersion, VERSION_TAG_WIDTH, VersionTag } from './VersionTag.tsx';
 
@@ -26,11 +27,14 @@ export interface ComponentCardProps {
   readonly height: number;
   /** Whether there are several instances, one of which is the leader. */
   readonly replicated?: boolean;
+  /** Whether the control plane is wide enough for large titles. */
+  readonly isWide?: boolean;
 }
 
-/** The width of a character in a card's title, in pixels. */
-const CHARACTER_WIDTH = 7.5;
-
+/** The width that a card's padding and border take, in pixels. */
+const SIDES = 20;
+/** The height in which etcd has room for its role and three lines. */
+const WITH_ROLE = 72 + ROLE_HEIGHT;
 /** The height of a card that has room for its name and a failure's status. */
 const THREE_LINES = 50;
 /** A low card of this width has etcd's name beside the desired state, which then gets the whole height. */
@@ -43,7 +47,8 @@ const bodies: Readonly<Partial<Record<string, ComponentType<BodyProps>>>> = {
 };
 
 /** A client of the API server: its name, its role and what it is doing. */
-export const ComponentCard = memo(function ComponentCard({ actor, width, height, replicated }: ComponentCardProps) {
+export const ComponentCard = memo(function ComponentCard(props: ComponentCardProps) {
+  const { actor, width, height, replicated, isWide = false } = props;
   const component = componentOf(placeOf(actor).component)!;
   const { id, Now, Aside } = component;
   const { role, short = id } = wordsOf(component, useLanguage());
@@ -56,44 +61,55 @@ export const ComponentCard = memo(function ComponentCard({ actor, width, height,
   // While decisions are concealed, the card's body would wrongly report a healthy state.
   const isConcealed = useConcealed();
   const Body = state === 'running' && !isConcealed ? bodies[id] : undefined;
-  const sharesHead = useHasPending(id === 'kube-scheduler' && !replicated && height < PENDING_MIN_CARD);
+  const sharesHead = useHasPending(id === 'kube-scheduler' && !replicated && pendingHeightIn(height) === 0);
   const isStore = id === 'etcd';
-  const isBeside = isStore && !failure && state === 'running' && height < 80 && width >= BESIDE_WIDTH;
-  const bodyHeight = isBeside ? height - 2 : height < TWO_LINES ? 0 : height - (height < ROOMY ? 19 : 31);
+  const isBeside =
+    isStore && !failure && state === 'running' && height < (width >= 280 ? 100 : 76) && width >= BESIDE_WIDTH;
+  const bodyHeight = isBeside ? height - 2 : height < TWO_LINES ? 0 : height - (height < ROOMY ? 19 : CARD_HEAD);
   const hasText = height >= TWO_LINES || width >= 200;
   const version = useActorVersion(actor);
-  const hasTag = version && !sharesHead && short.length * CHARACTER_WIDTH + 22 + VERSION_TAG_WIDTH <= width;
-  const besideTitle = (failure ? 60 : 22) + (hasTag ? VERSION_TAG_WIDTH : 0);
+  const hasTag = version && !sharesHead && textWidth(short) + SIDES + VERSION_TAG_WIDTH <= width;
+  const titleWidth = width - SIDES - (failure?.untilUs ? 38 : elected ? 14 : 0) - (hasTag ? VERSION_TAG_WIDTH : 0);
+  const title = textWidth(id) <= titleWidth + 4 && !sharesHead ? id : short;
+  const hasRole = bodyHeight >= WITH_ROLE;
   return (
     <Card
       subject={actor}
-      title={id.length * CHARACTER_WIDTH + besideTitle <= width && !sharesHead ? id : short}
+      title={title}
+      isLarge={height >= ROOMY && isWide && textWidth(title, { size: 15 }) <= titleWidth}
       state={component.always ? 'running' : state}
       explainsState={failure !== undefined}
       width={width}
       height={height}
-      icon={isStore && <Database size={isBeside ? 20 : 14} aria-hidden="true" />}
+      icon={isStore && !isBeside && <Database size={16} aria-hidden="true" />}
       className={classNames(
         elected !== undefined && (elected ? 'card--leader' : 'card--standby'),
         isBeside && 'card--beside',
+        id === 'kubectl' && 'card--client',
       )}
       aside={
         <>
           {elected && <Crown />}
-          {!elected && isStore && !isBeside && <EtcdWrite role={role} narrow={width < 310} />}
+          {isStore && !isBeside && !hasRole && width >= 240 && <EtcdWrite actor={actor} role={role} narrow />}
           {!elected && !hasTag && detailed && Aside && !isBeside && width >= 300 && <Aside actor={actor} />}
           {hasTag && <VersionTag of={id} version={version} />}
         </>
       }
     >
       {failure && <ComponentFailureStatus outage={failure} />}
-      {!failure && isStore && <DesiredState width={isBeside ? width - 46 : width} height={bodyHeight} />}
+      {!failure && isStore && !isBeside && hasRole && <EtcdWrite actor={actor} role={role} narrow={width < 280} />}
+      {!failure && isStore && (
+        <DesiredState
+          width={isBeside ? width - 40 : width}
+          height={bodyHeight - (hasRole && !isBeside ? ROLE_HEIGHT : 0)}
+        />
+      )}
       {!failure &&
         !isStore &&
         hasText &&
         !replicated &&
         (Body ? (
-          <Body role={role} height={bodyHeight} />
+          <Body actor={actor} role={role} width={width - SIDES} height={bodyHeight} />
         ) : (
           <p className="card__line">{Now && !isConcealed ? <Now actor={actor} role={role} /> : role}</p>
         ))}

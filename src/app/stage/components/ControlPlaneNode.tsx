@@ -1,6 +1,6 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { memo, useContext, type CSSProperties, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
+import { memo, useContext, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -12,13 +12,13 @@ import { lookCloser } from '../interactions/actions.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import { targetAttribute } from '../interactions/targets.ts';
 import { actorOf, isEtcd, isExternalEtcd, parseCardId } from '../layout/control-plane.ts';
-import { rightOf } from '../layout/geometry.ts';
+import { styleOf, rightOf } from '../layout/geometry.ts';
 import type { Layout, Rect } from '../layout/layout.ts';
 import { InvolvedContext } from '../involved.ts';
 import { FoldContext } from '../useFold.ts';
 import { ApiServerBar } from './ApiServerBar.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
-import { Card } from './Card.tsx';
+import { Card, CARD_HEAD } from './Card.tsx';
 import { ComponentCard } from './ComponentCard.tsx';
 import { EtcdMemberCard } from './EtcdMemberCard.tsx';
 import { useIsHighlighted, useSelected } from './useActor.ts';
@@ -59,18 +59,18 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
     >
       <div
         className={classNames('control-plane__frame', named && 'is-named')}
-        style={place(frame)}
+        style={styleOf(frame)}
         {...(folded ? { onClick: toggle } : { onDoubleClick: openView })}
       >
         {folded && <LatestDecision left={rightOf(title)} pendingWidth={pending.width} />}
       </div>
       {machines.map((rect) => (
-        <div key={rect.x} className="control-plane__machine" style={place(rect)} />
+        <div key={rect.x} className="control-plane__machine" style={styleOf(rect)} />
       ))}
       <button
         type="button"
         className="control-plane__title"
-        style={place(title)}
+        style={styleOf(title)}
         aria-expanded={!folded}
         title={t(folded ? 'fold.open' : 'fold.close')}
         onClick={toggle}
@@ -84,8 +84,6 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
   );
 });
 
-const place = ({ x, y, width, height }: Rect): CSSProperties => ({ left: x, top: y, width, height });
-
 /** Runs `action` if the next click completes a double-click. The first one has changed what is under the pointer. */
 function onSecondClick(action: () => void): void {
   const listener = (event: globalThis.MouseEvent): void => {
@@ -96,7 +94,7 @@ function onSecondClick(action: () => void): void {
   addEventListener('click', listener, { capture: true, once: true });
 }
 
-function Components({ layout: { cards, servers, balancer, desiredState } }: { readonly layout: Layout }) {
+function Components({ layout: { cards, servers, balancer, desiredState, width } }: { readonly layout: Layout }) {
   const replicated = servers.length > 1;
   const inside = [...cards].filter(([id]) => !['kubectl', 'control-plane'].includes(parseCardId(id).process));
   return (
@@ -106,7 +104,7 @@ function Components({ layout: { cards, servers, balancer, desiredState } }: { re
         const View = isExternalEtcd(id) || (replicated && isEtcd(id)) ? EtcdMemberCard : ComponentCard;
         return (
           <Actor key={id} id={actor} label={replicated && !isExternalEtcd(id) ? actor : id} rect={rect}>
-            <View actor={actor} width={rect.width} height={rect.height} replicated={replicated} />
+            <View actor={actor} width={rect.width} height={rect.height} replicated={replicated} isWide={width >= 640} />
           </Actor>
         );
       })}
@@ -146,7 +144,7 @@ function Actor({ id, label, rect, children }: ActorProps) {
   return (
     <div
       className={classNames('control-plane__actor', named ? 'is-named' : faded && !involved && 'is-faded')}
-      style={place(rect)}
+      style={styleOf(rect)}
       role="group"
       aria-label={label}
       tabIndex={0}
@@ -163,7 +161,7 @@ function DesiredStateCard({ rect: { x, y, width, height } }: Pick<ActorProps, 'r
   return (
     <div className="control-plane__actor" style={{ left: x, top: y }} role="group" aria-label={t('desiredState')}>
       <Card subject="" title={t('desiredStateInEtcd')} width={width} height={height} className="card--list">
-        <DesiredState width={width} height={height - 31} />
+        <DesiredState width={width} height={height - CARD_HEAD} />
       </Card>
     </div>
   );

@@ -10,12 +10,12 @@ import { isNameless, SharedGridContext } from '../nodes/shared-grid.ts';
 import { WorkloadLegend } from '../nodes/WorkloadLegend.tsx';
 
 const LINE = 18;
-/** Above rows, text starts on the right of their wires. */
+/** Text starts on the right of the wires to lower rows. */
 const ROW_INSET = 12;
 /** With more nodes, labels would hide each other. */
 const MAX_LABELED = 12;
 /** The width of the "Worker nodes" label, in pixels. */
-export const WORKERS_WIDTH = 88;
+export const WORKERS_WIDTH = 96;
 
 /** The heading of the worker nodes, and the labels above them. */
 export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
@@ -47,7 +47,7 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
       {headings && !hasLegend && !grid && hasHeading && areWorkers && (
         <span
           className={isBehindWire ? 'stage-label stage-label--moved' : 'stage-label'}
-          style={{ left: isBehindWire ? firstWire + 8 : hasRows ? ROW_INSET : 4, top }}
+          style={{ left: isBehindWire ? firstWire + 8 : ROW_INSET, top }}
         >
           {t('workers')}
         </span>

@@ -5,15 +5,14 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { World } from '../../state/index.ts';
 import { imageText } from '../desired-state/ImageField.tsx';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
+import { Heartbeats, TRACE_LINE } from '../heartbeats/Heartbeats.tsx';
 import { shortPodName } from '../pod-view.ts';
-import { linesIn, Role, type BodyProps } from './body.tsx';
+import { phraseWidth, Role, ROLE_HEIGHT, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
-import { useDecision, useIsCurrent } from './useActivity.ts';
+import { useNews } from './useActivity.ts';
 
 /** A controller's `title`, and the texts of its decisions by the second half of their marks' keys. */
 type ControllerTexts = Readonly<Record<string, string | Omit<DecisionText, 'title'>>>;
-
-const STATUS_HEIGHT = 16;
 
 /** The values that a decision's text can use: its mark's parameters, with names shortened. */
 function valuesOf({ about, params }: MarkRecord, world: World): Record<string, string | number | boolean> {
@@ -27,33 +26,34 @@ function valuesOf({ about, params }: MarkRecord, world: World): Record<string, s
   };
 }
 
-/** What the controller manager's card says: its role and its latest decision. */
-export function ControllerBody({ role, height }: BodyProps) {
+/** The controller manager's card: the nodes' heartbeats, or a decision while that is news. */
+export function ControllerBody({ actor, role, width, height }: BodyProps) {
   const { t } = useTexts('mechanism');
   const language = useLanguage();
-  const { world, playback } = useAppStore();
-  const latest = useDecision('controller');
-  const current = useIsCurrent(latest);
-  const hasActed = useStore(playback, ({ done }) => done > 0);
-  const mark = current || hasActed ? latest : undefined;
+  const { world, largeCluster } = useAppStore();
+  const { mark, current } = useNews('controller', actor);
   const workloads = useWorkloads();
   const matches = workloads.length > 0 && workloads.every(({ changing }) => !changing);
-  // What the controller compared is out of date once everything matches, so the card then says that too.
-  const showsStatus = matches && height >= (mark ? 76 : 50);
-  const free = height - (showsStatus ? STATUS_HEIGHT : 0);
+  const nodes = useStore(world.machinesByRole.cell('worker'), (names) => names.length);
+  // A large cluster doesn't send its Leases.
+  const hasTraces = !useStore(largeCluster.changes, () => largeCluster.exists) && height >= 2 * TRACE_LINE.height;
+  if (mark) {
+    const traceHeight = hasTraces && height >= 50 ? TRACE_LINE.height + 2 : 0;
+    const text = controllerText(mark, world, language);
+    return (
+      <>
+        {/* What the controller compared is out of date once everything matches. */}
+        <Decision mark={mark} current={current && !matches} width={width} height={height - traceHeight} {...text} />
+        {traceHeight > 0 && <Heartbeats width={width} height={traceHeight} onlySilent />}
+      </>
+    );
+  }
+  const hasRole = !hasTraces || height - ROLE_HEIGHT >= Math.min(3, nodes) * TRACE_LINE.height;
   return (
     <>
-      {!mark && <Role role={height >= 32 ? role : t('shortRole.controllers')} lines={height >= 32 ? 2 : 1} />}
-      {mark && free >= 96 && <Role role={role} lines={free >= 112 ? 2 : 1} />}
-      {mark && (
-        <Decision
-          mark={mark}
-          current={current && !matches}
-          lines={linesIn(free)}
-          {...controllerText(mark, world, language)}
-        />
-      )}
-      {showsStatus && <p className="card__status tone--ok">✓ {t('everythingMatches')}</p>}
+      {hasRole && <Role role={phraseWidth(role) <= width ? role : t('shortRole.controllers')} />}
+      {hasTraces && <Heartbeats width={width} height={height - (hasRole ? ROLE_HEIGHT : 0)} />}
+      {!hasTraces && matches && height >= 50 && <p className="card__well">✓ {t('everythingMatches')}</p>}
     </>
   );
 }

@@ -3,7 +3,9 @@ import type { MarkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { classNames } from '../class-names.ts';
 import { useMotion, type Motion } from '../motion.ts';
+import type { Size } from '../layout/geometry.ts';
 import { NamesContext } from '../useNames.ts';
+import { phraseWidth } from './body.tsx';
 import './decisions.css';
 
 export interface DecisionText {
@@ -15,29 +17,39 @@ export interface DecisionText {
   readonly action: string;
 }
 
-interface DecisionProps extends DecisionText {
+interface DecisionProps extends DecisionText, Size {
   readonly mark: MarkRecord;
   /** Whether it is still in effect. Otherwise it is gray, and its finding is marked as past. */
   readonly current: boolean;
-  /** How many lines there is room for. */
-  readonly lines: number;
 }
+
+const LINE = 16;
 
 const pulse = (_: number, before: number | undefined): Motion | undefined =>
   before === undefined ? undefined : 'nudge';
 
-/** A component's latest decision, in up to three lines. */
-export function Decision({ mark, title, finding, action, current, lines }: DecisionProps) {
+/** A component's latest decision, with as many whole parts as fit: the action, the finding and the title. */
+export function Decision({ mark, title, finding, action, current, width, height }: DecisionProps) {
   const { t } = useTexts('mechanism');
   const { prefix } = useContext(NamesContext);
+  const cause = current ? finding : `${t('earlier')} ${finding}`;
+  const fits = (...texts: string[]): boolean =>
+    texts.reduce((lines, text) => lines + Math.ceil(phraseWidth(text, 12.5) / width), 0) * LINE <= height;
+  const parts = [`→ ${action}`, cause, title];
+  const isLarge = height >= 62 && parts.every((text) => phraseWidth(text, 15) <= width);
   return (
     <div
       ref={useMotion<HTMLDivElement, number>(mark.id, pulse)}
-      className={classNames('decision', current && 'decision--current', lines < 3 && 'decision--brief')}
+      className={classNames(
+        'decision',
+        current && 'decision--current',
+        isLarge && 'decision--large',
+        height < 32 && 'decision--line',
+      )}
       title={`${title}: ${finding} → ${action}`}
     >
-      {lines >= 3 && <span>{title.replace(prefix, '')}</span>}
-      {lines >= 2 && (
+      {fits(...parts) && <span>{title.replace(prefix, '')}</span>}
+      {fits(...parts.slice(0, 2)) && (
         <span>
           {!current && `${t('earlier')} `}
           <b>{finding}</b>

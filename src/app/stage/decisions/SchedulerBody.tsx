@@ -2,36 +2,32 @@ import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { PENDING_HEIGHT, PENDING_MIN_CARD } from '../layout/layout.ts';
+import { CARD_HEAD } from '../components/Card.tsx';
+import { useWaiting } from '../large-cluster/useWaiting.ts';
+import { pendingHeightIn } from '../layout/layout.ts';
 import { shortPodName } from '../pod-view.ts';
-import { linesIn, Role, type BodyProps } from './body.tsx';
+import { phraseWidth, Role, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
-import { useDecision, useIsCurrent } from './useActivity.ts';
+import { useNews } from './useActivity.ts';
 
-/** The height of a card's name and padding, in pixels. */
-const HEAD = 31;
-
-/** What the scheduler's card says: its role and its latest decision. Pending pods are drawn over its bottom edge. */
-export function SchedulerBody({ role, height }: BodyProps) {
+/** The scheduler's card: its queue, or a decision while that is news. `PendingNode` draws the pods over the queue. */
+export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const { t } = useTexts('mechanism');
-  const { world, playback } = useAppStore();
-  const mark = useDecision('scheduler');
-  const waiting = useStore(world.podsByNode.cell(''), (keys) => keys.length > 0);
-  const hasActed = useStore(playback, ({ done }) => done > 0);
-  const current = useIsCurrent(mark);
+  const { mark, current } = useNews('scheduler', actor);
+  const waiting = useStore(useAppStore().world.podsByNode.cell(''), (keys) => keys.length) + useWaiting() > 0;
   const text = useSchedulerText(mark);
-  const free = waiting && height + HEAD >= PENDING_MIN_CARD ? height - PENDING_HEIGHT : height;
-  if (!mark || !text || !(current || hasActed))
+  const queueHeight = pendingHeightIn(height + CARD_HEAD);
+  if (mark && text)
     return (
       <>
-        <Role role={free >= 32 ? role : t('shortRole.scheduler')} lines={free >= 32 ? 2 : 1} />
-        {!waiting && height >= 50 && <p className="card__status">{t('nothingToSchedule')}</p>}
+        <Decision mark={mark} current={current} width={width} height={height - (waiting ? queueHeight : 0)} {...text} />
+        {waiting && queueHeight > 0 && <p className="card__well" style={{ flex: 'none', height: queueHeight }} />}
       </>
     );
   return (
     <>
-      {free >= 96 && <Role role={role} lines={2} />}
-      <Decision mark={mark} current={current} lines={linesIn(free)} {...text} />
+      <Role role={phraseWidth(role) <= width ? role : t('shortRole.scheduler')} />
+      {queueHeight > 0 && <p className="card__well">{!waiting && t('nothingToSchedule')}</p>}
     </>
   );
 }

@@ -1,17 +1,23 @@
-/** The part of a component's card under its name. Sizes are in pixels. */
-export interface BodyProps {
+import type { Size } from '../layout/geometry.ts';
+import { textWidth } from '../layout/names.ts';
+
+/** The part of a component's card under its name. */
+export interface BodyProps extends Size {
+  readonly actor: string;
   readonly role: string;
-  readonly height: number;
 }
 
-/** How many lines of a decision fit into a body. */
-export const linesIn = (height: number): number => (height >= 54 ? 3 : height >= 32 ? 2 : 1);
+/** The height of the line that says what a component is for, in pixels. */
+export const ROLE_HEIGHT = 17;
 
-/** What a component is for, cut off after `lines` lines. */
-export function Role({ role, lines }: { readonly role: string; readonly lines: number }) {
+export function Role({ role }: Pick<BodyProps, 'role'>) {
   return (
-    <p className="card__role" style={{ WebkitLineClamp: lines }} title={role}>
+    <p className="card__role" title={role}>
       {role}
     </p>
   );
 }
+
+/** Estimates a phrase's width in pixels. `textWidth` is made for names, and counts a space as a letter. */
+export const phraseWidth = (text: string, size = 12): number =>
+  textWidth(text.replaceAll(' ', '.'), { size, bold: false });

@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
+import { refersTo, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { activityAt, holds, isCurrent, isFromEarlierSlide, type Activity } from './activity.ts';
 
@@ -47,4 +47,18 @@ export function useIsCurrent(mark: MarkRecord | undefined): boolean {
   // `useDecision` returns a failure to schedule only while the pod waits.
   const lasts = mark?.method === 'kube-scheduler.failed';
   return useStore(playback, (state) => lasts || (mark !== undefined && isCurrent(mark, viewUs(state))));
+}
+
+/** A component's decision while it's news. It stays while the component is selected or the guide's step names it. */
+export function useNews(
+  of: 'controller' | 'scheduler',
+  actor: string,
+): { readonly mark: MarkRecord | undefined; readonly current: boolean } {
+  const { playback, highlight, selection } = useAppStore();
+  const latest = useDecision(of);
+  const current = useIsCurrent(latest);
+  const hasActed = useStore(playback, ({ done }) => done > 0);
+  const isNamed = useStore(highlight, ({ shown }) => shown.some((name) => refersTo(name, actor)));
+  const isSelected = useStore(selection, ({ selected }) => selected?.key === actor);
+  return { mark: current || (hasActed && (isNamed || isSelected)) ? latest : undefined, current };
 }

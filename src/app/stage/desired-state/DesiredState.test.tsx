@@ -1,4 +1,4 @@
-import { render, screen, waitFor, within } from '@testing-library/react';
+import { act, render, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
@@ -15,7 +15,7 @@ async function open() {
   render(
     <>
       <DesiredState width={320} height={120} />
-      <ControllerBody role="" height={100} />
+      <ControllerBody actor="control-plane/kube-controller-manager" width={220} role="" height={100} />
     </>,
   );
   const web = screen.getByRole('group', { name: 'Deployment web' });
@@ -59,7 +59,8 @@ test('a pod that a quota prevents is an empty slot', async () => {
 });
 
 test('the image is changed in place; Escape and text that is no image change nothing', async () => {
-  const { web, wait, commands } = await open();
+  const { web, wait, commands, store } = await open();
+  act(() => store.selection.getState().select({ kind: 'object', key: 'deployments/default/web' }));
   const edit = async (keys: string): Promise<void> => {
     await userEvent.click(within(web).getByRole('button', { name: /^Change the image of web/ }));
     await userEvent.clear(screen.getByRole('textbox', { name: 'Image of web' }));
@@ -73,4 +74,20 @@ test('the image is changed in place; Escape and text that is no image change not
   await wait(0.5);
   expect(commands().slice(1)).toEqual(['kubectl set image deployment/web nginx=nginx:1.28']);
   await waitFor(() => expect(within(web).getAllByRole('group', { name: /^ReplicaSet web-/ })).toHaveLength(2));
+});
+
+test("a dead node's heartbeats go flat beside a countdown, and stay under the controller's decision", async () => {
+  const { store, wait } = await open();
+  const trace = (node: string) => screen.queryByRole('img', { name: new RegExp(`^Heartbeats of ${node}`) });
+  const beats = (node: string) => trace(node)!.querySelector('path')!.getAttribute('d')!.split('H').length - 2;
+  await store.act({ type: 'fault', fault: 'power-off', target: 'node-2' });
+  await wait(36);
+  await waitFor(() => expect(beats('node-2')).toBeLessThanOrEqual(1));
+  expect(beats('node-1')).toBeGreaterThanOrEqual(4);
+  await waitFor(() =>
+    expect(trace('node-2')!.querySelector('.countdown')).toHaveAttribute('data-text', expect.stringMatching(/^0:[01]/)),
+  );
+  await wait(30);
+  await screen.findByText(/will evict/);
+  await waitFor(() => expect([trace('node-1'), beats('node-2')]).toEqual([null, 0]));
 });

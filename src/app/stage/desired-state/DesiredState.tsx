@@ -1,85 +1,108 @@
-import { memo, useContext } from 'react';
+import { memo, useContext, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { refersTo } from '../../state/index.ts';
-import { AttachmentsContext } from '../attachments/useAttachments.ts';
+import { AttachmentsContext, type Attachments } from '../attachments/useAttachments.ts';
 import { classNames } from '../class-names.ts';
+import { LayersContext } from '../layers/layers.ts';
 import type { Size } from '../layout/layout.ts';
+import { textWidth } from '../layout/names.ts';
 import { MoreWorkloads } from '../MoreWorkloads.tsx';
+import { arrange, type Arrangement } from './arrange.ts';
 import { useOutOfSight } from './useOutOfSight.ts';
 import { useWorkloads } from './useWorkloads.ts';
 import { WorkloadRows } from './WorkloadRows.tsx';
-import { arrange, contains, type Workload } from './workloads.ts';
+import { contains, type Workload } from './workloads.ts';
 import './desired-state.css';
 
-/** The height of a line, and the smallest height that a list of a few lines is squeezed to, in pixels. */
-const LINE = 23;
-const NARROW_LINE = 19;
-const DENSE_LINE = 16;
+/** The height of a line, and of one that workloads share, in pixels. */
+const [LINE, DENSE_LINE] = [24, 16];
 const NARROW_WIDTH = 240;
-/** A narrower list counts the hidden workloads without a word. */
-const WORDY_WIDTH = 420;
 const MAX_WORKLOADS = 30;
 /** From this many, workloads that don't all fit share lines. A selected one still gets a line with its controls. */
 const MANY_WORKLOADS = 7;
 
-/** The user's workloads as etcd stores them, with one slot for each desired pod. */
+/** The lines under each workload. */
+interface Outline extends Arrangement {
+  readonly attached: Attachments['lines'];
+  readonly selected: string | undefined;
+}
+
+/** The outline as it was when the pointer arrived, so that no button moves under it. The texts are current. */
+function heldOutline(held: Outline | undefined, latest: Outline): Outline {
+  if (!held || held.selected !== latest.selected) return latest;
+  const attached = Object.entries(latest.attached).map(([owner, lines = []]) => {
+    const before = held.attached[owner] ?? [];
+    return [owner, lines.filter(({ key }) => before.some((line) => line.key === key))] as const;
+  });
+  return { ...held, attached: Object.fromEntries(attached) };
+}
+
+/** The user's workloads as etcd stores them, oldest first, with one slot for each desired pod. */
 export const DesiredState = memo(function DesiredState({ width, height }: Size) {
   const { t } = useTexts('mechanism');
   const shown = useStore(useAppStore().highlight, (state) => state.shown);
-  const workloads = useWorkloads();
-  const isNamed = (key = ''): boolean => shown.some((name) => refersTo(name, key));
   const selected = useStore(useAppStore().selection, (state) => state.selected?.key);
+  const [all, layers, { lines: current }] = [useWorkloads(), useContext(LayersContext), useContext(AttachmentsContext)];
+  const lines = Math.max(1, Math.floor(height / LINE));
+  const attachments = ({ key }: Workload) => current[key] ?? [];
+  const isSelected = (one: Workload): boolean =>
+    contains(one, selected) || attachments(one).some(({ key }) => key === selected);
+  const isNamed = (one: Workload): boolean =>
+    [one, one.autoscaler, ...one.sets].some((part) => part && shown.some((name) => refersTo(name, part.key)));
+  const latest = { ...arrange(all, lines, { layers, isSelected, isNamed, attachments }), attached: current, selected };
+  const [held, hold] = useState<Outline>();
+  const { details, subject, attached } = heldOutline(held, latest);
+  const workloads = all.filter(({ key }, index) => index < MAX_WORKLOADS || key === subject);
   const narrow = width < NARROW_WIDTH;
-  const lines = Math.floor(height / (narrow ? NARROW_LINE : LINE));
-  const attached = useContext(AttachmentsContext).lines;
-  const isFocused = (workload: Workload): boolean =>
-    contains(workload, selected) ||
-    (attached[workload.key] ?? []).some(({ key }) => key === selected) ||
-    isNamed(workload.key) ||
-    isNamed(workload.autoscaler?.key) ||
-    workload.sets.some(({ key }) => isNamed(key));
-  const rows = arrange(workloads, lines, isFocused, ({ key }) => attached[key] ?? []);
-  const isDense = !narrow && rows.length >= MANY_WORKLOADS && rows.length > lines;
-  const shape = rows.map(({ workload: one, expanded }) => [
+  const isDense = !narrow && all.length >= MANY_WORKLOADS && all.length > lines;
+  const isBrief = (one: Workload): boolean => isDense && !isSelected(one) && !isNamed(one);
+  const shape = workloads.map((one) => [
     one.key,
-    expanded && one.sets.length,
-    isFocused(one),
+    details.get(one.key),
+    one.sets.length,
+    isBrief(one),
     one.autoscaler?.key,
     attached[one.key]?.length,
   ]);
-  const { ref, count, measure } = useOutOfSight(`${width} ${height} ${shape.join()}`, rows[0]?.workload.key);
-  const hidden = count + Math.max(0, rows.length - MAX_WORKLOADS);
-  if (rows.length === 0) return <p className="desired-state__note">{t('noWorkloads')}</p>;
+  const subjectAt = held ? -1 : workloads.findIndex(({ key }) => key === subject);
+  const { ref, count, measure } = useOutOfSight(`${width} ${height} ${shape.join()}`, subjectAt);
+  const hidden = count + all.length - workloads.length;
+  if (all.length === 0) return <p className="card__well">{t('noWorkloads')}</p>;
+  const nameWidth = Math.min(Math.max(50, width - 150), Math.max(...workloads.map(({ name }) => textWidth(name))));
   return (
-    <div className="desired-state__frame">
+    <>
       <div
         ref={ref}
         onScroll={measure}
+        onPointerOver={({ target }) =>
+          hold((target as Element).closest('.workload__controls') ? (held ?? latest) : undefined)
+        }
+        onPointerLeave={() => hold(undefined)}
         className={classNames(
           'desired-state nowheel nopan nopan-by-finger',
           narrow && 'desired-state--narrow',
           isDense && 'desired-state--dense',
         )}
         // No line is cut in half.
-        style={isDense && !workloads.some(isFocused) ? { maxHeight: height - (height % DENSE_LINE) } : undefined}
+        style={{ height: workloads.every(isBrief) ? height - (height % DENSE_LINE) : lines * LINE }}
       >
-        {rows.slice(0, MAX_WORKLOADS).map(({ workload, expanded }, index) => (
+        {workloads.map((workload) => (
           <WorkloadRows
             key={workload.key}
             workload={workload}
-            expanded={expanded}
-            isBrief={isDense && !isFocused(workload)}
+            detail={details.get(workload.key)}
+            isBrief={isBrief(workload)}
+            namesKind={workload.kind !== 'Deployment' || isNamed(workload) || details.get(workload.key) === 'sets'}
             attachments={attached[workload.key]}
             narrow={narrow}
-            nameWidth={Math.max(50, width - (narrow ? 100 : 180))}
-            // On a phone, only one line has room for buttons that a finger can hit. A second line can need that room.
-            controls={!narrow || (index === 0 && (lines > 1 || !(attached[workload.key] ?? workload.autoscaler)))}
+            width={width}
+            nameWidth={nameWidth}
           />
         ))}
       </div>
-      {hidden > 0 && <MoreWorkloads count={hidden} isBrief={width < WORDY_WIDTH} />}
-    </div>
+      {hidden > 0 && <MoreWorkloads count={hidden} isBrief />}
+    </>
   );
 });

@@ -37,13 +37,13 @@ export function ImageField({ workload }: { readonly workload: Workload }) {
     event.stopPropagation();
     close();
   };
-  if (isLocked) return <span className="workload__image mono">{imageText(container.image)}</span>;
+  if (isLocked) return <span className="workload__image">{imageText(container.image)}</span>;
   if (draft === undefined)
     return (
       <button
         ref={button}
         type="button"
-        className="workload__image workload__image--editable mono"
+        className="workload__image workload__image--editable"
         title={t('changeImage', { name })}
         aria-label={`${t('changeImage', { name })}: ${imageText(container.image)}`}
         onClick={() => setDraft(container.image)}

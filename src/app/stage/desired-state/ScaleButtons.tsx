@@ -7,11 +7,10 @@ import type { Workload } from './workloads.ts';
 
 interface ScaleButtonsProps {
   readonly workload: Workload;
-  readonly showsCount: boolean;
 }
 
 /** Runs `kubectl scale` with one replica more or less. */
-export function ScaleButtons({ workload, showsCount }: ScaleButtonsProps) {
+export function ScaleButtons({ workload }: ScaleButtonsProps) {
   const { t } = useTexts('mechanism');
   const store = useAppStore();
   const { name, desired } = workload;
@@ -36,13 +35,15 @@ export function ScaleButtons({ workload, showsCount }: ScaleButtonsProps) {
       disabled={desired + step < 0}
       onClick={() => void scale(step)}
     >
-      <Icon name={step > 0 ? 'plus' : 'minus'} size={12} />
+      <Icon name={step > 0 ? 'plus' : 'minus'} size={14} />
     </button>
   );
   return (
     <span className="workload__controls">
       {button(-1)}
-      {showsCount && <b className="workload__replicas">{desired}</b>}
+      <b className="workload__replicas" title={t('desiredReplicas')}>
+        {desired}
+      </b>
       {button(1)}
     </span>
   );

@@ -10,19 +10,22 @@ import { useHover } from '../useHover.ts';
 import { useWorkloadStyle } from '../workload-colors.ts';
 import type { PodSet, SlotPod, SlotState } from './workloads.ts';
 
-/** With up to this many times `most` pods, the slots are drawn narrower. With more, a bar replaces them. */
-const SQUEEZE = 2;
+/** The distance from one slot to the next, in pixels. With less room than `least`, a bar replaces them. */
+const PITCH = { least: 6, narrow: 13, most: 23 };
+
+export const slotCountOf = ({ desired, pods }: PodSet): number => Math.max(desired, pods.length);
 
 /** One slot for each pod that a set has or wants. A pod keeps its slot, and a replacement takes the one that is empty. */
-export function Slots({ set, most }: { readonly set: PodSet; readonly most: number }) {
-  const { pods, desired, ready } = set;
+export function Slots({ set, pitch }: { readonly set: PodSet; readonly pitch: number }) {
+  const { pods, ready } = set;
   const hasPods = !useAppStore().largeCluster.exists;
   const [before, remember] = useState<Assignment>(new Map());
   const color = useWorkloadStyle(pods.at(-1)?.version ?? '');
-  const count = Math.max(desired, pods.length);
-  if (!hasPods || count > most * SQUEEZE)
+  const count = slotCountOf(set);
+  const style = { ...color, width: count * Math.min(pitch, PITCH.most) || 0 };
+  if (!hasPods || pitch < PITCH.least)
     return (
-      <span className="slots slots--bar" style={color} aria-hidden="true">
+      <span className="slots slots--bar" style={style} aria-hidden="true">
         <i style={{ width: `${(100 * ready) / Math.max(1, count, ready)}%` }} />
       </span>
     );
@@ -36,7 +39,7 @@ export function Slots({ set, most }: { readonly set: PodSet; readonly most: numb
   );
   if (assignment !== before) remember(assignment);
   return (
-    <span className={classNames('slots', count > most && 'slots--narrow')} style={color} aria-hidden="true">
+    <span className={classNames('slots', pitch < PITCH.narrow && 'slots--narrow')} style={style} aria-hidden="true">
       {Array.from({ length: count }, (_, index) => (
         <Slot key={index} pod={pods.find(({ key }) => assignment.get(key) === index)} />
       ))}

@@ -6,96 +6,94 @@ import { classNames } from '../class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import { targetAttribute } from '../interactions/targets.ts';
+import { textWidth } from '../layout/names.ts';
 import { useHover } from '../useHover.ts';
 import { NamesContext } from '../useNames.ts';
+import { cssColor, ColorsContext } from '../workload-colors.ts';
+import type { Detail } from './arrange.ts';
 import { ImageField, imageText } from './ImageField.tsx';
 import { ScaleButtons } from './ScaleButtons.tsx';
-import { Slots } from './Slots.tsx';
+import { slotCountOf, Slots } from './Slots.tsx';
 import type { PodSet, Workload } from './workloads.ts';
 
 interface WorkloadRowsProps {
   readonly workload: Workload;
-  /** Whether its ReplicaSets and image get lines of their own. */
-  readonly expanded: boolean;
+  readonly detail: Detail;
+  /** Whether its kind is shown, if there is room. */
+  readonly namesKind: boolean;
   /** Whether it shows only its name and its count. */
   readonly isBrief?: boolean;
   readonly attachments?: readonly AttachmentLine[] | undefined;
   readonly narrow: boolean;
   /** The room for its name, in pixels. */
   readonly nameWidth: number;
-  /** Whether there is room for the scale buttons. */
-  readonly controls: boolean;
+  /** The width of the card, in pixels. */
+  readonly width: number;
 }
 
 const SCALABLE = new Set(['Deployment', 'StatefulSet', 'ReplicaSet']);
 /** The kinds whose controllers roll out a new image. */
 const UPDATABLE = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
-/** A workload with its pod slots and its controls. */
+/** The width that a line's padding, gaps and scale buttons take, and the least that its slots need, in pixels. */
+const [BESIDE_SLOTS, LEAST_SLOTS] = [108, 56];
+/** A name is set in 13 px type. */
+const NAME_SCALE = 13 / 12;
+
+/** A workload with its pod slots and its controls, which are in the same place whatever else is shown. */
 export const WorkloadRows = memo(
-  function WorkloadRows({
-    workload,
-    expanded,
-    isBrief = false,
-    attachments,
-    narrow,
-    nameWidth,
-    controls,
-  }: WorkloadRowsProps) {
+  function WorkloadRows(props: WorkloadRowsProps) {
+    const { workload, isBrief = false, namesKind, attachments, narrow, width, nameWidth } = props;
     const { labelOf } = useContext(NamesContext);
     const { t } = useTexts('mechanism');
     const { readOnly } = useInteractions();
-    const { key, kind, name, namespace, desired, ready, sets, autoscaler, container } = workload;
-    const open = expanded && !isBrief && kind !== 'Pod';
-    const current = sets.findLast(({ image }) => image === container.image);
-    const description = t(kind === 'Job' ? 'completed' : 'ready', { ready, desired });
-    const scalable = SCALABLE.has(kind) && controls && !isBrief && !readOnly;
+    const { key, kind, name, namespace, desired, ready, sets, autoscaler } = workload;
+    const detail = isBrief ? undefined : props.detail;
+    const scalable = SCALABLE.has(kind) && !isBrief && !readOnly;
+    let room = width - BESIDE_SLOTS - nameWidth * NAME_SCALE + (scalable ? 0 : 36);
+    const takes = (text: string): boolean => {
+      const rest = room - textWidth(text, { bold: false }) - 10;
+      if (rest < (detail === 'sets' ? -10 : LEAST_SLOTS)) return false;
+      room = rest;
+      return true;
+    };
+    const [hasNamespace, hasKind] = [namespace !== 'default' && takes(namespace), namesKind && takes(kind)];
+    const pitch = (room - 5 * (sets.length - 1)) / sets.reduce((sum, set) => sum + slotCountOf(set), 0);
     return (
       <div
         className={classNames('workload', isBrief && 'workload--brief')}
         role="group"
         aria-label={`${kind} ${name}`}
-        aria-description={description}
+        aria-description={t(kind === 'Job' ? 'completed' : 'ready', { ready, desired })}
         tabIndex={0}
         {...targetAttribute({ kind: 'object', key })}
       >
         <Line subject={key}>
-          {!narrow && <span className="workload__kind">{kind}</span>}
-          <b className="workload__name" title={`${kind} ${namespace}/${name}`}>
+          <b
+            className="workload__name workload__name--own"
+            style={isBrief ? undefined : { minWidth: nameWidth * NAME_SCALE }}
+            title={`${kind} ${namespace}/${name}`}
+          >
             {labelOf(name, nameWidth)}
           </b>
-          {namespace !== 'default' && !(narrow && name.startsWith(namespace)) && (
-            <span className="workload__namespace">{namespace}</span>
-          )}
-          <span className="workload__gap" />
-          {!open &&
+          {detail !== 'sets' &&
             sets.map((set) => (
               <SetGroup key={set.key} set={set} owner={workload}>
-                <Slots set={set} most={narrow || sets.length > 1 ? 4 : 6} />
+                <Slots set={set} pitch={pitch} />
               </SetGroup>
             ))}
-          {!open && !(narrow && scalable) && <Count ready={ready} desired={desired} />}
-          {open && scalable && !narrow && <span className="workload__kind">replicas</span>}
-          {scalable && <ScaleButtons workload={workload} showsCount={open || narrow} />}
+          {hasKind && <span className="workload__kind">{kind}</span>}
+          {hasNamespace && <span className="workload__namespace">{namespace}</span>}
+          {scalable ? <ScaleButtons workload={workload} /> : <Count ready={ready} desired={desired} />}
         </Line>
-        {open &&
-          sets.map((set) => (
-            <SetGroup key={set.key} set={set} owner={workload}>
-              <Line subject={set.key} child>
-                {kind === 'Deployment' && !narrow && <span className="workload__kind">ReplicaSet</span>}
-                {set === current && UPDATABLE.has(kind) && !readOnly && !narrow ? (
-                  <ImageField workload={workload} />
-                ) : (
-                  <span className="workload__image mono" title={set.image}>
-                    {imageText(set.image)}
-                  </span>
-                )}
-                <span className="workload__gap" />
-                <Slots set={set} most={narrow ? 4 : 6} />
-                <Count ready={set.ready} desired={set.desired} />
-              </Line>
-            </SetGroup>
-          ))}
+        {detail === 'images' && (
+          <div className="workload__line workload__line--child">
+            {sets.slice(-2).map((set) => (
+              <SetImage key={set.key} set={set} workload={workload} />
+            ))}
+          </div>
+        )}
+        {detail === 'sets' && sets.map((set) => <SetRow key={set.key} set={set} workload={workload} width={width} />)}
         {autoscaler && !isBrief && <AutoscalerRow autoscaler={autoscaler} narrow={narrow} />}
         {!isBrief && attachments?.map((line) => <AttachmentRow key={line.key} line={line} narrow={narrow} />)}
       </div>
@@ -103,6 +101,45 @@ export const WorkloadRows = memo(
   },
   (a, b) => JSON.stringify(a) === JSON.stringify(b),
 );
+
+interface SetProps {
+  readonly set: PodSet;
+  readonly workload: Workload;
+}
+
+/** A set's image, which can be changed if it's the workload's current one. Among several, each has its pods' color. */
+function SetImage({ set, workload }: SetProps) {
+  const { readOnly } = useInteractions();
+  const color = useContext(ColorsContext).get(set.pods[0]?.version ?? '');
+  const { sets, container, kind } = workload;
+  const isCurrent = set === sets.findLast(({ image }) => image === container.image);
+  return (
+    <>
+      {sets.length > 1 && <i className="workload__color" style={{ background: cssColor(color) }} />}
+      {isCurrent && UPDATABLE.has(kind) && !readOnly ? (
+        <ImageField workload={workload} />
+      ) : (
+        <span className="workload__image" title={set.image}>
+          {imageText(set.image)}
+        </span>
+      )}
+    </>
+  );
+}
+
+function SetRow({ set, workload, width }: SetProps & { readonly width: number }) {
+  const hasImage = width >= 270;
+  return (
+    <SetGroup set={set} owner={workload}>
+      <Line subject={set.key} child>
+        <span className="workload__kind">ReplicaSet</span>
+        {hasImage && <SetImage set={set} workload={workload} />}
+        <Slots set={set} pitch={(width - (hasImage ? 220 : 134)) / slotCountOf(set)} />
+        <Count ready={set.ready} desired={set.desired} />
+      </Line>
+    </SetGroup>
+  );
+}
 
 function AutoscalerRow({
   autoscaler,

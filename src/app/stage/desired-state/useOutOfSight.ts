@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { clamp } from '../layout/geometry.ts';
 
 /** An item is in sight if this many pixels of its top are. */
 const READABLE = 15;
@@ -10,8 +11,8 @@ interface OutOfSight {
   readonly measure: () => void;
 }
 
-/** Counts the items that a scrolling list hides, whenever its `shape` changes. A new `first` item is scrolled into sight. */
-export function useOutOfSight(shape: string, first: string | undefined): OutOfSight {
+/** Counts the items that a scrolling list hides, whenever its `shape` changes. The item at index `subject` is scrolled into sight. */
+export function useOutOfSight(shape: string, subject: number): OutOfSight {
   const ref = useRef<HTMLDivElement>(null);
   const [count, setCount] = useState(0);
   const measure = (): void => {
@@ -22,10 +23,11 @@ export function useOutOfSight(shape: string, first: string | undefined): OutOfSi
     setCount(clientHeight > 0 ? ([...children] as HTMLElement[]).filter(isHidden).length : 0);
   };
   useLayoutEffect(() => {
-    if (ref.current) ref.current.scrollTop = 0;
-  }, [first]);
-  // Showing the count narrows the list, which can hide more.
-  const isCounted = count > 0;
-  useLayoutEffect(measure, [shape, isCounted]);
+    const list = ref.current;
+    const item = list?.children[subject] as HTMLElement | undefined;
+    if (list && item)
+      list.scrollTop = clamp(list.scrollTop, item.offsetTop + item.offsetHeight - list.clientHeight, item.offsetTop);
+    measure();
+  }, [shape, subject]);
   return { ref, count, measure };
 }

@@ -6,7 +6,7 @@ import { redrawMs } from '../nodes/crowd.ts';
 import { workloadsOf, type Workload } from './workloads.ts';
 
 /** Changes whenever the objects that are shown may have changed. */
-const momentOf = ({ seed, branch, revision, playheadUs }: PlaybackState): string =>
+export const momentOf = ({ seed, branch, revision, playheadUs }: PlaybackState): string =>
   `${seed} ${branch} ${revision} ${playheadUs}`;
 
 /** A value that changes with the stored objects, at most 12 times a second, or 3 times if there are many pods. */

@@ -4,7 +4,9 @@ import { openTab } from '../../../../tests/harness/tab.ts';
 import { activityAt, refusingStage } from '../decisions/activity.ts';
 import { lastWrite } from '../decisions/last-write.ts';
 import { backendsOf } from '../traffic/backends.ts';
-import { arrange, workloadsOf } from './workloads.ts';
+import { namedLayers, neededLayers, type Layers } from '../layers/layers.ts';
+import { arrange } from './arrange.ts';
+import { workloadsOf } from './workloads.ts';
 
 async function open() {
   const tab = await openTab();
@@ -131,18 +133,51 @@ test("a Service's backends are its endpoints, and requests fail only at the one 
     expect(targets.reduce((sum, target) => sum + target.answered, 0)).toBe(answered);
 });
 
-test('with too many workloads, the selected and the changing ones come first and are expanded', async () => {
+test('spare lines go to the selected workload first, and then to the failing one', async () => {
   const { kubectl, wait, world } = await open();
-  for (const name of ['b', 'c', 'd', 'e'])
-    await kubectl(`create deployment ${name} --image=nginx:${name === 'e' ? 'nope' : '1.27'}`);
+  for (const name of ['d', 'c', 'b'])
+    await kubectl(`create deployment ${name} --image=nginx:${name === 'b' ? 'nope' : '1.27'}`);
   await wait(30);
-  const rows = (lines: number, selected: string) =>
-    arrange(workloadsOf(world), lines, ({ name }) => name === selected).map(
-      ({ workload, expanded }) => workload.name + (expanded ? '+' : ''),
-    );
-  expect(rows(10, '')).toEqual(['web+', 'b+', 'c+', 'd+', 'e+']);
-  expect(rows(6, '')).toEqual(['web', 'b', 'c', 'd', 'e+']);
-  expect(rows(4, 'c')).toEqual(['c+', 'e', 'web', 'b', 'd']);
+  const workloads = workloadsOf(world);
+  const rows = (lines: number, layers: Layers, selected = '') => {
+    const { details } = arrange(workloads, lines, {
+      layers,
+      isSelected: ({ name }) => name === selected,
+      isNamed: () => false,
+      attachments: () => [],
+    });
+    return workloads.map(({ name, key }) => `${name} ${details.get(key) ?? ''}`.trim());
+  };
+  expect(rows(10, {})).toEqual(['web', 'd', 'c', 'b']);
+  expect(rows(5, { images: true })).toEqual(['web', 'd', 'c', 'b images']);
+  expect(rows(3, { images: true }, 'c')).toEqual(['web', 'd', 'c sets', 'b']);
+});
+
+test('a Deployment that a custom resource owns is listed', async () => {
+  const { kubectl, world } = await open();
+  const owner = { apiVersion: 'example.com/v1', kind: 'Site', name: 'web', uid: '1', controller: true };
+  await kubectl(`patch deployment web -p '${JSON.stringify({ metadata: { ownerReferences: [owner] } })}'`);
+  expect(world.object('deployments/default/web')!.object.metadata.ownerReferences).toHaveLength(1);
+  expect(workloadsOf(world).map(({ key }) => key)).toEqual(['deployments/default/web']);
+});
+
+test('a layer is needed only while it explains something', async () => {
+  const { kubectl, wait, world } = await open();
+  const after = async (line: string, seconds: number) => {
+    await kubectl(line);
+    await wait(seconds);
+    return neededLayers(world, workloadsOf(world));
+  };
+  expect(await after('rollout restart deployment/web', 0.5)).toEqual({});
+  expect(await after('set image deployment/web nginx=nginx:1.28', 0.5)).toEqual({ images: true });
+  expect(await after('get pods', 60)).toEqual({});
+  expect(await after('set image deployment/web nginx=nginx:nope', 20)).toEqual({ images: true, registry: true });
+  expect(await after('rollout undo deployment/web', 60)).toEqual({});
+  expect(await after('set resources deployment/web --requests=memory=1Ti', 5)).toEqual({
+    meters: true,
+    lacksMemory: true,
+  });
+  expect(namedLayers(['deployment/web', 'rs/web-*', 'ip', 'usage'])).toEqual(['replicaSets', 'addresses', 'meters']);
 });
 
 test("the scheduler's card shows the decision about a story's pod, although others were scheduled after it", async () => {

@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { controllerOf, keyOf, type World } from '../../state/index.ts';
+import { controllerOf, keyOf, parseTime, type World } from '../../state/index.ts';
 import { podView } from '../pod-view.ts';
 import { versionOf } from '../workload-colors.ts';
 
@@ -49,10 +49,27 @@ export interface Workload {
 const RESOURCES = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'jobs', 'pods'];
 const SYSTEM = /^[a-z]+\/kube-(system|flannel)\//;
 
+/** What these own is listed under them, or is a static pod. Anything that a CronJob or a custom resource owns isn't. */
+const LISTED_OWNER = /^(Deployment|StatefulSet|DaemonSet|ReplicaSet|Job|Node)$/;
+
 const byAge = (a: ObjectRecord, b: ObjectRecord): number => {
   const [x = '', y = ''] = [a, b].map(({ object }) => object.metadata.creationTimestamp);
   return x < y ? -1 : x > y ? 1 : 0;
 };
+
+const positions = new WeakMap<ObjectRecord, number>();
+
+/** Orders the objects that were created in the same second, as far as the history goes back. */
+function positionOf(world: World, record: ObjectRecord): number {
+  if (!positions.has(record)) {
+    const [createdUs, own] = [parseTime(record.object.metadata.creationTimestamp), keyOf(record)];
+    positions.set(
+      record,
+      world.between(createdUs - 1, createdUs + 2_000_000).findIndex(({ key }) => key === own),
+    );
+  }
+  return positions.get(record)!;
+}
 
 const childrenOf = (world: World, { object }: ObjectRecord, resource: string): ObjectRecord[] =>
   world.byOwner
@@ -67,8 +84,8 @@ export function workloadsOf(world: World): Workload[] {
   return RESOURCES.flatMap((resource) => world.byResource.keys(resource))
     .filter((key) => !SYSTEM.test(key))
     .map((key) => world.object(key)!)
-    .filter((record) => record.resource === 'jobs' || controllerOf(record) === undefined)
-    .sort(byAge)
+    .filter((record) => !LISTED_OWNER.test(controllerOf(record)?.kind ?? ''))
+    .sort((a, b) => byAge(a, b) || positionOf(world, a) - positionOf(world, b))
     .map((record) => {
       const { kind, metadata } = record.object;
       const { namespace = '', name = '' } = metadata;
@@ -161,47 +178,3 @@ export const contains = ({ key, sets, autoscaler }: Workload, selected: string |
   (key === selected ||
     autoscaler?.key === selected ||
     sets.some((set) => set.key === selected || set.pods.some((pod) => pod.key === selected)));
-
-const isFailing = ({ sets }: Workload): boolean =>
-  sets.some(({ pods }) => pods.some(({ state }) => state === 'failing'));
-
-/** The number of lines that a workload takes when it is expanded, without its autoscaler and attachments. */
-const linesOf = ({ kind, sets }: Workload): number => (kind === 'Pod' ? 1 : 1 + sets.length);
-
-/**
- * Decides what a list of `lines` lines shows. Workloads that are selected, failing or changing are expanded first, and move to
- * the top if not all fit. The others take one line each, and their autoscalers and attachments.
- */
-export function arrange(
-  workloads: readonly Workload[],
-  lines: number,
-  isSelected: (workload: Workload) => boolean,
-  attachments: (workload: Workload) => readonly { readonly prominent: boolean }[] = () => [],
-): readonly { readonly workload: Workload; readonly expanded: boolean }[] {
-  const attached = (workload: Workload): number => attachments(workload).filter(({ prominent }) => prominent).length;
-  const rank = (workload: Workload): number =>
-    isSelected(workload)
-      ? 0
-      : isFailing(workload)
-        ? 0.25
-        : attached(workload) > 0
-          ? 0.5
-          : workload.changing
-            ? 1
-            : workload.autoscaler
-              ? 2
-              : 3;
-  const ranked = workloads.toSorted((a, b) => rank(a) - rank(b));
-  const expanded = new Set<Workload>();
-  let used = workloads.reduce((sum, workload) => sum + (workload.autoscaler ? 2 : 1) + attachments(workload).length, 0);
-  for (const workload of ranked) {
-    const extra = linesOf(workload) - 1;
-    const fixed = attached(workload) + (workload.autoscaler ? 1 : 0);
-    const needed = fixed > 0 ? 1 + extra + fixed : 3;
-    const comesFirst = workload === ranked[0] && rank(workload) < 2 && lines >= needed;
-    if (used + extra > lines && !comesFirst) continue;
-    expanded.add(workload);
-    used += extra;
-  }
-  return (used > lines ? ranked : workloads).map((workload) => ({ workload, expanded: expanded.has(workload) }));
-}

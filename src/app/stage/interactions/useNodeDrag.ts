@@ -9,7 +9,7 @@ import { fault, isPowered } from './actions.ts';
 import { startDrag, type Spot } from './drag.ts';
 import { isOver, type TakeNodes } from './useDraggedNodes.ts';
 
-/** A node that is dropped farther than this from its place is powered off. In stage pixels. */
+/** A node that is dropped farther than this from its place is powered off. In screen pixels. */
 const POWER_OFF_DISTANCE = 120;
 /** The same over the tray. That opens under a phone's last row, which a slip of the finger must not power off. */
 const TRAY_DISTANCE = 24;
@@ -24,12 +24,13 @@ interface Drag {
   readonly overTray: boolean;
   /** The part of the graph that is on the screen. */
   readonly sight: Rect;
+  readonly zoom: number;
 }
 
 type OnNodeDrag = (event: Spot | TouchEvent, node: Node) => void;
 
-const isPulledOut = (position: XYPosition, home: XYPosition, overTray: boolean): boolean =>
-  Math.hypot(position.x - home.x, position.y - home.y) > (overTray ? TRAY_DISTANCE : POWER_OFF_DISTANCE);
+const isPulledOut = (position: XYPosition, home: XYPosition, overTray: boolean, zoom: number): boolean =>
+  zoom * Math.hypot(position.x - home.x, position.y - home.y) > (overTray ? TRAY_DISTANCE : POWER_OFF_DISTANCE);
 
 /** The graph nodes that draw something between cards. */
 const FOLLOWERS = new Set(['wires', 'requests']);
@@ -45,7 +46,7 @@ function withDrag(graph: Node[], routes: Routes, drag: Drag | undefined): { node
     ...(card.data['isRow'] === true && { x: drag.position.x }),
   };
   const id = card.type === 'worker' ? String(card.data['name']) : card.id;
-  const isPulled = isPowered(String(card.data['name'])) && isPulledOut(drag.position, home, drag.overTray);
+  const isPulled = isPowered(String(card.data['name'])) && isPulledOut(drag.position, home, drag.overTray, drag.zoom);
   const layout = withHeldNode(routes.layout, { id, home, position, isPulled });
   const nodes = graph.map((node) => {
     if (node === card) return { ...node, position, dragging: true, zIndex: HELD_LAYER };
@@ -78,7 +79,7 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
       const { width, height, transform } = flow.getState();
       const [x, y, zoom] = transform;
       const sight = { x: -x / zoom, y: -y / zoom, width: width / zoom, height: (height - TRAY_RIM) / zoom };
-      if (!isCanceled.current) setDrag({ id, position, sight, overTray: isOver(tray.current, spotOf(event)) });
+      if (!isCanceled.current) setDrag({ id, position, sight, zoom, overTray: isOver(tray.current, spotOf(event)) });
     },
     [flow],
   );
@@ -96,12 +97,12 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
       setDrag(undefined);
       const home = graph.find((node) => node.id === id)?.position ?? position;
       const machine = String(data['name']);
-      const pulled = isPulledOut(position, home, inTray);
+      const pulled = isPulledOut(position, home, inTray, flow.getState().transform[2]);
       const canPowerOn = !isPowered(machine) && !voidsStorm('restore')(store().playback.getState());
       if (pulled && isPowered(machine)) fault('power-off', machine);
       else if (!inTray && canPowerOn) fault('power-on', machine);
     },
-    [graph],
+    [graph, flow],
   );
   // React Flow pans on touch, so a finger's drag is tracked here.
   const take: TakeNodes = (from, [name]) => {

@@ -71,6 +71,9 @@ const STAGE_WIDTH = 76;
 /** The request stages need room for the API server's name on their left and its counters on their right. */
 const MIN_WIDTH_FOR_STAGES = 700;
 
+/** The height of a card with its name, its role and three lines. */
+export const FULL_CARD = 118;
+
 /** The range of heights for the row of cards. */
 export function cardHeights(
   { components, etcd }: ControlPlaneInput,
@@ -78,7 +81,7 @@ export function cardHeights(
 ): { readonly min: number; readonly max: number } {
   const stacked = compact ? components.length : components.length - 2;
   const min = Math.max(52, etcd.length > 0 ? 96 : 0, stacked * (ROW + ROW_GAP) - ROW_GAP);
-  return { min, max: Math.max(min, compact ? 104 : 150) };
+  return { min, max: Math.max(min, compact ? 104 : 166) };
 }
 
 /** The row above the frame: its label on the left and kubectl, which is outside the cluster, on the right. */
@@ -111,7 +114,12 @@ export function stackCards(
   bar: Rect,
 ): { readonly id: CardId; readonly rect: Rect; readonly wire: readonly Point[] }[] {
   const x = rightOf(column) + WIRE_LANE / 2;
-  return splitRows(column, ids.length, ROW_GAP).map((rect, index) => {
+  // Under the scheduler, the controller manager gets the room for its heartbeats.
+  const weights =
+    ids.length === 2 && ids[0] === 'kube-scheduler' && column.height >= 88
+      ? [33, column.height - 33 - ROW_GAP]
+      : equal(ids.length);
+  return splitRows(column, weights, ROW_GAP).map((rect, index) => {
     const center = centerOf(rect);
     const beside = [
       { x, y: bar.y },
@@ -128,16 +136,15 @@ export function layoutControlPlane(
   width: number,
   cardHeight: number,
   compact: boolean,
-  tight: boolean,
 ): ControlPlane {
-  const [padding, wireLength, barHeight] = compact ? [4, 7, ROW] : tight ? [5, 7, 26] : [8, 12, 32];
+  const [padding, wireLength, barHeight] = compact ? [4, 7, ROW] : [5, 7, 26];
   const header = headerOf(width, input.machineCards);
   const top = ROW;
   const row = { x: padding, y: top + padding, width: width - 2 * padding - WIRE_LANE, height: cardHeight };
   const bar = { x: padding, y: bottomOf(row) + wireLength, width: width - 2 * padding, height: barHeight };
   const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
-  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [22, 28, 18][index]!);
-  const columns = splitColumns(row, [...weights, compact ? 5 : 43], WIRE_LANE);
+  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [23, 35, 20][index]!);
+  const columns = splitColumns(row, [...weights, compact ? 5 : 39], WIRE_LANE);
   const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar, compact);
   const cards = [
     ...stacks.flatMap((ids, index) => stackCards(ids, columns[index]!, bar)),

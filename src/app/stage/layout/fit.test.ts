@@ -68,8 +68,14 @@ test.each(ROOMS)('up to 12 nodes fit into %o, with the subject in sight and the 
 test.each([266, 330, 430])('on a phone with %d px, three nodes are rows, and a failed one has its status', (height) => {
   const { size } = viewportOf({ width: 390, height }, undefined);
   const layout = layoutStage({ ...shop(size, 3), fold: 'if-needed', failed: ['node-2'] });
-  expect([layout.folded, layout.hasRows, layout.nodes.size]).toEqual([true, true, 3]);
+  expect([layout.folded, layout.hasRows, layout.nodes.size]).toEqual([height < 400, true, 3]);
   expect(layout.height).toBeLessThanOrEqual(size.height);
   const { header, pods, footer } = nodeRegions(layout.nodes.get('node-2')!, true);
   expect([rightOf(header) < pods.x, rightOf(pods) < footer!.x, footer!.height >= 34]).toEqual([true, true, true]);
+});
+
+test.each([717, 574])('a projector with a stage of %d px has its nodes side by side', (width) => {
+  const { size, isProjected } = viewportOf({ width, height: 676 }, 16);
+  const { hasRows, folded } = layoutStage({ ...shop(size, 3), isProjected, fold: 'aside' });
+  expect([hasRows, folded]).toEqual([false, false]);
 });

@@ -36,10 +36,18 @@ export function splitColumns(rect: Rect, weights: readonly number[], gap: number
   });
 }
 
-/** Divides a rectangle into `count` rows of equal height. */
-export function splitRows(rect: Rect, count: number, gap: number): Rect[] {
+/** Divides a rectangle into rows, like `splitColumns`. */
+export function splitRows(rect: Rect, weights: readonly number[], gap: number): Rect[] {
   const flip = ({ x, y, width, height }: Rect): Rect => ({ x: y, y: x, width: height, height: width });
-  return splitColumns(flip(rect), equal(count), gap).map(flip);
+  return splitColumns(flip(rect), weights, gap).map(flip);
 }
 
 export const equal = (count: number): number[] => Array.from({ length: count }, () => 1);
+
+/** The inline style that puts an absolutely positioned element at a rectangle. */
+export const styleOf = ({ x, y, width, height }: Rect): Size & { readonly left: number; readonly top: number } => ({
+  left: x,
+  top: y,
+  width,
+  height,
+});

@@ -10,6 +10,7 @@ import { bottomOf, rightOf } from './geometry.ts';
 import { layoutStage, type Layout, type LayoutInput, type Point, type Rect } from './layout.ts';
 import { MONO_WIDTH, textWidth } from './names.ts';
 import { NAME_INSET, nodeRegions } from './node-card.ts';
+import { blockedRangeOf, nodeContents } from './node-contents.ts';
 import { pointAlong, Routes } from './route.ts';
 import { BESIDE_SERVICE_NAME } from './traffic.ts';
 import { presentedTextSize, viewportOf } from './viewport.ts';
@@ -68,6 +69,14 @@ const boxesOf = (layout: Layout): Rect[] =>
     layout.users,
   ].filter((rect) => rect !== undefined);
 
+const anyNeeds = fc.record({
+  status: fc.boolean(),
+  hint: fc.boolean(),
+  meters: fc.boolean(),
+  marks: fc.constantFrom(...(['needed', 'optional', false] as const)),
+  podsHeight: fc.integer({ min: 19, max: 120 }),
+  tallestPods: fc.integer({ min: 19, max: 120 }),
+});
 const anyPrefix = fc.constantFrom('', '', 'gke-production-default-pool-');
 
 const anyStage = fc
@@ -181,15 +190,23 @@ describe('any cluster in any size', () => {
 
   test("no line to a Service passes behind a pod or a label, wherever a node's pods are", () => {
     const taken = fc.uniqueArray(fc.nat(40), { minLength: 1, maxLength: 20 });
-    const property = fc.property(anyStage, taken, fc.boolean(), ({ layout }, all, hasStatus) => {
+    const property = fc.property(anyStage, taken, anyNeeds, ({ layout }, all, needs) => {
       const [card = { width: 200, height: 200 }] = layout.nodes.values();
-      const { pods: field, footer } = nodeRegions(card, hasStatus);
+      const contents = nodeContents(card, needs);
+      const { pods: field, ...texts } = contents;
+      const boxes = Object.values(contents);
+      expect(boxes.filter((a, at) => boxes.slice(at + 1).some((b) => overlap(a, b)))).toEqual([]);
       const grid = gridFor(Math.max(...all) + 1, field);
       const slots = [...visibleSlots(new Map(all.map((slot) => [`${slot}`, slot])), grid, () => 0).values()];
       const pods = slots.map((slot) => ({ ...placeAt(grid, slot), width: grid.width, height: grid.height }));
-      const obstacles = [...pods, ...(footer ? [{ ...footer, x: footer.x - field.x, y: footer.y - field.y }] : [])];
+      const obstacles = [
+        ...pods,
+        ...Object.values(texts).map((one) => ({ ...one, x: one.x - field.x, y: one.y - field.y })),
+      ];
       const lines = slots.flatMap((slot) =>
-        segments(podLine({ grid, taken: slots, height: field.height }, slot, exitOf(card), slot)),
+        segments(
+          podLine({ grid, taken: slots, height: field.height }, slot, exitOf(card, blockedRangeOf(contents)), slot),
+        ),
       );
       const drawn = lines.map((line) =>
         line.width === 0 && line.height > 0 ? { ...line, x: line.x - 1, width: 2 } : line,

@@ -1,6 +1,7 @@
 import { MAX_DETAILED_NODES } from '../../../protocol/index.ts';
 import {
   cardHeights,
+  FULL_CARD,
   layoutControlPlane,
   layoutFolded,
   type ControlPlane,
@@ -18,12 +19,17 @@ import { layoutWorkers, preferredHeight, type Worker, type WorkerLevel, type Wor
 
 export type { Point, Rect, Size } from './geometry.ts';
 
-/** `auto` folds the control plane if the nodes are cramped, and `if-needed` only if they don't fit at all. On a phone, both do. */
-export type Fold = 'open' | 'folded' | 'auto' | 'if-needed';
+/**
+ * `auto` folds the control plane if the nodes are cramped, and `if-needed` only if they don't fit at all. `aside` is like
+ * `auto`, but always folds it on a phone.
+ */
+export type Fold = 'open' | 'folded' | 'auto' | 'aside' | 'if-needed';
 
 export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   /** The space to fill. The result is taller only if the content doesn't fit at its smallest readable size. */
   readonly size: Size;
+  /** See `Viewport`. */
+  readonly isProjected?: boolean;
   readonly workers: readonly Worker[];
   /** Whether zones get frames even if each has only one node. They do anyway with `detailed`. */
   readonly namesZones?: boolean;
@@ -51,15 +57,14 @@ export interface Layout extends Size, ControlPlane, Workers, Traffic {
   readonly held?: HeldNode;
 }
 
-const isNarrow = ({ width }: Size): boolean => width < 560;
-export const isCompact = (size: Size): boolean => isNarrow(size) || size.height < 300;
+const isNarrow = ({ width }: Size): boolean => width < 500;
+const isPhone = ({ size, isProjected }: LayoutInput): boolean => isNarrow(size) && !isProjected;
+const isCompact = (size: Size): boolean => isNarrow(size) || size.height < 300;
 /** Whether there is so little room that gaps and bars get their smallest sizes. */
-export const isTight = (size: Size): boolean => isCompact(size) || size.height < 480;
+const isTight = (size: Size): boolean => isCompact(size) || size.height < 440;
 
-/** The height of the strip for pending pods at the bottom of the scheduler's card. */
-export const PENDING_HEIGHT = 26;
-/** The height that the scheduler's card needs to have that strip. */
-export const PENDING_MIN_CARD = 104;
+/** The height of the pending pods at the bottom of a scheduler's card, which leaves two lines for a decision. 0 if it's too low. */
+export const pendingHeightIn = (cardHeight: number): number => (cardHeight < 72 ? 0 : Math.max(26, cardHeight - 66));
 
 /** A level of detail. */
 interface Level extends WorkerLevel {
@@ -75,13 +80,19 @@ export const MAX_FITTED_NODES = 12;
 /** The number of cards with pod names that fit side by side on a phone. */
 const PHONE_COLUMNS = 3;
 
+/** The height of a row whose pods have two lines. */
+const ROOMY_ROW = NODE_ROW.twoLines + 2;
+
 /** Lays out the control plane, the worker nodes and the traffic from top to bottom, at the richest level that fits. */
 export function layoutStage(input: LayoutInput): Layout {
   const { fold = 'open', size } = input;
-  const first = arrange(input, { folded: fold === 'folded' || (fold !== 'open' && isNarrow(size)) });
+  const first = arrange(input, { folded: fold === 'folded' || (fold === 'aside' && isPhone(input)) });
   // On a small stage, a card needs room for a failure's status. Elsewhere it should keep its components too.
-  const least = first.compact ? WITH_FOOTER_HEIGHT : WITH_DAEMONS.height;
-  const isCramped = fold === 'auto' && [...first.nodes.values()].some(({ height }) => height < least);
+  const least = first.hasRows ? ROOMY_ROW : first.compact ? WITH_FOOTER_HEIGHT : WITH_DAEMONS.height;
+  const isCramped =
+    fold !== 'open' &&
+    (fold !== 'if-needed' || first.hasRows) &&
+    [...first.nodes.values()].some(({ height }) => height < least);
   if (!isCramped && first.height <= size.height) return first;
   const folded = fold !== 'open';
   for (const level of levelsOf(input, folded)) {
@@ -113,9 +124,9 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level 
   const compact = isCompact(input.size);
   const tight = isTight(input.size);
   const count = input.workers.length;
-  const hasRows = isNarrow(input.size) && !level.hasColumns && count > 0 && count <= MAX_FITTED_NODES;
+  const hasRows = isPhone(input) && !level.hasColumns && count > 0 && count <= MAX_FITTED_NODES;
   const hasList = hasRows && Boolean(level.hidden?.length);
-  const [laneHeight, networkGap] = tight ? [hasList ? 26 : 22, compact ? 8 : 14] : [30, 18];
+  const [laneHeight, networkGap] = [hasList ? 26 : 22, compact ? 8 : 12];
   const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
   const below = laneHeight + networkGap + trafficHeight;
   const controlPlane = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below);
@@ -146,16 +157,17 @@ function controlPlaneOf(input: LayoutInput, height: number): ControlPlane {
   const [compact, tight] = [isCompact(input.size), isTight(input.size)];
   if (input.controlPlanes.length > 1) return layoutControlPlanes(input, width, tight);
   const { min, max } = cardHeights(input, compact);
-  const smallest = bottomOf(layoutControlPlane(input, width, min, compact, tight).frame);
+  const smallest = bottomOf(layoutControlPlane(input, width, min, compact).frame);
   const count = input.workers.length;
   const wanted =
     count > MAX_DETAILED_NODES
       ? Infinity
-      : Math.max(preferredHeight(count, width, compact), isNarrow(input.size) ? count * NODE_ROW.twoLines + 12 : 0);
+      : Math.max(preferredHeight(count, width, compact), isPhone(input) ? count * (ROOMY_ROW + 3) : 0);
   const spare = height - smallest - wanted;
-  // The first 52 px make room for a whole decision and three workloads. Beyond that, the nodes get two thirds.
-  const extra = Math.min(spare, 52) + Math.max(0, spare - 52) / 3;
-  return layoutControlPlane(input, width, Math.floor(clamp(min + extra, min, max)), compact, tight);
+  // Once the cards are whole, the nodes get room for more pods, and then two thirds of the rest.
+  const cardHeight =
+    Math.min(min + spare, FULL_CARD) + Math.max(0, min + spare - FULL_CARD - (count > 4 ? 130 : 60)) / 3;
+  return layoutControlPlane(input, width, Math.floor(clamp(cardHeight, min, max)), compact);
 }
 
 /** The width of the scheduler's short name, with the card's padding. */
@@ -167,8 +179,9 @@ function pendingOf({ folded, frame, cards, servers, title }: ControlPlane, lane:
   const card = cards.get('kube-scheduler');
   if (servers.length > 1)
     return { ...title, x: rightOf(title) + 4, width: cards.get('kubectl')!.x - rightOf(title) - 10 };
-  if (!card) return { ...lane, height: Math.min(PENDING_HEIGHT, lane.height) };
-  if (card.height < PENDING_MIN_CARD)
+  if (!card) return lane;
+  const height = pendingHeightIn(card.height);
+  if (height === 0)
     return { x: card.x + SCHEDULER_NAME, y: card.y, width: Math.max(24, card.width - SCHEDULER_NAME - 2), height: 20 };
-  return { x: card.x + 5, y: bottomOf(card) - PENDING_HEIGHT - 5, width: card.width - 10, height: PENDING_HEIGHT };
+  return { x: card.x + 6, y: bottomOf(card) - height - 5, width: card.width - 12, height };
 }

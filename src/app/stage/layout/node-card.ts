@@ -12,7 +12,7 @@ export interface NodeRegions {
   /** The kubelet and the container runtime, facing the control plane. */
   readonly daemons?: Rect;
   readonly pods: Rect;
-  /** The request bars and kube-proxy, which faces the traffic. A failure's status replaces both. */
+  /** kube-proxy, which faces the traffic, or a failure's status. */
   readonly footer?: Rect;
   /** The width of the rows under the pods, and the x coordinates at which the pods' lines pass them. */
   readonly textWidth: number;
@@ -21,32 +21,24 @@ export interface NodeRegions {
 
 /** The smallest card that shows its components. */
 export const WITH_DAEMONS = { width: 116, height: 124 };
-/** A lower card has no room for the request bars. */
+/** A lower card has no room for a failure's status under a named pod. */
 export const WITH_FOOTER_HEIGHT = 100;
-const STATUS_HEIGHT = 35;
+export const STATUS_HEIGHT = 35;
 /** A lower card has no room for a failure's status under a row of dots. */
 const WITH_STATUS_HEIGHT = 74;
-/** The height of a footer that has kube-proxy on a row of its own. */
-export const TWO_ROW_FOOTER = 40;
 /** Where a node's name starts, after its status sign. */
 export const NAME_INSET = 22;
 
-/** The widths of a row's name plate and of a failure's status, and the heights for one line, two lines and request bars. */
-export const NODE_ROW = { plate: 98, status: 112, oneLine: 25, twoLines: 39, withBars: 80 };
+/** The widths of a row's name plate and of a failure's status, and the heights for one line and for two. */
+export const NODE_ROW = { plate: 98, status: 112, oneLine: 25, twoLines: 39 };
 
-/** A failure's status is on the right of a row's pods, and the request bars are under them. */
+/** A failure's status is on the right of a row's pods. */
 function rowRegions({ width, height }: Size, hasStatus: boolean): NodeRegions {
   const header = { x: -1, y: -1, width: NODE_ROW.plate, height };
   const inside = { x: NODE_ROW.plate + 2, y: 2, width: width - NODE_ROW.plate - 8, height: height - 6 };
-  const hasBars = !hasStatus && height >= NODE_ROW.withBars;
-  const pods = {
-    ...inside,
-    width: inside.width - (hasStatus ? NODE_ROW.status + 6 : 0),
-    height: inside.height - (hasBars ? 20 : 0),
-  };
+  const pods = { ...inside, width: inside.width - (hasStatus ? NODE_ROW.status + 6 : 0) };
   const status = { ...inside, x: rightOf(inside) - NODE_ROW.status, width: NODE_ROW.status };
-  const footer = hasStatus ? status : hasBars && { ...inside, y: bottomOf(pods) + 3, height: 16 };
-  return { header, pods, textWidth: pods.width, lanes: [width - 2], ...(footer && { footer }) };
+  return { header, pods, textWidth: pods.width, lanes: [width - 2], ...(hasStatus && { footer: status }) };
 }
 
 /** `hasStatus`: whether the footer must hold two lines of text, even if that takes space from the pods. */
@@ -62,15 +54,13 @@ export function nodeRegions({ width, height, isRow }: CardShape, hasStatus = fal
   });
   const header = { x: -1, y: -1, width, height: height >= 100 ? 25 : 21 };
   const hasDaemons = width >= WITH_DAEMONS.width && height >= WITH_DAEMONS.height;
-  const daemons = hasDaemons ? row(bottomOf(header) + 4, 20) : undefined;
-  const usual = !hasDaemons ? 16 : height >= 196 ? TWO_ROW_FOOTER : 20;
-  const footerHeight =
-    height < (hasStatus ? WITH_STATUS_HEIGHT : WITH_FOOTER_HEIGHT) ? 0 : Math.max(usual, hasStatus ? STATUS_HEIGHT : 0);
+  const daemons = hasDaemons ? row(bottomOf(header) + 4, 19) : undefined;
+  const footerHeight = hasStatus && height >= WITH_STATUS_HEIGHT ? STATUS_HEIGHT : hasDaemons ? 19 : 0;
   // A narrow card has one lane, in its padding.
   const lanes = width >= 176 ? [width - 13, width - 10, width - 7] : [width - 4];
   const textWidth = lanes[0]! - padding - (lanes.length > 1 ? 5 : 2);
-  const footer = footerHeight > 0 ? { ...row(height - footerHeight - 6, footerHeight), width: textWidth } : undefined;
-  const top = bottomOf(daemons ?? header) + (height >= 150 ? 6 : 3);
+  const footer = footerHeight > 0 ? { ...row(height - footerHeight - 5, footerHeight), width: textWidth } : undefined;
+  const top = bottomOf(daemons ?? header) + (daemons ? 4 : 3);
   const pods = row(top, (footer ? footer.y - 3 : height - 5) - top);
   return { header, pods, textWidth, lanes, ...(daemons && { daemons }), ...(footer && { footer }) };
 }

@@ -59,7 +59,7 @@ export function layoutTraffic(
 type Rows = Omit<Traffic, 'serviceLabels'> & { readonly bottom: number };
 
 function layoutRows(input: TrafficInput, width: number, top: number, compact: boolean, tight: boolean): Rows {
-  const [serviceHeight, usersHeight, gap] = tight ? [26, 30, 6] : [32, 38, 10];
+  const [serviceHeight, usersHeight, gap] = tight ? [26, 30, 6] : [26, 34, 8];
   let y = top;
   const nextRow = (height: number): Rect => {
     y += height + gap;
@@ -94,7 +94,7 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   const sharesRow = usersWidth >= 270;
   const usersRow = hasUsers ? nextRow(usersHeight) : undefined;
   const outsideRow =
-    usersRow && sharesRow ? usersRow : input.outside.length > 0 ? nextRow(tight ? serviceHeight : 38) : undefined;
+    usersRow && sharesRow ? usersRow : input.outside.length > 0 ? nextRow(tight ? serviceHeight : 34) : undefined;
   const outside = input.outside.map(({ id }, index): [string, Rect] => [
     id,
     { ...outsideRow!, x: Math.round(usersWidth + gap + index * (outsideWidth + gap)), width: Math.floor(outsideWidth) },

@@ -10,10 +10,14 @@ export interface Viewport {
   readonly toolbar: number;
   /** What is left for the content, in stage pixels. */
   readonly size: Size;
+  /** Whether it's on a projector, where the nodes stay side by side however little room large text leaves. */
+  readonly isProjected: boolean;
 }
 
 /** Sizes up to which the stage is drawn at zoom 1. A larger stage is magnified, more so for a projector. */
 const NATURAL = { width: 1060, height: 790 };
+/** A few nodes need less room, so a laptop draws them with 14 px text. */
+const NATURAL_FOR_FEW = { width: 790, height: 496 };
 const PRESENTED = { width: 720, height: 560 };
 
 /** The space between the view's tabs and the content, in CSS pixels. */
@@ -42,14 +46,22 @@ const STRIP = { buttons: 28, text: 16 };
  * `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. A phone's
  * strip is low unless it `hasButtons`. A wider one keeps room for the tray, so that nothing moves when a node fails.
  */
-export function viewportOf({ width, height }: Size, minText: number | undefined, hasButtons = true): Viewport {
-  const base = minText ? PRESENTED : NATURAL;
-  const zoom = Math.max(leastZoom(minText), Math.min(width / base.width, height / base.height, minText ? 3 : 1.5));
+export function viewportOf(
+  { width, height }: Size,
+  minText: number | undefined,
+  hasButtons = true,
+  hasFewNodes = false,
+): Viewport {
+  const base = minText ? PRESENTED : hasFewNodes ? NATURAL_FOR_FEW : NATURAL;
+  const zoom = Math.max(
+    leastZoom(minText),
+    Math.min(width / base.width, height / base.height, minText ? 3 : hasFewNodes ? 2 : 1.5),
+  );
   const margin = width < 560 ? 6 : 10;
   const toolbar = height < 170 ? 0 : width < 560 && !hasButtons ? STRIP.text : STRIP.buttons;
   const size = {
     width: Math.max(280, Math.floor((width - 2 * margin) / zoom)),
     height: Math.floor((height - toolbar - TOP_MARGIN - 2) / zoom),
   };
-  return { zoom, margin, toolbar, size };
+  return { zoom, margin, toolbar, size, isProjected: minText !== undefined && minText > STAGE_TEXT };
 }

@@ -34,7 +34,7 @@ export interface Workers {
 
 /** What the nodes give up to fit. */
 export interface WorkerLevel {
-  /** Whether even a few cards may be too low for their request bars. */
+  /** Whether even a few cards may be too low for a failure's status. */
   readonly isLow?: boolean;
   /** The nodes that get no card. If it is set, zones get no frames. */
   readonly hidden?: readonly string[];
@@ -48,8 +48,8 @@ type Zones = readonly (readonly [zone: string, nodes: readonly string[]])[];
 /** A card of this size has room for its name and a few dots. */
 const MIN = { width: 72, height: 48 };
 /** A card of this width has room for pod names. */
-const NAMED_WIDTH = 104;
-const MAX = { width: 460, height: 280 };
+const NAMED_WIDTH = 96;
+const MAX = { width: 460, height: 260 };
 const MIN_GRID_HEIGHT = 220;
 /** The space that a zone's frame takes above its nodes, and on their other sides. */
 export const ZONE = { head: 24, padding: 4 };
@@ -64,7 +64,7 @@ const columnsIn = (width: number, cardWidth: number, gap: number): number =>
 export function preferredHeight(count: number, width: number, compact: boolean): number {
   const gap = gapFor(count, compact);
   const rows = Math.ceil(count / columnsIn(width, NAMED_WIDTH, gap));
-  return rows > 1 ? rows * (110 + gap) : compact ? 114 : count > 4 ? 276 : 200;
+  return rows > 1 ? rows * (110 + gap) : compact ? 114 : count > 4 ? 156 : 132;
 }
 
 /** Arranges the worker nodes in `area`. `bottom` is below the area if they don't fit. */

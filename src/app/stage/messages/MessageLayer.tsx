@@ -1,10 +1,11 @@
 import { useStoreApi } from '@xyflow/react';
-import { useEffect, useRef, useState } from 'react';
+import { useContext, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Routes } from '../layout/route.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { messageColours } from '../../registry/components/message-symbols.tsx';
 import { everyFrame } from '../../ui/frames.ts';
+import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { isCrowded } from '../nodes/crowd.ts';
 import { useTheme } from '../useTheme.ts';
 import { MarkerPicker, type Caught } from './MarkerPicker.ts';
@@ -30,6 +31,7 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
   const [caught, setCaught] = useState<Caught | null>(null);
   const flow = useStoreApi();
   const store = useAppStore();
+  const hasVerdicts = useContext(VerdictsContext) !== undefined && !routes.layout.hasRows;
   const theme = useTheme();
   const instruments = useStore(store.settings, (settings) => settings.instruments);
 
@@ -76,7 +78,11 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
   return (
     <>
       <canvas ref={canvas} className="tokens" aria-hidden="true" />
-      <div ref={label} className="message-label" aria-hidden="true" />
+      <div
+        ref={label}
+        className={hasVerdicts ? 'message-label message-label--on-bar' : 'message-label'}
+        aria-hidden="true"
+      />
       {instruments && !watching && !routes.layout.grid && <MessageLegend onCatch={() => catcher?.next()} />}
       {caught && <MessageCard caught={caught} catcher={watching ? null : catcher} />}
     </>

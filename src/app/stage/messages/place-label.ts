@@ -1,6 +1,6 @@
 import { translate } from '../../i18n/index.ts';
 import { WORKERS_WIDTH } from '../components/LabelsNode.tsx';
-import { centerOf, clamp } from '../layout/geometry.ts';
+import { centerOf, clamp, rightOf } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { DrawnMarker } from './MarkerPainter.ts';
 import { labelOf } from './message-label.ts';
@@ -17,7 +17,7 @@ export function placeLabel(
   marker: DrawnMarker | undefined,
   { x, y, zoom }: Viewport,
   stageWidth: number,
-  { lane, compact }: Layout,
+  { lane, compact, bar }: Layout,
 ): void {
   const text = marker ? labelOf(marker.message, translate('mechanism')) : '';
   if (label.textContent !== text) {
@@ -26,6 +26,11 @@ export function placeLabel(
   }
   if (!marker) return;
   const half = ((widths.get(label) ?? 0) * zoom) / 2;
+  if (label.classList.contains('message-label--on-bar')) {
+    const [right, middle] = [x + (rightOf(bar) - 16) * zoom, y + centerOf(bar).y * zoom];
+    label.style.transform = `translate(${right - half}px, ${middle}px) translate(-50%, -50%) scale(${zoom})`;
+    return;
+  }
   const start = compact ? 2 : Math.max(2, x + (WORKERS_WIDTH + 4) * zoom);
   // Beside the marker, which passes through the lane.
   const beside = x + marker.at.x * zoom + half + 12 * zoom;

@@ -7,6 +7,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { requestsOf } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { VerdictsContext, type Verdicts } from '../decisions/useVerdicts.ts';
+import { LayersContext } from '../layers/layers.ts';
 import { nodeView } from '../node-view.ts';
 import { ColorsContext, cssColor, versionOf } from '../workload-colors.ts';
 
@@ -23,7 +24,7 @@ function useUsed(node: string): Amounts | undefined {
 interface BarsProps {
   readonly node: string;
   readonly width: number;
-  /** Both bars side by side, or only the fuller one. */
+  /** Both bars side by side, or only the one that the layer is about. */
   readonly count: 1 | 2;
 }
 
@@ -59,6 +60,9 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
   const record = useStore(world.cell('objects', `nodes/${node}`));
   const { allocatable } = nodeView(record);
   const used = useUsed(node);
+  const { lacksMemory } = useContext(LayersContext);
+  // Without a Node, nothing says what is allocatable.
+  if (!record) return null;
   const pods = keys
     .map((key) => world.object(key)!)
     .map((pod) => ({ color: cssColor(colors.get(versionOf(pod))), requests: requestsOf([pod]), pod }));
@@ -85,12 +89,10 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
       value: `${percent(bar.used)}%`,
     };
   });
-  const fullest =
-    bars.find(({ value }) => value) ?? bars.toSorted((a, b) => b.requested + b.pending - a.requested - a.pending)[0];
-  const gpus = Number(record?.object['status']?.allocatable?.[GPU] ?? 0);
+  const gpus = Number(record.object['status']?.allocatable?.[GPU] ?? 0);
   // There is room for two bars, or for one. GPUs come first where a node has any.
   const room = count - (gpus > 0 ? 1 : 0);
-  const shown = room === 2 ? bars : [fullest!].slice(0, room);
+  const shown = room === 2 ? bars : [bars[lacksMemory ? 1 : 0]!].slice(0, room);
   return (
     <div className="bars">
       {shown.map((bar) => (

@@ -1,4 +1,4 @@
-import { PowerOff } from 'lucide-react';
+import { GripHorizontal, PowerOff } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -35,11 +35,13 @@ const [COUNTDOWN_WIDTH, RING_WIDTH, SIGN_WIDTH] = [42, 26, 16];
 /** A node's dark name bar: its name, and as much of its status and its Lease as there is room for. */
 export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, y, width, height } }: NodeHeaderProps) {
   const { t } = useTexts('stage');
-  const { topology, settings } = useAppStore();
+  const { topology, settings, world } = useAppStore();
   const isBare = useStore(topology, (cluster) => cluster?.bare === true);
   const detailed = useStore(settings, ({ instruments }) => instruments);
+  // A kubelet registers only when it starts, so a running one whose Node was deleted isn't joining.
+  const hasBooted = useStore(world.cell('actors', `${name}/kubelet`), (actor) => actor?.state === 'running');
   // `kubectl get nodes` prints NotReady for both values of the condition, False and Unknown.
-  const joining = off || isBare ? t('noNode') : t('booting');
+  const joining = off || isBare || hasBooted ? t('noNode') : t('booting');
   const word = view.status === 'joining' ? joining : view.status === 'Ready' ? t('ready') : t('notReady');
   const version = useShownVersion(view.kubeletVersion);
   const isStacked = isRow === true && height >= STACKED_HEIGHT;
@@ -55,6 +57,7 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   const free = beside - (countdown ? COUNTDOWN_WIDTH : tag ? VERSION_TAG_WIDTH : hasRing ? RING_WIDTH : 0);
   const whole = view.cordoned ? `${word},${t('cordoned')}` : word;
   const status = [whole, word].find((text) => textWidth(text) <= free) ?? (isStacked && countdown ? word : undefined);
+  const hasGrip = !isRow && status === t('ready') && !countdown && !tag && beside > width / 2 + 8;
   return (
     <div
       className={classNames('node-card__header', isStacked && 'node-card__header--stacked')}
@@ -67,6 +70,7 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
         <span>{label.slice(0, -TAIL)}</span>
         {label.slice(-TAIL)}
       </b>
+      {hasGrip && <GripHorizontal className="node-card__grip" size={14} aria-hidden="true" />}
       <span className={status ? 'node-card__status' : 'visually-hidden'}>{status ?? whole}</span>
       {countdown || tag || (hasRing && <LeaseRing node={name} />)}
     </div>

@@ -20,11 +20,12 @@ export const PendingNode = memo(function PendingNode({
   const { grabPod } = useInteractions();
   const drawn = useStore(useAppStore().world.podsByNode.cell(''), (keys) => keys.length);
   const count = Math.max(drawn, useWaiting());
+  const isStrip = width >= 220 && height <= 26;
   // Inside the scheduler's card, the title is only shown if some of the pods aren't.
-  const titleWidth = width >= 220 || (count > drawn && width >= 120) ? TITLE_WIDTH : 0;
-  const fieldWidth = Math.min(width - titleWidth - 4, width >= 220 ? drawn * POD_WIDTH : Infinity);
+  const titleWidth = isStrip || (count > drawn && width >= 120) ? TITLE_WIDTH : 0;
+  const fieldWidth = Math.min(width - titleWidth - 4, isStrip ? drawn * POD_WIDTH : Infinity);
   return (
-    <div className={count > 0 ? 'pending pending--some' : 'pending'} style={{ height }}>
+    <div className="pending" style={{ height }}>
       {count > 0 && (
         <span
           className={titleWidth > 0 ? 'pending__title' : 'visually-hidden'}
@@ -36,7 +37,7 @@ export const PendingNode = memo(function PendingNode({
       <PodField
         node=""
         width={Math.max(0, fieldWidth)}
-        height={Math.max(19, height - 4)}
+        height={Math.max(19, height - 2)}
         lost={false}
         onGrab={grabPod}
       />

@@ -8,11 +8,12 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { controllerOf, parseTime, viewUs } from '../../state/index.ts';
 import { Sign } from '../../ui/index.ts';
 import { PodMarkBadge } from '../attachments/PodMarkBadge.tsx';
-import { classNames } from '../class-names.ts';
+import { LayersContext } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
 import { nameParts, podView, type PodView } from '../pod-view.ts';
 import { NamesContext } from '../useNames.ts';
-import type { PodSize } from './slots.ts';
+import { detailsOf, statusLines } from './pod-texts.ts';
+import { podHeightFor, type PodSize } from './slots.ts';
 
 /** Passed down as a prop, because a hook in each of hundreds of pods is measurably slower. */
 export type Translate = ReturnType<typeof useTexts<'stage'>>['t'];
@@ -31,10 +32,8 @@ interface FaceProps {
   readonly t: Translate;
 }
 
-/** The height at which a large pod has four lines. */
-const FOUR_LINES = 70;
-/** The widths of a pod's border and padding, of its icon with its gap, and of its suffix or a counter. */
-const [PADDING, ICON_WIDTH, SUFFIX_WIDTH, COUNTER_WIDTH] = [12, 16, 40, 28];
+/** The widths of a pod's border and padding, and of its suffix or a counter. */
+const [PADDING, SUFFIX_WIDTH, COUNTER_WIDTH] = [12, 40, 28];
 /** The pixels that a tile needs for each character of its name and namespace, with their padding. */
 const CHARACTER_WIDTH = 8;
 
@@ -60,102 +59,95 @@ export function PodFace(props: FaceProps) {
     return <span className="pod__workload" data-text="Evicted" />;
   if (size === 'suffix' && isMixed) return <span className="pod__workload" data-text={labelOf(workload, width)} />;
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
-  const Face = size === 'tile' ? TileFace : size === 'card' ? CardFace : LargeFace;
+  const Face = size === 'tile' ? TileFace : CardFace;
   return <Face {...props} label={labelOf(workload, width - PADDING)} />;
 }
 
 type LabeledProps = FaceProps & { readonly label: string };
 
-/** The pod's icon and its workload's name. The icon gives way to a long name. */
-function Title({ label, width, record }: Pick<LabeledProps, 'label' | 'width' | 'record'>) {
+/** The pod's icon and its workload's name, in type of up to `most` pixels. The icon gives way to a long name. */
+function Title({
+  label,
+  width,
+  record,
+  most = 12,
+}: Pick<LabeledProps, 'label' | 'width' | 'record'> & { readonly most?: number }) {
   const Icon = record.object.metadata.deletionTimestamp ? Trash2 : podView(record).tone === 'bad' ? X : Box;
+  const size = [18, 15].find((one) => one <= most && textWidth(label, { size: one }) + PADDING <= width) ?? 12;
   return (
     <>
-      {textWidth(label) + PADDING + ICON_WIDTH <= width && <Icon size={13} aria-hidden="true" />}
-      <b className="pod__name" data-text={label} />
+      {textWidth(label, { size }) + PADDING + size + 4 <= width && <Icon size={size} aria-hidden="true" />}
+      <b className="pod__name" style={{ fontSize: size }} data-text={label} />
     </>
   );
 }
 
 function TileFace({ record, label, width, mark: given }: LabeledProps) {
   const { suffix } = nameParts(record);
-  const mark = given ?? namespaceMark(record, width / CHARACTER_WIDTH - label.length - 2);
+  const room = width - PADDING - textWidth(label);
+  // A mark never shortens the name.
+  const mark = [given, namespaceMark(record, (room - SUFFIX_WIDTH) / CHARACTER_WIDTH)].find(
+    (one) => one && (one.icon ?? textWidth(one.text, { bold: false }) + 6 <= room),
+  );
+  const markWidth = !mark ? 0 : mark.icon ? COUNTER_WIDTH : textWidth(mark.text);
   // The suffix tells a pod from its siblings, so it matters more than the icon.
-  const hasSuffix = !mark && suffix !== '' && textWidth(label) + PADDING + SUFFIX_WIDTH <= width;
+  const hasSuffix = suffix !== '' && markWidth + SUFFIX_WIDTH <= room;
   return (
     <span className="pod__line">
-      <Title label={label} record={record} width={width - (hasSuffix ? SUFFIX_WIDTH : mark ? COUNTER_WIDTH : 0)} />
+      <Title label={label} record={record} width={width - markWidth - (hasSuffix ? SUFFIX_WIDTH : 0)} />
       {hasSuffix && <span className="pod__suffix" data-text={suffix} />}
       {mark && <PodMarkBadge mark={mark} small />}
     </span>
   );
 }
 
-/** Two lines. The second has the status, unless the fill already says that the pod is Ready. */
-function CardFace({ podKey, record, label, width, lost, mark: given, t }: LabeledProps) {
+/** The name, and under it the most important of the status, the mark, the layers and the suffix. */
+function CardFace({ podKey, record, label, width, height, lost, mark, t }: LabeledProps) {
+  const layers = useContext(LayersContext);
   const view = podView(record);
-  const hasCounters = lost || view.restarts > 0;
+  const { suffix } = nameParts(record);
+  const room = [4, 3, 2].find((lines) => podHeightFor(lines) <= height) ?? 1;
+  // The fill already says that a pod is Ready.
   const isWell = view.ready && view.status === 'Running' && !lost;
-  const mark = given ?? namespaceMark(record, width / CHARACTER_WIDTH - 6);
+  const status = isWell ? [] : statusLines(statusText(view, t), width - PADDING, room);
+  const hasMarkLine = mark !== undefined && status.length < room;
+  const details = detailsOf(record, layers, width - PADDING)
+    .filter((text) => text !== mark?.text)
+    .slice(0, room - status.length - Number(hasMarkLine));
+  const spare = room - status.length - Number(hasMarkLine) - details.length;
+  const hasCounters = view.restarts > 0 || (lost && view.evictedAtUs !== undefined);
+  const icon = !hasMarkLine && mark?.icon && <PodMarkBadge mark={mark} small />;
+  const counters = hasCounters && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />;
+  const titleWidth = width - (counters || icon ? COUNTER_WIDTH : 0);
+  const isInline =
+    spare < Math.min(2, room) && suffix !== '' && textWidth(label) + PADDING + SUFFIX_WIDTH <= titleWidth;
+  const note =
+    spare > Number(suffix !== '') && (view.isStandIn ? t('pod.standIn') : namespaceMark(record, Infinity)?.text);
+  const most = height < 40 ? 12 : spare > 1 || height - podHeightFor(room) >= 4 ? 18 : 15;
   return (
     <>
-      <span className="pod__line">
-        <Title label={label} record={record} width={width - (hasCounters ? COUNTER_WIDTH : 0)} />
-        {hasCounters && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />}
+      <span className="pod__line pod__line--title">
+        <Title
+          label={label}
+          record={record}
+          most={note ? 15 : most}
+          width={titleWidth - (isInline ? SUFFIX_WIDTH : 0)}
+        />
+        {isInline && <span className="pod__suffix" data-text={suffix} />}
+        {counters || icon}
       </span>
-      <span className="pod__line">
-        {!isWell && <span className="pod__word pod__status" data-text={statusText(view, t)} />}
-        {isWell && (!mark || mark.icon || !given) && (
-          <span className="pod__suffix" data-text={nameParts(record).suffix} />
-        )}
-        {mark && !lost && (isWell || mark.icon) && <PodMarkBadge mark={mark} small />}
-      </span>
-    </>
-  );
-}
-
-/** Three or four lines: the name, the suffix, the image and the status. A long status takes the line above it too. */
-function LargeFace({ podKey, record, label, width, height, lost, mark: given, t }: LabeledProps) {
-  const view = podView(record);
-  const status = statusText(view, t);
-  const wraps = textWidth(status) * 0.88 > width - PADDING;
-  const lines = (height >= FOUR_LINES ? 4 : 3) - (wraps ? 1 : 0);
-  const mark = given ?? namespaceMark(record, Infinity);
-  const counters = (lost || view.restarts > 0) && (
-    <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />
-  );
-  // Without a line of its own, a mark with a word takes the place of the suffix.
-  const inlineMark = lines === 3 && !counters && mark;
-  const hasSuffix = !inlineMark || (mark.icon && (mark.short ?? '').length <= 1);
-  return (
-    <>
-      <span className="pod__line">
-        <Title label={label} record={record} width={width - (lines === 2 && counters ? COUNTER_WIDTH : 0)} />
-        {lines === 2 && counters}
-      </span>
-      {lines >= 3 && (
+      {spare > 0 && !isInline && suffix !== '' && <span className="pod__suffix" data-text={suffix} />}
+      {[...details, ...(note ? [note] : [])].map((text) => (
+        <span key={text} className="pod__word" data-text={text} />
+      ))}
+      {hasMarkLine && (
         <span className="pod__line">
-          {hasSuffix && <span className="pod__suffix" data-text={nameParts(record).suffix} />}
-          {inlineMark && <PodMarkBadge mark={mark} small />}
-          {counters}
+          <PodMarkBadge mark={mark} small={false} />
         </span>
       )}
-      {lines === 4 && (
-        <span className="pod__line">
-          {mark ? (
-            <PodMarkBadge mark={mark} small={false} />
-          ) : (
-            <span className="pod__image">
-              <span className="pod__word" data-text={view.isStandIn ? t('pod.standIn') : view.image.name} />
-              {!view.isStandIn && <span data-text={view.image.tag} />}
-            </span>
-          )}
-        </span>
-      )}
-      <span
-        className={classNames('pod__word pod__status', wraps && 'pod__status--wraps')}
-        data-text={wraps ? status.replace(/(?<=[a-z:])(?=[A-Z])/g, '\u200b') : status}
-      />
+      {status.map((text) => (
+        <span key={text} className="pod__word pod__status" data-text={text} />
+      ))}
     </>
   );
 }

@@ -24,7 +24,7 @@ export function PullHint({ node }: { readonly node: string }) {
       aria-label={`${t('pull')}: ${t('pullNode', { node })}`}
       onClick={powerOff}
     >
-      {t('pull')} ↓
+      {t('pull')}&nbsp;↓
     </button>
   );
 }

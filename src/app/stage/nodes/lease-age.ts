@@ -8,7 +8,7 @@ export interface LeaseAge {
 }
 
 /** A Lease is renewed every 10 s, so one that is older than this is late. */
-const LATE_US = 14_000_000;
+export const LATE_US = 14_000_000;
 
 /** `ageUs` is NaN if there is no Lease. `graceMs` is the age at which the node is marked NotReady. */
 export function leaseAge(ageUs: number, graceMs: number): LeaseAge {

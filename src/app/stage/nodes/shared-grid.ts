@@ -3,9 +3,12 @@ import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { listedPods } from '../../state/index.ts';
+import { LayersContext } from '../layers/layers.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
-import { gridFor, nextGrid, type Field, type Grid } from './slots.ts';
+import type { NodeNeeds } from '../layout/node-contents.ts';
+import { NamesContext } from '../useNames.ts';
+import { gridFor, nextGrid, placeAt, podHeightFor, reservedIn, type Field, type Grid } from './slots.ts';
 
 /** The number of slots that each node needs, by its name. */
 type Places = Readonly<Record<string, number>>;
@@ -14,7 +17,14 @@ interface SharedGrid {
   /** The grid of the fullest node, which sets the size of every node's pods. */
   readonly grid: Grid;
   readonly places: StoreApi<Places>;
+  /** The number of slots that every node keeps ready, and whether one needs more. */
+  readonly reserved: number;
+  readonly isCrowded: boolean;
+  readonly tallestPods: number;
 }
+
+/** A longer name is shortened instead of widening every pod. In pixels. */
+const WIDEST_TEXT = 108;
 
 export const SharedGridContext = createContext<SharedGrid | undefined>(undefined);
 
@@ -31,11 +41,29 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   const fields = [...nodes.values()].map((card) => nodeRegions(card).pods);
   const hasCards = fields.length > 0;
   const least = (side: 'width' | 'height'): number => (hasCards ? Math.min(...fields.map((one) => one[side])) : 0);
-  const field = { width: least('width'), height: least('height') };
-  const [before, setGrid] = useState(() => gridFor(most, field));
-  const grid = nextGrid(before, most, field);
+  const { podLines = 0, labels, addresses } = useContext(LayersContext);
+  const textWidth = Math.min(WIDEST_TEXT, Math.max(useContext(NamesContext).width + 12, labels || addresses ? 86 : 0));
+  const field = { width: least('width'), height: least('height'), textWidth };
+  const reserved = reservedIn(field, podHeightFor(Math.max(1, podLines)));
+  const [before, setGrid] = useState(() => gridFor(Math.max(most, reserved), field));
+  const grid = nextGrid(before, most, field, reserved);
   if (grid !== before) setGrid(grid);
-  return useMemo(() => (hasCards ? { grid, places } : undefined), [hasCards, grid, places]);
+  const isCrowded = most > reserved;
+  const tallestPods = heightOf(grid, most);
+  return useMemo(
+    () => (hasCards ? { grid, places, reserved, isCrowded, tallestPods } : undefined),
+    [hasCards, grid, places, reserved, isCrowded, tallestPods],
+  );
+}
+
+const noPlaces = createStore<Places>()(() => ({}));
+const heightOf = (grid: Grid, places: number): number => placeAt(grid, places - 1).y + grid.height;
+
+/** The height that a node's pods take at the shared size, and the most that any node's do. */
+export function usePodsHeights(node: string): Pick<NodeNeeds, 'podsHeight' | 'tallestPods'> {
+  // React Flow removes the cards one render after the layout has dropped them.
+  const { grid, places = noPlaces, tallestPods = 0 } = useContext(SharedGridContext) ?? {};
+  return { podsHeight: useStore(places, (all) => (grid ? heightOf(grid, all[node] ?? 1) : 0)), tallestPods };
 }
 
 /** Reports how many slots a node needs, and limits its field to the shared pod size. Pending pods have their own size. */

@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   assignSlots,
+  closeGaps,
+  reservedIn,
   gridFor,
   nextGrid,
   occupy,
@@ -41,16 +43,16 @@ test('nothing new, same map', () => {
 
 test('the more pods there are, the less of each is drawn', () => {
   const field = { width: 240, height: 90 };
-  const sizes = [3, 4, 8, 20, 21].map((places) => gridFor(places, field).size);
+  const sizes = [4, 6, 8, 20, 21].map((places) => gridFor(places, field).size);
   expect(sizes).toEqual(['large', 'card', 'tile', 'suffix', 'dot']);
 });
 
 test('pods that were made smaller grow again only when there is room to spare', () => {
   const field = { width: 240, height: 90 };
   let grid = gridFor(3, field);
-  const sizes = [3, 4, 3, 2, 3, 4].map((places) => (grid = nextGrid(grid, places, field)).size);
+  const sizes = [4, 5, 4, 2, 4, 5].map((places) => (grid = nextGrid(grid, places, field)).size);
   expect(sizes).toEqual(['large', 'card', 'card', 'large', 'large', 'card']);
-  expect(nextGrid(grid, 4, field)).toBe(grid);
+  expect(nextGrid(grid, 5, field)).toBe(grid);
 });
 
 test('a place is found again by its corner', () => {
@@ -100,4 +102,16 @@ test('pods never overflow their field, and the most important one is always draw
     expect(placeAt(grid, Math.max(...slots.values())).y + grid.height).toBeLessThanOrEqual(field.height);
   });
   fc.assert(property, { seed: 24 });
+});
+
+test('pods keep their size within the reserved slots, and get it back after a crowd', () => {
+  const field = { width: 236, height: 106 };
+  const usual = gridFor(reservedIn(field), field);
+  let grid = usual;
+  const isUsual = [1, 3, 4, 9, 4].map(
+    (places) => (grid = nextGrid(grid, places, field, reservedIn(field))).level === usual.level,
+  );
+  expect(isUsual).toEqual([true, true, true, false, true]);
+  const thinned = settle(occupy(occupy(vacant, [...'abcdefg']), ['c', 'g']), 2);
+  expect(Object.fromEntries(closeGaps(thinned, 4).slots)).toEqual({ c: 2, g: 0 });
 });

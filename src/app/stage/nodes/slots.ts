@@ -43,6 +43,12 @@ export function settle(before: Occupancy, round: number): Occupancy {
   return { ...before, leaving, slots: assignSlots(before.slots, [...before.keys, ...leaving.keys()]) };
 }
 
+/** Moves the pods beyond the first `places` slots into the gaps among those. Returns `before` if there are none. */
+export function closeGaps(before: Occupancy, places: number): Occupancy {
+  const kept = new Map([...before.slots].filter(([, slot]) => slot < Math.max(places, before.slots.size)));
+  return kept.size === before.slots.size ? before : { ...before, slots: assignSlots(kept, [...before.slots.keys()]) };
+}
+
 /** How much of a pod is drawn: everything, its name and status, its name, the end of its name, or only a dot. */
 export type PodSize = 'large' | 'card' | 'tile' | 'suffix' | 'dot';
 
@@ -53,14 +59,11 @@ const sizes: readonly {
   readonly maxWidth: number;
   readonly height: number;
   readonly gap: number;
-  /** Fewer columns would leave room for so few pods that the size would change all the time. */
-  readonly minColumns?: number;
 }[] = [
-  { size: 'large', width: 112, maxWidth: 136, height: 72, gap: 6, minColumns: 2 },
-  { size: 'large', width: 76, maxWidth: 136, height: 72, gap: 5, minColumns: 2 },
-  { size: 'large', width: 112, maxWidth: 136, height: 54, gap: 5, minColumns: 2 },
-  { size: 'large', width: 76, maxWidth: 136, height: 54, gap: 5, minColumns: 2 },
-  { size: 'card', width: 108, maxWidth: 150, height: 35, gap: 3 },
+  ...[80, 66, 58, 50, 42].map((height) => ({ size: 'large', width: 104, maxWidth: 160, height, gap: 4 }) as const),
+  ...[66, 50].map((height) => ({ size: 'large', width: 64, maxWidth: 136, height, gap: 4 }) as const),
+  { size: 'card', width: 100, maxWidth: 150, height: 35, gap: 3 },
+  { size: 'card', width: 64, maxWidth: 150, height: 35, gap: 3 },
   { size: 'tile', width: 120, maxWidth: 150, height: 24, gap: 3 },
   { size: 'tile', width: 120, maxWidth: 150, height: 19, gap: 2 },
   { size: 'tile', width: 84, maxWidth: 150, height: 24, gap: 3 },
@@ -74,6 +77,8 @@ const sizes: readonly {
 export interface Field {
   readonly width: number;
   readonly height: number;
+  /** The width that a pod of several lines needs for its longest text. */
+  readonly textWidth?: number;
   /** The size that its pods have, unless they need a smaller one. */
   readonly usual?: Pick<Grid, 'level' | 'width'>;
 }
@@ -92,18 +97,19 @@ export interface Grid {
   readonly gutter: number;
 }
 
+/** The height of a pod with this many lines under its name. */
+export const podHeightFor = (lines: number): number => 21 + 14 * lines;
+
+const hasLines = ({ size }: Pick<Grid, 'size'>): boolean => size === 'large' || size === 'card';
+
 /** The largest pod size at which `places` pods fit in a field. If even dots don't fit, see `visibleSlots`. */
 export function gridFor(places: number, field: Field): Grid {
   const grids = sizes.map((one, level) => {
     const { usual } = field;
-    const {
-      size,
-      width,
-      maxWidth,
-      height,
-      gap,
-      minColumns = 1,
-    } = level === usual?.level ? { ...one, width: usual.width, maxWidth: usual.width, minColumns: 1 } : one;
+    const { size, width, maxWidth, height, gap } =
+      level === usual?.level
+        ? { ...one, width: usual.width, maxWidth: usual.width }
+        : { ...one, width: Math.max(one.width, hasLines(one) ? (field.textWidth ?? 0) : 0) };
     const gutter = size === 'dot' ? gap : size === 'suffix' ? 4 : 6;
     const columns = Math.max(1, Math.floor((field.width + gutter) / (width + gutter)));
     const stretched = Math.min(maxWidth, Math.floor((field.width + gutter) / columns) - gutter);
@@ -116,7 +122,7 @@ export function gridFor(places: number, field: Field): Grid {
       height,
       gap,
       gutter,
-      rows: stretched < width || columns < minColumns ? 0 : Math.floor((field.height + gap) / (height + gap)),
+      rows: stretched < width ? 0 : Math.floor((field.height + gap) / (height + gap)),
     };
   });
   return grids.slice(field.usual?.level).find(({ columns, rows }) => columns * rows >= places) ?? grids.at(-1)!;
@@ -146,14 +152,21 @@ export function visibleSlots(slots: Slots, grid: Grid, rank: (key: string) => nu
   );
 }
 
+/**
+ * How many slots a node keeps ready, so that a replacement or a rollout's extra pod doesn't resize the others. They
+ * must leave a pod at least `height` pixels.
+ */
+export const reservedIn = (field: Field, height = podHeightFor(1)): number =>
+  [4, 3, 2].find((places) => gridFor(places, field).height >= height) ?? 1;
+
 /** Pods grow again only when this many times their number would fit, so that the size doesn't flip back and forth. */
 const SPARE = 1.5;
 
 /** The grid after the number of pods or the field changed. Returns `before` if it can stay. */
-export function nextGrid(before: Grid, places: number, field: Field): Grid {
-  const fitting = gridFor(places, field);
+export function nextGrid(before: Grid, places: number, field: Field, reserved = 0): Grid {
+  const fitting = gridFor(Math.max(places, reserved), field);
   const isLarger = (grid: Grid): boolean => grid.level < before.level;
-  if (isSameField(field, before.field) && isLarger(fitting)) {
+  if (isSameField(field, before.field) && isLarger(fitting) && places > reserved) {
     const roomy = gridFor(Math.ceil(places * SPARE), field);
     return isLarger(roomy) ? roomy : before;
   }

@@ -1,11 +1,14 @@
-import { useEffect, useState } from 'react';
+import { useContext, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { isPast } from '../../state/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { occupy, settle, vacant, type Occupancy } from './slots.ts';
+import { SharedGridContext } from './shared-grid.ts';
+import { closeGaps, occupy, settle, vacant, type Occupancy } from './slots.ts';
 
 /** How long a deleted pod is still drawn, so that it can fade out. */
 const FAREWELL_MS = 320;
+/** Gaps close after no pod has come or gone for this long. */
+const QUIET_MS = 2_000;
 
 /** The slots of a node's pods, including those that are fading out. `waits` is true for the pending pods. */
 export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy {
@@ -23,6 +26,13 @@ export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy 
     // The timer isn't canceled by the next round, because this round's pods still have to be removed on time.
     if (anybodyLeaves) setTimeout(() => setOccupancy((before) => settle(before, round)), FAREWELL_MS);
   }, [round, anybodyLeaves]);
+  // A pod in a late slot would keep all pods small after the others have gone.
+  const { reserved = 1, isCrowded = false } = useContext(SharedGridContext) ?? {};
+  useEffect(() => {
+    if (!isCrowded || anybodyLeaves) return undefined;
+    const timer = setTimeout(() => setOccupancy((before) => closeGaps(before, reserved)), QUIET_MS);
+    return () => clearTimeout(timer);
+  }, [round, anybodyLeaves, isCrowded, reserved]);
   // The gaps that deleted pods leave depend on how a slide was reached, so they close once its change has played.
   const isOnSlide = useStore(highlight, (state) => state.previousSlideUs !== undefined);
   const closesGaps = useStore(playback, (state) => isOnSlide && !anybodyLeaves && state.clock.paused && !isPast(state));

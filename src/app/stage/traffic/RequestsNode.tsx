@@ -26,7 +26,10 @@ export const RequestsNode = memo(function RequestsNode({
 }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { backends, entries, ports, lines } = useContext(TrafficContext);
   const known = useStore(ports);
-  const endpoints = useMemo(() => endpointPaths(layout, backends, known), [layout, backends, known]);
+  const endpoints = useMemo(
+    () => endpointPaths(layout, backends, known, lines === 'pods'),
+    [layout, backends, known, lines],
+  );
   const detached = useDetached(endpoints);
   const { tallies } = useTallies(RECENT_US);
   const latest = [...new Map(tallies.map((tally) => [`${tally.service}:${tally.port}`, tally])).values()];

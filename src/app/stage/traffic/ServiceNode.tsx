@@ -1,11 +1,12 @@
 import type { Node, NodeProps } from '@xyflow/react';
-import { memo } from 'react';
+import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { splitObjectKey } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
+import { LayersContext } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
 import { BESIDE_SERVICE_NAME } from '../layout/traffic.ts';
 import { useHover } from '../useHover.ts';
@@ -35,7 +36,8 @@ export const ServiceNode = memo(function ServiceNode({
     alias === undefined ? t('service.endpoints', { ready, total }) : t('service.alias', { name: alias }),
   );
   const free = width - BESIDE_SERVICE_NAME - textWidth(label);
-  const wide = width >= 620;
+  const wide = width >= 500;
+  const hasAddress = (useContext(LayersContext).addresses ?? (selected || highlighted)) && (dead === 0 || width >= 700);
   const { namespace } = splitObjectKey(key);
   const hasNamespace = namespace !== 'default' && !label.includes('.') && free >= 200 + textWidth(namespace);
   const deadStatus = t(wide ? 'service.dead' : 'service.deadShort', { count: ready, answer: ready - dead });
@@ -61,7 +63,7 @@ export const ServiceNode = memo(function ServiceNode({
         {free >= KIND_WIDTH + STATUS_WIDTH && 'Service '}
         {hasNamespace ? `${label}.${namespace}` : label}
       </b>
-      {wide && typeof address === 'string' && (
+      {wide && hasAddress && typeof address === 'string' && (
         <span className="service__role">
           {address === 'None'
             ? t('service.headless')

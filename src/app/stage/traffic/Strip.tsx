@@ -5,9 +5,9 @@ import { lazy } from '../../ui/lazy.tsx';
 
 const RequestCard = lazy(() => import('./RequestCard.tsx').then((module) => module.RequestCard));
 
-const HEIGHT = 22;
+const DEFAULT_HEIGHT = 22;
 /** The share of each bar's width that is left as a gap. */
-const GAP = 0.28;
+const GAP = 0.24;
 const steps: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowDown: -1,
@@ -19,8 +19,14 @@ const steps: Readonly<Record<string, number>> = {
   End: Infinity,
 };
 
+interface StripProps {
+  readonly marks: readonly Mark[];
+  readonly width: number;
+  readonly height: number;
+}
+
 /** A bar chart of recent user requests. Selecting a bar by pointer or keyboard explains one of its requests. */
-export function Strip({ marks, width }: { readonly marks: readonly Mark[]; readonly width: number }) {
+export function Strip({ marks, width, height }: StripProps) {
   const { t } = useTexts('stage');
   const strip = useRef<HTMLButtonElement>(null);
   const [chosenUs, choose] = useState<number>();
@@ -67,7 +73,7 @@ export function Strip({ marks, width }: { readonly marks: readonly Mark[]; reado
         onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && point(event)}
         onKeyDown={press}
       >
-        <Marks marks={marks} width={width} at={at} />
+        <Marks marks={marks} width={width} height={height} at={at} />
       </button>
       {chosen && (
         <RequestCard
@@ -85,12 +91,14 @@ export function Strip({ marks, width }: { readonly marks: readonly Mark[]; reado
 interface MarksProps {
   readonly marks: readonly Pick<Mark, 'answered' | 'failed' | 'byColor'>[];
   readonly width: number;
+  /** The height of a bar. The chart adds 2 px above and below, for the selection's outline. */
+  readonly height?: number;
   /** The index of the selected bar, or -1. */
   readonly at: number;
 }
 
 /** Draws all bars as one path per color. */
-export function Marks({ marks, width, at }: MarksProps) {
+export function Marks({ marks, width, height = DEFAULT_HEIGHT, at }: MarksProps) {
   const pitch = width / marks.length;
   const paths = { answered: '', failed: '', nobody: '' };
   const colored = new Map<string, string>();
@@ -98,21 +106,27 @@ export function Marks({ marks, width, at }: MarksProps) {
     `M${(index * pitch).toFixed(1)} ${from.toFixed(1)}h${(pitch * (1 - GAP)).toFixed(1)}V${to.toFixed(1)}h-${(pitch * (1 - GAP)).toFixed(1)}z`;
   marks.forEach(({ answered, failed, byColor = [] }, index) => {
     const total = answered + failed;
-    const lost = total === 0 ? 0 : (failed / total) * HEIGHT;
-    if (total === 0) paths.nobody += bar(index, HEIGHT / 2 - 1.5, HEIGHT / 2 + 1.5);
+    const lost = total === 0 ? 0 : (failed / total) * height;
+    if (total === 0) paths.nobody += bar(index, height / 2 - 1.5, height / 2 + 1.5);
     if (failed > 0) paths.failed += bar(index, 0, lost);
     // A gap under the failures keeps them apart from the answers without relying on color.
     let top = lost;
     const gap = failed > 0 ? 1.5 : 0;
     for (const [color, count] of byColor) {
-      const bottom = top + (count / total) * HEIGHT;
+      const bottom = top + (count / total) * height;
       colored.set(color, (colored.get(color) ?? '') + bar(index, top === lost ? top + gap : top, bottom));
       top = bottom;
     }
-    if (answered > 0 && top < HEIGHT - 0.1) paths.answered += bar(index, top === lost ? top + gap : top, HEIGHT);
+    if (answered > 0 && top < height - 0.1) paths.answered += bar(index, top === lost ? top + gap : top, height);
   });
   return (
-    <svg width={width} height={HEIGHT + 4} viewBox={`0 -2 ${width} ${HEIGHT + 4}`} aria-hidden="true">
+    <svg
+      width={width}
+      height={height + 4}
+      viewBox={`0 -2 ${width} ${height + 4}`}
+      preserveAspectRatio="none"
+      aria-hidden="true"
+    >
       <path className="users__nobody" d={paths.nobody} />
       <path className="users__answered" d={paths.answered} />
       {[...colored].map(([color, path]) => (
@@ -125,7 +139,7 @@ export function Marks({ marks, width, at }: MarksProps) {
           x={at * pitch - (pitch * GAP) / 2}
           y={-1}
           width={pitch}
-          height={HEIGHT + 2}
+          height={height + 2}
           rx={2}
         />
       )}

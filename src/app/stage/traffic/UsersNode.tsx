@@ -2,6 +2,8 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { Users } from 'lucide-react';
 import { memo, useContext } from 'react';
 import { useInspection } from '../../registry/components/use-inspection.ts';
+import type { TrafficStreamInspection } from '../../../protocol/index.ts';
+import { textWidth } from '../layout/names.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { failingShare, requestOutcomesOf, MARK_US, marksOf, sumOf } from './request-outcomes.ts';
 import { useTallies } from './useTallies.ts';
@@ -13,23 +15,47 @@ import { useDescription } from './useDescription.ts';
 import { useSelected } from '../components/useActor.ts';
 import './traffic.css';
 
-type UsersNodeType = Node<{ readonly width: number; readonly height: number }>;
+type Size = { readonly width: number; readonly height: number };
 
-/** The width of a bar in the chart, with its gap. */
-const PITCH = 7;
-const SECOND_US = 1_000_000;
+/** A narrower row has no icon, and shows either the name or the failures. */
+const NARROW_WIDTH = 340;
+/** The usual font size. With another one, the style sheet stretches the chart to fit. */
+const FONT_SIZE = 13;
+const MIN_BARS = 5;
+const MINUTE_US = 60_000_000;
 
-/** The end users: how their requests are doing, and a chart of the last minutes. */
-export const UsersBar = memo(function UsersBar({ width }: { readonly width: number }) {
+/** Where the requests come from. Only a client inside the cluster can reach a ClusterIP. */
+function originOf(streams: readonly TrafficStreamInspection[]): 'outside' | 'inside' | 'both' {
+  const active = streams.filter(({ requestsPerSecond }) => requestsPerSecond > 0);
+  const shown = active.length > 0 ? active : streams;
+  const inside = shown.filter(({ via }) => via === 'ClusterIP').length;
+  return inside === 0 ? 'outside' : inside === shown.length ? 'inside' : 'both';
+}
+
+/** Divides the row between the text and the chart. It doesn't depend on failures, so the bars stay in place. */
+function layoutRow(width: number, name: string, healthy: string, failing: string) {
+  const isNarrow = width < NARROW_WIDTH;
+  const widthOf = (text: string, bold = true): number => textWidth(text, { size: FONT_SIZE, bold });
+  // In a narrow row, the failures take two lines.
+  const status = isNarrow ? 0.65 * widthOf(failing) : Math.max(widthOf(healthy, false), widthOf(failing));
+  const text = Math.max(widthOf(name), status);
+  const [spacing, pitch] = isNarrow ? [16, 8] : [56, 11];
+  const count = Math.max(MIN_BARS, Math.round((width - text - spacing) / pitch));
+  return { isNarrow, textEm: text / FONT_SIZE, count, chartWidth: count * pitch };
+}
+
+/** The end users: where they are, how their requests are doing, and a chart of the latest ones. */
+export const UsersBar = memo(function UsersBar({ width, height }: Size) {
   const { t } = useTexts('stage');
+  const { t: tViews } = useTexts('views');
   const { streams = [] } = useInspection('users/traffic', 'traffic') ?? {};
   const selected = useSelected('users/traffic');
   const rate = streams.reduce((total, { requestsPerSecond }) => total + requestsPerSecond, 0);
-  const isInternal =
-    rate > 0 && streams.every(({ via, requestsPerSecond }) => via === 'ClusterIP' || requestsPerSecond === 0);
-  const inside = Math.round(width * (width < 500 ? 0.28 : 0.42));
-  const count = Math.floor(inside / PITCH);
-  const { tallies, nowUs } = useTallies((count + 1) * MARK_US);
+  const origin = originOf(streams);
+  const name = { outside: t('users'), inside: t('usersInside'), both: tViews('usersInsideAndOutside') }[origin];
+  const healthy = t('fortune.well', { count: rate });
+  const { isNarrow, textEm, count, chartWidth } = layoutRow(width, name, healthy, t('fortune.third'));
+  const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * MARK_US));
   const outcomes = requestOutcomesOf(failingShare(tallies, nowUs));
   const { world, topology } = useAppStore();
   const [colors, versions] = [useContext(ColorsContext), versionsByIp(world, topology.getState())];
@@ -39,12 +65,12 @@ export const UsersBar = memo(function UsersBar({ width }: { readonly width: numb
       ([one, answers]) => [cssColor(colors.get(one)), answers] as const,
     ),
   }));
-  const [, failed] = sumOf(tallies.filter(({ atUs }) => atUs > nowUs - 60 * SECOND_US));
+  const [, failed] = sumOf(tallies.filter(({ atUs }) => atUs > nowUs - MINUTE_US));
   const element = useDescription<HTMLDivElement>(t('fortune.description', { count: rate, failed }));
   const well = outcomes === 'well' || outcomes === 'quiet';
   const words =
     outcomes === 'well'
-      ? t('fortune.well', { count: rate })
+      ? healthy
       : outcomes === 'quiet' && rate > 0
         ? t('fortune.begins', { count: rate })
         : t(`fortune.${outcomes}`);
@@ -52,16 +78,21 @@ export const UsersBar = memo(function UsersBar({ width }: { readonly width: numb
     <div
       ref={element}
       className={selected ? 'users is-selected' : 'users'}
-      title={isInternal ? t('usersInsideHelp') : undefined}
+      title={origin === 'inside' ? t('usersInsideHelp') : undefined}
     >
-      {width >= 320 && <Users size={22} aria-hidden="true" />}
-      {(well || width >= 320) && <b>{t(isInternal && width >= 700 ? 'usersInside' : 'users')}</b>}
-      <span className={well ? (width < 320 ? 'visually-hidden' : 'users__status') : 'users__status users__trouble'}>
-        {words}
-      </span>
-      <Strip marks={marks} width={inside} />
+      {!isNarrow && <Users size={26} aria-hidden="true" />}
+      <div
+        className={isNarrow ? 'users__text users__text--narrow' : 'users__text'}
+        style={{ flexBasis: `${textEm}em` }}
+      >
+        {(well || !isNarrow) && <b>{name}</b>}
+        <span className={well ? (isNarrow ? 'visually-hidden' : 'users__status') : 'users__status users__trouble'}>
+          {words}
+        </span>
+      </div>
+      <Strip marks={marks} width={chartWidth} height={height - 4} />
     </div>
   );
 });
 
-export const UsersNode = ({ data }: NodeProps<UsersNodeType>) => <UsersBar width={data.width} />;
+export const UsersNode = ({ data }: NodeProps<Node<Size>>) => <UsersBar width={data.width} height={data.height} />;

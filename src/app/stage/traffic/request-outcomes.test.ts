@@ -58,6 +58,15 @@ test('one endpoint of three that is down is 1 in 3, however the requests happene
   expect(requestOutcomesOf(failingShare([tally(1, 7, 5), ...rejected], 3 * SECOND))).toBe('none');
 });
 
+test('the counts decide when a failing endpoint gets fewer requests than the others', () => {
+  const targets = [
+    { ip: 'a', answered: 0, failed: 3 },
+    { ip: 'b', answered: 9, failed: 0 },
+  ];
+  const uneven = [1, 2, 3, 4, 5].map((at) => ({ ...tally(at, 9, 3), targets }));
+  expect(requestOutcomesOf(failingShare(uneven, 5 * SECOND))).toBe('fourth');
+});
+
 test('one good second ends an outage of all, and not the loss of every third', () => {
   const after = (failed: number): string =>
     requestOutcomesOf(

@@ -55,13 +55,16 @@ export function failingShare(tallies: readonly TallyRecord[], nowUs: number): nu
   if (!recent.some(({ atUs }) => atUs > nowUs - OVER_US)) return undefined;
   if (!recent.some(({ atUs, failed }) => failed > 0 && atUs > nowUs - OVER_US)) return 0;
   const first = recent.findIndex(({ failed }) => failed > 0);
-  const [answered, failed] = sumOf(recent.slice(first));
-  const share = failed / (answered + failed);
+  const share = shareOf(recent.slice(first));
   const lastUs = recent.findLast((tally) => tally.failed > 0)!.atUs;
   const [since] = sumOf(recent.filter(({ atUs }) => atUs >= lastUs + SECOND_US));
   if ((1 - share) ** since < NO_LUCK || (since >= AFTER_TOTAL_OUTAGE && wasTotal(recent, lastUs))) return 0;
   const fromUs = Math.max(recent[first]!.atUs, nowUs - STEADY_US);
-  return expectedShare(recent.filter(({ atUs }) => atUs > fromUs)) || share;
+  const latest = recent.filter(({ atUs }) => atUs > fromUs);
+  const expected = expectedShare(latest);
+  if (!expected || expected === 1) return expected || share;
+  const sample = sinceLastChange(recent.slice(first), latest);
+  return couldBeChance(sample, expected) && !failsAtOneNode(sample) ? expected : shareOf(sample);
 }
 
 /** This many successful requests in a row end an outage in which none succeeded. */
@@ -94,6 +97,47 @@ function expectedShare(tallies: readonly TallyRecord[]): number | undefined {
   }
   return expected / totalOf(tallies);
 }
+
+/** The end of `tallies` in which each endpoint did what it does in `latest`. */
+function sinceLastChange(tallies: readonly TallyRecord[], latest: readonly TallyRecord[]): readonly TallyRecord[] {
+  const failing = new Set(
+    latest.flatMap(({ service, targets = [] }) =>
+      targets.flatMap(({ ip, failed }) => (failed ? `${service} ${ip}` : [])),
+    ),
+  );
+  const differs = ({ service, targets = [] }: TallyRecord): boolean =>
+    targets.some(({ ip, answered, failed }) => (failing.has(`${service} ${ip}`) ? answered : failed) > 0);
+  return tallies.slice(tallies.findLastIndex(differs) + 1);
+}
+
+/** Heavy traffic is simulated in batches, so a tally counts as at most this many random choices of an endpoint. */
+const MAX_CHOICES = 12;
+const MAX_STANDARD_ERRORS = 3;
+
+/**
+ * Whether chance explains the difference between the counts and the `expected` share. It doesn't if some endpoints get
+ * fewer requests than others.
+ */
+function couldBeChance(tallies: readonly TallyRecord[], expected: number): boolean {
+  const choices = tallies.reduce((sum, { answered, failed }) => sum + Math.min(MAX_CHOICES, answered + failed), 0);
+  const standardError = Math.sqrt((expected * (1 - expected)) / choices);
+  return Math.abs(shareOf(tallies) - expected) <= MAX_STANDARD_ERRORS * standardError;
+}
+
+/** This many sample requests rarely enter at the same node by chance. */
+const SAME_NODE_SAMPLES = 10;
+
+/**
+ * Whether only requests that enter at one node fail, as when its stale rules choose deleted pods. The number of
+ * endpoints then says nothing about the share.
+ */
+function failsAtOneNode(tallies: readonly TallyRecord[]): boolean {
+  const samples = tallies.filter(({ failed }) => failed > 0).map(({ example }) => example);
+  const distinct = (field: 'entered' | 'ip'): number => new Set(samples.map((sample) => sample[field])).size;
+  return distinct('entered') === 1 && (distinct('ip') > 1 || samples.length >= SAME_NODE_SAMPLES);
+}
+
+const shareOf = (tallies: readonly TallyRecord[]): number => sumOf(tallies)[1] / totalOf(tallies);
 
 const totalOf = (tallies: readonly TallyRecord[]): number => sumOf(tallies).reduce((sum, count) => sum + count);
 

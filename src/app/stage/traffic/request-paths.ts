@@ -1,5 +1,5 @@
 import type { TallyRecord, TargetTally, TrafficStreamInspection } from '../../../protocol/index.ts';
-import { bottomOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
+import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import type { Backend } from './backends.ts';
@@ -30,6 +30,7 @@ export function endpointPaths(
   layout: Layout,
   backends: readonly Backend[],
   ports: ReadonlyMap<string, readonly Point[]>,
+  reachesPods = true,
 ): EndpointPath[] {
   const services = [...layout.services.keys()];
   return backends.flatMap((backend) => {
@@ -42,8 +43,7 @@ export function endpointPaths(
     const { pods } = nodeRegions(node);
     // The card's border is 1 px wide.
     const inside = port.map((at) => ({ x: node.x + 1 + pods.x + at.x, y: node.y + 1 + pods.y + at.y })).reverse();
-    const exit = inside[0]!;
-    const x = clamp(exit.x, service.x + INSET, rightOf(service) - INSET);
+    const exit = reachesPods || node.isRow ? inside[0]! : centerOf(node);
     const y = layout.networkY + ((services.indexOf(backend.service) + 1) % 3) * 3 - 3;
     if (node.isRow) {
       const [start, edge] = [rightOf(service) - INSET, rightOf(node)];
@@ -68,7 +68,9 @@ export function endpointPaths(
           { x: side, y: bottomOf(node) },
         ]
       : [{ x: exit.x, y }];
-    return [{ backend, inside, line: [{ x, y: service.y }, { x, y }, ...around, { x: exit.x, y: bottomOf(node) }] }];
+    const from = clamp(hasNodeBelow ? side : exit.x, service.x + INSET, rightOf(service) - INSET);
+    const end = { x: hasNodeBelow ? rightOf(node) - INSET : exit.x, y: bottomOf(node) };
+    return [{ backend, inside, line: [{ x: from, y: service.y }, { x: from, y }, ...around, end] }];
   });
 }
 
@@ -112,9 +114,13 @@ export function legsOf(
   return [{ service: front, share: 1, first, points: first }];
 }
 
+/** The usual width of the text at each end of a Service's card, in pixels. */
+const TEXT_WIDTH = 96;
+
 /** From where a request reaches a Service's card to its top edge, clear of its name. */
-function across(service: Rect, { x, y }: Point): Point[] {
-  const clear = Math.max(x, clearOfText(service));
+function across(service: Rect, { x, y }: Point, exit: Point): Point[] {
+  const isClear = exit.x - service.x > TEXT_WIDTH && rightOf(service) - exit.x > TEXT_WIDTH;
+  const clear = isClear ? exit.x : Math.max(x, clearOfText(service));
   return [
     { x: clear, y },
     { x: clear, y: service.y },
@@ -154,7 +160,7 @@ export function requestPaths(
       // Timeouts are counted 10 s late, when the pod may no longer be an endpoint.
       const path = own.find(({ backend }) => backend.ip === ip);
       if (!path) return [];
-      const toNode = [...entry, ...across(service, entry.at(-1)!), ...path.line];
+      const toNode = [...entry, ...across(service, entry.at(-1)!, path.line[0]!), ...path.line];
       const toPod = [...toNode, ...path.inside];
       return [
         { id, points: toPod, count: path.backend.dead ? 0 : answered, version: path.backend.version },

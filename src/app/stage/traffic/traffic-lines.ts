@@ -44,7 +44,7 @@ export const clearOfText = ({ x, width }: Rect): number => Math.round(x + width 
 /** The line from the users to an entry or a Service. */
 export function usersLine(traffic: Traffic, users: Rect, card: Rect): readonly Point[] {
   if (users.y === card.y) return [users.x, rightOf(card)].map((x) => ({ x, y: centerOf(users).y }));
-  return lineUp(traffic, users, card, clearOfText(card));
+  return lineUp(traffic, users, card, card.x === users.x ? card.x + BYPASS_WIDTH / 2 : clearOfText(card));
 }
 
 /** The line from an entry up to a Service. It is straight if one is directly above the other. */

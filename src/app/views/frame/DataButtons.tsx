@@ -28,5 +28,5 @@ export function DataButtons() {
         </Button>
       );
     });
-  return buttons.length > 0 && <div className="view-bar__data">{buttons}</div>;
+  return buttons;
 }

@@ -5,6 +5,7 @@ import { mainViews, type ViewName } from '../../../protocol/views.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { ClusterView } from '../../stage/ClusterView.tsx';
+import { LayersMenu } from '../../stage/layers/LayersMenu.tsx';
 import { presentedTextSize } from '../../stage/layout/viewport.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { ControlsContext } from '../drawing/Controls.tsx';
@@ -22,6 +23,13 @@ export interface StageProps {
 }
 
 const tabOf = (name: ViewName): ViewName => mainViews.find((tab) => tab === name) ?? 'cluster';
+
+const ClusterButtons = ({ isConcealed }: { readonly isConcealed: boolean }) => (
+  <div className="view-bar__data">
+    {!isConcealed && <DataButtons />}
+    <LayersMenu />
+  </div>
+);
 
 /** One live cluster, in the view that its tabs select. It fills its parent. Only the current view is mounted. */
 export function Stage({ large = false, onlooker }: StageProps) {
@@ -76,7 +84,7 @@ export function Stage({ large = false, onlooker }: StageProps) {
           {isConcealed && <p className="view-bar__note">{t('concealed')}</p>}
           {isCloserLook && <strong className="view-bar__look">{t(`name.${name}`)}</strong>}
           <div className="view-bar__controls" ref={setControls} />
-          {name === 'cluster' && !isReadOnly && !isConcealed && <DataButtons />}
+          {name === 'cluster' && !isReadOnly && <ClusterButtons isConcealed={isConcealed} />}
         </div>
         <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1}>
           <figure aria-label={t(`figure.${name}`)}>

@@ -25,7 +25,7 @@ export function UsersStrip({ width, zoom }: { readonly width: number; readonly z
       style={{ zoom, width, height: STRIP_HEIGHT }}
       {...targetAttribute({ kind: 'actor', key: 'users/traffic' })}
     >
-      <UsersBar width={width} />
+      <UsersBar width={width} height={STRIP_HEIGHT} />
     </div>
   );
 }

@@ -1,0 +1,41 @@
+import type { Layers } from '../layers/layers.ts';
+import type { Workload } from './workloads.ts';
+
+/** What is under a workload's own line: a line for each ReplicaSet, one line with its images, or nothing. */
+export type Detail = 'sets' | 'images' | undefined;
+
+export interface Arrangement {
+  /** By the workload's key. */
+  readonly details: ReadonlyMap<string, Detail>;
+  /** The key of the workload to keep in sight, if one matters more than the others. */
+  readonly subject: string | undefined;
+}
+
+export interface Interests {
+  readonly layers: Layers;
+  readonly isSelected: (workload: Workload) => boolean;
+  readonly isNamed: (workload: Workload) => boolean;
+  readonly attachments: (workload: Workload) => readonly { readonly prominent: boolean }[];
+}
+
+const isFailing = ({ sets }: Workload): boolean =>
+  sets.some(({ pods }) => pods.some(({ state }) => state === 'failing'));
+
+/** Gives the spare lines of a list to the workloads that matter most. It never changes their order. */
+export function arrange(workloads: readonly Workload[], lines: number, interests: Interests): Arrangement {
+  const { layers, isSelected, isNamed, attachments } = interests;
+  const causesOf = (one: Workload): number => attachments(one).filter(({ prominent }) => prominent).length;
+  const reasons = [isSelected, isNamed, isFailing, causesOf, (one: Workload) => one.changing];
+  const urgent = reasons.flatMap((reason) => workloads.filter(reason));
+  const details = new Map<string, Detail>();
+  let spare = workloads.reduce((rest, one) => rest - (one.autoscaler ? 2 : 1) - attachments(one).length, lines);
+  for (const one of new Set([...urgent, ...workloads])) {
+    // The first one may push the others out of sight.
+    const room = one === urgent[0] ? Math.max(spare, lines - (one.autoscaler ? 2 : 1) - causesOf(one)) : spare;
+    const hasSets = one.kind === 'Deployment' && (layers.replicaSets ?? (isSelected(one) && one.sets.length <= room));
+    const hasImages = one.kind !== 'Pod' && (layers.images ?? isSelected(one)) && room > 0;
+    details.set(one.key, hasSets ? 'sets' : hasImages ? 'images' : undefined);
+    spare -= hasSets ? one.sets.length : Number(hasImages);
+  }
+  return { details, subject: urgent[0]?.key };
+}

@@ -1,0 +1,104 @@
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { viewUs, viewUsEvery } from '../../state/index.ts';
+import { useThrottled } from '../../ui/index.ts';
+import { classNames } from '../class-names.ts';
+import { Countdown } from '../failures/Countdown.tsx';
+import { useNodeFailure } from '../failures/useNodeFailure.ts';
+import type { Size } from '../layout/geometry.ts';
+import { compareNames, nodeLabels } from '../layout/names.ts';
+import { isCrowded } from '../nodes/crowd.ts';
+import { LATE_US } from '../nodes/lease-age.ts';
+import { beatsOf, lastBeatUs, TRACE_BOX, tracePath } from './trace.ts';
+import './heartbeats.css';
+
+/** The least size of a node's line, in pixels. */
+export const TRACE_LINE = { width: 112, height: 16 };
+const everyStep = viewUsEvery(250_000);
+
+interface HeartbeatsProps extends Size {
+  /** Whether to leave out the nodes whose heartbeats arrive. */
+  readonly onlySilent?: boolean;
+}
+
+/** The nodes' heartbeats as the node controller gets them. If not all have room, the silent ones do. */
+export function Heartbeats({ width, height, onlySilent = false }: HeartbeatsProps) {
+  const { t } = useTexts('stage');
+  const { world, playback } = useAppStore();
+  const workers = useStore(world.machinesByRole.cell('worker'));
+  const registered = useStore(world.byResource.cell('nodes'));
+  const off = useStore(world.poweredOff.cell(''));
+  const labels = useMemo(
+    () => nodeLabels(workers.filter((name) => registered.includes(`nodes/${name}`)).sort(compareNames), 9),
+    [workers, registered],
+  );
+  useThrottled(playback, everyStep, isCrowded(world) ? 1_000 : 100);
+  const nowUs = viewUs(playback.getState());
+  const isSilent = (node: string): boolean => off.includes(node) || nowUs - lastBeatUs(world, node) > LATE_US;
+  const all = [...labels.keys()].filter((node) => !onlySilent || isSilent(node));
+  const rows = Math.floor(height / TRACE_LINE.height);
+  const columns = all.length > rows && width >= 2 * TRACE_LINE.width ? 2 : 1;
+  const hasCount = all.length > rows * columns && rows * columns > 1;
+  const kept = [...new Set([...all.filter(isSilent), ...all])].slice(0, rows * columns - Number(hasCount));
+  const beats = beatsOf(
+    world,
+    all.filter((node) => kept.includes(node)),
+    nowUs,
+  );
+  if (beats.size === 0) return null;
+  return (
+    <div
+      className={classNames('heartbeats', onlySilent && 'heartbeats--silent')}
+      style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
+    >
+      {[...beats].map(([node, own]) => (
+        <Trace
+          key={node}
+          node={node}
+          label={labels.get(node)!}
+          path={tracePath(own, nowUs)}
+          ageUs={nowUs - lastBeatUs(world, node)}
+          hasWord={width / columns >= 180}
+        />
+      ))}
+      {hasCount && <span data-text={t('fleet.more', { count: all.length - kept.length })} />}
+    </div>
+  );
+}
+
+interface TraceProps {
+  readonly node: string;
+  readonly label: string;
+  readonly path: string;
+  /** The time since the last heartbeat, or NaN. */
+  readonly ageUs: number;
+  /** Whether there is room for the node's status. */
+  readonly hasWord: boolean;
+}
+
+function Trace({ node, label, path, ageUs, hasWord }: TraceProps) {
+  const { t } = useTexts('stage');
+  const failure = useNodeFailure(node);
+  const state = Number.isNaN(ageUs) ? 'none' : ageUs > LATE_US ? 'expired' : 'fresh';
+  const text = t('heartbeatsOf', {
+    node,
+    state: t(`lease.${state}`, { seconds: Math.floor(Math.max(0, ageUs) / 1e6) }),
+  });
+  return (
+    <div className={`heartbeat heartbeat--${state}`} role="img" aria-label={text} title={text}>
+      <span data-text={label} />
+      <svg viewBox={`0 0 ${TRACE_BOX.width} ${TRACE_BOX.height}`} preserveAspectRatio="none">
+        <path d={path} vectorEffect="non-scaling-stroke" />
+      </svg>
+      {hasWord && failure && failure.believed !== 'Ready' && <b data-text={t('notReady')} />}
+      {/* The node's own card has this countdown for screen readers. */}
+      {failure?.untilUs !== undefined && (
+        <div aria-hidden="true">
+          <Countdown fromUs={failure.fromUs} untilUs={failure.untilUs} />
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,28 @@
+import { Layers } from 'lucide-react';
+import { useStore } from 'zustand';
+import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { Button, Menu, type MenuItem } from '../../ui/index.ts';
+import { layerNames } from './layers.ts';
+
+/** Turns the Cluster view's layers on and off. */
+export function LayersMenu() {
+  const { t } = useTexts('stage');
+  const { settings } = useAppStore();
+  const chosen = useStore(settings, ({ layers }) => layers);
+  const items = layerNames.map((id): MenuItem => ({
+    id,
+    label: t(`layers.${id}`),
+    checked: chosen.includes(id),
+    onSelect: () =>
+      settings.getState().change({ layers: layerNames.filter((name) => chosen.includes(name) !== (name === id)) }),
+  }));
+  return (
+    <Menu align="end" items={[{ kind: 'label', id: 'title', label: t('layers.always') }, ...items]}>
+      <Button look="quiet" aria-label={t('layers.title')}>
+        <Layers size={16} />
+        <span>{t('layers.title')}</span>
+      </Button>
+    </Menu>
+  );
+}

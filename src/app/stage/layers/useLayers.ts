@@ -1,0 +1,38 @@
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useConcealed, type PlaybackState } from '../../state/index.ts';
+import { useThrottled } from '../../ui/index.ts';
+import { momentOf } from '../desired-state/useWorkloads.ts';
+import { workloadsOf } from '../desired-state/workloads.ts';
+import { isCrowded } from '../nodes/crowd.ts';
+import { layerNames, namedLayers, neededLayers, type Layers } from './layers.ts';
+
+const REFRESH_MS = 200;
+
+/** The layers that the user, the guide's step or the cluster's state asks for. The value stays until they change. */
+export function useLayers(): Layers {
+  const { world, playback, settings, highlight } = useAppStore();
+  const stored = useStore(settings, (state) => state.layers);
+  const shown = useStore(highlight, (state) => state.shown);
+  // In a challenge, a layer that appears by itself would point at the cause.
+  const isConcealed = useConcealed();
+  const read = useMemo(() => {
+    let [moment, json] = ['', '{}'];
+    return (state: PlaybackState): string => {
+      if (isConcealed || momentOf(state) === moment) return json;
+      moment = momentOf(state);
+      // In a crowd, pods are too small for their images.
+      return (json = JSON.stringify(neededLayers(world, isCrowded(world) ? [] : workloadsOf(world))));
+    };
+  }, [world, isConcealed]);
+  const needed = useThrottled(playback, read, REFRESH_MS);
+  return useMemo(() => {
+    const chosen = layerNames.filter((name) => stored.includes(name));
+    return {
+      ...(JSON.parse(needed) as Layers),
+      ...Object.fromEntries([...chosen, ...namedLayers(shown)].map((name) => [name, true])),
+      podLines: chosen.filter((name) => /^(images|addresses|labels)$/.test(name)).length,
+    };
+  }, [needed, stored, shown]);
+}

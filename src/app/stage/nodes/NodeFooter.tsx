@@ -1,0 +1,47 @@
+import { classNames } from '../class-names.ts';
+import type { NodeFailure } from '../failures/node-failure.ts';
+import { NodeFailureStatus } from '../failures/NodeFailureStatus.tsx';
+import { styleOf } from '../layout/geometry.ts';
+import { STATUS_HEIGHT } from '../layout/node-card.ts';
+import type { NodeContents } from '../layout/node-contents.ts';
+import { Bars } from './Bars.tsx';
+import { DaemonBadge } from './DaemonBadge.tsx';
+import { PullHint } from './PullHint.tsx';
+
+interface NodeFooterProps {
+  readonly name: string;
+  readonly failure: NodeFailure | undefined;
+  readonly contents: NodeContents;
+}
+
+/** The width that two meters need, in pixels. */
+const TWO_METERS = 200;
+
+/** What a node shows under its pods. */
+export function NodeFooter({ name, failure, contents: { status, hint, meters, proxy } }: NodeFooterProps) {
+  const isLine = status !== undefined && status.height < STATUS_HEIGHT && status.width >= 200;
+  return (
+    <>
+      {status && failure && (
+        <div className={classNames('node-card__footer', isLine && 'node-card__footer--line')} style={styleOf(status)}>
+          <NodeFailureStatus failure={failure} brief={isLine || status.width < 200} />
+        </div>
+      )}
+      {hint && (
+        <div className="node-card__footer" style={styleOf(hint)}>
+          <PullHint node={name} />
+        </div>
+      )}
+      {meters && (
+        <div className="node-card__footer" style={styleOf(meters)}>
+          <Bars node={name} width={meters.width} count={meters.width >= TWO_METERS ? 2 : 1} />
+        </div>
+      )}
+      {proxy && (
+        <div className="node-card__footer" style={styleOf(proxy)}>
+          <DaemonBadge machine={name} component="kube-proxy" />
+        </div>
+      )}
+    </>
+  );
+}
