@@ -110,7 +110,7 @@ export const panels = {
     stripe: 'Each workload and version has its own color. A solid pod is Ready.',
     nodes: 'Nodes',
     ring: 'Seconds since the last heartbeat. At 50, the node is marked NotReady.',
-    bar: 'The bar shows resource requests, and the thin line shows actual usage.',
+    bar: 'In the CPU and memory layer, the bar shows requests, and the thin line actual usage.',
     messages: 'Messages between components',
     message: {
       request: 'a request, such as one to read or create an object',

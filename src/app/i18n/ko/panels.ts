@@ -113,7 +113,7 @@ export const panels: Translation<typeof english> = {
     stripe: '워크로드와 버전마다 색이 다릅니다. 색이 채워진 파드는 Ready 상태입니다.',
     nodes: '노드',
     ring: '마지막 하트비트 후 지난 시간(초)입니다. 50초가 되면 NotReady로 표시됩니다.',
-    bar: '막대는 리소스 요청을, 가는 선은 실제 사용량을 나타냅니다.',
+    bar: 'CPU와 메모리 레이어에서 막대는 리소스 요청을, 가는 선은 실제 사용량을 나타냅니다.',
     messages: '컴포넌트 간 메시지',
     message: {
       request: '요청: 오브젝트 조회, 생성 등',
