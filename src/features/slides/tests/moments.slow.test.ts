@@ -149,7 +149,10 @@ test('a cluster that stopped at one slide runs on to the next, without a replay 
   expect(session.file.commands).toEqual([]);
   await finish(tab, Promise.all([deck.walk(1), deck.walk(1)]));
   expect(place(tab)).toEqual([2, 50]);
-  expect([playback.getState().branch, session.file.commands]).toEqual([branch, lecture.commands]);
+  expect([playback.getState().branch, session.file.commands]).toEqual([
+    branch,
+    lecture.commands.map((entry) => ({ ...entry, exitCode: 0 })),
+  ]);
   await finish(tab, tab.store.act({ type: 'kubectl', line: 'get nodes' }));
   expect(deck.state.getState()).toMatchObject({ at: 2, shown: true, live: true });
 });
