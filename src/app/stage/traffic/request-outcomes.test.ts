@@ -67,6 +67,11 @@ test('the counts decide when a failing endpoint gets fewer requests than the oth
   expect(requestOutcomesOf(failingShare(uneven, 5 * SECOND))).toBe('fourth');
 });
 
+test("one Service's first failures aren't all requests while another Service answers", () => {
+  const tallies = [tally(1, 12), tally(2, 12), { ...tally(2.5, 0, 4), service: 'default/cart' }];
+  expect(requestOutcomesOf(failingShare(tallies, 2.6 * SECOND))).toBe('fourth');
+});
+
 test('one good second ends an outage of all, and not the loss of every third', () => {
   const after = (failed: number): string =>
     requestOutcomesOf(

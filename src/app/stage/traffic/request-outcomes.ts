@@ -54,16 +54,18 @@ export function failingShare(tallies: readonly TallyRecord[], nowUs: number): nu
   const recent = tallies.filter(({ atUs }) => atUs > nowUs - RECENT_US && atUs <= nowUs);
   if (!recent.some(({ atUs }) => atUs > nowUs - OVER_US)) return undefined;
   if (!recent.some(({ atUs, failed }) => failed > 0 && atUs > nowUs - OVER_US)) return 0;
-  const first = recent.findIndex(({ failed }) => failed > 0);
-  const share = shareOf(recent.slice(first));
+  const firstUs = recent.find(({ failed }) => failed > 0)!.atUs;
+  // Each Service ends its seconds at its own time, and the others' answers in that second count too.
+  const outage = recent.filter(({ atUs }) => atUs > firstUs - SECOND_US);
+  const share = shareOf(outage);
   const lastUs = recent.findLast((tally) => tally.failed > 0)!.atUs;
   const [since] = sumOf(recent.filter(({ atUs }) => atUs >= lastUs + SECOND_US));
   if ((1 - share) ** since < NO_LUCK || (since >= AFTER_TOTAL_OUTAGE && wasTotal(recent, lastUs))) return 0;
-  const fromUs = Math.max(recent[first]!.atUs, nowUs - STEADY_US);
+  const fromUs = Math.max(firstUs, nowUs - STEADY_US);
   const latest = recent.filter(({ atUs }) => atUs > fromUs);
   const expected = expectedShare(latest);
   if (!expected || expected === 1) return expected || share;
-  const sample = sinceLastChange(recent.slice(first), latest);
+  const sample = sinceLastChange(outage, latest);
   return couldBeChance(sample, expected) && !failsAtOneNode(sample) ? expected : shareOf(sample);
 }
 
@@ -98,15 +100,16 @@ function expectedShare(tallies: readonly TallyRecord[]): number | undefined {
   return expected / totalOf(tallies);
 }
 
-/** The end of `tallies` in which each endpoint did what it does in `latest`. */
+/** The end of `tallies` in which no endpoint did the opposite of what it does in `latest`. */
 function sinceLastChange(tallies: readonly TallyRecord[], latest: readonly TallyRecord[]): readonly TallyRecord[] {
-  const failing = new Set(
-    latest.flatMap(({ service, targets = [] }) =>
-      targets.flatMap(({ ip, failed }) => (failed ? `${service} ${ip}` : [])),
-    ),
-  );
+  const opposites = new Map<string, 'answered' | 'failed'>();
+  for (const { service, targets = [] } of latest)
+    for (const { ip, failed } of targets) opposites.set(`${service} ${ip}`, failed > 0 ? 'answered' : 'failed');
   const differs = ({ service, targets = [] }: TallyRecord): boolean =>
-    targets.some(({ ip, answered, failed }) => (failing.has(`${service} ${ip}`) ? answered : failed) > 0);
+    targets.some((target) => {
+      const opposite = opposites.get(`${service} ${target.ip}`);
+      return opposite !== undefined && target[opposite] > 0;
+    });
   return tallies.slice(tallies.findLastIndex(differs) + 1);
 }
 
