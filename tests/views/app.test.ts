@@ -98,3 +98,26 @@ test('pods and disks keep their names in a taller room', async ({ onTestFinished
   const figure = appFigure(appFacts(snapshotOf(small.store))!, small.store.world, {});
   expect(textsOf(fitEverywhere(figure, { ...rooms.laptopWithTerminal, height: 570 }))).toContain('data-db-0');
 });
+
+test('only users inside the cluster are drawn reaching a ClusterIP', async ({ onTestFinished }) => {
+  const small = await startCluster(workers({ count: 2 }));
+  onTestFinished(small.close);
+  await small.kubectl('create deployment web --image=nginx');
+  const facts = () => appFacts(snapshotOf(small.store))!;
+  const labelsAfterTraffic = async (service: string, type: string) => {
+    await small.kubectl(`expose deployment web --port=80 --name=${service} --type=${type}`);
+    await small.run({ type: 'traffic', service, requestsPerSecond: 5 });
+    await small.wait(15);
+    const drawing = fitEverywhere(appFigure(facts(), small.store.world, {}), rooms.desktop);
+    return textsOf(drawing)
+      .join(' ')
+      .match(/Users( in the cluster)?/g)!
+      .sort();
+  };
+  expect(await labelsAfterTraffic('private', 'ClusterIP')).toEqual(['Users in the cluster']);
+  expect(await labelsAfterTraffic('public', 'NodePort')).toEqual(['Users', 'Users in the cluster']);
+  expect(facts().users).toMatchObject({
+    entrances: ['services/default/public'],
+    internalEntrances: ['services/default/private'],
+  });
+});

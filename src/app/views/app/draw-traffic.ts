@@ -75,15 +75,44 @@ function detour({ columns: { routers: span } }: Context, key: string, boxes: Rea
   return [span.x - 4, span.x + span.width].map((x) => ({ x, y }));
 }
 
-/** Draws the users outside the namespaces, level with where their requests enter. The strip has their numbers. */
-export function drawUsers(context: Context, users: Users, top: number, boxes: ReadonlyMap<string, Rect>): void {
+/** The room for an icon and its label, and for those with two more lines. */
+const [OUTSIDE_HEIGHT, INSIDE_HEIGHT] = [52, 84];
+
+/**
+ * Draws the users beside the namespaces, level with where their requests enter. Those inside the cluster get their own
+ * icon, in a frame like a namespace's. The strip has their numbers.
+ */
+export function drawUsers(
+  context: Context,
+  users: Users,
+  [top, bottom]: readonly [number, number],
+  boxes: ReadonlyMap<string, Rect>,
+): void {
   const { sheet, t, columns } = context;
-  const entrances = users.entrances.filter((key) => boxes.has(key));
-  const first = boxes.get(entrances.find((key) => users.busy.includes(key)) ?? entrances[0] ?? '');
-  const y = Math.max(top, Math.min(first ? first.y + first.height / 2 - 14 : top, top + 220));
   const { x, width } = columns.users;
-  const icon = { x: x + width / 2 - 14, y, width: 32, height: 28 };
-  for (const key of entrances) connect(context, users, icon, boxes.get(key)!, key, detour(context, key, boxes));
-  sheet.icon(UsersIcon, icon, 28, 'ink');
-  sheet.text(t('users'), { x: x + width / 2, y: y + 28, align: 'center', maxWidth: width, bold: true });
+  const label = { x: x + width / 2, align: 'center', maxWidth: width } as const;
+  let free = top;
+  for (const { entrances, level, isInside } of groupsOf(users, boxes)) {
+    const y = Math.max(free, Math.min(level - 14, top + 220, isInside ? bottom - INSIDE_HEIGHT : bottom));
+    const icon = { x: x + width / 2 - 14, y, width: 32, height: 28 };
+    const frame = { x, y: y - 3, width, height: INSIDE_HEIGHT };
+    if (isInside) sheet.shape('box', frame, { fill: 'well', stroke: 'edge', strokeWidth: 1, radius: 8 });
+    for (const key of entrances) connect(context, users, icon, boxes.get(key)!, key, detour(context, key, boxes));
+    sheet.icon(UsersIcon, icon, 28, 'ink');
+    sheet.text(t('users'), { ...label, y: y + 28, bold: true });
+    if (isInside) sheet.paragraph(t('inCluster'), { ...label, y: y + 46, size: 12 });
+    free = y + (isInside ? INSIDE_HEIGHT : OUTSIDE_HEIGHT);
+  }
+}
+
+/** The users outside and inside the cluster, from top to bottom. `level` is the middle of their main entrance. */
+function groupsOf(users: Users, boxes: ReadonlyMap<string, Rect>) {
+  const group = (keys: readonly string[], isInside: boolean) => {
+    const entrances = keys.filter((key) => boxes.has(key));
+    const first = boxes.get(entrances.find((key) => users.busy.includes(key)) ?? entrances[0] ?? '');
+    return { entrances, isInside, level: first ? first.y + first.height / 2 : 0 };
+  };
+  const [outside, inside] = [group(users.entrances, false), group(users.internalEntrances, true)];
+  if (users.internalEntrances.length === 0) return [outside];
+  return users.entrances.length === 0 ? [inside] : [outside, inside].sort((a, b) => a.level - b.level);
 }

@@ -42,16 +42,21 @@ function grantOf(world: World, key: string): Grant {
 function usersOf({ world, tallies, atUs }: Snapshot, entries: readonly Entry[]): Users | undefined {
   const streams = inspectionOf(world.get('actors', 'users/traffic'), 'traffic')?.streams ?? [];
   if (streams.length + entries.length === 0) return undefined;
-  const paths = streams.flatMap(({ service, host, path, requestsPerSecond }) => {
-    const routes = routeOf(entries, `services/${service}`, host, path).map((route) => [route.entry, route.service]);
-    return requestsPerSecond === 0 ? [] : routes.length > 0 ? routes : [[`services/${service}`]];
-  });
+  const pathsOf = (isInternal: boolean) =>
+    streams
+      .filter(({ via }) => (via === 'ClusterIP') === isInternal)
+      .flatMap(({ service, host, path, requestsPerSecond }) => {
+        const routes = routeOf(entries, `services/${service}`, host, path).map((route) => [route.entry, route.service]);
+        return requestsPerSecond === 0 ? [] : routes.length > 0 ? routes : [[`services/${service}`]];
+      });
+  const [external, internal] = [pathsOf(false), pathsOf(true)];
   const recent = tallies.between(atUs - 60 * SECOND_US, atUs);
   return {
     rate: streams.reduce((sum, { requestsPerSecond }) => sum + requestsPerSecond, 0),
     failedLastMinute: sumOf(recent)[1],
-    entrances: [...new Set([...entries.map(({ key }) => key), ...paths.map(([first]) => first!)])],
-    busy: [...new Set(paths.flat())],
+    entrances: [...new Set([...entries.map(({ key }) => key), ...external.map(([first]) => first!)])],
+    internalEntrances: [...new Set(internal.map(([first]) => first!))],
+    busy: [...new Set([...external, ...internal].flat())],
   };
 }
 

@@ -108,8 +108,11 @@ export interface Namespace {
 export interface Users {
   readonly rate: number;
   readonly failedLastMinute: number;
-  /** The keys of the routers and Services that they can connect to, and of everything that their requests pass. */
+  /** The keys of the routers and Services that users outside the cluster can connect to. */
   readonly entrances: readonly string[];
+  /** Those that get requests at a ClusterIP, which only users inside the cluster can reach. */
+  readonly internalEntrances: readonly string[];
+  /** The keys of everything that requests pass. */
   readonly busy: readonly string[];
 }
 

@@ -34,7 +34,7 @@ function columnsOf({ places, namespaces, users }: AppFacts, width: number, isNar
     x: (x += size + (size && gap)) - size - (size && gap),
     width: size,
   });
-  const usersSpan = next(users && !isNarrow ? 48 : 0, 4);
+  const usersSpan = next(users && !isNarrow ? 52 : 0, 4);
   const frame = { x, width: width - x - 1 };
   x += isNarrow ? 4 : PADDING;
   const routers = next(

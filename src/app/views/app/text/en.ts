@@ -66,6 +66,7 @@ export const appView = {
   nobody: 'Nobody',
   grants: 'Grants {{role}} to {{who}} in this namespace.',
   users: 'Users',
+  inCluster: 'in the cluster',
   usersDescription_one: '{{count}} request per second, {{failed}} failed in the last minute',
   usersDescription_other: '{{count}} requests per second, {{failed}} failed in the last minute',
 };

@@ -69,6 +69,7 @@ export const appView: Translation<typeof en> = {
   nobody: '대상 없음',
   grants: '이 네임스페이스에서 {{who}}에게 {{role}} 권한을 부여합니다.',
   users: '사용자',
+  inCluster: '클러스터 내부',
   usersDescription_one: '초당 요청 {{count}}건, 최근 1분간 {{failed}}건 실패',
   usersDescription_other: '초당 요청 {{count}}건, 최근 1분간 {{failed}}건 실패',
 };
