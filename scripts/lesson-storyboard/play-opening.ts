@@ -31,6 +31,8 @@ export async function playOpening(board: Storyboard, language: View['language'])
   await board.capture('Requests fail', 0);
   const tolerating = await reach(recovery.tolerating.title);
   await board.capture('NotReady');
+  await waitForGuide(page, 'the toleration', ({ next, title }) => next === skip || title !== tolerating.title);
+  await board.capture('Toleration', 0);
   await pressIfShown(page, skip);
   await waitForGuide(page, 'the eviction', ({ title }) => title !== tolerating.title);
   await board.capture('Eviction');
