@@ -107,7 +107,7 @@ interface SizedProps {
 function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'>) {
   const { t } = useTexts('stage');
   const names = useNames();
-  const [fold, setFold] = useFold(names.count);
+  const [fold, setFold] = useFold(names.count, props.viewport.size.height);
   const routes = useLayout(props.viewport, fold, names.prefix);
   if (!routes) return null;
   const note = (

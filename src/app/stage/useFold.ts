@@ -16,6 +16,9 @@ const COMPONENT =
 /** With this many, etcd's card can't list them with their slots, and their pods need the room. */
 const MANY_WORKLOADS = 10;
 
+/** A panel that leaves less height than this ends the user's choice, which would push the nodes out of sight. */
+const LOW_STAGE = 240;
+
 /** Whether a name in a step's `show`, an object key or an actor ID is of something that the control plane draws. */
 function isInControlPlane(name: string): boolean {
   const [first = '', second = '', third] = name.split('/');
@@ -49,7 +52,7 @@ export const FoldContext = createContext<(fold: Fold) => void>(() => undefined);
  * The control plane is open while it is the subject, and otherwise if it fits. In a step about something else, and after
  * the user's first action, it folds if the nodes need its room, as they do with many `workloads`.
  */
-export function useFold(workloads: number): readonly [Fold, (fold: Fold) => void] {
+export function useFold(workloads: number, height: number): readonly [Fold, (fold: Fold) => void] {
   const { world, highlight, selection, storyPlayer, playback, topology } = useAppStore();
   const shown = useStore(highlight, (state) => state.shown);
   const isSelected = useStore(selection, ({ selected }) => isInControlPlane(selected?.key ?? ''));
@@ -59,7 +62,7 @@ export function useFold(workloads: number): readonly [Fold, (fold: Fold) => void
   const isFresh = useStore(playback, ({ done }) => done === 0);
   const seed = useStore(playback, (state) => state.seed);
   const isSubject = isSelected || isTold || isBeingBuilt || isBroken || shown.some(isInControlPlane);
-  const situation = `${seed} ${isSubject} ${shown.join()}`;
+  const situation = `${seed} ${height < LOW_STAGE} ${isSubject} ${shown.join()}`;
   const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));
   const isInTheWay = workloads >= MANY_WORKLOADS;
   const fold =

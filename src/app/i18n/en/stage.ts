@@ -29,6 +29,7 @@ export const stage = {
   term: 'term',
   users: 'Users',
   usersInside: 'Users in the cluster',
+  usersInsideAndOutside: 'Users inside and outside',
   usersInsideHelp: 'These requests go to a ClusterIP, which only clients inside the cluster can reach.',
   fortune: {
     quiet: 'no traffic',
@@ -147,6 +148,7 @@ export const stage = {
   podColors: 'Pod colors',
   moreNodes_one: '+ {{count}} more node',
   moreNodes_other: '+ {{count}} more nodes',
+  noPods: 'No pods',
   morePods: '+{{count}} more pods',
   showMore: 'Show more below',
   waiting: '{{count}} unscheduled',

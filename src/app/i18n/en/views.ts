@@ -26,7 +26,6 @@ export const views = {
     config: 'Configuration view',
     desired: 'Desired state view',
   },
-  usersInsideAndOutside: 'Users inside and outside',
   shows: {
     app: 'The **App** view shows each workload with its pods, and the Services that send requests to them.',
     capacity: 'The **Capacity** view shows how much of each node its pods have requested, and where a pod fits.',

@@ -32,6 +32,7 @@ export const stage: Translation<typeof english> = {
   term: '임기',
   users: '사용자',
   usersInside: '클러스터 내부 사용자',
+  usersInsideAndOutside: '클러스터 안팎의 사용자',
   usersInsideHelp: '이 요청은 클러스터 내부의 클라이언트만 접근할 수 있는 ClusterIP로 갑니다.',
   fortune: {
     quiet: '트래픽 없음',
@@ -156,6 +157,7 @@ export const stage: Translation<typeof english> = {
   podColors: '파드 색상',
   moreNodes_one: '노드 {{count}}개 더',
   moreNodes_other: '노드 {{count}}개 더',
+  noPods: '파드 없음',
   morePods: '파드 {{count}}개 더',
   showMore: '아래 내용 보기',
   waiting: '스케줄 대기 {{count}}개',

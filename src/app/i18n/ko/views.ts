@@ -29,7 +29,6 @@ export const views: Translation<typeof en> = {
     config: '설정 보기',
     desired: '의도한 상태 보기',
   },
-  usersInsideAndOutside: '클러스터 안팎의 사용자',
   shows: {
     app: '**앱** 보기는 각 워크로드의 파드와 그 파드로 요청을 보내는 서비스를 보여 줍니다.',
     capacity: '**용량** 보기는 노드마다 파드가 요청한 리소스의 양과 파드를 배치할 수 있는 노드를 보여 줍니다.',

@@ -33,9 +33,9 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
       .map(([start]) => start!.x),
   );
   const firstRow = Math.min(...[...nodes.values()].map(({ y }) => y));
-  // An embed has no legend, so there the heading moves behind a wire that is in its way.
+  // With few nodes, the heading moves behind a wire that is in its way.
   const isBehindWire = firstWire <= WORKERS_WIDTH + 12;
-  const hasHeading = !isBehindWire || (store().options.embedded === true && zones.length === 0 && nodes.size <= 3);
+  const hasHeading = !isBehindWire || (zones.length === 0 && nodes.size <= 3);
   const areWorkers = !store()
     .world.machinesByRole.keys('control-plane')
     .some((name) => nodes.has(name));

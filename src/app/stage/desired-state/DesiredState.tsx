@@ -66,7 +66,7 @@ export const DesiredState = memo(function DesiredState({ width, height }: Size) 
     one.autoscaler?.key,
     attached[one.key]?.length,
   ]);
-  const subjectAt = held ? -1 : workloads.findIndex(({ key }) => key === subject);
+  const subjectAt = workloads.findIndex(({ key }) => key === subject);
   const { ref, count, measure } = useOutOfSight(`${width} ${height} ${shape.join()}`, subjectAt);
   const hidden = count + all.length - workloads.length;
   if (all.length === 0) return <p className="card__well">{t('noWorkloads')}</p>;

@@ -23,6 +23,8 @@ export function Slots({ set, pitch }: { readonly set: PodSet; readonly pitch: nu
   const color = useWorkloadStyle(pods.at(-1)?.version ?? '');
   const count = slotCountOf(set);
   const style = { ...color, width: count * Math.min(pitch, PITCH.most) || 0 };
+  // So short a bar would look like a single slot.
+  if (pitch < PITCH.least && style.width < PITCH.most) return null;
   if (!hasPods || pitch < PITCH.least)
     return (
       <span className="slots slots--bar" style={style} aria-hidden="true">

@@ -50,7 +50,7 @@ export const WorkloadRows = memo(
     const { key, kind, name, namespace, desired, ready, sets, autoscaler } = workload;
     const detail = isBrief ? undefined : props.detail;
     const scalable = SCALABLE.has(kind) && !isBrief && !readOnly;
-    let room = width - BESIDE_SLOTS - nameWidth * NAME_SCALE + (scalable ? 0 : 36);
+    let room = width - BESIDE_SLOTS - nameWidth * NAME_SCALE + (scalable ? 0 : 36) + (narrow ? 8 : 0);
     const takes = (text: string): boolean => {
       const rest = room - textWidth(text, { bold: false }) - 10;
       if (rest < (detail === 'sets' ? -10 : LEAST_SLOTS)) return false;

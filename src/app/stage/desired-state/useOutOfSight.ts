@@ -11,7 +11,10 @@ interface OutOfSight {
   readonly measure: () => void;
 }
 
-/** Counts the items that a scrolling list hides, whenever its `shape` changes. The item at index `subject` is scrolled into sight. */
+/**
+ * Counts the items that a scrolling list hides, whenever its `shape` changes.
+ * The item at index `subject` is scrolled into sight, unless the pointer is on the list.
+ */
 export function useOutOfSight(shape: string, subject: number): OutOfSight {
   const ref = useRef<HTMLDivElement>(null);
   const [count, setCount] = useState(0);
@@ -25,7 +28,7 @@ export function useOutOfSight(shape: string, subject: number): OutOfSight {
   useLayoutEffect(() => {
     const list = ref.current;
     const item = list?.children[subject] as HTMLElement | undefined;
-    if (list && item)
+    if (list && item && !list.matches(':hover'))
       list.scrollTop = clamp(list.scrollTop, item.offsetTop + item.offsetHeight - list.clientHeight, item.offsetTop);
     measure();
   }, [shape, subject]);

@@ -70,6 +70,9 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
           />
         );
       })}
+      {shown.length + hidden === 0 && node !== '' && !isConcealed && (
+        <span className="pod-field__empty" data-text={t('noPods')} />
+      )}
       {hidden > 0 && <MorePods node={node} count={hidden} />}
       {exit && <EndpointStubs node={node} lineOf={lineOf} lost={lost === 'dead'} />}
     </div>

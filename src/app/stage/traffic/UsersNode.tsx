@@ -47,12 +47,11 @@ function layoutRow(width: number, name: string, healthy: string, failing: string
 /** The end users: where they are, how their requests are doing, and a chart of the latest ones. */
 export const UsersBar = memo(function UsersBar({ width, height }: Size) {
   const { t } = useTexts('stage');
-  const { t: tViews } = useTexts('views');
   const { streams = [] } = useInspection('users/traffic', 'traffic') ?? {};
   const selected = useSelected('users/traffic');
   const rate = streams.reduce((total, { requestsPerSecond }) => total + requestsPerSecond, 0);
   const origin = originOf(streams);
-  const name = { outside: t('users'), inside: t('usersInside'), both: tViews('usersInsideAndOutside') }[origin];
+  const name = { outside: t('users'), inside: t('usersInside'), both: t('usersInsideAndOutside') }[origin];
   const healthy = t('fortune.well', { count: rate });
   const { isNarrow, textEm, count, chartWidth } = layoutRow(width, name, healthy, t('fortune.third'));
   const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * MARK_US));
