@@ -109,8 +109,8 @@ function unitsIn({ pods, disks, missing }: Row, place: string): Unit[] {
   return [...units, ...[...left].map((disk) => ({ disks: [disk] })), ...slots];
 }
 
-/** Arranges a row's pods in every place at the largest size that takes at most two lines. */
-function cellsOf(row: Row, columns: Columns, density: Density): ReadonlyMap<string, Cell> {
+/** Arranges a row's pods in every place at the largest size up to `most` that takes at most two lines. */
+function cellsOf(row: Row, columns: Columns, density: Density, most = Infinity): ReadonlyMap<string, Cell> {
   const all = [...columns.places].map(([id, { width }]) => ({ id, room: width - 10, units: unitsIn(row, id) }));
   const mostDisks = Math.max(0, ...all.flatMap(({ units }) => units.map(({ disks }) => disks.length)));
   const arrange = (size: number) =>
@@ -131,7 +131,7 @@ function cellsOf(row: Row, columns: Columns, density: Density): ReadonlyMap<stri
         Math.max(size, unitWidth) <= all[at]!.room &&
         units.length <= perLine * (density === 'large' || size <= 20 ? 2 : 1),
     );
-  return new Map(arrange(POD_SIZES[density].find(fits) ?? 12));
+  return new Map(arrange(POD_SIZES[density].find((size) => size <= most && fits(size)) ?? 12));
 }
 
 export interface PlannedRow {
@@ -146,8 +146,8 @@ export interface PlannedRow {
 const MAX_SPARE = 56;
 const MIN_HEIGHTS = { large: 62, normal: 42, dense: 26 };
 
-function planRow(row: Row, columns: Columns, density: Density, spare: number): PlannedRow {
-  const cells = cellsOf(row, columns, density);
+function planRow(row: Row, columns: Columns, density: Density, spare: number, podSize: number): PlannedRow {
+  const cells = cellsOf(row, columns, density, podSize);
   const padding = { large: 20, normal: 8, dense: 6 }[density];
   const tallest = Math.max(0, ...[...cells.values()].map(({ height }) => height)) + padding;
   const hasCause = row.cause || row.disks.some((disk) => disk.isStranded) || row.extras[0]?.isMissing;
@@ -190,10 +190,16 @@ function planWith(facts: AppFacts, columns: Columns, { density, shown, rest }: D
   const hidden = facts.namespaces.flatMap(({ rows }) => rows).filter((row) => !shown.has(row));
   const isFine = ({ health }: Row): boolean => health === 'fine';
   const hasFoldTitle = hidden.every(isFine) && ![...shown].every(isFine);
+  // The fullest row sets the size of every row's pods.
+  const podSize = Math.min(
+    ...[...shown].flatMap((row) => [...cellsOf(row, columns, density).values()].map(({ podWidth }) => podWidth)),
+  );
   const namespaces = facts.namespaces.flatMap((whole, at): PlannedNamespace[] => {
     const grants = density === 'dense' ? whole.grants.slice(0, MAX_GRANTS) : whole.grants;
     const namespace = rest === 'nothing' ? { ...whole, routers: [], quotas: [], grants: [] } : { ...whole, grants };
-    const rows = whole.rows.filter((row) => shown.has(row)).map((row) => planRow(row, columns, density, spare));
+    const rows = whole.rows
+      .filter((row) => shown.has(row))
+      .map((row) => planRow(row, columns, density, spare, podSize));
     const folded = rest === 'tiles' ? whole.rows.filter((row) => !shown.has(row)) : [];
     const rowsHeight = rows.reduce((sum, { height }) => sum + height + ROW_GAP, 0);
     const routers = namespace.routers.length * (ROUTER_HEIGHT + ROW_GAP);

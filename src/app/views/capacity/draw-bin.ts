@@ -41,8 +41,12 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
   const draw = (): void => {
     const top = y + Math.min(5, (height - 17) / 2);
     const size = width >= 170 ? t('requests', { request: text(request) }) : text(request);
+    // The name matters more than the amount, which the block's area shows too.
+    const isCrowded = sheet.widthOf(label + size, { bold: true }) > width - (relation ? 33 : 17);
     const amount =
-      request === 0 ? { width: 0 } : sheet.text(size, { x: x + width - 6, y: top, align: 'end', bold: true });
+      request === 0 || isCrowded
+        ? { width: 0 }
+        : sheet.text(size, { x: x + width - 6, y: top, align: 'end', bold: true });
     if (relation) sheet.icon(relationIcons[relation], { x: x + 5, y: top + 1.5 }, 14);
     const left = relation ? 23 : 7;
     const maxWidth = width - amount.width - left - 10;

@@ -112,7 +112,11 @@ function drawRow(sheet: Sheet, keys: Keys, history: KeyHistory, grid: Grid, y: n
     const cell = { x: xOf(version) - grid.step / 2 + 1, y: y + 1, width: grid.step - 2, height: KEY_ROW - 2 };
     const name = t('etcd.version', { key: path, revision: version.revision });
     const press = { isPressed: version === keys.selected, onPress: () => keys.onSelect(version) };
-    sheet.thing({ ...cell, name, description, ...press }, () => drawVersion(sheet, cell, labelOf(version), look));
+    // Only the subject's value is worth showing in part.
+    const isShown =
+      history === keys.histories[0] || sheet.widthOf(description, { size: 12, mono: true }) < cell.width - 2;
+    const label = isShown ? labelOf(version) : undefined;
+    sheet.thing({ ...cell, name, description, ...press }, () => drawVersion(sheet, cell, label, look));
   }
   sheet.say(
     t('etcd.key', {
@@ -154,7 +158,7 @@ export function drawKeys(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect): void 
   const paths = keys.histories.map(({ path }) => path.slice(REGISTRY.length));
   const font = { size: 12, mono: true } as const;
   const longest = Math.max(130, ...paths.map((path) => sheet.widthOf(path, { ...font, bold: true })));
-  const nameWidth = Math.min(longest, box.width * 0.46);
+  const nameWidth = Math.min(longest, Math.max(box.width * 0.46, box.width - 28 - 3 * COLUMN));
   const names = shortNames(paths, (text) => sheet.widthOf(text, { ...font, bold: true }) <= nameWidth);
   const area = {
     x: box.x + nameWidth + 18,

@@ -51,8 +51,10 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
     if (width < 64) return sheet.icon(icon, { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
     const hasDetail = height >= 38 && detail !== '';
     const top = y + Math.min(8, (height - (hasDetail ? 33 : 17)) / 2);
-    sheet.icon(icon, { x: x + 7, y: top + 1.5 }, 14);
-    sheet.text(label, { x: x + 25, y: top, bold: true, maxWidth: width - 30 });
+    // The usual icon gives way to the name.
+    const left = icon === Box && sheet.widthOf(label, { bold: true }) > width - 30 ? 7 : 25;
+    if (left > 7) sheet.icon(icon, { x: x + 7, y: top + 1.5 }, 14);
+    sheet.text(label, { x: x + left, y: top, bold: true, maxWidth: width - left - 5 });
     if (hasDetail) sheet.text(detail, { x: x + 7, y: top + 17, size: 12, mono: true, maxWidth: width - 12 });
   };
   const { isStandIn } = view;
