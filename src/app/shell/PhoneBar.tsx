@@ -69,12 +69,12 @@ export function PhoneBar({ hasDrawer, children }: PhoneBarProps) {
   });
   return (
     <header className="phone-bar" data-open={open}>
-      <h1 className="visually-hidden">{t('brand')}</h1>
       <div className="phone-bar__start">
         <IconButton label={t('phone.menu')} id="phone-menu" {...toggle('top')}>
           <MenuIcon size={20} />
         </IconButton>
         {children}
+        <h1 className="phone-bar__brand">{t('brand')}</h1>
         {isStage ? (
           <Button look="quiet" className="phone-bar__view" aria-description={t('phone.view')} {...toggle('view')}>
             <span>{tViews(`name.${view}`)}</span>
