@@ -24,7 +24,7 @@ function catchUp(copy: LessonCluster, { commands, playheadUs }: SessionFile): bo
   for (const { atUs, command } of commands.slice(copy.session.commands.length)) {
     if (atUs > toUs) break;
     copy.advanceTo(atUs);
-    copy.execute(command);
+    copy.executeLogged(command);
   }
   copy.advanceTo(toUs);
   copy.forgetHistory(TEST_TERMINAL);
