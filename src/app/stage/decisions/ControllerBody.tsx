@@ -14,6 +14,9 @@ import { useNews } from './useActivity.ts';
 /** A controller's `title`, and the texts of its decisions by the second half of their marks' keys. */
 type ControllerTexts = Readonly<Record<string, string | Omit<DecisionText, 'title'>>>;
 
+/** The decisions that compare desired and actual pods. */
+const COMPARISON = /-pod$|scaled$/;
+
 /** The values that a decision's text can use: its mark's parameters, with names shortened. */
 function valuesOf({ about, params }: MarkRecord, world: World): Record<string, string | number | boolean> {
   const [, namespace] = about.split('/');
@@ -43,7 +46,13 @@ export function ControllerBody({ actor, role, width, height }: BodyProps) {
     return (
       <>
         {/* What the controller compared is out of date once everything matches. */}
-        <Decision mark={mark} current={current && !matches} width={width} height={height - traceHeight} {...text} />
+        <Decision
+          mark={mark}
+          current={current && !(matches && COMPARISON.test(mark.method))}
+          width={width}
+          height={height - traceHeight}
+          {...text}
+        />
         {traceHeight > 0 && <Heartbeats width={width} height={traceHeight} onlySilent />}
       </>
     );

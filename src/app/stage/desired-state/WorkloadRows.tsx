@@ -40,24 +40,35 @@ const [BESIDE_SLOTS, LEAST_SLOTS] = [108, 56];
 /** A name is set in 13 px type. */
 const NAME_SCALE = 13 / 12;
 
+/** Whether a workload's namespace and kind fit on its line, and the width that is left for its slots. */
+function divideLine({ workload, detail, namesKind, narrow, width, nameWidth }: WorkloadRowsProps, scalable: boolean) {
+  let room = width - BESIDE_SLOTS - nameWidth * NAME_SCALE + (scalable ? 0 : 36) + (narrow ? 8 : 0);
+  const takes = (text: string): boolean => {
+    const rest = room - textWidth(text, { bold: false }) - 10;
+    if (rest < (detail === 'sets' ? -10 : LEAST_SLOTS)) return false;
+    room = rest;
+    return true;
+  };
+  const hasNamespace = workload.namespace !== 'default' && takes(workload.namespace);
+  const hasKind = namesKind && takes(workload.kind);
+  return { room, hasNamespace, hasKind };
+}
+
 /** A workload with its pod slots and its controls, which are in the same place whatever else is shown. */
 export const WorkloadRows = memo(
   function WorkloadRows(props: WorkloadRowsProps) {
-    const { workload, isBrief = false, namesKind, attachments, narrow, width, nameWidth } = props;
+    const { workload, isBrief = false, attachments, narrow, width, nameWidth } = props;
     const { labelOf } = useContext(NamesContext);
     const { t } = useTexts('mechanism');
     const { readOnly } = useInteractions();
-    const { key, kind, name, namespace, desired, ready, sets, autoscaler } = workload;
+    const { key, kind, name, namespace, desired, ready, autoscaler } = workload;
     const detail = isBrief ? undefined : props.detail;
+    // etcd has a Deployment's new count before its controller has scaled the ReplicaSet.
+    const sets = workload.sets.map((set, _, all) =>
+      all.length === 1 && detail !== 'sets' ? { ...set, desired } : set,
+    );
     const scalable = SCALABLE.has(kind) && !isBrief && !readOnly;
-    let room = width - BESIDE_SLOTS - nameWidth * NAME_SCALE + (scalable ? 0 : 36) + (narrow ? 8 : 0);
-    const takes = (text: string): boolean => {
-      const rest = room - textWidth(text, { bold: false }) - 10;
-      if (rest < (detail === 'sets' ? -10 : LEAST_SLOTS)) return false;
-      room = rest;
-      return true;
-    };
-    const [hasNamespace, hasKind] = [namespace !== 'default' && takes(namespace), namesKind && takes(kind)];
+    const { room, hasNamespace, hasKind } = divideLine(props, scalable);
     const pitch = (room - 5 * (sets.length - 1)) / sets.reduce((sum, set) => sum + slotCountOf(set), 0);
     return (
       <div
@@ -77,8 +88,8 @@ export const WorkloadRows = memo(
             {labelOf(name, nameWidth)}
           </b>
           {detail !== 'sets' &&
-            sets.map((set) => (
-              <SetGroup key={set.key} set={set} owner={workload}>
+            sets.map((set, at) => (
+              <SetGroup key={set.key} set={workload.sets[at]!} owner={workload}>
                 <Slots set={set} pitch={pitch} />
               </SetGroup>
             ))}

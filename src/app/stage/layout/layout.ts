@@ -64,7 +64,8 @@ const isCompact = (size: Size): boolean => isNarrow(size) || size.height < 300;
 const isTight = (size: Size): boolean => isCompact(size) || size.height < 440;
 
 /** The height of the pending pods at the bottom of a scheduler's card, which leaves two lines for a decision. 0 if it's too low. */
-export const pendingHeightIn = (cardHeight: number): number => (cardHeight < 72 ? 0 : Math.max(26, cardHeight - 66));
+export const pendingHeightIn = (cardHeight: number): number =>
+  cardHeight < 72 ? 0 : Math.max(clamp(cardHeight - 66, 26, 52), cardHeight - 82);
 
 /** A level of detail. */
 interface Level extends WorkerLevel {

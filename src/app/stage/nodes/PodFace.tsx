@@ -118,7 +118,10 @@ function CardFace({ podKey, record, label, width, height, lost, mark, t }: Label
   const hasCounters = view.restarts > 0 || (lost && view.evictedAtUs !== undefined);
   const icon = !hasMarkLine && mark?.icon && <PodMarkBadge mark={mark} small />;
   const counters = hasCounters && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />;
-  const titleWidth = width - (counters || icon ? COUNTER_WIDTH : 0);
+  // A counter never shortens the name. It takes the suffix's line instead.
+  const beside = textWidth(label) + PADDING + COUNTER_WIDTH <= width && (counters || icon);
+  const below = spare > 0 && !beside && counters;
+  const titleWidth = width - (beside ? COUNTER_WIDTH : 0);
   const isInline =
     spare < Math.min(2, room) && suffix !== '' && textWidth(label) + PADDING + SUFFIX_WIDTH <= titleWidth;
   const note =
@@ -134,9 +137,12 @@ function CardFace({ podKey, record, label, width, height, lost, mark, t }: Label
           width={titleWidth - (isInline ? SUFFIX_WIDTH : 0)}
         />
         {isInline && <span className="pod__suffix" data-text={suffix} />}
-        {counters || icon}
+        {beside}
       </span>
-      {spare > 0 && !isInline && suffix !== '' && <span className="pod__suffix" data-text={suffix} />}
+      {below && <span className="pod__line">{below}</span>}
+      {spare > Number(below !== false) && !isInline && suffix !== '' && (
+        <span className="pod__suffix" data-text={suffix} />
+      )}
       {[...details, ...(note ? [note] : [])].map((text) => (
         <span key={text} className="pod__word" data-text={text} />
       ))}
@@ -146,7 +152,11 @@ function CardFace({ podKey, record, label, width, height, lost, mark, t }: Label
         </span>
       )}
       {status.map((text) => (
-        <span key={text} className="pod__word pod__status" data-text={text} />
+        <span
+          key={text}
+          className={width < 74 ? 'pod__word pod__status pod__status--tight' : 'pod__word pod__status'}
+          data-text={text}
+        />
       ))}
     </>
   );

@@ -42,13 +42,13 @@ test('nothing new, same map', () => {
 });
 
 test('the more pods there are, the less of each is drawn', () => {
-  const field = { width: 240, height: 90 };
-  const sizes = [4, 6, 8, 20, 21].map((places) => gridFor(places, field).size);
+  const field = { width: 230, height: 90 };
+  const sizes = [4, 6, 8, 16, 17].map((places) => gridFor(places, field).size);
   expect(sizes).toEqual(['large', 'card', 'tile', 'suffix', 'dot']);
 });
 
 test('pods that were made smaller grow again only when there is room to spare', () => {
-  const field = { width: 240, height: 90 };
+  const field = { width: 230, height: 90 };
   let grid = gridFor(3, field);
   const sizes = [4, 5, 4, 2, 4, 5].map((places) => (grid = nextGrid(grid, places, field)).size);
   expect(sizes).toEqual(['large', 'card', 'card', 'large', 'large', 'card']);

@@ -60,8 +60,10 @@ const sizes: readonly {
   readonly height: number;
   readonly gap: number;
 }[] = [
-  ...[80, 66, 58, 50, 42].map((height) => ({ size: 'large', width: 104, maxWidth: 160, height, gap: 4 }) as const),
-  ...[66, 50].map((height) => ({ size: 'large', width: 64, maxWidth: 136, height, gap: 4 }) as const),
+  ...[80, 66, 58, 50, 42].flatMap((height) =>
+    [104, 74].map((width) => ({ size: 'large', width, maxWidth: 160, height, gap: 4 }) as const),
+  ),
+  { size: 'large', width: 64, maxWidth: 136, height: 50, gap: 4 },
   { size: 'card', width: 100, maxWidth: 150, height: 35, gap: 3 },
   { size: 'card', width: 64, maxWidth: 150, height: 35, gap: 3 },
   { size: 'tile', width: 120, maxWidth: 150, height: 24, gap: 3 },
