@@ -97,7 +97,7 @@ export const copiesInManifest = (text: string): Copy[] => inParts(text, /(^---.*
 
 /** In shell input, an object is quoted JSON, or stands between a line with `<<` and a line with one word. */
 const inShellInput = (input: string): Copy[] =>
-  inParts(input, input.includes('<<<') ? /(')/ : /(^(?:---.*|.*<<.*|\w+)\n)/m);
+  inParts(input, input.includes('<<<') ? /(')/ : /(^(?:---.*|(?=.*<<).*|\w+)\n)/m);
 
 /** The copies in each of a command's texts, in the order of `textsOf`. */
 export const copiesIn = (command: SimulationCommand): Copy[][] =>
