@@ -7,12 +7,14 @@ import { card, select } from '../harness/app/select.ts';
 
 const isOpen = (): boolean => document.querySelector('[role=group][aria-label=etcd]') !== null;
 
-test('the control plane folds for a step about something else, and opens when it is the subject', async () => {
+test('the control plane stays open while there is room, and stays folded only until the subject changes', async () => {
   const app = await openApp({ first: true, hash: '#start=shop' });
   const show = (...shown: string[]) => act(() => store().highlight.setState({ shown }));
   const plane = await card('Control plane');
   expect(isOpen()).toBe(true);
   show('service/shop');
+  expect(isOpen()).toBe(true);
+  await press('Control plane', plane);
   expect(isOpen()).toBe(false);
 
   await app.command({
@@ -26,10 +28,12 @@ test('the control plane folds for a step about something else, and opens when it
   await press('Control plane', plane);
   expect(isOpen()).toBe(true);
   show('node/node-1');
+  await press('Control plane', plane);
   expect(isOpen()).toBe(false);
   show('deployment/shop');
   expect(isOpen()).toBe(true);
   show('users');
+  await press('Control plane', plane);
   await app.command({ type: 'fault', fault: 'stop', target: 'control-plane/kube-scheduler' });
   await card('kube-scheduler');
 

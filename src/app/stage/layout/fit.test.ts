@@ -79,3 +79,8 @@ test.each([717, 574])('a projector with a stage of %d px has its nodes side by s
   const { hasRows, folded } = layoutStage({ ...shop(size, 3), isProjected, fold: 'aside' });
   expect([hasRows, folded]).toEqual([false, false]);
 });
+
+test('a step about something else folds the control plane on a phone, and where the nodes need its room', () => {
+  const folds = (width: number, height: number) => layoutStage({ ...shop({ width, height }, 3), fold: 'aside' }).folded;
+  expect([folds(378, 400), folds(900, 320), folds(900, 480)]).toEqual([true, true, false]);
+});
