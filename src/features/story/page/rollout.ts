@@ -34,13 +34,24 @@ const whyOf = (spans: readonly SpanRecord[], method: string, params: Readonly<Re
       Object.entries(params).every(([name, value]) => 'params' in span && span.params[name] === value),
   );
 
-/** Keeps the spans about the Deployment, its two ReplicaSets and the first pod of each. */
+/** The spans after a pod became Ready. With enough replicas, `maxUnavailable` lets old pods go before that too. */
+function afterReady(spans: readonly SpanRecord[], pod: string | undefined): readonly SpanRecord[] {
+  const ready = spans.find(({ method, about }) => method === 'kubelet.ready' && about === pod);
+  return ready ? spans.filter(({ id }) => id > ready.id) : spans;
+}
+
+/** Keeps the spans about the Deployment, its two ReplicaSets, the first new pod and the old pod that it replaces. */
 export function aboutRollout(deployment: string, spans: readonly SpanRecord[]): readonly SpanRecord[] {
   const own = spans.filter(({ about }) => about === deployment);
   const next = reasonIn(own, 'deployment.created-replicaset')?.params['replicaset'];
   const before = whyOf(own, 'deployment.scaled', { reason: 'available' })?.params['replicaset'];
-  const newPod = whyOf(spans, 'replicaset.created-pod', { replicaset: next })?.about;
-  const gone = whyOf(spans, 'replicaset.deleted-pod', { replicaset: before })?.about;
+  const created = whyOf(spans, 'replicaset.created-pod', { replicaset: next })?.about;
+  // Several new pods can start at once. The rollout goes on with the first one that is Ready.
+  const siblings = created?.replace(/[^-]*$/, '');
+  const newPod =
+    spans.find(({ method, about }) => method === 'kubelet.ready' && siblings && about.startsWith(siblings))?.about ??
+    created;
+  const gone = whyOf(afterReady(spans, newPod), 'replicaset.deleted-pod', { replicaset: before })?.about;
   const sets = deployment.replace('deployments/', 'replicasets/').replace(/[^/]*$/, '');
   const concerned = new Set([deployment, `${sets}${String(next)}`, `${sets}${String(before)}`, newPod, gone]);
   return spans.filter((span) =>
@@ -53,7 +64,8 @@ export function aboutRollout(deployment: string, spans: readonly SpanRecord[]): 
 /** The values for the story's text. */
 export function rolloutFacts(deployment: string, spans: readonly SpanRecord[], steps: readonly Step[]): Facts {
   const nameOf = (key: string | undefined): string | undefined => key?.slice(key.lastIndexOf('/') + 1);
-  const shrunk = whyOf(spans, 'deployment.scaled', { reason: 'available' })?.params;
+  const newPod = reasonIn(spans, 'replicaset.created-pod')?.about;
+  const shrunk = whyOf(afterReady(spans, newPod), 'deployment.scaled', { reason: 'available' })?.params;
   const shrinks = spans.find(
     (span) => span.method === 'deployment.scaled' && 'params' in span && span.params['to']! < span.params['from']!,
   );
@@ -66,7 +78,7 @@ export function rolloutFacts(deployment: string, spans: readonly SpanRecord[], s
     from: shrunk?.['from'] as number | undefined,
     to: shrunk?.['to'] as number | undefined,
     image: reasonIn(spans, 'kubelet.started-container')?.params['image'] as string | undefined,
-    newPod: nameOf(reasonIn(spans, 'replicaset.created-pod')?.about),
+    newPod: nameOf(newPod),
     gone: nameOf(reasonIn(spans, 'replicaset.deleted-pod')?.about),
     oldGoes: shrinks && ready && (shrinks.id > ready.id ? 'ready' : 'once'),
     totalUs: wanted && complete && complete.receivedUs - wanted.sentUs,

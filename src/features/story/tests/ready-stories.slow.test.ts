@@ -66,3 +66,12 @@ describe('every ready story', () => {
     }
   });
 });
+
+it('a rollout that deletes an old pod at once goes on with the scale-down after the first Ready pod', async () => {
+  const story = readyStories.find(({ id }) => id === 'rollout')!;
+  const update = story.session.commands.at(-1)!;
+  const scale = { ...update, command: { type: 'kubectl', line: 'scale deployment/shop --replicas=6' } } as const;
+  const commands = [...story.session.commands.slice(0, -1), scale, { ...update, atUs: update.atUs + 15_000_000 }];
+  const lines = script('en', await told({ ...story, session: { ...story.session, commands } })).join('\n');
+  expect(lines).toMatch(/\[Immediately\].*scaled down from 5 to 4.*is deleted.*All pods now run/s);
+});

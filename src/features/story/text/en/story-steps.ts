@@ -110,7 +110,7 @@ export const storySteps = {
       text: 'The old pods keep serving requests.',
     },
     ready: {
-      title: 'The first new pod is Ready.',
+      title: 'The kubelet reports the first new pod as Ready.',
       text: [
         'If {{newPod}} had never become Ready, the rollout would have stalled here.',
         'The rollout can now continue.',
@@ -124,7 +124,7 @@ export const storySteps = {
       text: 'maxUnavailable limits how many pods can be unavailable at once.',
     },
     goes: {
-      title: ['{{gone}} is the first old pod to be deleted.', 'The first old pod is deleted.'],
+      title: ['The old pod {{gone}} is deleted.', 'An old pod is deleted.'],
       text: 'This repeats: a new pod starts, then an old one stops.',
     },
     complete: {

@@ -112,7 +112,7 @@ export const storySteps: Translation<typeof english.storySteps> = {
       text: '이전 버전의 파드는 계속 요청을 처리합니다.',
     },
     ready: {
-      title: '새 버전의 첫 파드가 Ready 상태가 됩니다.',
+      title: 'kubelet이 첫 번째 새 파드가 Ready라고 보고합니다.',
       text: [
         '{{newPod}}이(가) Ready가 되지 않았다면 롤아웃은 여기서 멈췄을 것입니다.',
         '이제 롤아웃이 계속 진행됩니다.',
@@ -123,7 +123,7 @@ export const storySteps: Translation<typeof english.storySteps> = {
       text: '동시에 사용할 수 없는 파드 수는 maxUnavailable로 제한됩니다.',
     },
     goes: {
-      title: ['이전 파드 중 {{gone}}이(가) 가장 먼저 삭제됩니다.', '이전 파드가 처음으로 삭제됩니다.'],
+      title: ['이전 파드 {{gone}}이(가) 삭제됩니다.', '이전 파드 하나가 삭제됩니다.'],
       text: '새 파드가 시작되고 이전 파드가 종료되는 과정이 반복됩니다.',
     },
     complete: {
