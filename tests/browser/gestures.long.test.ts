@@ -79,17 +79,6 @@ test('with a mouse', async () => {
     'namespace/blue\n',
   );
 
-  const before = (await node(page, 'node-1').boundingBox())!;
-  const fit = page.getByRole('button', { name: 'Fit the stage' });
-  expect(await fit.count()).toBe(0);
-  const ground = { x: before.x + before.width + 8, y: before.y + 60 };
-  await mouseDrag(page, ground, { x: ground.x + 40, y: ground.y + 30 });
-  const moved = (await node(page, 'node-1').boundingBox())!;
-  expect([Math.round(moved.x - before.x), Math.round(moved.y - before.y)]).toEqual([40, 30]);
-  await fit.waitFor();
-  await page.mouse.wheel(0, -300);
-  await expect.poll(async () => (await node(page, 'node-1').boundingBox())!.width).toBeGreaterThan(before.width);
-
   const line = (await page.getByRole('slider', { name: 'Timeline' }).locator('..').locator('..').boundingBox())!;
   await mouseDrag(page, { x: line.x + line.width - 4, y: line.y + 40 }, { x: line.x + line.width / 2, y: line.y + 40 });
   await expect.poll(async () => (await state(page)).playheadMs).not.toBeNull();
@@ -134,27 +123,22 @@ test('with fingers, on a phone', async () => {
   const menu = page.getByRole('menu');
   const sheet = page.getByRole('complementary', { name: 'Inspector' });
 
-  // The control plane is folded to give the nodes its room.
-  await page.getByRole('button', { name: 'Control plane', expanded: false }).tap();
   await node(page, 'kube-scheduler').tap();
   await sheet.getByRole('heading', { name: 'kube-scheduler' }).waitFor();
   await sheet.getByRole('button', { name: 'Close' }).tap();
   await sheet.waitFor({ state: 'detached' });
 
-  // A swipe moves the view, whatever is under the finger.
-  const home = (await node(page, 'node-1').boundingBox())!;
+  // The drawing fits, so neither a swipe nor a pinch moves it.
+  const home = await settled(node(page, 'node-1'));
   const pod = await middleOf(pods(page).first());
   await finger.drag(pod, below(pod, -120));
-  await expect.poll(async () => Math.round((await node(page, 'node-1').boundingBox())!.y)).toBeLessThan(home.y - 60);
   expect(await page.getByText(/^kubectl delete/).count()).toBe(0);
   const spread = await middleOf(node(page, 'node-1'));
   await finger.touch(spread, below(spread, 40));
   await finger.move(below(spread, -20), below(spread, 60));
   await finger.move(below(spread, -50), below(spread, 90));
   await finger.lift();
-  await expect.poll(async () => (await node(page, 'node-1').boundingBox())!.width).toBeGreaterThan(home.width);
-  await page.getByRole('button', { name: 'Fit the stage' }).tap();
-  await expect.poll(async () => Math.round((await node(page, 'node-1').boundingBox())!.y)).toBe(Math.round(home.y));
+  expect(await settled(node(page, 'node-1'))).toEqual(home);
 
   // One that rests calls up the menu, and from there several can be chosen.
   const head = { x: home.x + 60, y: home.y + 16 };
@@ -274,4 +258,23 @@ test('with the keyboard', async () => {
   expect(await keyMap.count()).toBe(0);
   expect(await page.getByRole('button', { name: 'Play' }).count()).toBe(1);
   expect(complaints).toEqual([]);
+});
+
+test("a cluster that doesn't fit can be panned and pinched", async () => {
+  const { page } = await kubeglass.open({ reducedMotion: true, size: phone, touch: true });
+  await isReady(page);
+  for (let at = 4; at <= 48; at++) await command(page, { type: 'fault', fault: 'add-node', target: `node-${at}` });
+  await node(page, 'node-48').waitFor({ state: 'attached' });
+  await command(page, { type: 'pause' });
+  const [finger, first] = [await Finger.on(page), node(page, 'node-1')];
+  const [home, middle] = [await settled(first), await middleOf(first)];
+  await finger.drag(below(middle, 120), middle);
+  await expect.poll(async () => (await first.boundingBox())!.y).toBeLessThan(home.y - 60);
+  await finger.touch(middle, below(middle, 40));
+  await finger.move(below(middle, -20), below(middle, 60));
+  await finger.move(below(middle, -50), below(middle, 90));
+  await finger.lift();
+  await expect.poll(async () => (await first.boundingBox())!.width).toBeGreaterThan(home.width);
+  await page.getByRole('button', { name: 'Fit the stage' }).tap();
+  await expect.poll(() => first.boundingBox()).toEqual(home);
 });

@@ -125,8 +125,6 @@ test('the mouse drops a message by dragging it off its wire, but not with a shor
 async function messageOnPhone(page: Page): Promise<Spot> {
   await isReady(page);
   await requestUnderWay(page);
-  // The command folded the control plane, which has kubectl's wire.
-  await page.getByRole('button', { name: 'Control plane', expanded: false }).tap();
   // Move the message onto its wire, because a tap on a component would select the component.
   await advanceTo(page, (await state(page)).nowMs + 0.05);
   await page.locator('body').press('m');

@@ -85,3 +85,13 @@ test('a layer that the user turns on stays after a reload', async () => {
   await page.reload();
   await expect.poll(() => page.locator('.bars').count()).toBe(3);
 });
+
+test("a node that reaches into the tray is powered off, even if the pointer doesn't", async () => {
+  const page = await openShop();
+  const { x, y } = await boxOf(page, 'node-2');
+  await page.mouse.move(x + 60, y + 14);
+  await page.mouse.down();
+  await page.mouse.move(x + 60, y + 104, { steps: 12 });
+  await page.mouse.up();
+  await expect.poll(() => page.getByRole('group', { name: 'node-2 (powered off)' }).count()).toBe(1);
+});

@@ -17,6 +17,7 @@ export const mechanism = {
   scaleUp: 'Scale {{name}} up',
   scaleDown: 'Scale {{name}} down',
   changeImage: 'Change the image of {{name}}',
+  setImage: 'Update',
   imageOf: 'Image of {{name}}',
   imageHint: 'Type an image such as nginx:1.28, without spaces, and press Enter.',
   autoscalerRange: '{{range}} replicas',

@@ -13,6 +13,7 @@ export const mechanism: Translation<typeof english> = {
   scaleUp: '{{name}} 레플리카 늘리기',
   scaleDown: '{{name}} 레플리카 줄이기',
   changeImage: '{{name}} 이미지 변경',
+  setImage: '변경',
   imageOf: '{{name}}의 이미지',
   imageHint: 'nginx:1.28처럼 공백 없이 입력하고 Enter 키를 누르세요.',
   autoscalerRange: '레플리카 {{range}}개',

@@ -100,6 +100,7 @@ export const ComponentCard = memo(function ComponentCard(props: ComponentCardPro
       {!failure && isStore && !isBeside && hasRole && <EtcdWrite actor={actor} role={role} narrow={width < 280} />}
       {!failure && isStore && (
         <DesiredState
+          isBeside={isBeside}
           width={isBeside ? width - 40 : width}
           height={bodyHeight - (hasRole && !isBeside ? ROLE_HEIGHT : 0)}
         />

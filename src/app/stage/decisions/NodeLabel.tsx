@@ -3,8 +3,9 @@ import { useStore } from 'zustand';
 import { parseReason } from '../../../protocol/scheduler-message.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { classNames } from '../class-names.ts';
 import type { Rect } from '../layout/layout.ts';
-import { nodeRegions, type CardShape } from '../layout/node-card.ts';
+import { NODE_ROW, nodeRegions, type CardShape } from '../layout/node-card.ts';
 import { useKubeletText } from './useKubeletText.ts';
 import { VerdictsContext } from './useVerdicts.ts';
 import type { Verdict } from './verdicts.ts';
@@ -56,8 +57,15 @@ export function NodeLabel({ node, rect }: { readonly node: string; readonly rect
   const tone = verdict ? (verdict.fits ? (verdict.chosen ? 'ok' : 'done') : 'bad') : activity?.bad ? 'bad' : 'wait';
   return (
     <div
-      className={rect.isRow ? 'node-label node-label--row' : 'node-label'}
-      style={{ left: rect.x - 3, top: rect.y - 19, width: rect.width + 6 }}
+      className={classNames(
+        'node-label',
+        rect.isRow && (rect.height >= NODE_ROW.twoLines ? 'node-label--plate' : 'node-label--row'),
+      )}
+      style={{
+        left: rect.x - 3,
+        top: rect.y - (rect.isRow ? Math.max(19, rect.height / 2) : 19),
+        width: rect.width + 6,
+      }}
     >
       <span className={`tone--${tone}`} title={verdict && detailsOf(verdict)}>
         {text ?? activity?.text}

@@ -39,8 +39,13 @@ function heldOutline(held: Outline | undefined, latest: Outline): Outline {
   return { ...held, attached: Object.fromEntries(attached) };
 }
 
+interface DesiredStateProps extends Size {
+  /** Whether it's beside its card's name, which leaves little room for the count of hidden workloads. */
+  readonly isBeside?: boolean;
+}
+
 /** The user's workloads as etcd stores them, oldest first, with one slot for each desired pod. */
-export const DesiredState = memo(function DesiredState({ width, height }: Size) {
+export const DesiredState = memo(function DesiredState({ width, height, isBeside = false }: DesiredStateProps) {
   const { t } = useTexts('mechanism');
   const shown = useStore(useAppStore().highlight, (state) => state.shown);
   const selected = useStore(useAppStore().selection, (state) => state.selected?.key);
@@ -102,7 +107,7 @@ export const DesiredState = memo(function DesiredState({ width, height }: Size) 
           />
         ))}
       </div>
-      {hidden > 0 && <MoreWorkloads count={hidden} isBrief />}
+      {hidden > 0 && <MoreWorkloads count={hidden} isBrief={isBeside} />}
     </>
   );
 });

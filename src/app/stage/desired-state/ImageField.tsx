@@ -67,7 +67,10 @@ export function ImageField({ workload }: { readonly workload: Workload }) {
         onKeyDown={cancelOnEscape}
         onBlur={() => setDraft(undefined)}
       />
-      <kbd>Enter</kbd>
+      {/* The field closes when it loses the focus, so the button doesn't take it. */}
+      <button type="submit" tabIndex={-1} onMouseDown={(event) => event.preventDefault()}>
+        {t('setImage')}
+      </button>
     </form>
   );
 }

@@ -6,6 +6,7 @@ import { classNames } from '../class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import { targetAttribute } from '../interactions/targets.ts';
+import { LayersContext } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
 import { useHover } from '../useHover.ts';
 import { NamesContext } from '../useNames.ts';
@@ -139,13 +140,15 @@ function SetImage({ set, workload }: SetProps) {
 }
 
 function SetRow({ set, workload, width }: SetProps & { readonly width: number }) {
-  const hasImage = width >= 270;
+  // A narrow line has room for its kind or for its image, which can be changed there.
+  const isWide = width >= 270;
+  const hasKind = useContext(LayersContext).replicaSets ?? isWide;
   return (
     <SetGroup set={set} owner={workload}>
       <Line subject={set.key} child>
-        <span className="workload__kind">ReplicaSet</span>
-        {hasImage && <SetImage set={set} workload={workload} />}
-        <Slots set={set} pitch={(width - (hasImage ? 220 : 134)) / slotCountOf(set)} />
+        {hasKind && <span className="workload__kind">ReplicaSet</span>}
+        {(isWide || !hasKind) && <SetImage set={set} workload={workload} />}
+        <Slots set={set} pitch={(width - (isWide ? 220 : 134)) / slotCountOf(set)} />
         <Count ready={set.ready} desired={set.desired} />
       </Line>
     </SetGroup>

@@ -1,4 +1,4 @@
-import { useStoreApi, type Node, type XYPosition } from '@xyflow/react';
+import { useReactFlow, useStoreApi, type Node, type XYPosition } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { store, voidsStorm } from '../../state/index.ts';
 import { bindKeys } from '../../ui/index.ts';
@@ -55,13 +55,31 @@ function withDrag(graph: Node[], routes: Routes, drag: Drag | undefined): { node
   return { nodes, routes: new Routes(layout) };
 }
 
+/** A card is in the tray if the pointer is, or if it has been moved down and its bottom edge is. */
+function useTray(graph: Node[]) {
+  const tray = useRef<HTMLElement>(null);
+  const { flowToScreenPosition } = useReactFlow();
+  const isInTray = useCallback(
+    (event: Spot | TouchEvent, id: string, { x, y }: XYPosition): boolean => {
+      const { width = 0, height = 0, position: home } = graph.find((node) => node.id === id) ?? {};
+      const edge = flowToScreenPosition({ x: x + width / 2, y: y + height });
+      const isLowered = y - (home?.y ?? y) > 2 * TRAY_DISTANCE;
+      return (
+        isOver(tray.current, spotOf(event)) || (isLowered && isOver(tray.current, { clientX: edge.x, clientY: edge.y }))
+      );
+    },
+    [graph, flowToScreenPosition],
+  );
+  return { tray, isInTray };
+}
+
 /**
  * Dragging a node away, or into the tray, powers it off. Dropping a node that is off outside the tray powers it on.
  * Escape cancels the drag.
  */
 export function useNodeDrag(graph: Node[], routes: Routes) {
   const flow = useStoreApi();
-  const tray = useRef<HTMLElement>(null);
+  const { tray, isInTray } = useTray(graph);
   const [drag, setDrag] = useState<Drag>();
   const dragging = drag !== undefined;
   // React Flow reports the rest of a canceled drag too.
@@ -79,9 +97,9 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
       const { width, height, transform } = flow.getState();
       const [x, y, zoom] = transform;
       const sight = { x: -x / zoom, y: -y / zoom, width: width / zoom, height: (height - TRAY_RIM) / zoom };
-      if (!isCanceled.current) setDrag({ id, position, sight, zoom, overTray: isOver(tray.current, spotOf(event)) });
+      if (!isCanceled.current) setDrag({ id, position, sight, zoom, overTray: isInTray(event, id, position) });
     },
-    [flow],
+    [flow, isInTray],
   );
   const start: OnNodeDrag = useCallback(
     (...args) => {
@@ -93,7 +111,7 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
   const stop: OnNodeDrag = useCallback(
     (event, { id, position, data }) => {
       if (isCanceled.current) return;
-      const inTray = isOver(tray.current, spotOf(event));
+      const inTray = isInTray(event, id, position);
       setDrag(undefined);
       const home = graph.find((node) => node.id === id)?.position ?? position;
       const machine = String(data['name']);
@@ -102,7 +120,7 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
       if (pulled && isPowered(machine)) fault('power-off', machine);
       else if (!inTray && canPowerOn) fault('power-on', machine);
     },
-    [graph, flow],
+    [graph, flow, isInTray],
   );
   // React Flow pans on touch, so a finger's drag is tracked here.
   const take: TakeNodes = (from, [name]) => {

@@ -19,7 +19,8 @@ export interface Layers extends Readonly<Partial<Record<Layer, true>>> {
 
 export const LayersContext = createContext<Layers>({});
 
-const BY_DETAIL = new Map<string, readonly Layer[]>([
+/** By a detail's name, or by the resource of a named object. */
+const BY_NAME = new Map<string, readonly Layer[]>([
   ['usage', ['meters']],
   ['gpu', ['meters']],
   ['qos', ['meters']],
@@ -27,14 +28,14 @@ const BY_DETAIL = new Map<string, readonly Layer[]>([
   ['cri', ['images', 'registry']],
   ['registry', ['images', 'registry']],
   ['ip', ['addresses']],
+  ['services', ['addresses']],
+  ['replicasets', ['replicaSets']],
   ['selector', ['labels']],
 ]);
 
 /** The layers that the names in a step's `show` need. */
 export const namedLayers = (shown: readonly string[]): Layer[] =>
-  shown.flatMap((name) =>
-    resourceOfKind(name.split('/')[0]!) === 'replicasets' ? 'replicaSets' : (BY_DETAIL.get(name) ?? []),
-  );
+  shown.flatMap((name) => BY_NAME.get(name) ?? BY_NAME.get(resourceOfKind(name.split('/')[0]!) ?? '') ?? []);
 
 /** Limits what is examined, so that the cost doesn't grow with the cluster. */
 const MAX_EXAMINED = 60;
@@ -47,6 +48,8 @@ export function neededLayers(world: World, workloads: readonly Workload[]): Laye
     ...waiting.map((pod) => conditionOf(pod, 'PodScheduled')?.message),
     ...recordsOf(world.byResource.keys('nodes')).flatMap((node) => nodeView(node).pressures),
   ].join();
+  const nodesShortOf = (resource: string): number =>
+    Number(new RegExp(`(\\d+) Insufficient ${resource}`).exec(shortages)?.[1] ?? 0);
   const failsToPull = waiting.some((pod) => /ImagePull|ErrImage|InvalidImage/.test(podView(pod).status));
   const hasTwoImages = ({ sets, container }: Workload): boolean =>
     sets.some(({ pods: [oldest], image }) => {
@@ -55,7 +58,9 @@ export function neededLayers(world: World, workloads: readonly Workload[]): Laye
     });
   return {
     ...(/Insufficient|MemoryPressure/.test(shortages) && { meters: true }),
-    ...(/Insufficient memory|MemoryPressure/.test(shortages) && { lacksMemory: true }),
+    ...((shortages.includes('MemoryPressure') || nodesShortOf('memory') > nodesShortOf('cpu')) && {
+      lacksMemory: true,
+    }),
     ...((failsToPull || workloads.some(hasTwoImages)) && { images: true }),
     ...(failsToPull && { registry: true }),
   };

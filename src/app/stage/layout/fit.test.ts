@@ -84,3 +84,12 @@ test('a step about something else folds the control plane on a phone, and where 
   const folds = (width: number, height: number) => layoutStage({ ...shop({ width, height }, 3), fold: 'aside' }).folded;
   expect([folds(378, 400), folds(900, 320), folds(900, 480)]).toEqual([true, true, false]);
 });
+
+test.each([3, 4, 6])('the control plane shrinks instead of folding above %d nodes in zones', (nodes) => {
+  const folds = Array.from(
+    { length: 60 },
+    (_, at) =>
+      layoutStage({ ...shop({ width: 900, height: 380 + 5 * at }, nodes), namesZones: true, fold: 'auto' }).folded,
+  );
+  expect(folds).not.toContain(true);
+});

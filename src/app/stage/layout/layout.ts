@@ -15,7 +15,7 @@ import { NODE_ROW, WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutNodeRows } from './node-rows.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
-import { layoutWorkers, preferredHeight, type Worker, type WorkerLevel, type Workers } from './workers.ts';
+import { groupsOf, layoutWorkers, preferredHeight, type Worker, type WorkerLevel, type Workers } from './workers.ts';
 
 export type { Point, Rect, Size } from './geometry.ts';
 
@@ -152,6 +152,9 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level 
   };
 }
 
+const hasZones = ({ workers, detailed, namesZones = false }: LayoutInput): boolean =>
+  groupsOf(workers, detailed || namesZones, undefined, Infinity).length > 1;
+
 /** Gives the cards the height that the worker nodes can spare. `height` is what the two share. */
 function controlPlaneOf(input: LayoutInput, height: number): ControlPlane {
   const { width } = input.size;
@@ -163,7 +166,7 @@ function controlPlaneOf(input: LayoutInput, height: number): ControlPlane {
   const wanted =
     count > MAX_DETAILED_NODES
       ? Infinity
-      : Math.max(preferredHeight(count, width, compact), isPhone(input) ? count * (ROOMY_ROW + 3) : 0);
+      : Math.max(preferredHeight(count, width, compact, hasZones(input)), isPhone(input) ? count * (ROOMY_ROW + 3) : 0);
   const spare = height - smallest - wanted;
   // Once the cards are whole, the nodes get room for more pods, and then two thirds of the rest.
   const cardHeight =

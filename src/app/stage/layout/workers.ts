@@ -61,10 +61,10 @@ const columnsIn = (width: number, cardWidth: number, gap: number): number =>
   Math.max(1, Math.floor((width + gap) / (cardWidth + gap)));
 
 /** The height in which `count` nodes can show the names of their pods. */
-export function preferredHeight(count: number, width: number, compact: boolean): number {
+export function preferredHeight(count: number, width: number, compact: boolean, hasZones: boolean): number {
   const gap = gapFor(count, compact);
   const rows = Math.ceil(count / columnsIn(width, NAMED_WIDTH, gap));
-  return rows > 1 ? rows * (110 + gap) : compact ? 114 : count > 4 ? 156 : 132;
+  return (hasZones ? ZONE.head + ZONE.padding : 0) + (rows > 1 ? rows * (110 + gap) : compact ? 114 : 132);
 }
 
 /** Arranges the worker nodes in `area`. `bottom` is below the area if they don't fit. */

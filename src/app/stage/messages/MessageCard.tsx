@@ -35,7 +35,9 @@ export function MessageCard({
   return (
     <div
       className={classes.filter(Boolean).join(' ')}
-      style={{ left: x, top: y, '--kind': `var(--message-${message.kind})` } as CSSProperties}
+      style={
+        { left: x, top: y, '--rise': `max(-50%, ${-y}px)`, '--kind': `var(--message-${message.kind})` } as CSSProperties
+      }
       role="group"
       aria-label={`${t(`message.${message.kind}`)}: ${message.method} ${message.about}`}
     >

@@ -31,7 +31,7 @@ type WorkerNode = Node<{
 /** A worker node: the kubelet and runtime at the top, pods in the middle, and kube-proxy at the bottom. */
 export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<WorkerNode>) {
   const { name, label, width, height, isRow } = data;
-  const { world, highlight } = useAppStore();
+  const { world } = useAppStore();
   const machine = useStore(world.cell('machines', name));
   const view = nodeView(useStore(world.cell('objects', `nodes/${name}`)));
   const selected = useSelected(`nodes/${name}`);
@@ -44,11 +44,7 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
   const lost = isLost(machine, view) || failure !== undefined;
   const { header, daemons, textWidth } = nodeRegions(data);
   const runtime = machine?.runtime ?? 'containerd';
-  const shown = useStore(highlight, (state) => state.shown);
-  // A card that is too small for its daemons still shows those that the guide names.
-  const named = (daemons ? [] : ['kubelet', runtime, 'kube-proxy']).filter((component) =>
-    shown.some((one) => refersTo(one, `${name}/${component}`)),
-  );
+  const named = useNamedDaemons(name, daemons ? [] : ['kubelet', runtime, 'kube-proxy']);
   const marks = marksOf(useConcealed() ? { ...view, taints: [] } : view, textWidth);
   const contents = nodeContents(data, {
     status: failure !== undefined,
@@ -58,6 +54,8 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
     ...usePodsHeights(name),
   });
   const { pods } = contents;
+  // A node without power runs no daemons, so its taints can have their place.
+  const marksRect = contents.marks ?? (off && marks.length > 0 ? daemons : undefined);
   const podsLost = off ? 'dead' : lost && 'unreachable';
   // Without power, a node has no lines inside, so they end right under its pods.
   const [from, to] = blockedRangeOf(off ? { pods } : contents);
@@ -77,7 +75,7 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
   return (
     <div className={className} style={{ width, height }}>
       <NodeHeader name={name} label={label} view={view} off={off} failure={failure} rect={header} isRow={isRow} />
-      {daemons && (
+      {daemons && daemons !== marksRect && (
         <div className="node-card__daemons" style={styleOf(daemons)}>
           <KubeletBadge machine={name} />
           <DaemonBadge machine={name} component={runtime} />
@@ -93,11 +91,17 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
           ))}
         </div>
       )}
-      {named.length === 0 && contents.marks && <Marks marks={marks} rect={contents.marks} />}
+      {named.length === 0 && marksRect && <Marks marks={marks} rect={marksRect} />}
       <NodeFooter name={name} failure={failure} contents={contents} />
     </div>
   );
 });
+
+/** A card that is too small for its daemons still shows those that the guide names. */
+function useNamedDaemons(node: string, hidden: readonly string[]): string[] {
+  const shown = useStore(useAppStore().highlight, (state) => state.shown);
+  return hidden.filter((component) => shown.some((one) => refersTo(one, `${node}/${component}`)));
+}
 
 interface Mark {
   readonly text: string;
@@ -105,9 +109,9 @@ interface Mark {
   readonly isStatus?: boolean;
 }
 
-/** The taints that only repeat a node's status. */
+/** The taints that only repeat a node's status. Of their two effects, the card names the one that evicts. */
 const STATUS_TAINT = /^node\.kubernetes\.io\/(unreachable|not-ready)$/;
-const MIN_WIDTH_FOR_STATUS_TAINT = 220;
+const MIN_WIDTH_FOR_STATUS_TAINT = 150;
 
 /** What keeps pods off a node: a cordon, resource pressure and taints. */
 const marksOf = ({ cordoned, pressures, taints }: NodeView, width: number): readonly Mark[] => [
@@ -115,7 +119,7 @@ const marksOf = ({ cordoned, pressures, taints }: NodeView, width: number): read
   ...taints
     .filter(({ key }) => width >= MIN_WIDTH_FOR_STATUS_TAINT || !STATUS_TAINT.test(key))
     .map(({ key, effects }) => ({
-      text: `${key.slice(key.lastIndexOf('/') + 1)}:${effects}`,
+      text: `${key.slice(key.lastIndexOf('/') + 1)}:${STATUS_TAINT.test(key) && effects.includes('+') ? 'NoExecute' : effects}`,
       title: `${key}:${effects}`,
       isStatus: STATUS_TAINT.test(key),
     })),

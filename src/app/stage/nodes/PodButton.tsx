@@ -28,8 +28,6 @@ export interface PodButtonProps {
   readonly width: number;
   readonly height: number;
   readonly lost: Lost;
-  /** Whether its node has pods of several workloads. A small pod then shows its workload instead of its suffix. */
-  readonly isMixed?: boolean;
   /** Whether it has been deleted and is only fading out. */
   readonly gone: boolean;
   /** Whether it is its node's tab stop. */
@@ -100,7 +98,6 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
           size={size}
           width={width}
           height={height}
-          isMixed={props.isMixed === true}
           lost={lost !== false}
           mark={mark}
           t={t}

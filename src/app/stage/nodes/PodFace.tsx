@@ -24,8 +24,6 @@ interface FaceProps {
   readonly size: PodSize;
   readonly width: number;
   readonly height: number;
-  /** Whether its node has pods of several workloads. */
-  readonly isMixed: boolean;
   /** Whether its node has failed. */
   readonly lost: boolean;
   readonly mark: PodMark | undefined;
@@ -49,15 +47,15 @@ function namespaceMark({ object: { metadata } }: ObjectRecord, room: number): Po
 
 /** As much of a pod's name, version and status as its size allows. The text is generated content, set by `data-text`. */
 export function PodFace(props: FaceProps) {
-  const { record, size, width, height, isMixed } = props;
-  const { labelOf } = useContext(NamesContext);
+  const { record, size, width, height } = props;
+  const { labelOf, count } = useContext(NamesContext);
   const view = podView(record);
   if (size === 'dot') return height >= 18 && view.tone === 'bad' ? <Sign tone={view.tone} /> : null;
   const { workload } = nameParts(record);
   const isEvicted = record.object['status']?.reason === 'Evicted';
   if (isEvicted && (size === 'suffix' || size === 'tile'))
     return <span className="pod__workload" data-text="Evicted" />;
-  if (size === 'suffix' && isMixed) return <span className="pod__workload" data-text={labelOf(workload, width)} />;
+  if (size === 'suffix' && count > 1) return <span className="pod__workload" data-text={labelOf(workload, width)} />;
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
   const Face = size === 'tile' ? TileFace : CardFace;
   return <Face {...props} label={labelOf(workload, width - PADDING)} />;

@@ -1,11 +1,9 @@
 import { memo, useCallback, useContext, useMemo, type PointerEvent } from 'react';
 import { useStore } from 'zustand';
-import type { ObjectRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { listedPods, useConcealed } from '../../state/index.ts';
 import { AttachmentsContext } from '../attachments/useAttachments.ts';
-import { nameParts } from '../pod-view.ts';
 import { EndpointStubs } from '../traffic/EndpointStubs.tsx';
 import { MorePods, useVisibleSlots } from './MorePods.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';
@@ -45,7 +43,6 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
         : undefined,
     [grid, slots, height, exit],
   );
-  const isMixed = grid.size === 'suffix' && new Set(keys.map((key) => workloadOf(world.object(key)))).size > 1;
   const shown = [...occupancy.keys, ...occupancy.leaving.keys()].filter((key) => slots.has(key));
   return (
     <div ref={ref} className="pod-field" style={{ width, height }}>
@@ -61,7 +58,6 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
             width={grid.width}
             height={grid.height}
             lost={lost}
-            isMixed={isMixed}
             gone={occupancy.leaving.has(key)}
             first={key === shown[0]}
             mark={marks[key]}
@@ -78,8 +74,6 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
     </div>
   );
 });
-
-const workloadOf = (pod: ObjectRecord | undefined): string | undefined => pod && nameParts(pod).workload;
 
 /** One more than the highest slot in use. */
 const placesOf = ({ slots }: Occupancy): number => Math.max(0, ...slots.values()) + 1;

@@ -8,7 +8,7 @@ import {
   type TrafficStreamInspection,
 } from '../../../protocol/index.ts';
 import { sumOf } from '../../stage/traffic/request-outcomes.ts';
-import { versionsByIp } from '../../stage/traffic/version-shares.ts';
+import { versionsByIp, type VersionsByIp } from '../../stage/traffic/version-shares.ts';
 import { ownerKeyOf, recordingOf, type Recording } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
@@ -44,7 +44,7 @@ export interface Users {
   /** The outcomes in range. */
   readonly tallies: readonly TallyRecord[];
   /** Versions by their pods' addresses. */
-  readonly versions: ReadonlyMap<string, string>;
+  readonly versions: VersionsByIp;
 }
 
 /** A time at which a CronJob was or will be due. */
