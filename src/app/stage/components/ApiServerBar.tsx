@@ -1,4 +1,4 @@
-import { memo, useRef } from 'react';
+import { memo, useContext, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { wordsOf } from '../../registry/components/index.ts';
@@ -10,6 +10,7 @@ import { formOf } from '../../ui/index.ts';
 import { OpenWatches } from '../attachments/OpenWatches.tsx';
 import { classNames } from '../class-names.ts';
 import { Refusal } from '../decisions/Refusal.tsx';
+import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { useDecision } from '../decisions/useActivity.ts';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useOutage } from '../failures/useOutage.ts';
@@ -32,6 +33,8 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const state = useActorState(actor);
   const selected = useSelected(actor);
   const named = useStore(useAppStore().highlight, ({ shown }) => shown.includes('watch'));
+  // While the scheduler's verdicts fill the lane, the messages' labels are on this bar.
+  const hasLabels = useContext(VerdictsContext) !== undefined;
   const version = useActorVersion(actor);
   const outage = useOutage(actor);
   const failure = !replicated && rect.width >= 480 ? outage : undefined;
@@ -52,7 +55,7 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
         (selected || named ? (
           <OpenWatches actor={actor} />
         ) : (
-          <span className="api-server__role">{rect.width >= 400 ? role : t('apiserver')}</span>
+          !hasLabels && <span className="api-server__role">{rect.width >= 400 ? role : t('apiserver')}</span>
         ))}
       {running &&
         stages.map(({ x, y, width, height }, index) => (

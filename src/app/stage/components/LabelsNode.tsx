@@ -1,5 +1,7 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useContext } from 'react';
+import { useStore } from 'zustand';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { NodeLabel } from '../decisions/NodeLabel.tsx';
@@ -15,27 +17,29 @@ const ROW_INSET = 12;
 /** With more nodes, labels would hide each other. */
 const MAX_LABELED = 12;
 /** The width of the "Worker nodes" label, in pixels. */
-export const WORKERS_WIDTH = 96;
+export const WORKERS_WIDTH = 88;
+
+/** Where that label starts: at the edge, or behind the first node's wire if that is in its way. */
+export function headingLeft({ nodes, wires }: Layout): number {
+  const [first = ''] = nodes.keys();
+  const wire = wires.get(first);
+  return wire?.length === 2 && wire[0]!.x <= ROW_INSET + WORKERS_WIDTH ? wire[0]!.x + 8 : ROW_INSET;
+}
 
 /** The heading of the worker nodes, and the labels above them. */
 export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { t } = useTexts('stage');
-  const { lane, zones, wires, nodes, grid, hasRows } = layout;
+  const { lane, zones, nodes, grid, hasRows } = layout;
   // The scheduler's verdicts take the place of the heading.
   const headings = useContext(VerdictsContext) === undefined;
   const hasLegend = isNameless(useContext(SharedGridContext)) && hasRows;
   const top = bottomOf(lane) - LINE - 1;
-  // The heading gives way to the first node's wire, which can carry a label of its own.
-  const firstWire = Math.min(
-    ...[...nodes.keys()]
-      .map((name) => wires.get(name)!)
-      .filter((wire) => wire.length === 2)
-      .map(([start]) => start!.x),
-  );
   const firstRow = Math.min(...[...nodes.values()].map(({ y }) => y));
-  // With few nodes, the heading moves behind a wire that is in its way.
-  const isBehindWire = firstWire <= WORKERS_WIDTH + 12;
-  const hasHeading = !isBehindWire || (zones.length === 0 && nodes.size <= 3);
+  const left = headingLeft(layout);
+  // A wire with a fault has a label in the same place.
+  const { poweredOff, linkFaults } = useAppStore().world;
+  const faults = useStore(poweredOff.cell('')).length + useStore(linkFaults.cell('')).length;
+  const hasHeading = (hasRows || faults === 0) && (left === ROW_INSET || (zones.length === 0 && nodes.size <= 3));
   const areWorkers = !store()
     .world.machinesByRole.keys('control-plane')
     .some((name) => nodes.has(name));
@@ -45,10 +49,7 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
         <WorkloadLegend style={{ left: ROW_INSET, top: lane.y, width: lane.width - ROW_INSET, height: lane.height }} />
       )}
       {headings && !hasLegend && !grid && hasHeading && areWorkers && (
-        <span
-          className={isBehindWire ? 'stage-label stage-label--moved' : 'stage-label'}
-          style={{ left: isBehindWire ? firstWire + 8 : ROW_INSET, top }}
-        >
+        <span className="stage-label" style={{ left, top }}>
           {t('workers')}
         </span>
       )}

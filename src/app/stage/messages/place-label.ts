@@ -1,5 +1,5 @@
 import { translate } from '../../i18n/index.ts';
-import { WORKERS_WIDTH } from '../components/LabelsNode.tsx';
+import { headingLeft, WORKERS_WIDTH } from '../components/LabelsNode.tsx';
 import { centerOf, clamp, rightOf } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { DrawnMarker } from './MarkerPainter.ts';
@@ -17,21 +17,23 @@ export function placeLabel(
   marker: DrawnMarker | undefined,
   { x, y, zoom }: Viewport,
   stageWidth: number,
-  { lane, compact, bar }: Layout,
+  layout: Layout,
 ): void {
-  const text = marker ? labelOf(marker.message, translate('mechanism')) : '';
+  const { lane, compact, bar, folded } = layout;
+  const isOnBar = label.classList.contains('message-label--on-bar');
+  const text = marker && !(isOnBar && folded) ? labelOf(marker.message, translate('mechanism')) : '';
   if (label.textContent !== text) {
     label.textContent = text;
     widths.set(label, text === '' ? 0 : label.offsetWidth);
   }
   if (!marker) return;
   const half = ((widths.get(label) ?? 0) * zoom) / 2;
-  if (label.classList.contains('message-label--on-bar')) {
+  if (isOnBar) {
     const [right, middle] = [x + (rightOf(bar) - 16) * zoom, y + centerOf(bar).y * zoom];
     label.style.transform = `translate(${right - half}px, ${middle}px) translate(-50%, -50%) scale(${zoom})`;
     return;
   }
-  const start = compact ? 2 : Math.max(2, x + (WORKERS_WIDTH + 4) * zoom);
+  const start = compact ? 2 : Math.max(2, x + (headingLeft(layout) + WORKERS_WIDTH) * zoom);
   // Beside the marker, which passes through the lane.
   const beside = x + marker.at.x * zoom + half + 12 * zoom;
   const left = clamp(
