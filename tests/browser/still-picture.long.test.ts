@@ -28,7 +28,7 @@ const boxOf = async (page: Page, name: string, role: 'group' | 'button' = 'group
 test('the first screen has large text and straight wires, and no gesture moves it', async () => {
   const page = await openShop();
   await expect.poll(() => page.locator('.endpoint-line').count()).toBe(3);
-  expect(await textUnder(page, 14, '.stage__view')).toEqual([]);
+  expect(await textUnder(page, 14, '.shell')).toEqual([]);
   const widths = await page
     .locator('.wires path, .pod-lines path')
     .evaluateAll((paths) => paths.map((path) => (path as SVGPathElement).getBBox().width));

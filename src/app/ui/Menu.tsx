@@ -82,7 +82,13 @@ function MenuItems({ items }: { readonly items: readonly MenuItem[] }) {
     if (item.kind === 'separator') return <Radix.Separator key={item.id} className="menu__separator" />;
     if (item.kind !== 'label' && item.checked !== undefined)
       return (
-        <Radix.CheckboxItem key={item.id} className="menu__item" checked={item.checked} onCheckedChange={item.onSelect} onSelect={(event) => event.preventDefault()}>
+        <Radix.CheckboxItem
+          key={item.id}
+          className="menu__item"
+          checked={item.checked}
+          onCheckedChange={item.onSelect}
+          onSelect={(event) => event.preventDefault()}
+        >
           <span className="menu__check" aria-hidden="true" data-text={item.checked ? '✓' : ''} />
           {item.label}
         </Radix.CheckboxItem>

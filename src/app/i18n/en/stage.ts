@@ -78,7 +78,16 @@ export const stage = {
   },
   requested: '{{percent}}% requested',
   used: '{{percent}}% used',
-  layers: { title: 'Layers', always: 'Always show', meters: 'CPU and memory', images: 'Images', addresses: 'IP addresses', labels: 'Labels', replicaSets: 'ReplicaSets', registry: 'Image registry' },
+  layers: {
+    title: 'Layers',
+    always: 'Always show',
+    meters: 'CPU and memory',
+    images: 'Images',
+    addresses: 'IP addresses',
+    labels: 'Labels',
+    replicaSets: 'ReplicaSets',
+    registry: 'Image registry',
+  },
   heartbeatsOf: 'Heartbeats of {{node}}. {{state}}',
   lease: {
     fresh: 'Lease renewed {{seconds}} s ago',

@@ -81,7 +81,16 @@ export const stage: Translation<typeof english> = {
   },
   requested: '{{percent}}% 요청됨',
   used: '{{percent}}% 사용',
-  layers: { title: '레이어', always: '항상 표시', meters: 'CPU와 메모리', images: '이미지', addresses: 'IP 주소', labels: '레이블', replicaSets: '레플리카셋', registry: '이미지 레지스트리' },
+  layers: {
+    title: '레이어',
+    always: '항상 표시',
+    meters: 'CPU와 메모리',
+    images: '이미지',
+    addresses: 'IP 주소',
+    labels: '레이블',
+    replicaSets: '레플리카셋',
+    registry: '이미지 레지스트리',
+  },
   heartbeatsOf: '{{node}}의 하트비트. {{state}}',
   lease: {
     fresh: '{{seconds}}초 전에 Lease 갱신',
