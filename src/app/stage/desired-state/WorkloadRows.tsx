@@ -124,7 +124,7 @@ function SetImage({ set, workload }: SetProps) {
   const { readOnly } = useInteractions();
   const color = useContext(ColorsContext).get(set.pods[0]?.version ?? '');
   const { sets, container, kind } = workload;
-  const isCurrent = set === sets.findLast(({ image }) => image === container.image);
+  const isCurrent = set.key === sets.findLast(({ image }) => image === container.image)?.key;
   return (
     <>
       {sets.length > 1 && <i className="workload__color" style={{ background: cssColor(color) }} />}

@@ -13,6 +13,7 @@ import { DesiredState } from '../../../app/stage/desired-state/DesiredState.tsx'
 import { picked } from '../../../app/stage/interactions/multi-select/picked.ts';
 import { MultiSelectBar } from '../../../app/stage/interactions/multi-select/MultiSelectBar.tsx';
 import { Tray } from '../../../app/stage/interactions/Tray.tsx';
+import { LayersContext } from '../../../app/stage/layers/layers.ts';
 
 const S = 1_000_000;
 const node = { kind: 'object', key: 'nodes/node-1' } as const;
@@ -43,7 +44,9 @@ async function offersAt(seconds: number, seed?: string) {
       <State target={node} />
       <TrafficInside actor="users/traffic" />
       <BuildPanel />
-      <DesiredState width={320} height={120} />
+      <LayersContext value={{ images: true }}>
+        <DesiredState width={320} height={120} />
+      </LayersContext>
     </>,
   );
   const buttons = (name: RegExp): number => screen.queryAllByRole('button', { name }).length;
