@@ -56,6 +56,7 @@ export type Fault =
   | 'drop'
   | 'crash-container'
   | 'hang-container'
+  | 'resume-container'
   | 'fill-disk'
   | 'fill-memory'
   | 'set-controllers'

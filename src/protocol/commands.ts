@@ -40,6 +40,7 @@ export const faultTypes = [
   'drop',
   'crash-container',
   'hang-container',
+  'resume-container',
   'fill-disk',
   'fill-memory',
   'set-controllers',

@@ -68,6 +68,11 @@ export const faults = {
     menu: 'Hang container {{name}}',
     done: 'Made a container in {{what}} stop responding.',
   },
+  'resume-container': {
+    repair: 'Resume container {{name}}',
+    repairName: 'Resume container',
+    done: 'Resumed a container in {{what}}.',
+  },
   cut: {
     name: 'Cut a link',
     menu: 'Cut its link to the API server',

@@ -67,6 +67,11 @@ export const faults: Translation<typeof english> = {
     menu: '컨테이너 {{name}} 응답 멈추기',
     done: '{{what}}의 컨테이너가 응답하지 않게 했습니다.',
   },
+  'resume-container': {
+    repair: '컨테이너 {{name}} 응답 재개',
+    repairName: '컨테이너 응답 재개',
+    done: '{{what}}의 컨테이너가 다시 응답하게 했습니다.',
+  },
   cut: {
     name: '링크 끊기',
     menu: 'API 서버와의 링크 끊기',

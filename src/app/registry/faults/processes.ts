@@ -1,7 +1,7 @@
-import type { ActorRecord } from '../../../protocol/index.ts';
+import type { ActorRecord, ContainerReading } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
 import { statusesOf } from '../stand-ins/containers.ts';
-import type { Fault, FaultArguments, Faults, Subject } from './fault.ts';
+import type { FaultArguments, Faults, Subject } from './fault.ts';
 
 /** Offers a fault for a process that is in one of these states, on a machine that has power. */
 const whenState =
@@ -22,24 +22,29 @@ export const processFaults = {
 } satisfies Faults;
 
 /** The target is `namespace/pod/container`. */
-const onContainers: Fault = {
-  inject: ({ pod }) => {
-    if (!pod) return [];
-    const { metadata, spec } = pod.object;
-    const containers: readonly { readonly name: string }[] = spec?.containers ?? [];
-    // The runtime has to be there to do it, and the container has to run.
-    const { world } = store();
-    const { runtime = 'containerd' } = world.get('machines', spec?.nodeName) ?? {};
-    if (world.get('actors', `${spec?.nodeName}/${runtime}`)?.state === 'stopped') return [];
-    const statuses = statusesOf(pod).filter(({ state }) => state?.running);
-    return containers
-      .filter(({ name }) => statuses.some((status) => status.name === name))
-      .map(({ name }) => ({ target: `${metadata.namespace}/${metadata.name}/${name}` }));
-  },
-  nameOf: (target) => target.split('/')[1] ?? target,
-};
+function runningContainers({ pod }: Subject): readonly FaultArguments[] {
+  if (!pod) return [];
+  const { metadata, spec } = pod.object;
+  const containers: readonly { readonly name: string }[] = spec?.containers ?? [];
+  // The runtime has to be there to do it, and the container has to run.
+  const { world } = store();
+  const { runtime = 'containerd' } = world.get('machines', spec?.nodeName) ?? {};
+  if (world.get('actors', `${spec?.nodeName}/${runtime}`)?.state === 'stopped') return [];
+  const statuses = statusesOf(pod).filter(({ state }) => state?.running);
+  return containers
+    .filter(({ name }) => statuses.some((status) => status.name === name))
+    .map(({ name }) => ({ target: `${metadata.namespace}/${metadata.name}/${name}` }));
+}
+
+function hangs({ target }: FaultArguments): boolean {
+  const reading = store().world.get('readings', `pods/${target}`) as ContainerReading | undefined;
+  return reading?.hangs === true && !reading.exit;
+}
+
+const nameOf = (target: string): string => target.split('/')[1] ?? target;
 
 export const containerFaults = {
-  'crash-container': { ...onContainers, icon: 'container' },
-  'hang-container': { ...onContainers, icon: 'pause' },
+  'crash-container': { nameOf, icon: 'container', inject: runningContainers },
+  'hang-container': { nameOf, icon: 'pause', inject: (pod) => runningContainers(pod).filter((one) => !hangs(one)) },
+  'resume-container': { nameOf, repair: (pod) => runningContainers(pod).filter(hangs) },
 } satisfies Faults;

@@ -1,8 +1,9 @@
 import { store, type Target } from '../../state/index.ts';
 import { commandText, faultsFor, type FaultAction } from './index.ts';
 
-/** What a fault's target can name: a node, a process, or a component of the control plane. */
+/** What a fault's target can name: a node, a process, a control plane component, a container or the cloud's quota. */
 function targetsNamed(name: string): Target[] {
+  if (name === 'machines') return [{ kind: 'actor', key: 'outside/cloud' }];
   const onControlPlanes = store()
     .world.machinesByRole.keys('control-plane')
     .map((machine) => `${machine}/${name}`);
@@ -10,7 +11,8 @@ function targetsNamed(name: string): Target[] {
     kind: 'actor',
     key,
   }));
-  return [{ kind: 'object', key: `nodes/${name}` }, ...actors];
+  const pod = name.split('/', 2).join('/');
+  return [{ kind: 'object', key: `nodes/${name}` }, { kind: 'object', key: `pods/${pod}` }, ...actors];
 }
 
 /** The repairs for what was broken on purpose and still is, the latest first. */

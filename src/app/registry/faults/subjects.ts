@@ -1,4 +1,5 @@
 import { splitObjectKey, store, type Target } from '../../state/index.ts';
+import { isOwnPod } from '../../state/objects.ts';
 import { componentOf } from '../components/index.ts';
 import type { Subject } from './fault.ts';
 
@@ -22,7 +23,7 @@ export function subjectOf({ kind, key }: Target): Subject {
   return machine?.role === 'etcd' ? { process, machine } : { process };
 }
 
-/** Everything that can break: machines, then processes, then pods. */
+/** Everything that can break: machines, then processes, then the user's pods, then system pods. */
 export function allSubjects(): readonly Subject[] {
   const { machines, actors, objects, links } = store().world.tables;
   const withFaultyLink = new Set([...links.values()].flatMap(({ a, b }) => [a, b]));
@@ -32,6 +33,9 @@ export function allSubjects(): readonly Subject[] {
       .filter(({ name }, index) => index < MAX_MACHINES || withFaultyLink.has(name))
       .map((machine) => ({ machine })),
     ...[...actors.keys()].map((key) => subjectOf({ kind: 'actor', key })),
-    ...[...objects.values()].filter(({ resource }) => resource === 'pods').map((pod) => ({ pod })),
+    ...[...objects.values()]
+      .filter(({ resource }) => resource === 'pods')
+      .sort((a, b) => Number(isOwnPod(b)) - Number(isOwnPod(a)))
+      .map((pod) => ({ pod })),
   ];
 }

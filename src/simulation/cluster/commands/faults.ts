@@ -52,6 +52,8 @@ function plan(cluster: ClusterControl, command: FaultCommand, target: string): (
       return onActor(cluster, target, (actor) => supervisor.start(actor));
     case 'hang-container':
       return breakContainer(cluster, target, 'hang');
+    case 'resume-container':
+      return breakContainer(cluster, target, 'resume');
     case 'crash-container':
       return breakContainer(cluster, target, command.exitCode ?? 137);
     case 'set-quota':
@@ -191,8 +193,8 @@ function placeOf(cluster: ClusterControl, place: string): string {
   return actor.id;
 }
 
-/** Makes a container exit with the given code, or hang. */
-function breakContainer(cluster: ClusterControl, target: string, how: number | 'hang'): () => void {
+/** Makes a container exit with the given code, hang, or respond again. */
+function breakContainer(cluster: ClusterControl, target: string, how: number | 'hang' | 'resume'): () => void {
   const [namespace, name, container] = target.split('/');
   const pod = cluster.object(`pods/${namespace}/${name}`);
   const node = pod?.spec?.nodeName as string | undefined;

@@ -167,14 +167,14 @@ export class Containers {
     return missingCommand(this.runtime, exitCode, command) ?? { exitCode, output };
   }
 
-  /** Crashes or hangs the named container of a pod, or all of its containers if `name` is undefined. */
-  break(podUid: string, name: string | undefined, how: number | 'hang'): void {
+  /** Crashes, hangs or resumes the named container of a pod, or all of its containers if `name` is undefined. */
+  break(podUid: string, name: string | undefined, how: number | 'hang' | 'resume'): void {
     for (const record of [...this.runtime.store.pod(podUid).containers]) {
       const { process, status } = record;
       if (!process?.running || (name !== undefined && status.name !== name)) continue;
-      if (how === 'hang') process.hangs = true;
+      if (typeof how === 'string') process.hangs = how === 'hang';
       else this.runtime.kernel.crash(process, how);
-      if (how === 'hang') reportContainer(this.runtime, record);
+      if (typeof how === 'string') reportContainer(this.runtime, record);
       process.notifyWatchers();
     }
   }

@@ -31,8 +31,8 @@ export function containerdProgram(options: ContainerdOptions): Program {
 export interface ContainerFault {
   readonly podUid: string;
   readonly container?: string;
-  /** The exit code to crash with, or 'hang' to stop responding. */
-  readonly how: number | 'hang';
+  /** The exit code to crash with, 'hang' to stop responding, or 'resume' to respond again. */
+  readonly how: number | 'hang' | 'resume';
 }
 
 const MAX_LISTED = 128;
