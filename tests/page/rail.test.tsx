@@ -1,8 +1,9 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { openApp, type App } from '../harness/app.tsx';
+import { openRail } from '../../src/app/shell/column/panes.ts';
+import { openApp, phone, type App } from '../harness/app.tsx';
 import { card } from '../harness/app/select.ts';
-import { click, find, isRemoved, press, shows } from '../harness/app/find.ts';
+import { captionShows, click, find, isRemoved, press, shows } from '../harness/app/find.ts';
 
 async function pressEnterOn(app: App, name: string): Promise<void> {
   // The panel takes the focus in the frame after it opens.
@@ -66,4 +67,18 @@ test('the keyboard picks a fault and then its target, and Escape goes back', asy
   await waitFor(() => expect(document.activeElement).toHaveAccessibleName('Unfreeze: control-plane/kube-scheduler'));
   await app.user.keyboard('{Enter}');
   await waitFor(() => expect(scheduler).not.toHaveTextContent('frozen'));
+});
+
+test.each(['list', 'stage'])('on a phone, picking a target on the %s shows the diagnosis and Repair', async (where) => {
+  const app = await openApp({ first: true, hash: '', size: phone });
+  await app.command({ type: 'speed', speed: 1 });
+  act(() => openRail('break'));
+  await press('Hang a container');
+  const targets = await find('list', 'Targets of “Hang a container”');
+  const parent = where === 'list' ? targets : await find('region', 'Stage');
+  await app.user.click((await within(parent).findAllByRole('button', { name: /^shop-/ }))[0]!);
+  await shows('stopped responding', await find('region', 'Cluster status'));
+  expect(document.querySelector('.rail__panel')).toBeNull();
+  await press('Repair');
+  await captionShows(/Resumed a container/);
 });

@@ -10,7 +10,7 @@ import { Splitter } from '../../ui/Splitter.tsx';
 import { RailPanel } from '../rail/Rail.tsx';
 import type { Screen } from '../useScreen.ts';
 import { Drawer } from './Drawer.tsx';
-import { closePane, showGuide } from './panes.ts';
+import { closePane, focusGuide } from './panes.ts';
 import { SizeButtons } from './SizeButtons.tsx';
 import './column.css';
 import './drawer.css';
@@ -154,13 +154,8 @@ function ConnectedGuide() {
 function GuideLink({ isCollapsed }: { readonly isCollapsed: boolean }) {
   const { t } = useTexts('shell');
   const inLesson = hasLesson(useCurrentActivity());
-  const show = (): void => {
-    showGuide();
-    // This button is about to disappear.
-    requestAnimationFrame(() => document.querySelector<HTMLElement>('.column__guide')?.focus());
-  };
   return (
-    <Button look="quiet" className="column__guide-link" onClick={show}>
+    <Button look="quiet" className="column__guide-link" onClick={focusGuide}>
       <Icon name={isCollapsed ? 'chevronUp' : 'chevronLeft'} />
       {t(inLesson ? 'backToLesson' : isCollapsed ? 'showGuide' : 'backToGuide')}
     </Button>

@@ -47,6 +47,12 @@ export function showGuide(): void {
   reveal('guide');
 }
 
+/** Shows the guide and gives it the focus, for a control that disappears when it does. */
+export function focusGuide(): void {
+  showGuide();
+  requestAnimationFrame(() => document.querySelector<HTMLElement>('.column__guide')?.focus());
+}
+
 function reveal(pane: 'guide' | 'drawer'): void {
   raisePane(pane);
   if (pane === 'drawer' && hasRoomUnderStage()) return;

@@ -15,6 +15,7 @@ import {
 import { openRepairs } from '../../registry/faults/repairs.ts';
 import { store, useConcealed, useLocked } from '../../state/index.ts';
 import { Button, Icon, useThrottled } from '../../ui/index.ts';
+import { focusGuide } from '../column/panes.ts';
 import { HiddenInChallenge } from '../HiddenInChallenge.tsx';
 import { DragPreview } from './DragPreview.tsx';
 import { effectOf } from './fault-effect.ts';
@@ -39,14 +40,19 @@ function useTools(): readonly FaultTool[] {
 
 /** What dropping a tool on an element would do. */
 const judge =
-  (breakage: FaultTool) =>
+  (breakage: FaultTool, onDone?: () => void) =>
   (at: Element): Judgement | null => {
     const t = translate('rail');
     const found = targetsAt(at);
     for (const { target, element } of found) {
       const [blow] = faultsFor(breakage, target);
       if (blow)
-        return { fits: true, says: t('letGoTo', { words: actionLabel(blow) }), element, act: () => runFault(blow) };
+        return {
+          fits: true,
+          says: t('letGoTo', { words: actionLabel(blow) }),
+          element,
+          act: () => (runFault(blow), onDone?.()),
+        };
     }
     if (found.length === 0) return null;
     const wrong = describeTool(breakage).needs;
@@ -73,15 +79,9 @@ function Faults({ sheet }: RailPanelProps) {
     setAiming(null);
     requestAnimationFrame(() => list.current?.querySelector<HTMLElement>(`[data-breakage="${was ?? ''}"]`)?.focus());
   };
-  if (aiming !== null)
-    return (
-      <Targets
-        breakage={aiming}
-        judge={judge(aiming)}
-        onBack={back}
-        onStrike={(blow) => (runFault(blow), back(), sheet?.close())}
-      />
-    );
+  // A sheet covers the guide, which says what the fault did.
+  const done = sheet ? focusGuide : back;
+  if (aiming !== null) return <Targets breakage={aiming} judge={judge(aiming)} onBack={back} onDone={done} />;
   return (
     <>
       <Slot name="breakPanel" />
@@ -95,7 +95,9 @@ function Faults({ sheet }: RailPanelProps) {
               className={`rail__item ${breakage === 'repair' ? 'rail__item--repair' : 'rail__item--break'}`}
               aria-label={describeTool(breakage).name}
               aria-description={describeTool(breakage).effect}
-              onPointerDown={(event) => grab(event, { name: describeTool(breakage).name, judge: judge(breakage) })}
+              onPointerDown={(event) =>
+                grab(event, { name: describeTool(breakage).name, judge: judge(breakage, sheet && focusGuide) })
+              }
               onClick={() => wasDragged() || setAiming(breakage)}
             >
               <Icon name={describeTool(breakage).icon} />
@@ -134,16 +136,16 @@ interface TargetsProps {
   readonly breakage: FaultTool;
   readonly judge: (at: Element) => Judgement | null;
   readonly onBack: () => void;
-  readonly onStrike: (blow: FaultAction) => void;
+  readonly onDone: () => void;
 }
 
 /** Lists a fault's possible targets. Arrow keys move through the list, and Escape goes back. */
-function Targets({ breakage, judge, onBack, onStrike }: TargetsProps) {
+function Targets({ breakage, judge, onBack, onDone }: TargetsProps) {
   const { t } = useTexts('rail');
   const list = useRef<HTMLUListElement>(null);
   const [blows] = useState(() => possibleFaults(breakage));
   const effect = (blow: FaultAction) => (breakage === 'repair' ? undefined : effectOf(blow));
-  useAim(judge, onBack);
+  useAim(judge, onDone);
   useEffect(
     () =>
       (
@@ -177,7 +179,7 @@ function Targets({ breakage, judge, onBack, onStrike }: TargetsProps) {
               className="rail__item rail__item--target"
               aria-label={targetLabel(breakage, blow)}
               aria-description={effect(blow)}
-              onClick={() => onStrike(blow)}
+              onClick={() => (runFault(blow), onDone())}
             >
               <span className="rail__words">
                 <span className="mono">{targetLabel(breakage, blow)}</span>
