@@ -41,6 +41,8 @@ export interface Bookmark {
   readonly key: string;
   readonly about: string;
   readonly params: Readonly<Record<string, string | number | boolean>>;
+  /** The process that gave the reason. Commands and faults have none. */
+  readonly actor?: string;
 }
 
 /** The changes since the last frame that the viewer acknowledged, in time order. A frame never holds the full state. */

@@ -4,6 +4,7 @@ import { formatSpan, formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, viewUs, type GhostLane } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
+import { withoutRetries } from './retries.ts';
 import { useBookmarkText } from './useBookmarkText.ts';
 import { useHiddenAfter } from './useHiddenAfter.ts';
 import { deleteSlide } from '../../state/delete-slide.ts';
@@ -120,7 +121,7 @@ function Bookmarks({ onClose }: { readonly onClose: () => void }) {
             </IconButton>
           </li>
         ))}
-        {all
+        {withoutRetries(all)
           .slice(-SHOWN)
           .toReversed()
           .map((bookmark, index) => (

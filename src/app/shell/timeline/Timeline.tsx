@@ -1,11 +1,13 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import type { Bookmark } from '../../../protocol/index.ts';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, viewUs, viewUsEvery, type PlaybackState } from '../../state/index.ts';
 import { withClusters } from '../../state/slide-clusters.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import { Forgotten } from './Forgotten.tsx';
 import { stepOf } from './axis.ts';
+import { withoutRetries } from './retries.ts';
 import { TimeTools } from './TimeTools.tsx';
 import { isOwn, useBookmarkText } from './useBookmarkText.ts';
 import { useHiddenAfter } from './useHiddenAfter.ts';
@@ -203,29 +205,30 @@ function useStartUpUs(): number {
 }
 
 function Bookmarks(range: Range) {
-  const bookmarks = useStore(store().playback, (state) => state.bookmarks);
+  const all = useStore(store().playback, (state) => state.bookmarks);
   const hiddenAfterUs = useHiddenAfter();
   const startUpUs = useStartUpUs();
+  const bookmarks = useMemo(() => withoutRetries(all.filter(({ atUs }) => atUs > startUpUs)), [all, startUpUs]);
   const placed: { index: number; left: number }[] = [];
   for (let index = bookmarks.length - 1; index >= 0 && placed.length < MAX_BOOKMARKS; index--) {
     const left = percent(bookmarks[index]!.atUs, range);
-    if (bookmarks[index]!.atUs > hiddenAfterUs || bookmarks[index]!.atUs <= startUpUs) continue;
+    if (bookmarks[index]!.atUs > hiddenAfterUs) continue;
     if (left < 0 || left > 100 || placed.some((other) => Math.abs(other.left - left) < APART_PERCENT)) continue;
     placed.push({ index, left });
   }
-  return placed.reverse().map(({ index, left }) => <BookmarkFlag key={index} index={index} left={left} />);
+  return placed
+    .reverse()
+    .map(({ index, left }) => <BookmarkFlag key={index} bookmark={bookmarks[index]!} left={left} />);
 }
 
-function BookmarkFlag({ index, left }: { readonly index: number; readonly left: number }) {
+function BookmarkFlag({ bookmark, left }: { readonly bookmark: Bookmark; readonly left: number }) {
   const { t } = useTexts('timeline');
   const textOf = useBookmarkText();
-  const bookmark = useStore(store().playback, (state) => state.bookmarks[index]);
   // Memoized, because the position changes as the run grows but the label doesn't.
   const label = useMemo(
-    () => bookmark && t('bookmark', { time: formatVirtual(bookmark.atUs), what: textOf(bookmark) }),
+    () => t('bookmark', { time: formatVirtual(bookmark.atUs), what: textOf(bookmark) }),
     [bookmark, t, textOf],
   );
-  if (!bookmark) return null;
   const own = isOwn(bookmark.key);
   return (
     <button

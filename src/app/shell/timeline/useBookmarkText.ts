@@ -8,12 +8,12 @@ import { describeStandIn } from '../../registry/stand-ins/describe.ts';
 export function useBookmarkText(): (bookmark: Bookmark) => string {
   const language = useLanguage();
   return useCallback(
-    ({ key, about, params }) => {
+    ({ key, about, params, actor = '' }) => {
       const what = String(params['what'] ?? '');
       if (key === 'fault') return describeFault(what, about);
       if (key === 'command' && what === 'import') return translate('status', language)('imported');
       if (key === 'command') return describeStandIn(what, about, language) ?? `${what} ${about}`.trim();
-      return whyText(language, key, params, { about, actor: '' });
+      return whyText(language, key, params, { about, actor });
     },
     [language],
   );

@@ -33,5 +33,6 @@ export function bookmarkFor(mark: MarkSpan): Bookmark | undefined {
     key: kind === 'why' ? method : kind,
     about,
     params: kind === 'why' ? params : { ...params, what: method },
+    ...(kind === 'why' && { actor: mark.actor }),
   };
 }
