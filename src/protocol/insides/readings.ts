@@ -22,6 +22,11 @@ export interface ContainerReading extends Subject {
   readonly memoryBytes: number;
   readonly ports: readonly number[];
   readonly exit?: { readonly code: number; readonly reason: string };
+  /**
+   * After an exit, the first line of the last message in its log, or '' if there is none. Viewers who may not
+   * read Secrets don't get it.
+   */
+  readonly lastLogLine?: string;
 }
 
 /** One run of a probe. */

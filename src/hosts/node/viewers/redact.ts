@@ -2,6 +2,7 @@ import type {
   ActorRecord,
   Answer,
   Bookmark,
+  ContainerReading,
   ObjectRecord,
   OutputRecord,
   Question,
@@ -147,6 +148,10 @@ function redactActor(record: ActorRecord): ActorRecord {
 
 function redactChange(change: WireChange): WireChange {
   if (change.table === 'actors' && change.after) return { ...change, after: redactActor(change.after as ActorRecord) };
+  if (change.table === 'readings' && change.after) {
+    const { lastLogLine: _, ...after } = change.after as ContainerReading;
+    return { ...change, after };
+  }
   if (change.table !== 'objects' || change.after === null) return change;
   if (change.key.startsWith('pods/')) return withoutTerminationMessages(change);
   if (!change.key.startsWith('secrets/')) return change;

@@ -6,6 +6,15 @@ import type { ContainerRecord } from './store.ts';
 export const memoryOf = ({ program, grownBytes, files }: ContainerRecord): number =>
   program.memoryBytes + grownBytes + (files?.memoryBytes ?? 0);
 
+const MAX_LINE_LENGTH = 200;
+
+/** Indented lines, such as a stack trace, continue the message above them. */
+function lastLogLineOf({ log }: ContainerRecord): string {
+  const lines = log.lines.flatMap(({ text }) => text.split('\n')).filter((text) => text.trim() !== '');
+  const line = (lines.findLast((text) => /^\S/.test(text)) ?? lines.at(-1) ?? '').trim();
+  return line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}…` : line;
+}
+
 /** Reports the state of a container's main process to observers. */
 export function reportContainer({ self }: Runtime, record: ContainerRecord): void {
   self.report((): ContainerReading => {
@@ -21,7 +30,10 @@ export function reportContainer({ self }: Runtime, record: ContainerRecord): voi
       hangs: process?.hangs === true,
       memoryBytes: memoryOf(record),
       ports: [...new Set([...program.ports, ...listeners.flatMap(({ ports }) => ports)])],
-      ...(status.state === 'CONTAINER_EXITED' && { exit: { code: status.exitCode, reason: status.reason } }),
+      ...(status.state === 'CONTAINER_EXITED' && {
+        exit: { code: status.exitCode, reason: status.reason },
+        lastLogLine: lastLogLineOf(record),
+      }),
     };
   });
 }

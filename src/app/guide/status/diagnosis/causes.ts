@@ -107,10 +107,10 @@ export const podCauses: readonly Cause<PodSigns>[] = [
   ),
   row(
     'crashLoop',
-    ['pod', 'probes', LOGS],
+    ['pod', 'pod-dies', LOGS],
     (pod) => pod.exit?.exitCode && (pod.restarts > 1 || pod.waiting === 'CrashLoopBackOff'),
   ),
-  row('crashed', ['pod', 'probes', POD], ({ exit }) => exit?.exitCode, QUIET),
+  row('crashed', ['pod', 'pod-dies', LOGS], ({ exit }) => exit?.exitCode, QUIET),
   row('readiness', ['pod', 'probes', POD], (pod) => pod.detail?.startsWith('Readiness') && waited(pod, 8)),
   row('notReady', ['pod', 'nine-steps', POD], (pod) => waited(pod, 20), { isQuiet: ({ warning }) => warning === '' }),
 ];

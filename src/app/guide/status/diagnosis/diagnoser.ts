@@ -64,7 +64,7 @@ export function diagnosisOf(
   return {
     headline: lead.hasTimeline ? undefined : { topic: 'problem', eyebrow, title: lead.title, text: lead.text },
     blocks: offersOf(lead, others, facts, language),
-    comesFirst: !lead.hasTimeline && lead.cause !== 'image' && lead.cause !== 'unknownImage',
+    comesFirst: !lead.hasTimeline && (lead.cause !== 'image' || !!lead.undo) && lead.cause !== 'unknownImage',
   };
 }
 

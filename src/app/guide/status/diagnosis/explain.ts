@@ -10,8 +10,10 @@ import type { StatusFacts } from '../facts.ts';
 import { headlineOf } from '../headline.ts';
 import { outageCauses, type CauseId } from './causes.ts';
 import type { Problem } from './diagnose.ts';
-import type { PodSigns } from './pod-signs.ts';
+import { lastLogLineOf, type PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';
+import { stuckRolloutOf, type StuckRollout } from './rollout.ts';
+import { areServing, servedByStaleRules } from './served.ts';
 
 /** A problem in words, with the ways to look into it. */
 export interface Explanation {
@@ -24,7 +26,13 @@ export interface Explanation {
   readonly summary: string;
   /** Kubernetes' own message. */
   readonly detail: string | undefined;
+  /** What a container that exited last logged, or '' if it logged nothing. */
+  readonly logLine: string | undefined;
   readonly command: string;
+  /** The command that undoes the rollout that it holds up. */
+  readonly undo: string | undefined;
+  /** Whether its view is only offered, because the stage already shows the rollout or the pod that is waiting. */
+  readonly keepsStage: boolean;
   readonly view: { readonly name: ViewName; readonly subject: string | undefined };
   readonly lesson: string;
   readonly isQuiet: boolean;
@@ -45,12 +53,14 @@ const textOf = (language: Language, key: string, values: object = {}): string =>
   translate('diagnosis', language)(key as 'others', { ...values });
 
 /** Which variant of a cause's text applies. */
-function variantOf(problem: Problem): string | undefined {
+function variantOf(problem: Problem, { imageProblems, isPast }: StatusFacts): string | undefined {
   const { cause, signs } = problem;
   const { values } = signs;
   const { stop } = signs as Partial<RequestSigns>;
   const variants: Partial<Record<CauseId, unknown>> = {
     proxyDown: values['proxy'] === 'running' && 'cut',
+    // The offer of a stand-in has the advice.
+    image: !isPast && imageProblems?.some(({ image }) => image === values['image']) && 'brief',
     hung: values['probe'],
     oomKilled: values['limit'] === undefined && 'node',
     crashed: (signs as PodSigns).restarts === 0 && 'now',
@@ -88,13 +98,15 @@ function wordsOf(problem: Problem, context: Context): Words {
   }
   const count = keys.length;
   const who = textOf(language, 'who', { ...signs.values, count, context: count === 1 ? 'single' : undefined });
-  const values = { ...signs.values, count, who, context: variantOf(problem) };
+  const values = { ...signs.values, count, who, context: variantOf(problem, facts) };
   const { phase, evicted, extent } = signs.values;
   const isPending = cause.view === 'capacity';
+  const stale = (phase !== undefined || cause.id === 'proxyDown') && servedByStaleRules(context.store, facts.nowUs);
   const sentences = compact(
     ...(isPending ? schedulingText(signs as PodSigns, context) : []),
     textOf(language, `cause.${cause.id}.text`, values),
     phase !== undefined && cause.id !== 'returning' && textOf(language, `${extent ? 'phases' : 'phase'}.${phase}`),
+    !!stale && textOf(language, 'servedByStaleRules', { name: nameOf(stale) }),
     cause.id.endsWith('Pressure') && evicted !== 0 && textOf(language, 'evicted', { count: evicted }),
   );
   const title = problem.requests
@@ -119,7 +131,18 @@ function subjectOf({ cause, signs }: Problem): string | undefined {
   return signs.key || undefined;
 }
 
+function rolloutText({ oldPods, resource }: StuckRollout, { store, facts, language }: Context): string {
+  const state = oldPods.length === 0 ? 'gone' : areServing(store, oldPods, facts.nowUs) ? 'serving' : 'ready';
+  const stuck = textOf(language, `rollout.${state}`, { count: oldPods.length });
+  return resource === 'statefulsets' ? `${stuck} ${textOf(language, 'rollout.deletePod')}` : stuck;
+}
+
+/** The causes in which a container's program ended, so that its log may say why. */
+const EXITED = /^(crash|completes|failed)/;
 const MAX_DETAIL = 220;
+/** Keeps both ends, because a wrapped error ends with its cause, such as "not found". */
+const shortened = (detail: string): string =>
+  detail.length > MAX_DETAIL ? `${detail.slice(0, MAX_DETAIL / 2)}…${detail.slice(-MAX_DETAIL / 2)}` : detail;
 /** These causes' text already says all that Kubernetes' message does. */
 const SAID =
   /^(unhealthyNodes|noNodes|hung|oomKilled|completes|crash|unknownImage|resources|cordon|nodeSelector|affinity)/;
@@ -135,19 +158,24 @@ export function explain(problem: Problem, context: Context): Explanation {
     ([, one]) => signs.values[one!],
   );
   const detail = SAID.test(cause.id) ? undefined : signs.detail?.trim();
-  const { outage, recovery } = context.facts;
+  const { outage, recovery, nowUs } = context.facts;
+  const { world } = context.store;
+  const rollout = stuckRolloutOf(world, root);
   const isFailedNode =
     signs.values['phase'] !== undefined && root.keys.length === 1 && signs.key === `nodes/${recovery?.node}`;
   return {
     id: root.id,
     cause: cause.id,
     title,
-    text: compact(text, reason?.title, reason?.text).join(' '),
+    text: compact(text, reason?.title, reason?.text, rollout && rolloutText(rollout, context)).join(' '),
     summary: reason?.title ?? (problem.requests ? text.replace(/\. .*/, '.').replaceAll('`', '') : title),
-    detail: detail && detail.length > MAX_DETAIL ? `${detail.slice(0, MAX_DETAIL)}…` : detail,
+    detail: detail && shortened(detail),
     command: `kubectl ${fillIn('en', isComplete ? cause.command : 'get pods -o wide{{ns}}', { ...(signs.values as object), ns })}`,
+    logLine: EXITED.test(cause.id) ? lastLogLineOf(world, signs as PodSigns, nowUs) : undefined,
+    undo: rollout?.undo,
+    keepsStage: !!rollout || (signs as Partial<PodSigns>).pod?.object['status']?.phase === 'Pending',
     view: { name: cause.view, subject: subjectOf(root) },
-    lesson: cause.lesson,
+    lesson: rollout?.resource === 'deployments' && cause.id === 'image' ? 'deployment' : cause.lesson,
     isQuiet: problem.isQuiet,
     hasTimeline: isFailedNode || (!because && cause.id === outage?.component),
   };

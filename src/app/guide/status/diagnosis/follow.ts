@@ -41,7 +41,7 @@ export class Follower {
     if (playheadUs !== null) return;
     this.handled = this.handled.filter((id) => all.some((one) => one.id === id));
     const [lead] = all;
-    if (!lead || lead.isQuiet) return;
+    if (!lead || lead.isQuiet || lead.keepsStage) return;
     // While the user leaves the view alone, it also returns to an older problem that leads again.
     const { id, state } = this.opened ?? {};
     const isOurs = view.getState() === state;

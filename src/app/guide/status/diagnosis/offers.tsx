@@ -21,7 +21,16 @@ function OpensViews() {
   );
 }
 
-/** The command, the view and the lesson for a problem, and then the `others`. */
+function LogLine({ line }: { readonly line: string }) {
+  const { t } = useTexts('diagnosis');
+  return (
+    <p className="guide__note">
+      {t(line ? 'log.last' : 'log.empty')} {line && <samp className="diagnosis__detail diagnosis__log">{line}</samp>}
+    </p>
+  );
+}
+
+/** The commands, the view and the lesson for a problem, and then the `others`. */
 export function offersOf(
   explanation: Explanation,
   others: readonly Block[],
@@ -29,7 +38,7 @@ export function offersOf(
   language: Language,
 ): Block[] {
   const views = translate('views', language);
-  const { detail, command: line, view } = explanation;
+  const { detail, logLine, command, undo, view, keepsStage } = explanation;
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
     !isShown(explanation) && {
@@ -38,13 +47,19 @@ export function offersOf(
     },
     lesson && { label: translate('diagnosis', language)('lesson', { title: lesson.title }), run: lesson.open },
   );
+  // Running a command in the past would start another future.
+  const offer = (line: string): Block => ({
+    kind: 'command',
+    line,
+    ...(!isPast && { run: () => store().offerLine(line, true) }),
+  });
   return compact<Block>(
-    // Running a command in the past would start another future.
-    { kind: 'command', line, ...(!isPast && { run: () => store().offerLine(line, true) }) },
+    logLine !== undefined && { kind: 'figure', content: <LogLine line={logLine} /> },
+    ...compact(undo, command).map(offer),
     actions.length > 0 && { kind: 'actions', actions },
     !!detail && { kind: 'figure', content: <p className="guide__note diagnosis__detail">{detail}</p> },
     ...others,
-    view.name !== 'cluster' && { kind: 'figure', content: <OpensViews /> },
+    view.name !== 'cluster' && !keepsStage && { kind: 'figure', content: <OpensViews /> },
   );
 }
 

@@ -4,6 +4,7 @@ import { parseSchedulerMessage } from '../../../../protocol/scheduler-message.ts
 import { specOf, statusesOf } from '../../../registry/stand-ins/containers.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { conditionOf, isReady, nodeNameOf, parseTime, splitObjectKey, type World } from '../../../state/index.ts';
+import { recordingOf } from '../../../views/drawing/recording.ts';
 import { createdUs } from '../../../views/drawing/records.ts';
 import { keyOf, lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
 import { obstaclesIn, withNodeHealth, type Obstacle } from '../obstacles.ts';
@@ -42,6 +43,14 @@ function exitOf({ state, lastState }: ContainerStatus, atUs: number): PodSigns['
   const isOver = state?.running && atUs - parseTime(state.running.startedAt) > RESTARTED_US;
   // After a reboot, every container has ended for an unknown reason.
   return isOver || exit?.reason?.endsWith('Unknown') ? undefined : exit;
+}
+
+/** The last log line of the troubled container's latest run that has ended. '' if it logged nothing. */
+export function lastLogLineOf(world: World, { key, exit, values }: PodSigns, atUs: number): string | undefined {
+  const ended = recordingOf(world)
+    .versions<ContainerReading>('readings', `${key}/${values['container']}`, atUs)
+    .findLast(({ record }) => !record || record.exit)?.record;
+  return exit && ended?.exit?.code === exit.exitCode ? ended.lastLogLine : undefined;
 }
 
 /** The container that is most likely to be the trouble. Init containers come first, and the others wait for them. */

@@ -47,6 +47,17 @@ export const diagnosis = {
   },
   evicted_one: '{{count}} pod has been evicted or rejected there.',
   evicted_other: '{{count}} pods have been evicted or rejected there.',
+  servedByStaleRules:
+    "The Service `{{name}}` has no ready endpoints, yet its requests succeed: kube-proxy can't get that update, so each node's old rules still send traffic to the pods.",
+  rollout: {
+    serving_one: 'The rollout is stuck, but the old pod keeps serving requests.',
+    serving_other: 'The rollout is stuck, but the old pods keep serving requests.',
+    ready_one: 'The rollout is stuck, but {{count}} old pod is still Ready.',
+    ready_other: 'The rollout is stuck, but {{count}} old pods are still Ready.',
+    gone: 'The rollout is stuck, and no old pods are left.',
+    deletePod: "If the stuck pod remains after you undo a StatefulSet's rollout, delete it.",
+  },
+  log: { last: 'Last log message before it exited:', empty: 'The container logged nothing before it exited.' },
   cause: {
     finalizer: {
       title: "{{who}} can't finish terminating.",
@@ -82,6 +93,7 @@ export const diagnosis = {
     image: {
       title: "{{who}} can't pull an image.",
       text: "The kubelet on {{node}} can't get `{{image}}`. Check the image's name and tag.",
+      text_brief: "The kubelet on {{node}} can't get `{{image}}`.",
     },
     configMap: {
       title: "{{who}} can't start without a ConfigMap.",
@@ -135,7 +147,7 @@ export const diagnosis = {
     crashLoop: {
       title_one: '{{who}} keeps crashing.',
       title_other: '{{who}} keep crashing.',
-      text: 'The container `{{container}}` exited with code {{code}}. The kubelet waits longer before each restart (`CrashLoopBackOff`). The logs may say why.',
+      text: 'The container `{{container}}` exited with code {{code}}. The kubelet waits longer before each restart (`CrashLoopBackOff`).',
     },
     crashed: {
       title: '{{who}} crashed.',

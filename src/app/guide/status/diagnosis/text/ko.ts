@@ -49,6 +49,17 @@ export const diagnosis: Translation<typeof english> = {
   },
   evicted_one: '이 노드에서 파드 {{count}}개가 축출되거나 거부되었습니다.',
   evicted_other: '이 노드에서 파드 {{count}}개가 축출되거나 거부되었습니다.',
+  servedByStaleRules:
+    '`{{name}}` 서비스에 Ready 엔드포인트가 없는데도 요청은 성공합니다. kube-proxy가 이 변경을 받지 못해 각 노드의 이전 규칙이 계속 파드로 트래픽을 보내기 때문입니다.',
+  rollout: {
+    serving_one: '롤아웃은 멈췄지만 이전 파드가 계속 요청을 처리합니다.',
+    serving_other: '롤아웃은 멈췄지만 이전 파드가 계속 요청을 처리합니다.',
+    ready_one: '롤아웃은 멈췄지만 이전 파드 {{count}}개는 아직 Ready 상태입니다.',
+    ready_other: '롤아웃은 멈췄지만 이전 파드 {{count}}개는 아직 Ready 상태입니다.',
+    gone: '롤아웃이 멈췄고, 이전 파드는 남아 있지 않습니다.',
+    deletePod: '스테이트풀셋을 롤백한 뒤에도 멈춘 파드가 남아 있으면 직접 삭제하세요.',
+  },
+  log: { last: '종료 전 마지막 로그:', empty: '컨테이너가 로그를 남기지 않고 종료되었습니다.' },
   cause: {
     finalizer: {
       title: '{{who}}의 삭제가 끝나지 않습니다.',
@@ -84,6 +95,7 @@ export const diagnosis: Translation<typeof english> = {
     image: {
       title: '{{who}}의 이미지를 받을 수 없습니다.',
       text: '{{node}}의 kubelet이 `{{image}}` 이미지를 받지 못했습니다. 이미지 이름과 태그를 확인하세요.',
+      text_brief: '{{node}}의 kubelet이 `{{image}}` 이미지를 받지 못했습니다.',
     },
     configMap: {
       title: '{{who}}는 컨피그맵이 없어 시작할 수 없습니다.',
@@ -137,7 +149,7 @@ export const diagnosis: Translation<typeof english> = {
     crashLoop: {
       title_one: '{{who}}가 계속 비정상 종료됩니다.',
       title_other: '{{who}}가 계속 비정상 종료됩니다.',
-      text: '`{{container}}` 컨테이너의 종료 코드는 {{code}}입니다. kubelet은 재시작할 때마다 더 오래 기다립니다(`CrashLoopBackOff`). 로그에서 원인을 찾아보세요.',
+      text: '`{{container}}` 컨테이너의 종료 코드는 {{code}}입니다. kubelet은 재시작할 때마다 더 오래 기다립니다(`CrashLoopBackOff`).',
     },
     crashed: {
       title: '{{who}}가 비정상 종료되었습니다.',

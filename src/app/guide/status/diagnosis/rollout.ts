@@ -1,0 +1,65 @@
+import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { conditionOf, isReady, namespaceFlag, type World } from '../../../state/index.ts';
+import { lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
+import { isLost } from '../recovery.ts';
+import type { Problem } from './diagnose.ts';
+import { namesOf } from './signs.ts';
+
+/** An unfinished rollout whose new pods have a problem. */
+export interface StuckRollout {
+  readonly resource: string;
+  /** The Ready pods of earlier revisions. */
+  readonly oldPods: readonly ObjectRecord[];
+  /** The command that goes back to their revision, or to the previous one if no old pods are left. */
+  readonly undo: string;
+}
+
+const numberOf = ({ object }: ObjectRecord): number =>
+  Number(object['revision'] ?? object.metadata.annotations?.['deployment.kubernetes.io/revision']);
+
+/** A workload's ReplicaSets or ControllerRevisions, newest first. */
+const revisionsOf = (world: World, workload: ObjectRecord): ObjectRecord[] =>
+  world.byOwner
+    .keys(workload.object.metadata.uid!)
+    .filter((key) => /^(replicasets|controllerrevisions)\//.test(key))
+    .map((key) => world.object(key)!)
+    .sort((a, b) => numberOf(b) - numberOf(a));
+
+function belongsTo(revision: ObjectRecord, pod: ObjectRecord): boolean {
+  const { labels = {} } = pod.object.metadata;
+  const hash = labels['pod-template-hash'] ?? labels['controller-revision-hash'];
+  return hash !== undefined && revision.object.metadata.name!.endsWith(hash);
+}
+
+function isRollingOut(workload: ObjectRecord): boolean {
+  const { spec, status = {} } = workload.object;
+  if (spec?.paused || spec?.updateStrategy?.type === 'OnDelete') return false;
+  if (workload.resource === 'statefulsets') return status.currentRevision !== status.updateRevision;
+  if (workload.resource === 'daemonsets') return (status.updatedNumberScheduled ?? 0) < status.desiredNumberScheduled;
+  return (
+    workload.resource === 'deployments' && conditionOf(workload, 'Progressing')?.reason !== 'NewReplicaSetAvailable'
+  );
+}
+
+/** The rollout that a problem holds up. Undefined if there is none, or no working revision to go back to. */
+export function stuckRolloutOf(world: World, { signs: { group }, keys, isQuiet }: Problem): StuckRollout | undefined {
+  const workload = world.object(group);
+  if (isQuiet || !workload || !isRollingOut(workload)) return undefined;
+  const [latest, ...earlier] = revisionsOf(world, workload);
+  const isHeldUp = (one?: ObjectRecord) => one === workload || (one && belongsTo(latest!, one) && !isReady(one));
+  if (!latest || !keys.some((key) => isHeldUp(world.object(key)))) return undefined;
+  const old = objectsOf(world, 'pods').filter(
+    (pod) => lineageOf(world, pod).at(-1) === group && !isLost(pod) && !belongsTo(latest, pod),
+  );
+  const oldPods = old.filter(isReady);
+  const target = earlier.find((revision) => old.length === 0 || oldPods.some((pod) => belongsTo(revision, pod)));
+  if (!target) return undefined;
+  const { resource } = workload;
+  const { name, namespace } = namesOf(workload);
+  const to = target === earlier[0] ? '' : ` --to-revision=${numberOf(target)}`;
+  return {
+    resource,
+    oldPods,
+    undo: `kubectl rollout undo ${resource.slice(0, -1)}/${name}${to}${namespaceFlag(namespace)}`,
+  };
+}
