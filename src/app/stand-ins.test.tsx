@@ -37,7 +37,7 @@ test("the status says that it can't run an unknown image, and its offer makes th
   render(
     <>
       <Status exploring={false} presenting={false} onComparePlatforms={ignore} />
-      <PodField node="node-1" width={300} height={100} lost={false} onGrab={ignore} />
+      <PodField node="node-1" width={300} height={100} lost={false} />
     </>,
   );
   expect(screen.getByRole('heading', { name: "Kubeglass can't run this image." })).toBeVisible();

@@ -11,18 +11,19 @@ import { classNames } from './class-names.ts';
 import { MAX_FITTED_NODES } from './layout/layout.ts';
 import type { Routes } from './layout/route.ts';
 import { viewportOf, type Viewport } from './layout/viewport.ts';
+import { useStoppedIds } from './failures/stopped.ts';
 import { graphOf, nodeTypes } from './graph.ts';
 import { InteractionsContext } from './interactions/interactions-context.ts';
 import { NodesGhost } from './interactions/NodesGhost.tsx';
-import { PodGhost } from './interactions/PodGhost.tsx';
+import { PartGhost } from './interactions/PartGhost.tsx';
 import { pointerHandlers } from './interactions/pointer-handlers.ts';
-import { Tray } from './interactions/Tray.tsx';
+import { Tray, type TrayOffer } from './interactions/Tray.tsx';
 import { useContextMenu } from './interactions/useContextMenu.ts';
-import { useTouch } from './interactions/useTouch.ts';
+import { useGrab } from './interactions/useGrab.ts';
 import { useKeys } from './interactions/useKeys.ts';
 import { useNodeDrag } from './interactions/useNodeDrag.ts';
-import { useDraggedNodes } from './interactions/useDraggedNodes.ts';
-import { usePodDrag } from './interactions/usePodDrag.ts';
+import { useDraggedNodes, type DraggedNodes } from './interactions/useDraggedNodes.ts';
+import { usePartDrag, type DraggedPart } from './interactions/usePartDrag.ts';
 import { LayersContext } from './layers/layers.ts';
 import { useLayers } from './layers/useLayers.ts';
 import { MessageLayer } from './messages/MessageLayer.tsx';
@@ -72,7 +73,7 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const element = useRef<HTMLDivElement>(null);
   const size = useStageSize(element);
   const involved = useInvolved();
-  const hasTray = useStore(store().world.poweredOff.cell(''), (names) => names.length > 0);
+  const hasTray = useStore(store().world.poweredOff.cell(''), (names) => names.length) + useStoppedIds().length > 0;
   const hasMessageLegend = useStore(store().settings, ({ instruments }) => instruments);
   const mayScroll = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length > MAX_FITTED_NODES);
   const hasButtons = mayScroll || (!isReadOnly && (hasTray || hasMessageLegend));
@@ -136,17 +137,18 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
   const fit = useFit(layout, viewport);
   const { menu, close, handlers } = useContextMenu();
   const onKeyDown = useKeys();
-  const { draggedItem, grabPod } = usePodDrag();
+  const { part, takePart } = usePartDrag();
   const interactions = useMemo(
-    () => ({ readOnly: watching, grabPod: watching ? () => undefined : grabPod }),
-    [grabPod, watching],
+    () => ({ readOnly: watching, takePart: watching ? () => undefined : takePart }),
+    [takePart, watching],
   );
   const [isLocked, isConcealed] = [useLocked(), useConcealed()];
   const drag = useNodeDrag(graph, routes);
   const { draggedItem: taken, take } = useDraggedNodes(drag.tray);
-  const [isDragging, over] = [drag.dragging || taken !== null, drag.over || taken?.over === true];
+  const offer = drag.offer ?? trayOffer(taken, part);
   const [large, setLarge] = useState<LargeClusterOnStage>();
-  const { fingers, handlers: touch } = useTouch(isConcealed ? () => undefined : layout.grid ? take : drag.take);
+  const takeNodes = isConcealed || isLocked ? undefined : drag.take;
+  const { fingers, handlers: grab } = useGrab({ takeNodes, takePart, scrolls: fit.isMovable });
   const zoomedIn = useFlow((state) => large !== undefined && state.transform[2] > AMONG_NODES);
   const { highlighting, nodes } = useHighlighted(drag.nodes);
   const shown = useMemo(() => (large ? [...nodes, ...large.nodes] : nodes), [nodes, large]);
@@ -155,7 +157,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
     large && 'stage__graph--fleet',
     zoomedIn && 'stage__graph--among',
     isConcealed && 'stage__graph--concealed',
-    isDragging && 'stage__graph--dragging',
+    offer && 'stage__graph--dragging',
     layout.compact && 'stage__graph--compact',
     highlighting && 'stage__graph--highlighting',
   );
@@ -164,39 +166,40 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
       <div
         className={className}
         {...pointerHandlers}
-        {...(watching ? {} : { onKeyDown, ...mergeHandlers([touch, large?.handlers, handlers]) })}
+        {...(watching ? {} : { onKeyDown, ...mergeHandlers([grab, large?.handlers, handlers]) })}
       >
         {layout.grid && <LargeClusterOverlay grid={layout.grid} take={take} onChange={setLarge} />}
         <ReactFlow
           nodes={shown}
           nodeTypes={nodeTypes}
           defaultViewport={fit.view}
-          onNodeDragStart={drag.start}
-          onNodeDrag={drag.move}
-          onNodeDragStop={drag.stop}
           {...fit.gestures}
-          nodesDraggable={!watching && !fingers && !isLocked && !isConcealed}
-          noPanClassName={fingers ? 'nopan-by-finger' : 'nopan'}
+          noPanClassName={fingers || watching ? 'nopan-by-finger' : 'nopan'}
           maxZoom={layout.grid ? mostZoom(layout.grid.pitch.width) : 3}
           {...flowOptions}
         />
         {fit.overflows && <div className="stage__toolbar" style={{ height: viewport.toolbar }} />}
         <MessageLayer routes={drag.routes} watching={watching} />
         {fit.isMovable && <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />}
-        {!watching && <Tray ref={drag.tray} open={isDragging} over={over} held={drag.routes.layout.held} />}
+        {!watching && <Tray ref={drag.tray} offer={offer} />}
         {!layout.hasRows && <WorkloadLegend style={{ height: viewport.toolbar }} zoom={viewport.zoom} />}
         {taken && <NodesGhost {...taken} />}
         {!layout.grid && !watching && <MultiSelectBar />}
-        {draggedItem && <PodGhost {...draggedItem} />}
+        {part && <PartGhost {...part} />}
         {menu && <StageMenu menu={menu} onClose={close} />}
       </div>
     </InteractionsContext>
   );
 }
 
-/** The stage handles keys, selection and double-clicks itself. */
+function trayOffer(nodes: DraggedNodes | null, part: DraggedPart | null): TrayOffer | undefined {
+  if (nodes) return { hint: nodes.over ? 'powersOff' : 'node', over: nodes.over };
+  return part?.outcome === 'stay' || part?.outcome === 'stop' ? { hint: 'process', over: false } : undefined;
+}
+
+/** The stage handles drags, keys, selection and double-clicks itself. */
 const flowOptions = {
-  nodeDragThreshold: 5,
+  nodesDraggable: false,
   nodesConnectable: false,
   elementsSelectable: false,
   nodesFocusable: true,
@@ -206,7 +209,6 @@ const flowOptions = {
   multiSelectionKeyCode: null,
   zoomOnDoubleClick: false,
   minZoom: 0.4,
-  autoPanOnNodeDrag: false,
   attributionPosition: 'bottom-right',
 } as const;
 

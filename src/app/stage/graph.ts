@@ -77,12 +77,12 @@ function entryLabel(key: string): string {
   return `${resource === 'services' ? 'Load balancer' : resource === 'gateways' ? 'Gateway' : 'Ingress'} ${name}`;
 }
 
-/** A machine can be dragged wherever the graph allows dragging. Its description lists its keys. */
+/** A mouse drags a machine, and doesn't pan there. Its description lists its keys. */
 function machine(id: string, type: string, rect: Rect & CardShape, name: string, keys: string, label = name): Node {
   const target = { kind: 'object', key: `nodes/${name}` } as const;
-  const { draggable: _, ...node } = group(id, type, rect, name, target, { name, label, isRow: rect.isRow === true });
+  const node = group(id, type, rect, name, target, { name, label, isRow: rect.isRow === true });
   const hints = { 'aria-description': keys, 'aria-keyshortcuts': 'Enter P Shift+F10' };
-  return { ...node, domAttributes: { ...node.domAttributes, ...hints } };
+  return { ...node, className: 'nopan', domAttributes: { ...node.domAttributes, ...hints } };
 }
 
 /** The graph nodes of a layout, in reading order. `keys` describes a machine's keyboard shortcuts to screen readers. */

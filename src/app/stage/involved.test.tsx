@@ -21,7 +21,7 @@ function Pods({ nodes, lost = false }: { readonly nodes: readonly string[]; read
     <InvolvedContext value={involved}>
       <output>{involved.join(' ')}</output>
       {nodes.map((node) => (
-        <PodField key={node} node={node} width={240} height={120} lost={lost} onGrab={() => undefined} />
+        <PodField key={node} node={node} width={240} height={120} lost={lost} />
       ))}
     </InvolvedContext>
   );

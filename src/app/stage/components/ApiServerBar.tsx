@@ -15,6 +15,7 @@ import { useDecision } from '../decisions/useActivity.ts';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useOutage } from '../failures/useOutage.ts';
 import { requestStages, type ApiServer } from '../layout/control-plane.ts';
+import { Grip } from './Grip.tsx';
 import { useActorState, useSelected } from './useActor.ts';
 import { useActorVersion, VersionTag } from './VersionTag.tsx';
 
@@ -66,6 +67,7 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
       {running &&
         stages.length > 0 &&
         (version ? <VersionTag of="kube-apiserver" version={version} /> : <Counters actor={actor} />)}
+      {running && stages.length === 0 && rect.width >= (version ? 220 : 140) && <Grip />}
     </div>
   );
 });

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { classNames } from '../class-names.ts';
+import { Grip } from './Grip.tsx';
 import { type ShownState, useSelected } from './useActor.ts';
 
 export interface CardProps {
@@ -9,6 +10,8 @@ export interface CardProps {
   readonly title: string;
   /** Whether the title has room for large type. */
   readonly isLarge?: boolean;
+  /** Whether the title leaves room for a grip. */
+  readonly hasGrip?: boolean;
   readonly icon?: ReactNode;
   readonly aside?: ReactNode;
   readonly state?: ShownState;
@@ -45,6 +48,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
         ) : (
           <span className={explainsState ? 'visually-hidden' : 'card__state'}>{t(state)}</span>
         )}
+        {rest.hasGrip && state === 'running' && !explainsState && <Grip />}
       </div>
       {rest.children}
     </div>

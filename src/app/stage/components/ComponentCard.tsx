@@ -46,6 +46,14 @@ const bodies: Readonly<Partial<Record<string, ComponentType<BodyProps>>>> = {
   'kube-controller-manager': ControllerBody,
 };
 
+const GRIP_WIDTH = 18;
+
+/** Whether a title is large and has a grip beside it, as far as its `room` in pixels allows. */
+function titleLook(title: string, room: number, mayBeLarge: boolean, mayHaveGrip: boolean) {
+  const isLarge = mayBeLarge && textWidth(title, { size: 15 }) <= room;
+  return { isLarge, hasGrip: mayHaveGrip && textWidth(title, isLarge ? { size: 15 } : {}) + GRIP_WIDTH <= room };
+}
+
 /** A client of the API server: its name, its role and what it is doing. */
 export const ComponentCard = memo(function ComponentCard(props: ComponentCardProps) {
   const { actor, width, height, replicated, isWide = false } = props;
@@ -76,7 +84,7 @@ export const ComponentCard = memo(function ComponentCard(props: ComponentCardPro
     <Card
       subject={actor}
       title={title}
-      isLarge={height >= ROOMY && isWide && textWidth(title, { size: 15 }) <= titleWidth}
+      {...titleLook(title, titleWidth, height >= ROOMY && isWide, !component.always && !isBeside && !sharesHead)}
       state={component.always ? 'running' : state}
       explainsState={failure !== undefined}
       width={width}

@@ -143,10 +143,11 @@ function Actor({ id, label, rect, children }: ActorProps) {
   const involved = useContext(InvolvedContext).includes(id);
   return (
     <div
-      className={classNames('control-plane__actor', named ? 'is-named' : faded && !involved && 'is-faded')}
+      className={classNames('control-plane__actor nopan', named ? 'is-named' : faded && !involved && 'is-faded')}
       style={styleOf(rect)}
       role="group"
       aria-label={label}
+      aria-keyshortcuts="Enter P Shift+F10"
       tabIndex={0}
       {...targetAttribute({ kind: 'actor', key: id })}
     >

@@ -75,7 +75,8 @@ function useWireFault(
   const machine = client.includes('/') ? placeOf(client).machine : client;
   const powered = useStore(world.cell('machines', machine), (record) => record?.powered !== false);
   const keys = useStore(world.linkFaults.cell(''));
-  if (!powered) return { fault: 'off' };
+  const isStopped = useStore(world.cell('actors', client), (record) => record?.state === 'stopped');
+  if (!powered || isStopped) return { fault: 'off' };
   const links = keys
     .flatMap((key) => world.get('links', key) ?? [])
     .filter((link) => joins(link, client, machine, server));

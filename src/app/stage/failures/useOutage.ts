@@ -36,6 +36,11 @@ const isWithoutQuorum = (outage: Outage): boolean => outage.component === 'etcd'
 /** Whether too few etcd members are left for it to answer. */
 export const useIsEtcdDown = (): boolean => useFound(isWithoutQuorum) !== undefined;
 
+const stopsApi = (outage: Outage): boolean => /^(etcd|kube-apiserver)$/.test(outage.component) && isMissed(outage);
+
+/** The outage of the API server or etcd, which no other component can work without. */
+export const useApiOutage = (): Outage | undefined => useFound(stopsApi);
+
 /** An outage of a control plane instance whose work another instance is doing. */
 export const useSpare = (): Outage | undefined => useFound(isSpare);
 

@@ -5,6 +5,8 @@ import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { classNames } from '../class-names.ts';
+import { processName, useStoppedIds } from '../failures/stopped.ts';
+import { MONO_WIDTH } from '../layout/names.ts';
 import type { HeldNode } from '../layout/held-node.ts';
 import { compareNames } from '../layout/names.ts';
 import { fault } from './actions.ts';
@@ -12,33 +14,41 @@ import { startDrag, type Spot } from './drag.ts';
 import { targetAttribute } from './targets.ts';
 import { isNameless, SharedGridContext } from '../nodes/shared-grid.ts';
 
-export interface TrayProps {
-  /** Whether a node is being dragged. */
-  readonly open: boolean;
-  /** Whether the dragged node is over the tray. */
+/** What the open tray says about the thing that is being dragged. */
+export interface TrayOffer {
+  readonly hint: 'node' | 'process' | 'powersOff' | 'powersOn' | 'staysOff';
   readonly over: boolean;
   readonly held?: HeldNode | undefined;
+}
+
+interface TrayProps {
+  /** Opens the tray. */
+  readonly offer: TrayOffer | undefined;
   readonly ref: Ref<HTMLElement>;
 }
 
-/** The width of a node in the tray, and of the buttons on both sides of the tray, in CSS pixels. */
-const NODE_WIDTH = 170;
+/** The width of an item in the tray without its name, and of the buttons on both sides of the tray, in CSS pixels. */
+const BUTTON_WIDTH = 126;
 const RESERVED_WIDTH = 320;
 const HINT_WIDTH = 220;
 
-/** Holds the machines that are powered off. It is shown while a node is dragged or any machine is off. */
-export function Tray({ open, ...target }: TrayProps) {
+const isProcess = (name: string): boolean => name.includes('/');
+const labelOf = (name: string): string => (isProcess(name) ? processName(name) : name);
+
+/** Holds the machines that are powered off and the processes that are stopped. It opens while one is dragged. */
+export function Tray({ offer, ref }: TrayProps) {
   const { t } = useTexts('stage');
-  const off = usePoweredOff();
-  const fitting = useFlow(({ width }) => Math.max(1, Math.floor((width - RESERVED_WIDTH) / NODE_WIDTH)));
+  const off = [...usePoweredOff(), ...useStoppedIds()];
+  const itemWidth = Math.max(0, ...off.map((name) => BUTTON_WIDTH + MONO_WIDTH * labelOf(name).length));
+  const fitting = useFlow(({ width }) => Math.max(1, Math.floor((width - RESERVED_WIDTH) / (itemWidth || Infinity))));
   // The legend of the pods' colors takes the rest of the strip.
   const shown = off.slice(0, isNameless(useContext(SharedGridContext)) ? 1 : fitting);
-  if (open) return <DropTarget {...target} />;
+  if (offer) return <DropTarget {...offer} ref={ref} />;
   if (off.length === 0) return null;
   return (
-    <section ref={target.ref} className="tray" aria-label={t('tray')}>
+    <section ref={ref} className="tray" aria-label={t('tray')}>
       {shown.map((name) => (
-        <TrayNode key={name} name={name} />
+        <TrayItem key={name} name={name} />
       ))}
       {off.length > shown.length && <span>{t('fleet.more', { count: off.length - shown.length })}</span>}
     </section>
@@ -46,7 +56,7 @@ export function Tray({ open, ...target }: TrayProps) {
 }
 
 /** The open tray. It's part of the graph, so that the dragged card can be above it, but it doesn't pan or zoom. */
-function DropTarget({ over, held, ref }: Omit<TrayProps, 'open'>) {
+function DropTarget({ hint, over, held, ref }: TrayOffer & Pick<TrayProps, 'ref'>) {
   const { t } = useTexts('stage');
   const [x, y, zoom] = useFlow(({ transform }) => transform);
   const [width, height] = [useFlow((flow) => flow.width), useFlow((flow) => flow.height)];
@@ -60,8 +70,8 @@ function DropTarget({ over, held, ref }: Omit<TrayProps, 'open'>) {
         style={{ width, height, transform: `scale(${1 / zoom}) translate(${-x}px, ${-y}px)` }}
       >
         <section ref={ref} className={classNames('tray tray--open', over && 'tray--over')} aria-label={t('tray')}>
-          <b className="tray__hint" style={to! - from! < width / 2 ? beside : undefined}>
-            {t((held?.isPulled ?? over) ? 'trayRelease' : 'trayHint')}
+          <b className="tray__hint" style={to! - from! < width / 2 ? beside : { bottom: 4 }}>
+            {t(`trayHints.${hint}`)}
           </b>
         </section>
       </div>
@@ -76,38 +86,42 @@ function usePoweredOff(): readonly string[] {
   return off.filter((name) => world.get('machines', name)?.role !== 'outside').toSorted(compareNames);
 }
 
-/** A machine in the tray. Dragging it out or pressing P powers it on. During a storm it has no button and can't be dragged. */
-function TrayNode({ name }: { readonly name: string }) {
+/** A machine or an actor in the tray. Dragging it out or pressing P puts it back, except a machine during a storm. */
+function TrayItem({ name }: { readonly name: string }) {
   const { t } = useTexts('stage');
   const [offset, setOffset] = useState<{ readonly x: number; readonly y: number } | null>(null);
-  const isLocked = useStore(store().playback, voidsStorm('restore'));
+  const isLocked = useStore(store().playback, voidsStorm('restore')) && !isProcess(name);
+  const putBack = (): void => fault(isProcess(name) ? 'start' : 'power-on', name);
   const grab = (event: PointerEvent<HTMLElement>): void => {
     if (isLocked || event.button !== 0 || (event.target as Element).closest('button')) return;
     const tray = event.currentTarget.closest('.tray')!;
-    const { clientX, clientY } = event;
-    startDrag(event, {
-      move: (at) => setOffset({ x: at.clientX - clientX, y: at.clientY - clientY }),
-      drop: () => setOffset(null),
-      release: (at) => void (isOutside(tray.getBoundingClientRect(), at) && fault('power-on', name)),
-    });
+    const { clientX, clientY, pointerType, timeStamp } = event;
+    startDrag(
+      { clientX, clientY, pointerType, timeStamp, atOnce: true },
+      {
+        move: (at) => setOffset({ x: at.clientX - clientX, y: at.clientY - clientY }),
+        drop: () => setOffset(null),
+        release: (at) => void (isOutside(tray.getBoundingClientRect(), at) && putBack()),
+      },
+    );
   };
   return (
     <div
       className={classNames('tray__node', offset !== null && 'tray__node--held', isLocked && 'tray__node--locked')}
       role="group"
-      aria-label={t('poweredOff', { name })}
+      aria-label={t(isProcess(name) ? 'stoppedProcess' : 'poweredOff', { name: labelOf(name) })}
       tabIndex={0}
       style={offset ? { transform: `translate(${offset.x}px, ${offset.y}px) rotate(-2deg)` } : undefined}
       onPointerDown={grab}
-      {...targetAttribute({ kind: 'object', key: `nodes/${name}` })}
+      {...targetAttribute(isProcess(name) ? { kind: 'actor', key: name } : { kind: 'object', key: `nodes/${name}` })}
     >
-      <b className="mono">{name}</b>
+      <b className="mono">{labelOf(name)}</b>
       {isLocked ? (
         <span>{t('offInStorm')}</span>
       ) : (
-        <Button className="tray__power" onClick={() => fault('power-on', name)}>
+        <Button className="tray__power" onClick={putBack}>
           <Icon name="power" size={14} />
-          {t('powerOn')}
+          {t(isProcess(name) ? 'putBack' : 'powerOn')}
         </Button>
       )}
     </div>

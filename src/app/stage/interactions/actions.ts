@@ -1,4 +1,5 @@
 import type { FaultType } from '../../../protocol/index.ts';
+import { faultsFor } from '../../registry/faults/index.ts';
 import type { ViewName } from '../../../protocol/views.ts';
 import { dataViewOf, namespaceFlag, store, splitObjectKey, type Target, type InspectorTab } from '../../state/index.ts';
 
@@ -40,6 +41,13 @@ export const isPowered = (machine: string): boolean => store().world.get('machin
 
 export function togglePower(machine: string): void {
   fault(isPowered(machine) ? 'power-off' : 'power-on', machine);
+}
+
+/** The fault that pulls a process out or puts it back. Undefined if the target is no process that the user may switch. */
+export function processSwitch(target: Target): 'stop' | 'start' | undefined {
+  if (target.kind !== 'actor') return undefined;
+  if (faultsFor('stop', target).length > 0) return 'stop';
+  return faultsFor('repair', target).some((repair) => repair.fault === 'start') ? 'start' : undefined;
 }
 
 /** The name of a target's machine, if the target is a Node. A Node has the same name as its machine. */

@@ -11,6 +11,8 @@ export interface DragStart extends Spot {
   readonly pointerType?: string;
   /** Starts a touch drag without the usual hold, as on a drag handle. */
   readonly atOnce?: boolean;
+  /** The drag threshold in screen pixels, if it isn't the usual one. */
+  readonly slack?: number;
   readonly timeStamp: number;
 }
 
@@ -38,6 +40,12 @@ export function swallowTap(): void {
   window.addEventListener('touchend', swallow, { capture: true, passive: false, signal: AbortSignal.timeout(50) });
 }
 
+/** A mouse drag ends with a click on whatever is under it, even if Escape has canceled the drag. */
+function swallowClick(): void {
+  const swallow = (event: MouseEvent): void => event.stopPropagation();
+  window.addEventListener('click', swallow, { capture: true, once: true, signal: AbortSignal.timeout(0) });
+}
+
 let drags = 0;
 
 export const isDragging = (): boolean => drags > 0;
@@ -58,16 +66,17 @@ export function startDrag(from: DragStart, { move, drop, release, tap }: DragHan
   const listen = <K extends keyof WindowEventMap>(type: K, listener: (event: WindowEventMap[K]) => void): void =>
     window.addEventListener(type, listener, { signal, capture: true, passive: false });
   listen('pointermove', (event) => {
-    moved ||= Math.hypot(event.clientX - from.clientX, event.clientY - from.clientY) > SLACK;
+    moved ||= Math.hypot(event.clientX - from.clientX, event.clientY - from.clientY) > (from.slack ?? SLACK);
     // Compare event timestamps, because the timer can fire late on a busy page.
     held ||= event.timeStamp - from.timeStamp >= LIFT_MS;
     if (moved && !held) end();
     else if (moved) move(event);
+    if (moved && !isFinger) window.addEventListener('pointerup', swallowClick, { capture: true, once: true });
   });
   listen('pointerup', (event) => {
     end();
     if (!moved) return tap?.();
-    if (from.pointerType === 'touch') swallowTap();
+    if (isFinger) swallowTap();
     release?.(event);
   });
   listen('pointercancel', end);

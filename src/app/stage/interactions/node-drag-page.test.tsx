@@ -8,6 +8,7 @@ import { store } from '../../state/index.ts';
 interface Point {
   readonly clientX: number;
   readonly clientY: number;
+  readonly pointerType?: string;
 }
 
 /** jsdom has no layout, so the tray is given a place at the bottom of the window. */
@@ -15,8 +16,8 @@ const TRAY = new DOMRect(500, 800, 400, 80);
 const IN_TRAY: Point = { clientX: 700, clientY: 840 };
 const above = (pixels: number): Point => ({ clientX: IN_TRAY.clientX, clientY: IN_TRAY.clientY - pixels });
 
-async function openStage(): Promise<App> {
-  const app = await openApp();
+async function openStage(...options: Parameters<typeof openApp>): Promise<App> {
+  const app = await openApp(...options);
   const spy = vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: Element) {
     return this.matches('.tray') ? TRAY : new DOMRect(0, 0, innerWidth, innerHeight);
   });
@@ -24,11 +25,11 @@ async function openStage(): Promise<App> {
   return app;
 }
 
-/** React Flow listens for mouse events on the event's `view`, and the tray listens for pointer events. */
 function send(element: Element, phase: 'down' | 'move' | 'up', at: Point): void {
-  fireEvent(element, new PointerEvent(`pointer${phase}`, { ...at, bubbles: true, pointerType: 'mouse' }));
-  const event = new MouseEvent(`mouse${phase}`, { ...at, bubbles: true, cancelable: true });
-  fireEvent(element, Object.defineProperty(event, 'view', { value: document.defaultView }));
+  fireEvent(
+    element,
+    new PointerEvent(`pointer${phase}`, { bubbles: true, isPrimary: true, pointerType: 'mouse', ...at }),
+  );
 }
 
 /** Presses an element and moves the pointer. Returns a function that releases it. */
@@ -124,4 +125,44 @@ test('a node stays off if it is dropped inside the tray, or if its drag is cance
     release();
   }
   expect(await faults(app)).toEqual(['power-off node-2']);
+});
+
+const daemon = (id: string): HTMLElement => document.querySelector(`.daemon[data-target="actor ${id}"]`)!;
+const byFinger = { ...above(500), pointerType: 'touch' };
+
+test('a component comes out by a drag or with P, and goes back from its place or from the tray', async () => {
+  const app = await openStage();
+  pull(node('etcd'), above(500), above(480))();
+  expect(await faults(app)).toEqual([]);
+  const names = ['kube-scheduler', 'kube-controller-manager', 'kube-apiserver', 'etcd'];
+  for (const name of names.slice(1)) pull(node(name), byFinger, IN_TRAY)();
+  fireEvent.keyDown(node('kube-scheduler'), { key: 'p', code: 'KeyP' });
+  expect((await faults(app)).sort()).toEqual(names.map((name) => `stop control-plane/${name}`).sort());
+  pull(await card('kube-controller-manager (stopped)'), IN_TRAY, above(300))();
+  pull(node('etcd'), above(500), above(480))();
+  expect((await faults(app)).slice(4)).toEqual([
+    'start control-plane/kube-controller-manager',
+    'start control-plane/etcd',
+  ]);
+});
+
+test('a mouse takes a daemon, and a finger takes its node unless the daemon is selected', async () => {
+  const app = await openStage();
+  pull(daemon('node-1/containerd'), above(500), IN_TRAY)();
+  fireEvent.click(node('node-1'));
+  expect(store().selection.getState().selected).toBeNull();
+  pull(daemon('node-2/kubelet'), byFinger, IN_TRAY)();
+  fireEvent.click(daemon('node-3/kubelet'));
+  pull(daemon('node-3/kubelet'), byFinger, IN_TRAY)();
+  expect(await faults(app)).toEqual(['stop node-1/containerd', 'power-off node-2', 'stop node-3/kubelet']);
+});
+
+test('the node that the opening asks for comes out by its pod, and then the tray offers to power it on', async () => {
+  const app = await openStage({ first: true, hash: '' });
+  pull(await find('button', /^shop-/, await card('node-2')), above(500), IN_TRAY)();
+  expect(await faults(app)).toEqual(['power-off node-2']);
+  const release = pull(node('node-2'), above(500), above(550));
+  expect(tray()).toHaveTextContent('Release to power on');
+  release();
+  expect(await faults(app)).toEqual(['power-off node-2', 'power-on node-2']);
 });

@@ -1,6 +1,6 @@
 import { useCallback, type KeyboardEvent } from 'react';
 import { keyOf } from '../../ui/index.ts';
-import { deleteObject, inspect, lookCloser, machineOf, togglePower } from './actions.ts';
+import { deleteObject, fault, inspect, lookCloser, machineOf, processSwitch, togglePower } from './actions.ts';
 import { isOwnButton, targetAt } from './targets.ts';
 
 const arrows: Readonly<Record<string, readonly [number, number]>> = {
@@ -10,7 +10,7 @@ const arrows: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 };
 
-/** Handles keys on the stage: Enter looks closer, Space inspects, P toggles power, Delete deletes and arrows move. */
+/** Handles keys on the stage: Enter looks closer, Space inspects, P stops or starts, Delete deletes and arrows move. */
 export function useKeys(): (event: KeyboardEvent<HTMLElement>) => void {
   return useCallback((event) => {
     const found = targetAt(event.target);
@@ -30,10 +30,12 @@ function act(key: string, { target, element }: NonNullable<ReturnType<typeof tar
     case ' ':
       inspect(target);
       return true;
-    case 'p':
-      if (machine === undefined) return false;
-      togglePower(machine);
-      return true;
+    case 'p': {
+      const change = processSwitch(target);
+      if (change) fault(change, target.key);
+      else if (machine !== undefined) togglePower(machine);
+      return (change ?? machine) !== undefined;
+    }
     case 'Delete':
     case 'Backspace':
       if (target.kind !== 'object' || !target.key.startsWith('pods/')) return false;

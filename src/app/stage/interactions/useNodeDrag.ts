@@ -1,12 +1,12 @@
 import { useReactFlow, useStoreApi, type Node, type XYPosition } from '@xyflow/react';
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useMemo, useRef, useState } from 'react';
 import { store, voidsStorm } from '../../state/index.ts';
-import { bindKeys } from '../../ui/index.ts';
 import type { Rect } from '../layout/geometry.ts';
-import { inSight, withHeldNode } from '../layout/held-node.ts';
+import { inSight, withHeldNode, type HeldNode } from '../layout/held-node.ts';
 import { Routes } from '../layout/route.ts';
 import { fault, isPowered } from './actions.ts';
 import { startDrag, type Spot } from './drag.ts';
+import type { TrayOffer } from './Tray.tsx';
 import { isOver, type TakeNodes } from './useDraggedNodes.ts';
 
 /** A node that is dropped farther than this from its place is powered off. In screen pixels. */
@@ -15,19 +15,20 @@ const POWER_OFF_DISTANCE = 120;
 const TRAY_DISTANCE = 24;
 /** How much of the tray stays visible under a card, in screen pixels. */
 const TRAY_RIM = 8;
+/** The same under a card that is too wide to have the tray's hint beside it. */
+const TRAY_HINT_HEIGHT = 30;
 /** Above the other cards and the tray. */
 const HELD_LAYER = 5;
 
 interface Drag {
   readonly id: string;
   readonly position: XYPosition;
+  readonly isOff: boolean;
   readonly overTray: boolean;
   /** The part of the graph that is on the screen. */
   readonly sight: Rect;
   readonly zoom: number;
 }
-
-type OnNodeDrag = (event: Spot | TouchEvent, node: Node) => void;
 
 const isPulledOut = (position: XYPosition, home: XYPosition, overTray: boolean, zoom: number): boolean =>
   zoom * Math.hypot(position.x - home.x, position.y - home.y) > (overTray ? TRAY_DISTANCE : POWER_OFF_DISTANCE);
@@ -46,10 +47,10 @@ function withDrag(graph: Node[], routes: Routes, drag: Drag | undefined): { node
     ...(card.data['isRow'] === true && { x: drag.position.x }),
   };
   const id = card.type === 'worker' ? String(card.data['name']) : card.id;
-  const isPulled = isPowered(String(card.data['name'])) && isPulledOut(drag.position, home, drag.overTray, drag.zoom);
+  const isPulled = !drag.isOff && isPulledOut(drag.position, home, drag.overTray, drag.zoom);
   const layout = withHeldNode(routes.layout, { id, home, position, isPulled });
   const nodes = graph.map((node) => {
-    if (node === card) return { ...node, position, dragging: true, zIndex: HELD_LAYER };
+    if (node === card) return { ...node, position, data: { ...node.data, isHeld: true }, zIndex: HELD_LAYER };
     return FOLLOWERS.has(node.id) ? { ...node, data: { ...node.data, layout } } : node;
   });
   return { nodes, routes: new Routes(layout) };
@@ -60,13 +61,11 @@ function useTray(graph: Node[]) {
   const tray = useRef<HTMLElement>(null);
   const { flowToScreenPosition } = useReactFlow();
   const isInTray = useCallback(
-    (event: Spot | TouchEvent, id: string, { x, y }: XYPosition): boolean => {
+    (at: Spot, id: string, { x, y }: XYPosition): boolean => {
       const { width = 0, height = 0, position: home } = graph.find((node) => node.id === id) ?? {};
       const edge = flowToScreenPosition({ x: x + width / 2, y: y + height });
       const isLowered = y - (home?.y ?? y) > 2 * TRAY_DISTANCE;
-      return (
-        isOver(tray.current, spotOf(event)) || (isLowered && isOver(tray.current, { clientX: edge.x, clientY: edge.y }))
-      );
+      return isOver(tray.current, at) || (isLowered && isOver(tray.current, { clientX: edge.x, clientY: edge.y }));
     },
     [graph, flowToScreenPosition],
   );
@@ -81,69 +80,35 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
   const flow = useStoreApi();
   const { tray, isInTray } = useTray(graph);
   const [drag, setDrag] = useState<Drag>();
-  const dragging = drag !== undefined;
-  // React Flow reports the rest of a canceled drag too.
-  const isCanceled = useRef(false);
-  useEffect(() => {
-    if (!dragging) return undefined;
-    const cancel = (): void => {
-      isCanceled.current = true;
-      setDrag(undefined);
-    };
-    return bindKeys('overlay', { Escape: cancel });
-  }, [dragging]);
-  const move: OnNodeDrag = useCallback(
-    (event, { id, position }) => {
+  const take: TakeNodes = (from, [name = '']) => {
+    const card = graph.find(({ type, data }) => type !== 'outside' && data['name'] === name);
+    const isOff = !isPowered(name);
+    if (!card || (isOff && voidsStorm('restore')(store().playback.getState()))) return;
+    const dragTo = (at: Spot): Drag => {
       const { width, height, transform } = flow.getState();
       const [x, y, zoom] = transform;
-      const sight = { x: -x / zoom, y: -y / zoom, width: width / zoom, height: (height - TRAY_RIM) / zoom };
-      if (!isCanceled.current) setDrag({ id, position, sight, zoom, overTray: isInTray(event, id, position) });
-    },
-    [flow, isInTray],
-  );
-  const start: OnNodeDrag = useCallback(
-    (...args) => {
-      isCanceled.current = false;
-      move(...args);
-    },
-    [move],
-  );
-  const stop: OnNodeDrag = useCallback(
-    (event, { id, position, data }) => {
-      if (isCanceled.current) return;
-      const inTray = isInTray(event, id, position);
-      setDrag(undefined);
-      const home = graph.find((node) => node.id === id)?.position ?? position;
-      const machine = String(data['name']);
-      const pulled = isPulledOut(position, home, inTray, flow.getState().transform[2]);
-      const canPowerOn = !isPowered(machine) && !voidsStorm('restore')(store().playback.getState());
-      if (pulled && isPowered(machine)) fault('power-off', machine);
-      else if (!inTray && canPowerOn) fault('power-on', machine);
-    },
-    [graph, flow, isInTray],
-  );
-  // React Flow pans on touch, so a finger's drag is tracked here.
-  const take: TakeNodes = (from, [name]) => {
-    const card = graph.find(({ type, data }) => type !== 'outside' && data['name'] === name);
-    if (!card) return;
-    const moved = (at: Spot): Node => movedBy(card, from, at, flow.getState().transform[2]);
-    startDrag(from, {
-      move: (at) => start(at, moved(at)),
-      drop: () => setDrag(undefined),
-      release: (at) => stop(at, moved(at)),
-    });
+      const rim = card.width! * zoom < width / 2 ? TRAY_RIM : TRAY_HINT_HEIGHT;
+      const sight = { x: -x / zoom, y: -y / zoom, width: width / zoom, height: (height - rim) / zoom };
+      const position = movedBy(card.position, from, at, zoom);
+      return { id: card.id, position, sight, zoom, isOff, overTray: isInTray(at, card.id, position) };
+    };
+    const release = (at: Spot): void => {
+      const { position, overTray, zoom } = dragTo(at);
+      if (isOff ? !overTray : isPulledOut(position, card.position, overTray, zoom))
+        fault(isOff ? 'power-on' : 'power-off', name);
+    };
+    startDrag(from, { move: (at) => setDrag(dragTo(at)), drop: () => setDrag(undefined), release });
   };
   const shown = useMemo(() => withDrag(graph, routes, drag), [graph, routes, drag]);
-  return { ...shown, tray, dragging, over: drag?.overTray === true, start, move, stop, take };
+  return { ...shown, tray, take, offer: drag && offerOf(drag, shown.routes.layout.held) };
 }
 
-const movedBy = (card: Node, from: Spot, to: Spot, zoom: number): Node => ({
-  ...card,
-  position: {
-    x: card.position.x + (to.clientX - from.clientX) / zoom,
-    y: card.position.y + (to.clientY - from.clientY) / zoom,
-  },
-});
+function offerOf({ isOff, overTray }: Drag, held: HeldNode | undefined): TrayOffer {
+  const hint = isOff ? (overTray ? 'staysOff' : 'powersOn') : held?.isPulled ? 'powersOff' : 'node';
+  return { hint, over: overTray, held };
+}
 
-/** The pointer position of a mouse or touch event. */
-const spotOf = (event: Spot | TouchEvent): Spot => ('changedTouches' in event ? event.changedTouches[0]! : event);
+const movedBy = ({ x, y }: XYPosition, from: Spot, to: Spot, zoom: number): XYPosition => ({
+  x: x + (to.clientX - from.clientX) / zoom,
+  y: y + (to.clientY - from.clientY) / zoom,
+});

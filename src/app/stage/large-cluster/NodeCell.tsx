@@ -72,7 +72,7 @@ interface PodSpotProps {
 }
 
 function PodSpot({ ground, slot, place, zoom, first, selected }: PodSpotProps) {
-  const { grabPod } = useInteractions();
+  const { takePart } = useInteractions();
   const key = ground.largeCluster.podKey(slot);
   const { x, y, width, height } = ground.placeRect(place, zoom);
   const isSelected = key === selected;
@@ -85,11 +85,11 @@ function PodSpot({ ground, slot, place, zoom, first, selected }: PodSpotProps) {
       aria-label={key.slice(key.lastIndexOf('/') + 1)}
       aria-description={codeNames[ground.largeCluster.codeOf(slot)]}
       data-slot={slot}
-      // With a mouse, only a selected pod can be dragged. Dragging any other pod pans the view.
+      // Only a selected pod can be dragged. Any other counts as a part of its node.
       onPointerDown={(event) => {
-        if (!isSelected && event.pointerType !== 'touch') return;
+        if (!isSelected || event.button !== 0) return;
         event.stopPropagation();
-        grabPod(event, key);
+        takePart(event, { kind: 'object', key }, event.currentTarget);
       }}
       {...targetAttribute({ kind: 'object', key })}
     />

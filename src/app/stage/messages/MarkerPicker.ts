@@ -193,7 +193,7 @@ export class MarkerPicker {
     const touch = event.pointerType === 'touch';
     // A touch on a card targets the card, even if a marker is near.
     const found =
-      event.button !== 0 || (touch && at.closest('button, .card, .node-card'))
+      event.button !== 0 || at.closest(touch ? 'button, .card, .api-server, .node-card' : '.grip, .node-card--hinted')
         ? undefined
         : this.near(event, touch ? FINGER : REACH);
     if (!found) {

@@ -32,7 +32,7 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
   return (
     <button
       type="button"
-      className={`daemon daemon--${state} ${selected ? 'is-selected' : ''} ${named ? 'is-named' : ''} ${visited ? 'daemon--visited' : ''} ${activity ? `daemon--busy tone--${activity.bad ? 'bad' : 'wait'}` : ''} nodrag`}
+      className={`daemon daemon--${state} ${selected ? 'is-selected' : ''} ${named ? 'is-named' : ''} ${visited ? 'daemon--visited' : ''} ${activity ? `daemon--busy tone--${activity.bad ? 'bad' : 'wait'}` : ''}`}
       tabIndex={-1}
       aria-label={component}
       title={word === undefined ? component : `${component}: ${word}`}

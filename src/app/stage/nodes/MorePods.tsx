@@ -43,7 +43,7 @@ export function MorePods({ node, count }: { readonly node: string; readonly coun
       ? view.setState({ name: 'app', subject: undefined })
       : explain({ kind: 'object', key: `nodes/${node}` });
   return (
-    <button type="button" className="stage-more nodrag nopan" aria-label={label} title={label} onClick={open}>
+    <button type="button" className="stage-more nopan" aria-label={label} title={label} onClick={open}>
       +{count}
     </button>
   );

@@ -6,7 +6,6 @@ import { refersTo, useConcealed } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useNodeFailure } from '../failures/useNodeFailure.ts';
-import { useInteractions } from '../interactions/interactions-context.ts';
 import { LayersContext } from '../layers/layers.ts';
 import { styleOf, type Rect } from '../layout/geometry.ts';
 import { nodeRegions } from '../layout/node-card.ts';
@@ -26,20 +25,20 @@ type WorkerNode = Node<{
   readonly width: number;
   readonly height: number;
   readonly isRow: boolean;
+  readonly isHeld?: boolean;
 }>;
 
 /** A worker node: the kubelet and runtime at the top, pods in the middle, and kube-proxy at the bottom. */
-export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<WorkerNode>) {
+export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) {
   const { name, label, width, height, isRow } = data;
   const { world } = useAppStore();
   const machine = useStore(world.cell('machines', name));
   const view = nodeView(useStore(world.cell('objects', `nodes/${name}`)));
   const selected = useSelected(`nodes/${name}`);
   const highlighted = useIsHighlighted(`nodes/${name}`);
-  const { grabPod } = useInteractions();
   const reported = useNodeFailure(name);
   const failure = reported?.recoveryPhase === 'returning' ? undefined : reported;
-  const hinted = useStore(usePullHint(), (hint) => hint === name) && !dragging && !failure;
+  const hinted = useStore(usePullHint(), (hint) => hint === name) && !failure;
   const off = machine?.powered === false;
   const lost = isLost(machine, view) || failure !== undefined;
   const { header, daemons, textWidth } = nodeRegions(data);
@@ -66,8 +65,8 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
     isRow && 'node-card--row',
     off && 'node-card--off',
     lost && 'node-card--lost',
-    dragging && 'node-card--dragged',
-    hinted && 'node-card--hinted',
+    data.isHeld && 'node-card--dragged',
+    hinted && !data.isHeld && 'node-card--hinted',
     selected && 'is-selected',
     highlighted && 'is-highlighted',
     view.cordoned && 'node-card--cordoned',
@@ -82,7 +81,7 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
         </div>
       )}
       <div className="node-card__pods" style={styleOf(pods)}>
-        <PodField node={name} width={pods.width} height={pods.height} lost={podsLost} onGrab={grabPod} exit={exit} />
+        <PodField node={name} width={pods.width} height={pods.height} lost={podsLost} exit={exit} />
       </div>
       {named.length > 0 && contents.marks && (
         <div className="node-card__daemons" style={styleOf(contents.marks)}>

@@ -3,7 +3,6 @@ import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { useInteractions } from '../interactions/interactions-context.ts';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
 import type { Size } from '../layout/layout.ts';
 import { PodField } from './PodField.tsx';
@@ -17,7 +16,6 @@ export const PendingNode = memo(function PendingNode({
   data: { width, height },
 }: NodeProps<Node<Pick<Size, keyof Size>>>) {
   const { t } = useTexts('stage');
-  const { grabPod } = useInteractions();
   const drawn = useStore(useAppStore().world.podsByNode.cell(''), (keys) => keys.length);
   const count = Math.max(drawn, useWaiting());
   const isStrip = width >= 220 && height <= 26;
@@ -34,13 +32,7 @@ export const PendingNode = memo(function PendingNode({
           {t('waiting', { count })}
         </span>
       )}
-      <PodField
-        node=""
-        width={Math.max(0, fieldWidth)}
-        height={Math.max(19, height - 2)}
-        lost={false}
-        onGrab={grabPod}
-      />
+      <PodField node="" width={Math.max(0, fieldWidth)} height={Math.max(19, height - 2)} lost={false} />
     </div>
   );
 });

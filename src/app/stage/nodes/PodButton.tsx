@@ -1,4 +1,4 @@
-import { memo, useContext, useMemo, useState, type CSSProperties, type PointerEvent } from 'react';
+import { memo, useContext, useMemo, useState, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
@@ -34,12 +34,11 @@ export interface PodButtonProps {
   readonly first: boolean;
   readonly mark: PodMark | undefined;
   readonly t: Translate;
-  readonly onGrab: (event: PointerEvent<HTMLElement>, podKey: string) => void;
 }
 
 /** A pod on its node. Its color is its workload's, and its shape shows its state. */
 export const PodButton = memo(function PodButton(props: PodButtonProps) {
-  const { podKey, size, x, y, width, height, lost, gone, first, mark, t, onGrab } = props;
+  const { podKey, size, x, y, width, height, lost, gone, first, mark, t } = props;
   const { world, selection, highlight, topology } = useAppStore();
   const record = useStore(useMemo(() => lasting(world.cell('objects', podKey)), [world, podKey]));
   const part = useGuideClass(podKey);
@@ -62,7 +61,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
   const isSigned = enforcesPolicies(topology.getState());
   const place: CSSProperties = { width, height, marginLeft: x, marginTop: y };
   const className = classNames(
-    `pod pod--${size} tone--${view.tone} nodrag nopan`,
+    `pod pod--${size} tone--${view.tone} nopan`,
     (still || size === 'dot') && 'pod--still',
     lost && `pod--${lost}`,
     lost === 'unreachable' && view.phase === 'Running' && 'pod--running',
@@ -89,7 +88,6 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         aria-label={view.name}
         aria-description={describePod(view) + standIn}
         title={`${view.name} · ${view.status}${standIn}${mark ? ` · ${mark.text}` : ''}`}
-        onPointerDown={(event) => onGrab(event, podKey)}
         {...targetAttribute({ kind: 'object', key: podKey })}
       >
         <PodFace

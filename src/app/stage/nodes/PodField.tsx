@@ -1,4 +1,4 @@
-import { memo, useCallback, useContext, useMemo, type PointerEvent } from 'react';
+import { memo, useCallback, useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -21,11 +21,10 @@ export interface PodFieldProps {
   readonly lost: Lost;
   /** Where the lines of endpoints leave the node. */
   readonly exit?: LineExit;
-  readonly onGrab: (event: PointerEvent<HTMLElement>, podKey: string) => void;
 }
 
 /** The pods of a node. Each keeps its slot for its lifetime. */
-export const PodField = memo(function PodField({ node, width, height, lost, exit, onGrab }: PodFieldProps) {
+export const PodField = memo(function PodField({ node, width, height, lost, exit }: PodFieldProps) {
   const { t } = useTexts('stage');
   const { world } = useAppStore();
   const [all, isConcealed] = [useStore(world.podsByNode.cell(node)), useConcealed()];
@@ -62,7 +61,6 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
             first={key === shown[0]}
             mark={marks[key]}
             t={t}
-            onGrab={onGrab}
           />
         );
       })}

@@ -38,7 +38,7 @@ async function offersAt(seconds: number, seed?: string) {
   render(
     <>
       <ReactFlowProvider initialWidth={1_000} initialHeight={600}>
-        <Tray open={false} over={false} ref={null} />
+        <Tray offer={undefined} ref={null} />
       </ReactFlowProvider>
       <MultiSelectBar />
       <State target={node} />

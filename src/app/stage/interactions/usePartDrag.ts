@@ -1,0 +1,70 @@
+import { useCallback, useState } from 'react';
+import { splitObjectKey, type Target } from '../../state/index.ts';
+import { processName } from '../failures/stopped.ts';
+import { deleteObject, fault, processSwitch } from './actions.ts';
+import { startDrag, type DragStart, type Spot } from './drag.ts';
+import { droppedPod } from './dropped-pod.ts';
+
+/**
+ * What releasing a part would do. `stay` (a process) and `keep` (a pod) do nothing. `move` and `bind` are a pod over
+ * another node, which deletes a scheduled pod and leaves a Pending one alone.
+ */
+type Outcome = 'stay' | 'stop' | 'start' | 'keep' | 'delete' | 'move' | 'bind';
+
+/** A pod or a process in the user's hand. */
+export interface DraggedPart {
+  readonly name: string;
+  readonly element: HTMLElement;
+  /** Where the element was when the drag started. */
+  readonly home: DOMRect;
+  readonly from: Spot;
+  readonly at: Spot;
+  readonly outcome: Outcome;
+}
+
+export type TakePart = (from: DragStart, target: Target, element: HTMLElement) => void;
+
+/** A process that is dropped farther than this from its place is stopped. In screen pixels. */
+const STOP_DISTANCE = 56;
+
+const isInside = (rect: DOMRect, { clientX: x, clientY: y }: Spot): boolean =>
+  x >= rect.left && x <= rect.right && y >= rect.top && y <= rect.bottom;
+
+function podOutcome(element: HTMLElement): (at: Spot) => Outcome {
+  const home = element.closest('.node-card, .pending, .fleet-cell') ?? element;
+  const nodes = [...(element.closest('.stage__graph')?.querySelectorAll('.node-card') ?? [])];
+  return (at) => {
+    if (isInside(home.getBoundingClientRect(), at)) return 'keep';
+    if (!nodes.some((node) => isInside(node.getBoundingClientRect(), at))) return 'delete';
+    return home.matches('.pending') ? 'bind' : 'move';
+  };
+}
+
+function processOutcome(target: Target, from: Spot): (at: Spot) => Outcome {
+  if (processSwitch(target) === 'start') return () => 'start';
+  return (at) => (Math.hypot(at.clientX - from.clientX, at.clientY - from.clientY) > STOP_DISTANCE ? 'stop' : 'stay');
+}
+
+function release({ key }: Target, outcome: Outcome): void {
+  if (outcome === 'stop' || outcome === 'start') fault(outcome, key);
+  if (outcome !== 'delete' && outcome !== 'move') return;
+  droppedPod.setState(outcome === 'move' ? splitObjectKey(key).name : '', true);
+  deleteObject(key);
+}
+
+/** Dragging a pod out of its node deletes it. Dragging a process away stops it, or starts it if it was stopped. */
+export function usePartDrag(): { readonly part: DraggedPart | null; readonly takePart: TakePart } {
+  const [part, setPart] = useState<DraggedPart | null>(null);
+  const takePart: TakePart = useCallback((from, target, element) => {
+    const isPod = target.kind === 'object';
+    const name = isPod ? splitObjectKey(target.key).name : processName(target.key);
+    const outcomeAt = isPod ? podOutcome(element) : processOutcome(target, from);
+    const home = element.getBoundingClientRect();
+    startDrag(from, {
+      move: (at) => setPart({ name, element, home, from, at, outcome: outcomeAt(at) }),
+      drop: () => setPart(null),
+      release: (at) => release(target, outcomeAt(at)),
+    });
+  }, []);
+  return { part, takePart };
+}
