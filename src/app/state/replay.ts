@@ -7,6 +7,9 @@ const ON_SCREEN_MS = 600;
 /** The minimum speed between foreground messages, in virtual ms per real ms. */
 const LEAST_SPEED = 1;
 const GAP_MS = 900;
+/** The speed until a power failure is noticed, which leaves time to read why it isn't, and for how long at most. */
+const UNNOTICED_SPEED = 3.7;
+const UNNOTICED_US = 60_000_000;
 const LONGEST_STEP_MS = 50;
 
 const matters = ({ background }: MessageRecord): boolean => !background;
@@ -65,13 +68,24 @@ export class Replay {
   private speedAt(us: number): number {
     const { clock, fixedSpeed } = this.store.playback.getState();
     if (clock.mode === 'fixed') return fixedSpeed;
-    const { messages } = this.store;
+    if (this.isUnnoticed(us)) return UNNOTICED_SPEED;
+    const { messages, marks } = this.store;
     const flying = messages.inFlight(us).filter((message) => matters(message) && message.fate !== 'held');
     if (flying.length > 0) {
       const shortestUs = Math.min(...flying.map(({ sentUs, receivedUs }) => Math.max(1, receivedUs - sentUs)));
       return (shortestUs / 1_000 / ON_SCREEN_MS) * Math.max(1, flying.length / 10);
     }
-    const gapUs = (messages.nextAfter(us, matters)?.sentUs ?? us + 60_000_000) - us;
+    // A fault may send no message, and mustn't be skipped.
+    const actUs = marks.actsUntil(Infinity).find(({ atUs }) => atUs > us)?.atUs ?? Infinity;
+    const gapUs = Math.min(actUs, messages.nextAfter(us, matters)?.sentUs ?? us + 60_000_000) - us;
     return Math.max(LEAST_SPEED, gapUs / 1_000 / GAP_MS);
+  }
+
+  private isUnnoticed(us: number): boolean {
+    const { marks, activity } = this.store;
+    const act = marks.lastAct(us);
+    if (act?.method !== 'power-off' || us - act.atUs > UNNOTICED_US || activity.current.kind !== 'sandbox')
+      return false;
+    return !marks.between(act.atUs, us).some(({ method }) => method === 'nodelifecycle.unknown');
   }
 }

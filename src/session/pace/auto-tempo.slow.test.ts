@@ -67,7 +67,7 @@ describe('the opening', () => {
     const ready = first['kubelet.ready']!;
     expect(ready).toBeLessThan(30);
     expect(topSpeed(0, 1.4)).toBe(1);
-    expect(topSpeed(1.5, first['nodelifecycle.unknown']!)).toBeGreaterThan(15);
+    expect(topSpeed(1.5, first['nodelifecycle.unknown']!)).toBeCloseTo(4.3);
     expect(topSpeed(first['tainteviction.scheduled']!, first['tainteviction.evicted']!)).toBeGreaterThan(500);
     const decisions = [
       'nodelifecycle.unknown',
@@ -85,6 +85,17 @@ describe('the opening', () => {
     expect(speeds.at(-1)).toBe(1);
   });
 
+  it.each([0, 3, 6, 9])("leaves time to read that Kubernetes hasn't noticed, %i s into a visit", (seconds) => {
+    const { first } = new Viewer().prepare(traffic(12), seconds).watch(16, powerOff);
+    expect(first['nodelifecycle.unknown']).toBeGreaterThan(12);
+    expect(first['nodelifecycle.unknown']).toBeLessThan(15.5);
+  });
+
+  it("doesn't repeat that for a drained node", () => {
+    const { first } = new Viewer().prepare(typed('kubectl drain node-2 --ignore-daemonsets')).watch(5, powerOff);
+    expect(first['nodelifecycle.unknown']).toBeLessThan(5);
+  });
+
   it('shows the first failed requests at 1×', () => {
     const { first, topSpeed } = new Viewer().watch(10, powerOff);
     expect(first['failed']).toBeLessThan(5);
@@ -99,6 +110,38 @@ describe('the opening', () => {
     const replayed = new RunningSession(shop);
     Array.from(replayed.replay(log, cluster.nowUs));
     expect(replayed.cluster.engine.trace.hash).toBe(cluster.engine.trace.hash);
+  });
+});
+
+describe('a failure that has settled', () => {
+  const stop = (target: string) => ({ type: 'fault', fault: 'stop', target }) as const;
+  const expectSettles = (viewer: Viewer, command: SimulationCommand): void => {
+    const { cluster } = viewer.run;
+    const startUs = cluster.nowUs;
+    const { topSpeed } = viewer.watch(30, command);
+    expect(topSpeed(12, 30)).toBe(1);
+    expect(cluster.nowUs - startUs).toBeLessThan(60_000_000);
+  };
+
+  it.each([
+    typed('kubectl create deployment bad --image=busybox -- false'),
+    typed('kubectl create deployment bad --image=nginx:no-such-tag'),
+    typed('kubectl set resources deployment shop --requests=cpu=100'),
+    ...['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'].map((name) =>
+      stop(`control-plane/${name}`),
+    ),
+  ])('plays at 1× after %j', (command) => expectSettles(new Viewer(), command));
+
+  it('plays at 1× with a hung container', () => {
+    const viewer = new Viewer();
+    const { name } = viewer.run.cluster.object('endpoints/default/shop')!['subsets'][0].addresses[0].targetRef;
+    expectSettles(viewer, { type: 'fault', fault: 'hang-container', target: `default/${name}/shop` });
+  });
+
+  it("still races through a node's grace period and the eviction", () => {
+    const { first } = new Viewer().watch(15, stop('node-2/kubelet'));
+    expect(first['nodelifecycle.unknown']).toBeLessThan(4);
+    expect(first['tainteviction.evicted']).toBeLessThan(12);
   });
 });
 

@@ -13,8 +13,10 @@ const RACE_START = 8;
 const RUSH_START = 32;
 /** The speed doubles every this many real ms, so that 50 s pass in one second and ten minutes in two. */
 const RACE_DOUBLING_MS = 240;
-/** Top speed in a cluster that never settles, such as one with a crash loop, once the user has seen that. */
+/** Top speed in a cluster that never settles, such as one with a CronJob, once the user has seen that. */
 const CRUISE_SPEED = 30;
+/** The speed while the wait itself is the point, so that a node's grace period takes 12 to 15 seconds. */
+const READING_SPEED = 4.3;
 /**
  * With more messages than this in flight, they can't be followed individually, so the clock speeds up proportionally.
  */
@@ -44,6 +46,8 @@ export class Pace {
   readonly director = new Director(this.emphasis);
   /** The last command was long ago, so the user isn't waiting for anything. */
   isCruising = false;
+  /** The user is reading why the cluster waits. */
+  isReading = false;
   /** Whether the last turn was a race. */
   isRacing = false;
   /** Whether the last directed turn was part of a beat. */
@@ -139,6 +143,7 @@ export class Pace {
   }
 
   private race(elapsedMs: number): Plan {
+    if (this.isReading) return this.steady(READING_SPEED, elapsedMs, true);
     const topSpeed = this.isCruising ? CRUISE_SPEED : RACE_SPEED;
     this.raceSpeed = Math.min(topSpeed, this.raceSpeed * 2 ** (elapsedMs / RACE_DOUBLING_MS));
     this.isRacing = true;

@@ -12,6 +12,18 @@ const isPowerOff = ({ command }: LoggedCommand): boolean => command.type === 'fa
 const isOpening = ({ log, cluster: { topology } }: RunningSession): boolean =>
   log.findIndex(isPowerOff) === log.length - 1 && givenBefore({ commands: log, topology }) > 0;
 
+/** A node is marked NotReady within this time, unless the control plane is down too. */
+const UNNOTICED_US = 60_000_000;
+
+/** Whether Kubernetes has yet to notice the opening's power failure. Someone who drained a node first knows that wait. */
+export function isOpeningUnnoticed(run: RunningSession): boolean {
+  const { log, cluster, observer } = run;
+  if (cluster.topology.storm || observer.highlights.latest?.kind === 'why' || !isOpening(run)) return false;
+  const { atUs, command } = log.at(-1)!;
+  if (cluster.nowUs - atUs > UNNOTICED_US || command.type !== 'fault') return false;
+  return !cluster.object(`nodes/${String(command.target)}`)?.spec?.unschedulable;
+}
+
 /** Limits how long a command's effects play slower than 1× in free play. The opening has no limit. */
 export class SlowMotion {
   private run: RunningSession | undefined;

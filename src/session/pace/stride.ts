@@ -2,6 +2,8 @@ import { isFleet } from '../../protocol/index.ts';
 import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import type { Familiarity } from './familiarity.ts';
 import type { Pace, Traffic } from './pace.ts';
+import { hasSettled } from './settled.ts';
+import { isOpeningUnnoticed } from './slow-motion.ts';
 
 /** `next` stops after an hour of only background traffic. */
 const NEXT_LIMIT_US = 3_600_000_000;
@@ -72,6 +74,7 @@ export function play(run: RunningSession, pace: Pace, elapsedMs: number, timeIsU
   if (pace.director.look(run)) pace.restartRace();
   if (pace.director.isRushing) pace.director.spend(elapsedMs, cluster.nowUs, isCalm(run));
   pace.isCruising = !pace.isDirected && cluster.nowUs - (log.at(-1)?.atUs ?? 0) > CRUISE_AFTER_US;
+  pace.isReading = !pace.isDirected && isOpeningUnnoticed(run);
   (pace.isDirected ? playDirected : playFreely)(run, pace, elapsedMs, timeIsUp);
 }
 
@@ -84,7 +87,7 @@ function playFreely(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp
   if (emphasizes) pace.emphasis.look(highlight, cluster.nowUs, run.log.at(-1)?.command.type === 'fault');
   const { runUs, stopsAtTraffic } = crowded
     ? pace.planCrowd(elapsedMs, isBusy(run))
-    : pace.plan(elapsedMs, trafficOf(run, pace.familiarity), isCalm(run) || hasRecovered(run));
+    : pace.plan(elapsedMs, trafficOf(run, pace.familiarity), isCalm(run) || hasRecovered(run) || hasSettled(run));
   const before = observer.interesting;
   const hasNews = (): boolean =>
     (stopsAtTraffic && observer.interesting !== before) || (emphasizes && observer.highlights.latest !== highlight);

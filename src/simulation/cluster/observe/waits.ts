@@ -109,6 +109,15 @@ export class Waits {
     return found.sort((a, b) => a[0] - b[0]).slice(0, SHOWN);
   }
 
+  /** Whether a node is about to be marked NotReady. That comes a few seconds after its `silence` has ended. */
+  hasSilentNode(nowUs: number): boolean {
+    for (const [node, lastUs] of this.renewedUs) {
+      if (nowUs - lastUs < MISSED_US) break;
+      if (!this.notReady.has(node) && nowUs - lastUs < this.graceUs + MISSED_US) return true;
+    }
+    return false;
+  }
+
   private onLease(node: string, lease: KubeObject | undefined, nowUs: number): void {
     // Deleting first keeps the map ordered by the time of the last renewal.
     this.renewedUs.delete(node);
