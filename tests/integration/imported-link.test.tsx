@@ -7,6 +7,7 @@ import { importedSession } from '../../src/features/import/tests/imported-sessio
 import { openTab } from '../harness/tab.ts';
 import type { SessionFile } from '../../src/protocol/index.ts';
 import type { Store } from '../../src/app/state/index.ts';
+import { askedBy } from '../../src/app/state/session/link-request.ts';
 import { decodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { ShareDialog } from '../../src/features/share/page/ShareDialog.tsx';
 
@@ -29,7 +30,7 @@ spec:
 async function linkedSession(): Promise<SessionFile> {
   const field = () => screen.getByRole<HTMLInputElement>('textbox', { name: 'Share' });
   await vi.waitFor(() => expect(field().value).not.toBe(''), { timeout: 30_000 });
-  const session = decodeShareLink(new URL(field().value).hash);
+  const session = decodeShareLink(askedBy(new URL(field().value).hash).opens);
   if (!session.ok) throw new Error('The link is unreadable.');
   return session.value;
 }

@@ -36,6 +36,9 @@ test('a link that is made while rewound opens at that time, or at the present on
   await find('button', 'To the present');
   await app.reload(present);
   expect((await app.state()).playheadMs).toBeNull();
+  await press('Play from the start');
+  expect((await app.state()).playheadMs).toBeGreaterThanOrEqual(43_000);
+  expect((await app.state()).playheadMs).toBeLessThan(50_000);
 });
 
 test("a link starts a lesson or a story in the link's language and theme, and neither is remembered", async () => {

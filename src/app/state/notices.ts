@@ -19,7 +19,8 @@ export interface Notice {
   readonly reloads?: () => void;
   /** A button, such as one that brings back what was replaced. `label` is a key of the `notices` texts. */
   readonly action?: {
-    readonly label: 'undo' | 'goBack' | 'open' | 'tryAgain' | 'import' | 'details' | 'backUp' | 'updateCopy';
+    readonly label:
+      'undo' | 'goBack' | 'open' | 'tryAgain' | 'import' | 'details' | 'backUp' | 'updateCopy' | 'playRun';
     readonly run: () => void;
   };
   /** Makes this a storage warning, which is also shown above dialogs. It closes when the signal aborts. */

@@ -65,6 +65,8 @@ export const notices = {
   open: 'Open',
   import: 'Import instead',
   details: 'Details',
+  'shared-run': 'This is the end of a shared run.',
+  playRun: 'Play from the start',
   tryAgain: 'Try again',
   astray:
     'At {{time}}, this session differs from the one that was saved{{maker}}, because the simulation has changed. {{details}}',

@@ -1,4 +1,5 @@
-import type { Topology } from '../../../protocol/index.ts';
+import { givenBefore, type Topology } from '../../../protocol/index.ts';
+import { watchFrom } from '../../stage/failures/watch-from.ts';
 import { store, type PlaybackState } from '../../state/index.ts';
 import type { Asked } from '../../state/session/link-request.ts';
 import { isLoaded } from '../../state/waiting.ts';
@@ -7,6 +8,23 @@ import { isLoaded } from '../../state/waiting.ts';
 export function showTime({ opens, at }: Asked, before: Topology | null): void {
   if (typeof at === 'number') whenThere(opens === '' ? undefined : before, () => look(at));
   else if (at) store().tell({ tone: 'error', key: 'link-moment', params: { name: at.unreadable } });
+}
+
+/** Offers to play a shared run from its first action, until the user acts, rewinds or opens something else. */
+export function offerReplay(before: Topology | null): void {
+  whenThere(before, () => {
+    const { session, playback, notices } = store();
+    const { topology, done, earliestUs } = playback.getState();
+    const first = session.file.commands[givenBefore(session.file)];
+    if (!first || first.atUs < earliestUs) return;
+    const action = { label: 'playRun', run: () => watchFrom(first.atUs) } as const;
+    const id = notices.getState().tell({ tone: 'info', key: 'shared-run', params: {}, stays: true, action });
+    const stop = playback.subscribe((state) => {
+      if (state.topology === topology && state.done === done && state.playheadUs === null) return;
+      stop();
+      notices.getState().dismiss(id);
+    });
+  });
 }
 
 /** Calls back once a cluster other than `before` has loaded. */

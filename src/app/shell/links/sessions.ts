@@ -6,6 +6,7 @@ import { lazyAction } from '../../ui/lazy.tsx';
 
 const clusterOf = lazyAction(() => import('./cluster.ts').then((module) => module.clusterOf), { skipsText: true });
 const showTime = lazyAction(() => import('./arrival.ts').then((module) => module.showTime), { skipsText: true });
+const offerReplay = lazyAction(() => import('./arrival.ts').then((module) => module.offerReplay), { skipsText: true });
 
 const routeOf = (link: Asked): LinkRoute | undefined => contributions('links').findLast(({ matches }) => matches(link));
 
@@ -27,4 +28,5 @@ export async function admitsSession(session: SessionFile): Promise<boolean> {
 export async function arrive(link: Asked, before: Topology | null): Promise<void> {
   const hasChosenTime = await routeOf(link)?.arrive?.(link, before);
   if (link.at !== undefined && !(hasChosenTime && typeof link.at === 'number')) await showTime(link, before);
+  if (link.offersReplay) await offerReplay(before);
 }

@@ -6,6 +6,8 @@ export interface Asked {
    * lesson, it starts with that step: `#step=3&lesson=pod-dies`.
    */
   readonly opens: string;
+  /** Whether to offer to play the session from its first action. */
+  readonly offersReplay?: true;
   /** The slide to show, counted from 1. */
   readonly slide?: number;
   /** The time to show, in virtual µs, or the original text if it isn't a valid time. */
@@ -27,6 +29,7 @@ export function askedBy(hash: string): Asked {
   const step = parts.find((part) => part.startsWith('step='));
   return {
     opens: opens === undefined ? '' : step === undefined ? `#${opens}` : `#${step}&${opens}`,
+    ...(opens !== undefined && parts.includes('replay') ? { offersReplay: true } : {}),
     ...(slide === undefined ? {} : { slide: Number(slide) }),
     ...(at === undefined ? {} : { at: instantIn(at) }),
   };

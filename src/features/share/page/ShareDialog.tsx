@@ -24,12 +24,13 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const [hasEnv] = useState(() => new ImportedValues(store().session.file).hasValues);
   const include = (changes: Included): void => setIncluded((before) => ({ ...before, ...changes }));
   const link = useShareLink(start === 'moment' ? seenUs : null, { ...included, fromStart: start === 'firstSlide' });
+  const offersReplay = start === 'present' && store().deck.slides.length === 0 && store().playback.getState().done > 0;
   return (
     <Dialog open onClose={onClose} title={t('title')} text={t('text')} className="share">
       <Opens seenUs={seenUs} start={start} onChoose={setStart} />
       <Extras hasEnv={hasEnv} included={included} onChange={include} />
       <LinkProblem link={link} onShareSecrets={() => include({ secrets: true })} />
-      {link.status === 'ready' && <Link link={link.address} />}
+      {link.status === 'ready' && <Link link={offersReplay ? `${link.address}&replay` : link.address} />}
       {link.status === 'loading' && <Link link="" />}
       <Take withheld={link.status === 'withheld'} hasEnv={hasEnv} />
       <Clip />
