@@ -36,7 +36,7 @@ export async function playOpening(board: Storyboard, language: View['language'])
   await pressIfShown(page, skip);
   await waitForGuide(page, 'the eviction', ({ title }) => title !== tolerating.title);
   await board.capture('Eviction');
-  await reach(ending.recovered);
+  await reach(ending.failed_other);
   await board.capture('Recovered');
   await press(ending.powerOn);
   await reach(returned.title);

@@ -3,11 +3,12 @@ import { diagnosisOf, explanationsOf } from '../../src/app/guide/status/diagnosi
 import { diagnosisTexts } from '../../src/app/guide/status/diagnosis/text/index.ts';
 import { readFacts } from '../../src/app/guide/status/facts.ts';
 import { headlineOf } from '../../src/app/guide/status/headline.ts';
+import { isHeadline } from '../../src/app/guide/status/news.ts';
 import { hasTrouble } from '../../src/app/guide/status/trouble.ts';
 import { changeLanguage, type Language } from '../../src/app/i18n/index.ts';
 import { contributedCode } from '../../src/app/registry/feature/index.ts';
 import { readGravest } from '../../src/app/stage/failures/useOutage.ts';
-import { createAppStore, isNews, viewUs, type Store } from '../../src/app/state/index.ts';
+import { createAppStore, viewUs, type Store } from '../../src/app/state/index.ts';
 import { givenBefore, shop } from '../../src/protocol/index.ts';
 import { openCluster } from './cluster-tab.ts';
 import type { TestCluster } from './random-cluster.ts';
@@ -20,7 +21,7 @@ await changeLanguage('en');
 /** What the status says at the time being viewed, put together as the page does it. */
 export async function statusOf(store: Store, language: Language = 'en') {
   const nowUs = viewUs(store.playback.getState());
-  const latest = store.marks.lastBefore(nowUs, isNews);
+  const latest = store.marks.lastBefore(nowUs, isHeadline);
   const news = latest && latest.atUs > nowUs - 20_000_000 ? latest : undefined;
   const facts = readFacts(store, { ...readGravest(store), news });
   const problems = hasTrouble(store, facts) ? await explanationsOf(facts, language) : [];

@@ -8,7 +8,7 @@ const has = (role: string, name: string): boolean => screen.queryByRole(role, { 
 const markers = (): number => document.querySelectorAll('.timeline__bookmark').length;
 const guide = () => document.querySelector<HTMLElement>('.guide')!;
 
-test('controls appear when they are useful, and the opening ends with three buttons', async () => {
+test('controls appear when they are useful, and the opening ends with its offers in view', async () => {
   const app = await openApp({ first: true, hash: '' });
   await find('button', 'Pause');
   expect([has('button', 'Step'), has('button', 'Undo'), has('tab', 'Metrics'), markers()]).toEqual([
@@ -25,7 +25,15 @@ test('controls appear when they are useful, and the opening ends with three butt
   await find('button', 'Step');
   await captionShows('Kubernetes replaced the pods');
   const labels = [...guide().querySelectorAll('.button:not(.button--icon)')].map(({ textContent }) => textContent);
-  expect(labels).toEqual(['Be the control plane', 'Power on node-2', 'Start the first lesson']);
+  expect(labels).toEqual([
+    'Get it to zero',
+    'Pull out something else',
+    'Replay',
+    'Share this run',
+    'More',
+    'Power on node-2',
+    'Start the first lesson',
+  ]);
   await click('tab', 'Events');
   await find('tab', 'Metrics');
 });

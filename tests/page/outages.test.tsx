@@ -43,7 +43,7 @@ test("another of three schedulers takes over when the leader's Lease expires, an
   await captionShows(/The kube-scheduler on control-plane\S* is now the leader/);
 });
 
-test('the caption explains why a pod fits on no node, and opens the view that shows it', async () => {
+test('the caption explains why a pod fits on no node, and offers the view that shows it', async () => {
   const app = await openApp({ first: true, hash: '' });
   await app.command({ type: 'speed', speed: 1 });
   store().settings.getState().change({ opensViews: true });
@@ -54,17 +54,23 @@ test('the caption explains why a pod fits on no node, and opens the view that sh
   await within(document.querySelector<HTMLElement>('[aria-label=Caption]')!).findByText(
     /^There isn't enough CPU on 3 nodes\./,
   );
-  await find('figure', 'Capacity view');
   const status = await region('Cluster status');
+  expect(store().view.getState().name).toBe('cluster');
+  await press('Open the Capacity view', status);
+  await find('figure', 'Capacity view');
   await shows('kubectl describe pod big', status);
   await find('button', 'Lesson: Why is my pod Pending?', status);
   await waitFor(() => expect(status).not.toHaveTextContent('Open the Capacity view'));
 
   // A view that the user has just chosen stays, and the button opens the other one.
   await click('tab', 'App');
-  await app.command({ type: 'kubectl', line: 'run broken --image=nginx:no-such-tag' });
-  await app.advanceBy(10_000);
-  await captionShows("broken can't pull an image.");
+  await app.command({
+    type: 'kubectl',
+    line: `run broken --image=busybox:1.36 -- sh -c 'echo "**<b>no</b>**"; exit 1'`,
+  });
+  await app.advanceBy(30_000);
+  await captionShows('broken keeps crashing.');
+  await shows('Last log message before it exited: **<b>no</b>**', status);
   expect(screen.getByRole('tab', { name: 'App' })).toHaveAttribute('aria-selected', 'true');
   await press('Open the Pod view', status);
   await find('figure', 'Pod view');
@@ -79,20 +85,36 @@ test('after a recovery the user can try again, and the ending compares the two r
     await app.advanceBy(420_000);
   };
   await powerOffAndWait();
-  await caption(/^The replacements were Ready after [56] minutes.* [\d,]+ requests failed\.$/);
+  const failed = parseInt((await caption(/^\d+ requests failed\.$/)).textContent);
+  await captionShows(/Kubernetes replaced the pods from node-2 in [56] minutes/);
+  await shows(`${failed} failed earlier`);
+  expect(document.querySelector('.users__failed')).not.toHaveAttribute('d', '');
   const ending = await region('Cluster status');
   await shows(/The scheduler picks node-[13]/, ending);
-  await press('Other things to try', ending);
-  await find('menuitem', 'Replay');
-  await app.user.click(await find('menuitem', 'Try to lose no requests'));
-  await caption(/^Last time, [\d,]+ requests failed/);
+  await press('Get it to zero', ending);
+  await captionShows(`Last time, ${failed} requests failed`);
+  expect(ending).not.toHaveTextContent(/drain|evict/i);
+  await press('Hint', ending);
+  await captionShows('evict its pods first');
 
   await app.command({ type: 'speed', speed: 60 });
   await app.command({ type: 'kubectl', line: 'drain node-2 --ignore-daemonsets --delete-emptydir-data' });
   await app.advanceBy(40_000);
   await powerOffAndWait();
-  await caption(/^No requests failed\. Last time, [\d,]+ failed\.$/);
+  await captionShows('You did it: no requests failed.');
+  await captionShows(`Last time, ${failed} failed.`);
   await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
   await app.advanceBy(15_000);
   await captionShows('node-2 is Ready again.');
+});
+
+test('after a recovery the user can stop a component of the healthy cluster', async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await press('Power off node-2');
+  await find('button', 'Power on node-2', await region('Cluster status'));
+  await app.advanceBy(420_000);
+  await press('Pull out something else');
+  await press('Stop etcd');
+  await waitFor(() => expect(store().world.get('actors', 'control-plane/etcd')?.state).toBe('stopped'));
+  expect(store().world.get('machines', 'node-2')?.powered).toBe(true);
 });

@@ -83,7 +83,7 @@ test.for([
   await open([fault(type)], 370);
   const callbacks = { onComparePlatforms: ignore };
   render(<Status presenting={false} exploring={false} {...callbacks} />);
-  fireEvent.keyDown(await screen.findByRole('button', { name: 'Other things to try' }), { key: 'Enter' });
-  expect(await screen.findByRole('menuitem', { name: 'Share this run' })).toBeInTheDocument();
+  fireEvent.keyDown(await screen.findByRole('button', { name: 'More' }), { key: 'Enter' });
+  expect(await screen.findByRole('menuitem', { name: 'Be the control plane' })).toBeInTheDocument();
   expect(screen.queryAllByRole('menuitem', { name: 'Compare without Kubernetes' })).toHaveLength(count);
 });

@@ -30,7 +30,7 @@ export const rolesFeature: Feature = {
     ending: () => [
       {
         id: 'roles',
-        isFirst: true,
+        before: 'compare',
         label: translate('roleMenu')('lesson'),
         run: () => enterLesson('be-the-control-plane'),
       },

@@ -28,7 +28,7 @@ export const storyFeature: Feature = {
     ending: ({ evicted, node }) => [
       evicted > 0 && {
         id: 'story',
-        after: 'replay',
+        before: 'compare',
         label: translate('storyMenu')('steps'),
         run: () => store().storyPlayer.begin({ id: 'loss', about: `nodes/${node}` }),
       },

@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n/index.ts';
-import { Button, Glyph, Icon, IconButton, Menu, whenNear } from '../../ui/index.ts';
+import { Button, Glyph, Icon, Menu, whenNear } from '../../ui/index.ts';
 import type { Action, Block, Question, RichText, TimelineEntry, Verdict } from './model.ts';
 import { Text } from './Text.tsx';
 
@@ -40,7 +40,7 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
       return <Command {...block} />;
     case 'actions':
       return (
-        <div className="guide__actions">
+        <div className="guide__actions" data-minor={block.isMinor}>
           {block.actions.map(actionButton)}
           {block.more?.[0] && <MoreActions actions={block.more} />}
         </div>
@@ -76,9 +76,7 @@ function MoreActions({ actions }: { readonly actions: readonly Action[] }) {
   const { t } = useTexts('guide');
   return (
     <Menu items={actions.map(({ label, run }) => ({ id: label, label, onSelect: () => run?.() }))}>
-      <IconButton label={t('moreActions')}>
-        <Icon name="more" />
-      </IconButton>
+      <Button>{t('moreActions')}</Button>
     </Menu>
   );
 }

@@ -75,8 +75,13 @@ export type Block =
   | { readonly kind: 'table'; readonly rows: readonly (readonly RichText[])[] }
   | { readonly kind: 'timeline'; readonly label: string; readonly entries: readonly TimelineEntry[] }
   | { readonly kind: 'command'; readonly line: string; readonly run?: () => void; readonly focus?: boolean }
-  /** `more` are in a menu after the buttons. */
-  | { readonly kind: 'actions'; readonly actions: readonly Action[]; readonly more?: readonly Action[] }
+  /** `more` are in a menu after the buttons. `isMinor` draws them like links. */
+  | {
+      readonly kind: 'actions';
+      readonly actions: readonly Action[];
+      readonly more?: readonly Action[];
+      readonly isMinor?: boolean;
+    }
   /** An `optional` menu is left out when another panel takes most of the column. */
   | { readonly kind: 'menu'; readonly label: string; readonly actions: readonly Action[]; readonly optional?: boolean }
   | { readonly kind: 'figure'; readonly content: ReactNode }

@@ -2,16 +2,15 @@ import { useStore } from 'zustand';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { runFault, targetLabel } from '../../registry/faults/index.ts';
 import { openRepairs } from '../../registry/faults/repairs.ts';
-import { watchFrom } from '../../stage/failures/watch-from.ts';
-import { isTerminalBusy, store, useLocked, canComparePlatforms } from '../../state/index.ts';
+import { isTerminalBusy, store, useLocked } from '../../state/index.ts';
 import { CLUSTER_VIEW } from '../../state/stage-view.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
 import type { StatusFacts, Wait } from './facts.ts';
 import { headlineOf, type Headline } from './headline.ts';
-import type { Recovery } from './recovery.ts';
-import { retryFrom } from './retry.ts';
+import { endingBlocks, retryBlocks } from './next-steps.ts';
+import { lastRetry } from './retry.ts';
 import { timelineOf } from './timeline.ts';
 import { useDiagnosis } from './useDiagnosis.ts';
 import { useFacts } from './useFacts.ts';
@@ -43,11 +42,7 @@ export function Status(props: StatusProps) {
   const { topic, eyebrow, title, text } = headline;
   const { recovery, wait } = facts;
   const ending = topic === 'recovery' && recovery?.stage === 'settled' && !facts.isPast ? recovery : undefined;
-  const added = ending ? menuActions('ending', ending) : [];
-  const others = added.filter(({ isNext, isFirst }) => !isNext && !isFirst);
-  const [first, ...more] = ending
-    ? arrange([...added.filter(({ isFirst }) => isFirst), ...endingActions(ending, props, language)], others)
-    : [];
+  const showsHint = useStore(lastRetry, (retry) => retry?.showsHint === true);
   const isFailure = topic === 'recovery' || topic === 'outage';
   // The menu leads to panels that a presentation or an embedded page doesn't show.
   const hasPanels = !props.presenting && !store().options.embedded;
@@ -57,7 +52,8 @@ export function Status(props: StatusProps) {
   const blocks = compact<Block>(
     ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
     ...promptOf(headline, facts, view === 'cluster', language),
-    first && { kind: 'actions', actions: [first], more },
+    ...(ending ? endingBlocks(ending, facts, props.onComparePlatforms, language) : []),
+    ...(isFailure || facts.isPast ? [] : retryBlocks(facts, showsHint, language)),
     ...(diagnosis?.comesFirst ? [...offers, ...standIns] : [...standIns, ...offers]),
     view !== 'cluster' && !props.exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
     ...(hasPanels && topic !== 'loading' && !isFailure
@@ -74,7 +70,9 @@ export function Status(props: StatusProps) {
     eyebrow,
     step: { id: isFailure ? `${eyebrow} ${recovery?.stage}` : isImported() ? 'imported' : 'status', title, blocks },
     aside: topic === 'loading' || facts.isPast ? undefined : repairAction(language),
-    next: ending ? added.find(({ isNext }) => isNext) : skipAction(isLocked ? undefined : wait, language),
+    next: ending
+      ? menuActions('ending', ending).find(({ isNext }) => isNext)
+      : skipAction(isLocked ? undefined : wait, language),
   };
   return <DocumentView document={document} />;
 }
@@ -146,18 +144,6 @@ function withSystemPods(text: string | undefined, language: Language): string | 
   const keys = isImported() ? store().world.byResource.keys('pods') : [];
   const count = keys.filter((key) => key.startsWith('pods/kube-system/')).length;
   return count > 0 ? `${translate('status', language)('systemPods', { count })} ${text ?? ''}` : text;
-}
-
-function endingActions(recovery: Recovery, props: StatusProps, language: Language): MenuAction[] {
-  const t = translate('status', language);
-  const { startUs, failedRequests } = recovery;
-  const { session } = store();
-  const canRetry = !!failedRequests && !session.isServed;
-  return compact<MenuAction>(
-    canRetry && { id: 'retry', label: t('ending.retry'), run: () => void retryFrom(startUs, failedRequests) },
-    { id: 'replay', label: t('ending.replay'), run: () => watchFrom(startUs) },
-    canComparePlatforms(store()) && { id: 'compare', label: t('ending.compare'), run: props.onComparePlatforms },
-  );
 }
 
 function menuOf(language: Language): Block | false {

@@ -5,13 +5,24 @@ import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../regist
 import { runsStandIn } from '../../registry/stand-ins/containers.ts';
 import { movable, type NodeFailure } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
-import { failingShare, RECENT_US } from '../../stage/traffic/request-outcomes.ts';
+import { failingShare, RECENT_US, sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { isPast, isWorthSkipping, parseTime, viewUs, type Store, isChange } from '../../state/index.ts';
 import { isLost, readRecovery, type Recovery } from './recovery.ts';
 import { lastRetry } from './retry.ts';
 
 /** When a wait ends in virtual µs, its kind, and the key of the object that it is about. */
 export type Wait = readonly [number, string, string];
+
+/** An attempt to power off a node without failing a request. */
+interface Attempt {
+  readonly atUs: number;
+  /** The failed requests of the previous attempt. */
+  readonly failed: number;
+  /** The requests that failed in this attempt before the node did. */
+  readonly failedPreparing: number;
+  /** The user hasn't acted yet. */
+  readonly pending: boolean;
+}
 
 /** Everything that the status may talk about, at the moment that is shown. */
 export interface StatusFacts {
@@ -34,8 +45,9 @@ export interface StatusFacts {
   readonly commandFailed?: boolean;
   /** The next step in building a cluster with kubeadm. */
   readonly setup?: BareStep | undefined;
-  /** The failed requests of the previous attempt. `pending` until the user acts again. */
-  readonly retry?: { readonly failed: number; readonly pending: boolean } | undefined;
+  readonly retry?: Attempt | undefined;
+  /** The user went back to stop a component, and hasn't acted since. */
+  readonly invitesPull?: boolean;
   /** The failing images for which a stand-in can be offered. */
   readonly imageProblems?: readonly ImageProblem[];
   readonly hasStandIns?: boolean;
@@ -63,7 +75,6 @@ export function readFacts(store: Store, { failure, outage, ...watched }: Watched
   const state = playback.getState();
   const nowUs = viewUs(state);
   const change = lastChange(store, nowUs);
-  const retry = lastRetry.getState();
   const { commands } = session.file;
   // The throttled failure may be from the cluster that was just replaced.
   const recovery = failure && world.object(`nodes/${failure.node}`) && readRecovery(store, failure, nowUs);
@@ -84,10 +95,29 @@ export function readFacts(store: Store, { failure, outage, ...watched }: Watched
     recovery: change && change.atUs > endUs ? undefined : recovery,
     returned: change && returnedBy(store, change, nowUs),
     commandFailed: watched.news?.kind === 'command' && transcript.getState().failedUs >= watched.news.atUs,
-    retry:
-      retry?.seed === state.seed ? { failed: retry.failed, pending: !change || change.atUs < retry.atUs } : undefined,
+    ...retryFacts(store, change, recovery, nowUs),
     wait: isPast(state) ? undefined : waitOf(store, outage, recovery),
   };
+}
+
+function retryFacts(
+  { playback, marks, tallies }: Store,
+  change: MarkRecord | undefined,
+  recovery: Recovery | undefined,
+  nowUs: number,
+): Pick<StatusFacts, 'retry' | 'invitesPull'> {
+  const retry = lastRetry.getState();
+  if (retry?.seed !== playback.getState().seed || nowUs < retry.atUs - 1) return {};
+  const { goal, atUs, failed } = retry;
+  const pending = !change || change.atUs < atUs - 1;
+  if (goal === 'pull') return { invitesPull: pending };
+  // The attempt ends with its first failure.
+  const fault = marks
+    .actsUntil(nowUs)
+    .find((act) => act.atUs >= atUs - 1 && act.kind === 'fault' && act.method !== 'add-node');
+  if (fault?.atUs !== recovery?.startUs) return {};
+  const [, failedPreparing] = sumOf(tallies.between(atUs, fault?.atUs ?? atUs));
+  return { retry: { atUs, failed, failedPreparing, pending } };
 }
 
 /** The user's pods that run or are pending. A large cluster sends only their states, and doesn't tell system pods apart. */

@@ -21,7 +21,7 @@ const failure = (changes: Partial<Recovery>): { recovery: Recovery } => ({
     periodUs: 5 * S,
     remaining: 1,
     evicted: 0,
-    unreplaced: 0,
+    unreplaced: [],
     replacements: [],
     ...changes,
   },
@@ -57,7 +57,10 @@ const mark = (kind: MarkRecord['kind'], method: string, about = '', params = {})
   params,
 });
 const NOT_REPLACED = "node-2 is NotReady, but its pods aren't replaced yet.";
-const REPLACED = 'Kubernetes replaced the pods from node-2.';
+const REPLACED = 'Kubernetes replaced the pods from node-2 in 5 minutes 52 seconds.';
+const drained = failure({ stage: 'settled', remaining: 0, failedRequests: 0 });
+const retry = { atUs: 0, failed: 204, failedPreparing: 0, pending: false };
+const unplaced = { ...replacing, replacements: [{ name: 'a', node: '', ready: false }] };
 
 const cases: readonly (readonly [name: string, facts: Partial<StatusFacts>, title: string, text: RegExp])[] = [
   [
@@ -94,7 +97,23 @@ const cases: readonly (readonly [name: string, facts: Partial<StatusFacts>, titl
     /^$/,
   ],
   ['a manifest', { news: mark('command', 'kubectl apply -f -') }, 'You applied a manifest.', /^$/],
-  ['a typed command', { news: mark('command', 'kubectl get pods') }, 'You ran `kubectl get pods`', /^$/],
+  ['a typed command', { news: mark('command', 'kubectl get pods') }, 'You ran a kubectl command.', /^$/],
+  ['a deletion', { news: mark('command', 'kubectl delete pod web -n shop') }, 'You asked to delete web.', /^$/],
+  [
+    'a dry run',
+    { news: mark('command', 'kubectl delete pod web --dry-run=client') },
+    'You ran a kubectl command.',
+    /^$/,
+  ],
+  [
+    'a routine reason',
+    { news: mark('why', 'nodelifecycle.untainted', 'nodes/node-5') },
+    'All 3 pods are Ready.',
+    /Power off/,
+  ],
+  ['a decision', { news: mark('why', 'kubelet.node-ready', 'nodes/node-5') }, 'node-5 is Ready.', /^$/],
+  ['a replacement that the scheduler has yet to see', failure(unplaced), 'Kubernetes starts a replacement.', /^$/],
+  ['the first of two replacements', failure({ ...unplaced, evicted: 2 }), 'Kubernetes starts 2 replacements.', /^$/],
   ['an unnoticed failure', failure({}), "Kubernetes hasn't noticed yet.", /waits 50 seconds/],
   ['a NotReady node without users', failure(tolerating), NOT_REPLACED, /^The node might come back/],
   [
@@ -113,28 +132,36 @@ const cases: readonly (readonly [name: string, facts: Partial<StatusFacts>, titl
   ['a replacement', failure(replacing), 'Kubernetes starts a replacement.', /^$/],
   [
     'a replacement that fits nowhere',
-    failure({ ...replacing, replacements: [{ name: 'a', node: '', ready: false }] }),
+    failure({ ...unplaced, isUnschedulable: true }),
     'The replacement is waiting for a node.',
     /^$/,
   ],
+  ['a recovery without users', failure(recovered), REPLACED, /^$/],
   [
-    'a recovery without users',
-    failure(recovered),
-    REPLACED,
-    /^The replacements were Ready after 5 minutes 52 seconds\.$/,
+    'a recovery with users',
+    failure({ ...recovered, failedRequests: 204 }),
+    '204 requests failed.',
+    /^Kubernetes replaced/,
   ],
-  ['a recovery with users', failure({ ...recovered, failedRequests: 204 }), REPLACED, /204 requests failed\.$/],
+  ['a drained node', drained, 'No requests failed.', /^node-2 is NotReady, and has no pods left to replace\.$/],
+  ['a successful attempt', { ...drained, retry }, 'You did it: no requests failed.', /Last time, 204 failed\.$/],
   [
-    'a drained node',
-    { ...failure({ stage: 'settled', remaining: 0, failedRequests: 0 }), retry: { failed: 204, pending: false } },
-    'node-2 is NotReady, and has no pods left to replace.',
-    /^No requests failed\. Last time, 204 failed\.$/,
+    'an attempt that lost requests early',
+    { ...drained, retry: { ...retry, failedPreparing: 2 } },
+    '2 requests failed.',
+    /Last time/,
   ],
   [
     'a pod without a controller',
-    failure({ stage: 'settled', remaining: 0, unreplaced: 1 }),
-    "A pod from node-2 wasn't replaced.",
-    /without a controller/,
+    failure({ stage: 'settled', unreplaced: [{ name: 'web', isStateful: false }] }),
+    "web from node-2 wasn't replaced.",
+    /^No controller manages web\. .* Deployment\.$/,
+  ],
+  [
+    "a StatefulSet's pod",
+    failure({ stage: 'settled', unreplaced: [{ name: 'db-0', isStateful: true }] }),
+    "db-0 from node-2 wasn't replaced.",
+    /^A StatefulSet .* db-0 stopped\. .* out of service\.$/,
   ],
   [
     'a node that returned in time',
@@ -198,6 +225,10 @@ test('the steps say when requests start to fail, and in which seconds the node w
   expect(lines(unnoticed).at(-1)).toContain('Between 0:41 and 0:46');
 });
 
+test("a step's time stays the same when the exact time replaces a timestamp", () => {
+  expect(lines(failure({ ...tolerating, notReadyUs: 60.9 * S }))).toEqual(lines(failure(tolerating)));
+});
+
 test('the steps of an outage say when the wait ends', () => {
   expect(lines({ outage: { ...scheduler, startUs: 490 * S, untilUs: 503 * S } })).toEqual([
     'done 0:00 The process stops.',
@@ -213,6 +244,8 @@ test("a class's status doesn't show what other students wrote", () => {
   expect(title(pending, 'student-ana')).toContain('rude');
   expect(title(mark('command', 'kubectl run rude --image=nginx'))).not.toContain('rude');
   expect(title(mark('fault', 'power-off', 'node-1'))).toContain('node-1');
+  const lost = failure({ stage: 'settled', unreplaced: [{ name: 'rude', isStateful: true }] });
+  expect(JSON.stringify(headlineOf(forClass({ ...base, ...lost }, 'default'), 'en'))).not.toContain('rude');
   const facts = forClass({ ...base, ...failure(replacing), wait: [0, 'eviction', 'pods/student-ana/rude'] }, 'default');
   expect(JSON.stringify([facts.wait, timelineOf(facts, 'en')])).not.toMatch(/rude|shop-m3x8q/);
 });

@@ -1,10 +1,12 @@
 import { STORM_ACTOR, type MarkRecord, type StormFault } from '../../../protocol/index.ts';
-import { formatDuration, formatVirtual, translate, whyText, type Language } from '../../i18n/index.ts';
+import { formatDuration, formatVirtual, translate, type Language } from '../../i18n/index.ts';
 import { describeFault, faultTargetName } from '../../registry/faults/index.ts';
 import { describeStandIn } from '../../registry/stand-ins/describe.ts';
 import { splitObjectKey } from '../../state/index.ts';
 import { compact } from '../document/model.ts';
+import { endingSentences } from './ending.ts';
 import type { StatusFacts } from './facts.ts';
+import { describeCommand, describeDecision } from './news.ts';
 import type { Recovery } from './recovery.ts';
 
 export interface Headline {
@@ -29,13 +31,14 @@ export function headlineOf(facts: StatusFacts, language: Language): Headline {
   }
   if (retry?.pending)
     return { topic: 'retry', eyebrow, title: t('retry.title'), text: t('retry.text', { count: retry.failed }) };
+  if (facts.invitesPull) return { topic: 'retry', eyebrow, title: t('pull.title'), text: t('pull.text') };
   if (returned) {
     const text = returned.pods > 0 ? t('returned.kept', { count: returned.pods }) : t('returned.empty');
     return { topic: 'news', eyebrow, title: t('returned.title', returned), text };
   }
   // The kubelet's reasons would blame the app for what may be a limit of the simulation.
   const hasUnknownImage = facts.imageProblems?.some(({ cause }) => cause === 'unknown');
-  if (hasUnknownImage && (!news || news.method.startsWith('kubelet.')))
+  if (hasUnknownImage && (!news || news.kind === 'why'))
     return { topic: 'news', eyebrow, title: t('standIn.cannotRun') };
   const latest = news && cluster !== 'demo' ? newsOf(news, facts, language) : undefined;
   if (latest?.title) return { topic: 'news', eyebrow, ...latest };
@@ -65,9 +68,10 @@ function outageHeadline(outage: NonNullable<StatusFacts['outage']>, language: La
   };
 }
 
-function recoveryHeadline(recovery: Recovery, { users, retry }: StatusFacts, language: Language): Headline {
+function recoveryHeadline(recovery: Recovery, facts: StatusFacts, language: Language): Headline {
   const t = translate('status', language);
-  const { node, stage, cause, startUs, readyUs, failedRequests, replacements, unreplaced } = recovery;
+  const { node, stage, cause, startUs, evicted, replacements, unreplaced } = recovery;
+  const { users } = facts;
   const headline = (title: string, ...sentences: readonly (string | false | undefined)[]): Headline => ({
     topic: 'recovery',
     eyebrow: t(`recovery.eyebrow.${stage === 'stopping' ? 'stopping' : cause}`, { node }),
@@ -91,22 +95,13 @@ function recoveryHeadline(recovery: Recovery, { users, retry }: StatusFacts, lan
     case 'tolerating':
       return headline(t('recovery.tolerating.title', { node }), traffic, t('recovery.tolerating.text'));
     case 'replacing': {
-      const isStuck = replacements.length > 0 && replacements.every((pod) => pod.node === '');
-      return headline(
-        t(`recovery.${isStuck ? 'unscheduled' : 'replacing'}`, { count: replacements.length || 1 }),
-        traffic,
-      );
+      // The replacements are created one by one, which mustn't change the headline.
+      const count = Math.max(1, replacements.length, evicted - unreplaced.length);
+      return headline(t(`recovery.${recovery.isUnschedulable ? 'unscheduled' : 'replacing'}`, { count }), traffic);
     }
     case 'settled': {
-      const title = unreplaced > 0 ? 'unreplaced' : replacements.length > 0 ? 'recovered' : 'nothingToReplace';
-      return headline(
-        t(`ending.${title}`, { node, count: unreplaced }),
-        unreplaced > 0 && t('ending.unreplacedWhy'),
-        readyUs !== undefined && t('ending.duration', { duration: formatDuration(readyUs - startUs, language) }),
-        failedRequests === 0 && t('ending.noneFailed'),
-        !!failedRequests && t('ending.failed', { count: failedRequests }),
-        failedRequests !== undefined && retry && t('ending.lastTime', { count: retry.failed }),
-      );
+      const [title, ...sentences] = endingSentences(recovery, facts, language);
+      return headline(title!, ...sentences);
     }
   }
 }
@@ -114,9 +109,7 @@ function recoveryHeadline(recovery: Recovery, { users, retry }: StatusFacts, lan
 function newsOf(mark: MarkRecord, facts: StatusFacts, language: Language): Pick<Headline, 'title' | 'text'> {
   const t = translate('status', language);
   const { standby } = facts;
-  if (mark.method === 'kube-scheduler.failed')
-    return { title: t('unschedulable', { name: splitObjectKey(mark.about).name }) };
-  if (mark.kind === 'why') return { title: whyText(language, mark.method, mark.params, mark) };
+  if (mark.kind === 'why') return describeDecision(mark, language);
   if (standby && mark.kind === 'fault' && mark.about === standby.actor) {
     const values = { name: standby.component, other: standby.other ?? '' };
     return { title: t('outage.standby', values), text: t('outage.text.spare', values) };
@@ -134,5 +127,5 @@ function newsOf(mark: MarkRecord, facts: StatusFacts, language: Language): Pick<
   if (method === 'kubectl apply -f -') return { title: t('applied') };
   if (method === 'kubectl delete -f -') return { title: t('deleted') };
   if (method === 'import') return { title: t('imported') };
-  return { title: describeStandIn(method, about, language) ?? t('ran', { line: `${method} ${about}`.trim() }) };
+  return { title: describeStandIn(method, about, language) ?? describeCommand(`${method} ${about}`.trim(), language) };
 }

@@ -26,8 +26,10 @@ export interface Recovery {
   /** How long the evicted pods tolerated the failure. Undefined if they had no toleration. */
   readonly tolerationUs?: number | undefined;
   /** Lost pods that nothing replaces: those without a controller, and those of a StatefulSet. */
-  readonly unreplaced: number;
+  readonly unreplaced: readonly { readonly name: string; readonly isStateful: boolean }[];
   readonly replacements: readonly { readonly name: string; readonly node: string; readonly ready: boolean }[];
+  /** The scheduler has tried, and found no node for any of the replacements. */
+  readonly isUnschedulable?: boolean;
   readonly createdUs?: number | undefined;
   readonly readyUs?: number | undefined;
   /** Failed user requests from the start until the recovery. Undefined if there were no requests. */
@@ -93,7 +95,7 @@ export function readRecovery(store: Store, failure: NodeFailure, nowUs: number):
       stage === 'unnoticed'
         ? failure.untilUs
         : earliest(remaining.flatMap((pod) => evictionDueUs(pod, history(keyOf(pod))) ?? [])),
-    taintedUs: earliest(timesOf(remaining, 'tainteviction.scheduled').filter((atUs) => atUs >= startUs)),
+    taintedUs: earliest(timesOf(pods, 'tainteviction.scheduled').filter((atUs) => atUs >= startUs)),
     remaining: remaining.length,
     evicted: evictions.length,
     evictedUs: earliest(evictions),
@@ -102,15 +104,28 @@ export function readRecovery(store: Store, failure: NodeFailure, nowUs: number):
         ({ params }) => Number(params['seconds']) * SECOND_US,
       ),
     ),
-    unreplaced: lost.filter((pod) => [undefined, 'StatefulSet'].includes(controllerOf(pod)?.kind)).length,
+    ...outcomeOf(lost, replacements),
+    createdUs: earliest(timesOf(replacements, 'replicaset.created-pod')),
+    readyUs,
+    ...requestsOf(tallies, startUs, stage === 'settled' ? endOf(readyUs ?? notReadyUs!, nowUs) : nowUs),
+  };
+}
+
+function outcomeOf(
+  lost: readonly ObjectRecord[],
+  replacements: readonly ObjectRecord[],
+): Pick<Recovery, 'unreplaced' | 'replacements' | 'isUnschedulable'> {
+  return {
+    unreplaced: lost
+      .filter((pod) => [undefined, 'StatefulSet'].includes(controllerOf(pod)?.kind))
+      .map((pod) => ({ name: pod.object.metadata.name!, isStateful: controllerOf(pod) !== undefined })),
     replacements: replacements.map((pod) => ({
       name: pod.object.metadata.name!,
       node: nodeNameOf(pod),
       ready: isReady(pod),
     })),
-    createdUs: earliest(timesOf(replacements, 'replicaset.created-pod')),
-    readyUs,
-    ...requestsOf(tallies, startUs, stage === 'settled' ? endOf(readyUs ?? notReadyUs!, nowUs) : nowUs),
+    isUnschedulable:
+      replacements.length > 0 && replacements.every((pod) => conditionOf(pod, 'PodScheduled')?.status === 'False'),
   };
 }
 

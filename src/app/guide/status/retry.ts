@@ -1,18 +1,26 @@
 import { createStore } from 'zustand/vanilla';
 import { store } from '../../state/index.ts';
 
-/** The user went back to `atUs` to lose fewer than `failed` requests. */
+/** The user went back to `atUs`, either to lose fewer than `failed` requests or to stop a component. */
 interface Retry {
+  readonly goal: 'zero' | 'pull';
   readonly seed: string;
   readonly atUs: number;
   readonly failed: number;
+  readonly showsHint?: boolean;
 }
 
 export const lastRetry = createStore<Retry | null>()(() => null);
 
-/** Goes back to just before a node failed. The run so far stays on the timeline as another branch. */
-export async function retryFrom(atUs: number, failed: number): Promise<void> {
-  lastRetry.setState({ seed: store().playback.getState().seed, atUs, failed }, true);
+/** Goes back to just before `atUs`. The run so far stays on the timeline as another branch. */
+export async function retryFrom(atUs: number, failed: number, goal: Retry['goal']): Promise<void> {
+  lastRetry.setState({ goal, seed: store().playback.getState().seed, atUs, failed }, true);
   await store().branches.replayTo(atUs - 1);
   store().clock({ type: 'play' });
+  // A new session may have the same seed, but it doesn't have that branch.
+  const stop = store().playback.subscribe(({ ghosts }) => {
+    if (ghosts.length > 0) return;
+    stop();
+    lastRetry.setState(null, true);
+  });
 }

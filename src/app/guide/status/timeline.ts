@@ -8,13 +8,17 @@ const MAX_NAMES = 3;
 /** Requests that start to fail this soon after a step are listed with it. */
 const SAME_STEP_US = 2_500_000;
 
-/** `m:ss`. Timestamps are rounded down to the second, so the difference can be slightly negative. */
-function formatElapsed(us: number): string {
-  const seconds = Math.max(0, Math.round(us / 1_000_000));
+/** Counts whole seconds on the clock, so that an object's timestamp and the exact time that follows it agree. */
+export const secondsSince = (atUs: number, startUs: number): number =>
+  Math.max(0, Math.floor(atUs / 1_000_000) - Math.floor(startUs / 1_000_000));
+
+/** `m:ss`. */
+function formatElapsed(atUs: number, startUs: number): string {
+  const seconds = secondsSince(atUs, startUs);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-const listOf = (names: readonly string[]): string =>
+export const listOf = (names: readonly string[]): string =>
   names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ', …' : '');
 
 /** The steps of the failure that the headline is about: what has happened, and the one thing that comes next. */
@@ -44,7 +48,7 @@ function recoveryEntries(recovery: Recovery, language: Language): TimelineEntry[
   const events = compact<[number, ...(string | false)[]]>(
     [startUs, t(`timeline.start.${cause}`, { node })],
     notReadyUs !== undefined && [notReadyUs, t(`timeline.${cause === 'shutdown' ? 'reported' : notReady}`)],
-    taintedUs !== undefined && evictedUs === undefined && [taintedUs, t('timeline.tainted', { toleration })],
+    taintedUs !== undefined && [taintedUs, t('timeline.tainted', { toleration })],
     evictedUs !== undefined && [evictedUs, t('timeline.evicted', { count: recovery.evicted, toleration })],
     createdUs !== undefined && [
       createdUs,
@@ -61,7 +65,7 @@ function recoveryEntries(recovery: Recovery, language: Language): TimelineEntry[
   const next = nextStep(recovery, language);
   return compact<TimelineEntry>(
     ...events.map(([atUs, ...sentences], index) => ({
-      time: formatElapsed(atUs - startUs),
+      time: formatElapsed(atUs, startUs),
       text: compact(...sentences).join(' '),
       state: next && index === events.length - 1 ? ('current' as const) : ('done' as const),
     })),
@@ -74,10 +78,10 @@ function nextStep(
   language: Language,
 ): string | undefined {
   const t = translate('status', language);
-  const time = formatElapsed((dueUs ?? 0) - startUs);
+  const time = formatElapsed(dueUs ?? 0, startUs);
   if (stage === 'stopping') return t('timeline.willPowerOff');
   if (stage === 'unnoticed')
-    return t('timeline.willBeNotReady', { time, latest: formatElapsed((dueUs ?? 0) + periodUs - startUs) });
+    return t('timeline.willBeNotReady', { time, latest: formatElapsed((dueUs ?? 0) + periodUs, startUs) });
   if (stage === 'tolerating')
     return dueUs === undefined ? t('timeline.noEviction') : t('timeline.willEvict', { time, count: remaining });
   if (stage !== 'replacing') return undefined;
@@ -98,7 +102,7 @@ function outageEntries(outage: NonNullable<StatusFacts['outage']>, language: Lan
   const t = translate('status', language);
   const { component, state, next, startUs, untilUs } = outage;
   const name = component === 'cloud' ? t('outage.cloud') : component;
-  const dueTime = startUs !== undefined && untilUs !== undefined && formatElapsed(untilUs - startUs);
+  const dueTime = startUs !== undefined && untilUs !== undefined && formatElapsed(untilUs, startUs);
   return compact<TimelineEntry>(
     { time: startUs === undefined ? '' : '0:00', text: t(`outage.state.${state}`, { name }), state: 'done' },
     next !== 'spare' && { time: t('timeline.now'), text: t(`outage.step.${next}`), state: 'current' },

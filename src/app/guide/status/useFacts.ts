@@ -2,10 +2,11 @@ import { useMemo } from 'react';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { useBareStep } from '../../registry/components/use-bare-step.ts';
 import { useGravest, useSpare } from '../../stage/failures/useOutage.ts';
-import { currentNamespace, isNews, store, viewUs, type PlaybackState } from '../../state/index.ts';
+import { currentNamespace, store, viewUs, type PlaybackState } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { forClass } from './class-facts.ts';
 import { readFacts, type StatusFacts } from './facts.ts';
+import { isHeadline } from './news.ts';
 
 const REFRESH_MS = 250;
 /** Older events aren't shown in the status. */
@@ -14,7 +15,7 @@ const NEWS_US = 20_000_000;
 const wholeState = (state: PlaybackState): PlaybackState => state;
 
 function latestNews(state: PlaybackState): MarkRecord | undefined {
-  const mark = store().marks.lastBefore(viewUs(state), isNews);
+  const mark = store().marks.lastBefore(viewUs(state), isHeadline);
   return mark && mark.atUs > viewUs(state) - NEWS_US ? mark : undefined;
 }
 

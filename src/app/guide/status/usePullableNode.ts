@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { givenBefore } from '../../../protocol/index.ts';
 import { store, isPast } from '../../state/index.ts';
+import { lastRetry } from './retry.ts';
 
 /** The node that the opening asks the user to power off. */
 export const DEMO_NODE = 'node-2';
@@ -16,11 +17,11 @@ export function usePullableNode(): StoreApi<string> {
       const untouched =
         state.ready && state.done === 0 && !isPast(state) && !state.topology?.storm && givenBefore(session.file) > 0;
       const { id, pulls = '' } = lesson.getState();
-      const wanted = id !== '' ? pulls : untouched ? DEMO_NODE : '';
+      const wanted = id !== '' ? pulls : untouched && !lastRetry.getState() ? DEMO_NODE : '';
       if (hint.getState() !== wanted) hint.setState(wanted, true);
     };
     update();
-    const stops = [playback.subscribe(update), lesson.subscribe(update)];
+    const stops = [playback.subscribe(update), lesson.subscribe(update), lastRetry.subscribe(update)];
     return () => stops.forEach((stop) => stop());
   }, [hint]);
   return hint;

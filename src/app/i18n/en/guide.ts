@@ -3,7 +3,7 @@ export const guide = {
   caption: 'Caption',
   back: 'Back',
   next: 'Next',
-  moreActions: 'Other things to try',
+  moreActions: 'More',
   check: 'Check',
   run: 'Run',
   unfold: 'Show all',

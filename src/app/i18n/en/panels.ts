@@ -39,6 +39,9 @@ export const panels = {
       ending: "It's terminating.",
       unplaced: "It hasn't been scheduled on a node yet.",
       fitsNowhere: "It doesn't fit on any node.",
+      stuckEnding: "It stays Terminating because {{node}} can't confirm that it stopped.",
+      stuckStateful:
+        "{{node}} can't confirm that {{name}} stopped, so its StatefulSet won't replace it. Bring the node back or, if you're sure that it's off, give it the node.kubernetes.io/out-of-service taint.",
       lostPod: "Its node {{node}} is powered off. The pod isn't running, although the API still lists it.",
       readyPod: "It's running on {{node}} and is ready for requests.",
       podStatus: "It's on {{node}}, and its status is {{status}}.",

@@ -5,7 +5,7 @@ export const guide: Translation<typeof english> = {
   caption: '설명',
   back: '이전',
   next: '다음',
-  moreActions: '다른 활동',
+  moreActions: '더 보기',
   check: '확인',
   run: '실행',
   progress: '{{current}}/{{total}}단계',

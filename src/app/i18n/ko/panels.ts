@@ -42,6 +42,9 @@ export const panels: Translation<typeof english> = {
       ending: '종료 중입니다.',
       unplaced: '아직 노드에 스케줄링되지 않았습니다.',
       fitsNowhere: '배치할 수 있는 노드가 없습니다.',
+      stuckEnding: '{{node}}이(가) 종료를 확인해 주지 못해 Terminating 상태로 남아 있습니다.',
+      stuckStateful:
+        '{{node}}이(가) {{name}}의 종료를 확인해 주지 못해 스테이트풀셋이 파드를 대체하지 않습니다. 노드를 복구하거나, 꺼진 것이 확실하면 node.kubernetes.io/out-of-service 테인트를 추가하세요.',
       lostPod: '{{node}} 노드의 전원이 꺼졌습니다. API에는 남아 있지만 실제로는 실행되지 않습니다.',
       readyPod: '{{node}}에서 실행 중이며 요청을 받을 준비가 되었습니다.',
       podStatus: '{{node}}에 있으며 {{status}} 상태입니다.',

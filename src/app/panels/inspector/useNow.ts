@@ -4,6 +4,7 @@ import {
   enforcesPolicies,
   copiesOf,
   inspectionOf,
+  nodeNameOf,
   type MarkRecord,
   type ObjectRecord,
 } from '../../../protocol/index.ts';
@@ -11,6 +12,8 @@ import { selectorFromSet } from '../../../simulation/apimachinery/labels.ts';
 import { useLanguage, useTexts, whyText } from '../../i18n/index.ts';
 import {
   store,
+  conditionOf,
+  controllerOf,
   isReady,
   isRunning,
   matches,
@@ -94,11 +97,20 @@ const fitsNowhere = ({ object }: ObjectRecord): boolean =>
     ({ reason }) => reason === 'Unschedulable',
   );
 
+/** A pod stays Terminating for as long as its kubelet is unreachable. */
+const terminating: Read = (record, t) => {
+  const node = nodeNameOf(record);
+  const host = store().world.object(`nodes/${node}`);
+  if (!host || conditionOf(host, 'Ready')?.status !== 'Unknown') return { text: t('explain.now.ending'), tone: 'done' };
+  const key = controllerOf(record)?.kind === 'StatefulSet' ? 'stuckStateful' : 'stuckEnding';
+  return { text: t(`explain.now.${key}`, { node, name: record.object.metadata.name! }), tone: 'lost' };
+};
+
 /** Describes an object's current state in plain language, by resource. */
 const reads: Readonly<Record<string, Read>> = {
   pods: (record, t) => {
     const node = record.object['spec']?.nodeName as string | undefined;
-    if (record.object.metadata.deletionTimestamp !== undefined) return { text: t('explain.now.ending'), tone: 'done' };
+    if (record.object.metadata.deletionTimestamp !== undefined) return terminating(record, t);
     if (node === undefined)
       return { text: t(fitsNowhere(record) ? 'explain.now.fitsNowhere' : 'explain.now.unplaced'), tone: 'wait' };
     if (store().world.get('machines', node)?.powered === false)

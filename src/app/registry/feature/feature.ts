@@ -142,8 +142,8 @@ export interface Menus {
   readonly scenario?: () => Actions;
   /** The list at the end of the status. */
   readonly status?: () => Actions;
-  /** What the status offers after a node's failure. `isNext` is the main button, and `isFirst` the one in the text. */
-  readonly ending?: (recovery: Recovery) => Actions<{ readonly isNext?: boolean; readonly isFirst?: boolean }>;
+  /** What the status offers after a node's failure. `isNext` is the main button, and `isVisible` avoids the menu. */
+  readonly ending?: (recovery: Recovery) => Actions<{ readonly isNext?: boolean; readonly isVisible?: boolean }>;
   /** The buttons at the top of the Learn panel. */
   readonly learn?: () => Actions<{ readonly opensDialog?: boolean }>;
 }

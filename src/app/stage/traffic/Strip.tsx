@@ -25,6 +25,9 @@ interface StripProps {
   readonly height: number;
 }
 
+const gapIn = (marks: readonly Mark[]): number =>
+  marks.findIndex(({ fromUs }, index) => fromUs > marks[0]!.fromUs + index * MARK_US);
+
 /** A bar chart of recent user requests. Selecting a bar by pointer or keyboard explains one of its requests. */
 export function Strip({ marks, width, height }: StripProps) {
   const { t } = useTexts('stage');
@@ -73,7 +76,7 @@ export function Strip({ marks, width, height }: StripProps) {
         onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && point(event)}
         onKeyDown={press}
       >
-        <Marks marks={marks} width={width} height={height} at={at} />
+        <Marks marks={marks} width={width} height={height} at={at} gapAt={gapIn(marks)} />
       </button>
       {chosen && (
         <RequestCard
@@ -95,10 +98,12 @@ interface MarksProps {
   readonly height?: number;
   /** The index of the selected bar, or -1. */
   readonly at: number;
+  /** The index of the bar before which time is left out, or -1. */
+  readonly gapAt?: number;
 }
 
 /** Draws all bars as one path per color. */
-export function Marks({ marks, width, height = DEFAULT_HEIGHT, at }: MarksProps) {
+export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1 }: MarksProps) {
   const pitch = width / marks.length;
   const paths = { answered: '', failed: '', nobody: '' };
   const colored = new Map<string, string>();
@@ -133,6 +138,7 @@ export function Marks({ marks, width, height = DEFAULT_HEIGHT, at }: MarksProps)
         <path key={color} d={path} style={{ fill: color }} />
       ))}
       <path className="users__failed" d={paths.failed} />
+      {gapAt > 0 && <path className="users__gap" d={`M${(gapAt - GAP / 2) * pitch} -2v${height + 4}`} />}
       {at >= 0 && (
         <rect
           className="users__chosen"

@@ -6,6 +6,7 @@ import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { textWidth } from '../layout/names.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { failingShare, requestOutcomesOf, MARK_US, marksOf, sumOf } from './request-outcomes.ts';
+import { sincePowerOff, withFailuresKept } from './earlier-failures.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { ColorsContext, cssColor } from '../workload-colors.ts';
@@ -47,6 +48,7 @@ function layoutRow(width: number, name: string, healthy: string, failing: string
 /** The end users: where they are, how their requests are doing, and a chart of the latest ones. */
 export const UsersBar = memo(function UsersBar({ width, height }: Size) {
   const { t } = useTexts('stage');
+  const { t: tStatus } = useTexts('status');
   const { streams = [] } = useInspection('users/traffic', 'traffic') ?? {};
   const selected = useSelected('users/traffic');
   const rate = streams.reduce((total, { requestsPerSecond }) => total + requestsPerSecond, 0);
@@ -56,9 +58,11 @@ export const UsersBar = memo(function UsersBar({ width, height }: Size) {
   const { isNarrow, textEm, count, chartWidth } = layoutRow(width, name, healthy, t('fortune.third'));
   const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * MARK_US));
   const outcomes = requestOutcomesOf(failingShare(tallies, nowUs));
-  const { world, topology } = useAppStore();
+  const store = useAppStore();
+  const { world, topology } = store;
+  const outage = sincePowerOff(store, nowUs);
   const [colors, versions] = [useContext(ColorsContext), versionsByIp(world, topology.getState())];
-  const marks = marksOf(tallies, nowUs, count).map((mark) => ({
+  const marks = withFailuresKept(marksOf(tallies, nowUs, count), outage).map((mark) => ({
     ...mark,
     byColor: answersByVersion(mark.tallies, versions).map(
       ([one, answers]) => [cssColor(colors.get(one)), answers] as const,
@@ -67,6 +71,7 @@ export const UsersBar = memo(function UsersBar({ width, height }: Size) {
   const [, failed] = sumOf(tallies.filter(({ atUs }) => atUs > nowUs - MINUTE_US));
   const element = useDescription<HTMLDivElement>(t('fortune.description', { count: rate, failed }));
   const well = outcomes === 'well' || outcomes === 'quiet';
+  const lost = well ? sumOf(outage)[1] : 0;
   const words =
     outcomes === 'well'
       ? healthy
@@ -84,7 +89,10 @@ export const UsersBar = memo(function UsersBar({ width, height }: Size) {
         className={isNarrow ? 'users__text users__text--narrow' : 'users__text'}
         style={{ flexBasis: `${textEm}em` }}
       >
-        {(well || !isNarrow) && <b>{name}</b>}
+        <span>
+          {((well && lost === 0) || !isNarrow) && <b>{name}</b>}
+          {lost > 0 && <span className="users__earlier"> {tStatus('users.failedEarlier', { count: lost })}</span>}
+        </span>
         <span className={well ? (isNarrow ? 'visually-hidden' : 'users__status') : 'users__status users__trouble'}>
           {words}
         </span>

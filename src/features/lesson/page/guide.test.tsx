@@ -35,7 +35,7 @@ const press = async (name: string): Promise<void> => userEvent.click(await scree
 test('the ending of the opening reports this run and leads to the first lesson', async () => {
   const { region } = await afterFault('power-off', 420 * S);
   expect(screen.getByRole('status', { name: 'Caption' })).toHaveTextContent(
-    /^Kubernetes replaced the pods from node-2\.The replacements were Ready after 5 minutes \d+ seconds\. \d+ requests failed\.$/,
+    /^\d+ requests failed\.Kubernetes replaced the pods from node-2 in 5 minutes \d+ seconds\.$/,
   );
   expect(
     within(region)
@@ -44,6 +44,7 @@ test('the ending of the opening reports this run and leads to the first lesson',
   ).toEqual([
     expect.stringMatching(/^0:00node-2 loses power/),
     expect.stringMatching(/^0:\d\dThe node controller marks it NotReady/),
+    expect.stringMatching(/^0:\d\dIt taints the node/),
     expect.stringMatching(/^5:\d\dAfter 5 minutes, its pod's toleration expires/),
     expect.stringMatching(/^5:\d\dThe ReplicaSet controller creates a new pod\. The scheduler picks node-[13]\.$/),
     expect.stringMatching(/^5:\d\dThe new pod is Ready\.$/),
@@ -65,7 +66,9 @@ test('a cluster without users is described without requests', async () => {
 test('after a graceful shutdown the node is off, and its pods are replaced without an eviction', async () => {
   const { region, store } = await afterFault('shutdown', 120 * S);
   expect(store.world.get('machines', 'node-2')?.powered).toBe(false);
-  expect(region).toHaveTextContent(/^node-2 was shut downKubernetes replaced the pods from node-2/);
+  expect(region).toHaveTextContent(
+    /^node-2 was shut down(No|\d+) requests? failed\.Kubernetes replaced the pods from node-2/,
+  );
   expect(within(region).getAllByRole('listitem')[0]).toHaveTextContent('node-2 starts a graceful shutdown.');
   expect(region).not.toHaveTextContent(/evicted|hasn't reported/);
 });
