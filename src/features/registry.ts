@@ -1,6 +1,7 @@
 import type { Feature } from '../app/registry/feature/feature.ts';
 import { classroomFeature } from './classroom/feature.ts';
 import { drillFeature } from './drill/feature.ts';
+import { experimentsFeature } from './experiments/feature.ts';
 import { homeworkFeature } from './homework/feature.ts';
 import { importFeature } from './import/feature.ts';
 import { lessonFeature } from './lesson/feature.ts';
@@ -25,4 +26,5 @@ export const features: readonly Feature[] = [
   classroomFeature,
   stormFeature,
   rolesFeature,
+  experimentsFeature,
 ];

@@ -21,6 +21,9 @@ export type CopySource = Taken<typeof copySource>;
 /** Added when the command is logged: the source of each object in it that has a resourceVersion or a uid. */
 const copiedFrom = z.optional(z.array(copySource));
 
+/** The "What still works?" experiment that gave the command, so that the next can undo it. The simulation ignores it. */
+const experiment = z.optional(text(40));
+
 /** The faults that can be injected into machines, processes, links and containers. */
 export const faultTypes = [
   'power-off',
@@ -108,7 +111,7 @@ const fetchProblems = ['declined', 'blocked', 'redirect', 'status', 'large', 'bi
 export type FetchProblem = (typeof fetchProblems)[number];
 
 const visible = [
-  fault,
+  z.object({ ...fault.shape, experiment }),
   traffic,
   standIn,
   /** `kubectl apply -f -` with a manifest of one or more YAML or JSON documents. */
@@ -125,7 +128,14 @@ const visible = [
   /** `kubectl delete -f -`. */
   z.object({ type: z.literal('delete-manifest'), as, manifest, namespace: z.optional(text()) }),
   /** A kubectl command line, without or with the leading `kubectl`. */
-  z.object({ type: z.literal('kubectl'), copiedFrom, as, line: text(100_000), stdin: z.optional(manifest) }),
+  z.object({
+    type: z.literal('kubectl'),
+    copiedFrom,
+    as,
+    line: text(100_000),
+    stdin: z.optional(manifest),
+    experiment,
+  }),
   /**
    * Input for a terminal on the user's machine: whole lines with their newlines, `\u0003` for Ctrl-C and `\u0004` for
    * Ctrl-D. It goes to the foreground command, or else to the shell. The command completes when the shell is ready for

@@ -130,9 +130,8 @@ test('with fingers, on a phone', async () => {
 
   // The drawing fits, so neither a swipe nor a pinch moves it.
   const home = await settled(node(page, 'node-1'));
-  const pod = await middleOf(pods(page).first());
-  await finger.drag(pod, below(pod, -120));
-  expect(await page.getByText(/^kubectl delete/).count()).toBe(0);
+  const client = await middleOf(node(page, 'kubectl'));
+  await finger.drag(client, below(client, 120));
   const spread = await middleOf(node(page, 'node-1'));
   await finger.touch(spread, below(spread, 40));
   await finger.move(below(spread, -20), below(spread, 60));
@@ -165,12 +164,16 @@ test('with fingers, on a phone', async () => {
   await node(page, 'node-1 (powered off)').getByRole('button', { name: 'Power on' }).tap();
   await node(page, 'node-1 (powered off)').waitFor({ state: 'detached' });
   const name = await pods(page).first().getAttribute('aria-label');
+  await pods(page).first().tap();
+  await sheet.waitFor();
   const held = await middleOf(pods(page).first());
   await take(held, page.getByText('Drag out of the node to delete'));
   await finger.move(below(held, -60));
-  await finger.move({ x: held.x, y: home.y - 40 });
+  await finger.move({ x: held.x, y: 60 });
   await finger.lift();
   await told(page, `kubectl delete pod ${name} --wait=false`).waitFor();
+
+  await sheet.getByRole('button', { name: 'Close' }).tap();
 
   // A row follows a finger on its name at once, and a slip doesn't power it off.
   await page.getByRole('button', { name: 'Control plane', expanded: true }).tap();
@@ -204,6 +207,30 @@ test('with fingers, on a phone', async () => {
   await page.getByRole('button', { name: 'To the present' }).tap();
   await expect.poll(async () => (await state(page)).playheadMs).toBeNull();
   expect(complaints).toEqual([]);
+});
+
+test('on a phone, a flick takes a node by its pod, and etcd by its middle', async () => {
+  const { page, complaints } = await kubeglass.open({ reducedMotion: true, size: phone, touch: true }, '#start=demo');
+  await isReady(page);
+  const finger = await Finger.on(page);
+  for (const part of [node(page, 'node-1').getByRole('button', { name: /^shop-/ }), node(page, 'etcd')]) {
+    const from = await middleOf(part);
+    await finger.flick(from, below(from, 150));
+    await node(page, 'node-1 (powered off)').waitFor();
+  }
+  await node(page, 'What still works?').waitFor();
+  await page.getByRole('button', { name: 'Put it back' }).tap();
+  await node(page, 'What still works?').waitFor({ state: 'detached' });
+  expect(complaints).toEqual([]);
+});
+
+test("a pod that is dropped on another node is deleted, and the guide says that pods can't move", async () => {
+  const { page } = await kubeglass.open({ reducedMotion: true }, '#start=demo');
+  await isReady(page);
+  const pod = await middleOf(node(page, 'node-1').getByRole('button', { name: /^cart-/ }));
+  await mouseDrag(page, pod, await middleOf(node(page, 'node-3')));
+  await page.getByText("Pods can't move between nodes").waitFor();
+  expect(await page.getByRole('complementary', { name: 'Inspector' }).count()).toBe(0);
 });
 
 test('with the keyboard', async () => {

@@ -45,6 +45,7 @@ test.each([
 ] as const)('Repair is in the guide and first under Break until $fault is undone', async (fault) => {
   const app = await openApp({ first: true, hash: '#start=shop' });
   await app.command({ type: 'fault', ...fault });
+  if (fault.fault === 'stop') await click('button', "Show the cluster's status");
   const repair = await find('button', 'Repair', guide());
   await click('tab', 'Break');
   await waitFor(() => expect(document.querySelector('[data-breakage]')).toHaveAccessibleName('Repair'));

@@ -10,6 +10,7 @@ test('a stopped scheduler shows its actual state, what Kubernetes believes, and 
   // Auto tempo would race through the wait that is checked here.
   await app.command({ type: 'speed', speed: 1 });
   await app.command({ type: 'fault', fault: 'stop', target: 'control-plane/kube-scheduler' });
+  await press("Show the cluster's status");
   await captionShows("New pods won't be scheduled.");
   const scheduler = await card('kube-scheduler');
   await shows(/^Really\s*stopped$/, await find('group', 'Really', scheduler));
@@ -19,7 +20,7 @@ test('a stopped scheduler shows its actual state, what Kubernetes believes, and 
   await app.command({ type: 'kubectl', line: 'kubectl scale deployment/shop --replicas=5' });
   await captionShows('2 pods are Pending because no scheduler is active.');
   await press('Skip the wait');
-  await shows('no leader', scheduler);
+  await shows('Stopped. 2 pods are waiting.', scheduler);
   expect(within(scheduler).queryByRole('progressbar')).toBeNull();
 
   await app.command({ type: 'fault', fault: 'start', target: 'control-plane/kube-scheduler' });
@@ -38,6 +39,7 @@ test("another of three schedulers takes over when the leader's Lease expires, an
   });
   expect((await app.state()).nodes).toBe(9);
   await app.command({ type: 'fault', fault: 'stop', target: leader });
+  await press("Show the cluster's status");
   await captionShows(/Lease is still valid. When it expires, control-plane\S* can take over/);
   await press('Skip the wait');
   await captionShows(/The kube-scheduler on control-plane\S* is now the leader/);

@@ -109,6 +109,16 @@ export class Branches {
     );
   }
 
+  /** Replays an edited log to its end. With `keepsPresent`, the present stays on the timeline as another branch. */
+  async rewrite(future: SavedBranch, keepsPresent: boolean): Promise<void> {
+    const { session, playback } = this.store;
+    const { commands } = session.file;
+    const keptUs = Math.min(commonPastUs(commands, future.commands), future.toUs, playback.getState().nowUs);
+    const present = await this.branch(this.ghost(commands, keptUs), keptUs, future);
+    const isKept = keepsPresent || present.commands.length > commands.length;
+    this.keep([...playback.getState().ghosts, ...(isKept ? [present] : [])], future.commands);
+  }
+
   /** Leaves the present, which `ghost` describes. Resolves to `ghost` plus the commands given during the replay. */
   private async branch(ghost: GhostLane, atUs: number, future?: SavedBranch): Promise<GhostLane> {
     const { session, playback } = this.store;

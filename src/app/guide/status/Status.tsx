@@ -8,6 +8,7 @@ import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
 import type { StatusFacts, Wait } from './facts.ts';
+import { droppedPodHint } from './dropped-pod-hint.ts';
 import { headlineOf, type Headline } from './headline.ts';
 import { endingBlocks, retryBlocks } from './next-steps.ts';
 import { lastRetry } from './retry.ts';
@@ -51,6 +52,7 @@ export function Status(props: StatusProps) {
   const offers = topic === 'problem' && hasPanels ? diagnosis!.blocks : [];
   const blocks = compact<Block>(
     ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
+    droppedPodHint(facts, language),
     ...promptOf(headline, facts, view === 'cluster', language),
     ...(ending ? endingBlocks(ending, facts, props.onComparePlatforms, language) : []),
     ...(isFailure || facts.isPast ? [] : retryBlocks(facts, showsHint, language)),

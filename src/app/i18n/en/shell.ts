@@ -120,7 +120,7 @@ export const shell = {
     stage: {
       walk: 'Move to the next item',
       inspect: 'Inspect',
-      power: 'Power a node off or on',
+      power: 'Power a node off or on; stop or start a component',
       delete: 'Delete a pod',
       menu: 'Open the actions menu',
       many: 'Select several to power off, cordon or delete together',

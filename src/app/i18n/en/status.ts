@@ -43,6 +43,8 @@ export const status = {
     cannotRun: "Kubeglass can't run this image.",
     key: 'Pods with this corner mark run a stand-in, not the real program. Select one for details.',
   },
+  cannotMove:
+    "**Pods can't move between nodes**, so your drag asked to delete {{name}}. A replacement is a new pod, and the scheduler picks its node.",
   applied: 'You applied a manifest.',
   deleted: 'You deleted the objects in a manifest.',
   commandFailed: { title: 'The command failed.', text: 'The terminal shows the error.' },

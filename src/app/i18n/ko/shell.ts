@@ -118,7 +118,7 @@ export const shell: Translation<typeof english> = {
     stage: {
       walk: '옆 항목으로 이동',
       inspect: '살펴보기',
-      power: '노드의 전원을 끄거나 켜기',
+      power: '노드 전원 끄기·켜기, 컴포넌트 중지·시작',
       delete: '파드 삭제',
       menu: '작업 메뉴 열기',
       many: '여러 개 선택(전원, 코든, 삭제 일괄 적용)',

@@ -45,6 +45,8 @@ export const status: Translation<typeof english> = {
     cannotRun: 'Kubeglass가 실행할 수 없는 이미지입니다.',
     key: '모서리에 이 표시가 있는 파드는 실제 프로그램 대신 모의 프로그램(stand-in)을 실행합니다. 파드를 선택하면 자세히 볼 수 있습니다.',
   },
+  cannotMove:
+    '**파드는 다른 노드로 옮길 수 없어서** {{name}}의 삭제를 요청했습니다. 대체 파드는 새 파드이며, 그 노드는 스케줄러가 고릅니다.',
   applied: '매니페스트를 적용했습니다.',
   deleted: '매니페스트의 오브젝트를 삭제했습니다.',
   commandFailed: { title: '명령이 실패했습니다.', text: '터미널에서 오류를 확인하세요.' },

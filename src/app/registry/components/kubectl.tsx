@@ -16,7 +16,8 @@ function Now({ role }: NowProps) {
     const isRecent = mark && mark.actor !== STORM_ACTOR && nowUs - mark.atUs < RECENT_US;
     const words = isRecent && /^(?:kubectl|k) (.*)/.exec(mark.method)?.[1];
     if (!words) return '';
-    const isFromControl = session.file.commands.findLast(({ atUs }) => atUs <= mark.atUs)?.command.type === 'kubectl';
+    const command = session.file.commands.findLast(({ atUs }) => atUs <= mark.atUs)?.command;
+    const isFromControl = command?.type === 'kubectl' && command.experiment === undefined;
     return isFromControl && activity.current.kind === 'sandbox' ? words.split(' ')[0]! : words;
   });
   return last === '' ? role : <span className="mono card__command">{last}</span>;

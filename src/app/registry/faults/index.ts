@@ -97,7 +97,7 @@ export function faultMenuItems(target: Target): readonly MenuItem[] {
         id: `${type} ${part} ${name}`,
         label: textOf(type, part, { name, context: peer === '*' ? 'all' : undefined }),
         danger: danger && part === 'menu',
-        ...(shortcut !== undefined && target.kind === 'object' ? { shortcut } : {}),
+        ...(shortcut !== undefined && [key, `nodes/${key}`].includes(target.key) ? { shortcut } : {}),
         onSelect: () => actions.forEach(runFault),
       };
     };

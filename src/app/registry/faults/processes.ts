@@ -16,8 +16,8 @@ export const processFaults = {
   thaw: { repair: whenState('frozen') },
   crash: { icon: 'break', danger: true, inject: whenState('running', 'frozen') },
   restart: { inject: whenState('running', 'frozen') },
-  stop: { icon: 'stop', danger: true, inject: whenState('running', 'frozen') },
-  start: { repair: whenState('stopped') },
+  stop: { shortcut: 'P', icon: 'stop', danger: true, inject: whenState('running', 'frozen') },
+  start: { shortcut: 'P', repair: whenState('stopped') },
   'set-controllers': {},
 } satisfies Faults;
 

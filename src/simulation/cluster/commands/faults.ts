@@ -1,6 +1,7 @@
 import type { FaultCommand } from '../../../protocol/commands.ts';
 import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
 import { isDNS1123Subdomain } from '../../apimachinery/validation.ts';
+import { storeOf } from '../../components/containerd/store.ts';
 import { unknownController, writeControllersFlag } from '../../components/kube-controller-manager/controllers-flag.ts';
 import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
 import { mirrored } from '../../components/kubelet/config/static-pod.ts';
@@ -202,9 +203,16 @@ function breakContainer(cluster: ClusterControl, target: string, how: number | '
   const host = cluster.assembly.hosts.get(node);
   const runtime = host && runtimeOf(host);
   const kill = runtime?.services.get('fault');
-  if (!runtime || !kill) throw new FaultRefused(`target: the container runtime of ${node} is not running`);
-  const context = { from: runtime, span: cluster.engine.span, kind: 'cri', cancelled: false } as never;
   // For a static pod, the API has only a mirror pod, and the runtime uses the original's UID.
   const podUid = mirrored(pod) ?? pod.metadata.uid;
+  // A container outlives its runtime, so it can crash without it. The runtime finds out when it starts again.
+  if (!kill && host?.machine.powered && typeof how === 'number')
+    return () => {
+      for (const { status, process } of storeOf(host.machine).pod(podUid!).containers)
+        if (process && (container ?? status.name) === status.name)
+          kernelOf(cluster.engine, host.machine).crash(process, how);
+    };
+  if (!runtime || !kill) throw new FaultRefused(`target: the container runtime of ${node} is not running`);
+  const context = { from: runtime, span: cluster.engine.span, kind: 'cri', cancelled: false } as never;
   return () => void runtime.spawn(kill({ podUid, container, how }, context));
 }

@@ -1,0 +1,115 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
+import { compact, paragraphs, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { droppedPodHint } from '../../../app/guide/status/dropped-pod-hint.ts';
+import type { StatusFacts } from '../../../app/guide/status/facts.ts';
+import { headlineOf } from '../../../app/guide/status/headline.ts';
+import { useFacts } from '../../../app/guide/status/useFacts.ts';
+import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
+import { showGuide } from '../../../app/shell/column/panes.ts';
+import { processName } from '../../../app/stage/failures/stopped.ts';
+import { strikeAll } from '../../../app/stage/interactions/actions.ts';
+import { store, type Store } from '../../../app/state/index.ts';
+import { Button } from '../../../app/ui/index.ts';
+import { componentOf, roles } from '../../roles/logic/roles.ts';
+import { switchRoles } from '../../roles/page/played.ts';
+import { experimentOf } from '../logic/log.ts';
+import { ExperimentRow } from './ExperimentRow.tsx';
+import { experimentsFor } from './experiments.ts';
+import { pulledParts, question, situationOf } from './pulled.ts';
+import { Runner, type Running } from './runner.ts';
+import './experiments.css';
+
+/** Results outlive the guide, which a story or a look at the past replaces. */
+const runners = new WeakMap<Store, Runner>();
+const runnerOf = (app: Store): Runner => runners.get(app) ?? runners.set(app, new Runner(app)).get(app)!;
+
+/** An experiment starts in real time. The rest of its wait then takes at most `WAIT_SECONDS` of real time. */
+const [START_US, WAIT_SECONDS, LEAST_SPEED] = [2_500_000, 4, 8];
+
+/** Keeps Auto tempo at real time, except while an experiment waits. */
+function useTempo(running: Running | undefined): void {
+  const { playback, session, lesson } = store();
+  const branch = useStore(playback, (state) => state.branch);
+  const restSpeed = useStore(playback, ({ nowUs }) =>
+    running && nowUs - running.startUs > START_US ? Math.max(LEAST_SPEED, running.trial.seconds / WAIT_SECONDS) : 1,
+  );
+  useEffect(() => {
+    session.advise({ type: 'direct', direction: { cues: [], restSpeed } });
+    // A lesson that has just opened has sent its own direction.
+    return () => void (lesson.getState().id === '' && session.advise({ type: 'direct', direction: null }));
+  }, [session, lesson, branch, restSpeed]);
+}
+
+/** What the cluster is doing by itself about a silent node or a lost leader. It gives no experiment's answer away. */
+function reactionOf(facts: StatusFacts, language: Language): string | undefined {
+  const { outage, standby, recovery } = facts;
+  const { title, text } = headlineOf(facts, language);
+  if (outage) return outage.next === 'lease' ? text : undefined;
+  if (recovery?.cause === 'kubelet') return `**${title}** ${text}`;
+  return standby && translate('status', language)('outage.standby', { name: standby.component });
+}
+
+/** The guide while components are stopped: experiments that show what the cluster can do without them. */
+export function ExperimentGuide() {
+  const { t } = useTexts('experiments');
+  const runner = runnerOf(store());
+  const { scene } = runner;
+  const state = useStore(runner.state);
+  const situation = useStore(store().playback, () => situationOf(store()));
+  const inPlace = useStore(store().playback, () => runner.leftover && experimentOf(runner.leftover));
+  const [facts, language] = [useFacts(false), useLanguage()];
+  useTempo(state.running);
+  useEffect(showGuide, [situation]);
+  const parts = pulledParts(store());
+  const ids = parts.map(({ id }) => id);
+  const results = state.situation === situation ? state.results : {};
+  const canWork = !scene.down('etcd') && !scene.down('kube-apiserver');
+  const jobs = roles.filter((role) =>
+    parts.some(
+      ({ component }) =>
+        component === componentOf(role) && scene.down(component)?.other === undefined && !scene.spare(component),
+    ),
+  );
+  const rows = experimentsFor(scene).map((id) => {
+    const running = state.running?.id === id ? state.running : undefined;
+    const isInPlace = inPlace === id && id !== 'kubectl' && (state.situation === situation || state.situation === '');
+    return <ExperimentRow key={id} {...{ id, runner, running, isInPlace }} result={results[id]} />;
+  });
+  const list = (
+    <div role="group" aria-label={t('title')}>
+      <ul className="experiments">{rows}</ul>
+    </div>
+  );
+  const note = runner.needsSample('users') ? 'sample' : Object.keys(results).length < 2 && 'intro';
+  const document: GuideDocument = {
+    source: 'status',
+    label: t('label'),
+    eyebrow: t('stopped', { names: ids.map(processName).join(', '), count: ids.length }),
+    step: {
+      id: 'experiments',
+      title: t('title'),
+      blocks: compact<Block>(
+        { kind: 'figure', content: list },
+        droppedPodHint(facts, language),
+        ...paragraphs(reactionOf(facts, language)),
+        note && { kind: 'note', text: t(note) },
+      ),
+    },
+    leave: { label: t('close'), run: () => question.setState({ closedIn: situation }) },
+    aside: canWork && jobs.length > 0 ? { label: t('takeOver'), run: () => void switchRoles(jobs, true) } : undefined,
+    next: { label: t('putBack', { count: ids.length }), run: () => strikeAll('start', ids) },
+  };
+  return <DocumentView document={document} />;
+}
+
+/** Brings the experiments back after the user has closed them to read the status. */
+export function Reopen() {
+  const { t } = useTexts('experiments');
+  return (
+    <Button className="experiments__reopen" onClick={() => question.setState({ closedIn: '' })}>
+      {t('title')}
+    </Button>
+  );
+}
