@@ -85,6 +85,8 @@ export function runWords(words: readonly string[], options: ScriptOptions = {}):
       return 1;
     },
     outlive: (error) => void engine.outlive(error),
+    compute: (cpuUs) => cpuUs,
+    allocate: () => io.useMemory,
     useMemory: (bytes) => (memoryBytes = Math.max(memoryBytes, bytes)),
   };
   const task = kernel.actor.spawn(runInContainer(io, words) as ProgramMain as Process<number>);

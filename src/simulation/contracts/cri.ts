@@ -32,6 +32,8 @@ export interface SandboxConfig {
   readonly runtimeHandler?: string;
   /** Defaults to the pod's name and the cluster DNS. */
   readonly names?: PodNames;
+  /** The limit of the pod's cgroup, which it has only if all of its containers are limited. */
+  readonly memoryLimitBytes?: number;
   /** True if the pod's containers share a PID namespace. */
   readonly sharesProcesses?: boolean;
   /** True if the pod's containers use the host's PID namespace. */
@@ -89,6 +91,7 @@ export interface ContainerLimits {
   /** 0 means none. */
   readonly memoryLimitBytes: number;
   readonly cpuLimitMillicores: number;
+  readonly cpuShare?: CpuShare | undefined;
   /** The limit that all of the pod's containers share, if any. */
   readonly podMemoryLimitBytes?: number | undefined;
   /** The requests and limits from the container's spec that these settings apply. */
@@ -266,4 +269,13 @@ export interface ContainerEvent {
   /** The pod's newest sandbox and all its containers at the moment of the event, oldest first; shared, never changed. */
   readonly sandbox: Sandbox | undefined;
   readonly containers: readonly Container[];
+}
+
+/** What decides a container's share of a busy node's CPUs. */
+interface CpuShare {
+  readonly qosClass: string;
+  readonly requestMillicores: number;
+  /** From `spec.resources`, if the pod has them. */
+  readonly podRequestMillicores?: number | undefined;
+  readonly podLimitMillicores?: number | undefined;
 }

@@ -46,6 +46,11 @@ export interface ProgramLeniency {
   readonly ignoresEtcdHealth?: boolean;
   /** Components ignore the timings in their flags and files, and the kubelet its eviction and back-off settings. */
   readonly ignoresRecoverySettings?: boolean;
+  /**
+   * CPU time is shared by demand, starting and computing take a fixed time, and memory is fixed or measured rarely. A
+   * memory limit applies only after the process has started.
+   */
+  readonly ignoresCgroups?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */
   readonly ignoresCorefile?: boolean;
   /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */

@@ -1,3 +1,4 @@
+import type { ProgramAccount, ProgramWait } from './program-account.ts';
 import type { ProgramLeniency } from './leniency.ts';
 import type { NfsReply } from './nfs.ts';
 
@@ -22,10 +23,8 @@ export interface ProgramSpec {
   readonly leniency?: ProgramLeniency;
 }
 
-/** What a program can yield: a sleep in µs, or anything that the engine can wait on. */
-export type ProgramWait =
-  | number
-  | { readonly ready: boolean; readonly value: unknown; subscribe(task: never): void; unsubscribe(task: never): void };
+export type { ProgramWait };
+
 /** A program's main routine; its value is the exit code. */
 export type ProgramMain = Generator<ProgramWait, number, unknown>;
 
@@ -154,12 +153,10 @@ export interface KubectlCall {
 }
 
 /** The interface between a running program and its container. */
-export interface ProgramIo {
+export interface ProgramIo extends ProgramAccount {
   readonly spec: ProgramSpec;
   readonly files: ProgramFiles;
   readonly processes: ProgramProcesses;
-  /** Consumes CPU time and returns how many µs that takes under the container's limit. */
-  readonly work: (cpuUs: number) => number;
   /**
    * Sets how SIGTERM is handled, or ignores it if undefined. `heard` is called when the signal arrives. An `afterUs` of
    * Infinity means that the program exits by itself.
@@ -214,8 +211,6 @@ export interface ProgramIo {
   readonly kubectl: (call: KubectlCall) => ProgramMain;
   /** Handles an unexpected exception that ended a program. Rethrows it if the simulation can't continue. */
   readonly outlive: (error: unknown) => void;
-  /** Sets how much memory the program uses beyond its initial amount. */
-  readonly useMemory: (bytes: number) => void;
 }
 
 /** An HTTP response. */
@@ -354,6 +349,8 @@ export interface ProgramDescription {
   /** Replaces `startError` for a command that may be one of the container's files, such as a mounted script. */
   readonly checkCommand?: (io: ProgramIo) => string | undefined;
   readonly memoryBytes: number;
+  /** The memory of the image's server, if the command doesn't name it and a script may start it. */
+  readonly serverBytes?: number;
   readonly cpuMillicores: number;
   /** The CPU time that one request uses. Negligible if absent. */
   readonly requestCpuUs?: number;

@@ -1,130 +1,57 @@
-const WINDOW_US = 1_000_000;
+import type { Waitable } from '../engine/index.ts';
+import type { LinuxProcess } from './process.ts';
+
+/** What one thread can use. */
+export const CORE_MILLICORES = 1_000;
+/** The period of a CPU quota. Source: the kubelet's `cpuCFSQuotaPeriod`. */
+export const CPU_PERIOD_US = 100_000;
 /** Every client times out before this wait for a CPU, so a server rejects requests until its backlog is shorter. */
-const MOST_WAITING_US = 60_000_000;
+export const MOST_WAITING_US = 60_000_000;
 
-/** A machine's CPUs. When demand exceeds capacity, every process gets the same fraction of its demand. */
-export class Processors {
-  /** The total baseline usage of all processes, in millicores. */
-  steady = 0;
-  /** The CPU time used by processes that have exited. */
-  endedUs = 0;
-  private readonly busy = new Set<CpuAccount>();
-  /** The fraction of demand that can be met, in per mille. */
-  private share = 1_000;
-  private knownUntilUs = -1;
+/** Why a container's work is waiting for CPU time. */
+export interface CpuStrain {
+  /** `throttled`: it's at its limit. `contended`: others take the rest of the node. `overloaded`: it has all there is. */
+  readonly cause: 'throttled' | 'contended' | 'overloaded';
+  /** What it gets. */
   readonly millicores: number;
-
-  constructor(millicores: number) {
-    this.millicores = millicores;
-  }
-
-  join(account: CpuAccount): void {
-    this.busy.add(account);
-  }
-
-  leave(account: CpuAccount): void {
-    this.busy.delete(account);
-  }
-
-  /** Returns the share, recomputing it on demand at most once a second. */
-  shareAt(nowUs: number): number {
-    if (nowUs < this.knownUntilUs) return this.share;
-    this.knownUntilUs = nowUs + WINDOW_US;
-    let wanted = this.steady;
-    for (const account of this.busy) {
-      const work = account.wantedForWork(nowUs);
-      if (work === 0) this.busy.delete(account);
-      wanted += work;
-    }
-    this.share = wanted <= this.millicores ? 1_000 : Math.floor((this.millicores * 1_000) / wanted);
-    return this.share;
-  }
+  /** How long a new request would wait behind the others. */
+  readonly waitUs: number;
 }
 
-/**
- * One process's CPU time as its cgroup counts it: its baseline usage plus the work from requests. Work queues up when
- * it arrives faster than the cgroup's limit or the machine allows. Differs: CPU time is shared continuously, without
- * time slices, in proportion to demand instead of `cpu.weight`.
- */
-export class CpuAccount {
-  private usedUs = 0;
-  private waitingUs = 0;
-  private seenUs: number;
-  private windowUs: number;
-  private cameUs = 0;
-  private cameBeforeUs = 0;
-  private readonly processors: Processors;
-  private steady = 0;
-  /** The most it may use, in millicores. */
-  private most = 0;
+/** The throttling counters of `cpu.stat`. Without a limit, they stay at 0. */
+export interface CpuThrottling {
+  readonly periods: number;
+  readonly throttledPeriods: number;
+  readonly throttledUs: number;
+}
 
-  constructor(processors: Processors, startedAtUs: number, steady: number, limit: number) {
-    this.processors = processors;
-    this.seenUs = this.windowUs = startedAtUs;
-    this.setLimit(startedAtUs, steady, limit);
-  }
-
-  /** `limit` is in millicores. 0 means that only the machine's capacity applies. */
-  setLimit(nowUs: number, steady: number, limit: number): void {
-    const { millicores } = this.processors;
-    this.settle(nowUs);
-    this.most = limit > 0 && limit < millicores ? limit : millicores;
-    this.steady = steady < this.most ? steady : this.most;
-  }
-
-  /** Returns the process's total CPU time in µs. */
-  usageUs(nowUs: number): number {
-    this.settle(nowUs);
-    return this.usedUs;
-  }
-
+/** A container's CPU time, as its cgroup counts it. Accounts from before revision 6 lack the optional members. */
+export interface CpuAccount {
+  /** Its total CPU time in µs. */
+  usageUs(nowUs: number): number;
   /**
    * Queues `count` requests of `eachUs` CPU time each. Returns the µs until the first completes, or undefined if the
    * backlog is too long.
    */
-  work(nowUs: number, count: number, eachUs: number): number | undefined {
-    this.processors.join(this);
-    this.settle(nowUs);
-    const rate = this.rateAt(nowUs);
-    const waitUs = Math.floor((this.waitingUs * 1_000) / rate);
-    if (waitUs > MOST_WAITING_US) return undefined;
-    this.waitingUs += count * eachUs;
-    this.cameUs += count * eachUs;
-    // A request is single-threaded, so it can't use more than one core.
-    return waitUs + Math.floor((eachUs * 1_000) / (rate < 1_000 ? rate : 1_000));
-  }
+  work(nowUs: number, count: number, eachUs: number): number | undefined;
+  /** Runs threads that want `millicores` for as long as a task waits for the result, until they have had `cpuUs`. */
+  compute?(cpuUs: number, millicores: number): Waitable;
+  /** The CPU time that the queued requests still need. */
+  backlogUs?(nowUs: number): number;
+  throttling?(nowUs: number): CpuThrottling;
+  /** Undefined if it gets what it wants. */
+  strain?(nowUs: number): CpuStrain | undefined;
+}
 
-  /** Returns the CPU demand from requests, in millicores. */
-  wantedForWork(nowUs: number): number {
-    this.turn(nowUs);
-    const came = this.cameBeforeUs > this.cameUs ? this.cameBeforeUs : this.cameUs;
-    const wanted = Math.ceil((came + this.waitingUs) / 1_000);
-    return wanted < this.most - this.steady ? wanted : this.most - this.steady;
-  }
-
-  /** Returns the currently available rate in millicores, at least 1. */
-  private rateAt(nowUs: number): number {
-    const share = this.processors.shareAt(nowUs);
-    const rate = share === 1_000 ? this.most : Math.floor(((this.steady + this.wantedForWork(nowUs)) * share) / 1_000);
-    return rate > 1 ? rate : 1;
-  }
-
-  private turn(nowUs: number): void {
-    if (nowUs - this.windowUs < WINDOW_US) return;
-    this.cameBeforeUs = nowUs - this.windowUs < 2 * WINDOW_US ? this.cameUs : 0;
-    this.cameUs = 0;
-    this.windowUs = nowUs;
-  }
-
-  private settle(nowUs: number): void {
-    const elapsedUs = nowUs - this.seenUs;
-    if (elapsedUs <= 0) return;
-    this.seenUs = nowUs;
-    const couldUs = Math.floor((elapsedUs * this.rateAt(nowUs)) / 1_000);
-    const alwaysUs = Math.floor((elapsedUs * this.steady) / 1_000);
-    const steadyUs = alwaysUs < couldUs ? alwaysUs : couldUs;
-    const doneUs = this.waitingUs < couldUs - steadyUs ? this.waitingUs : couldUs - steadyUs;
-    this.waitingUs -= doneUs;
-    this.usedUs += steadyUs + doneUs;
-  }
+/** Divides a machine's CPUs among its processes. */
+export interface Processors {
+  readonly millicores: number;
+  /** The CPU time used by processes that have exited. */
+  endedUs: number;
+  /** Returns a process's account, creating it if needed. An idle process needs none. */
+  accountOf(process: LinuxProcess): CpuAccount;
+  add(process: LinuxProcess): void;
+  remove(process: LinuxProcess): void;
+  /** Runs `change`, which gives a process another request or limit. Its usage so far counts under the old ones. */
+  resize(process: LinuxProcess, nowUs: number, change: () => void): void;
 }

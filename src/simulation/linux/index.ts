@@ -1,5 +1,5 @@
 export { type ArchiveMember, packArchive, unpackArchive } from './archive.ts';
-export { type CgroupLimits } from './cgroups.ts';
+export { CORE_MILLICORES } from './cpu.ts';
 export { type Disk, diskOf } from './disk.ts';
 export { type FileOwner, FileTree } from './file-tree.ts';
 export { DAEMONS_BYTES, Kernel, kernelOf, leadOutside, LINUX, routePackets, runningKernel } from './kernel.ts';

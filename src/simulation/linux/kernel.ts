@@ -1,18 +1,19 @@
 import { Actor, type CallContext, type Engine, type Machine, type Process } from '../engine/index.ts';
-import { Cgroups } from './cgroups.ts';
-import { CpuAccount, Processors } from './cpu.ts';
+import { CpuScheduler } from './cpu-scheduler.ts';
+import type { CpuAccount, Processors } from './cpu.ts';
+import { DemandProcessors } from './demand-cpu.ts';
 import { Netfilter } from './netfilter.ts';
 import { hostAddress } from './host-address.ts';
 import { NetworkNamespace, NetworkNamespaces } from './network-namespace.ts';
 import { isPublicAddress } from './public-address.ts';
-import { outOfMemoryVictim } from './out-of-memory.ts';
+import { type OomKill, outOfMemoryVictim } from './out-of-memory.ts';
 import { LinuxProcess, type ProcessOptions, type Signal } from './process.ts';
 import { LOOPBACK, type Packet, Routing, served } from './routing.ts';
 
 export const LINUX = 'linux';
 /** Memory that the machine's own daemons use. */
 export const DAEMONS_BYTES = 400 * 1_048_576;
-const CORE_MILLICORES = 1_000;
+const KEPT_OOM_KILLS = 50;
 const SPARED_BYTES = 50 * 1_048_576;
 /** The delay before an OOM kill, because a process touches its allocated memory gradually. */
 const RECLAIM_AFTER_US = 100_000;
@@ -28,8 +29,9 @@ export class Kernel {
   readonly host = new NetworkNamespace('');
   readonly routing: Routing;
   readonly netfilter = new Netfilter();
-  readonly cgroups = new Cgroups();
-  readonly processors: Processors;
+  processors: Processors;
+  /** The latest OOM kills since it booted, oldest first. */
+  oomKills: readonly OomKill[] = [];
   readonly bootedAtUs: number;
   memoryBytes = 8 * 1_073_741_824;
   /** The memory used by processes outside Kubernetes. */
@@ -51,7 +53,7 @@ export class Kernel {
     this.actor = actor;
     this.bootedAtUs = actor.engine.nowUs;
     this.host.address = hostAddress(actor.machine.name);
-    this.processors = new Processors(actor.machine.millicores);
+    this.processors = new CpuScheduler(actor.engine, actor.machine.millicores, this.processes);
     this.routing = new Routing(
       this,
       (ip) => ownerOf(actor.engine, ip),
@@ -63,11 +65,8 @@ export class Kernel {
   start(options: ProcessOptions, startedAtUs = this.actor.engine.nowUs): LinuxProcess {
     const process = new LinuxProcess(this.nextPid++, startedAtUs, options);
     this.processes.set(process.pid, process);
-    const wanted = this.steadyMillicores(options);
-    this.processors.steady += wanted;
-    // Only a CPU account throttles a process to its limit, or to its share of a busy machine.
-    if (wanted < options.cpuMillicores || wanted >= CORE_MILLICORES) this.cpuOf(process);
-    this.takeMemory(options.memoryBytes);
+    this.processors.add(process);
+    this.growMemory(process, 0);
     this.namespaceOf(process)?.enter(process);
     const { main } = options;
     if (main) {
@@ -97,18 +96,28 @@ export class Kernel {
     this.end(process, exitCode);
   }
 
-  /** Ends a process that took more memory than its cgroup may have. */
-  oomKill(process: LinuxProcess): void {
+  /** Ends a process because its cgroup, its pod's cgroup or the whole machine is out of memory. */
+  oomKill(process: LinuxProcess, scope: OomKill['scope'] = 'container'): void {
+    const { pid, heldBytes, options } = process;
+    const { command, cgroup, oomScoreAdj } = options;
+    if (process.running) {
+      const kill = { atUs: this.actor.engine.nowUs, scope, pid, command, cgroup, heldBytes, oomScoreAdj };
+      this.oomKills = [...this.oomKills.slice(1 - KEPT_OOM_KILLS), kill];
+    }
     process.oomKilled = true;
     this.kill(process, 'SIGKILL');
   }
 
-  /** Sets how much memory a process and its memory-backed volumes use beyond the initial amount. */
+  /**
+   * Sets how much memory a process and its memory-backed volumes want beyond the initial amount. The machine gives it no
+   * more than its cgroup's limit.
+   */
   growMemory(process: LinuxProcess, grownBytes: number): void {
     if (!process.running) return;
-    const more = grownBytes - process.grownBytes;
+    const { options, heldBytes } = process;
     process.grownBytes = grownBytes;
-    this.takeMemory(more);
+    process.heldBytes = Math.min(options.memoryBytes + grownBytes, options.memoryLimitBytes || Infinity);
+    this.takeMemory(process.heldBytes - heldBytes);
   }
 
   private takeMemory(bytes: number): void {
@@ -129,30 +138,19 @@ export class Kernel {
     while (this.isOutOfMemory()) {
       const victim = outOfMemoryVictim(this.processes.values(), this.memoryBytes);
       if (!victim) return;
-      this.oomKill(victim);
+      this.oomKill(victim, 'machine');
       this.onOutOfMemory?.(victim);
     }
   }
 
   /** Returns a process's CPU account, creating it if needed. */
   cpuOf(process: LinuxProcess): CpuAccount {
-    const { cpuMillicores, cpuLimitMillicores } = process.options;
-    return (process.cpu ??= new CpuAccount(this.processors, process.startedAtUs, cpuMillicores, cpuLimitMillicores));
+    return this.processors.accountOf(process);
   }
 
-  /** Runs `change`, which gives a running process another CPU limit. Its usage so far counts under the old one. */
-  changeCpuLimit(process: LinuxProcess, change: () => void): void {
-    const { options } = process;
-    const account = this.cpuOf(process);
-    this.processors.steady -= this.steadyMillicores(options);
-    change();
-    this.processors.steady += this.steadyMillicores(options);
-    account.setLimit(this.actor.engine.nowUs, options.cpuMillicores, options.cpuLimitMillicores);
-  }
-
-  /** What a process uses without any requests, up to its limit and the machine's capacity. */
-  private steadyMillicores({ cpuMillicores, cpuLimitMillicores }: ProcessOptions): number {
-    return Math.min(cpuMillicores, cpuLimitMillicores || Infinity, this.processors.millicores);
+  /** Shares CPU time by demand instead of by weight. Call it before the first process starts. */
+  shareByDemand(): void {
+    if (this.processors instanceof CpuScheduler) this.processors = new DemandProcessors(this.processors.millicores);
   }
 
   /** Returns a process's total CPU time. */
@@ -212,9 +210,8 @@ export class Kernel {
     process.exitCode = exitCode;
     process.exitedAtUs = this.actor.engine.nowUs;
     this.processors.endedUs += this.usedUs(process);
-    this.processors.steady -= this.steadyMillicores(process.options);
-    this.takenBytes -= process.options.memoryBytes + process.grownBytes;
-    if (process.cpu) this.processors.leave(process.cpu);
+    this.takenBytes -= process.heldBytes;
+    this.processors.remove(process);
     process.task?.cancel();
     process.task = undefined;
     this.namespaceOf(process)?.leave(process);

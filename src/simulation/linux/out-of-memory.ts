@@ -1,10 +1,22 @@
 import type { LinuxProcess } from './process.ts';
 
+/** What the kernel logs about a process that it has killed. */
+export interface OomKill {
+  readonly atUs: number;
+  /** What was out of memory. */
+  readonly scope: 'container' | 'pod' | 'machine';
+  readonly pid: number;
+  readonly command: string;
+  readonly cgroup: string;
+  readonly heldBytes: number;
+  readonly oomScoreAdj: number;
+}
+
 const NEVER = -1000;
 
 /** Returns a process's OOM score, in thousandths of the machine's memory. Source: Linux mm/oom_kill.c, oom_badness. */
-function badness({ options, grownBytes }: LinuxProcess, capacityBytes: number): number {
-  return Math.floor(((options.memoryBytes + grownBytes) * 1_000) / capacityBytes) + options.oomScoreAdj;
+function badness({ options, heldBytes }: LinuxProcess, capacityBytes: number): number {
+  return Math.floor((heldBytes * 1_000) / capacityBytes) + options.oomScoreAdj;
 }
 
 /**

@@ -10,6 +10,12 @@ export interface Termination {
   readonly heard?: () => void;
 }
 
+/** Where a container's cgroup is, and the settings of the pod's cgroup above it if they aren't its containers' sum. */
+interface CpuShare extends Partial<Record<'podRequestMillicores' | 'podLimitMillicores', number | undefined>> {
+  readonly qosClass: string;
+  readonly requestMillicores: number;
+}
+
 /** The kernel's description of a process. */
 export interface ProcessOptions {
   readonly command: string;
@@ -30,6 +36,10 @@ export interface ProcessOptions {
   readonly oomScoreAdj: number;
   /** The quota of its cgroup, 0: none. */
   readonly cpuLimitMillicores: number;
+  /** Without it, the process counts as a BestEffort container. */
+  readonly cpuShare?: CpuShare | undefined;
+  /** Its cgroup's `memory.max`. 0 or absent: none. */
+  readonly memoryLimitBytes?: number;
   /** Handles a packet for a port that the process listens on. */
   readonly answer: (packet: unknown, process: LinuxProcess) => unknown;
   /** If set, the process passes every probe once it has run for this long, unless it hangs. */
@@ -58,8 +68,10 @@ export class LinuxProcess {
   cpu: CpuAccount | undefined;
   /** True if the kernel OOM-killed it. */
   oomKilled = false;
-  /** The memory used beyond the initial amount, including its cgroup's memory-backed volumes. */
+  /** The memory that it wants beyond the initial amount, including its cgroup's memory-backed volumes. */
   grownBytes = 0;
+  /** The memory that it really has, which is its cgroup's `memory.current`. */
+  heldBytes = 0;
   readonly pid: number;
   readonly startedAtUs: number;
   readonly options: ProcessOptions;

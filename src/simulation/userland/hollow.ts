@@ -30,7 +30,7 @@ export function listenerOf(io: ProgramIo, words: readonly string[]): Listener {
     found ??= server;
     return () => {};
   };
-  const start = runInContainer({ ...io, ...silent, listen }, words);
+  const start = runInContainer({ ...io, ...silent, listen, compute: (cpuUs) => cpuUs }, words);
   for (let step = 0; step < MOST_STEPS && !found; step++) {
     const { done, value } = start.next();
     // Stop if the program waits for anything but time, because that wait would never end.

@@ -19,7 +19,9 @@ export function* withOwnResources<T>(
 
 /** Returns an `io` that keeps a function in `releases` for each resource in use. */
 function tracked(io: ProgramIo, releases: Set<() => void>): ProgramIo {
-  const freeMemory = (): void => io.useMemory(0);
+  const isShared = io.spec.leniency?.ignoresCgroups;
+  const hold = isShared ? io.useMemory : io.allocate();
+  const freeMemory = (): void => hold(0);
   return {
     ...io,
     listen(listener) {
@@ -31,9 +33,8 @@ function tracked(io: ProgramIo, releases: Set<() => void>): ProgramIo {
       };
     },
     useMemory(bytes) {
-      // The main process's last usage explains an OOM kill.
-      if (!io.isFirst) releases.add(freeMemory);
-      io.useMemory(bytes);
+      if (!isShared || !io.isFirst) releases.add(freeMemory);
+      hold(bytes);
     },
     processes: {
       ...io.processes,

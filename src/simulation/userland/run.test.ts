@@ -35,6 +35,7 @@ function run(given: ProgramSpec, forUs = 20_000_000) {
       denial: () => undefined,
     },
     identity: () => identityOf({ user: 'root' }, '', ''),
+    compute: (cpuUs: number) => cpuUs,
     nowUs: () => nowUs,
     startedAtUs: 0,
     isFirst: true,
@@ -109,11 +110,13 @@ test('a command that is not in a known image cannot be started', () => {
   expect(runProgram(spec('example.org/own/app:v1', ['/app'])).startError).toBeUndefined();
 });
 
-test('stress uses what it is told to use', () => {
+test('on a hollow node, stress has what it is told to use from the start', () => {
   expect(
-    runProgram(spec('polinux/stress', ['stress'], ['--vm', '1', '--vm-bytes', '150M', '--vm-hang', '1'])),
+    runProgram({ ...spec('polinux/stress', ['stress'], ['--vm', '1', '--vm-bytes', '150M']), hollow: true }),
   ).toMatchObject({ memoryBytes: 150 * 1_048_576 });
-  expect(runProgram(spec('vish/stress', [], ['-cpus', '2']))).toMatchObject({ cpuMillicores: 2000 });
+  expect(runProgram({ ...spec('vish/stress', [], ['-cpus', '2']), hollow: true })).toMatchObject({
+    cpuMillicores: 2000,
+  });
 });
 
 test('hollow containers heed annotations, listen everywhere and stop at once', () => {

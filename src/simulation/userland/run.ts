@@ -20,7 +20,7 @@ export function runProgram(spec: ProgramSpec): ProgramDescription {
   const pretended = spec.hollow ? hollowProgram(spec) : undefined;
   if (pretended) return pretended;
   const key = [
-    spec.hollow ? 'hollow' : 'real',
+    spec.hollow ? 'hollow' : spec.leniency?.ignoresCgroups ? 'fixed' : 'real',
     spec.image,
     String(spec.command.length),
     ...spec.command,
@@ -37,7 +37,7 @@ export function runProgram(spec: ProgramSpec): ProgramDescription {
 /** The resource usage of a shell or a shell tool. */
 const small: Appetite = { memoryBytes: 1_048_576, cpuMillicores: 1 };
 
-function find({ image: name, command, args, hollow }: ProgramSpec): ProgramDescription {
+function find({ image: name, command, args, hollow, leniency }: ProgramSpec): ProgramDescription {
   const image = imageOf(name);
   const byImage = command.length === 0;
   const rest = args.length > 0 || !byImage ? args : (image.cmd ?? []);
@@ -45,7 +45,8 @@ function find({ image: name, command, args, hollow }: ProgramSpec): ProgramDescr
   const { files, env } = image;
   const daemon = image.daemon?.isCalled?.(words) === false ? undefined : image.daemon;
   const needs = image.needs && runsServer(image, words) ? image.needs : small;
-  const appetite = typeof needs === 'function' ? needs(words) : needs;
+  const fixed = typeof needs === 'function' ? needs(words) : needs;
+  const appetite = hollow || leniency?.ignoresCgroups ? fixed : initialAppetite(image, words);
   const called = byImage && image.prepare ? [ENTRYPOINT, ...words] : words;
   const mayBeScript = !byImage && !hollow && !daemon && (/\/|\.\w+$/.test(words[0]) || !toolOf(words[0], name));
   const brings = {
@@ -70,6 +71,20 @@ function find({ image: name, command, args, hollow }: ProgramSpec): ProgramDescr
     isUnknownImage: image.isUnknown,
     ...brings,
   };
+}
+
+/** What a container uses from its start. A program whose needs depend on its arguments accounts for them as it runs. */
+function initialAppetite(image: Image, words: readonly string[]): Appetite & Pick<ProgramDescription, 'serverBytes'> {
+  const { needs } = image;
+  if (typeof needs !== 'object') return small;
+  if (
+    runsServer(
+      image,
+      words.map((word) => word.replace(/\bpython\b/, 'python3')),
+    )
+  )
+    return needs;
+  return { ...needs, ...small, serverBytes: Math.max(0, needs.memoryBytes - small.memoryBytes) };
 }
 
 /** Whether the program may read its container's files. Scripts and tools do, but servers and `sleep` don't. */

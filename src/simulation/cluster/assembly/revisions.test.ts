@@ -190,6 +190,11 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: 'ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 20; kubectl get --raw /livez/etcd',
     works: 'ok',
   },
+  ignoresCgroups: {
+    setup: `kubectl run slow --image=jenkins/jenkins:lts --override-type=strategic --overrides='{"spec":{"containers":[{"name":"slow","resources":{"limits":{"cpu":"10m"}}}]}}'`,
+    line: 'kubectl logs slow',
+    works: 'fully up',
+  },
   ignoresEtcdDataDirectory: {
     line: 'etcdctl snapshot save a.db; kubectl create cm late; etcdutl snapshot restore a.db --data-dir=new; sleep 30; kubectl get cm late 2>&1',
     works: 'NotFound',

@@ -94,6 +94,8 @@ export const removedInRevision = {
   // Revision 5: default feature gates.
   /** No version has the features in `laterGates`. */
   lacksLaterGates: 5,
+  // Revision 6: requests and limits. `ProgramLeniency` describes it.
+  ignoresCgroups: 6,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */

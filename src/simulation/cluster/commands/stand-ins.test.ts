@@ -88,7 +88,7 @@ describe('stand-ins', () => {
       image: 'postgres:16',
       imagePullPolicy: 'Always',
       command: ['/no/such/program'],
-      resources: { limits: { memory: '1Mi' } },
+      resources: { limits: { memory: '4Mi' } },
       securityContext: { runAsNonRoot: true, readOnlyRootFilesystem: true },
       volumeMounts: [{ name: 'empty', mountPath: '/bin' }],
       lifecycle: { postStart: { httpGet: { port: 1 } }, preStop: { exec: { command: ['sh', '-c', 'sleep 5; stop'] } } },

@@ -54,7 +54,7 @@ export function processTable(cluster: ClusterControl, machine: Machine): Pick<Wo
           user: status.user === undefined || status.user === '0' ? 'root' : status.user,
           command: program.words?.join(' ') || process!.options.command,
           startedAtUs: process!.startedAtUs,
-          usage: usage(kernel.usedUs(process!), process!.options.memoryBytes + process!.grownBytes),
+          usage: usage(kernel.usedUs(process!), process!.heldBytes),
         })),
       ];
     },

@@ -71,6 +71,14 @@ export class ContainerProcess implements ProcessOptions {
     return this.record.status.cpuLimitMillicores;
   }
 
+  get cpuShare(): ProcessOptions['cpuShare'] {
+    return this.record.status.cpuShare;
+  }
+
+  get memoryLimitBytes(): number {
+    return this.containers.runtime.options.leniency?.ignoresCgroups ? 0 : this.record.status.memoryLimitBytes;
+  }
+
   answer(packet: unknown, own: LinuxProcess): unknown {
     const { record, containers } = this;
     if (record.program.pretends) record.pretended ??= record.program.pretends(containers.ioOf(record, () => {}));

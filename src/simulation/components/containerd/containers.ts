@@ -2,7 +2,8 @@ import type { Container, ContainerConfig, CriError, ExecResult } from '../../con
 import type { ProgramIo, ProgramMain } from '../../contracts/programs.ts';
 import { type Process, Future } from '../../engine/index.ts';
 import type { LinuxProcess } from '../../linux/index.ts';
-import { enforceMemoryLimits, enforcePodMemoryLimit } from './cgroups.ts';
+import { accountOf } from './accounting.ts';
+import { enforceMemoryLimits, enforcePodMemoryLimit, memoryStartError } from './cgroups.ts';
 import { Console } from './console.ts';
 import { ContainerProcess, specOf, withEnv } from './container-process.ts';
 import { GuardedFiles } from './guarded-files.ts';
@@ -64,6 +65,7 @@ export class Containers {
       ownVariables: config.ownVariables,
       memoryLimitBytes: config.memoryLimitBytes,
       cpuLimitMillicores: config.cpuLimitMillicores,
+      cpuShare: config.cpuShare,
       podMemoryLimitBytes: config.podMemoryLimitBytes,
       resources: config.resources,
       oomScoreAdj: config.oomScoreAdj,
@@ -190,6 +192,8 @@ export class Containers {
 
   private startErrorOf(record: ContainerRecord): string | undefined {
     const { checkCommand, startError } = record.program;
+    const tooSmall = memoryStartError(this.runtime, record.status.memoryLimitBytes);
+    if (tooSmall) return tooSmall;
     if (!checkCommand || this.runtime.options.leniency?.findsNoScripts) return startError;
     // The check uses a copy, so that the container's files and their times date from its start.
     return checkCommand(this.ioOf({ ...record }, () => {}));
@@ -279,7 +283,6 @@ export class Containers {
     const { runtime } = this;
     const { engine } = runtime.self;
     const { kernel } = runtime;
-    let ownBytes = 0;
     const take = (error: unknown): void => outlive(runtime, record, error);
     const io: ProgramIo = {
       spec: withEnv(specOf(record.status, record.sandbox, runtime.options, record.config), record.program.env),
@@ -291,7 +294,7 @@ export class Containers {
         signal: (pid, signal) => signalSeen(record, runtime.store, (one) => this.processesOf(one), pid, signal),
         rename: (title) => this.processesOf(record).rename(title),
       },
-      work: (us) => (record.process && kernel.cpuOf(record.process).work(engine.nowUs, 1, us)) ?? us,
+      ...accountOf(runtime, record, process !== undefined),
       ...(process ? {} : { firstPrint: (line: string) => writeLine(runtime, record, line) }),
       onTerminate: (what) => {
         if (process) process.onTerminate = what;
@@ -322,11 +325,6 @@ export class Containers {
       user: record.status.user ?? 'root',
       identity: () => this.filesOf(record).identity(),
       outlive: take,
-      useMemory: (bytes) => {
-        record.grownBytes += bytes - ownBytes;
-        ownBytes = bytes;
-        enforceMemoryLimits(this.runtime, record);
-      },
       kubectl: (call) => runtime.options.kubectl!(kernel.actor, io, call) as ProgramMain,
     };
     return io;

@@ -72,7 +72,9 @@ const crio: Flavour = {
         : `initializing source docker://${image}: pinging container registry ${image.split('/')[0]}: ${detail.replace(/^failed to do request: Head "(https:\/\/[^/]+\/v2\/)[^"]*"/, 'Get "$1"')}`,
   }),
   startFailure: (reason) => ({
-    text: `container create failed: executable file \`${/"([^"]*)"/.exec(reason)?.[1] ?? ''}\` not found${reason.includes('$PATH') ? ' in $PATH' : ''}: No such file or directory`,
+    text: reason.includes('OOM-killed')
+      ? `container create failed: ${reason}`
+      : `container create failed: executable file \`${/"([^"]*)"/.exec(reason)?.[1] ?? ''}\` not found${reason.includes('$PATH') ? ' in $PATH' : ''}: No such file or directory`,
   }),
 };
 

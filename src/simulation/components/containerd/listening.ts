@@ -9,6 +9,7 @@ import type {
 } from '../../contracts/programs.ts';
 import type { Process } from '../../engine/index.ts';
 import type { LinuxProcess } from '../../linux/index.ts';
+import { chargeRequests } from './accounting.ts';
 import { askDaemon } from './daemon.ts';
 import { networkOf } from './network.ts';
 import { outlive } from './outlive.ts';
@@ -74,13 +75,13 @@ function* outliving(asking: Process<PacketAnswer>, broken: (error: unknown) => P
 
 /** Computes the response and its latency. Requests use CPU time and queue behind each other. */
 function ask(
-  { kernel, nowUs, options }: Runtime,
+  runtime: Runtime,
   record: ContainerRecord,
   packet: PacketRequest,
   process: LinuxProcess,
 ): PacketAnswer | Process<PacketAnswer> {
-  const { program } = record;
-  const { protocol, requests } = packet;
+  const [{ kernel, options }, { program }] = [runtime, record];
+  const { protocol, requests = 1 } = packet;
   const server =
     record.pretended ??
     record.listeners?.find(({ ports }) => ports.includes(packet.port)) ??
@@ -89,21 +90,38 @@ function ask(
   // A hung process, or a non-gRPC server that gets a gRPC request, never sends the response that the client expects.
   if (process.hangs || (protocol === 'GRPC' && !program.anyPort && server?.grpc !== true))
     return { outcome: 'open', afterUs: NEVER_US };
-  if (program.daemon !== undefined) return askDaemon(record, packet);
+  const charge = (): number | undefined =>
+    program.requestCpuUs ? (chargeRequests(runtime, record, requests) ?? NEVER_US) : undefined;
+  // The kernel accepts a connection without the server, so a TCP probe costs nothing.
+  const costsNothing = options.leniency?.ignoresCgroups || (protocol === 'TCP' && packet.path === '');
+  if (program.daemon !== undefined) return delayed(askDaemon(record, packet), costsNothing ? undefined : charge());
   if (protocol === 'TCP' && server?.nfs) return { outcome: 'open', nfs: server.nfs(packet.path) };
   if (protocol !== 'HTTP') {
     const text = protocol === 'TCP' ? server?.talk?.(packet.path) : undefined;
-    if (typeof text === 'object') return told(text);
-    return { outcome: 'open', text, ...(server?.http ? { speaksHttp: true } : {}) };
+    const said =
+      typeof text === 'object'
+        ? told(text)
+        : ({ outcome: 'open', text, ...(server?.http && ({ speaksHttp: true } as const)) } as const);
+    return delayed(said, costsNothing || (text === undefined && protocol !== 'GRPC') ? undefined : charge());
   }
   const http = server?.http?.(requestOf(record, packet, kernel.host.address));
-  const { requestCpuUs = 0 } = program;
-  const afterUs =
-    requestCpuUs === 0 ? undefined : (kernel.cpuOf(process).work(nowUs, requests ?? 1, requestCpuUs) ?? NEVER_US);
+  const afterUs = charge();
   const tls = packet.secure ? tlsOf(record, server, packet.port, options.leniency) : undefined;
   if (http !== undefined && 'next' in http) return later(http, afterUs ?? 0, tls);
   const open = afterUs === undefined ? { outcome: 'open' as const, http } : { outcome: 'open' as const, http, afterUs };
   return tls ? { ...open, ...tls } : open;
+}
+
+/** Adds the time that a request waits for a CPU to a response. */
+function delayed(answered: PacketAnswer | Process<PacketAnswer>, afterUs: number | undefined): typeof answered {
+  if (afterUs === undefined) return answered;
+  if ('next' in answered) return after(afterUs, answered);
+  return answered.outcome === 'open' ? { ...answered, afterUs: afterUs + (answered.afterUs ?? 0) } : answered;
+}
+
+function* after(afterUs: number, asking: Process<PacketAnswer>): Process<PacketAnswer> {
+  yield afterUs;
+  return yield* asking;
 }
 
 type Tls = { readonly tls: 'absent' | 'unsimulated' } | undefined;

@@ -26,6 +26,7 @@ export class Runtime {
     this.flavour = flavours[options.runtime ?? 'containerd'];
     this.store = storeOf(self.machine);
     this.kernel = kernelOf(self.engine, self.machine);
+    if (options.leniency?.ignoresCgroups) this.kernel.shareByDemand();
     // A hollow runtime keeps its pods in memory.
     this.store.attach(this.kernel, options.instant ? undefined : this.flavour.rebootReason);
     this.durations = options.instant ? instantDurations : realDurations;

@@ -1,6 +1,7 @@
 import type { CniCall, CniError, CniResult } from '../../contracts/cni.ts';
 import type { CriError, Sandbox, SandboxConfig } from '../../contracts/cri.ts';
 import { isNetworkFailure, type Process } from '../../engine/index.ts';
+import { memoryStartError } from './cgroups.ts';
 import type { Runtime } from './runtime.ts';
 import type { SandboxRecord } from './store.ts';
 
@@ -17,6 +18,8 @@ export class Sandboxes {
     const { runtimeHandler } = config;
     if (runtimeHandler !== undefined && runtimeHandler !== 'runc' && !runtime.options.instant)
       return { error: `failed to get sandbox runtime: no runtime for "${runtimeHandler}" is configured` };
+    const tooSmall = memoryStartError(runtime, config.memoryLimitBytes);
+    if (tooSmall) return { error: runtime.flavour.startFailure(tooSmall).text };
     const id = runtime.ids.next(config.podUid);
     if (!config.hostNetwork) runtime.kernel.namespaces.add(id);
     const ip = config.hostNetwork ? '' : yield* this.attach(id, config);

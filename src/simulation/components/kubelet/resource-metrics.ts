@@ -43,7 +43,7 @@ export function resourceMetrics(
     if (!process.running) continue;
     const usedUs = kernel.usedUs(process);
     cpuUsageUs += usedUs;
-    const ownBytes = process.options.memoryBytes + process.grownBytes;
+    const ownBytes = process.heldBytes;
     memoryBytes += ownBytes;
     const [uid, id] = process.options.cgroup.replace('/kubepods/pod', '').split('/');
     const metadata = workers.get(uid)?.pod.metadata;

@@ -6,5 +6,5 @@ export const coredns = (): Image => ({
   entrypoint: ['/coredns'],
   isBare: true,
   daemon: { name: 'coredns', ports: [53, 8080, 8181, 9153], terminate: { exitCode: 0, afterUs: 5_000_000 } },
-  needs: { memoryBytes: mebibytes(14), cpuMillicores: 2, requestCpuUs: 0 },
+  needs: { memoryBytes: mebibytes(14), cpuMillicores: 2, requestCpuUs: 100 },
 });

@@ -113,12 +113,12 @@ function* prepare(
     for (const text of errors) out(`${date}T${time}.${ms}000Z 0 [ERROR] ${text}\n`);
     return 1;
   }
-  yield 4_000_000;
+  yield io.compute(4_000_000);
   io.files.makeDirectory(FOLDER);
   io.files.write(`${FOLDER}/ibdata1`, 'InnoDB', false);
   say('Note', 'Database files initialized');
   say('Note', 'Starting temporary server');
-  yield 1_500_000;
+  yield io.compute(1_500_000);
   say('Note', 'Temporary server started.');
   const failed = yield* fill(call, flavour, say);
   if (failed !== undefined) return failed;

@@ -70,7 +70,7 @@ function* prepare(
   if (entries.length > 0 && !io.spec.leniency?.acceptsUsedDataDirectory)
     return (print(out, [...introduction, ...notEmpty(folder, entries)]), 1);
   print(out, [...introduction, ...initialized(folder)]);
-  yield 1_800_000;
+  yield io.compute(1_800_000);
   io.files.makeDirectory(folder);
   io.files.write(`${folder}/PG_VERSION`, `${version.split('.')[0]}\n`, false);
   const user = variables.get('POSTGRES_USER') || 'postgres';

@@ -10,7 +10,7 @@ const MOST_LINES = 500;
 
 /** A server's behavior from startup to shutdown. Lines have no trailing newline. */
 export interface Service {
-  /** The time until it starts listening. */
+  /** The CPU time that it needs before it listens. */
   readonly startUpUs: number;
   readonly listener: Listener;
   /** Printed once it listens. */
@@ -26,7 +26,8 @@ export function* serve({ io, out }: Pick<ProgramCall, 'io' | 'out'>, service: Se
   const { exitCode, afterUs, lines } = service.end;
   io.onTerminate({ exitCode, afterUs, ...(lines ? { heard: () => print(out, lines()) } : {}) });
   const missingUs = io.startedAtUs + service.startUpUs - io.nowUs();
-  if (missingUs > 0) yield missingUs;
+  const start = service.startUpUs > 0 ? io.startServer?.(service.startUpUs) : undefined;
+  if (start !== undefined || missingUs > 0) yield start ?? missingUs;
   const close = io.listen(service.listener);
   if (!close) {
     print(out, service.inUse?.() ?? ['listen tcp: bind: address already in use']);

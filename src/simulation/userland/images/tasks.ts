@@ -36,7 +36,7 @@ export function perl(): Image {
         const { out, words } = call;
         const [, digits] = /bpi\((\d+)\)/.exec(words.join(' ')) ?? [];
         if (digits === undefined) return yield* oneLine(call, /^-\w*e$/);
-        yield 4_600_000;
+        yield call.io.compute(4_600_000);
         out(`${pi(Math.min(Math.max(Number(digits), 1), MOST_DIGITS))}\n`);
         return 0;
       },

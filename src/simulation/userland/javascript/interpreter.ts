@@ -1,9 +1,10 @@
 import type * as tree from 'acorn';
-import { Allocations, MAX_ITEMS, TOO_MANY_ITEMS } from '../allocations.ts';
+import { MAX_ITEMS, type ScriptMeter, TOO_MANY_ITEMS } from '../script-meter.ts';
 import { itemsOf, keysOf, nameOf, written } from './access.ts';
 import { bind, type Evaluate, keyOf } from './binding.ts';
 import { Leave } from './leave.ts';
 import { memberOf, settled } from './methods.ts';
+import { objectOf } from './object-literal.ts';
 import { binary, unary } from './operators.ts';
 import { Scope } from './scope.ts';
 import { rejectMissingMethod } from './unsupported.ts';
@@ -24,9 +25,6 @@ import {
   type Value,
 } from './values.ts';
 
-/** Statements per virtual ms. After RESTLESS statements, pauses get longer, so a busy loop costs less real time. */
-const STATEMENTS_PER_MS = 500;
-const RESTLESS = 500_000;
 const DEEPEST = 150;
 
 type Target = tree.Pattern | tree.VariableDeclaration;
@@ -35,17 +33,14 @@ type Target = tree.Pattern | tree.VariableDeclaration;
 export class Interpreter {
   /** The current source offset, for error messages. */
   at = 0;
-  private statements = 0;
   private depth = 0;
-  private readonly allocations = new Allocations();
+  private readonly meter: ScriptMeter<Scope>;
   private readonly spawn: Spawn;
-  private readonly weigh: (scope: Scope) => number;
   private readonly evaluate: Evaluate = (node, scope) => this.value(node, scope);
 
-  /** `weigh` reports the memory that a scope holds, and returns its number of array elements. */
-  constructor(spawn: Spawn, weigh: (scope: Scope) => number) {
+  constructor(spawn: Spawn, meter: ScriptMeter<Scope>) {
     this.spawn = spawn;
-    this.weigh = weigh;
+    this.meter = meter;
   }
 
   *run(program: tree.Program, scope: Scope): Run<Value> {
@@ -58,18 +53,23 @@ export class Interpreter {
       if (one.type === 'FunctionDeclaration') scope.declare(one.id.name, this.definition(one, scope));
     let last: Value;
     for (const statement of body) last = yield* this.statement(statement, scope);
+    if (this.meter.hasGrown) yield* this.checkMemory(scope);
     return last;
   }
 
   private *tick(scope: Scope): Run<void> {
-    // Measures memory at power-of-two statement counts, because measuring a large heap is expensive.
-    if (this.allocations.isDue || (this.statements >= 512 && (this.statements & (this.statements - 1)) === 0)) {
-      const items = this.weigh(scope);
-      yield this.allocations.isDue ? 10_000 : 0;
-      this.allocations.reset();
-      if (items > MAX_ITEMS) throw failure('RangeError', TOO_MANY_ITEMS);
-    }
-    if (++this.statements % STATEMENTS_PER_MS === 0) yield this.statements > RESTLESS ? 1_000_000 : 1_000;
+    if (this.meter.isDue) yield* this.checkMemory(scope);
+    if (this.meter.count()) yield* this.meter.compute();
+  }
+
+  private *checkMemory(scope: Scope): Run<void> {
+    if ((yield* this.meter.measure(scope)) > MAX_ITEMS) throw failure('RangeError', TOO_MANY_ITEMS);
+  }
+
+  private track(value: Value): Value {
+    if (value instanceof List) this.meter.add(value.items);
+    else if (typeof value === 'string') this.meter.add(value);
+    return value;
   }
 
   private *statement(node: tree.Statement | tree.ModuleDeclaration, scope: Scope): Run<Value> {
@@ -259,7 +259,7 @@ export class Interpreter {
         for (const [i, one] of node.expressions.entries())
           text =
             textOf(binary('+', text, textOf(yield* this.value(one, scope)))) + (node.quasis[i + 1].value.cooked ?? '');
-        return text;
+        return this.track(text);
       }
       case 'ArrowFunctionExpression':
       case 'FunctionExpression':
@@ -267,7 +267,7 @@ export class Interpreter {
       case 'ArrayExpression':
         return new List(yield* this.values(node.elements, scope));
       case 'ObjectExpression':
-        return yield* this.object(node, scope);
+        return yield* objectOf(node, (part, name) => this.value(part, scope, name));
       case 'ConditionalExpression':
         return yield* this.value(isTrue(yield* this.value(node.test, scope)) ? node.consequent : node.alternate, scope);
       case 'AwaitExpression':
@@ -288,7 +288,7 @@ export class Interpreter {
         if (node.left.type === 'PrivateIdentifier') throw new Beyond('private members');
         const left = yield* this.value(node.left, scope);
         const right = yield* this.value(node.right, scope);
-        if (node.operator !== 'instanceof') return binary(node.operator, left, right);
+        if (node.operator !== 'instanceof') return this.track(binary(node.operator, left, right));
         return (
           left instanceof Thing &&
           right instanceof Callable &&
@@ -345,7 +345,7 @@ export class Interpreter {
       if (/^(\|\||&&|\?\?)$/.test(plain)) {
         if (plain === '??' ? before != null : isTrue(before) === (plain === '||')) return before;
         value = yield* this.value(right, scope);
-      } else value = binary(plain, before, yield* this.value(right, scope));
+      } else value = this.track(binary(plain, before, yield* this.value(right, scope)));
     }
     yield* bind(left, value, scope, 'set', this.evaluate);
     return value;
@@ -364,9 +364,10 @@ export class Interpreter {
     this.at = start;
     if (called === undefined) rejectMissingMethod(self, written(callee));
     if (!(called instanceof Callable)) throw failure('TypeError', `${written(callee)} is not a function`);
-    const result = yield* called.call(args, self);
-    if (result instanceof List) this.allocations.add(result.items);
-    return result;
+    const result = yield* this.meter.during(scope, called.call(args, self));
+    // A call such as `push` may have stored what was created. A result isn't in any variable yet.
+    if (this.meter.hasGrown && typeof result !== 'object' && typeof result !== 'string') yield* this.checkMemory(scope);
+    return this.track(result);
   }
 
   private *values(nodes: readonly (tree.Expression | tree.SpreadElement | null)[], scope: Scope): Run<Value[]> {
@@ -375,25 +376,7 @@ export class Interpreter {
       if (node?.type === 'SpreadElement')
         values = boundedItems(values.concat(itemsOf(yield* this.value(node.argument, scope))));
       else values.push(node ? yield* this.value(node, scope) : undefined);
-    this.allocations.add(values);
+    this.meter.add(values);
     return values;
-  }
-
-  private *object({ properties }: tree.ObjectExpression, scope: Scope): Run<Thing> {
-    const thing = new Thing();
-    for (const one of properties) {
-      if (one.type === 'SpreadElement') {
-        const more = yield* this.value(one.argument, scope);
-        if (more instanceof Thing) for (const [key, value] of more.members) thing.members.set(key, value);
-        continue;
-      }
-      if (one.kind !== 'init') throw new Beyond('getters');
-      const key =
-        one.key.type === 'Identifier' && !one.computed
-          ? one.key.name
-          : textOf(yield* this.value(one.key as tree.Expression, scope));
-      thing.members.set(key, yield* this.value(one.value, scope, key));
-    }
-    return thing;
   }
 }

@@ -4,6 +4,7 @@ import type { ProgramMain, ProgramWait } from '../../contracts/programs.ts';
 import { Future } from '../../engine/index.ts';
 import type { ProgramCall } from '../images/image.ts';
 import { withOwnResources } from '../program-resources.ts';
+import { ScriptMeter } from '../script-meter.ts';
 import { parentOf } from '../shell/world.ts';
 import { globals } from './globals.ts';
 import { Interpreter } from './interpreter.ts';
@@ -164,10 +165,7 @@ function isTooLong(script: string): boolean {
 /** Tracks a script's pending work and decides when it exits. */
 class Life {
   readonly over = new Future<number | NotPlayed>();
-  readonly interpreter = new Interpreter(
-    (run) => this.spawn(run),
-    (scope) => this.weigh(scope),
-  );
+  readonly interpreter: Interpreter;
   /** The script's `process` object. */
   process: Value;
   private held = 0;
@@ -178,13 +176,8 @@ class Life {
   constructor(call: ProgramCall, tell: (value: Value, at: number) => void) {
     this.call = call;
     this.tell = tell;
-  }
-
-  /** Reports the memory that a scope holds, and returns how many array elements it has. */
-  private weigh(scope: Scope): number {
-    const { bytes, items } = weightOf(scope.values());
-    this.call.io.useMemory(bytes);
-    return items;
+    const meter = new ScriptMeter<Scope>(call.io, (scopes) => weightOf(Scope.valuesOf(scopes)));
+    this.interpreter = new Interpreter((run) => this.spawn(run), meter);
   }
 
   holds(more: number): void {

@@ -22,10 +22,13 @@ export class Scope {
     this.names.set(name, { value, isConstant });
   }
 
-  /** The values of this scope and of those around it. */
-  *values(): Generator<Value> {
-    for (let scope: Scope | undefined = this; scope; scope = scope.outer)
-      for (const { value } of scope.names.values()) yield value;
+  /** The values of these scopes and of those around them. */
+  static *valuesOf(scopes: readonly Scope[]): Generator<Value> {
+    const all = new Set(scopes);
+    for (const { names, outer } of all) {
+      if (outer) all.add(outer);
+      for (const { value } of names.values()) yield value;
+    }
   }
 
   private find(name: string): Variable | undefined {

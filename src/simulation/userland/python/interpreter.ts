@@ -1,4 +1,5 @@
-import { Allocations } from '../allocations.ts';
+import type { ProgramIo } from '../../contracts/programs.ts';
+import { ScriptMeter } from '../script-meter.ts';
 import {
   Beyond,
   Callable,
@@ -28,9 +29,6 @@ class Leave {
   }
 }
 
-/** Statements per virtual ms. After RESTLESS statements, pauses get longer, so a busy loop costs less real time. */
-const STATEMENTS_PER_MS = 500;
-const RESTLESS = 500_000;
 const DEEPEST = 200;
 /**
  * A call takes about as much real time as a hundred statements in a loop. Calls that are nested deeper than this yield
@@ -45,19 +43,17 @@ type Scope = Map<string, Value>;
 export class Interpreter {
   /** The current line number, for error messages. */
   line = 1;
-  private statements = 0;
   private depth = 0;
   private deepCalls = 0;
-  private readonly allocations = new Allocations();
+  private readonly meter: ScriptMeter<Scope>;
   private readonly lent = new WeakMap<Scope, ReadonlySet<string>>();
   private readonly globals: Scope;
   private readonly importModule: (name: string) => Module;
 
-  private readonly weigh: (bytes: number) => void;
-
-  /** `weigh` is called with the script's memory usage in bytes. */
-  constructor(globals: Scope, importModule: (name: string) => Module, weigh: (bytes: number) => void) {
-    this.weigh = weigh;
+  constructor(globals: Scope, importModule: (name: string) => Module, io: ProgramIo) {
+    this.meter = new ScriptMeter(io, (scopes) =>
+      weightOf([...new Set([globals, ...scopes])].flatMap((one) => [...one.values()])),
+    );
     this.globals = globals;
     this.importModule = importModule;
   }
@@ -76,25 +72,21 @@ export class Interpreter {
   private *block(block: Block, scope: Scope): Run<void> {
     for (const statement of block) {
       this.line = statement.line;
-      if (++this.statements % STATEMENTS_PER_MS === 0) yield this.statements > RESTLESS ? 1_000_000 : 1_000;
-      // Measures memory around power-of-two statement counts, because measuring a large heap is expensive.
-      const isDue = this.statements >= 512 && (this.statements & (this.statements - 1)) <= 1;
-      if (isDue || this.allocations.isDue) yield* this.checkMemory(scope);
+      if (this.meter.count()) yield* this.meter.compute();
+      if (this.meter.isDue) yield* this.checkMemory(scope);
       yield* this.statement(statement, scope);
+      if (this.meter.hasGrown) yield* this.checkMemory(scope);
     }
   }
 
   private *checkMemory(scope: Scope): Run<void> {
-    const { bytes, items } = weightOf([...this.globals.values(), ...(scope === this.globals ? [] : scope.values())]);
-    this.weigh(bytes);
-    yield this.allocations.isDue ? 10_000 : 0;
-    this.allocations.reset();
-    checkItemCount(items);
+    checkItemCount(yield* this.meter.measure(scope));
   }
 
   /** Counts a value that a single operation may have made arbitrarily large. */
   private track(value: Value): Value {
-    if (value instanceof List) this.allocations.add(value.items);
+    if (value instanceof List) this.meter.add(value.items);
+    else if (typeof value === 'string') this.meter.add(value);
     return value;
   }
 
@@ -148,7 +140,7 @@ export class Interpreter {
 
   /** Runs one loop iteration. Returns false after `break`. */
   private *round(body: Block, scope: Scope): Run<boolean> {
-    if (++this.statements % STATEMENTS_PER_MS === 0) yield this.statements > RESTLESS ? 1_000_000 : 1_000;
+    if (this.meter.count()) yield* this.meter.compute();
     try {
       yield* this.block(body, scope);
       return true;
@@ -264,7 +256,7 @@ export class Interpreter {
         let text = '';
         for (const part of expression.parts)
           text += typeof part === 'string' ? part : format(yield* this.value(part.value, scope), part.spec);
-        return text;
+        return this.track(text);
       }
       case 'list':
       case 'tuple':
@@ -313,7 +305,7 @@ export class Interpreter {
     const byName = new Map<string, Value>();
     for (const [name, value] of named) byName.set(name, yield* this.value(value, scope));
     if (!(called instanceof Callable)) throw new PythonError('TypeError', `'${typeOf(called)}' object is not callable`);
-    return yield* called.call(given, byName);
+    return yield* this.meter.during(scope, called.call(given, byName));
   }
 
   private *slice({ of, from, to, step }: Expression & { kind: 'slice' }, scope: Scope): Run<Value> {
@@ -338,7 +330,7 @@ export class Interpreter {
     const own = new Map(scope);
     let nestedItems = 0;
     for (const one of itemsOf(yield* this.value(over, scope))) {
-      if (++this.statements % STATEMENTS_PER_MS === 0) yield 1_000;
+      if (this.meter.count()) yield* this.meter.compute(true);
       this.set(target, one, own);
       if (condition && !isTrue(yield* this.value(condition, own))) continue;
       const made = yield* this.value(item, own);

@@ -17,7 +17,8 @@ function run(script: string, env: Record<string, string> = {}) {
       list: () => [...files.keys()],
       denial: () => undefined,
     },
-    useMemory: () => {},
+    compute: (cpuUs: number) => cpuUs,
+    allocate: () => () => {},
   } as unknown as ProgramIo;
   const out = (more: string): void => void (text += more);
   const call = {

@@ -44,7 +44,7 @@ function* runScript(
   let interpreter: Interpreter | undefined;
   try {
     const block = parseScript(script);
-    interpreter = new Interpreter(builtins(surroundings), importer(surroundings, words), io.useMemory);
+    interpreter = new Interpreter(builtins(surroundings), importer(surroundings, words), io);
     yield* interpreter.run(block);
     flush();
     return 0;

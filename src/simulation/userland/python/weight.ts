@@ -1,4 +1,4 @@
-import { MAX_ITEMS, TOO_MANY_ITEMS } from '../allocations.ts';
+import { MAX_ITEMS, TOO_MANY_ITEMS } from '../script-meter.ts';
 import { Dict, List, PythonError, type Value } from './values.ts';
 
 const ITEM_BYTES = 64;

@@ -1,4 +1,4 @@
-import type { ProgramIo, ProgramMain } from '../../contracts/programs.ts';
+import type { ProgramIo, ProgramWait, ProgramMain } from '../../contracts/programs.ts';
 import { Future, type Process } from '../../engine/index.ts';
 import type { ContainerCall, ContainerTool, Tool, ToolCall } from '../tools/call.ts';
 import { BINARY, systemOf } from '../tools/packages.ts';
@@ -120,8 +120,8 @@ export class ContainerWorld implements World {
     this.io.outlive(error);
   }
 
-  work(us: number): number {
-    return this.io.work(us);
+  work(us: number): ProgramWait {
+    return this.io.spec.leniency?.ignoresCgroups ? this.io.work(us) : this.io.compute(us);
   }
 
   changedAtUs(path: string): number {

@@ -1,3 +1,4 @@
+import type { ProgramWait } from '../../contracts/program-account.ts';
 import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type { FileAccess, FileAttributes, ProgramInput } from '../../contracts/programs.ts';
 import type { Future, Process } from '../../engine/index.ts';
@@ -75,8 +76,8 @@ export interface World {
   signal(pid: number, signal: string): boolean;
   /** Sets the total memory in use. Doesn't return if that exceeds the limit. */
   hold(bytes: number): Process<void>;
-  /** Uses `us` of CPU time, and returns how long that takes in virtual time. */
-  work(us: number): number;
+  /** Yield the result to use `us` of CPU time. */
+  work(us: number): ProgramWait;
   /** When a file was last written. */
   changedAtUs(path: string): number;
   /** Whether the user has a capability, such as `SYS_TIME`. */

@@ -30,7 +30,9 @@ export function* dd(call: ContainerCall): ProgramMain {
     isEndless ? Infinity : io.files.sizeOf(call.path(source)),
   );
   const { written, problem } = io.files.fill(call.path(target), wanted);
-  yield timeFor(Math.min(written, KIB * KIB * GIB)) + 1_000;
+  const us = timeFor(Math.min(written, KIB * KIB * GIB)) + 1_000;
+  // Without a disk to wait for, copying is all that it does.
+  yield target === '/dev/null' ? io.compute(us) : us;
   if (problem !== undefined)
     err(
       `dd: ${written === 0 && problem !== 'No space left on device' ? `can't open '${target}'` : 'error writing'}: ${problem}\n`,

@@ -31,7 +31,7 @@ test('a node that runs out of memory evicts who uses more than he asked for', ()
     phase: 'Failed',
     reason: 'Evicted',
     message: expect.stringMatching(
-      /^The node was low on resource: memory\. Threshold quantity: 100Mi, available: [\dKMi]+\. Container c was using 4650Mi, request is 1Gi, has larger consumption of memory\. $/,
+      /^The node was low on resource: memory\. Threshold quantity: 100Mi, available: [\dKMi]+\. Container c was using 4651Mi, request is 1Gi, has larger consumption of memory\. $/,
     ),
   });
   expect(world.condition('greedy', 'DisruptionTarget')).toMatchObject({

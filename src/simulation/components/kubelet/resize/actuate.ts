@@ -3,19 +3,29 @@ import { compareQuantities, milliValue, value } from '../../../apimachinery/quan
 import { type Container, type ContainerLimits, type ContainerStats, isCriError } from '../../../contracts/cri.ts';
 import type { Process } from '../../../engine/index.ts';
 import { effectiveLimit, podLevelResources } from '../../../kinds/core/pod/pod-level-resources.ts';
+import { podQosClass } from '../../../kinds/core/pod/qos.ts';
 import { podCeiling } from '../../../kinds/core/pod/requests.ts';
 import { restartsOnResize } from '../../../kinds/core/pod/resize.ts';
 import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
 import { rpcText } from '../runtime/cri-client.ts';
 import { newestContainer, type RuntimePod } from '../runtime/pod-cache.ts';
 
+const millicoresOf = (cpu: string | undefined): number | undefined => (cpu && milliValue(cpu)) || undefined;
+
 /** Returns the cgroup settings for a container of a pod. */
 export function limitsOf({ spec }: PodObject, { resources }: ContainerSpec): ContainerLimits {
   const [memory, cpu] = [effectiveLimit(spec!, resources, 'memory'), effectiveLimit(spec!, resources, 'cpu')];
-  const podMemory = podLevelResources(spec!)?.limits?.memory;
+  const pod = podLevelResources(spec!);
+  const podMemory = pod?.limits?.memory;
   return {
     memoryLimitBytes: memory ? value(memory) : 0,
     cpuLimitMillicores: cpu ? milliValue(cpu) : 0,
+    cpuShare: {
+      qosClass: podQosClass(spec!),
+      requestMillicores: millicoresOf(resources?.requests?.cpu) ?? 0,
+      podRequestMillicores: millicoresOf(pod?.requests?.cpu),
+      podLimitMillicores: millicoresOf(pod?.limits?.cpu),
+    },
     podMemoryLimitBytes: podMemory ? value(podMemory) : undefined,
     resources,
   };

@@ -74,6 +74,7 @@ export class Environment {
       ...(variables ? { ownVariables: variables.size } : {}),
       memoryLimitBytes: limits.memoryLimitBytes,
       cpuLimitMillicores: limits.cpuLimitMillicores,
+      cpuShare: limits.cpuShare,
       podMemoryLimitBytes: limits.podMemoryLimitBytes,
       resources: limits.resources,
       oomScoreAdj: oomScoreAdj(this.context, pod, spec),

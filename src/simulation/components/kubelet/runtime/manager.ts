@@ -1,6 +1,7 @@
 import type { Container as ContainerSpec } from 'kubernetes-types/core/v1.d.ts';
 import { type Container, isCriError, type Sandbox } from '../../../contracts/cri.ts';
 import type { Process } from '../../../engine/index.ts';
+import { podCeiling } from '../../../kinds/core/pod/requests.ts';
 import { Backoff } from '../backoff.ts';
 import { type KubeletContext, podAbout, type PodObject, podText } from '../context.ts';
 import { ImageManager, volumeImages } from '../images/manager.ts';
@@ -113,6 +114,7 @@ export class RuntimeManager {
       return undefined;
     }
     const names = podNames(pod, this.context.options);
+    const { memoryBytes } = podCeiling(pod.spec!);
     const config = {
       podUid: uid!,
       podName: name!,
@@ -120,6 +122,7 @@ export class RuntimeManager {
       attempt,
       hostNetwork: pod.spec!.hostNetwork === true,
       ...(handler === '' ? {} : { runtimeHandler: handler }),
+      ...(memoryBytes ? { memoryLimitBytes: memoryBytes } : {}),
       ...(names && { names }),
       ...(pod.spec!.shareProcessNamespace ? { sharesProcesses: true } : {}),
       ...(pod.spec!.hostPID ? { seesMachine: true } : {}),
