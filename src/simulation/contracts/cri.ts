@@ -208,7 +208,10 @@ export interface ContainerStats {
   readonly podUid: string;
   readonly name: string;
   readonly memoryBytes: number;
+  /** Its baseline, without requests or computations. */
   readonly cpuMillicores: number;
+  /** Its total CPU time, and when that was read. Undefined before revision 6. */
+  readonly cpu: { readonly usageUs: number; readonly atUs: number } | undefined;
   /** What the container wrote outside its volumes. */
   readonly writableLayerBytes: number;
 }

@@ -2,7 +2,7 @@ import type { Machine } from '../engine/index.ts';
 
 const GIB = 1_073_741_824;
 /** The space that the operating system uses. */
-const SYSTEM_BYTES = 6 * GIB;
+export const SYSTEM_BYTES = 6 * GIB;
 /** Growth below this size isn't reported. */
 const NOTABLE_BYTES = 4_096;
 

@@ -1,6 +1,9 @@
 export { type ArchiveMember, packArchive, unpackArchive } from './archive.ts';
 export { CORE_MILLICORES } from './cpu.ts';
-export { type Disk, diskOf } from './disk.ts';
+export { cpuWeight } from './cpu-weights.ts';
+export { componentUsage, memoryInfo, usedMemoryBytes } from './machine-usage.ts';
+export { type OomKill } from './out-of-memory.ts';
+export { type Disk, diskOf, SYSTEM_BYTES } from './disk.ts';
 export { type FileOwner, FileTree } from './file-tree.ts';
 export { DAEMONS_BYTES, Kernel, kernelOf, leadOutside, LINUX, routePackets, runningKernel } from './kernel.ts';
 export { type Daemon, type NetworkNamespace } from './network-namespace.ts';

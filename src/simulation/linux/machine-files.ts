@@ -1,13 +1,13 @@
 import type { Machine } from '../engine/index.ts';
 import { type Disk, diskOf } from './disk.ts';
 import { FileTree } from './file-tree.ts';
+import { runningKernel } from './kernel.ts';
+import { memoryInfo } from './machine-usage.ts';
 import { systemFilesOf } from './system-files.ts';
 import { FILES, tellWatcher } from './watched-directory.ts';
 
-/** Files that are generated when they're read, by path without a leading slash. */
-export type LiveFiles = () => ReadonlyMap<string, () => string>;
-
-const NONE: ReturnType<LiveFiles> = new Map();
+/** Files that are generated when they're read, by path without a leading slash. The caller owns the map. */
+export type LiveFiles = () => Map<string, () => string>;
 
 /** All of a machine's files, by path without a leading slash. An empty directory is a path with a trailing slash. */
 class MachineFiles extends FileTree {
@@ -28,6 +28,8 @@ class MachineFiles extends FileTree {
   }
 
   override delete(path: string): boolean {
+    // A generated file has no space to free.
+    if (!super.has(path) && this.written().has(path)) return false;
     const was = super.delete(path);
     if (was) tellWatcher(this.machine, path, undefined);
     return was;
@@ -49,6 +51,11 @@ class MachineFiles extends FileTree {
     yield* this.written().keys();
   }
 
+  /** False for a file that's generated when it's read. */
+  isStored(path: string): boolean {
+    return super.has(path);
+  }
+
   /** Returns whether the path is the root or has entries under it. */
   isDirectory(path: string): boolean {
     const below = path === '' ? '' : `${path}/`;
@@ -57,7 +64,9 @@ class MachineFiles extends FileTree {
   }
 
   private written(): ReturnType<LiveFiles> {
-    return this.live?.() ?? NONE;
+    const files = this.live?.() ?? new Map<string, () => string>();
+    const kernel = runningKernel(this.machine);
+    return kernel ? files.set('proc/meminfo', () => memoryInfo(kernel)) : files;
   }
 
   /** Writes the system files on first access, because most machines are never inspected. */

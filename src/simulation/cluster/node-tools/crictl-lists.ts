@@ -103,7 +103,7 @@ export function* images(command: CrictlCommand): Process<void> {
 }
 
 export function* stats(command: CrictlCommand): Process<void> {
-  const rows = (yield* command.client.ask<readonly ContainerStats[]>({ method: 'ListContainerStats' }))
+  const rows = (yield* sampleStats(command))
     .filter(({ containerId }) => containerId.startsWith(command.args[0] ?? ''))
     .map(({ containerId, name, cpuMillicores, memoryBytes, writableLayerBytes }) => [
       containerId,
@@ -113,4 +113,18 @@ export function* stats(command: CrictlCommand): Process<void> {
       ...[memoryBytes, writableLayerBytes].map((bytes) => sizeText(bytes).replace(' ', '')),
     ]);
   print(command, 'CONTAINER,NAME,CPU %,MEM,DISK', rows);
+}
+
+const SAMPLE_US = 1_000_000;
+
+/** Works out the CPU usage from two readings that are a second apart. */
+function* sampleStats({ client }: CrictlCommand): Process<readonly ContainerStats[]> {
+  const read = () => client.ask<readonly ContainerStats[]>({ method: 'ListContainerStats' });
+  const first = yield* read();
+  if (!first.some(({ cpu }) => cpu)) return first;
+  yield SAMPLE_US;
+  return (yield* read()).flatMap((now) => {
+    const [from, to] = [first.find(({ containerId }) => containerId === now.containerId)?.cpu, now.cpu];
+    return from && to ? [{ ...now, cpuMillicores: ((to.usageUs - from.usageUs) * 1_000) / (to.atUs - from.atUs) }] : [];
+  });
 }

@@ -3,15 +3,18 @@ import { instant, type Tool, type ToolCall } from '../../userland/terminal/index
 import { runOn } from './machine-process.ts';
 import { aptCache, aptGet, aptMark } from './apt.ts';
 import { crictl } from './crictl.ts';
+import { dmesg } from './dmesg.ts';
 import { exposeDataDirectory } from './etcd-data.ts';
 import { etcdctl } from './etcdctl.ts';
 import { journalctl } from './journalctl.ts';
 import { lsmod, modprobe, swapoff, swapon, sysctl } from './kernel-settings.ts';
 import { packetToolsOn } from './network.ts';
 import { exportfs, nfsUnit } from './nfs-server.ts';
+import { rm } from './node-disk.ts';
 import { addConfigurationFiles, containerd, gpg, kubelet } from './packages.ts';
 import { shutDown, systemctl } from './systemctl.ts';
 import { unitsOf, unsupported } from './units.ts';
+import { usageToolsOn } from './usage-tools.ts';
 import { packageRelease } from '../assembly/package-releases.ts';
 import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
@@ -36,6 +39,9 @@ export function nodeTools(cluster: ClusterControl, machine: Machine): readonly (
     ['systemctl', instant((call) => nfsUnit(machine, call) ?? systemctl(cluster, machine, call))],
     ['service', (call) => call.call(['systemctl', call.words[2] ?? 'status', ...call.words.slice(1, 2)])],
     ['journalctl', (call) => journalctl(cluster, machine, call)],
+    ['dmesg', (call) => dmesg(machine, call)],
+    ['rm', rm],
+    ...usageToolsOn(machine),
     ['reboot', instant(() => shutDown(cluster, machine, 'reboot'))],
     ['poweroff', instant(() => shutDown(cluster, machine, 'poweroff'))],
     ['crictl', (call) => runOn(cluster.engine, machine, 'crictl', (self) => crictl(self, call))],

@@ -18,7 +18,7 @@ export interface Entry {
 const MAX_STARTS = 100;
 const RESTART_US = 10_000_000;
 const START_ERROR = /"command failed"|Failed at step/;
-const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
+export const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
 export function formatEntry({ name }: Machine, { atUs, source, text }: Entry): string {
   const time = formatTime(atUs);

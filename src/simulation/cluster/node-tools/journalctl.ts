@@ -5,6 +5,7 @@ import type { ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
 import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { type Entry, formatEntry, journalOf } from './journal.ts';
+import { kernelLog } from './kernel-log.ts';
 import { fail, rejectOptions, serviceOf, unitsOf, unsupported, withSuffix } from './units.ts';
 
 const FOLLOW_US = 1_000_000;
@@ -20,10 +21,10 @@ function parseSince(text: string, nowUs: number): number | undefined {
   return day ? timeToUs(`${day}T${time}${seconds}Z`) : undefined;
 }
 
-/** `journalctl [-u UNIT]… [-n COUNT] [-f] [-r] [-b] [--since TIME] [-o cat]`. */
+/** `journalctl [-u UNIT]… [-k] [-n COUNT] [-f] [-r] [-b] [--since TIME] [-o cat]`. */
 export function* journalctl(cluster: ClusterControl, machine: Machine, call: ToolCall): Process<number> {
   const { options, rest } = optionsOf(call.words, 'unoS', ['unit', 'lines', 'output', 'since']);
-  const known = 'u unit n lines f follow r reverse b boot S since o output e x l a q no-pager';
+  const known = 'u unit k dmesg n lines f follow r reverse b boot S since o output e x l a q no-pager';
   const rejected = rejectOptions(call, options, known);
   if (rejected) return rejected;
   if (rest.length > 0) return fail(call, `Failed to add match '${rest[0]}': Invalid argument`);
@@ -37,10 +38,12 @@ export function* journalctl(cluster: ClusterControl, machine: Machine, call: Too
   const count = option('n', 'lines') ?? (follows ? '10' : 'all');
   if (!/^(\d+|all)$/.test(count)) return fail(call, `Failed to parse lines '${count}'`);
   const wanted = unitsIn(call.words);
-  const read = (): Entry[] =>
+  const units = (): readonly Entry[] =>
     unitsOf(cluster, machine)
       .filter((unit) => wanted.length === 0 || wanted.includes(serviceOf(unit)))
-      .flatMap((unit) => journalOf(cluster, unit))
+      .flatMap((unit) => journalOf(cluster, unit));
+  const read = (): Entry[] =>
+    [...(wanted.length === 0 ? kernelLog(machine) : []), ...(option('k', 'dmesg') === undefined ? units() : [])]
       .filter(({ atUs }) => atUs >= Math.max(sinceUs, bootUs))
       .sort((a, b) => a.atUs - b.atUs);
   const print = (entry: Entry): void => call.out(`${output === 'cat' ? entry.text : formatEntry(machine, entry)}\n`);

@@ -1,7 +1,6 @@
 import { storeOf } from '../../components/containerd/store.ts';
-import { componentUsage } from '../../components/kubelet/resource-metrics.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
-import { runningKernel } from '../../linux/index.ts';
+import { componentUsage, runningKernel } from '../../linux/index.ts';
 import type { ProcessLine, World } from '../../userland/shell/world.ts';
 import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { kubeletCommand } from '../configuration/kubelet-unit.ts';

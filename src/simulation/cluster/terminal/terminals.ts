@@ -36,6 +36,7 @@ import { findKubeconfig } from '../node-tools/kubeconfig.ts';
 import { machineTools } from '../node-tools/machine-tools.ts';
 import { nslookupOn } from '../node-tools/network.ts';
 import { takePendingNotes } from '../node-tools/pending-notes.ts';
+import { nodeDiskOf } from '../node-tools/node-disk.ts';
 import { processTable } from '../node-tools/processes.ts';
 import type { Origins } from '../trace/origins.ts';
 import { collectNotes } from '../kubectl/object-notes.ts';
@@ -307,6 +308,7 @@ export class Terminals {
         engine: kubectl.engine,
         machine: (name) => (find(name)?.role === 'outside' ? undefined : find(name)?.machine),
         request: usersNetwork(this.callers).request,
+        files: (machine) => nodeDiskOf(cluster(), machine),
         system: (machine) => processTable(cluster(), machine),
         tools: (machine) => [
           ...this.networkTools(machineNetwork(machine, usersNetwork(this.callers)), download),

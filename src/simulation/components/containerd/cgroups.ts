@@ -13,7 +13,7 @@ export const memoryStartError = ({ options }: Runtime, limitBytes = 0): string |
     : undefined;
 
 /** Returns the resource usage of the running containers. */
-export function containerStats({ store }: Runtime): ContainerStats[] {
+export function containerStats({ store, kernel, options, nowUs }: Runtime): ContainerStats[] {
   const stats: ContainerStats[] = [];
   for (const record of store.containers.values()) {
     const { status, program, process, files } = record;
@@ -24,6 +24,8 @@ export function containerStats({ store }: Runtime): ContainerStats[] {
       name: status.name,
       memoryBytes: Math.min(memoryOf(record), process.options.memoryLimitBytes || Infinity),
       cpuMillicores: Math.min(program.cpuMillicores, status.cpuLimitMillicores || Infinity),
+      // Before revision 6, reading the CPU time changes how it's rounded.
+      cpu: options.leniency?.ignoresCgroups ? undefined : { usageUs: kernel.usedUs(process), atUs: nowUs },
       writableLayerBytes: files?.layer.bytes ?? 0,
     });
   }

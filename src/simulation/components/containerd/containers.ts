@@ -261,7 +261,7 @@ export class Containers {
       new Map<string, string | (() => string)>([
         ...(record.program.files ?? []),
         ...procFiles(record),
-        ...hardwareFiles(this.runtime.kernel, () => record.status),
+        ...hardwareFiles(this.runtime, record),
         ...systemFiles(record.sandbox.status),
         ...(record.config?.files ?? []),
       ]),

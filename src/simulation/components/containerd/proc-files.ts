@@ -1,6 +1,6 @@
 import type { ProgramIdentity } from '../../contracts/programs.ts';
-import type { ContainerLimits } from '../../contracts/cri.ts';
-import { identityOf, type Kernel, KERNEL_VERSION, processStatus } from '../../linux/index.ts';
+import { cpuWeight, identityOf, type Kernel, KERNEL_VERSION, memoryInfo, processStatus } from '../../linux/index.ts';
+import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
 
 type Read = (path: string) => string | undefined;
@@ -35,33 +35,45 @@ export function procFiles(record: ContainerRecord): readonly LiveFile[] {
 
 const UNLIMITED = 'max';
 const PERIOD_US = 100_000;
+const LEAST_QUOTA_US = 1_000;
 
 /**
- * Returns the files that show the machine's total memory and CPUs and the container's own limits. Source: Linux
+ * Returns the files that show the machine's memory and CPUs and the container's own limits and usage. Source: Linux
  * Documentation/admin-guide/cgroup-v2.rst.
  */
-export function hardwareFiles(
-  { memoryBytes, processors, bootedAtUs, actor }: Kernel,
-  limits: () => ContainerLimits,
-): readonly LiveFile[] {
-  const kilobytes = (share: number): string => `${String(Math.floor((memoryBytes * share) / 1_024)).padStart(11)} kB`;
+export function hardwareFiles({ kernel, options }: Runtime, record: ContainerRecord): readonly LiveFile[] {
+  const { processors, bootedAtUs, actor } = kernel;
   const count = Math.max(1, Math.floor(processors.millicores / 1_000));
   const processor = (i: number): string =>
     `processor\t: ${i}\nvendor_id\t: GenuineIntel\nmodel name\t: Intel(R) Xeon(R) CPU @ 2.20GHz\ncpu MHz\t\t: 2200.000\ncache size\t: 56320 KB\n\n`;
   const seconds = (): number => Math.floor((actor.engine.nowUs - bootedAtUs) / 1_000_000);
   return [
-    [
-      '/proc/meminfo',
-      () =>
-        `MemTotal: ${kilobytes(1)}\nMemFree:  ${kilobytes(0.5)}\nMemAvailable:${kilobytes(0.75).slice(3)}\nBuffers:  ${kilobytes(0.02)}\nCached:   ${kilobytes(0.23)}\nSwapTotal:          0 kB\nSwapFree:           0 kB\n`,
-    ],
+    ['/proc/meminfo', () => memoryInfo(kernel)],
     ['/proc/cpuinfo', () => Array.from({ length: count }, (_, i) => processor(i)).join('')],
     ['/proc/loadavg', () => '0.08 0.05 0.01 1/212 9\n'],
     ['/proc/uptime', () => `${seconds()}.00 ${seconds() * count}.00\n`],
-    ['/sys/fs/cgroup/memory.max', () => `${limits().memoryLimitBytes || UNLIMITED}\n`],
-    [
-      '/sys/fs/cgroup/cpu.max',
-      () => `${(limits().cpuLimitMillicores * PERIOD_US) / 1_000 || UNLIMITED} ${PERIOD_US}\n`,
-    ],
+    ['/sys/fs/cgroup/memory.max', () => `${record.status.memoryLimitBytes || UNLIMITED}\n`],
+    ['/sys/fs/cgroup/cpu.max', () => `${quotaOf(record.status.cpuLimitMillicores)} ${PERIOD_US}\n`],
+    ...(options.leniency?.ignoresCgroups ? [] : usageFiles(kernel, record)),
   ];
+}
+
+const quotaOf = (limitMillicores: number): number | string =>
+  limitMillicores > 0 ? Math.max(LEAST_QUOTA_US, (limitMillicores * PERIOD_US) / 1_000) : UNLIMITED;
+
+/**
+ * Differs: a container's `/sys/fs/cgroup` has only `cpu.max`, `cpu.stat`, `cpu.weight`, `memory.current` and
+ * `memory.max`, and `cpu.stat` counts all CPU time as user time.
+ */
+const usageFiles = (kernel: Kernel, record: ContainerRecord): readonly LiveFile[] => [
+  ['/sys/fs/cgroup/memory.current', () => `${record.process?.heldBytes ?? record.program.memoryBytes}\n`],
+  ['/sys/fs/cgroup/cpu.weight', () => `${cpuWeight(record.status.cpuShare?.requestMillicores ?? 0)}\n`],
+  ['/sys/fs/cgroup/cpu.stat', () => cpuStat(kernel, record)],
+];
+
+function cpuStat(kernel: Kernel, { process }: ContainerRecord): string {
+  const usedUs = process ? kernel.usedUs(process) : 0;
+  const throttling = process && kernel.cpuOf(process).throttling?.(kernel.actor.engine.nowUs);
+  const { periods = 0, throttledPeriods = 0, throttledUs = 0 } = throttling ?? {};
+  return `usage_usec ${usedUs}\nuser_usec ${usedUs}\nsystem_usec 0\nnr_periods ${periods}\nnr_throttled ${throttledPeriods}\nthrottled_usec ${throttledUs}\nnr_bursts 0\nburst_usec 0\n`;
 }

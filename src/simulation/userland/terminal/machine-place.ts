@@ -7,7 +7,7 @@ import type { TerminalFiles } from './terminal-world.ts';
 /** The file system of a cluster machine, as root sees it. */
 export class MachineDisk implements TerminalFiles {
   private readonly files: ReturnType<typeof machineFiles>;
-  private readonly machine: Machine;
+  protected readonly machine: Machine;
   private readonly nowUs: () => number;
 
   constructor(machine: Machine, nowUs: () => number) {

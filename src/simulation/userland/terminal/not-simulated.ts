@@ -9,10 +9,13 @@ const alternatives: ReadonlyMap<string, string> = new Map([
   ['kustomize', 'use `kubectl kustomize` or `kubectl apply -k`'],
   ['ifconfig', 'run `ip address` on a node'],
   ['conntrack', 'send a request with `curl` and select the button that traces it'],
-  ['dmesg', 'run `journalctl` on a node'],
-  ...['top', 'htop', 'free', 'df', 'uptime'].map(
-    (name) => [name, 'use `kubectl top node` or `kubectl describe node`'] as const,
+  ...['df -h', 'du -h -d 1 /var', 'free -m', 'dmesg'].map(
+    (command) => [command.split(' ')[0], `run it on a node: \`ssh NODE ${command}\``] as const,
   ),
+  ...['top', 'htop', 'uptime', 'vmstat'].map(
+    (name) => [name, 'use `kubectl top node`, or run `ps aux` or `free -m` on a node'] as const,
+  ),
+  ...['ncdu', 'lsblk', 'findmnt'].map((name) => [name, 'run `df -h` or `du -h -d 1 /var` on a node'] as const),
   ...'ss netstat nc telnet ping traceroute tcpdump'
     .split(' ')
     .map((name) => [name, 'test the connection with `curl`'] as const),

@@ -2,6 +2,7 @@ import type { ProgramIo } from '../../contracts/programs.ts';
 import type { Engine, Machine, Process } from '../../engine/index.ts';
 import { hostAddress, kernelOf } from '../../linux/index.ts';
 import type { Tool, ToolCall } from '../tools/call.ts';
+import type { MachineDisk } from './machine-place.ts';
 import type { TerminalWorld } from './terminal-world.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -18,6 +19,8 @@ export interface SshOptions {
   /** The programs that cluster machines have in addition to the standard tools. */
   readonly tools: (machine: Machine, terminal: Terminal) => readonly (readonly [string, Tool])[];
   readonly system: (machine: Machine) => TerminalWorld['system'];
+  /** Returns undefined to show only the machine's own files. */
+  readonly files: (machine: Machine) => MachineDisk | undefined;
 }
 
 const problems: Readonly<Record<string, string>> = {
@@ -47,7 +50,7 @@ function* ssh(options: SshOptions, terminal: Terminal, call: ToolCall): Process<
   const asked = request(hostAddress(name), PORT, 'TCP', '', PATIENCE_US) as Process<{ readonly outcome: string }>;
   const { outcome } = yield* asked;
   if (outcome !== 'open') return (err(`ssh: connect to host ${name} port ${PORT}: ${problems[outcome]}\n`), FAILED);
-  const shell = terminal.shellOn(machine, options.tools(machine, terminal));
+  const shell = terminal.shellOn(machine, options.tools(machine, terminal), options.files(machine));
   (shell.world as TerminalWorld).system = options.system(machine);
   if (command.length > 0) return yield* call.callIn(shell, ['bash', '-c', command.join(' ')]);
   terminal.enter(shell);

@@ -141,10 +141,10 @@ export class Terminal {
   }
 
   /** Creates a root shell on another machine. */
-  shellOn(machine: Machine, tools: readonly (readonly [string, Tool])[]): Shell {
+  shellOn(machine: Machine, tools: readonly (readonly [string, Tool])[], files?: MachineDisk): Shell {
     const { engine } = this.actor;
     const place = { hostname: machine.name, user: 'root', home: '/root' };
-    const disk = new MachineDisk(machine, () => engine.nowUs);
+    const disk = files ?? new MachineDisk(machine, () => engine.nowUs);
     return this.freshShell(place, disk, new Map([...toolsOf(this), ...tools]));
   }
 

@@ -15,3 +15,17 @@ export const human = (bytes: number): string => {
     if (bytes >= units[unit]) return `${Math.floor((bytes * 10) / units[unit]) / 10}${unit}`;
   return String(bytes);
 };
+
+/** A size with one decimal below 10 and none above. Undefined below 1 KiB. */
+function scaled(bytes: number, round: (value: number) => number): string | undefined {
+  const unit = ['T', 'G', 'M', 'K'].find((one) => bytes >= units[one]);
+  if (unit === undefined) return undefined;
+  const tenths = round((bytes * 10) / units[unit]);
+  return `${tenths < 100 ? (tenths / 10).toFixed(1) : round(bytes / units[unit])}${unit}`;
+}
+
+/** As GNU's `df -h` and `du -h` print a size: `6.1G`, `49G`. */
+export const humanRoundedUp = (bytes: number): string => scaled(bytes, Math.ceil) ?? String(bytes);
+
+/** As procps's `free -h` prints a size: `7.6Gi`, `412Mi`, `0B`. */
+export const humanBinary = (bytes: number): string => scaled(bytes, Math.floor)?.concat('i') ?? `${bytes}B`;

@@ -1,8 +1,8 @@
 import type { ProgramIo, ProgramSpace } from '../../contracts/programs.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import { baseName, exists } from '../shell/world.ts';
-import { human, KIB } from './bytes.ts';
-import type { ContainerCall } from './call.ts';
+import { human, humanRoundedUp, KIB } from './bytes.ts';
+import type { ContainerCall, ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 
 const DEV: ProgramSpace = {
@@ -26,20 +26,34 @@ function fileSystems({ files }: ProgramIo): readonly ProgramSpace[] {
   return [root, ...usual.filter(({ mountPoint }) => !files.isVolume(mountPoint)), ...volumes];
 }
 
-/** `df [-hkmT] [PATH…]`. */
+/** The file systems that `df` reports. */
+export interface Mounts {
+  readonly all: readonly ProgramSpace[];
+  readonly spaceAt: (path: string) => ProgramSpace;
+}
+
+/** `df` in a container. */
 export function df(call: ContainerCall): number {
-  const { words, io, out, err, files, world } = call;
+  const all = fileSystems(call.io);
+  const spaceAt: Mounts['spaceAt'] = (path) => all.find((one) => one.mountPoint === path) ?? call.io.files.space(path);
+  return reportSpace(call, { all, spaceAt }, false);
+}
+
+/** `df [-hkmT] [PATH…]`, laid out like GNU's or BusyBox's. */
+export function reportSpace(call: ToolCall, { all, spaceAt }: Mounts, hasGnuLayout: boolean): number {
+  const { words, out, err, files, world } = call;
   const { options, rest } = optionsOf(words);
   const unit = options.has('m') ? KIB * KIB : KIB;
-  const shown = (bytes: number): string => (options.has('h') ? human(bytes) : String(Math.floor(bytes / unit)));
+  const isNarrow = hasGnuLayout && options.has('h');
+  const [readable, deviceWidth, typeWidth] = hasGnuLayout ? [humanRoundedUp, 14, 5] : [human, 20, 10];
+  const round = hasGnuLayout ? Math.ceil : Math.floor;
+  const shown = (bytes: number): string => (options.has('h') ? readable(bytes) : String(round(bytes / unit)));
   const row = (device: string, type: string, sizes: readonly string[], end: string): void => {
-    const cells = sizes.map((size) => size.padStart(9)).join(' ');
-    out(`${device.padEnd(20)} ${options.has('T') ? `${type.padEnd(10)} ` : ''}${cells} ${end}\n`);
+    const cells = sizes.map((size) => size.padStart(isNarrow ? 5 : 9)).join(' ');
+    out(`${device.padEnd(deviceWidth)} ${options.has('T') ? `${type.padEnd(typeWidth)} ` : ''}${cells} ${end}\n`);
   };
   const title = options.has('h') ? 'Size' : options.has('m') ? '1M-blocks' : '1K-blocks';
-  row('Filesystem', 'Type', [title, 'Used', 'Available'], 'Use% Mounted on');
-  const all = fileSystems(io);
-  const spaceAt = (path: string): ProgramSpace => all.find((one) => one.mountPoint === path) ?? io.files.space(path);
+  row('Filesystem', 'Type', [title, 'Used', isNarrow ? 'Avail' : 'Available'], 'Use% Mounted on');
   const isThere = (path: string): boolean => exists(files, path) || spaceAt(path).mountPoint === path;
   const missing = world.leniency?.ignoresCommandOptions ? [] : rest.filter((name) => !isThere(call.path(name)));
   for (const name of missing)

@@ -1,19 +1,19 @@
-import type { ContainerCall } from './call.ts';
+import type { ContainerCall, ToolCall } from './call.ts';
 import { human, KIB } from './bytes.ts';
 import { optionsOf } from './options.ts';
 
 /** Reads a value from /proc/meminfo, in bytes. */
-const memory = ({ files }: ContainerCall, name: string): number =>
+const memory = ({ files }: ToolCall, name: string): number =>
   Number(new RegExp(`^${name}:\\s*(\\d+)`, 'm').exec(files.read('/proc/meminfo') ?? '')?.[1] ?? '0') * KIB;
 
 /**
  * `free -m` shows the whole machine's memory, even if the container has a lower limit. Source: busybox 1.36
  * procps/free.c (behavior only).
  */
-export function free(call: ContainerCall): number {
+export function free(call: ToolCall, readable = human): number {
   const { options } = optionsOf(call.words);
   const unit = options.has('m') ? KIB * KIB : options.has('g') ? KIB * KIB * KIB : options.has('b') ? 1 : KIB;
-  const shown = (bytes: number): string => (options.has('h') ? human(bytes) : String(Math.floor(bytes / unit)));
+  const shown = (bytes: number): string => (options.has('h') ? readable(bytes) : String(Math.floor(bytes / unit)));
   const [total, unused, available] = ['MemTotal', 'MemFree', 'MemAvailable'].map((name) => memory(call, name));
   const cached = memory(call, 'Cached') + memory(call, 'Buffers');
   const line = (title: string, values: readonly number[]): string =>

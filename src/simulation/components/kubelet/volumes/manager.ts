@@ -38,7 +38,7 @@ const isProblem = (made: VolumeFiles | MountProblem): made is MountProblem => 'p
 const wordsOf = ({ volume, problem }: MountProblem): string =>
   `MountVolume.SetUp failed for volume "${volume}" : ${problem}`;
 
-const POD_VOLUMES = 'kubelet/pods';
+export const POD_VOLUMES = 'kubelet/pods';
 /** The polling interval for a pod that's waiting for its volumes. */
 export const VOLUME_POLL_US = 300_000;
 
