@@ -146,13 +146,22 @@ describe('usage follows the work', () => {
       ),
       19,
     ],
-    ['Node.js', node('const kept = []; setInterval(() => kept.push("x".repeat(4000000)), 1000)'), 16],
+    ['Node.js', node('const kept = []; setInterval(() => kept.push("x".repeat(5000000)), 1000)'), 13],
+    [
+      '10 MiB steps',
+      python('import time\na = []\nwhile True:\n  a.append(" " * 10 * 1024 * 1024)\n  time.sleep(1)'),
+      9,
+    ],
+    ['one Python string', python('x = " " * 200 * 1024 * 1024'), 0],
+    ['one Node.js string', node('const x = " ".repeat(2e8)'), 0],
+    ["dd's buffer", sh('dd if=/dev/zero of=/dev/null bs=200M'), 0],
+    ['an installed stress-ng', { ...sh('apk add stress-ng; stress-ng --vm 2 --vm-bytes 150M'), image: 'alpine' }, 1],
     [
       'vish/stress',
       { image: 'vish/stress', args: '-mem-total 150Mi -mem-alloc-size 10Mi -mem-alloc-sleep 1s'.split(' ') },
       9,
     ],
-  ])('a leak in %s ends at the limit', (_, container, seconds) => {
+  ])('too much memory in %s ends at the limit', (_, container, seconds) => {
     const { pod, wait, status } = openNode();
     pod('leak', [{ ...container, resources: { limits: { memory: '100Mi' } } }], once);
     wait(120);

@@ -5,6 +5,9 @@ import type { ProgramIo, ProgramWait } from '../contracts/programs.ts';
 export const MAX_ITEMS = 12_000_000;
 export const TOO_MANY_ITEMS = limitMessage('the lists are too large', `${MAX_ITEMS} items in total`);
 
+/** A repeated string may be longer than others, because examples of a memory leak often take 10 MiB at a time. */
+export const LONGEST_REPEAT = 10_485_760;
+
 const MEASURE_AFTER_ITEMS = 2_000_000;
 /** Smaller lists aren't worth remembering. */
 const LARGE_LIST = 1_000;
@@ -12,6 +15,7 @@ const LARGE_LIST = 1_000;
 /** Statements per ms of CPU time. After RESTLESS statements, each costs more, so a busy loop takes less real time. */
 const STATEMENTS_PER_MS = 500;
 const RESTLESS = 500_000;
+const MEMORY_MAX = '/sys/fs/cgroup/memory.max';
 const MIB = 1_048_576;
 /** The most that a list item takes without its text. */
 const ITEM_BYTES = 72;
@@ -90,6 +94,13 @@ export class ScriptMeter<Scope> {
     return this.measuresRarely
       ? statements >= 512 && (statements & (statements - 1)) === 0
       : statements >= this.dueAtStatement;
+  }
+
+  /** Call this before repeating a string. One that is too long to simulate can still exceed the container's limit. */
+  *expect(bytes: number): Generator<ProgramWait, void, unknown> {
+    if (this.measuresRarely || !(bytes > LONGEST_REPEAT && bytes > Number(this.io.files.read(MEMORY_MAX)))) return;
+    this.io.useMemory(bytes);
+    yield 0;
   }
 
   /** Runs a call that was made in `scope`. */

@@ -364,6 +364,7 @@ export class Interpreter {
     this.at = start;
     if (called === undefined) rejectMissingMethod(self, written(callee));
     if (!(called instanceof Callable)) throw failure('TypeError', `${written(callee)} is not a function`);
+    if (called.name === 'repeat' && typeof self === 'string') yield* this.meter.expect(self.length * numberOf(args[0]));
     const result = yield* this.meter.during(scope, called.call(args, self));
     // A call such as `push` may have stored what was created. A result isn't in any variable yet.
     if (this.meter.hasGrown && typeof result !== 'object' && typeof result !== 'string') yield* this.checkMemory(scope);

@@ -1,3 +1,4 @@
+import { LONGEST_REPEAT } from '../script-meter.ts';
 import {
   Beyond,
   bounded,
@@ -92,7 +93,7 @@ const ofText = (text: string): Readonly<Record<string, Method>> => ({
   padEnd: ([width, by]) => text.padEnd(widthOf(width), by === undefined ? ' ' : textOf(by)),
   repeat: ([times]) => {
     if (!(numberOf(times) >= 0)) throw failure('RangeError', `Invalid count value: ${textOf(times)}`);
-    checkStringLength(text.length * numberOf(times));
+    if (text.length * numberOf(times) > LONGEST_REPEAT) checkStringLength(text.length * numberOf(times));
     return text.repeat(numberOf(times));
   },
   concat: (more) => bounded(text + more.map((one) => textOf(one)).join('')),

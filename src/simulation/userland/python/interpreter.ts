@@ -273,7 +273,10 @@ export class Interpreter {
         const left = yield* this.value(expression.left, scope);
         if (expression.operator === 'and') return isTrue(left) ? yield* this.value(expression.right, scope) : left;
         if (expression.operator === 'or') return isTrue(left) ? left : yield* this.value(expression.right, scope);
-        return this.track(binary(expression.operator, left, yield* this.value(expression.right, scope)));
+        const right = yield* this.value(expression.right, scope);
+        if (expression.operator === '*' && typeof left === 'string' && typeof right === 'bigint')
+          yield* this.meter.expect(left.length * Number(right));
+        return this.track(binary(expression.operator, left, right));
       }
       case 'choice':
         return yield* this.value(

@@ -1,3 +1,4 @@
+import { LONGEST_REPEAT } from '../script-meter.ts';
 import { Beyond, checkLength, Dict, isTrue, List, PythonError, repr, str, typeOf, type Value } from './values.ts';
 
 const isNumber = (value: Value): value is bigint | number | boolean =>
@@ -158,7 +159,7 @@ function repeated(what: string | List, times: Value): Value {
   if (count === undefined)
     throw new PythonError('TypeError', `can't multiply sequence by non-int of type '${typeOf(times)}'`);
   const length = typeof what === 'string' ? what.length : what.items.length;
-  checkLength(Number(count) * length);
+  if (typeof what !== 'string' || Number(count) * length > LONGEST_REPEAT) checkLength(Number(count) * length);
   const n = count < 0n || length === 0 ? 0 : Number(count);
   if (typeof what === 'string') return what.repeat(n);
   const items: Value[] = [];

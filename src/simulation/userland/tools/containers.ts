@@ -81,6 +81,7 @@ const clients: Readonly<Record<string, string>> = {
   node: 'node:20',
   nginx: 'nginx:1.26',
   stress: 'stress',
+  'stress-ng': 'stress',
 };
 
 const hasPacketTools = /(^|\/)netshoot(:|$|@)/;

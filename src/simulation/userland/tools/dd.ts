@@ -1,4 +1,5 @@
 import type { ProgramMain } from '../../contracts/programs.ts';
+import { withOwnResources } from '../program-resources.ts';
 import type { ContainerCall } from './call.ts';
 import { bytesOf, GIB, KIB } from './bytes.ts';
 
@@ -31,8 +32,11 @@ export function* dd(call: ContainerCall): ProgramMain {
   );
   const { written, problem } = io.files.fill(call.path(target), wanted);
   const us = timeFor(Math.min(written, KIB * KIB * GIB)) + 1_000;
-  // Without a disk to wait for, copying is all that it does.
-  yield target === '/dev/null' ? io.compute(us) : us;
+  yield* withOwnResources(io, function* ({ useMemory, spec }) {
+    if (!spec.leniency?.ignoresCgroups && size > KIB * KIB) useMemory(Math.min(size, wanted));
+    // Without a disk to wait for, copying is all that it does.
+    yield target === '/dev/null' ? io.compute(us) : us;
+  });
   if (problem !== undefined)
     err(
       `dd: ${written === 0 && problem !== 'No space left on device' ? `can't open '${target}'` : 'error writing'}: ${problem}\n`,

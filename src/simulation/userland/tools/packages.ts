@@ -24,6 +24,7 @@ const table = (): string => `
   node | nodejs | nodejs | nodejs
   nginx | nginx | nginx | nginx
   stress | stress | stress-ng | stress
+  stress-ng | stress-ng | stress-ng | stress-ng
   vim vi | vim | vim | vim
   nano | nano | nano | nano
   git | git | git | git
