@@ -70,7 +70,7 @@ export class Cluster {
     const { seed, naming, revision = CURRENT_REVISION, topology, freeze, traceCapacity } = options;
     this.topology = topology;
     const [network, release] = [networkSettings(topology.timings), releaseOf(topology.kubernetesVersion)];
-    const leniency = leniencyOf(revision);
+    const leniency = leniencyOf(revision, topology.storm !== undefined);
     const adaptRelease = leniency.lacksLaterGates ? withoutLaterGates : undefined;
     this.engine = new Engine({ seed, naming, freeze, traceCapacity, network, release, adaptRelease });
     this.assembly = assemble(this.engine, topology, leniency);

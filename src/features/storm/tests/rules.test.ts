@@ -11,6 +11,7 @@ import {
   type SimulationCommand,
 } from '../../../protocol/index.ts';
 import { World } from '../../../../tests/harness/world.ts';
+import { played } from './storm-run.ts';
 
 const session = stormOf('2026-12-22', solution);
 const { topology } = session;
@@ -21,6 +22,10 @@ describe('a storm in a link', () => {
     const read = parseSessionFile(JSON.parse(JSON.stringify(session)));
     expect(read.ok ? isForged(read.value) : read.refusal).toBe(false);
     expect(isForged({ ...shop, seed: session.seed })).toBe(false);
+  });
+
+  it('loses the same requests as in 0.4.0', () => {
+    expect(played(stormOf('2026-12-22')).at(-2)).toMatchObject({ answered: 707, failed: 71 });
   });
 
   it.each<[string, Partial<SessionFile>]>([

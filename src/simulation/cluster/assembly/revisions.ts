@@ -101,10 +101,11 @@ export const removedInRevision = {
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */
 export type Leniency = Readonly<Record<keyof typeof removedInRevision, boolean>>;
 
-export const leniencyOf = (revision: number): Leniency =>
-  Object.fromEntries(
-    Object.entries(removedInRevision).map(([name, removedIn]) => [name, revision < removedIn]),
-  ) as Leniency;
+/** A storm keeps the earlier CPU accounting, so that a day's link gives every player the same score for the same plan. */
+export function leniencyOf(revision: number, isStorm = false): Leniency {
+  const rows = Object.entries(removedInRevision).map(([name, removedIn]) => [name, revision < removedIn]);
+  return { ...Object.fromEntries(rows), ...(isStorm && { ignoresCgroups: true }) } as Leniency;
+}
 
 /**
  * The gates that are simulated from revision 5 on. Even one that refuses nothing can break an earlier session: a saved
