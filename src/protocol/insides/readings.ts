@@ -20,6 +20,8 @@ export interface ContainerReading extends Subject {
   readonly hangs: boolean;
   /** Above the container's limit, this is what it tried to use. */
   readonly memoryBytes: number;
+  /** Whether its server is still computing its start. Reported only for a start that may be long. */
+  readonly isStarting?: boolean;
   readonly ports: readonly number[];
   readonly exit?: { readonly code: number; readonly reason: string };
   /**
@@ -37,6 +39,8 @@ export interface ProbeReading extends Subject {
   readonly passed: boolean;
   /** How many runs in a row had this result. */
   readonly inARow: number;
+  /** Set if it failed while the container waited for CPU time: at its limit, behind others, or with the whole node. */
+  readonly cpu?: { readonly cause: 'throttled' | 'contended' | 'overloaded'; readonly millicores: number } | undefined;
 }
 
 /** One calculation of the HPA controller, for the metric that asks for the most replicas. */

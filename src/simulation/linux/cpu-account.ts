@@ -127,7 +127,7 @@ export class WeightedAccount implements CpuAccount {
     const millicores = Math.min(this.limit, Math.ceil(this.threadRate + (backlogUs > 0 ? this.queueRate : 0)));
     const isThrottled = this.isPodThrottled || this.reachesLimit;
     const cause = isThrottled ? 'throttled' : millicores < 0.9 * this.scheduler.millicores ? 'contended' : 'overloaded';
-    return { cause, millicores, waitUs };
+    return { cause, millicores };
   }
 
   /** Counts the time since the last call at the current rates. */

@@ -14,8 +14,6 @@ export interface CpuStrain {
   readonly cause: 'throttled' | 'contended' | 'overloaded';
   /** What it gets. */
   readonly millicores: number;
-  /** How long a new request would wait behind the others. */
-  readonly waitUs: number;
 }
 
 /** The throttling counters of `cpu.stat`. Without a limit, they stay at 0. */

@@ -3,6 +3,7 @@ import type { ProgramAccount } from '../../contracts/program-account.ts';
 import type { Process } from '../../engine/index.ts';
 import { CORE_MILLICORES } from '../../linux/index.ts';
 import { enforceMemoryLimits } from './cgroups.ts';
+import { reportContainer } from './reading.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
 
@@ -42,6 +43,10 @@ export function accountOf(runtime: Runtime, record: ContainerRecord, isFirst: bo
       if (!startsNow || options.leniency?.ignoresCgroups) return undefined;
       const { serverBytes } = record.program;
       if (serverBytes) loadOf(runtime, record).holdServer(serverBytes);
+      if (cpuUs >= (record.status.cpuLimitMillicores || CORE_MILLICORES) * 1_000 || cpuUs >= SECOND_US) {
+        record.startsSlowly = true;
+        reportContainer(runtime, record);
+      }
       return compute(Math.max(1, cpuUs - kernel.usedUs(record.process!)));
     },
   };

@@ -29,6 +29,7 @@ export function reportContainer({ self }: Runtime, record: ContainerRecord): voi
       startedAtUs: status.startedAtUs,
       hangs: process?.hangs === true,
       memoryBytes: memoryOf(record),
+      ...(record.startsSlowly && !record.listeners && { isStarting: true }),
       ports: [...new Set([...program.ports, ...listeners.flatMap(({ ports }) => ports)])],
       ...(status.state === 'CONTAINER_EXITED' && {
         exit: { code: status.exitCode, reason: status.reason },

@@ -20,6 +20,8 @@ export interface ContainerRecord {
   status: Container;
   /** The memory that its processes allocated beyond the program's initial usage. */
   grownBytes: number;
+  /** Set once a start that may be long has begun. It has ended when there are `listeners`. */
+  startsSlowly?: true;
   /** Set only for a user-built image. */
   readonly config?: ImageConfig;
   readonly sandbox: SandboxRecord;

@@ -56,6 +56,11 @@ const obstacle =
 const lacks = ({ detail = '', waiting, warning }: PodSigns, kind: RegExp): boolean =>
   (waiting === 'CreateContainerConfigError' || (warning === 'FailedMount' && /Creating|Initializing/.test(waiting))) &&
   kind.test(detail);
+/** A slow start is normal for a while, unless a probe kills the container for it. */
+const lacksCpu =
+  (cause: string) =>
+  (pod: PodSigns): boolean =>
+    pod.cpu?.cause === cause && (pod.isKilled || waited(pod, pod.cpu.isStarting ? 8 : 0));
 const wasOnce = { isQuiet: (pod: PodSigns) => isFailed(pod) || (pod.isReady && pod.restarts < 2) };
 
 /** A pod that matches no row is starting or stopping normally. */
@@ -88,6 +93,7 @@ export const podCauses: readonly Cause<PodSigns>[] = [
   row('volume', ['storage', 'volumes', POD], ({ warning, waiting }) => {
     return /^Failed(Mount|AttachVolume)/.test(warning) && /Creating|Initializing/.test(waiting);
   }),
+  row('tinyLimit', ['pod', 'requests-limits', POD], ({ detail }) => detail?.includes('memory limit too low')),
   row('podNetwork', ['node', 'nine-steps', POD], ({ warning, waiting }) => {
     return /SandBox|NetworkNotReady/.test(warning) && /Creating|Initializing/.test(waiting);
   }),
@@ -97,6 +103,9 @@ export const podCauses: readonly Cause<PodSigns>[] = [
     return waiting.endsWith('Error') || exit?.reason === 'StartError';
   }),
   row('oomKilled', ['pod', 'requests-limits', POD], ({ exit }) => exit?.reason === 'OOMKilled', { isQuiet: isFailed }),
+  row('throttled', ['pod', 'requests-limits', POD], lacksCpu('throttled')),
+  row('contended', ['capacity', 'requests-limits', 'top pods -A --sort-by=cpu'], lacksCpu('contended')),
+  row('overloaded', ['history', 'scale-out', 'top pods{{ns}}'], lacksCpu('overloaded')),
   row('liveness', ['pod', 'probes', POD], ({ isKilled }) => isKilled, wasOnce),
   row('failed', ['pod', 'jobs', POD], isFailed, QUIET),
   row(

@@ -61,6 +61,9 @@ function variantOf(problem: Problem, { imageProblems, isPast }: StatusFacts): st
     proxyDown: values['proxy'] === 'running' && 'cut',
     // The offer of a stand-in has the advice.
     image: !isPast && imageProblems?.some(({ image }) => image === values['image']) && 'brief',
+    throttled: (signs as PodSigns).cpu?.isStarting && 'starting',
+    overload: values['cpuLimit'] !== undefined && 'limited',
+    notListening: values['starting'] !== undefined && (values['cpuLimit'] === undefined ? 'starting' : 'limited'),
     hung: values['probe'],
     oomKilled: values['limit'] === undefined && 'node',
     crashed: (signs as PodSigns).restarts === 0 && 'now',
@@ -98,9 +101,15 @@ function wordsOf(problem: Problem, context: Context): Words {
   }
   const count = keys.length;
   const who = textOf(language, 'who', { ...signs.values, count, context: count === 1 ? 'single' : undefined });
-  const values = { ...signs.values, count, who, context: variantOf(problem, facts) };
+  const values = {
+    ...signs.values,
+    ...(signs as Partial<PodSigns>).cpu,
+    count,
+    who,
+    context: variantOf(problem, facts),
+  };
   const { phase, evicted, extent } = signs.values;
-  const isPending = cause.view === 'capacity';
+  const isPending = cause.view === 'capacity' && cause.id !== 'contended';
   const stale = (phase !== undefined || cause.id === 'proxyDown') && servedByStaleRules(context.store, facts.nowUs);
   const sentences = compact(
     ...(isPending ? schedulingText(signs as PodSigns, context) : []),

@@ -8,6 +8,7 @@ import { recordingOf } from '../../../views/drawing/recording.ts';
 import { createdUs } from '../../../views/drawing/records.ts';
 import { keyOf, lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
 import { obstaclesIn, withNodeHealth, type Obstacle } from '../obstacles.ts';
+import { cpuShortageOf, type CpuShortage } from './cpu-signs.ts';
 import { namesOf, SECOND_US, type Moment, type Signs, type Warning } from './signs.ts';
 
 export interface PodSigns extends Signs {
@@ -29,6 +30,7 @@ export interface PodSigns extends Signs {
   readonly isKilled: boolean;
   /** The reason of its latest Warning event that still applies, or ''. */
   readonly warning: string;
+  readonly cpu: CpuShortage | undefined;
   readonly isUnknownImage: boolean;
 }
 
@@ -156,6 +158,7 @@ export function podSigns(
     restarts: status?.restartCount ?? 0,
     hangs,
     isKilled,
+    cpu: status && warning && cpuShortageOf({ world, atUs }, key, status.name, warning.message),
     warning: warning?.reason ?? '',
     isUnknownImage: unknownImages.includes(container.image ?? ''),
     detail: isUnschedulable

@@ -155,6 +155,13 @@ function targetPortOf(wanted: number | string | undefined, pod: ObjectRecord | u
   return containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === wanted)?.containerPort;
 }
 
+/** The names of a namespace's NetworkPolicies: those of `policies` that still exist, or all if it's empty. */
+const policiesIn = (world: World, namespace: string, policies: readonly string[]): string[] =>
+  objectsOf(world, 'networkpolicies')
+    .filter(({ object: { metadata } }) => metadata.namespace === namespace)
+    .map(({ object }) => object.metadata.name!)
+    .filter((policy) => policies.length === 0 || policies.includes(policy));
+
 /** Compares where a request stopped with the cluster as it is now. */
 export function requestSigns({ world, marks, atUs }: Moment, stop: Stop, isApiDown: boolean): RequestSigns {
   const key = `services/${stop.service}`;
@@ -173,17 +180,15 @@ export function requestSigns({ world, marks, atUs }: Moment, stop: Stop, isApiDo
   const containers: readonly { name: string }[] = sample?.object['spec'].containers ?? [];
   const readings = containers.flatMap((container) => readingOf(world, sample!, container.name) ?? []);
   const listening = readings.flatMap(({ ports, exit }) => (exit ? [] : ports));
-  const isUp = readings.length > 0 && readings.every((one) => !one.exit && atUs - one.startedAtUs > OPENING_US);
+  const isUp =
+    readings.length > 0 && readings.every((one) => !one.exit && !one.isStarting && atUs - one.startedAtUs > OPENING_US);
   const ports = portsOf(service);
   const port = ports.find((one) => [one.port, one.nodePort].includes(stop.port)) ?? ports[0];
   const wanted = port?.targetPort ?? stop.port;
   const isListed = stop.rule === 'chosen' ? ready.some(({ ip }) => ip === stop.ip) : ready.length === 0;
   const { policies = [], pod: fenced = '' } = stop.blocked ?? {};
   const fencedIn = fenced.split('/')[0] || namespace;
-  const existing = objectsOf(world, 'networkpolicies')
-    .filter(({ object: { metadata } }) => metadata.namespace === fencedIn)
-    .map(({ object }) => object.metadata.name!)
-    .filter((policy) => policies.length === 0 || policies.includes(policy));
+  const existing = policiesIn(world, fencedIn, policies);
   return {
     key: service ? key : target ? keyOf(target) : '',
     group: stop.host ?? stop.service ?? stop.ip ?? '',
@@ -218,6 +223,8 @@ export function requestSigns({ world, marks, atUs }: Moment, stop: Stop, isApiDo
       node: stop.entered,
       targetNode: node,
       pod: shortPodName(fenced ? nameOf(fenced) : (sample?.object.metadata.name ?? stop.ip ?? '')),
+      starting: readings.find(({ isStarting, exit }) => isStarting && !exit)?.container,
+      cpuLimit: sample?.object['spec'].containers[0].resources?.limits?.cpu,
       target: sample?.object.metadata.name,
       policies: existing.join(', '),
       policy: existing[0],

@@ -118,11 +118,16 @@ export class ProbeWorker {
   }
 
   private findOverride(): LinuxProcess | undefined {
-    const { self, options } = this.host.context;
-    if (!options.imageOverride?.(this.spec.image!)) return undefined;
+    if (!this.host.context.options.imageOverride?.(this.spec.image!)) return undefined;
+    const process = this.findProcess();
+    return process?.options.passesProbesAfterUs === undefined ? undefined : process;
+  }
+
+  private findProcess(): LinuxProcess | undefined {
+    const { self } = this.host.context;
     const id = this.containerId.slice(this.containerId.indexOf('://') + 2);
-    return [...kernelOf(self.engine, self.machine).processes.values()].find(
-      (process) => process.options.passesProbesAfterUs !== undefined && process.options.cgroup.endsWith(id),
+    return [...kernelOf(self.engine, self.machine).processes.values()].find(({ options }) =>
+      options.cgroup.endsWith(id),
     );
   }
 
@@ -200,6 +205,7 @@ export class ProbeWorker {
       container: this.spec.name,
       probe: this.type,
       passed: result === 'success',
+      ...(result === 'failure' && { cpu: this.findProcess()?.cpu?.strain?.(this.host.context.nowUs) }),
       inARow: this.run,
     }));
     if (this.run < (result === 'failure' ? (this.probe.failureThreshold ?? 3) : (this.probe.successThreshold ?? 1)))

@@ -132,6 +132,26 @@ export const diagnosis = {
       text_node:
         'The container `{{container}}` has no memory limit. The kernel killed it (`OOMKilled`) when {{node}} ran out.',
     },
+    tinyLimit: {
+      title: "{{who}} can't start with so little memory.",
+      text: 'The memory limit is too small to start any process. Check its unit: `512Mi` is 512 MiB, but `512m` is half a byte.',
+    },
+    throttled: {
+      title_one: '{{who}} is throttled by its CPU limit.',
+      title_other: '{{who}} are throttled by their CPU limits.',
+      text: 'The container `{{container}}` is overloaded: it gets only {{millicores}}m of CPU, so its {{probe}} probe times out. Raise the limit, add replicas or reduce the load.',
+      text_starting:
+        "With only {{millicores}}m of CPU, the container `{{container}}` hadn't opened a port when its {{probe}} probe ran. Raise the limit, or allow more time with a startup probe.",
+    },
+    contended: {
+      title: "{{who}} can't get enough CPU on a busy node.",
+      text: 'The CPUs of {{node}} are fully used, and are shared by requests. The container `{{container}}` got {{millicores}}m, too little to pass its {{probe}} probe. Raise its CPU request.',
+    },
+    overloaded: {
+      title_one: '{{who}} is overloaded.',
+      title_other: '{{who}} are overloaded.',
+      text: 'The container `{{container}}` uses nearly all the CPU of {{node}} and still falls behind, so its {{probe}} probe fails. Add replicas on other nodes, or reduce the load.',
+    },
     liveness: {
       title: '{{who}} failed a {{probe}} probe.',
       text: "The kubelet restarts the container `{{container}}` whenever that happens. If the app is healthy, check the probe's port, path and timing.",
@@ -267,13 +287,21 @@ export const diagnosis = {
     podStopped: {
       text: "Requests went to a pod that has stopped or is stopping. It takes a moment until every node's rules leave it out.",
     },
-    notListening: { text: "Requests reach {{pod}} while its container isn't listening." },
+    notListening: {
+      text: "Requests reach {{pod}} while its container isn't listening.",
+      text_starting:
+        'Requests reach {{pod}} while its server is still starting. A readiness probe would keep them away.',
+      text_limited:
+        'Requests reach {{pod}} while its server is still starting, under a CPU limit of {{cpuLimit}}. A small limit slows a start, and a readiness probe would keep requests away.',
+    },
     recovering: {
       text: 'These requests were sent before the latest change took effect. A request can take 10 seconds to time out.',
     },
     httpError: { text: 'Requests reach {{pod}}, and the app itself responds with HTTP {{status}}.' },
     overload: {
       text: "Requests reach the pods of `{{name}}`, which don't answer in time. Most likely they're overloaded: add replicas or CPU, or reduce the traffic.",
+      text_limited:
+        "Requests reach the pods of `{{name}}`, which don't answer in time. Most likely they're overloaded, and throttled at their CPU limit of {{cpuLimit}}: raise it, add replicas or reduce the traffic.",
     },
     unknown: { text: "The cause isn't clear from the cluster's state. The Network view shows where a request stops." },
   },

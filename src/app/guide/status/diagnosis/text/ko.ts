@@ -134,6 +134,26 @@ export const diagnosis: Translation<typeof english> = {
       text_node:
         '`{{container}}` 컨테이너에는 메모리 제한이 없습니다. {{node}}의 메모리가 바닥나 커널이 강제 종료했습니다(`OOMKilled`).',
     },
+    tinyLimit: {
+      title: '{{who}}의 메모리 제한이 너무 작습니다.',
+      text: '이 제한으로는 어떤 프로세스도 시작할 수 없습니다. 단위를 확인하세요. `512Mi`는 512MiB이지만 `512m`은 약 0.5바이트입니다.',
+    },
+    throttled: {
+      title_one: '{{who}}가 CPU 제한에 걸려 스로틀링됩니다.',
+      title_other: '{{who}}가 CPU 제한에 걸려 스로틀링됩니다.',
+      text: '`{{container}}` 컨테이너가 과부하 상태입니다. CPU를 {{millicores}}m만 쓸 수 있어 {{probe}} 프로브가 시간 초과됩니다. 제한이나 레플리카를 늘리거나 부하를 줄이세요.',
+      text_starting:
+        'CPU를 {{millicores}}m만 쓸 수 있어 `{{container}}` 컨테이너가 {{probe}} 프로브 전에 포트를 열지 못했습니다. 제한을 늘리거나 startup 프로브로 시간을 더 주세요.',
+    },
+    contended: {
+      title: '노드가 바빠서 {{who}}가 CPU를 충분히 받지 못합니다.',
+      text: '{{node}}의 CPU가 모두 사용 중이어서 리소스 요청에 비례해 나뉩니다. `{{container}}` 컨테이너는 {{millicores}}m만 받아 {{probe}} 프로브를 통과하지 못했습니다. CPU 리소스 요청을 늘리세요.',
+    },
+    overloaded: {
+      title_one: '{{who}}가 과부하 상태입니다.',
+      title_other: '{{who}}가 과부하 상태입니다.',
+      text: '`{{container}}` 컨테이너가 {{node}}의 CPU를 거의 다 쓰고도 일이 밀려 {{probe}} 프로브가 실패합니다. 다른 노드에 레플리카를 늘리거나 부하를 줄이세요.',
+    },
     liveness: {
       title: '{{who}}의 {{probe}} 프로브가 실패했습니다.',
       text: '그때마다 kubelet이 `{{container}}` 컨테이너를 재시작합니다. 앱이 정상이라면 프로브의 포트, 경로, 시간 설정을 확인하세요.',
@@ -271,11 +291,19 @@ export const diagnosis: Translation<typeof english> = {
     podStopped: {
       text: '종료되었거나 종료 중인 파드로 요청이 전달되었습니다. 모든 노드의 규칙에서 파드가 빠지기까지는 시간이 조금 걸립니다.',
     },
-    notListening: { text: '컨테이너가 포트를 열지 않은 동안 {{pod}} 파드에 요청이 도착했습니다.' },
+    notListening: {
+      text: '컨테이너가 포트를 열지 않은 동안 {{pod}} 파드에 요청이 도착했습니다.',
+      text_starting:
+        '서버가 아직 시작 중인 {{pod}} 파드에 요청이 도착합니다. readiness 프로브를 두면 막을 수 있습니다.',
+      text_limited:
+        'CPU 제한({{cpuLimit}}) 아래에서 아직 시작 중인 {{pod}} 파드에 요청이 도착합니다. 제한이 작으면 시작이 느려집니다. readiness 프로브를 두면 그동안 요청을 막을 수 있습니다.',
+    },
     recovering: { text: '최근 변경이 반영되기 전에 보낸 요청입니다. 요청이 시간 초과되기까지 최대 10초가 걸립니다.' },
     httpError: { text: '요청은 {{pod}} 파드에 도착하지만 앱이 HTTP {{status}} 응답을 보냅니다.' },
     overload: {
       text: '요청은 `{{name}}` 서비스의 파드에 도착하지만 제시간에 응답이 오지 않습니다. 과부하일 가능성이 높습니다. 레플리카나 CPU를 늘리거나 트래픽을 줄이세요.',
+      text_limited:
+        '요청은 `{{name}}` 서비스의 파드에 도착하지만 제시간에 응답이 오지 않습니다. 과부하로 CPU 제한({{cpuLimit}})에 걸렸을 가능성이 높습니다. 제한이나 레플리카를 늘리거나 트래픽을 줄이세요.',
     },
     unknown: {
       text: '클러스터 상태만으로는 원인을 알 수 없습니다. 요청이 어디서 멈추는지 네트워크 보기에서 확인하세요.',
