@@ -213,12 +213,12 @@ test('on a phone, a flick takes a node by its pod, and etcd by its middle', asyn
   const { page, complaints } = await kubeglass.open({ reducedMotion: true, size: phone, touch: true }, '#start=demo');
   await isReady(page);
   const finger = await Finger.on(page);
-  for (const part of [node(page, 'node-1').getByRole('button', { name: /^shop-/ }), node(page, 'etcd')]) {
+  for (const part of [node(page, 'etcd'), node(page, 'node-1').getByRole('button', { name: /^shop-/ })]) {
     const from = await middleOf(part);
     await finger.flick(from, below(from, 150));
-    await node(page, 'node-1 (powered off)').waitFor();
+    await node(page, 'What still works?').waitFor();
   }
-  await node(page, 'What still works?').waitFor();
+  await node(page, 'node-1 (powered off)').waitFor();
   await page.getByRole('button', { name: 'Put it back' }).tap();
   await node(page, 'What still works?').waitFor({ state: 'detached' });
   expect(complaints).toEqual([]);

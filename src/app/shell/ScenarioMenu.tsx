@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { emptyCluster, onVersion } from '../../protocol/index.ts';
+import { onVersion } from '../../protocol/index.ts';
 import { useTexts } from '../i18n/index.ts';
 import type { PageActions } from './palette/choice.ts';
 import { freshSession } from '../state/session/index.ts';
@@ -7,7 +7,7 @@ import { useKubernetesVersion } from '../stage/useKubernetesVersion.ts';
 import { store, useLocked } from '../state/index.ts';
 import { useClusterName } from './cluster-editor/cluster-name.ts';
 import { presetIds } from './cluster-editor/presets.ts';
-import { randomSeed, startPreset } from './cluster-editor/start-preset.ts';
+import { randomSeed, restartOn, startPreset } from './cluster-editor/start-preset.ts';
 import { Button, Icon, Menu, type MenuItem } from '../ui/index.ts';
 import { withFeatureItems } from './menu-items.ts';
 import { useScreen } from './useScreen.ts';
@@ -33,7 +33,7 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
     {
       id: 'new',
       label: t('newSession'),
-      onSelect: () => store().start(freshSession(randomSeed(), onVersion(topology ?? emptyCluster))),
+      onSelect: () => (topology?.storm ? store().start(freshSession(randomSeed(), onVersion(topology))) : restartOn()),
     },
     { kind: 'separator', id: 'about' },
     ...(isPhone ? [] : [versionItem]),

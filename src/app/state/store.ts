@@ -94,7 +94,7 @@ export class Store {
     this.session.follow({
       replaced: () => {
         this.playback.setState({ ghosts: [] });
-        this.forget('astray');
+        for (const key of ['astray', 'refused']) this.forget(key);
       },
       loading: () => this.takeSession(),
       reset: (reset) => this.reset(reset),
@@ -137,6 +137,7 @@ export class Store {
   async actAndNotify(command: SimulationCommand, code: string, isQuiet = false): Promise<CommandResult | undefined> {
     if (command.type === 'fault' && (this.isForTeacher('faults') || this.concealment.refuses('faults')))
       return undefined;
+    this.forget('refused');
     const waiting = notifyIfPaused(this, code);
     try {
       const result = await this.act(command);

@@ -91,6 +91,7 @@ function recoveryHeadline(recovery: Recovery, facts: StatusFacts, language: Lang
         stage === 'unnoticed' &&
           sinceBeatUs > 0 &&
           t('recovery.lastBeat', { before: formatDuration(sinceBeatUs, language) }),
+        stage === 'unnoticed' && recovery.dueUs !== undefined && sinceBeatUs < 0 && t('recovery.countsAgain'),
       );
     case 'tolerating':
       return headline(t('recovery.tolerating.title', { node }), traffic, t('recovery.tolerating.text'));

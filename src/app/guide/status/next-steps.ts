@@ -10,10 +10,12 @@ import { failedIn, isPoweredOff } from './ending.ts';
 import type { StatusFacts } from './facts.ts';
 import type { Recovery } from './recovery.ts';
 import { lastRetry, retryFrom } from './retry.ts';
+import { DEMO_NODE } from './usePullableNode.ts';
 
-const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'] as const;
+const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'kubelet'] as const;
 
-const stoppable = () => COMPONENTS.filter((name) => store().world.get('actors', `control-plane/${name}`));
+const actorOf = (name: string): string => `${name === 'kubelet' ? DEMO_NODE : 'control-plane'}/${name}`;
+const stoppable = () => COMPONENTS.filter((name) => store().world.get('actors', actorOf(name)));
 
 /** What the user can do after a node's failure. */
 export function endingBlocks(recovery: Recovery, facts: StatusFacts, compare: () => void, language: Language): Block[] {
@@ -46,7 +48,7 @@ export function retryBlocks({ retry, invitesPull }: StatusFacts, showsHint: bool
   const t = translate('status', language);
   const stop = (name: (typeof COMPONENTS)[number]): Action => ({
     label: t(`pull.${name}`),
-    run: () => runFault({ fault: 'stop', target: `control-plane/${name}` }),
+    run: () => runFault({ fault: 'stop', target: actorOf(name) }),
   });
   if (invitesPull) return [{ kind: 'actions', actions: stoppable().map(stop) }];
   if (!retry) return [];

@@ -3,7 +3,7 @@ export const stage = {
   apiserver: 'Handles all API calls',
   balancer: 'Load balancer',
   balancerUp: '{{up}} of {{of}} API servers healthy',
-  balancerNoQuorum: "{{up}} of {{of}} API servers are up, but etcd can't answer",
+  balancerNoQuorum: 'No API server can answer without etcd',
   controlPlane: 'Control plane',
   fold: {
     open: 'Show the components',
@@ -122,7 +122,7 @@ export const stage = {
     stopped: 'Stopped.',
     stoppedWith_one: 'Stopped. One pod is waiting.',
     stoppedWith_other: 'Stopped. {{count}} pods are waiting.',
-    needs: "Can't work without {{name}}.",
+    needs: 'Needs {{name}}.',
     really: 'Really',
     believes: 'Kubernetes believes',
     believed: 'Believed',
@@ -191,6 +191,7 @@ export const stage = {
     staysOff: 'It stays off here. Drag it up to power on',
   },
   grip: 'Drag it out to stop it (P)',
+  restarting: 'restarting',
   putBack: 'Put back',
   stoppedProcess: '{{name}} (stopped)',
   release: {

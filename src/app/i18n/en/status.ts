@@ -118,6 +118,7 @@ export const status = {
       title: "Kubernetes hasn't noticed yet.",
       text: 'A missed heartbeat could be a brief network problem, so the node controller waits {{grace}} after the last one.',
     },
+    countsAgain: 'The controller manager has a new leader, which started that wait again.',
     lastBeat: 'That one was {{before}} before the failure.',
     tolerating: {
       title: "{{node}} is NotReady, but its pods aren't replaced yet.",
@@ -202,7 +203,8 @@ export const status = {
   },
   pull: {
     title: 'What else can the cluster lose?',
-    text: 'You can also drag out etcd, the API server, the scheduler, the controller manager or a kubelet.',
+    text: "You can also drag out etcd, the API server, the scheduler or the controller manager. A node's menu has its kubelet.",
+    kubelet: 'Stop a kubelet',
     etcd: 'Stop etcd',
     'kube-apiserver': 'Stop the API server',
     'kube-scheduler': 'Stop the scheduler',

@@ -6,7 +6,7 @@ export const stage: Translation<typeof english> = {
   apiserver: '모든 API 호출 처리',
   balancer: '로드 밸런서',
   balancerUp: 'API 서버 {{of}}대 중 {{up}}대 정상',
-  balancerNoQuorum: 'API 서버 {{of}}대 중 {{up}}대 실행 중, etcd 응답 불가',
+  balancerNoQuorum: 'etcd 없이는 어느 API 서버도 응답 불가',
   controlPlane: '컨트롤 플레인',
   fold: {
     open: '컴포넌트 펼치기',
@@ -125,7 +125,7 @@ export const stage: Translation<typeof english> = {
     stopped: '중지됨',
     stoppedWith_one: '중지됨. 파드 1개 대기 중',
     stoppedWith_other: '중지됨. 파드 {{count}}개 대기 중',
-    needs: '{{name}} 없이는 동작 불가',
+    needs: '{{name}} 필요',
     really: '실제',
     believes: '쿠버네티스 판단',
     believed: '판단',
@@ -200,6 +200,7 @@ export const stage: Translation<typeof english> = {
     staysOff: '이미 꺼져 있습니다. 켜려면 위로 끄세요',
   },
   grip: '끌어내면 중지됩니다 (P)',
+  restarting: '재시작 중',
   putBack: '다시 시작',
   stoppedProcess: '{{name}} (중지됨)',
   release: {

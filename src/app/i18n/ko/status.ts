@@ -117,6 +117,7 @@ export const status: Translation<typeof english> = {
       title: '쿠버네티스는 아직 알아차리지 못했습니다.',
       text: '하트비트 누락은 일시적인 네트워크 문제일 수 있으므로, 노드 컨트롤러는 마지막 하트비트부터 {{grace}} 동안 기다립니다.',
     },
+    countsAgain: '컨트롤러 매니저의 리더가 바뀌어 처음부터 다시 기다립니다.',
     lastBeat: '마지막 하트비트는 장애 {{before}} 전이었습니다.',
     tolerating: {
       title: '{{node}}은(는) NotReady이지만 파드는 아직 대체되지 않습니다.',
@@ -202,7 +203,8 @@ export const status: Translation<typeof english> = {
   },
   pull: {
     title: '다른 것이 멈추면 어떻게 될까요?',
-    text: 'etcd, API 서버, 스케줄러, 컨트롤러 매니저, kubelet도 끌어낼 수 있습니다.',
+    text: 'etcd, API 서버, 스케줄러, 컨트롤러 매니저도 끌어낼 수 있습니다. kubelet은 노드의 메뉴에도 있습니다.',
+    kubelet: 'kubelet 중지',
     etcd: 'etcd 중지',
     'kube-apiserver': 'API 서버 중지',
     'kube-scheduler': '스케줄러 중지',

@@ -13,8 +13,8 @@ export function startPreset(id: PresetId | 'shop'): void {
   store().start(id === 'shop' ? { ...shop, seed: randomSeed() } : freshSession(randomSeed(), presetOf(id)));
 }
 
-/** Starts the current cluster's machines again on another Kubernetes version. The demo shop keeps its app. */
-export function restartOn(version: KubernetesVersion): void {
+/** Starts the current cluster's machines again, on another Kubernetes version if given. The demo shop keeps its app. */
+export function restartOn(version?: KubernetesVersion): void {
   const { storm, ...machines } = store().playback.getState().topology ?? emptyCluster;
   const isShop = !storm && givenBefore(store().session.file) > 0;
   store().start({ ...(isShop ? shop : freshSession()), seed: randomSeed(), topology: onVersion(machines, version) });

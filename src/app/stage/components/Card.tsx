@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../class-names.ts';
 import { Grip } from './Grip.tsx';
 import { type ShownState, useSelected } from './useActor.ts';
@@ -34,6 +36,7 @@ export const CARD_HEAD = 28;
 export function Card({ subject, title, aside, state = 'running', explainsState, width, height, ...rest }: CardProps) {
   const { t } = useTexts('stage');
   const selected = useSelected(subject);
+  const restarts = useStore(useAppStore().world.cell('actors', subject), (actor) => actor?.restart !== undefined);
   const size = height < TWO_LINES ? 'card--line' : height < ROOMY ? 'card--low' : '';
   return (
     <div
@@ -46,7 +49,9 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
         {state === 'running' ? (
           aside
         ) : (
-          <span className={explainsState ? 'visually-hidden' : 'card__state'}>{t(state)}</span>
+          <span className={explainsState ? 'visually-hidden' : 'card__state'}>
+            {t(restarts ? 'restarting' : state)}
+          </span>
         )}
         {rest.hasGrip && state === 'running' && !explainsState && <Grip />}
       </div>

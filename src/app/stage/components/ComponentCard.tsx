@@ -64,7 +64,7 @@ export const ComponentCard = memo(function ComponentCard(props: ComponentCardPro
   const leads = useLeads(actor);
   const detailed = useStore(useAppStore().settings, ({ instruments }) => instruments);
   const outage = useOutage(actor);
-  const failure = !replicated && height >= THREE_LINES ? outage : undefined;
+  const failure = !replicated && height >= TWO_LINES ? outage : undefined;
   const elected = replicated ? leads : undefined;
   // While decisions are concealed, the card's body would wrongly report a healthy state.
   const isConcealed = useConcealed();
@@ -78,7 +78,8 @@ export const ComponentCard = memo(function ComponentCard(props: ComponentCardPro
   const version = useActorVersion(actor);
   const hasTag = version && !sharesHead && textWidth(short) + SIDES + VERSION_TAG_WIDTH <= width;
   const titleWidth = width - SIDES - (failure?.untilUs ? 38 : elected ? 14 : 0) - (hasTag ? VERSION_TAG_WIDTH : 0);
-  const title = textWidth(id) <= titleWidth + 4 && !sharesHead ? id : short;
+  const title =
+    textWidth(id) <= titleWidth + 4 && !sharesHead && (failure || state === 'running' || component.always) ? id : short;
   const hasRole = bodyHeight >= WITH_ROLE;
   return (
     <Card
@@ -104,7 +105,7 @@ export const ComponentCard = memo(function ComponentCard(props: ComponentCardPro
         </>
       }
     >
-      {failure && <ComponentFailureStatus outage={failure} />}
+      {failure && <ComponentFailureStatus outage={failure} isBrief={height < THREE_LINES} />}
       {!failure && isStore && !isBeside && hasRole && <EtcdWrite actor={actor} role={role} narrow={width < 280} />}
       {!failure && isStore && (
         <DesiredState

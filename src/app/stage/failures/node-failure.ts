@@ -88,7 +88,10 @@ export function nodeFailureOf(world: World, node: string, graceUs: number): Node
     pods: pods.length,
     believed,
   } as const;
-  if (believed === 'Ready') return { ...common, recoveryPhase: 'silent', fromUs: heardUs, untilUs: heardUs + graceUs };
+  // A controller manager counts from when it became the leader, however old the last heartbeat is.
+  const leadsUs = parseTime(world.object('leases/kube-system/kube-controller-manager')?.object['spec']?.acquireTime);
+  const fromUs = Math.max(heardUs, leadsUs || 0);
+  if (believed === 'Ready') return { ...common, recoveryPhase: 'silent', fromUs, untilUs: fromUs + graceUs };
   if (cause === 'restarted')
     return { ...common, recoveryPhase: 'returning', fromUs: parseTime(ready?.lastTransitionTime) };
   return {

@@ -3,7 +3,16 @@ import { faultMenuItems } from '../../registry/faults/index.ts';
 import { contributions } from '../../registry/feature/index.ts';
 import { store, splitObjectKey, type Target } from '../../state/index.ts';
 import type { MenuItem } from '../../ui/index.ts';
-import { closerLookOf, deleteObject, inspect, kubectl, lookCloser, machineOf } from './actions.ts';
+import {
+  closerLookOf,
+  deleteObject,
+  fault,
+  inspect,
+  kubectl,
+  lookCloser,
+  machineOf,
+  processSwitch,
+} from './actions.ts';
 import { isPickable, togglePicked } from './multi-select/picked.ts';
 
 /** The context menu of a target. Everything that a gesture can do has an item here. */
@@ -25,11 +34,23 @@ export function menuItems(target: Target, t: Translate<'stage'>): readonly MenuI
     ...section('features', added),
     ...section('faults', faultMenuItems(target)),
     ...section('kubectl', kubectlItems(target, t)),
+    ...section('daemons', daemonItems(machineOf(target))),
   ];
 }
 
 const section = (id: string, items: readonly MenuItem[]): readonly MenuItem[] =>
   items.length === 0 ? [] : [{ kind: 'separator', id }, ...items];
+
+/** Stops or starts a node's daemons, which a small card doesn't draw. */
+function daemonItems(node: string | undefined): readonly MenuItem[] {
+  const machine = store().world.get('machines', node ?? '');
+  return (machine ? ['kubelet', machine.runtime ?? 'containerd', 'kube-proxy'] : []).flatMap((name) => {
+    const key = `${node}/${name}`;
+    const change = processSwitch({ kind: 'actor', key });
+    const label = translate('faults')(change === 'stop' ? 'stop.menu' : 'start.repair', { name });
+    return change ? { id: key, label, onSelect: () => fault(change, key) } : [];
+  });
+}
 
 function kubectlItems(target: Target, t: Translate<'stage'>): readonly MenuItem[] {
   const { key } = target;

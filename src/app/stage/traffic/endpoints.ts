@@ -1,4 +1,5 @@
 import { useStore } from 'zustand';
+import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { splitObjectKey, type World } from '../../state/index.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
@@ -20,7 +21,7 @@ export interface Endpoint {
   readonly ready: boolean;
   /** Whether its pod is being deleted, so that it is no longer expected to become ready. */
   readonly terminating: boolean;
-  /** Whether its node has no power. */
+  /** Whether its node has no power, or its pod is gone and no controller has noticed. */
   readonly dead: boolean;
 }
 
@@ -46,10 +47,12 @@ export function endpointsOf(world: World, service: string): Endpoint[] {
   const listed = slicesOf(world, service).flatMap(
     (key) => (world.object(key)?.object['endpoints'] ?? []) as readonly SliceEndpoint[],
   );
+  // In a large cluster, the page has few of the pods.
+  const hasAllPods = world.machinesByRole.count('worker') <= MAX_DETAILED_NODES;
   const byPod = new Map<string, Endpoint>();
   for (const { addresses: [ip = ''] = [], nodeName: node = '', conditions, targetRef } of listed) {
     const pod = targetRef ? `pods/${targetRef.namespace}/${targetRef.name}` : ip;
-    const dead = world.get('machines', node)?.powered === false;
+    const dead = world.get('machines', node)?.powered === false || (hasAllPods && !!targetRef && !world.object(pod));
     const { ready = true, terminating = false } = conditions ?? {};
     if (!byPod.has(pod)) byPod.set(pod, { pod, ip, node, ready, terminating, dead });
   }

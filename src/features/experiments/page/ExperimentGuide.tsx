@@ -74,7 +74,7 @@ export function ExperimentGuide() {
   );
   const rows = experimentsFor(scene).map((id) => {
     const running = state.running?.id === id ? state.running : undefined;
-    const isInPlace = inPlace === id && id !== 'kubectl' && (state.situation === situation || state.situation === '');
+    const isInPlace = inPlace === id && id !== 'kubectl';
     return <ExperimentRow key={id} {...{ id, runner, running, isInPlace }} result={results[id]} />;
   });
   const list = (

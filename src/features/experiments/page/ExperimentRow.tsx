@@ -22,7 +22,7 @@ export function ExperimentRow({ id, runner, result, running, isInPlace }: RowPro
   const { t } = useTexts('experiments');
   const row = useRef<HTMLLIElement>(null);
   const verdict = result?.works === undefined ? 'unknown' : result.works ? 'yes' : 'no';
-  const action = running || isInPlace ? 'undo' : result ? 'again' : 'try';
+  const action = running || (isInPlace && result) ? 'undo' : result ? 'again' : 'try';
   useEffect(() => void ((running ?? result) && row.current?.scrollIntoView({ block: 'nearest' })), [running, result]);
   return (
     <li ref={row} className={`experiment experiment--${verdict}`}>
@@ -41,6 +41,7 @@ export function ExperimentRow({ id, runner, result, running, isInPlace }: RowPro
       <p aria-live="polite">
         {running && <Text text={t(`doing.${id}`, { name: running.trial.subject ?? '' })} />}
         {result && <Text text={t(`why.${result.why as 'answers'}`, result.values)} />}
+        {isInPlace && !running && !result && t('ranBefore')}
         {result?.error && <samp title={result.error}>{result.error}</samp>}
       </p>
       {running && <Elapsed {...running} />}

@@ -36,6 +36,9 @@ export interface Trial {
   readonly judge: (progress: Progress) => Result | false;
 }
 
+/** The API server gives up on a request after a minute. Until then, it could still succeed. */
+const REQUEST_SECONDS = 70;
+
 const yes = (why: Result['why'], values: Values = {}): Result => ({ works: true, why, values });
 const no = (why: Result['why'], values: Values = {}): Result => ({ works: false, why, values });
 const secondsOf = (us: number): number => Math.max(1, Math.round(us / 1_000_000));
@@ -75,7 +78,7 @@ function kubectl(scene: Scene): Trial {
     const why = few ? 'noQuorum' : component === 'etcd' ? 'noEtcd' : component ? 'noServer' : 'noAnswer';
     return { ...no(why, few), error: output?.stderr.trim().split('\n').at(-1) };
   };
-  return { command: { type: 'kubectl', line: 'kubectl get nodes' }, seconds: 70, judge };
+  return { command: { type: 'kubectl', line: 'kubectl get nodes' }, seconds: REQUEST_SECONDS, judge };
 }
 
 /** Where the replacement of a deleted pod got stuck. */
@@ -88,8 +91,8 @@ function notReplaced(scene: Scene, replacement: ObjectRecord | undefined): Resul
   return no(daemon ? 'notStarted' : 'notReady', { ...values, name: daemon?.component });
 }
 
-function replaced(scene: Scene): Trial | undefined {
-  const { pod, store } = scene;
+function replaced(scene: Scene, pod = scene.podOn('broken')): Trial | undefined {
+  const { store } = scene;
   if (!pod) return undefined;
   const { name, namespace } = pod.object.metadata;
   const siblings = () => store.world.byOwner.keys(controllerOf(pod)!.uid);
@@ -107,12 +110,17 @@ function replaced(scene: Scene): Trial | undefined {
     return yes(spare ? 'replacedBySpare' : 'replaced', values);
   };
   const line = `kubectl delete pod ${name}${namespace === 'default' ? '' : ` -n ${namespace}`} --wait=false`;
-  return { command: { type: 'kubectl', line }, subject: shortPodName(name!), seconds: 45, judge };
+  return {
+    command: { type: 'kubectl', line },
+    subject: shortPodName(name!),
+    seconds: apiOutage(scene) ? REQUEST_SECONDS : 45,
+    judge,
+  };
 }
 
 /** Deletes a pod too, but looks at the users. Some requests fail at any deletion, so only the last ones count. */
 function routed(scene: Scene): Trial | undefined {
-  const deletion = scene.recentRequests.length > 0 ? replaced(scene) : undefined;
+  const deletion = scene.recentRequests.length > 0 ? replaced(scene, scene.podOn('whole')) : undefined;
   const judge: Trial['judge'] = (progress) => {
     if (progress.isOver && progress.output?.exitCode !== 0) return deletion!.judge(progress);
     const counts = { ...countRequests(scene, scene.nowUs - 10_000_000), node: scene.daemon('proxy')?.machine };
@@ -123,7 +131,7 @@ function routed(scene: Scene): Trial | undefined {
 }
 
 function restarted(scene: Scene): Trial | undefined {
-  const { pod } = scene;
+  const pod = scene.podOn('broken');
   if (!pod) return undefined;
   const [{ name, namespace }, node] = [pod.object.metadata, nodeNameOf(pod)];
   const judge: Trial['judge'] = ({ startUs, output, isOver }) => {

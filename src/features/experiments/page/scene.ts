@@ -44,11 +44,15 @@ export class Scene {
     return this.store.tallies.between(this.nowUs - RECENT_US, this.nowUs);
   }
 
-  /** The pod to experiment on. One beside a stopped daemon shows the most, and then one that serves users. */
-  get pod(): ObjectRecord | undefined {
+  /** The pod to experiment on. One that serves users shows the most, preferably on a node that is broken, or whole. */
+  podOn(node: 'broken' | 'whole'): ObjectRecord | undefined {
     const { world } = this.store;
     const rank = (pod: ObjectRecord): number =>
-      (this.daemon('kubelet', nodeNameOf(pod)) || this.daemon('runtime', nodeNameOf(pod)) ? 4 : 0) +
+      (this.daemon('kubelet', nodeNameOf(pod)) || this.daemon('runtime', nodeNameOf(pod))
+        ? node === 'broken'
+          ? 4
+          : -4
+        : 0) +
       (this.serves(pod) ? 2 : 0) +
       Number(isReady(pod));
     return world.ownPods

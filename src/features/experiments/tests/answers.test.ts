@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { nodeFailureOf } from '../../../app/stage/failures/node-failure.ts';
 import { wordsOf } from '../../../app/state/index.ts';
 import { shop } from '../../../protocol/shop.ts';
 import { Runner } from '../page/runner.ts';
@@ -12,6 +13,7 @@ test.each([
   ['node-2/kubelet', '+usersContainers +answers -notStarted -noKubelet +noticed'],
   ['node-2/containerd', '+usersContainers +answers -notStarted -noRuntime +noticed'],
   ['node-2/kube-proxy', '+usersRules +answers +replaced -staleRules +restarted +noticed'],
+  ['node-2/kubelet node-1/kube-proxy', '+usersRules +answers -notStarted -staleRules -noKubelet +noticed'],
   ['kube-scheduler node-1/kubelet', '+usersContainers +answers -noScheduler -noKubelet +noticed'],
 ])('without %s: %s', async (parts, expected) => {
   const lab = await openLab(shop);
@@ -34,7 +36,7 @@ test("a dead node doesn't spoil the next experiment, and the user's own commands
   expect(store.world.object('configmaps/default/mine')).toBeDefined();
 });
 
-test('an experiment can be undone after a reload', async () => {
+test('an experiment is found in the log, so it is undone after a reload too', async () => {
   const { store, ...lab } = await openLab(shop);
   await lab.stop('kube-scheduler');
   const pods = store.world.readyPods.keys('').toSorted();
@@ -51,4 +53,27 @@ test('an experiment that the user interferes with has no result', async () => {
   await lab.run({ type: 'fault', fault: 'power-on', target: 'node-3' });
   await lab.wait(100);
   expect(runner.state.getState()).toEqual(expect.objectContaining({ running: undefined, results: {} }));
+});
+
+test("a pod that couldn't be deleted is still there once etcd is back", async () => {
+  const { store, ...lab } = await openLab(shop);
+  const pods = store.world.readyPods.keys('').toSorted();
+  await lab.stop('etcd');
+  await lab.answers(['replaced']);
+  await lab.run({ type: 'fault', fault: 'start', target: 'etcd' });
+  await lab.wait(40);
+  expect(store.world.readyPods.keys('').toSorted()).toEqual(pods);
+});
+
+test("a dead node's countdown starts again with the controller manager, and is right", async () => {
+  const { store, runner, ...lab } = await openLab(shop);
+  const failure = () => nodeFailureOf(store.world, 'node-3', 50_000_000)!;
+  await lab.stop('kube-controller-manager');
+  await lab.answers(['noticed']);
+  await lab.run({ type: 'fault', fault: 'start', target: 'kube-controller-manager' });
+  await lab.wait(25);
+  await lab.wait((failure().untilUs! - runner.scene.nowUs) / 1_000_000 - 1);
+  expect(failure().believed).toBe('Ready');
+  await lab.wait(8);
+  expect(failure().believed).toBe('Unknown');
 });

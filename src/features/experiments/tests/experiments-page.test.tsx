@@ -1,7 +1,7 @@
-import { screen, within } from '@testing-library/react';
+import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
-import { find, press } from '../../../../tests/harness/app/find.ts';
+import { captionShows, click, find, press } from '../../../../tests/harness/app/find.ts';
 
 test('a stopped scheduler gets experiments, which can be closed, reopened and left for its role', async () => {
   const app = await openApp({ first: true, hash: '' });
@@ -19,4 +19,15 @@ test('a stopped scheduler gets experiments, which can be closed, reopened and le
   );
   await press('Do its job yourself');
   await screen.findByRole('region', { name: 'Your roles' });
+});
+
+test("a node's menu stops its kubelet, and restarting the cluster brings the whole shop back", async () => {
+  const app = await openApp({ first: true, hash: '' });
+  fireEvent.contextMenu(await find('group', 'node-1'));
+  await click('menuitem', 'Stop kubelet');
+  await find('group', 'What still works?');
+  await press(/^Scenario/);
+  await click('menuitem', 'Restart this cluster');
+  await captionShows('What happens when a server dies?');
+  expect((await app.state()).nodes).toBe(4);
 });

@@ -6,6 +6,7 @@ export const experiments = {
   intro: 'Guess first, then try it and watch the cluster. Each experiment rewinds the one before it.',
   sample:
     'This cluster has no users. An experiment that needs them, or a pod, first adds an app named `sample` before the failure.',
+  ranBefore: 'The cluster still shows an earlier run of this. Try it to see the result.',
   try: 'Try',
   again: 'Again',
   undo: 'Undo',

@@ -9,6 +9,7 @@ export const experiments: Translation<typeof english> = {
   intro: '먼저 예측한 다음 실험하고 클러스터를 지켜보세요. 새 실험을 시작하면 이전 실험은 되감깁니다.',
   sample:
     '이 클러스터에는 사용자가 없습니다. 사용자나 파드가 필요한 실험은 장애 이전 시점에 `sample` 앱을 먼저 추가합니다.',
+  ranBefore: '이전에 실행한 이 실험의 영향이 클러스터에 남아 있습니다. 결과를 보려면 다시 실험하세요.',
   try: '실험',
   again: '다시',
   undo: '되감기',
