@@ -210,7 +210,10 @@ test('with fingers, on a phone', async () => {
 });
 
 test('on a phone, a flick takes a node by its pod, and etcd by its middle', async () => {
-  const { page, complaints } = await kubeglass.open({ reducedMotion: true, size: phone, touch: true }, '#start=demo');
+  const { page, complaints } = await kubeglass.open(
+    { reducedMotion: true, size: phone, touch: true, first: true },
+    '#start=demo',
+  );
   await isReady(page);
   const finger = await Finger.on(page);
   for (const part of [node(page, 'etcd'), node(page, 'node-1').getByRole('button', { name: /^shop-/ })]) {

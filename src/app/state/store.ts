@@ -94,7 +94,7 @@ export class Store {
     this.session.follow({
       replaced: () => {
         this.playback.setState({ ghosts: [] });
-        for (const key of ['astray', 'refused']) this.forget(key);
+        this.forget(({ key, failed }) => key === 'astray' || failed);
       },
       loading: () => this.takeSession(),
       reset: (reset) => this.reset(reset),
@@ -137,7 +137,9 @@ export class Store {
   async actAndNotify(command: SimulationCommand, code: string, isQuiet = false): Promise<CommandResult | undefined> {
     if (command.type === 'fault' && (this.isForTeacher('faults') || this.concealment.refuses('faults')))
       return undefined;
-    this.forget('refused');
+    // An error from before a repair no longer applies.
+    if (command.type === 'fault' && /^(start|thaw|heal|power-on)$/.test(command.fault))
+      this.forget(({ failed }) => failed);
     const waiting = notifyIfPaused(this, code);
     try {
       const result = await this.act(command);
@@ -385,12 +387,12 @@ export class Store {
   }
 
   showSessionNotice(notice: SessionNotice): void {
-    if (notice.about === 'connected') this.forget('disconnected');
+    if (notice.about === 'connected') this.forget(({ key }) => key === 'disconnected');
     notifySessionEvent(notice, this);
   }
 
-  private forget(key: string): void {
+  private forget(isOver: (notice: Notice) => unknown): void {
     const { notices, dismiss } = this.notices.getState();
-    for (const notice of notices) if (notice.key === key) dismiss(notice.id);
+    for (const notice of notices) if (isOver(notice)) dismiss(notice.id);
   }
 }

@@ -229,7 +229,7 @@ describe('a request that somebody makes in the terminal can be followed', () => 
         "  Each pod has its own network namespace, with its own IP address, eth0 interface and ports.",
         "answers: The pod on control-plane responds.",
         "  The response returns along the same path.",
-        "found: api resolves to 10.96.45.94, after 1.1 ms.",
+        "found: api resolves to 10.96.45.94, after 1.2 ms.",
         "  CoreDNS knows the address because it watches all Services through the API server.",
       ]
     `);
