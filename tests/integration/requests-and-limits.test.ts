@@ -12,8 +12,6 @@ const requests = (cpu: string) => ({ requests: { cpu } });
 const once = { restartPolicy: 'Never' };
 /** Within 3%. */
 const about = (value: number) => expect.toSatisfy((actual: number) => Math.abs(actual - value) <= 0.03 * value);
-/** `kubectl top` rounds up, so 1m can read as 2m. */
-const idleCpu = expect.toBeOneOf([1, 2]);
 const secondsOf = ({ startedAt, finishedAt }: Record<string, string>) =>
   (Date.parse(finishedAt!) - Date.parse(startedAt!)) / 1_000;
 
@@ -200,7 +198,8 @@ describe('usage follows the work', () => {
     wait(75);
     expect(top('s')).toEqual({ cpu: about(3_000), memory: 251 });
     wait(60);
-    expect(top('s')).toEqual({ cpu: idleCpu, memory: 51 });
+    // `kubectl top` rounds up, so a little more than 1m reads as 2m.
+    expect(top('s')).toEqual({ cpu: 2, memory: 51 });
   });
 
   test("a server's memory grows with its load, and shrinks again", () => {
@@ -214,7 +213,7 @@ describe('usage follows the work', () => {
     );
     expect([under(5_000), under(0)]).toEqual([
       { cpu: about(500), memory: 25 },
-      { cpu: idleCpu, memory: 4 },
+      { cpu: 1, memory: 4 },
     ]);
   });
 
