@@ -20,7 +20,17 @@ export interface Notice {
   /** A button, such as one that brings back what was replaced. `label` is a key of the `notices` texts. */
   readonly action?: {
     readonly label:
-      'undo' | 'goBack' | 'open' | 'tryAgain' | 'import' | 'details' | 'backUp' | 'updateCopy' | 'playRun';
+      | 'undo'
+      | 'goBack'
+      | 'open'
+      | 'tryAgain'
+      | 'import'
+      | 'details'
+      | 'backUp'
+      | 'updateCopy'
+      | 'playRun'
+      | 'setRequest'
+      | 'stopAutoscaling';
     readonly run: () => void;
   };
   /** Makes this a storage warning, which is also shown above dialogs. It closes when the signal aborts. */

@@ -1,4 +1,5 @@
 // The namespaces that only lazily loaded code needs. They download together, with the first lazy component.
+export { actions } from './actions.ts';
 export { backup } from './backup.ts';
 export { causes } from './causes.ts';
 export { componentHelp } from './component-help.ts';

@@ -66,6 +66,8 @@ export const notices = {
   import: 'Import instead',
   details: 'Details',
   'shared-run': 'This is the end of a shared run.',
+  setRequest: 'Request 100m',
+  stopAutoscaling: 'Stop autoscaling',
   playRun: 'Play from the start',
   tryAgain: 'Try again',
   astray:

@@ -68,6 +68,8 @@ export const notices: Translation<typeof english> = {
   import: '대신 가져오기',
   details: '자세히',
   'shared-run': '공유된 실행의 마지막 시점입니다.',
+  setRequest: '100m 요청',
+  stopAutoscaling: '오토스케일링 중지',
   playRun: '처음부터 재생',
   tryAgain: '다시 시도',
   astray: '시뮬레이션이 달라져 {{time}} 시점의 상태가 저장 당시{{maker}}와 다릅니다. {{details}}',
