@@ -125,7 +125,7 @@ async function still(address, scene) {
 async function animation(address) {
   const context = await browser.newContext({ viewport: { width: 1440, height: 800 }, locale: 'en-US' });
   const page = await context.newPage();
-  await page.goto(`${address}#start=demo@1.37`);
+  await page.goto(`${address}#start=live-shop@1.37`);
   await page.waitForFunction(() => globalThis.kubeglass);
   await page.evaluate(async (recoveryUs) => {
     const { kubeglass } = globalThis;

@@ -21,8 +21,11 @@ const MAX_LINK_LENGTH = 1_000_000;
 function startWithManifests(session: SessionFile): HeadlessCluster {
   const [first] = session.commands;
   const cluster = new HeadlessCluster({ ...session, commands: [], playheadUs: first!.atUs });
-  const [apply] = session.commands.map(({ atUs, command }) => (cluster.advanceTo(atUs), cluster.execute(command)));
-  const result = cluster.finish(apply!, APPLY_LIMIT_US);
+  const calls = session.commands.map(({ atUs, command }) => (cluster.advanceTo(atUs), cluster.execute(command)));
+  const result = cluster.finish(
+    calls[session.commands.findIndex(({ command }) => command.type === 'apply')]!,
+    APPLY_LIMIT_US,
+  );
   if (result?.exitCode !== 0) throw new Error(`manifests: ${result?.stderr.trim() ?? "the API server didn't answer"}`);
   return cluster;
 }

@@ -4,6 +4,7 @@ import { apiRequest } from './request-file.ts';
 import { type Checked, form, instant, list, meets, refused, take, type Taken, text, whole } from './schema.ts';
 import { MAX_STARTUP_SECONDS } from './stand-in.ts';
 import { MAX_NODES } from './topology.ts';
+import { behaviors } from './behavior.ts';
 
 /** A logged manifest was already accepted once, so its only limit is the size of the session file. */
 const manifest = text(MAX_FILE_BYTES);
@@ -107,6 +108,16 @@ const standIn = z.object({
 /** Runs images as healthy stand-ins on every node. Containers that already run such an image are restarted. */
 export type StandInCommand = Taken<typeof standIn>;
 
+const behavior = z.object({
+  type: z.literal('behavior'),
+  behaviors,
+  /** Removes the behaviors with the same `image` and `workload`. */
+  off: z.optional(z.boolean()),
+});
+
+/** Gives applications a behavior, also those that already run. An image that has no program becomes a stand-in. */
+export type BehaviorCommand = Taken<typeof behavior>;
+
 const fetchProblems = ['declined', 'blocked', 'redirect', 'status', 'large', 'binary', 'timeout', 'rejected'] as const;
 export type FetchProblem = (typeof fetchProblems)[number];
 
@@ -114,6 +125,7 @@ const visible = [
   z.object({ ...fault.shape, experiment }),
   traffic,
   standIn,
+  behavior,
   /** `kubectl apply -f -` with a manifest of one or more YAML or JSON documents. */
   z.object({
     type: z.literal('apply'),

@@ -1,4 +1,5 @@
 /** The watchdog's policy, shared by the page and `kubeglass serve`: when the simulation hangs, and how it recovers. */
+import { subjectsOf } from './behavior.ts';
 import type { SimulationCommand } from './commands.ts';
 import { isFleet } from './fleet.ts';
 import { withoutOutcomes } from './outcomes.ts';
@@ -115,6 +116,8 @@ function describe(command: SimulationCommand): string {
       return `fault ${command.fault} ${String(command.target)}`;
     case 'traffic':
       return `traffic ${command.service} ${command.requestsPerSecond}/s`;
+    case 'behavior':
+      return `behavior ${subjectsOf(command.behaviors).join(' ')}`;
     case 'stand-in':
       return `stand-in ${command.images.join(' ')}`;
     case 'input':

@@ -54,7 +54,7 @@ export { timingFields, type TimingField, type TimingName, type Timings } from '.
 export { unknownFields } from './unknown-fields.ts';
 export { parseViewerMessage, type Question, type ViewerMessage } from './viewer-file.ts';
 export { isServiceIp } from './service-ip.ts';
-export { givenBefore, plainShop, shop } from './shop.ts';
+export { givenBefore, idleShop, plainShop, shop, shopOf } from './shop.ts';
 export {
   PREPARATION_US,
   restoresNodeOrLink,

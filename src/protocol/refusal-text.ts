@@ -13,6 +13,7 @@ const problems: Readonly<Record<Refusal['code'], string>> = {
   version: 'must be LIMIT',
   newer: 'was made by a newer Kubeglass; this one reads version LIMIT',
   order: 'is earlier than the previous entry',
+  needs: 'needs one of: LIMIT',
   twice: 'appears twice',
   unreadable: 'cannot be read',
 };

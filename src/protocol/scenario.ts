@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import type { KubernetesVersion } from '../simulation/versions/names.ts';
+import { behaviors } from './behavior.ts';
 import { visibleCommand } from './commands.ts';
 import { SETTLED_US } from './fresh-session.ts';
 import { groupsOf } from './node-groups.ts';
@@ -38,6 +39,8 @@ const scenario = only({
   ...z.partial(z.omit(parts, { name: true, region: true, controlPlane: true, nodes: true, storm: true })).shape,
   naming: z._default(naming, 'asked'),
   revision: z._default(revision, CURRENT_REVISION),
+  /** In force from the start. */
+  behaviors: z.optional(behaviors),
   /** Applied when the cluster has settled. */
   manifests: z.optional(text(5_000_000)),
   commands: z._default(list(timedCommand, 10_000), []),
@@ -76,14 +79,15 @@ export function parseScenario(value: unknown, options: ScenarioOptions = {}): Ch
   return { ...read, value: session };
 }
 
-const commandsOf = ({ manifests, commands }: Scenario): SessionFile['commands'] => [
+const commandsOf = ({ behaviors: given, manifests, commands }: Scenario): SessionFile['commands'] => [
+  ...(given?.length ? [{ atUs: 0, command: { type: 'behavior', behaviors: given } } as const] : []),
   ...(manifests === undefined ? [] : [{ atUs: SETTLED_US, command: { type: 'apply', manifest: manifests } } as const]),
   ...commands.map(({ atMs, ...command }) => ({ atUs: atMs * 1_000, command })),
 ];
 
 /** Expands a scenario into a full topology, which is then validated separately. */
 function clusterOf(fields: Scenario): Topology {
-  const { seed: _, naming: __, revision: ___, manifests: ____, commands: _____, ...given } = fields;
+  const { seed: _, naming: __, revision: ___, manifests: ____, commands: _____, behaviors: ______, ...given } = fields;
   const { name, region, nodes, zones: among, cpu, memory, pods, controlPlane: control, ...settings } = given;
   const listed = typeof nodes === 'number' ? undefined : nodesOf(nodes, among);
   const usual = workers({

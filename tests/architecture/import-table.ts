@@ -246,7 +246,8 @@ export const importTable: readonly Room[] = [
  * The files directly in simulation/cluster are on top: they may import every folder, and no folder may import them.
  */
 export const clusterFolders: Readonly<Record<string, readonly string[]>> = {
-  policies: [],
+  behaviors: [],
+  policies: ['behaviors'],
   kubectl: ['policies'],
   configuration: [],
   assembly: ['policies', 'kubectl', 'configuration'],
@@ -255,7 +256,7 @@ export const clusterFolders: Readonly<Record<string, readonly string[]>> = {
   observe: ['assembly'],
   'node-tools': ['kubectl', 'configuration', 'assembly'],
   terminal: ['policies', 'kubectl', 'assembly', 'trace', 'node-tools'],
-  commands: ['kubectl', 'assembly', 'terminal'],
+  commands: ['behaviors', 'kubectl', 'assembly', 'terminal'],
   copies: ['terminal'],
   queries: ['assembly', 'terminal'],
 };

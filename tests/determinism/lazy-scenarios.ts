@@ -74,7 +74,7 @@ export const lazyScenarios: readonly LazyScenario[] = [
       [50 * SECOND, { type: 'fault', fault: 'power-off', target: 'node-2' }],
     ],
     untilUs: 430 * SECOND,
-    loads: ['newer fields'],
+    loads: ['newer fields', 'stand-ins'],
   },
   {
     ...named('a cluster made of bare machines'),
@@ -185,6 +185,11 @@ spec:
     'a stand-in',
     ['stand-ins', 'kubectl'],
     [{ type: 'stand-in', images: ['my-app:1.0'] }, kubectl(`run a --image=my-app:1.0 -- sh -c 'exit 1'`)],
+  ),
+  scenario(
+    'a behavior',
+    ['stand-ins', 'container images', 'kubectl'],
+    [{ type: 'behavior', behaviors: [{ workload: 'a', requiresEnv: ['A'] }] }, kubectl('run a --image=my-app:1.0')],
   ),
   scenario('a cloud with an autoscaler', ['kubectl', 'cloud controllers'], [apply(nginxDeployment())], {
     ...workers({ count: 2 }),

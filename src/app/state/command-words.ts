@@ -1,3 +1,4 @@
+import { subjectsOf } from '../../protocol/behavior.ts';
 import type { ApiCommand, SimulationCommand } from '../../protocol/index.ts';
 
 const MOST = 120;
@@ -23,6 +24,8 @@ export function wordsOf(command: SimulationCommand): string {
       return `fault ${command.fault} ${typeof command.target === 'string' ? command.target : command.target.join(',')}`;
     case 'traffic':
       return `traffic ${command.service} ${command.requestsPerSecond}/s`;
+    case 'behavior':
+      return `behavior ${command.off ? 'off ' : ''}${subjectsOf(command.behaviors).join(' ')}`.slice(0, MOST);
     case 'stand-in':
       return `stand-in ${command.off ? 'off ' : ''}${command.images.join(' ')}`.slice(0, MOST);
     case 'apply':

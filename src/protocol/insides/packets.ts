@@ -71,7 +71,7 @@ export interface PacketHop {
   /** The NetworkPolicies that allowed it, for each pod on this machine that is isolated in that direction. */
   readonly allowed?: readonly PacketRefusal[];
   readonly route?: ProxyRoute;
-  /** The first few requests that the server on this machine made in order to respond, as a proxy does. */
+  /** The first two and the last of the requests that the server on this machine made in order to respond, as a proxy does. */
   readonly onward?: readonly FollowedRequest[];
   /** Set if the network between the machines has no route for it. */
   readonly isUnrouted?: true;

@@ -1,6 +1,7 @@
 // Measurements that components make and no API object stores. The `readings` table has the latest of each, keyed by
 // `about/part`, until the object that it is about is deleted.
 import type { ProbeType } from './kubelet.ts';
+import type { CallsReading } from './calls.ts';
 
 interface Subject {
   /** The key of the object that it is about, and that object's UID on its node or in the API. */
@@ -73,4 +74,20 @@ export interface ScheduleReading extends Subject {
   readonly dueUs: readonly number[];
 }
 
-export type Reading = ContainerReading | ProbeReading | AutoscalerReading | ScheduleReading;
+/** The CPU use and the queue of a pod's busiest server, about once a second. An idle pod has none. */
+export interface LoadReading extends Subject {
+  readonly type: 'load';
+  /** No container can have this name. */
+  readonly part: '@load';
+  readonly millicores: number;
+  /** What its use is compared with: its limit, or else its request, or else one CPU. */
+  readonly basis: 'limit' | 'request' | 'core';
+  readonly basisMillicores: number;
+  /** The requests that wait for CPU time. */
+  readonly waiting: number;
+  /** Whether they wait because of a CPU limit. Otherwise the node has no more CPU time for them. */
+  readonly isThrottled: boolean;
+}
+
+export type Reading =
+  LoadReading | CallsReading | ContainerReading | ProbeReading | AutoscalerReading | ScheduleReading;

@@ -73,6 +73,11 @@ export interface TallyRecord {
   readonly answered: number;
   /** Answered with a status of 400 or more, refused, or never answered. */
   readonly failed: number;
+  /** How many of the answered took over half a second, and how many of the failed timed out. Absent if 0. */
+  readonly slow?: number;
+  readonly timedOut?: number;
+  /** The average response time of the answered. Absent if there were none. */
+  readonly latencyUs?: number;
   /** A sample request: the first that failed, or else the first. */
   readonly example: RequestRecord;
   /** The same counts by endpoint, for at most 40 endpoints. */

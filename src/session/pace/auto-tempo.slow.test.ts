@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type MessageRecord, type SessionFile, shop, type SimulationCommand, workers } from '../../protocol/index.ts';
+import {
+  type MessageRecord,
+  type SessionFile,
+  shop,
+  type SimulationCommand,
+  type TrafficInspection,
+  workers,
+} from '../../protocol/index.ts';
 import { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { Driver } from './driver.ts';
 import { RACE_SPEED } from './pace.ts';
@@ -267,5 +274,34 @@ describe('a direction', () => {
     const replayed = new RunningSession(shop);
     Array.from(replayed.replay(log, cluster.nowUs));
     expect(replayed.cluster.engine.trace.hash).toBe(cluster.engine.trace.hash);
+  });
+});
+
+describe('an overloaded shop', () => {
+  const latencyMs = ({ run }: Viewer): number =>
+    (run.cluster.assembly.actors.get('users/traffic')!.inspect!() as TrafficInspection).streams[0]!.last.latencyUs /
+    1e3;
+
+  it.each(['scale deploy shop --replicas=4', 'autoscale deploy shop --min=3 --max=10 --cpu=50%'])(
+    'is cured by kubectl %s within 20 seconds, and then the clock rests',
+    (line) => {
+      const viewer = new Viewer();
+      const { first, topSpeed } = viewer.watch(8, traffic(400));
+      expect(first['failed']).toBeLessThan(6);
+      expect(topSpeed(0, 8)).toBeLessThan(5);
+      expect(latencyMs(viewer)).toBeGreaterThan(1_500);
+      viewer.watch(20, { type: 'kubectl', line });
+      expect(latencyMs(viewer)).toBeLessThan(50);
+      expect(viewer.watch(25).topSpeed(20, 25)).toBe(1);
+      expect(viewer.run.cluster.nowUs).toBeLessThan(240e6);
+    },
+  );
+
+  it('skips the five minutes before the autoscaler scales down', () => {
+    const viewer = new Viewer()
+      .prepare(traffic(400))
+      .prepare(typed('kubectl autoscale deploy shop --min=3 --max=10 --cpu=50%'), 120);
+    viewer.watch(25, traffic(12));
+    expect(viewer.run.cluster.object('deployments/default/shop')!.spec.replicas).toBe(3);
   });
 });

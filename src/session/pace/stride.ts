@@ -2,6 +2,7 @@ import { isFleet } from '../../protocol/index.ts';
 import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import type { Familiarity } from './familiarity.ts';
 import type { Pace, Traffic } from './pace.ts';
+import { loadPhase } from './load.ts';
 import { hasSettled } from './settled.ts';
 import { isOpeningUnnoticed } from './slow-motion.ts';
 
@@ -83,11 +84,14 @@ function playFreely(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp
   const highlight = observer.highlights.latest;
   const crowded = isCrowd(cluster);
   const emphasizes = pace.mode === 'auto' && !crowded;
+  const load = emphasizes ? loadPhase(run) : undefined;
+  const rests = (): boolean => (load ? load === 'steady' : isCalm(run) || hasRecovered(run) || hasSettled(run));
+  pace.isReading ||= load === 'adapting';
   pace.slowMotion.look(run);
   if (emphasizes) pace.emphasis.look(highlight, cluster.nowUs, run.log.at(-1)?.command.type === 'fault');
   const { runUs, stopsAtTraffic } = crowded
     ? pace.planCrowd(elapsedMs, isBusy(run))
-    : pace.plan(elapsedMs, trafficOf(run, pace.familiarity), isCalm(run) || hasRecovered(run) || hasSettled(run));
+    : pace.plan(elapsedMs, trafficOf(run, pace.familiarity), rests());
   const before = observer.interesting;
   const hasNews = (): boolean =>
     (stopsAtTraffic && observer.interesting !== before) || (emphasizes && observer.highlights.latest !== highlight);

@@ -4,10 +4,11 @@ import { proxyModesModule } from '../components/kube-proxy/lazy.ts';
 import { laterDescriptionsModule, laterFieldsModule, laterSchemasModule } from '../kinds/schema/lazy.ts';
 import { validationModules } from '../kinds/validation-modules.ts';
 import type { LazyModule } from '../loading/lazy-module.ts';
-import { daemonsModule, programModules } from '../userland/lazy.ts';
+import { daemonsModule, imagesModule, programModules } from '../userland/lazy.ts';
 import { type Release, releaseOf } from '../versions/index.ts';
 import { jsonErrorsModule } from '../kinds/json-errors/lazy.ts';
 import { cloudModule } from './assembly/lazy.ts';
+import { isBasicImage } from '../userland/images/find.ts';
 import { standInsModule } from './commands/lazy.ts';
 import { mayContainCopy } from './copies/command-texts.ts';
 import { copiesModule } from './copies/lazy.ts';
@@ -41,6 +42,12 @@ export const modulesForTopology = (topology: Topology): readonly LazyModule[] =>
 
 export const modulesForCommand = (command: SimulationCommand): readonly LazyModule[] => {
   if (command.type === 'stand-in') return [standInsModule];
+  // A behavior makes an image a stand-in only if the catalog has no program for it.
+  if (command.type === 'behavior')
+    return [
+      standInsModule,
+      ...(command.behaviors.every(({ image }) => image && isBasicImage(image)) ? [] : [imagesModule]),
+    ];
   const usesTerminals = 'terminal' in command || command.type === 'write-files';
   return [...(usesTerminals ? [terminalsModule] : []), ...(mayContainCopy(command) ? [copiesModule] : [])];
 };

@@ -1,6 +1,7 @@
 /**
  * The messages between a kubelet and a container runtime. Source: cri-api v1 pkg/apis/runtime/v1/api.proto, in shape.
  */
+import type { ContainerRole } from './image-overrides.ts';
 
 export type ContainerState = 'CONTAINER_CREATED' | 'CONTAINER_RUNNING' | 'CONTAINER_EXITED' | 'CONTAINER_UNKNOWN';
 type SandboxState = 'SANDBOX_READY' | 'SANDBOX_NOTREADY';
@@ -98,7 +99,7 @@ export interface ContainerLimits {
   readonly resources?: { readonly requests?: Amounts; readonly limits?: Amounts } | undefined;
 }
 
-export interface ContainerConfig extends ContainerLimits {
+export interface ContainerConfig extends ContainerRole, ContainerLimits {
   readonly name: string;
   readonly attempt: number;
   readonly image: string;
@@ -161,8 +162,8 @@ export interface Container extends ContainerConfig {
   /** True if the program may read files, so lazily written volume contents must exist before it starts. */
   readonly readsFiles?: true;
   readonly imageId: string;
-  /** Whether the container runs an `ImageOverride` instead of its image. */
-  readonly isOverridden?: boolean;
+  /** The `variant` of the `ImageOverride` that the container runs instead of its image. */
+  readonly override?: string | undefined;
 }
 
 export interface Image {
@@ -228,7 +229,7 @@ export type CriCall =
   | { readonly method: 'RemovePodSandbox'; readonly sandboxId: string }
   | { readonly method: 'ListPodSandbox' }
   | { readonly method: 'PullImage'; readonly image: string }
-  | { readonly method: 'ImageStatus'; readonly image: string }
+  | ({ readonly method: 'ImageStatus' } & ContainerRole)
   | { readonly method: 'ListImages' }
   | { readonly method: 'ImageFsInfo' }
   | { readonly method: 'CreateContainer'; readonly sandboxId: string; readonly config: ContainerConfig }

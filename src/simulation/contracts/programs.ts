@@ -197,6 +197,8 @@ export interface ProgramIo extends ProgramAccount {
   readonly ip: string;
   /** Records an explanation for the simulation's viewer. It isn't visible inside the container. */
   readonly why: (reason: string, params: Readonly<Record<string, string>>) => void;
+  /** Tells observers about a host that the main process calls. */
+  readonly noteHost?: (note: HostNote) => void;
   /**
    * Returns the network namespace's packet filter rules as the tool prints them, or '' if there are none. A pod with
    * its own network namespace has none.
@@ -212,6 +214,13 @@ export interface ProgramIo extends ProgramAccount {
   /** Handles an unexpected exception that ended a program. Rethrows it if the simulation can't continue. */
   readonly outlive: (error: unknown) => void;
 }
+
+/** The address that a name resolved to, why it has none, or a call that the program is going to make. */
+export type HostNote = { readonly host: string } & (
+  | { readonly ip: string }
+  | { readonly problem: 'no-name' | 'no-dns' | 'no-address' }
+  | { readonly port: number | undefined; readonly guessedFrom: string | undefined }
+);
 
 /** An HTTP response. */
 export interface HttpAnswer {
@@ -233,6 +242,10 @@ export interface RequestHeaders {
   readonly host?: string;
   /** The number of simultaneous requests that this one represents. Defaults to 1. */
   readonly requests?: number;
+  /** The index of such a batch among its sender's, so that a Service spreads batches evenly. */
+  readonly turn?: number;
+  /** Set if an exec probe sends it. */
+  readonly isProbe?: boolean;
   /** `Authorization: Bearer …`: the token. */
   readonly token?: string;
   /** The request body. */
@@ -242,7 +255,7 @@ export interface RequestHeaders {
 }
 
 /** An HTTP request as the server sees it. */
-export interface HttpRequest extends Required<Omit<RequestHeaders, 'token' | 'data' | 'headers'>> {
+export interface HttpRequest extends Required<Omit<RequestHeaders, 'token' | 'data' | 'headers' | 'turn' | 'isProbe'>> {
   readonly path: string;
   readonly port: number;
   /** The client's IP address. */
@@ -344,6 +357,8 @@ export interface ProgramDescription {
   readonly isUnknownImage?: boolean;
   /** Only for an image override: it passes every probe once it has run for this long, unless it hangs. */
   readonly passesProbesAfterUs?: number;
+  /** Only for an image override: any exec probe passes once it listens, unless it hangs. */
+  readonly passesExecProbes?: boolean;
   /** Why it cannot be started at all, such as a command that is not in the image. */
   readonly startError?: string;
   /** Replaces `startError` for a command that may be one of the container's files, such as a mounted script. */

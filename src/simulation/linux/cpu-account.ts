@@ -94,14 +94,14 @@ export class WeightedAccount implements CpuAccount {
     return Math.max(0, this.waitingUs - ((nowUs - this.seenUs) * this.queueRate) / 1_000);
   }
 
-  work(nowUs: number, count: number, eachUs: number): number | undefined {
+  work(nowUs: number, count: number, eachUs: number, maxWaitUs = MOST_WAITING_US): number | undefined {
     const isDue = nowUs - this.windowUs >= WINDOW_US || this.queueWant === 0;
     this.turn(nowUs);
     this.cameUs += count * eachUs;
     if (isDue) this.scheduler.update(this);
     else this.settle(nowUs);
     const waitUs = (this.waitingUs * 1_000) / this.queueRate;
-    if (!(waitUs <= MOST_WAITING_US)) return undefined;
+    if (!(waitUs <= maxWaitUs)) return undefined;
     this.waitingUs += count * eachUs;
     // A request is single-threaded, so it can't use more than one core.
     return Math.floor(waitUs) + Math.floor((eachUs * 1_000) / Math.min(this.queueRate, CORE_MILLICORES));

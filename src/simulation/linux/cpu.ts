@@ -31,7 +31,7 @@ export interface CpuAccount {
    * Queues `count` requests of `eachUs` CPU time each. Returns the µs until the first completes, or undefined if the
    * backlog is too long.
    */
-  work(nowUs: number, count: number, eachUs: number): number | undefined;
+  work(nowUs: number, count: number, eachUs: number, maxWaitUs?: number): number | undefined;
   /** Runs threads that want `millicores` for as long as a task waits for the result, until they have had `cpuUs`. */
   compute?(cpuUs: number, millicores: number): Waitable;
   /** The CPU time that the queued requests still need. */

@@ -114,12 +114,12 @@ export class DemandAccount implements CpuAccount {
    * Queues `count` requests of `eachUs` CPU time each. Returns the µs until the first completes, or undefined if the
    * backlog is too long.
    */
-  work(nowUs: number, count: number, eachUs: number): number | undefined {
+  work(nowUs: number, count: number, eachUs: number, maxWaitUs = MOST_WAITING_US): number | undefined {
     this.processors.join(this);
     this.settle(nowUs);
     const rate = this.rateAt(nowUs);
     const waitUs = Math.floor((this.waitingUs * 1_000) / rate);
-    if (waitUs > MOST_WAITING_US) return undefined;
+    if (waitUs > maxWaitUs) return undefined;
     this.waitingUs += count * eachUs;
     this.cameUs += count * eachUs;
     // A request is single-threaded, so it can't use more than one core.

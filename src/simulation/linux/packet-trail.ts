@@ -33,7 +33,8 @@ export function addOnward(task: Task | null, request: FollowedRequest): boolean 
   const hop = task?.serving as Written<PacketHop> | undefined;
   if (!hop) return false;
   const { onward = [] } = hop;
-  if (onward.length < MOST_ONWARD) hop.onward = [...onward, request];
+  // The last one is kept, because a server stops at the call that fails.
+  hop.onward = [...onward.slice(0, MOST_ONWARD - 1), request];
   return true;
 }
 

@@ -177,6 +177,7 @@ export const notices = {
     newer: 'requires a newer version of Kubeglass. Reload this page to update, or open it where it was created',
     unknown: "isn't supported and is ignored",
     order: 'is earlier than the previous entry',
+    needs: 'needs one of: {{limit}}',
     twice: 'appears twice',
     unreadable: 'is incomplete or damaged',
   },

@@ -40,6 +40,11 @@ export const status = {
     on: 'Using a stand-in for {{what}}, with a start-up time of {{seconds}} s.',
     off: 'Stopped using a stand-in for {{what}}.',
     images: '{{number}} images',
+    behavior: {
+      set: 'Set the behavior of {{what}}.',
+      off: 'Removed the behavior of {{what}}.',
+      many: '{{number}} applications',
+    },
     cannotRun: "Kubeglass can't run this image.",
     key: 'Pods with this corner mark run a stand-in, not the real program. Select one for details.',
   },

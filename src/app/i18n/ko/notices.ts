@@ -174,6 +174,7 @@ export const notices: Translation<typeof english> = {
     newer: '더 최신 버전의 Kubeglass가 필요합니다. 이 페이지를 새로 고치거나 만든 곳에서 여세요',
     unknown: '지원하지 않는 항목이므로 무시됩니다',
     order: '이전 항목보다 시각이 이릅니다',
+    needs: '다음 중 하나가 필요합니다: {{limit}}',
     twice: '중복됩니다',
     unreadable: '잘렸거나 손상되었습니다',
   },

@@ -42,6 +42,11 @@ export const status: Translation<typeof english> = {
     on: '{{what}}에 시작 소요 시간이 {{seconds}}초인 모의 프로그램을 사용합니다.',
     off: '{{what}}의 모의 프로그램을 껐습니다.',
     images: '이미지 {{number}}개',
+    behavior: {
+      set: '{{what}}의 동작을 설정했습니다.',
+      off: '{{what}}의 동작 설정을 제거했습니다.',
+      many: '애플리케이션 {{number}}개',
+    },
     cannotRun: 'Kubeglass가 실행할 수 없는 이미지입니다.',
     key: '모서리에 이 표시가 있는 파드는 실제 프로그램 대신 모의 프로그램(stand-in)을 실행합니다. 파드를 선택하면 자세히 볼 수 있습니다.',
   },

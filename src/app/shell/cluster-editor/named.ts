@@ -3,6 +3,7 @@ import {
   freshSession,
   IMPLIED_VERSION,
   onVersion,
+  idleShop,
   plainShop,
   shop,
   type SessionFile,
@@ -11,7 +12,8 @@ import {
 import { presetIds, presetOf } from './presets.ts';
 
 function presetNamed(name: string): SessionFile | undefined {
-  if (name === 'demo') return shop;
+  if (name === 'live-shop') return shop;
+  if (name === 'demo') return idleShop;
   if (name === 'shop') return plainShop;
   if (name === 'empty') return freshSession('1', emptyCluster);
   const id = presetIds.find((known) => known === name);

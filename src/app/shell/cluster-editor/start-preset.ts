@@ -1,4 +1,4 @@
-import { emptyCluster, givenBefore, type KubernetesVersion, onVersion, shop } from '../../../protocol/index.ts';
+import { emptyCluster, type KubernetesVersion, onVersion, shop, shopOf } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
 import { freshSession } from '../../state/session/index.ts';
 import { CLUSTER_VIEW } from '../../state/stage-view.ts';
@@ -16,6 +16,6 @@ export function startPreset(id: PresetId | 'shop'): void {
 /** Starts the current cluster's machines again, on another Kubernetes version if given. The demo shop keeps its app. */
 export function restartOn(version?: KubernetesVersion): void {
   const { storm, ...machines } = store().playback.getState().topology ?? emptyCluster;
-  const isShop = !storm && givenBefore(store().session.file) > 0;
-  store().start({ ...(isShop ? shop : freshSession()), seed: randomSeed(), topology: onVersion(machines, version) });
+  const demo = storm ? undefined : shopOf(store().session.file);
+  store().start({ ...(demo ?? freshSession()), seed: randomSeed(), topology: onVersion(machines, version) });
 }

@@ -62,6 +62,7 @@ export class ClassSeat implements Seat {
       case 'traffic':
       case 'import':
       case 'stand-in':
+case 'behavior':
       case 'api':
       case 'input':
       case 'hang-up':

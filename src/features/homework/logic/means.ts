@@ -14,7 +14,7 @@ import {
 } from '../../lesson/logic/index.ts';
 
 // A means is a way to change the cluster: a fault's type, `traffic`, `api`, `ssh`, `etcdctl`, or `kubectl VERB`.
-// No lesson allows `stand-in`, or `past`, which stands for changing the cluster before the lesson's start.
+// No lesson allows `stand-in`, `behavior` or `past`, which stands for changing the cluster before the lesson's start.
 
 /** The first thing that a student did with means that the lesson doesn't allow. */
 export interface Violation {
@@ -32,7 +32,7 @@ const ALIKE: readonly (readonly FaultType[])[] = [
 ];
 /** Each rewind to the first step moves its start back by 1 µs. */
 const START_SLACK_US = 1_000;
-const NOT_FAULTS = /^(traffic|stand-in|api|ssh|etcdctl|kubectl .*)$/;
+const NOT_FAULTS = /^(traffic|stand-in|behavior|api|ssh|etcdctl|kubectl .*)$/;
 
 /** The means of a kubectl command line. A word after a flag may be the flag's value or the verb, so both count. */
 function meansOfKubectl(line: string): string[] {
@@ -54,6 +54,7 @@ function meansOf(command: SimulationCommand): string[] {
       return [command.fault];
     case 'traffic':
     case 'stand-in':
+    case 'behavior':
       return [command.type];
     case 'kubectl':
       return meansOfKubectl(command.line);

@@ -208,6 +208,8 @@ describe('means', () => {
     const handIn = new Student(generous, 'Eve').solve().handIn();
     const standIn = { atUs: handIn.commands[0]!.atUs, command: { type: 'stand-in', images: ['my-app'] } } as const;
     expect(outcome({ ...handIn, commands: [standIn, ...handIn.commands] }, generous)).toEqual([1, 'stand-in']);
+    const behavior = { ...standIn, command: { type: 'behavior', behaviors: [{ image: 'my-app' }] } } as const;
+    expect(outcome({ ...handIn, commands: [behavior, ...handIn.commands] }, generous)).toEqual([1, 'behavior']);
   });
 
   test("a solution's fault is allowed up to its own task, and anything after the last", () => {

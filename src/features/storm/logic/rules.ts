@@ -50,6 +50,6 @@ export function foulOf(session: SessionFile, images: readonly (readonly string[]
 
 function actionOf(command: SimulationCommand): VoidingAction | undefined {
   if (command.type === 'traffic') return 'traffic';
-  if (command.type === 'stand-in') return 'image';
+  if (command.type === 'stand-in' || command.type === 'behavior') return 'image';
   return command.type === 'fault' && restoresNodeOrLink(command.fault) ? 'restore' : undefined;
 }

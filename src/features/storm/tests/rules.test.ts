@@ -45,6 +45,7 @@ describe('a result', () => {
     ['a rehearsal', storm.fromUs - 1, powerOn, undefined],
     ['play after the end', storm.toUs, crowd, undefined],
     ['a machine that was plugged in again', storm.fromUs, powerOn, 'weather'],
+    ['a behavior', storm.fromUs - 1, { type: 'behavior', behaviors: [{ image: SHOP_IMAGE }] }, 'shop'],
     ['a stand-in for the shop', storm.fromUs - 1, { type: 'stand-in', images: [SHOP_IMAGE] }, 'shop'],
     ['users of its own', storm.fromUs - 1, crowd, 'users'],
   ])('with %s', (_, atUs, command, foul) =>

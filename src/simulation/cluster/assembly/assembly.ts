@@ -229,7 +229,7 @@ function containersOf(
     programs: kubeadmComponents ? withKubernetes(programs, kubeadmComponents, leniency) : programs,
     leniency,
     kubeadmComponents,
-    standIns: new Map(),
+    standIns: {},
     students: new Students(engine),
   };
 }

@@ -1,3 +1,4 @@
+import type { FindImageOverride } from '../../contracts/image-overrides.ts';
 import { enforcesPolicies, type NodeSpec, type RuntimeName, type Topology } from '../../../protocol/topology.ts';
 import { cniProgram } from '../../components/cni/program.ts';
 import type { ContainerdOptions } from '../../components/containerd/options.ts';
@@ -20,7 +21,7 @@ import { configurationModule } from '../configuration/lazy.ts';
 import { kubectlInContainer } from '../kubectl/kubectl-in-containers.ts';
 import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
 import { wasRunning } from '../policies/imported-pods.ts';
-import { findStandIn, type StandIns } from '../policies/stand-ins.ts';
+import type { StandIns } from '../policies/stand-ins.ts';
 import type { Students } from '../policies/students.ts';
 import type { Leniency } from './revisions.ts';
 import { kubeletSettings, proxySettings } from './settings.ts';
@@ -93,12 +94,12 @@ export function nodePrograms(
   dependencies: NodeDependencies,
   own: () => readonly Actor[],
 ): (readonly [string, Program])[] {
-  const { storage, kubeadmComponents, leniency } = dependencies;
+  const { storage, kubeadmComponents, leniency, standIns } = dependencies;
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
   const server = connect(find('kubelet'));
   const { runtime = topology.runtime ?? 'containerd' } = node;
   const { component, endpoint } = runtimes[runtime];
-  const imageOverride = findStandIn(dependencies.standIns);
+  const imageOverride: FindImageOverride = (role) => standIns.table?.find(role).override;
   return [
     [
       'cni',
@@ -112,6 +113,7 @@ export function nodePrograms(
         nodeName: node.name,
         instant: topology.hollow,
         imageOverride,
+        programExtension: (role) => standIns.table?.find(role).extension,
         ...containerOptions(dependencies, connect, find(component)),
         ...(kubeadmComponents ? bareRuntime(kubeadmComponents, leniency, own) : {}),
       }),

@@ -71,6 +71,16 @@ describe('faults', () => {
     expect(cluster.object('nodes/node-1')).toBeUndefined();
   });
 
+  it('deletes a machine without a cloud only after its Node', () => {
+    const { cluster, fault } = world();
+    expect(fault('delete-machine', 'node-1').exitCode).toBe(1);
+    cluster.execute({ type: 'kubectl', line: 'delete node node-1' });
+    expect(fault('delete-machine', 'node-1').exitCode).toBe(0);
+    cluster.runUntil(cluster.nowUs + 40 * SECOND_US);
+    expect(cluster.assembly.hosts.has('node-1')).toBe(false);
+    expect(cluster.object('nodes/node-1')).toBeUndefined();
+  });
+
   it('adds a machine like the others to the emptiest zone, once, and pods come to it', () => {
     const { cluster, fault } = world();
     expect(fault('add-node', 'node-3').exitCode).toBe(0);

@@ -125,9 +125,9 @@ function setQuota({ assembly: { provider } }: ClusterControl, target: string, li
   return () => provider.setQuota(quota, limit);
 }
 
-/** Deletes a worker at the cloud provider. */
+/** Deletes a worker at the cloud provider. Without a cloud, nothing would clean up its Node, so that must go first. */
 function deleteMachine(cluster: ClusterControl, target: string): () => void {
-  if (!cluster.assembly.provider)
+  if (!cluster.assembly.provider && cluster.object(`nodes/${target}`))
     throw new FaultRefused('target: there is no cloud to which a machine could be given back');
   if (cluster.assembly.hosts.get(target)?.role !== 'worker')
     throw new FaultRefused(`target: there is no node named "${target}" that could be given back`);

@@ -60,7 +60,7 @@ export function perform(
 /** Validates a command and returns a function that executes it. Throws `FaultRefused`. */
 function planOf(cluster: CommandTarget, command: Visible, onResult: ResultListener): () => void {
   if (command.type === 'import') return () => spawnImport(cluster, command.manifest, onResult);
-  if (command.type === 'stand-in')
+  if (command.type === 'stand-in' || command.type === 'behavior')
     return () => {
       standInsModule.get().setStandIns(cluster, command);
       onResult(DONE);
@@ -78,7 +78,11 @@ const DONE: CommandResult = { exitCode: 0, stdout: '', stderr: '', problems: [] 
 
 type KubectlLike = Extract<SimulationCommand, { type: 'apply' | 'delete-manifest' | 'kubectl' }>;
 type Visible =
-  KubectlLike | FaultCommand | TrafficCommand | StandInCommand | Extract<SimulationCommand, { type: 'import' }>;
+  | KubectlLike
+  | FaultCommand
+  | TrafficCommand
+  | StandInCommand
+  | Extract<SimulationCommand, { type: 'import' | 'behavior' }>;
 
 function spawnKubectl(cluster: CommandTarget, command: KubectlLike, onResult: ResultListener): void {
   const { kubectl, connect, leniency } = cluster.assembly;
@@ -132,7 +136,7 @@ function nameOf(command: Visible): string {
   if (command.type === 'fault') return command.fault;
   if (command.type === 'traffic') return `traffic ${command.requestsPerSecond}/s`;
   if (command.type === 'import') return 'import';
-  if (command.type === 'stand-in') return standInsModule.get().standInMark(command);
+  if (command.type === 'stand-in' || command.type === 'behavior') return standInsModule.get().standInMark(command);
   if (command.type === 'apply') return 'kubectl apply -f -';
   if (command.type === 'delete-manifest') return 'kubectl delete -f -';
   return command.line.startsWith('kubectl') ? command.line : `kubectl ${command.line}`;
@@ -140,7 +144,7 @@ function nameOf(command: Visible): string {
 
 function aboutOf({ engine }: CommandTarget, command: Visible): string {
   if (command.type === 'traffic') return `services/${serviceOf(command)}`;
-  if (command.type === 'stand-in') return standInsModule.get().standInSubject(command);
+  if (command.type === 'stand-in' || command.type === 'behavior') return standInsModule.get().standInSubject(command);
   if (command.type !== 'fault') return '';
   const message = command.fault === 'drop' ? engine.trace.get(Number(command.target)) : undefined;
   if (message && isMessage(message)) return message.about || message.to;

@@ -1,33 +1,42 @@
-import type { StandInCommand } from '../../../protocol/commands.ts';
-import { DEFAULT_STARTUP_SECONDS, STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
-import { normalize } from '../../components/containerd/image-name.ts';
+import { subjectsOf } from '../../../protocol/behavior.ts';
+import type { BehaviorCommand, StandInCommand } from '../../../protocol/commands.ts';
+import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+import type { ContainerRole } from '../../contracts/image-overrides.ts';
 import type { AssembledCluster } from '../assembly/cluster-parts.ts';
-import { standInProgram } from './stand-in-program.ts';
+import { StandInTable } from '../behaviors/table.ts';
 
-/** Turns stand-ins on or off, and tells each running kubelet which images now run differently. */
-export function setStandIns({ assembly, engine }: AssembledCluster, command: StandInCommand): void {
-  const { standIns } = assembly;
-  const { startupSeconds = DEFAULT_STARTUP_SECONDS, off = false } = command;
-  const standIn = { digest: STAND_IN_DIGEST, program: standInProgram(startupSeconds * 1_000_000), startupSeconds };
-  const names = command.images.map(normalize);
-  const switched = new Set(names.filter((name) => standIns.has(name) === off));
-  for (const name of names) {
-    if (off) standIns.delete(name);
-    else standIns.set(name, standIn);
-  }
+type Command = StandInCommand | BehaviorCommand;
+
+const secondsOf = ({ off, startupSeconds = DEFAULT_STARTUP_SECONDS }: StandInCommand): number | undefined =>
+  off ? undefined : startupSeconds;
+
+/** Sets stand-ins or behaviors, and tells each running kubelet and runtime which containers now run differently. */
+export function setStandIns({ assembly, engine }: AssembledCluster, command: Command): void {
+  const before = assembly.standIns.table ?? new StandInTable();
+  const after =
+    command.type === 'behavior'
+      ? before.withBehaviors(command.behaviors, command.off === true)
+      : before.withStandIns(command.images, secondsOf(command));
+  assembly.standIns.table = after;
   assembly.registry.touch();
-  const isSwitched = (image: string): boolean => switched.has(normalize(image));
-  for (const actor of assembly.actors.values()) {
-    const retry = actor.services.get('retry-images');
-    if (retry)
-      actor.spawn(retry(isSwitched, { from: actor, span: engine.span, kind: 'cri', cancelled: false } as never));
-  }
+  const isChanged = (role: ContainerRole): boolean => signature(before, role) !== signature(after, role);
+  const services = command.type === 'behavior' ? ['retry-images', 'sync-extensions'] : ['retry-images'];
+  for (const actor of assembly.actors.values())
+    for (const serve of services.flatMap((name) => actor.services.get(name) ?? []))
+      actor.spawn(serve(isChanged, { from: actor, span: engine.span, kind: 'cri', cancelled: false } as never));
+}
+
+function signature(table: StandInTable, role: ContainerRole): string {
+  const { override, extension } = table.find(role);
+  return JSON.stringify([override?.variant, extension?.settings]);
 }
 
 /** The name of the command's mark on the timeline. */
-export const standInMark = ({ off, startupSeconds = DEFAULT_STARTUP_SECONDS }: StandInCommand): string =>
-  `stand-in ${off ? 'off' : `${startupSeconds}s`}`;
+export const standInMark = (command: Command): string =>
+  `${command.type} ${command.off ? 'off' : command.type === 'behavior' ? 'set' : `${secondsOf(command)}s`}`;
 
-/** What the mark is about: `images/NAME`, or a count such as `12 images`. */
-export const standInSubject = ({ images }: StandInCommand): string =>
-  images.length === 1 ? `images/${images[0]}` : `${images.length} images`;
+/** What the mark is about: `images/NAME`, where a workload's name can stand for its image, or a count: `12 images`. */
+export function standInSubject(command: Command): string {
+  const names = command.type === 'behavior' ? subjectsOf(command.behaviors) : command.images;
+  return names.length === 1 ? `images/${names[0]}` : `${names.length} images`;
+}

@@ -105,10 +105,13 @@ export class Observer {
       this.largeCluster = new LargeClusterObserver(cluster, this.keys, (key, object) =>
         this.change(cluster.nowUs, 'objects', key, object && this.recordOf(key, object), this.writing),
       );
-    cluster.engine.trace.onSpan = (span) => this.onSpan(span);
+    cluster.engine.trace.onSpan = (span) => {
+      this.readings.loads.sample(cluster.nowUs);
+      this.onSpan(span);
+    };
     cluster.engine.onTouch = (actor) => this.onTouch(actor);
     cluster.engine.onReport = (actor, read) =>
-      this.largeCluster?.sends(actor) !== false && this.readings.add(read() as Reading);
+      this.largeCluster?.sends(actor) !== false && this.readings.receive(read(), cluster.nowUs);
     cluster.onFault = () => this.readFaults();
     cluster.onOutput = (record) => this.onOutput(record);
     cluster.assembly.visits.onSecond = (tally) => this.onTally(tally);

@@ -52,9 +52,9 @@ export class PendingWork {
     else this.keys.set(key, this.started.has(key) ? 0 : nowUs + patienceUs(object as Pod));
   }
 
-  /** Whether anything but a stuck pod is pending. */
-  isProgressing(nowUs: number): boolean {
-    for (const untilUs of this.keys.values()) if (nowUs < untilUs) return true;
+  /** Whether anything but a stuck pod or an object of the resource `except` is pending. */
+  isProgressing(nowUs: number, except = ''): boolean {
+    for (const [key, untilUs] of this.keys) if (nowUs < untilUs && !key.startsWith(`${except}/`)) return true;
     return nowUs < this.refreshedUs;
   }
 

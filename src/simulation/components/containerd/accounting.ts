@@ -3,6 +3,7 @@ import type { ProgramAccount } from '../../contracts/program-account.ts';
 import type { Process } from '../../engine/index.ts';
 import { CORE_MILLICORES } from '../../linux/index.ts';
 import { enforceMemoryLimits } from './cgroups.ts';
+import { reportLoad } from './load-gauge.ts';
 import { reportContainer } from './reading.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
@@ -52,10 +53,21 @@ export function accountOf(runtime: Runtime, record: ContainerRecord, isFirst: bo
   };
 }
 
+/** The CPU time of one request that isn't a probe. */
+export const requestCpuUsOf = ({ extension, program }: ContainerRecord): number | undefined =>
+  extension?.attached.requestCpuUs ?? program.requestCpuUs;
+
 /** Queues requests for a container's server. Returns the µs until the first is done, or undefined if it's rejected. */
-export function chargeRequests(runtime: Runtime, record: ContainerRecord, count: number): number | undefined {
-  const afterUs = runtime.kernel.cpuOf(record.process!).work(runtime.nowUs, count, record.program.requestCpuUs!);
+export function chargeRequests(
+  runtime: Runtime,
+  record: ContainerRecord,
+  count: number,
+  eachUs: number,
+  maxWaitUs?: number,
+): number | undefined {
+  const afterUs = runtime.kernel.cpuOf(record.process!).work(runtime.nowUs, count, eachUs, maxWaitUs);
   if (!runtime.options.leniency?.ignoresCgroups) loadOf(runtime, record).add(count);
+  reportLoad(runtime, record, count, requestCpuUsOf(record) || eachUs);
   return afterUs;
 }
 
@@ -100,7 +112,7 @@ class ServerLoad {
   private measure(): void {
     const [{ nowUs }, { program, process }] = [this.runtime, this.record];
     if (nowUs - this.sinceUs < SECOND_US) return;
-    const queued = (process?.cpu?.backlogUs?.(nowUs) ?? 0) / program.requestCpuUs!;
+    const queued = (process?.cpu?.backlogUs?.(nowUs) ?? 0) / (requestCpuUsOf(this.record) ?? 1);
     const requests = Math.min(MOST_REQUESTS, queued + (this.count * SECOND_US) / (nowUs - this.sinceUs));
     const eachBytes = Math.min(MOST_REQUEST_BYTES, (program.memoryBytes + this.serverBytes) / 1_024);
     const bytes = Math.floor((requests * eachBytes) / MIB) * MIB;

@@ -10,6 +10,7 @@ import { networkOf } from './network.ts';
 import type { ContainerdOptions } from './options.ts';
 import type { ContainerRecord, SandboxRecord } from './store.ts';
 import { hostnameOf } from './system-files.ts';
+import { runExtended } from './extension.ts';
 
 /** The kernel's view of a container's main process. It's kept small because every container has one. */
 export class ContainerProcess implements ProcessOptions {
@@ -40,7 +41,11 @@ export class ContainerProcess implements ProcessOptions {
     if (daemon !== undefined)
       return (own) => runDaemon(this.containers.runtime, daemon, this.record, this.containers.mainIo(this.record, own));
     const { main } = this.record.program;
-    return main && ((own) => main(this.containers.mainIo(this.record, own)) as Process<number>);
+    return (
+      main &&
+      ((own) =>
+        runExtended(this.containers.runtime, this.record, this.containers.mainIo(this.record, own)) as Process<number>)
+    );
   }
 
   get onTerminate(): ProcessOptions['onTerminate'] {

@@ -15,7 +15,9 @@ import { outlive, outlived } from './outlive.ts';
 import { flushOutput, writeLine, writeText } from './output.ts';
 import { request } from './network.ts';
 import type { Images } from './images.ts';
-import { ContainerLog } from './log.ts';
+import { callsOf } from './calls.ts';
+import { runProbe, syncExtension } from './extension.ts';
+import { newRecord } from './new-record.ts';
 import { ContainerProcesses } from './processes.ts';
 import { lastWordsOf } from './last-words.ts';
 import { missingCommand } from './missing-command.ts';
@@ -45,7 +47,7 @@ export class Containers {
     const { runtime } = this;
     const sandbox = runtime.store.sandboxes.get(sandboxId);
     if (!sandbox) return { error: `failed to find sandbox id "${sandboxId}": not found`, code: 'NotFound' };
-    const image = this.images.find(config.image);
+    const image = this.images.find(config.image, config);
     if (!image) return { error: `failed to get image from containerd "${config.image}": not found`, code: 'NotFound' };
     yield* runtime.work(runtime.durations.create);
     const mounts = config.mounts?.some(({ image }) => image)
@@ -57,6 +59,8 @@ export class Containers {
       name: config.name,
       attempt: config.attempt,
       image: config.image,
+      workload: config.workload,
+      isMain: config.isMain,
       command: config.command,
       args: config.args,
       ports: config.ports,
@@ -89,12 +93,12 @@ export class Containers {
       exitCode: 0,
       reason: '',
       imageId: image.id,
-      isOverridden: image.program !== undefined,
+      override: image.override?.variant,
     };
     const spec = specOf(config, sandbox, runtime.options, image.config);
-    if (!image.program && runtime.options.loadProgram) yield* runtime.options.loadProgram(spec);
-    const program = image.program ?? runtime.options.programs?.(spec) ?? idle;
-    const record = newRecord(runtime, { status, sandbox, program, config: image.config });
+    if (!image.override && runtime.options.loadProgram) yield* runtime.options.loadProgram(spec);
+    const program = image.override?.program ?? runtime.options.programs?.(spec) ?? idle;
+    const record = newRecord(runtime.store, { status, sandbox, program, config: image.config });
     const startError = this.startErrorOf(record);
     const failure = startError === undefined ? undefined : runtime.flavour.startFailure(startError);
     if (failure && !failure.end) return { error: failure.text };
@@ -114,6 +118,7 @@ export class Containers {
       return { error: `sandbox container "${record.status.sandboxId}" is not running` };
     record.status = { ...record.status, state: 'CONTAINER_RUNNING', startedAtUs: runtime.nowUs };
     record.process = this.launch(record);
+    syncExtension(this, record);
     runtime.emit('CONTAINER_STARTED_EVENT', record.status, record.sandbox.status);
     return record.status;
   }
@@ -151,7 +156,7 @@ export class Containers {
     const lines: string[] = [];
     const io = this.ioOf(record, (line) => lines.push(line));
     const ended = new Future<number | undefined>();
-    const task = this.runtime.kernel.actor.spawn(record.program.exec(command, io) as Process<number>);
+    const task = this.runtime.kernel.actor.spawn(runProbe(record, command, io) as Process<number>);
     task.onDone = (exitCode) => ended.resolve(exitCode as number);
     const deadline =
       timeoutSeconds > 0
@@ -181,12 +186,13 @@ export class Containers {
     }
   }
 
-  /** Records the exits that containerd missed while it was down, and launches restored containers' processes. */
+  /** Catches up on exits and changed extensions, and launches restored containers' processes. */
   recover(): void {
     for (const record of this.runtime.store.containers.values()) {
       if (record.status.state !== 'CONTAINER_RUNNING') continue;
       if (!record.process) record.process = this.launch(record);
       else if (!record.process.running) this.exited(record);
+      syncExtension(this, record);
     }
   }
 
@@ -295,7 +301,9 @@ export class Containers {
         rename: (title) => this.processesOf(record).rename(title),
       },
       ...accountOf(runtime, record, process !== undefined),
-      ...(process ? {} : { firstPrint: (line: string) => writeLine(runtime, record, line) }),
+      ...(process
+        ? { noteHost: (note) => callsOf(runtime, record)?.note(note) }
+        : { firstPrint: (line: string) => writeLine(runtime, record, line) }),
       onTerminate: (what) => {
         if (process) process.onTerminate = what;
       },
@@ -362,31 +370,4 @@ export class Containers {
     this.runtime.kernel.reap(process);
     this.runtime.emit('CONTAINER_STOPPED_EVENT', record.status, record.sandbox.status);
   }
-}
-
-function newRecord(
-  { store }: Runtime,
-  {
-    status,
-    sandbox,
-    program,
-    config,
-  }: Pick<ContainerRecord, 'status' | 'sandbox' | 'program'> & { config: ContainerRecord['config'] },
-): ContainerRecord {
-  return {
-    status,
-    sandbox,
-    program,
-    log: new ContainerLog(store.disk),
-    grownBytes: 0,
-    ...(config ? { config } : {}),
-    files: undefined,
-    console: undefined,
-    stdin: undefined,
-    openLine: '',
-    listeners: undefined,
-    process: undefined,
-    processes: undefined,
-    onExit: undefined,
-  };
 }

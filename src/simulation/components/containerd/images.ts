@@ -7,6 +7,7 @@ import type { PullInspection } from '../../../protocol/insides/container-runtime
 import { DEFAULT_BANDWIDTH, HOLLOW_IMAGE_BYTES, UNPACK_BYTES_PER_SECOND } from './options.ts';
 import type { Runtime } from './runtime.ts';
 import type { StoredImage } from './store.ts';
+import type { ContainerRole } from '../../contracts/image-overrides.ts';
 
 interface Pull {
   readonly image: string;
@@ -40,14 +41,14 @@ export class Images {
     return this.runtime.options.instant ? image : normalize(image);
   }
 
-  find(image: string): StoredImage | undefined {
+  find(image: string, role: ContainerRole = { image }): StoredImage | undefined {
     const { options, flavour, store } = this.runtime;
     const name = this.nameOf(image);
-    const override = options.imageOverride?.(image);
+    const override = options.imageOverride?.(role);
     if (!override) return store.images.get(name);
     // It isn't stored, so nothing remains when it's turned off. Its user isn't root, which `runAsNonRoot` requires.
     const id = flavour.imageId(repositoryOf(name), override.digest);
-    return { id, repoTags: [name], sizeBytes: 0, startUpUs: 0, layers: [], user: '65532', program: override.program };
+    return { id, repoTags: [name], sizeBytes: 0, startUpUs: 0, layers: [], user: '65532', override };
   }
 
   list(): readonly Image[] {

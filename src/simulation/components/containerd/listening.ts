@@ -9,7 +9,7 @@ import type {
 } from '../../contracts/programs.ts';
 import type { Process } from '../../engine/index.ts';
 import type { LinuxProcess } from '../../linux/index.ts';
-import { chargeRequests } from './accounting.ts';
+import { chargeRequests, requestCpuUsOf } from './accounting.ts';
 import { askDaemon } from './daemon.ts';
 import { networkOf } from './network.ts';
 import { outlive } from './outlive.ts';
@@ -90,8 +90,11 @@ function ask(
   // A hung process, or a non-gRPC server that gets a gRPC request, never sends the response that the client expects.
   if (process.hangs || (protocol === 'GRPC' && !program.anyPort && server?.grpc !== true))
     return { outcome: 'open', afterUs: NEVER_US };
+  const isExtended = record.extension !== undefined && !isProbe(packet);
+  if (isExtended && protocol === 'HTTP' && server?.http) return extended(runtime, record, packet, server);
+  const eachUs = isExtended ? requestCpuUsOf(record) : program.requestCpuUs;
   const charge = (): number | undefined =>
-    program.requestCpuUs ? (chargeRequests(runtime, record, requests) ?? NEVER_US) : undefined;
+    eachUs ? (chargeRequests(runtime, record, requests, eachUs) ?? NEVER_US) : undefined;
   // The kernel accepts a connection without the server, so a TCP probe costs nothing.
   const costsNothing = options.leniency?.ignoresCgroups || (protocol === 'TCP' && packet.path === '');
   if (program.daemon !== undefined) return delayed(askDaemon(record, packet), costsNothing ? undefined : charge());
@@ -110,6 +113,25 @@ function ask(
   if (http !== undefined && 'next' in http) return later(http, afterUs ?? 0, tls);
   const open = afterUs === undefined ? { outcome: 'open' as const, http } : { outcome: 'open' as const, http, afterUs };
   return tls ? { ...open, ...tls } : open;
+}
+
+const isProbe = (packet: PacketRequest): boolean =>
+  packet.isProbe === true || packet.protocol === 'GRPC' || packet.agent?.startsWith('kube-probe/') === true;
+
+/** Passes an HTTP request through the container's extension, and then to its server. */
+function* extended(
+  runtime: Runtime,
+  record: ContainerRecord,
+  packet: PacketRequest,
+  server: Listener,
+): Process<PacketAnswer> {
+  const request = requestOf(record, packet, runtime.kernel.host.address);
+  const queue = (maxWaitUs: number): number | undefined =>
+    chargeRequests(runtime, record, request.requests, requestCpuUsOf(record) || 1, maxWaitUs);
+  const own = yield* record.extension!.attached.intercept(request, queue) as Process<HttpAnswer | undefined>;
+  const response = own ?? server.http!(request);
+  const http = 'next' in response ? yield* response as Process<HttpAnswer> : response;
+  return { outcome: 'open', http, ...(packet.secure && tlsOf(record, server, packet.port, runtime.options.leniency)) };
 }
 
 /** Adds the time that a request waits for a CPU to a response. */

@@ -8,7 +8,7 @@ import type {
   ProgramSpec,
   RunProgram,
 } from '../../contracts/programs.ts';
-import type { FindImageOverride } from '../../contracts/image-overrides.ts';
+import type { FindImageOverride, FindProgramExtension } from '../../contracts/image-overrides.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import type { RuntimeName } from './flavours.ts';
 
@@ -52,6 +52,7 @@ export interface ContainerdOptions {
   /** Loads the code that `programs` and `daemon` need for a container. */
   readonly loadProgram?: (spec: ProgramSpec) => Process<void>;
   readonly imageOverride?: FindImageOverride;
+  readonly programExtension?: FindProgramExtension;
   /** Called for each request that a pod in the namespace sends. Returns how long the request must wait, in µs. */
   readonly requestDelayUs?: (namespace: string) => number;
   /** Returns why pods in the namespace can't run a daemon, or undefined if they can. */

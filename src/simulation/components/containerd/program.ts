@@ -23,6 +23,9 @@ export function containerdProgram(options: ContainerdOptions): Program {
     self.serve('fault', function* (body) {
       containerd.break(body as ContainerFault);
     });
+    self.serve('sync-extensions', function* () {
+      containerd.recover();
+    });
     containerd.recover();
   };
 }
@@ -96,7 +99,7 @@ class Containerd {
       case 'PullImage':
         return yield* this.images.pull(call.image);
       case 'ImageStatus':
-        return this.images.find(call.image) ?? null;
+        return this.images.find(call.image, call) ?? null;
       case 'ListImages':
         return this.images.list();
       case 'RemoveImage':

@@ -2,7 +2,7 @@ import type { Container, Mount, Sandbox } from '../../contracts/cri.ts';
 import type { Draw, Engine, Machine } from '../../engine/index.ts';
 import { type Kernel, kernelOf } from '../../linux/index.ts';
 import { IdSource } from './ids.ts';
-import { ContainerLog } from './log.ts';
+import { newRecord } from './new-record.ts';
 import { type ContainerRecord, type PodRecord, type Store, storeOf } from './store.ts';
 
 /** Identifies a pod. */
@@ -83,22 +83,7 @@ export class RestoredRuntime {
       podUid: sandbox.status.podUid,
       ...(mounts ? { mounts } : {}),
     };
-    this.store.addContainer({
-      status,
-      sandbox,
-      program,
-      log: new ContainerLog(this.store.disk),
-      grownBytes: 0,
-      ...(config ? { config } : {}),
-      files: undefined,
-      console: undefined,
-      stdin: undefined,
-      openLine: '',
-      listeners: undefined,
-      process: undefined,
-      processes: undefined,
-      onExit: undefined,
-    });
+    this.store.addContainer(newRecord(this.store, { status, sandbox, program, config }));
     return id;
   }
 }

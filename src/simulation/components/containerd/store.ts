@@ -9,6 +9,8 @@ import type { GuardedFiles } from './guarded-files.ts';
 import type { ContainerLog } from './log.ts';
 import type { ContainerProcesses } from './processes.ts';
 import type { Stdin } from './stdin.ts';
+import type { AttachedExtension, ImageOverride } from '../../contracts/image-overrides.ts';
+import type { CallSummary } from './calls.ts';
 
 /** A sandbox with its newest state. */
 export interface SandboxRecord {
@@ -41,6 +43,10 @@ export interface ContainerRecord {
   process: LinuxProcess | undefined;
   /** Created when a program starts a child process. */
   processes: ContainerProcesses | undefined;
+  /** `key` identifies its settings. */
+  extension?: { readonly key: string; readonly attached: AttachedExtension; readonly stop: () => void } | undefined;
+  /** Created on the first call. */
+  calls?: CallSummary;
   /** Called once, when the process has ended. */
   onExit: (() => void)[] | undefined;
 }
@@ -51,8 +57,7 @@ export interface StoredImage extends Image {
   readonly layers: readonly string[];
   /** Set only for a user-built image. */
   readonly config?: ImageConfig;
-  /** Set only for an image override. */
-  readonly program?: ProgramDescription;
+  readonly override?: ImageOverride;
 }
 
 /** One pod's sandboxes and containers, oldest first. */

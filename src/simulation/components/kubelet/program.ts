@@ -23,6 +23,7 @@ import { KubeletServer } from './server.ts';
 import { StatusManager } from './status/manager.ts';
 
 export type { KubeletOptions } from './options.ts';
+import type { ContainerRole } from '../../contracts/image-overrides.ts';
 
 const MAX_LISTED = 128;
 
@@ -131,7 +132,7 @@ function serveOthers(context: KubeletContext, kubelet: Kubelet, cache: PodCache)
     return kubeletPage({ context, workers, used }, path as string);
   });
   self.serve('retry-images', function* (body) {
-    const isChanged = body as (image: string) => boolean;
+    const isChanged = body as (role: ContainerRole) => boolean;
     for (const worker of workers.workers.values())
       if (worker.state === 'sync' && kubelet.runtime.forgetBackoff(worker.pod, isChanged)) workers.update(worker);
   });

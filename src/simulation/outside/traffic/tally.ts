@@ -12,6 +12,14 @@ type Counts = { -readonly [Name in Outcome]: number };
 const none = (): Counts => ({ answered: 0, failed: 0, refused: 0, lost: 0 });
 
 const MAX_TARGETS = 40;
+const SLOW_US = 500_000;
+/** A request that is lost sooner was reported as unreachable. */
+const TIMEOUT_US = 10_000_000;
+/** An application with a behavior responds with a 503 when a request has waited this long for a CPU. */
+const QUEUE_TIMEOUT_US = 2_000_000;
+
+const hasTimedOut = ({ outcome, status, tookUs }: RequestRecord): boolean =>
+  outcome === 'lost' ? tookUs >= TIMEOUT_US : status === 503 && tookUs >= QUEUE_TIMEOUT_US;
 
 /** Counts request outcomes, in total and per second. */
 export class Tally {
@@ -19,6 +27,9 @@ export class Tally {
   private second = none();
   private waitedUs = 0;
   private slowestUs = 0;
+  private answeredUs = 0;
+  private slow = 0;
+  private timedOut = 0;
   private last: TrafficStreamInspection['last'] = { ...none(), latencyUs: 0, slowestUs: 0 };
   /** The first request of this second that failed, or else the first. */
   private example: RequestRecord | undefined;
@@ -36,6 +47,9 @@ export class Tally {
       this.waitedUs += requests * tookUs;
       if (tookUs > this.slowestUs) this.slowestUs = tookUs;
     }
+    if (outcome === 'answered') this.answeredUs += requests * tookUs;
+    if (outcome === 'answered' && tookUs > SLOW_US) this.slow += requests;
+    if (hasTimedOut(request)) this.timedOut += requests;
     return this.example === request;
   }
 
@@ -48,12 +62,15 @@ export class Tally {
   }
 
   /** Returns the current second's outcomes, or undefined if no request ended in it. Call it before `close`. */
-  record(): Pick<TallyRecord, 'answered' | 'failed' | 'example' | 'targets'> | undefined {
-    const { example, second } = this;
+  record(): Omit<TallyRecord, 'atUs' | 'service' | 'port'> | undefined {
+    const { example, second, slow, timedOut } = this;
     if (example === undefined) return undefined;
     return {
       answered: second.answered,
       failed: second.failed + second.refused + second.lost,
+      ...(slow > 0 && { slow }),
+      ...(timedOut > 0 && { timedOut }),
+      ...(second.answered > 0 && { latencyUs: Math.floor(this.answeredUs / second.answered) }),
       example,
       targets: [...this.targets.values()],
     };
@@ -70,7 +87,7 @@ export class Tally {
     const latencyUs = answers === 0 ? 0 : Math.floor(this.waitedUs / answers);
     this.last = { answered, failed, refused, lost, latencyUs, slowestUs: this.slowestUs };
     this.second = none();
-    this.waitedUs = this.slowestUs = 0;
+    this.waitedUs = this.slowestUs = this.answeredUs = this.slow = this.timedOut = 0;
     this.example = undefined;
     this.targets.clear();
     const same = answered === last.answered && failed === last.failed && refused === last.refused && lost === last.lost;

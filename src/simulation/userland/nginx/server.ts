@@ -106,15 +106,17 @@ export function answering(
   { site, known }: Loaded,
   complain: (text: string) => void,
 ): (request: HttpRequest) => HttpAnswer | Waiting<HttpAnswer> {
+  let turn = 0;
   const fetch: VisitSurroundings['fetch'] = function* (
     host,
     port,
-    { path, method, agent, host: named, data, headers },
+    { path, method, agent, host: named, data, headers, requests = 1 },
   ) {
     const ip = isAddress(host) ? host : (known.get(host) ?? (yield* resolve(io, host)));
     if (ip === undefined) return undefined;
     const sent = { method, agent, host: named, ...(data === undefined ? {} : { data }), ...(headers && { headers }) };
-    const reply = yield* io.request(ip, port, 'HTTP', path, PATIENCE_US, false, sent);
+    const batch = requests > 1 && !io.spec.leniency?.ignoresCgroups && { requests, turn: turn++ };
+    const reply = yield* io.request(ip, port, 'HTTP', path, PATIENCE_US, false, { ...sent, ...batch });
     return { ip, answer: reply.outcome === 'open' ? (reply.http ?? 'malformed') : reply.outcome };
   };
   const around = {

@@ -8,6 +8,8 @@ export type Waiting<T> = Generator<ProgramWait, T, unknown>;
 
 /** A request as nginx sees it. */
 export interface WebRequest {
+  /** The number of simultaneous requests that this one represents. */
+  readonly requests?: number;
   /** Includes the query string. */
   readonly path: string;
   readonly method: string;

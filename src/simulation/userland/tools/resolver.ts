@@ -73,17 +73,19 @@ export function* resolve(
     const answer = yield* askAll(io, settings.servers, `A ${question}`, untilUs);
     if (typeof answer === 'object') {
       const found = answer.records.find(({ type }) => type === 'A');
-      if (found) return found.value;
+      if (found) return (io.noteHost?.({ host: name, ip: found.value }), found.value);
       names = rest;
     } else {
       // After a timeout, only the last candidate is still tried, which is the name as written.
       names = rest.slice(-1);
       if (names.length === 0 || io.nowUs() >= untilUs) {
+        io.noteHost?.({ host: name, problem: 'no-dns' });
         io.why('dns.unanswered', { host: name, server: settings.servers.join(', ') });
         return undefined;
       }
     }
   }
+  io.noteHost?.({ host: name, problem: 'no-name' });
   return undefined;
 }
 

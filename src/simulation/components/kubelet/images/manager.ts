@@ -7,6 +7,7 @@ import { Backoff } from '../backoff.ts';
 import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
 import { errorText } from '../runtime/cri-client.ts';
 import { applyDefaultImageTag } from './reference.ts';
+import { roleOf } from '../runtime/role.ts';
 
 /** Why a container's image is unavailable: the waiting reason and its message. */
 interface ImageFailure {
@@ -56,7 +57,8 @@ export class ImageManager {
       return { reason: 'InvalidImageName', message };
     }
     const { image } = tagged;
-    if (this.context.options.imageOverride?.(image)) return this.present(pod, name, image, true, field);
+    if (this.context.options.imageOverride?.(roleOf(pod, container)))
+      return this.present(pod, name, image, true, field);
     const found = yield* this.context.cri.call<Image | null>({ method: 'ImageStatus', image }, podAbout(pod));
     if (isCriError(found)) {
       const message = `Failed to inspect image "${name}": ${errorText(found)}`;

@@ -118,7 +118,7 @@ export class ProbeWorker {
   }
 
   private findOverride(): LinuxProcess | undefined {
-    if (!this.host.context.options.imageOverride?.(this.spec.image!)) return undefined;
+    if (!this.host.context.options.imageOverride?.({ image: this.spec.image! })) return undefined;
     const process = this.findProcess();
     return process?.options.passesProbesAfterUs === undefined ? undefined : process;
   }

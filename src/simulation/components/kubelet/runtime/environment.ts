@@ -13,6 +13,7 @@ import type { ServiceEnvironment, ServiceVariables } from './service-variables.t
 import type { NewerEnvVarSource } from '../../../kinds/core/pod/newer-fields.ts';
 import type { VolumeManager } from '../volumes/manager.ts';
 import { valueInFile } from './env-file.ts';
+import { roleOf } from './role.ts';
 
 const NOTHING: readonly string[] = Object.freeze([]);
 const NO_ANNOTATIONS: Readonly<Record<string, string>> = Object.freeze({});
@@ -59,6 +60,7 @@ export class Environment {
     const expand = (words: readonly string[] | undefined): readonly string[] => words?.map(expandOne) ?? NOTHING;
     const mounts = mountsOf(expandOne);
     const limits = limitsOf(pod, spec);
+    const { workload, isMain } = roleOf(pod, spec);
     return {
       name: spec.name,
       attempt,
@@ -89,6 +91,8 @@ export class Environment {
         ? { target: spec.targetContainerName as string }
         : {}),
       ...(spec.stdin ? { stdin: spec.stdinOnce ? ('once' as const) : ('open' as const), tty: spec.tty === true } : {}),
+      workload,
+      isMain,
       annotations: pod.metadata.annotations ?? NO_ANNOTATIONS,
     };
   }
@@ -240,7 +244,7 @@ const isValidEnvName = (name: string): boolean => /^[ -<>-~]+$/.test(name);
  * Replaces `$(NAME)` by a variable's value; an unknown name stays as it is and `$$` is one dollar.
  * Source: kubernetes v1.32 third_party/forked/golang/expansion/expand.go.
  */
-function expandReferences(text: string, variable: (name: string) => string | undefined): string {
+export function expandReferences(text: string, variable: (name: string) => string | undefined): string {
   if (!text.includes('$')) return text;
   return text.replace(/\$(\$|\(([^()]*)\))/g, (whole, what: string, name: string | undefined) =>
     what === '$' ? '$' : (variable(name!) ?? whole),

@@ -93,7 +93,7 @@ export class HookRunner {
       yield sleep.seconds * 1_000_000;
       return undefined;
     }
-    if (container.isOverridden) {
+    if (container.override) {
       // An image override can't run the hook. It only keeps the delay, which affects how long a pod takes to stop.
       yield Number(/\bsleep (\d{1,4})\b/.exec(hook.exec?.command?.join(' ') ?? '')?.[1] ?? 0) * 1_000_000;
       return undefined;

@@ -22,6 +22,8 @@ import type { ServiceVariables } from './service-variables.ts';
 import { Attempts } from './attempts.ts';
 import { commandsReadToken } from '../volumes/account-volume.ts';
 import type { VolumeManager } from '../volumes/manager.ts';
+import type { ContainerRole } from '../../../contracts/image-overrides.ts';
+import { roleOf } from './role.ts';
 
 /** The result of a pod sync. `failed` requests a retry after a delay. */
 export interface SyncOutcome {
@@ -72,9 +74,9 @@ export class RuntimeManager {
     this.environment = new Environment(context, configs, services, volumes);
   }
 
-  /** Whether the override for a container's image was turned on or off since the container was created. */
-  private readonly isOutdated = ({ image, isOverridden }: Container): boolean =>
-    !isOverridden !== !this.context.options.imageOverride?.(image);
+  /** Whether the override for a container's image was turned on, turned off or changed since the container was created. */
+  private readonly isOutdated = (container: Container): boolean =>
+    container.override !== this.context.options.imageOverride?.(container)?.variant;
 
   *syncPod(pod: PodObject, runtimePod: RuntimePod): Process<SyncOutcome> {
     const actions = computePodActions(pod, runtimePod, this.probes, this.isOutdated);
@@ -255,8 +257,9 @@ export class RuntimeManager {
   }
 
   /** Resets the restart and pull backoff of a pod's containers with matching images. False if it has none. */
-  forgetBackoff({ metadata: { uid }, spec }: PodObject, matches: (image: string) => boolean): boolean {
-    const specs = [...spec!.containers, ...(spec!.initContainers ?? [])].filter(({ image }) => matches(image!));
+  forgetBackoff(pod: PodObject, matches: (role: ContainerRole) => boolean): boolean {
+    const [{ uid }, { spec }] = [pod.metadata, pod];
+    const specs = [...spec!.containers, ...(spec!.initContainers ?? [])].filter((one) => matches(roleOf(pod, one)));
     for (const { name } of specs) this.backoff.forget(`${uid}/${name}`);
     this.images.forgetPod(uid!, [...specs, ...volumeImages(spec!)]);
     return specs.length > 0;

@@ -5,6 +5,7 @@ import { isFailure, type Resource } from '../../../client-go/index.ts';
 import { type Image, isCriError } from '../../../contracts/cri.ts';
 import type { Process } from '../../../engine/index.ts';
 import { type KubeletContext, podAbout, type PodObject, podText } from '../context.ts';
+import { roleOf } from './role.ts';
 
 const runtimeClasses: Resource<Typed<RuntimeClass>> = {
   group: 'node.k8s.io',
@@ -29,7 +30,7 @@ export function* breaksNonRoot(
   const asked = own?.runAsUser ?? common?.runAsUser;
   const where = `(pod: "${podText(pod)}", container: ${spec.name})`;
   if (asked !== undefined) return asked === 0 ? `container's runAsUser breaks non-root policy ${where}` : undefined;
-  const found = yield* cri.call<Image | null>({ method: 'ImageStatus', image }, podAbout(pod));
+  const found = yield* cri.call<Image | null>({ method: 'ImageStatus', ...roleOf(pod, spec), image }, podAbout(pod));
   const user = found === null || isCriError(found) ? '' : (found.user ?? '');
   if (user === '' || user === '0') return `container has runAsNonRoot and image will run as root ${where}`;
   return /^\d+$/.test(user)
