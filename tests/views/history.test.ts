@@ -136,3 +136,16 @@ test("the users' strip has the color of the version that answered, and counts th
   const failed = store.tallies.between(read(WEB).range.fromUs, Infinity).reduce((sum, one) => sum + one.failed, 0);
   expect(textsOf(draw(WEB))).toContain(`${failed} failed`);
 });
+
+test('many deleted pods share one row, which opens', async () => {
+  await kubectl('kubectl create deployment many --image=nginx --replicas=20');
+  await wait(40);
+  await kubectl('kubectl scale deployment many --replicas=1');
+  await wait(20);
+  const rows = (isOpen: boolean): string[] =>
+    itemsOf(fitEverywhere(historyFigure(store.world, read('deployments/default/many'), [], { isOpen })), 'thing')
+      .map(({ name }) => name)
+      .filter((name) => /^Life of|deleted$/.test(name));
+  expect(rows(false)).toEqual(['19 deleted', expect.stringMatching(/^Life of many-/)]);
+  expect(rows(true)).toHaveLength(21);
+});

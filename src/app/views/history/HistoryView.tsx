@@ -26,6 +26,7 @@ export function HistoryView({ room }: ViewProps) {
   const { t } = useTexts('history');
   const snapshot = useSnapshot();
   const [isWhole, setWhole] = useState(false);
+  const [isUnfolded, setUnfolded] = useState(false);
   // The view stays on its workload until it is asked for another.
   const [kept, setKept] = useState('');
   const facts = useMemo(
@@ -34,8 +35,9 @@ export function HistoryView({ room }: ViewProps) {
   );
   const figure = useMemo(() => {
     const zoom = { icon: ZoomOut, name: t('whole'), isPressed: isWhole, onPress: () => setWhole(!isWhole) };
-    return facts && historyFigure(snapshot.world, facts, snapshot.period ? [] : [...actionsOf(facts), zoom]);
-  }, [snapshot.world, snapshot.period, facts, isWhole, t]);
+    const fold = { isOpen: isUnfolded, onToggle: () => setUnfolded(!isUnfolded) };
+    return facts && historyFigure(snapshot.world, facts, snapshot.period ? [] : [...actionsOf(facts), zoom], fold);
+  }, [snapshot.world, snapshot.period, facts, isWhole, isUnfolded, t]);
   if (!facts || !figure)
     return (
       <EmptyView text={t('empty')}>

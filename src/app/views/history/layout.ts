@@ -4,6 +4,7 @@ import type { Figure, Level } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { AXIS_HEIGHT, TimeChart, type Lane } from '../drawing/time-chart.ts';
 import { keyOf } from '../drawing/workloads.ts';
+import { drawFold, FOLD_HEIGHT, podsToFold, type Fold } from './deleted-pods.ts';
 import { drawMetric, drawWindows, metricTitle } from './draw-autoscaler.ts';
 import { drawCounts, drawLoad, drawSchedule } from './draw-charts.ts';
 import { drawHeader, type Action } from './draw-header.ts';
@@ -27,14 +28,23 @@ interface Plan {
   readonly draw: (lane: Lane, bottom: number) => void;
 }
 
+interface FoldedHistory extends History {
+  /** The pods that have their own rows, and those that share one. */
+  readonly listed: readonly Lifeline[];
+  readonly folded: readonly Lifeline[];
+  readonly fold: Fold;
+}
+
 /** The charts above the pods. `main` is the one that explains them. */
-function chartsOf(chart: TimeChart, facts: History): { main: Plan[]; extra: Plan[]; load: Plan[] } {
+function chartsOf(chart: TimeChart, facts: FoldedHistory): { main: Plan[]; extra: Plan[]; load: Plan[] } {
   const t = translate('history');
   const { load, autoscaler, desired, workload, ticks } = facts;
   const plan = (title: string, least: number, most: number, draw: Plan['draw']): Plan[] => [
     { title, least, most, draw },
   ];
-  const counts = desired.length > 0 ? plan(t('counts.title'), 52, 130, (lane) => drawCounts(chart, facts, lane)) : [];
+  const tallest = facts.folded.length > 0 && !autoscaler ? 260 : 130;
+  const counts =
+    desired.length > 0 ? plan(t('counts.title'), 52, tallest, (lane) => drawCounts(chart, facts, lane)) : [];
   const main = autoscaler
     ? plan(metricTitle(autoscaler), 76, 240, (lane) => drawMetric(chart, autoscaler, lane))
     : workload.resource === 'cronjobs'
@@ -50,7 +60,7 @@ function chartsOf(chart: TimeChart, facts: History): { main: Plan[]; extra: Plan
 }
 
 /** Explains the kinds of bar that are in the picture, and the colors of the revisions. */
-function drawLegend(chart: TimeChart, { lifelines = [], workload, revisions }: History, y: number): void {
+function drawLegend(chart: TimeChart, { listed: lifelines, workload, revisions }: FoldedHistory, y: number): void {
   const t = translate('history');
   const color = `workload:${lifelines.at(-1)?.version}` as const;
   const colors = revisions.size > 1 ? [...revisions] : [];
@@ -84,33 +94,42 @@ interface Detail {
   readonly row: number;
 }
 
-function drawPods(chart: TimeChart, world: World, facts: History, rows: readonly Lifeline[][], lane: Lane): void {
+function drawPods(chart: TimeChart, world: World, facts: FoldedHistory, rows: readonly Lifeline[][], lane: Lane): void {
   const t = translate('history');
-  const total = rowsOf(facts.lifelines).length;
+  const total = rowsOf(facts.listed).length;
   chart.sheet.omit('pods', Math.min(MAX_ROWS, total) - rows.length);
   const title = total > MAX_ROWS ? t('somePods', { shown: rows.length, total }) : t('pods');
   chart.label(title, { x: 0, y: lane.y - TITLE, bold: true });
   drawLegend(chart, facts, lane.y - TITLE);
+  const hasFold = facts.folded.length > 0;
+  if (hasFold) drawFold(chart, facts.folded, lane.y, facts.fold);
+  const below = { ...lane, y: lane.y + (hasFold ? FOLD_HEIGHT : 0) };
   // With an HPA, the pods pile up like its charts.
-  if (total > 0) drawRows(chart, world, facts, facts.autoscaler ? rows.toReversed() : rows, lane);
-  else chart.label(t(facts.lifelines ? 'noPods' : 'tooLarge'), { x: 0, y: lane.y, paint: 'ink-soft' });
+  if (total > 0) drawRows(chart, world, facts, facts.autoscaler ? rows.toReversed() : rows, below);
+  else if (!hasFold) chart.label(t(facts.lifelines ? 'noPods' : 'tooLarge'), { x: 0, y: lane.y, paint: 'ink-soft' });
 }
 
 /** Draws everything under the header, which ends at `top`. The charts and the rows share the height that is left. */
-function drawLanes(sheet: Sheet, world: World, facts: History, detail: Detail & { top: number; count: number }): void {
+function drawLanes(
+  sheet: Sheet,
+  world: World,
+  facts: FoldedHistory,
+  detail: Detail & { top: number; count: number },
+): void {
   const { room } = sheet;
   const { isNarrow, row, top, count } = detail;
   const [left, margin] = isNarrow ? [86, 12] : [146, facts.bounds || facts.autoscaler ? 124 : 84];
   const chart = new TimeChart(sheet, facts.range, facts.nowUs, left, room.width - margin);
-  const rows = rowsOf(facts.lifelines, count);
-  const hasPods = count > 0 || !facts.lifelines?.length;
+  const rows = rowsOf(facts.listed, count);
+  const hasPods = count > 0 || facts.listed.length === 0;
   const { main, extra, load } = chartsOf(chart, facts);
   const hidden = [...main, ...load, ...extra].slice(detail.charts);
   const plans = [...load, ...main, ...extra].filter((plan) => !hidden.includes(plan));
   const windowRow = facts.autoscaler?.windows.some((window) => window.toUs > facts.range.fromUs) ? TITLE : 0;
   const titleRow = isNarrow ? TITLE : 0;
   let y = top + AXIS_HEIGHT + windowRow;
-  const podsHeight = (pitch: number): number => (hasPods ? TITLE + Math.max(TITLE, rows.length * pitch) : 0);
+  const foldRow = facts.folded.length > 0 ? FOLD_HEIGHT : 0;
+  const podsHeight = (pitch: number): number => (hasPods ? TITLE + Math.max(TITLE, foldRow + rows.length * pitch) : 0);
   const usersHeight = facts.users ? USERS_HEIGHT : 0;
   const needed = plans.reduce((sum, { least }) => sum + least + GAP + titleRow, y + podsHeight(row) + usersHeight);
   const wanted = plans.reduce((sum, one) => sum + one.most - one.least, rows.length * (TALL_ROW - row));
@@ -132,15 +151,23 @@ function drawLanes(sheet: Sheet, world: World, facts: History, detail: Detail & 
   }
   for (const { plan, lane } of lanes) plan.draw(lane, bottom);
   if (hasPods) drawPods(chart, world, facts, rows, { y: y + TITLE, height: rows.length * pitch });
-  else sheet.omit('pods', rowsOf(facts.lifelines).length);
+  else sheet.omit('pods', rowsOf(facts.listed).length);
   sheet.omit('details', hidden.length);
   if (facts.users) drawUsers(chart, facts.users, bottom);
   chart.cursor(whole);
 }
 
 /** A workload's load, its replica counts, the life of each of its pods and the users' requests, on one time axis. */
-export function historyFigure(world: World, facts: History, actions: readonly Action[] = []): Figure {
-  const most = Math.min(MAX_ROWS, rowsOf(facts.lifelines).length);
+export function historyFigure(
+  world: World,
+  history: History,
+  actions: readonly Action[] = [],
+  fold: Fold = {},
+): Figure {
+  const folded = podsToFold(history.lifelines);
+  const hidden = new Set(fold.isOpen ? [] : folded);
+  const facts = { ...history, listed: history.lifelines?.filter((one) => !hidden.has(one)) ?? [], folded, fold };
+  const most = Math.min(MAX_ROWS, rowsOf(facts.listed).length);
   // An HPA's measurements and a CronJob's schedule are the point of their pictures. Otherwise the pods are.
   const needsChart = facts.autoscaler !== undefined || facts.workload.resource === 'cronjobs' || !facts.lifelines;
   const levels = [false, true].flatMap((isNarrow) => {

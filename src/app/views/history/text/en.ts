@@ -29,6 +29,13 @@ export const history = {
     terminating: 'Terminating',
     noPower: 'Node has no power',
   },
+  fold: {
+    name: '{{number}} deleted',
+    show: 'Show each deleted pod',
+    hide: 'Hide the deleted pods',
+    pods_one: '{{count}} pod',
+    pods_other: '{{count}} pods',
+  },
   load: {
     title: 'Requests per second',
     rate: '{{rate}} req/s',

@@ -32,6 +32,13 @@ export const history: Translation<typeof en> = {
     terminating: '종료 중',
     noPower: '노드 전원 꺼짐',
   },
+  fold: {
+    name: '{{number}}개 삭제됨',
+    show: '삭제된 파드 펼치기',
+    hide: '삭제된 파드 접기',
+    pods_one: '파드 {{count}}개',
+    pods_other: '파드 {{count}}개',
+  },
   load: {
     title: '초당 요청 수',
     rate: '초당 {{rate}}건',
