@@ -8,6 +8,8 @@ export type MenuItem =
       readonly kind?: 'item';
       readonly id: string;
       readonly label: string;
+      /** A second line that says what it does, or why it's disabled. */
+      readonly description?: string;
       readonly shortcut?: string;
       readonly danger?: boolean;
       readonly disabled?: boolean;
@@ -103,10 +105,22 @@ function MenuItems({ items }: { readonly items: readonly MenuItem[] }) {
       <Radix.Item
         key={item.id}
         className={`menu__item ${item.danger === true ? 'menu__item--danger' : ''}`}
-        disabled={item.disabled ?? false}
-        onSelect={item.onSelect}
+        disabled={item.disabled === true && item.description === undefined}
+        // A disabled item that explains itself still takes the focus, so that a screen reader reads the reason.
+        {...(item.disabled && { 'aria-disabled': true, 'data-disabled': '' })}
+        aria-description={item.description}
+        onSelect={item.disabled ? (event) => event.preventDefault() : item.onSelect}
       >
-        {item.label}
+        {item.description === undefined ? (
+          item.label
+        ) : (
+          <span>
+            {item.label}
+            <small className="menu__description" aria-hidden="true">
+              {item.description}
+            </small>
+          </span>
+        )}
         {item.shortcut !== undefined && <span className="menu__key">{item.shortcut}</span>}
       </Radix.Item>
     );

@@ -1,6 +1,6 @@
 import { translate } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/registry/feature/feature.ts';
-import { lazy } from '../../app/ui/lazy.tsx';
+import { lazy, lazyModule } from '../../app/ui/lazy.tsx';
 import { enterLesson } from '../lesson/page/startup.ts';
 import { roleItems, useIsPlaying, useRoleConcealment } from './page/played.ts';
 import { boardTexts, texts } from './text/index.ts';
@@ -11,6 +11,7 @@ export const rolesFeature: Feature = {
   texts,
   useStartup: useRoleConcealment,
   targetItems: roleItems,
+  palette: lazyModule(() => import('./page/palette.ts').then((module) => module.roleChoices)),
   slots: {
     overStage: {
       View: lazy(() => import('./page/Board.tsx').then((module) => module.Board), withText),

@@ -109,7 +109,7 @@ export const faults = {
   'delete-machine': {
     name: 'Delete a machine',
     menu: 'Delete its machine in the cloud',
-    done: 'Deleted the machine of {{what}} in the cloud.',
+    done: 'Deleted the machine of {{what}}.',
   },
   'set-quota': {
     name: 'Use up the quota',

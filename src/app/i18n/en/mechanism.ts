@@ -14,6 +14,7 @@ export const mechanism = {
     missing: 'A desired pod that is missing',
   },
   desiredReplicas: 'Desired replicas',
+  actionsFor: 'Actions for {{name}}',
   scaleUp: 'Scale {{name}} up',
   scaleDown: 'Scale {{name}} down',
   changeImage: 'Change the image of {{name}}',

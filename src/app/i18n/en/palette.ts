@@ -5,6 +5,9 @@ export const palette = {
   recent: 'Recent',
   actionsTitle: 'Actions',
   add: 'Add a {{kind}}',
+  add_ingress: 'Add an Ingress',
+  add_traffic: 'Add traffic',
+  add_autoscaler: 'Add an autoscaler',
   languageKeywords: 'language',
   space: 'Space',
   actions: {

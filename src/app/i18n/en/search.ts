@@ -12,6 +12,7 @@ export const search = {
     preset: 'Start a new cluster',
     action: 'Actions',
     object: 'Objects',
+    change: 'Change the cluster',
     fault: 'Faults',
   },
 };

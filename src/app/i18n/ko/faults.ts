@@ -108,7 +108,7 @@ export const faults: Translation<typeof english> = {
   'delete-machine': {
     name: '머신 삭제',
     menu: '클라우드에서 머신 삭제',
-    done: '클라우드에서 {{what}}의 머신을 삭제했습니다.',
+    done: '{{what}}의 머신을 삭제했습니다.',
   },
   'set-quota': {
     name: '할당량 소진',

@@ -10,6 +10,7 @@ export const mechanism: Translation<typeof english> = {
   completed: '{{desired}}개 중 {{ready}}개 완료',
   slot: { ready: 'Ready', starting: 'Ready 아님', failing: '실패', done: '완료', missing: '있어야 하지만 없는 파드' },
   desiredReplicas: '의도한 레플리카 수',
+  actionsFor: '{{name}} 작업',
   scaleUp: '{{name}} 레플리카 늘리기',
   scaleDown: '{{name}} 레플리카 줄이기',
   changeImage: '{{name}} 이미지 변경',

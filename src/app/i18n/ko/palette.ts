@@ -7,6 +7,9 @@ export const palette: Translation<typeof english> = {
   recent: '최근 항목',
   actionsTitle: '작업',
   add: '{{kind}} 추가',
+  add_ingress: '인그레스 추가',
+  add_traffic: '트래픽 추가',
+  add_autoscaler: '오토스케일러 추가',
   languageKeywords: '언어 영어',
   space: 'Space',
   actions: {

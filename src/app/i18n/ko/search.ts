@@ -15,6 +15,7 @@ export const search: Translation<typeof english> = {
     preset: '새 클러스터 시작',
     action: '작업',
     object: '오브젝트',
+    change: '클러스터 변경',
     fault: '장애',
   },
 };

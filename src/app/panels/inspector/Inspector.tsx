@@ -1,5 +1,6 @@
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useTexts } from '../../i18n/index.ts';
+import { translate, useTexts } from '../../i18n/index.ts';
 import { dataViewOf, store, splitObjectKey, useConcealed, type Target, type InspectorTab } from '../../state/index.ts';
 import { Icon, IconButton, Tabs } from '../../ui/index.ts';
 import { EventList } from '../EventList.tsx';
@@ -17,6 +18,7 @@ import { Slot } from '../../registry/feature/Slot.tsx';
 /** Loaded lazily, because the editor is large and the inspector loads with the page. */
 const Yaml = lazy(() => import('./Yaml.tsx').then((module) => module.Yaml));
 
+const USERS = 'users/traffic';
 const OBJECT: readonly InspectorTab[] = ['overview', 'why', 'yaml', 'events', 'requests'];
 const PROCESS: readonly InspectorTab[] = ['overview', 'why', 'inside'];
 const IN_CHALLENGE: readonly InspectorTab[] = ['overview', 'yaml', 'events'];
@@ -26,7 +28,7 @@ const tabsOf = ({ kind, key }: Target): readonly InspectorTab[] =>
   kind === 'actor' ? PROCESS : key.startsWith('nodes/') ? [...OBJECT, 'inside'] : OBJECT;
 
 /** Shows the selected object or process in several tabs. */
-export function Inspector({ onClose }: { readonly onClose: () => void }) {
+export function Inspector({ onClose, actions }: { readonly onClose: () => void; readonly actions?: ReactNode }) {
   const { t } = useTexts('panels');
   const { selected: target, view, showTab } = useStore(store().selection);
   const isConcealed = useConcealed();
@@ -36,14 +38,15 @@ export function Inspector({ onClose }: { readonly onClose: () => void }) {
   return (
     <div className="inspector">
       <header className="inspector__head">
-        <h2 className="inspector__name">{nameOf(target)}</h2>
-        <WhatItIs target={target} />
+        <h2 className="inspector__name">{target.key === USERS ? translate('stage')('users') : nameOf(target)}</h2>
+        {target.key !== USERS && <WhatItIs target={target} />}
         <IconButton label={t('inspector.close')} onClick={onClose}>
           <Icon name="close" />
         </IconButton>
       </header>
       <div className="inspector__context">
         <Lineage target={target} />
+        {actions}
         {!isConcealed && <OpenItsView target={target} />}
         {!isConcealed && <Slot name="inspector" target={target} />}
       </div>

@@ -6,6 +6,7 @@ import { Inspector } from '../../panels/registry.ts';
 import { classNames } from '../../stage/class-names.ts';
 import { hasLesson, pageState, setPage, store, useCurrentActivity, type Pane } from '../../state/index.ts';
 import { Button, ErrorBoundary, Icon, useKeyBindings } from '../../ui/index.ts';
+import { lazy } from '../../ui/lazy.tsx';
 import { Splitter } from '../../ui/Splitter.tsx';
 import { RailPanel } from '../rail/Rail.tsx';
 import type { Screen } from '../useScreen.ts';
@@ -14,6 +15,8 @@ import { closePane, focusGuide } from './panes.ts';
 import { SizeButtons } from './SizeButtons.tsx';
 import './column.css';
 import './drawer.css';
+
+const ActionsMenu = lazy(() => import('../../stage/interactions/ActionsMenu.tsx').then((module) => module.ActionsMenu));
 
 const MIN_WIDTH = 280;
 const MIN_STAGE_WIDTH = 340;
@@ -120,7 +123,7 @@ export function Column({ panes, screen: { isStacked, isDocked } }: ColumnProps) 
           <aside className={classOf('inspector')} aria-label={t('inspector')}>
             {isLower('inspector') && <PaneSplitter setting="inspectorHeight" />}
             <ErrorBoundary part="panel" actions={<CloseButton pane="inspector" />}>
-              <Inspector onClose={() => closePane('inspector')} />
+              <Inspector actions={<ActionsMenu />} onClose={() => closePane('inspector')} />
             </ErrorBoundary>
           </aside>
         )}

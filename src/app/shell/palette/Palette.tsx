@@ -7,6 +7,7 @@ import { store, RECENT } from '../../state/index.ts';
 import { AboveDialogs } from '../../ui/above-dialogs.ts';
 import { Icon } from '../../ui/index.ts';
 import { actionChoices } from './actions.ts';
+import { changeChoices } from './change-choices.ts';
 import type { Choice, PageActions } from './choice.ts';
 import { takeLetters } from './early-letters.ts';
 import { createFinder } from './find.ts';
@@ -133,6 +134,7 @@ function useSections(actions: PageActions, query: string, onTerm: (word: string)
       ...learningChoices(wanted, onTerm),
       ...withFeatureChoices(actionChoices(translate('palette', wanted), actions), wanted),
       ...buildChoices(translate('palette', wanted), translate('rail', wanted)),
+      ...changeChoices(translate('actions', wanted)),
     ];
     const selected = selectedChoices(translate('stage', language));
     const others = withTranslations(choicesIn(language), hasOther ? choicesIn(other) : []);

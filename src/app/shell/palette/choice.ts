@@ -10,6 +10,7 @@ export interface Choice {
     | 'selected'
     | 'action'
     | 'build'
+    | 'change'
     | 'fault'
     | 'object'
     | 'process';

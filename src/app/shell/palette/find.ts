@@ -1,8 +1,8 @@
 import { createSearch, plainName } from '../../search/search.ts';
 import type { Choice } from './choice.ts';
 
-/** Faults come last, so that typing part of an object's name and pressing Enter doesn't break anything. */
-const ORDER = ['lesson', 'challenge', 'story', 'term', 'preset', 'action', 'object', 'fault'] as const;
+/** Changes and faults come last, so that typing part of an object's name and pressing Enter doesn't break anything. */
+const ORDER = ['lesson', 'challenge', 'story', 'term', 'preset', 'action', 'object', 'change', 'fault'] as const;
 type Category = (typeof ORDER)[number];
 
 export interface Results {
@@ -10,7 +10,7 @@ export interface Results {
   readonly choices: readonly Choice[];
 }
 
-const LIMITS: Partial<Record<Results['id'], number>> = { action: 15, object: 40, fault: 20 };
+const LIMITS: Partial<Record<Results['id'], number>> = { exact: 10, action: 15, change: 20, object: 40, fault: 20 };
 const DEFAULT_LIMIT = 5;
 
 const categoryOf = ({ group }: Choice): Category =>

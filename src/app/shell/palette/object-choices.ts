@@ -57,7 +57,7 @@ export function buildChoices(t: Translate<'palette'>, tRail: Translate<'rail'>):
       {
         id: `build ${id}`,
         group: 'build' as const,
-        label: t('add', { kind: tRail(`kinds.${id}`) }),
+        label: t('add', { context: id, kind: tRail(`kinds.${id}`) }),
         ...(usersIn(how.line) ? {} : { hint: how.line.split('\n')[0]! }),
         words: ['add', 'create', 'build', id],
         run: () => void build(id),
@@ -89,7 +89,7 @@ export function selectedChoices(
   if (!selected) return undefined;
   const name = selected.kind === 'actor' ? selected.key : splitObjectKey(selected.key).name;
   const choices = menuItems(selected, t).flatMap((item): Choice[] =>
-    item.kind === 'label' || item.kind === 'separator'
+    item.kind === 'label' || item.kind === 'separator' || item.disabled
       ? []
       : [
           {

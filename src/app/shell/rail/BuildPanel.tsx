@@ -26,8 +26,9 @@ export function BuildPanel({ sheet }: RailPanelProps) {
     (id: BuildActionId) =>
     (at: Element): Judgement => {
       const how = buildAction(id, targetsAt(at)[0]?.target);
-      if (!how)
-        return { fits: false, says: t(id === 'service' ? 'nothingToExpose' : 'nothingToAsk'), act: () => put(id, at) };
+      const missing =
+        id === 'service' ? 'nothingToExpose' : id === 'autoscaler' ? 'nothingToAutoscale' : 'nothingToAsk';
+      if (!how) return { fits: false, says: t(missing), act: () => put(id, at) };
       return { fits: true, says: t('letGoToAdd'), act: () => put(id, at) };
     };
   return (
@@ -65,7 +66,8 @@ function CopyLine({ id }: { readonly id: BuildActionId }) {
   const { t } = useTexts('rail');
   const [copied, setCopied] = useState(false);
   const copy = async (): Promise<void> => {
-    const { line, before = [] } = buildAction(id) ?? { line: 'kubectl expose deployment NAME --port=80' };
+    const example = id === 'autoscaler' ? 'autoscale deployment NAME --max=10' : 'expose deployment NAME --port=80';
+    const { line, before = [] } = buildAction(id) ?? { line: `kubectl ${example}` };
     if (!(await copyText([...before, line].join('\n')))) return;
     setCopied(true);
     setTimeout(() => setCopied(false), 2_000);

@@ -1,9 +1,21 @@
 import type { SimulationCommand } from '../../../protocol/index.ts';
 import { freeName } from '../../state/free-name.ts';
-import { currentNamespace, matches, store, type Target, voidsStorm } from '../../state/index.ts';
+import { currentNamespace, splitObjectKey, store, type Target, voidsStorm } from '../../state/index.ts';
+import { autoscale, planAutoscale } from '../../stage/interactions/changes/autoscale.ts';
+import { loadSteps } from '../../stage/interactions/changes/load.ts';
 import { ownersOf } from '../../stage/pod-view.ts';
 import type { IconName } from '../../ui/index.ts';
-import { names, portOf, rateOf, servesHttp, servicesOf, specOf, webServices } from './build-targets.ts';
+import {
+  names,
+  portOf,
+  rateOf,
+  servesHttp,
+  servicesAt,
+  servicesOf,
+  serviceToLoad,
+  webServices,
+  workloadToAutoscale,
+} from './build-targets.ts';
 
 /** What the Build rail can put into the cluster. */
 const buildActionIds = [
@@ -16,6 +28,7 @@ const buildActionIds = [
   'ingress',
   'gateway',
   'traffic',
+  'autoscaler',
   'networkpolicy',
   'node',
 ] as const;
@@ -41,6 +54,8 @@ export interface BuildAction {
   readonly before?: readonly string[];
   /** The key of an object that isn't drawn on the stage. It's selected so that the user sees the result. */
   readonly shows?: string;
+  /** Runs the commands instead, for an item that has its own notices. Resolves to whether they succeeded. */
+  readonly run?: () => Promise<boolean>;
 }
 
 const line = (text: string): BuildAction => ({ command: { type: 'kubectl', line: text }, line: text });
@@ -56,6 +71,7 @@ const icons: Readonly<Record<BuildActionId, IconName>> = {
   ingress: 'fork',
   gateway: 'split',
   traffic: 'traffic',
+  autoscaler: 'heighten',
   networkpolicy: 'wall',
 };
 export const iconOf = (id: BuildActionId): IconName => icons[id];
@@ -85,6 +101,8 @@ export function buildAction(id: BuildActionId, at?: Target): BuildAction | undef
       return gateway(at);
     case 'traffic':
       return traffic(at);
+    case 'autoscaler':
+      return autoscaler(at);
     case 'networkpolicy':
       return networkPolicy(at);
   }
@@ -96,37 +114,24 @@ function node(): BuildAction {
   return { command: { type: 'fault', fault: 'add-node', target }, line: `fault add-node ${target}` };
 }
 
-/** The initial requests per second. Each further use doubles the rate. */
-const FIRST_RATE = 20;
-const MOST_RATE = 1_000_000;
-
-/**
- * Sends traffic to the target pod's Service, or else to a web Service without traffic, or else increases the traffic to
- * the first one.
- */
+/** Starts traffic to a Service, or doubles it. */
 function traffic(at?: Target): BuildAction | undefined {
-  const web = webServices();
-  const name = serviceOf(at) ?? web.find((one) => rateOf(one) === 0) ?? web[0];
-  if (name === undefined) return undefined;
-  const requestsPerSecond = Math.min(MOST_RATE, 2 * rateOf(name) || FIRST_RATE);
-  const command = { type: 'traffic', service: name, requestsPerSecond } as const;
-  return { command, line: `kubeglass.command(${JSON.stringify(command)})` };
+  const key = serviceToLoad(at);
+  return key === undefined ? undefined : loadSteps(key, 'more')[0];
 }
 
-/** The target Service, or the target pod's Service, if it has an address. */
+function autoscaler(at?: Target): BuildAction | undefined {
+  const key = workloadToAutoscale(at);
+  if (key === undefined) return undefined;
+  const plan = planAutoscale(key);
+  return { ...line(plan.line), before: plan.before, run: () => autoscale(key) };
+}
+
+/** The target's Service, if it's in the current namespace. */
 const serviceOf = (at?: Target): string | undefined =>
-  names('services').find((name) => selects(name, at) && (specOf('services', name).clusterIP ?? 'None') !== 'None');
-
-/** Whether the target is this Service in the current namespace, or a pod that it selects. */
-function selects(service: string, at?: Target): boolean {
-  if (at?.kind !== 'object') return false;
-  if (at.key === `services/${currentNamespace()}/${service}`) return true;
-  const labels = at.key.startsWith(`pods/${currentNamespace()}/`)
-    ? store().world.object(at.key)?.object.metadata.labels
-    : undefined;
-  const matchLabels = store().world.object(`services/${currentNamespace()}/${service}`)?.object['spec']?.selector ?? {};
-  return labels !== undefined && Object.keys(matchLabels).length > 0 && matches({ matchLabels }, labels);
-}
+  servicesAt(at?.key)
+    .map(splitObjectKey)
+    .find(({ namespace }) => namespace === currentNamespace())?.name;
 
 /** Applies a manifest, because `kubectl create` has no StatefulSet subcommand. */
 function statefulSet(name: string): BuildAction {
@@ -287,7 +292,8 @@ function deploymentOf(at?: Target): string | undefined {
 const free = (resource: string, base: string): string => freeName(new Set(names(resource)), base);
 
 /** Resolves to false if a command ended without a result. */
-export async function runBuildAction({ command, line: code, before = [], shows }: BuildAction): Promise<boolean> {
+export async function runBuildAction({ command, line: code, before = [], shows, run }: BuildAction): Promise<boolean> {
+  if (run) return run();
   for (const one of before) {
     const installed = await store().actAndNotify({ type: 'kubectl', line: one }, one);
     if (installed?.exitCode !== 0) return installed !== undefined;

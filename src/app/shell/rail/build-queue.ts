@@ -1,32 +1,21 @@
+import { notify } from '../../stage/interactions/changes/steps.ts';
 import { store, type Store, type Target } from '../../state/index.ts';
+import { nextFrame } from '../../state/next-frame.ts';
 import { buildAction, runBuildAction, type BuildActionId } from './build-actions.ts';
 
-/** A paused clock may send no further frame. */
-const FRAME_TIMEOUT_MS = 500;
 /** Pods that take longer to start are probably stuck. */
 const START_TIMEOUT_MS = 4_000;
 
 /** The last item that is being added. It resolves to false if it was interrupted, for example by Undo. */
 const pending = new WeakMap<Store, Promise<boolean>>();
 
-/** Waits for the next frame in which a condition holds. */
-const nextFrame = ({ playback }: Store, timeoutMs: number, holds = (): boolean => true): Promise<void> =>
-  new Promise((resolve) => {
-    const end = (): void => {
-      stop();
-      clearTimeout(timer);
-      resolve();
-    };
-    // Each frame brings a new `clock` object.
-    const stop = playback.subscribe(({ clock }, before) => clock !== before.clock && holds() && end());
-    const timer = setTimeout(end, timeoutMs);
-  });
-
 async function add(page: Store, id: BuildActionId, at: Target | undefined): Promise<boolean> {
   const action = buildAction(id, at);
-  if (!action) page.tell({ tone: 'info', key: id === 'service' ? 'nothing-to-expose' : 'nothing-to-ask', params: {} });
+  if (!action && id === 'autoscaler') notify('nothingToAutoscale', {});
+  else if (!action)
+    page.tell({ tone: 'info', key: id === 'service' ? 'nothing-to-expose' : 'nothing-to-ask', params: {} });
   // A command's result arrives before the frame that has its objects.
-  else if (await runBuildAction(action)) await nextFrame(page, FRAME_TIMEOUT_MS);
+  else if (await runBuildAction(action)) await nextFrame(page);
   else return false;
   return true;
 }

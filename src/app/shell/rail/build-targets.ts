@@ -1,6 +1,10 @@
 // Chooses what an item of the Build panel applies to, so that the result works.
-import { inspectionOf, type ContainerReading, type ObjectRecord } from '../../../protocol/index.ts';
-import { currentNamespace, matches, store } from '../../state/index.ts';
+import { type ContainerReading, type ObjectRecord } from '../../../protocol/index.ts';
+import { autoscalersOf, replicasOf } from '../../stage/interactions/changes/autoscale.ts';
+import { rateTo } from '../../stage/interactions/changes/load.ts';
+import { ownKeys } from '../../stage/interactions/changes/targets.ts';
+import { ownersOf } from '../../stage/pod-view.ts';
+import { currentNamespace, matches, splitObjectKey, store, type Target } from '../../state/index.ts';
 
 /** Lists object names in the current namespace, where the Build panel creates objects. */
 export function names(resource: string): readonly string[] {
@@ -16,10 +20,7 @@ export const specOf = (resource: string, name: string | undefined): ObjectRecord
   store().world.object(`${resource}/${currentNamespace()}/${name}`)?.object['spec'];
 
 /** The requests per second that users send to a Service. */
-export function rateOf(service: string): number {
-  const { streams = [] } = inspectionOf(store().world.get('actors', 'users/traffic'), 'traffic') ?? {};
-  return streams.find((stream) => stream.service === `${currentNamespace()}/${service}`)?.requestsPerSecond ?? 0;
-}
+export const rateOf = (service: string): number => rateTo(`services/${currentNamespace()}/${service}`);
 
 const labelsOf = (deployment: string): Readonly<Record<string, string>> =>
   specOf('deployments', deployment)?.template.metadata?.labels ?? {};
@@ -53,13 +54,57 @@ const isFenced = (deployment: string): boolean =>
     matches(specOf('networkpolicies', policy).podSelector ?? {}, labelsOf(deployment)),
   );
 
+const specAt = (key: string): ObjectRecord['object']['spec'] => store().world.object(key)?.object['spec'];
+const hasAddress = (service: string): boolean => (specAt(service).clusterIP ?? 'None') !== 'None';
+
+function isWeb(service: string): boolean {
+  const { ports: [{ port = 0, targetPort = port } = {}] = [] } = specAt(service);
+  return hasAddress(service) && !NOT_HTTP.has(targetPort) && !NOT_HTTP.has(port);
+}
+
 /** The Services that can answer HTTP requests. Those behind a NetworkPolicy count only if there are no others. */
 export function webServices(): readonly string[] {
   const fenced = names('deployments').filter(isFenced).flatMap(servicesOf);
-  const all = names('services').filter((name) => {
-    const { clusterIP = 'None', ports: [{ port = 0, targetPort = port } = {}] = [] } = specOf('services', name);
-    return name !== 'kubernetes' && clusterIP !== 'None' && !NOT_HTTP.has(targetPort);
-  });
+  const all = names('services').filter(
+    (name) => name !== 'kubernetes' && isWeb(`services/${currentNamespace()}/${name}`),
+  );
   const open = all.filter((name) => !fenced.includes(name));
   return open.length > 0 ? open : all;
+}
+
+/** The keys of the Services with an address that are this object, or that select this pod or this workload's pods. */
+export function servicesAt(key = ''): readonly string[] {
+  const { world } = store();
+  const { resource, namespace } = splitObjectKey(key);
+  const labels = (resource === 'pods' ? world.object(key)?.object : specAt(key)?.template)?.metadata?.labels ?? {};
+  const selects = (service: string): boolean => {
+    const matchLabels = specAt(service).selector ?? {};
+    return Object.keys(matchLabels).length > 0 && matches({ matchLabels }, labels);
+  };
+  return world.byResource
+    .keys('services')
+    .filter((one) => splitObjectKey(one).namespace === namespace && hasAddress(one) && (one === key || selects(one)))
+    .toSorted();
+}
+
+/** The target's Service, or else a web Service in any namespace. One without traffic comes first. */
+export function serviceToLoad(at?: Target): string | undefined {
+  const here = `services/${currentNamespace()}/`;
+  const isInternal = (key: string): number => Number(specAt(key).type === 'ClusterIP');
+  const elsewhere = ownKeys('services').filter((key) => !key.startsWith(here) && isWeb(key));
+  const web = [...webServices().map((name) => here + name), ...elsewhere.sort((a, b) => isInternal(a) - isInternal(b))];
+  return servicesAt(at?.key)[0] ?? web.find((key) => rateTo(key) === 0) ?? web[0];
+}
+
+/** Of the workloads without an autoscaler: the target or its owner, or else the Deployment that users need most. */
+export function workloadToAutoscale(at?: Target): string | undefined {
+  const isFree = (key: string): boolean => replicasOf(key) > 0 && autoscalersOf(key).length === 0;
+  const record = at && store().world.object(at.key);
+  const [namespace, kind, name] = (record && ownersOf(record))?.root.split('/') ?? [];
+  const target = kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : (at?.key ?? '');
+  if (/^(deployments|statefulsets)\//.test(target)) return isFree(target) ? target : undefined;
+  const free = ownKeys('deployments').filter(isFree);
+  const behind = (holds: (service: string) => boolean): string | undefined =>
+    free.find((key) => servicesAt(key).some(holds));
+  return behind((service) => rateTo(service) > 0) ?? behind(isWeb) ?? free[0];
 }

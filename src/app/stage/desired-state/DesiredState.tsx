@@ -75,7 +75,7 @@ export const DesiredState = memo(function DesiredState({ width, height, isBeside
   const { ref, count, measure } = useOutOfSight(`${width} ${height} ${shape.join()}`, subjectAt);
   const hidden = count + all.length - workloads.length;
   if (all.length === 0) return <p className="card__well">{t('noWorkloads')}</p>;
-  const nameWidth = Math.min(Math.max(50, width - 150), Math.max(...workloads.map(({ name }) => textWidth(name))));
+  const nameWidth = Math.min(Math.max(50, width - 174), Math.max(...workloads.map(({ name }) => textWidth(name))));
   return (
     <>
       <div

@@ -2,6 +2,8 @@ import { useEffect, useRef } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { Icon } from '../../ui/index.ts';
+import { runScale } from '../interactions/scale.ts';
+import { openMenuFrom } from '../interactions/useContextMenu.ts';
 import { scaleCommand } from './commands.ts';
 import type { Workload } from './workloads.ts';
 
@@ -9,7 +11,7 @@ interface ScaleButtonsProps {
   readonly workload: Workload;
 }
 
-/** Runs `kubectl scale` with one replica more or less. */
+/** Runs `kubectl scale` with one replica more or less, or opens the workload's menu. */
 export function ScaleButtons({ workload }: ScaleButtonsProps) {
   const { t } = useTexts('mechanism');
   const store = useAppStore();
@@ -22,9 +24,8 @@ export function ScaleButtons({ workload }: ScaleButtonsProps) {
   const scale = async (step: number): Promise<void> => {
     const replicas = Math.max(0, (requested.current ?? desired) + step);
     requested.current = replicas;
-    const line = scaleCommand(workload, replicas);
-    const result = await store.actAndNotify({ type: 'kubectl', line }, line);
-    if (result?.exitCode !== 0 || replicas === desired) requested.current = undefined;
+    const isScaled = await runScale(workload.key, replicas, scaleCommand(workload, replicas), store);
+    if (!isScaled || replicas === desired) requested.current = undefined;
   };
   const button = (step: 1 | -1) => (
     <button
@@ -45,6 +46,16 @@ export function ScaleButtons({ workload }: ScaleButtonsProps) {
         {desired}
       </b>
       {button(1)}
+      <button
+        type="button"
+        className="workload__scale"
+        aria-haspopup="menu"
+        aria-label={t('actionsFor', { name })}
+        title={t('actionsFor', { name })}
+        onClick={openMenuFrom}
+      >
+        <Icon name="more" size={14} />
+      </button>
     </span>
   );
 }

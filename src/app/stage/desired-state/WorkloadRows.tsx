@@ -37,13 +37,13 @@ const SCALABLE = new Set(['Deployment', 'StatefulSet', 'ReplicaSet']);
 const UPDATABLE = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
 /** The width that a line's padding, gaps and scale buttons take, and the least that its slots need, in pixels. */
-const [BESIDE_SLOTS, LEAST_SLOTS] = [108, 56];
+const [BESIDE_SLOTS, LEAST_SLOTS] = [132, 56];
 /** A name is set in 13 px type. */
 const NAME_SCALE = 13 / 12;
 
 /** Whether a workload's namespace and kind fit on its line, and the width that is left for its slots. */
 function divideLine({ workload, detail, namesKind, narrow, width, nameWidth }: WorkloadRowsProps, scalable: boolean) {
-  let room = width - BESIDE_SLOTS - nameWidth * NAME_SCALE + (scalable ? 0 : 36) + (narrow ? 8 : 0);
+  let room = width - BESIDE_SLOTS - nameWidth * NAME_SCALE + (scalable ? 0 : 60) + (narrow ? 8 : 0);
   const takes = (text: string): boolean => {
     const rest = room - textWidth(text, { bold: false }) - 10;
     if (rest < (detail === 'sets' ? -10 : LEAST_SLOTS)) return false;

@@ -13,6 +13,8 @@ import {
   machineOf,
   processSwitch,
 } from './actions.ts';
+import { changeItems } from './changes/items.ts';
+import { drainLine } from './changes/remove-node.ts';
 import { isPickable, togglePicked } from './multi-select/picked.ts';
 
 /** The context menu of a target. Everything that a gesture can do has an item here. */
@@ -28,12 +30,21 @@ export function menuItems(target: Target, t: Translate<'stage'>): readonly MenuI
   }
   if (target.kind === 'object' && isPickable(target.key))
     head.push({ id: 'pick', label: t('many.pick'), shortcut: 'Shift ⏎', onSelect: () => togglePicked(target.key) });
+  return [...head, ...actionItems(target, t)];
+}
+
+/** The items that change a target, in sections that each start with a separator. */
+export function actionItems(target: Target, t: Translate<'stage'>): readonly MenuItem[] {
+  const changes = changeItems(target.key, translate('actions'));
   const added = contributions('targetItems').flatMap((itemsOf) => itemsOf(target));
   return [
-    ...head,
+    ...section(
+      'changes',
+      changes.filter(({ danger }) => !danger),
+    ),
     ...section('features', added),
     ...section('faults', faultMenuItems(target)),
-    ...section('kubectl', kubectlItems(target, t)),
+    ...section('kubectl', [...kubectlItems(target, t), ...changes.filter(({ danger }) => danger)]),
     ...section('daemons', daemonItems(machineOf(target))),
   ];
 }
@@ -64,12 +75,18 @@ function kubectlItems(target: Target, t: Translate<'stage'>): readonly MenuItem[
       {
         id: 'drain',
         label: t('menu.drain'),
-        onSelect: () => kubectl(`kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`),
+        onSelect: () => kubectl(drainLine(node)),
       },
     ];
   }
   return [
-    { id: 'delete', label: t('menu.delete'), shortcut: 'Del', danger: true, onSelect: () => deleteObject(key) },
+    {
+      id: 'delete',
+      label: t('menu.delete'),
+      ...(record.resource === 'pods' && { shortcut: 'Del' }),
+      danger: true,
+      onSelect: () => deleteObject(key),
+    },
     ...(record.resource === 'pods'
       ? [{ id: 'now', label: t('menu.deleteNow'), danger: true, onSelect: () => deleteObject(key, true) }]
       : []),

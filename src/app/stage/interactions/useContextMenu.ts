@@ -10,6 +10,14 @@ export interface OpenMenu {
   readonly element: HTMLElement;
 }
 
+/** Handles a click on a target's menu button: opens the target's context menu under the button. */
+export function openMenuFrom({ currentTarget }: { readonly currentTarget: Element }): void {
+  const { left: clientX, bottom: clientY } = currentTarget.getBoundingClientRect();
+  currentTarget.dispatchEvent(
+    new window.MouseEvent('contextmenu', { bubbles: true, cancelable: true, clientX, clientY }),
+  );
+}
+
 /** Opens a context menu on a right-click, the Menu key or a long press. */
 export function useContextMenu() {
   const [menu, setMenu] = useState<OpenMenu | null>(null);

@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { kubectl, strikeAll } from '../../stage/interactions/actions.ts';
+import { runScale } from '../../stage/interactions/scale.ts';
 import { replicasIn } from '../../stage/zone-replicas.ts';
 import { namespaceFlag, useLocked, type Store } from '../../state/index.ts';
 import { Button, Menu } from '../../ui/index.ts';
@@ -23,7 +24,7 @@ function createScaler(store: Store): NonNullable<AppActions['scale']> {
     const line = `kubectl scale ${kind.toLowerCase()}/${name} --replicas=${replicas}${namespaceFlag(namespace)}`;
     requested.set(key, replicas);
     const forget = (): unknown => requested.get(key) === replicas && requested.delete(key);
-    void store.actAndNotify({ type: 'kubectl', line }, line).finally(forget);
+    void runScale(key, replicas, line, store).finally(forget);
   };
 }
 

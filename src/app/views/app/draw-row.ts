@@ -1,5 +1,7 @@
-import { Minus, Plus } from 'lucide-react';
-import type { Point, Rect } from '../drawing/model.ts';
+import { Ellipsis, Minus, Plus, type LucideIcon } from 'lucide-react';
+import { translate } from '../../i18n/index.ts';
+import { openMenuFrom } from '../../stage/interactions/useContextMenu.ts';
+import type { Point, Rect, Thing } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { toneOf, type Context } from './context.ts';
 import { chipsOf, drawChips } from './draw-extras.ts';
@@ -23,7 +25,7 @@ export const nameWidth = ({ columns: { names, isNarrow }, density, actions }: Co
   names.width -
   14 -
   (density === 'dense' ? 36 : 0) -
-  (isNarrow || !actions.scale || density === 'dense' ? 0 : 2 * BUTTON);
+  (isNarrow || !actions.scale || density === 'dense' ? 0 : 3 * BUTTON);
 
 /** A workload's state as kubectl reports it, and then what kubectl doesn't know yet. */
 export function describeRow({ t }: Context, row: Row): string {
@@ -49,17 +51,21 @@ function drawService(context: Context, service: ServiceFacts, box: Rect, label: 
   sheet.say(`Service ${name}: ${description}.`);
 }
 
-function drawScaleButtons({ sheet, t, actions: { scale } }: Context, row: Row, { x, y }: Point): void {
-  if (!scale || !isScalable(row)) return;
-  for (const step of row.desired > 0 ? ([-1, 1] as const) : ([1] as const)) {
-    const box = { x: x + (step > 0 ? BUTTON : 0), y, width: BUTTON, height: BUTTON };
-    const name = t(step > 0 ? 'scaleUp' : 'scaleDown', { name: row.name });
-    sheet.thing({ ...box, name, onPress: () => scale(row, step) }, () => {
+function drawButtons({ sheet, t, actions: { scale } }: Context, row: Row, { x, y }: Point): void {
+  if (!scale) return;
+  const button = (at: number, icon: LucideIcon, name: string, onPress: NonNullable<Thing['onPress']>): void => {
+    const box = { x: x + at * BUTTON, y, width: BUTTON, height: BUTTON };
+    sheet.thing({ ...box, name, onPress }, () => {
       const face = { x: box.x + 2, y: y + 2, width: BUTTON - 4, height: BUTTON - 4 };
       sheet.shape('box', face, { fill: 'card', stroke: 'edge-strong', strokeWidth: 1, radius: 6 });
-      sheet.icon(step > 0 ? Plus : Minus, { x: box.x + 6, y: y + 6 }, 12, 'ink-soft');
+      sheet.icon(icon, { x: box.x + 6, y: y + 6 }, 12, 'ink-soft');
     });
-  }
+  };
+  const { name } = row;
+  if (isScalable(row) && row.desired > 0) button(0, Minus, t('scaleDown', { name }), () => scale(row, -1));
+  if (isScalable(row)) button(1, Plus, t('scaleUp', { name }), () => scale(row, 1));
+  if (isScalable(row) || row.kind === 'DaemonSet')
+    button(2, Ellipsis, translate('mechanism')('actionsFor', { name }), openMenuFrom);
 }
 
 function drawName(context: Context, row: Row, { x, y, height }: Rect, label: string): void {
@@ -158,9 +164,9 @@ export function drawRow(
       sheet.shape('box', { ...box, width: names.width }, { fill: 'card' });
       sheet.shape('box', box, outline);
       drawName(context, row, { ...box, height: mainHeight }, labels.workload(row.name));
-      const beside = { x: names.x + names.width - 2 * BUTTON - 3, y: y + (mainHeight - BUTTON) / 2 };
-      const below = { x: box.x + box.width - 2 * BUTTON - 3, y: y + mainHeight - 1 };
-      if (density !== 'dense') drawScaleButtons(context, row, isNarrow ? below : beside);
+      const beside = { x: names.x + names.width - 3 * BUTTON - 3, y: y + (mainHeight - BUTTON) / 2 };
+      const below = { x: box.x + box.width - 3 * BUTTON - 3, y: y + mainHeight - 1 };
+      if (density !== 'dense') drawButtons(context, row, isNarrow ? below : beside);
       drawPods(context, planned, y, labels.prefix);
     });
   sayRow(context, row, labels.prefix);

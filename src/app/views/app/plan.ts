@@ -59,13 +59,13 @@ function columnsOf({ places, namespaces, users }: AppFacts, width: number, isNar
   const names = next(
     isNarrow
       ? 136
-      : Math.min(250, Math.max(170, Math.floor(rest * (rows.some(({ name }) => name.length > 12) ? 0.47 : 0.3)))),
+      : 24 + Math.min(250, Math.max(170, Math.floor(rest * (rows.some(({ name }) => name.length > 12) ? 0.47 : 0.3)))),
   );
   const each = Math.floor((rest - names.width) / Math.max(1, ids.length));
   const spans = new Map(ids.map((id) => [id, next(each)]));
   // In a narrow room, the extras are under the pods, before the scale buttons.
   const extras = isNarrow
-    ? { x: names.x + names.width, width: each * ids.length - 54 }
+    ? { x: names.x + names.width, width: each * ids.length - 78 }
     : { x: x + 8, width: Math.max(0, extrasWidth - 6) };
   return { users: usersSpan, frame, routers, services, names, places: spans, extras, isNarrow };
 }

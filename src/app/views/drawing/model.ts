@@ -98,7 +98,7 @@ export interface Thing extends Rect {
   readonly description?: string;
   /** What a click selects, and what its context menu acts on. */
   readonly target?: Target;
-  readonly onPress?: () => void;
+  readonly onPress?: (event: { readonly currentTarget: Element }) => void;
   /** For a button that toggles. */
   readonly isPressed?: boolean;
 }

@@ -1,6 +1,7 @@
 import { Minus, Play, Plus, RefreshCw, Undo2, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
+import { runScale } from '../../stage/interactions/scale.ts';
 import { namespaceFlag } from '../../state/index.ts';
 import type { Action } from './draw-header.ts';
 import type { History } from './facts.ts';
@@ -10,9 +11,14 @@ export function actionsOf({ workload: { resource, object }, nowUs }: History): A
   const t = translate('history');
   const { name = '', namespace = '', annotations } = object.metadata;
   const target = `${resource.slice(0, -1)}/${name}`;
-  const action = (icon: LucideIcon, label: 'up' | 'down' | 'restart' | 'undo' | 'run', words: string): Action => {
+  const action = (
+    icon: LucideIcon,
+    label: 'up' | 'down' | 'restart' | 'undo' | 'run',
+    words: string,
+    run = kubectl,
+  ): Action => {
     const line = `kubectl ${words}${namespaceFlag(namespace)}`;
-    return { icon, name: t(`action.${label}`, { name }), description: line, onPress: () => kubectl(line) };
+    return { icon, name: t(`action.${label}`, { name }), description: line, onPress: () => run(line) };
   };
   if (resource === 'cronjobs')
     return [
@@ -20,11 +26,15 @@ export function actionsOf({ workload: { resource, object }, nowUs }: History): A
     ];
   const replicas: number | undefined = object['spec'].replicas;
   const actions: Action[] = [];
-  if (replicas !== undefined)
-    actions.push(
-      action(Minus, 'down', `scale ${target} --replicas=${Math.max(0, replicas - 1)}`),
-      action(Plus, 'up', `scale ${target} --replicas=${replicas + 1}`),
+  const scale = (icon: LucideIcon, label: 'up' | 'down', to: number): Action =>
+    action(
+      icon,
+      label,
+      `scale ${target} --replicas=${to}`,
+      (line) => void runScale(`${resource}/${namespace}/${name}`, to, line),
     );
+  if (replicas !== undefined)
+    actions.push(scale(Minus, 'down', Math.max(0, replicas - 1)), scale(Plus, 'up', replicas + 1));
   if (/^(deployments|statefulsets|daemonsets)$/.test(resource))
     actions.push(action(RefreshCw, 'restart', `rollout restart ${target}`));
   if (Number(annotations?.['deployment.kubernetes.io/revision']) > 1 && resource === 'deployments')

@@ -33,10 +33,15 @@ export function switchItem(role: Role): MenuItem {
   return { id: role, label, onSelect: () => void switchRoles([role], !isPlayed) };
 }
 
-/** The roles of a component, for its menu. A shared cluster's page doesn't have the log that roles are read from. */
-export function roleItems({ kind, key }: Target): MenuItem[] {
+/** A shared cluster's page doesn't have the log that roles are read from. */
+export function canPlay(): boolean {
   const { largeCluster, session, concealment } = store();
-  if (kind !== 'actor' || largeCluster.exists || session.isServed || concealment.isChallenge) return [];
+  return !largeCluster.exists && !session.isServed && !concealment.isChallenge;
+}
+
+/** The roles of a component, for its menu. */
+export function roleItems({ kind, key }: Target): MenuItem[] {
+  if (kind !== 'actor' || !canPlay()) return [];
   return roles
     .filter((role) => key.endsWith(`/${componentOf(role)}`))
     .flatMap((role): MenuItem[] => [

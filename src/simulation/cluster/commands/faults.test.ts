@@ -75,6 +75,7 @@ describe('faults', () => {
     const { cluster, fault } = world();
     expect(fault('delete-machine', 'node-1').exitCode).toBe(1);
     cluster.execute({ type: 'kubectl', line: 'delete node node-1' });
+    cluster.runUntil(cluster.nowUs + SECOND_US);
     expect(fault('delete-machine', 'node-1').exitCode).toBe(0);
     cluster.runUntil(cluster.nowUs + 40 * SECOND_US);
     expect(cluster.assembly.hosts.has('node-1')).toBe(false);

@@ -77,15 +77,20 @@ export function planAutoscale(key: string): AutoscalePlan {
   return { min, max, percent: CPU_PERCENT, line, before: !hasMetrics() && ownsCluster() ? [INSTALL_METRICS] : [] };
 }
 
+/** The workloads whose commands are still running, so that a second click does nothing. */
+const pending = new Set<string>();
+
 /**
  * Autoscales the Deployment or StatefulSet with this key as one undo step, and says what else the autoscaler needs.
  * Resolves to whether it was created. It reads lazy text, so load it with `lazyAction`.
  */
 export async function autoscale(key: string): Promise<boolean> {
-  if (autoscalersOf(key).length > 0) return false;
+  if (autoscalersOf(key).length > 0 || pending.has(key)) return false;
   const { name } = splitObjectKey(key);
   const { line, before, ...numbers } = planAutoscale(key);
-  if (!(await runSteps([...before, line].map(kubectlStep), true))) return false;
+  pending.add(key);
+  const isCreated = await runSteps([...before, line].map(kubectlStep), true).finally(() => pending.delete(key));
+  if (!isCreated) return false;
   notify(before.length > 0 ? 'installedAndAutoscaled' : 'autoscaled', { name, ...numbers }, { code: line });
   // In a challenge, finding out why an autoscaler doesn't work is up to the learner.
   if (store().world.isConcealed) return true;

@@ -23,11 +23,13 @@ export async function runSteps(steps: readonly Step[], isQuiet = false): Promise
   return true;
 }
 
-/** Shows a notice about an action, and returns its ID. */
-export const notify = (key: keyof typeof actions.notice, params: Notice['params'], more?: Partial<Notice>): number =>
-  store()
-    .notices.getState()
-    .tell({ tone: 'info', key: `actions:notice.${key}`, params, ...more });
+/** Shows a notice about an action, and returns its ID. It replaces earlier ones, which would pile up over the controls. */
+export function notify(key: keyof typeof actions.notice, params: Notice['params'], more?: Partial<Notice>): number {
+  const { notices, dismiss, tell } = store().notices.getState();
+  const isReplaced = (one: Notice): boolean => one.tone === 'done' || (one.key.startsWith('actions:') && !one.stays);
+  if (!more?.stays) for (const { id } of notices.filter(isReplaced)) dismiss(id);
+  return tell({ tone: 'info', key: `actions:notice.${key}`, params, ...more });
+}
 
 /** Whether the user may change the cluster as a whole. A student in a class may not, nor may anyone in a challenge. */
 export const ownsCluster = (): boolean => !store().playback.getState().isLocked && !store().world.isConcealed;

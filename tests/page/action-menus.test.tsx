@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { openApp } from '../harness/app.tsx';
+import { click, find, inspector, press, shows } from '../harness/app/find.ts';
+
+test("a workload's menu opens from its button and from the inspector", async () => {
+  const app = await openApp({ hash: '#start=demo@1.37' });
+  (await find('button', 'Actions for shop')).focus();
+  await app.user.keyboard('{Enter}');
+  expect(await find('menuitem', 'Roll back')).toHaveAttribute('aria-disabled', 'true');
+  await click('menuitem', 'Autoscale');
+  await shows('kubectl autoscale deployment/shop --min=3 --max=10 --cpu=50%');
+  await find('group', 'HorizontalPodAutoscaler shop');
+  await press('Scale shop up');
+  await shows('will override the replica count');
+
+  await press('Actions for shop');
+  await click('menuitem', /^Inspect/);
+  await press('Actions', await inspector());
+  await find('menuitem', 'Stop autoscaling');
+});
