@@ -285,7 +285,15 @@ test.each(cases.map((row, index) => [row[0], index, row] as const))('names %s (c
     const [lead] = problems;
     expect(`${lead?.cause}: ${lead?.title} ${lead?.text}`).toMatch(new RegExp(`^${cause}: `));
     expect(`${lead!.title} ${lead!.text}`).toMatch(says);
-    expect(headline.topic).toMatch(lead!.hasTimeline ? /outage|recovery/ : lead!.isQuiet ? /problem|news/ : /problem/);
+    expect(headline.topic).toMatch(
+      lead!.hasTimeline
+        ? /outage|recovery/
+        : lead!.isQuiet
+          ? /problem|news/
+          : cause === 'overload'
+            ? /load/
+            : /problem/,
+    );
     const { subject } = lead!.view;
     expect(subject === undefined || !!(store.world.object(subject) ?? store.world.get('actors', subject))).toBe(true);
     const [korean] = (await statusOf(store, 'ko')).problems;

@@ -3,6 +3,7 @@ import { diagnosisOf, explanationsOf } from '../../src/app/guide/status/diagnosi
 import { diagnosisTexts } from '../../src/app/guide/status/diagnosis/text/index.ts';
 import { readFacts } from '../../src/app/guide/status/facts.ts';
 import { headlineOf } from '../../src/app/guide/status/headline.ts';
+import { loadStatusTexts } from '../../src/app/guide/status/load/text/index.ts';
 import { isHeadline } from '../../src/app/guide/status/news.ts';
 import { hasTrouble } from '../../src/app/guide/status/trouble.ts';
 import { changeLanguage, type Language } from '../../src/app/i18n/index.ts';
@@ -14,7 +15,7 @@ import { openCluster } from './cluster-tab.ts';
 import type { TestCluster } from './random-cluster.ts';
 import { openTab } from './tab.ts';
 
-await Promise.all([diagnosisTexts.load(), contributedCode('course').load()]);
+await Promise.all([diagnosisTexts.load(), loadStatusTexts.load(), contributedCode('course').load()]);
 await changeLanguage('ko');
 await changeLanguage('en');
 
@@ -26,7 +27,12 @@ export async function statusOf(store: Store, language: Language = 'en') {
   const facts = readFacts(store, { ...readGravest(store), news });
   const problems = hasTrouble(store, facts) ? await explanationsOf(facts, language) : [];
   const diagnosis = diagnosisOf(problems, facts, language, { choose: () => {} });
-  return { facts, problems, headline: diagnosis?.headline ?? headlineOf(facts, language) };
+  return {
+    facts,
+    problems,
+    blocks: diagnosis?.blocks ?? [],
+    headline: diagnosis?.headline ?? headlineOf(facts, language),
+  };
 }
 
 export async function openShop(): Promise<TestCluster> {

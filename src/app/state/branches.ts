@@ -137,10 +137,14 @@ export class Branches {
     if (entry) this.joined.add(keyOf(entry));
   }
 
+  continuesGesture(entry: LoggedCommand): boolean {
+    return this.joined.has(keyOf(entry));
+  }
+
   /** The index of the command that Undo goes back to, or -1. In a lesson, a read counts, because it can end a task. */
   private lastStep(commands: readonly LoggedCommand[]): number {
     const { lesson, playback } = this.store;
-    const isStep = (entry: LoggedCommand): boolean => isDone(entry) && !this.joined.has(keyOf(entry));
+    const isStep = (entry: LoggedCommand): boolean => isDone(entry) && !this.continuesGesture(entry);
     if (lesson.getState().id !== '') return commands.findLastIndex(isStep);
     const index = commands.findLastIndex((entry) => isStep(entry) && !hadNoEffect(this.store, entry));
     return index < commands.length - playback.getState().done ? -1 : index;

@@ -1,6 +1,9 @@
-import type { LoadReading } from '../../protocol/insides/readings.ts';
-
-export interface LoadSample extends Pick<LoadReading, 'basis' | 'basisMillicores' | 'waiting' | 'isThrottled'> {
+/** The fields without a comment are those of `LoadReading`. */
+export interface LoadSample {
+  readonly basis: 'limit' | 'request' | 'core';
+  readonly basisMillicores: number;
+  readonly waiting: number;
+  readonly isThrottled: boolean;
   /** Its total CPU time. */
   readonly usedUs: number;
   /** What it gets while requests wait. */
@@ -8,8 +11,11 @@ export interface LoadSample extends Pick<LoadReading, 'basis' | 'basisMillicores
 }
 
 /** A server reports this in place of a reading, because its queue also changes while it has no event to report from. */
-export interface LoadGauge extends Pick<LoadReading, 'about' | 'uid'> {
+export interface LoadGauge {
   readonly type: 'gauge';
+  /** The key and UID of its pod. */
+  readonly about: string;
+  readonly uid: string;
   /** Changes nothing. Undefined once the server has exited. */
   read(nowUs: number): LoadSample | undefined;
 }

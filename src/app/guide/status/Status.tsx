@@ -47,9 +47,10 @@ export function Status(props: StatusProps) {
   const isFailure = topic === 'recovery' || topic === 'outage';
   // The menu leads to panels that a presentation or an embedded page doesn't show.
   const hasPanels = !props.presenting && !store().options.embedded;
-  const hasMenu = hasPanels && topic !== 'loading' && topic !== 'problem';
+  const isDiagnosed = topic === 'problem' || topic === 'load';
+  const hasMenu = hasPanels && topic !== 'loading' && topic !== 'problem' && !diagnosis?.isUrgent;
   const standIns = isFailure ? [] : standInBlocks(facts, language);
-  const offers = topic === 'problem' && hasPanels ? diagnosis!.blocks : [];
+  const offers = isDiagnosed && hasPanels ? diagnosis!.blocks : [];
   const blocks = compact<Block>(
     ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
     droppedPodHint(facts, language),
@@ -61,8 +62,8 @@ export function Status(props: StatusProps) {
     ...(hasPanels && topic !== 'loading' && !isFailure
       ? contributions('statusBlocks').flatMap((blocksOf) => blocksOf())
       : []),
-    ...(topic === 'problem' ? [] : timelineOf(facts, language)),
-    ...(topic !== 'problem' && hasPanels ? (diagnosis?.blocks ?? []) : []),
+    ...(isDiagnosed ? [] : timelineOf(facts, language)),
+    ...(!isDiagnosed && hasPanels ? (diagnosis?.blocks ?? []) : []),
     !isFailure && hasMenu && menuOf(language),
     !isFailure && wait && { kind: 'note', text: waitText(wait, facts.nowUs, language) },
   );

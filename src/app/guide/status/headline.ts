@@ -11,7 +11,17 @@ import type { Recovery } from './recovery.ts';
 
 export interface Headline {
   readonly topic:
-    'loading' | 'past' | 'outage' | 'recovery' | 'retry' | 'opening' | 'news' | 'setup' | 'summary' | 'problem';
+    | 'loading'
+    | 'past'
+    | 'outage'
+    | 'recovery'
+    | 'retry'
+    | 'opening'
+    | 'news'
+    | 'setup'
+    | 'summary'
+    | 'problem'
+    | 'load';
   readonly eyebrow: string;
   readonly title: string;
   readonly text?: string;

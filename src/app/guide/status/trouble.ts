@@ -2,13 +2,15 @@ import { givenBefore, type ObjectRecord } from '../../../protocol/index.ts';
 import { troubledServices } from '../../stage/traffic/endpoints.ts';
 import { isReady, parseTime, type Store } from '../../state/index.ts';
 import { isOwnPod } from '../../state/objects.ts';
+import { loadOf } from '../../state/traffic.ts';
 import type { StatusFacts } from './facts.ts';
 
 /** A pod that isn't Ready after this long may be stuck. */
 const STARTING_US = 8_000_000;
 
 /**
- * Whether something may be wrong. It's a quick test that errs toward yes, so that the diagnosis is downloaded and run
+ * Whether something may be wrong, or the load was changed.
+ * It's a quick test that errs toward yes, so that the diagnosis is downloaded and run
  * only when it may have something to say.
  */
 export function hasTrouble({ world, marks, session, activity, playback }: Store, facts: StatusFacts): boolean {
@@ -40,6 +42,8 @@ export function hasTrouble({ world, marks, session, activity, playback }: Store,
     marks.lastBefore(nowUs, ({ method }) => /^(dns|network-policy)\./.test(method)) !== undefined ||
     troubledServices(world, world.byResource.keys('services')).length > 0 ||
     marks.actsUntil(nowUs).some(({ kind }) => kind === 'fault') ||
+    session.file.commands.slice(given).some(({ command }) => command.type === 'traffic') ||
+    world.ownPods.keys('').some((pod) => loadOf(world, pod)?.waiting) ||
     ['events', 'pods'].some((resource) => world.byResource.keys(resource).some((key) => isSuspect(world.object(key)!)))
   );
 }

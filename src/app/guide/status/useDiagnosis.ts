@@ -7,10 +7,11 @@ import { lazyModule } from '../../ui/lazy.tsx';
 import type { Diagnosis, Diagnoser } from './diagnosis/diagnoser.ts';
 import { diagnosisTexts } from './diagnosis/text/index.ts';
 import type { StatusFacts } from './facts.ts';
+import { loadStatusTexts } from './load/text/index.ts';
 import { hasTrouble } from './trouble.ts';
 
 const code = lazyModule(() => import('./diagnosis/diagnoser.ts'), {
-  needs: [diagnosisTexts, contributedCode('course')],
+  needs: [diagnosisTexts, loadStatusTexts, contributedCode('course')],
 });
 
 /** What is wrong at the time of the facts. Undefined if nothing is, and until the diagnosis has loaded. */

@@ -64,7 +64,7 @@ export const inside = {
     failed: 'returned an error',
     refused: 'refused',
     lost: 'timed out after 10 s',
-    latency: 'latency',
+    latency: 'Response time: {{average}} on average, {{slowest}} at most',
     lastSecond: 'last second',
     inAll: 'total',
   },

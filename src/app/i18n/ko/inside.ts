@@ -66,7 +66,7 @@ export const inside: Translation<typeof english> = {
     failed: '오류 응답',
     refused: '거부',
     lost: '시간 초과(10초)',
-    latency: '응답 시간',
+    latency: '응답 시간: 평균 {{average}}, 최대 {{slowest}}',
     lastSecond: '지난 1초',
     inAll: '합계',
   },

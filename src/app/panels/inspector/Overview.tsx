@@ -6,6 +6,7 @@ import { Reach } from './Reach.tsx';
 import { actorFacts } from './facts/actor.ts';
 import { Breakable } from '../../ui/Breakable.tsx';
 import { InsideSummary } from '../../registry/components/inside/Holdings.tsx';
+import { traffic } from '../../registry/components/outside.ts';
 import type { Fact, Section } from './facts/fact.ts';
 import { largeClusterFacts } from './facts/large-cluster.ts';
 import { objectFacts } from './facts/index.ts';
@@ -18,6 +19,7 @@ const PodRequests = lazy(() => import('./requests/PodRequests.tsx').then((module
 const PodStandIns = lazy(() => import('../../registry/stand-ins/PodStandIns.tsx').then((module) => module.PodStandIns));
 const ObjectNotes = lazy(() => import('./ObjectNotes.tsx').then((module) => module.ObjectNotes));
 const OpenService = lazy(() => import('../terminal/OpenService.tsx').then((module) => module.OpenService));
+const TrafficInside = traffic.Inside!;
 
 const ROUTERS = /^(ingresses|gateways|httproutes)\//;
 
@@ -28,7 +30,7 @@ export function Overview({ target }: { readonly target: Target }) {
   if (useConcealed()) return <OutwardOverview target={target} />;
   return (
     <>
-      <State target={target} />
+      {target.key === 'users/traffic' ? <TrafficInside actor={target.key} /> : <State target={target} />}
       {target.key.startsWith('services/') && <OpenService objectKey={target.key} />}
       {target.key.startsWith('pods/') && <PodStandIns podKey={target.key} />}
       {target.kind === 'object' && <ObjectNotes objectKey={target.key} />}

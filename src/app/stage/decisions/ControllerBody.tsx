@@ -10,6 +10,10 @@ import { shortPodName } from '../pod-view.ts';
 import { phraseWidth, Role, ROLE_HEIGHT, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
+import { useAutoscaling } from './useAutoscaling.ts';
+import { lazy } from '../../ui/lazy.tsx';
+
+const AutoscalerDecision = lazy(() => import('./AutoscalerDecision.tsx').then((module) => module.AutoscalerDecision));
 
 /** A controller's `title`, and the texts of its decisions by the second half of their marks' keys. */
 type ControllerTexts = Readonly<Record<string, string | Omit<DecisionText, 'title'>>>;
@@ -40,6 +44,8 @@ export function ControllerBody({ actor, role, width, height }: BodyProps) {
   const nodes = useStore(world.machinesByRole.cell('worker'), (names) => names.length);
   // A large cluster doesn't send its Leases.
   const hasTraces = !useStore(largeCluster.changes, () => largeCluster.exists) && height >= 2 * TRACE_LINE.height;
+  const autoscaling = useAutoscaling(workloads, mark);
+  if (autoscaling) return <AutoscalerDecision {...autoscaling} width={width} height={height} />;
   if (mark) {
     const traceHeight = hasTraces && height >= 50 ? TRACE_LINE.height + 2 : 0;
     const text = controllerText(mark, world, language);

@@ -14,6 +14,8 @@ import { useMotion, type Motion } from '../motion.ts';
 import { InvolvedContext } from '../involved.ts';
 import { useHover } from '../useHover.ts';
 import { isCrowded } from './crowd.ts';
+import { describeLoad, usePodLoad } from './pod-load.ts';
+import { PodLoad } from './PodLoad.tsx';
 import type { PodSize } from './slots.ts';
 import { StoppedSign } from './StoppedSign.tsx';
 
@@ -27,6 +29,9 @@ export interface PodButtonProps {
   readonly y: number;
   readonly width: number;
   readonly height: number;
+  /** The free height under it, for its queue, and where its line to a Service starts. */
+  readonly below?: number;
+  readonly lineX?: number;
   readonly lost: Lost;
   /** Whether it has been deleted and is only fading out. */
   readonly gone: boolean;
@@ -55,9 +60,10 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     still || size === 'dot' || !tone ? 'static' : lost ? 'bad' : tone,
     motionFor,
   );
+  const load = usePodLoad(world, podKey);
   if (!record) return null;
   const view = podView(record);
-  const standIn = view.isStandIn ? `, ${t('pod.standIn')}` : '';
+  const notes = (view.isStandIn ? `, ${t('pod.standIn')}` : '') + (load ? `, ${describeLoad(load)}` : '');
   const isSigned = enforcesPolicies(topology.getState());
   const place: CSSProperties = { width, height, marginLeft: x, marginTop: y };
   const className = classNames(
@@ -67,6 +73,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     lost === 'unreachable' && view.phase === 'Running' && 'pod--running',
     record.object.metadata.deletionTimestamp !== undefined && 'pod--terminating',
     view.isStandIn && 'pod--stand-in',
+    load && 'pod--busy',
     gone && 'pod--gone',
     marked,
     linked && 'is-linked',
@@ -86,20 +93,12 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         style={color}
         tabIndex={first ? 0 : -1}
         aria-label={view.name}
-        aria-description={describePod(view) + standIn}
-        title={`${view.name} · ${view.status}${standIn}${mark ? ` · ${mark.text}` : ''}`}
+        aria-description={describePod(view) + notes}
+        title={`${view.name} · ${view.status}${notes}${mark ? ` · ${mark.text}` : ''}`}
         {...targetAttribute({ kind: 'object', key: podKey })}
       >
-        <PodFace
-          podKey={podKey}
-          record={record}
-          size={size}
-          width={width}
-          height={height}
-          lost={lost !== false}
-          mark={mark}
-          t={t}
-        />
+        <PodFace {...props} record={record} lost={lost !== false} load={load} />
+        {load && <PodLoad {...props} load={load} />}
         {!still && (size === 'large' || size === 'card') && <NewBadge record={record} t={t} />}
       </button>
       {isSigned && <StoppedSign podKey={podKey} />}

@@ -1,7 +1,7 @@
 import { Box, Trash2, X } from 'lucide-react';
 import { useContext } from 'react';
 import { useStore } from 'zustand';
-import type { ObjectRecord } from '../../../protocol/index.ts';
+import type { LoadReading, ObjectRecord } from '../../../protocol/index.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -12,6 +12,7 @@ import { LayersContext } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
 import { nameParts, podView, type PodView } from '../pod-view.ts';
 import { NamesContext } from '../useNames.ts';
+import { cpuText } from './pod-load.ts';
 import { detailsOf, statusLines } from './pod-texts.ts';
 import { podHeightFor, type PodSize } from './slots.ts';
 
@@ -27,6 +28,7 @@ interface FaceProps {
   /** Whether its node has failed. */
   readonly lost: boolean;
   readonly mark: PodMark | undefined;
+  readonly load?: LoadReading | undefined;
   readonly t: Translate;
 }
 
@@ -34,6 +36,7 @@ interface FaceProps {
 const [PADDING, SUFFIX_WIDTH, COUNTER_WIDTH] = [12, 40, 28];
 /** The pixels that a tile needs for each character of its name and namespace, with their padding. */
 const CHARACTER_WIDTH = 8;
+const CPU_BAR_HEIGHT = 9;
 
 /**
  * Names the namespace of a user's pod outside `default`, if it fits into `room` characters. An add-on's pod usually
@@ -100,16 +103,16 @@ function TileFace({ record, label, width, mark: given }: LabeledProps) {
 }
 
 /** The name, and under it the most important of the status, the mark, the layers and the suffix. */
-function CardFace({ podKey, record, label, width, height, lost, mark, t }: LabeledProps) {
+function CardFace({ podKey, record, label, width, height, lost, mark, load, t }: LabeledProps) {
   const layers = useContext(LayersContext);
   const view = podView(record);
   const { suffix } = nameParts(record);
-  const room = [4, 3, 2].find((lines) => podHeightFor(lines) <= height) ?? 1;
+  const room = [4, 3, 2].find((lines) => podHeightFor(lines) + (load ? CPU_BAR_HEIGHT : 0) <= height) ?? 1;
   // The fill already says that a pod is Ready.
   const isWell = view.ready && view.status === 'Running' && !lost;
   const status = isWell ? [] : statusLines(statusText(view, t), width - PADDING, room);
   const hasMarkLine = mark !== undefined && status.length < room;
-  const details = detailsOf(record, layers, width - PADDING)
+  const details = [...detailsOf(record, layers, width - PADDING), ...(load ? [cpuText(load, width - PADDING)] : [])]
     .filter((text) => text !== mark?.text)
     .slice(0, room - status.length - Number(hasMarkLine));
   const spare = room - status.length - Number(hasMarkLine) - details.length;
@@ -121,7 +124,7 @@ function CardFace({ podKey, record, label, width, height, lost, mark, t }: Label
   const below = spare > 0 && !beside && counters;
   const titleWidth = width - (beside ? COUNTER_WIDTH : 0);
   const isInline =
-    spare < Math.min(2, room) && suffix !== '' && textWidth(label) + PADDING + SUFFIX_WIDTH <= titleWidth;
+    !load && spare < Math.min(2, room) && suffix !== '' && textWidth(label) + PADDING + SUFFIX_WIDTH <= titleWidth;
   const note =
     spare > Number(suffix !== '') && (view.isStandIn ? t('pod.standIn') : namespaceMark(record, Infinity)?.text);
   const most = height < 40 ? 12 : spare > 1 || height - podHeightFor(room) >= 4 ? 18 : 15;
@@ -131,7 +134,7 @@ function CardFace({ podKey, record, label, width, height, lost, mark, t }: Label
         <Title
           label={label}
           record={record}
-          most={note ? 15 : most}
+          most={note || (load && height < 50 && most > 15) ? 15 : most}
           width={titleWidth - (isInline ? SUFFIX_WIDTH : 0)}
         />
         {isInline && <span className="pod__suffix" data-text={suffix} />}

@@ -43,10 +43,13 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
     [grid, slots, height, exit],
   );
   const shown = [...occupancy.keys, ...occupancy.leaving.keys()].filter((key) => slots.has(key));
+  const lastInColumn = new Map([...slots.values()].sort((a, b) => a - b).map((slot) => [slot % grid.columns, slot]));
   return (
     <div ref={ref} className="pod-field" style={{ width, height }}>
       {shown.map((key) => {
-        const { x, y } = placeAt(grid, slots.get(key)!);
+        const slot = slots.get(key)!;
+        const { x, y } = placeAt(grid, slot);
+        const hasRoom = lastInColumn.get(slot % grid.columns) === slot && grid.size !== 'dot';
         return (
           <PodButton
             key={key}
@@ -56,6 +59,8 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
             y={y}
             width={grid.width}
             height={grid.height}
+            lineX={hasRoom ? (lineOf(key, 0)?.[0]?.x ?? x) - x : 0}
+            below={hasRoom ? height - y - grid.height : 0}
             lost={lost}
             gone={occupancy.leaving.has(key)}
             first={key === shown[0]}

@@ -6,6 +6,7 @@ import { viewUs } from '../../state/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import type { Mark } from './request-outcomes.ts';
 import { podAt, sentencesOf, toldOf } from './request-story.ts';
+import { sumText } from './response-times.ts';
 import './request-card.css';
 
 interface RequestCardProps {
@@ -50,7 +51,7 @@ export function RequestCard({ mark, toUs, anchor, at, onClose }: RequestCardProp
             </IconButton>
           </p>
           <p>
-            <b>{answered + failed === 0 ? t('fortune.nobody') : t('fortune.sum', { answered, failed })}</b>
+            <b>{answered + failed === 0 ? t('fortune.nobody') : sumText(mark.tallies)}</b>
           </p>
           <OneRequest mark={mark} onClose={onClose} />
         </Popover.Content>

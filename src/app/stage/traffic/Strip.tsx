@@ -1,6 +1,7 @@
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
 import { MARK_US, type Mark } from './request-outcomes.ts';
+import { countOf, sumText, volumeOf } from './response-times.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
 const RequestCard = lazy(() => import('./RequestCard.tsx').then((module) => module.RequestCard));
@@ -23,13 +24,32 @@ interface StripProps {
   readonly marks: readonly Mark[];
   readonly width: number;
   readonly height: number;
+  /** The requests per second that users send, and whether that is being changed. */
+  readonly rate: number;
+  readonly isChanging: boolean;
+}
+
+/** Heights follow the square root of the volume, so that light traffic stays readable beside a peak. */
+function barsOf({ marks, rate, isChanging }: StripProps): Pick<MarksProps, 'marks' | 'level'> {
+  const volumes = marks.map(({ tallies }) => volumeOf(tallies));
+  const most = Math.max(1, rate, ...volumes);
+  const sizeOf = (volume: number): number => Math.sqrt(volume / most);
+  return {
+    marks: marks.map((mark, index) => ({
+      ...mark,
+      slow: countOf(mark.tallies, 'slow'),
+      size: Math.max(0.15, sizeOf(volumes[index]!)),
+    })),
+    level: isChanging ? sizeOf(rate) : undefined,
+  };
 }
 
 const gapIn = (marks: readonly Mark[]): number =>
   marks.findIndex(({ fromUs }, index) => fromUs > marks[0]!.fromUs + index * MARK_US);
 
 /** A bar chart of recent user requests. Selecting a bar by pointer or keyboard explains one of its requests. */
-export function Strip({ marks, width, height }: StripProps) {
+export function Strip(props: StripProps) {
+  const { marks, width, height } = props;
   const { t } = useTexts('stage');
   const strip = useRef<HTMLButtonElement>(null);
   const [chosenUs, choose] = useState<number>();
@@ -65,10 +85,11 @@ export function Strip({ marks, width, height }: StripProps) {
         role="slider"
         className="users__strip nodrag nopan"
         aria-label={t('fortune.strip')}
+        title={t('fortune.key')}
         aria-valuemin={first}
         aria-valuemax={last}
         aria-valuenow={chosen ? at : last}
-        aria-valuetext={`${formatVirtual(now.fromUs).slice(0, -4)}: ${t('fortune.sum', { answered: now.answered, failed: now.failed })}`}
+        aria-valuetext={`${formatVirtual(now.fromUs).slice(0, -4)}: ${sumText(now.tallies)}`}
         onPointerDown={(event) => {
           event.currentTarget.setPointerCapture(event.pointerId);
           point(event);
@@ -76,7 +97,7 @@ export function Strip({ marks, width, height }: StripProps) {
         onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && point(event)}
         onKeyDown={press}
       >
-        <Marks marks={marks} width={width} height={height} at={at} gapAt={gapIn(marks)} />
+        <Marks {...barsOf(props)} width={width} height={height} at={at} gapAt={gapIn(marks)} />
       </button>
       {chosen && (
         <RequestCard
@@ -91,8 +112,17 @@ export function Strip({ marks, width, height }: StripProps) {
   );
 }
 
+interface Bar extends Pick<Mark, 'answered' | 'failed' | 'byColor'> {
+  /** How many of the answered requests were slow. */
+  readonly slow?: number;
+  /** Its share of the full height. */
+  readonly size?: number;
+}
+
 interface MarksProps {
-  readonly marks: readonly Pick<Mark, 'answered' | 'failed' | 'byColor'>[];
+  readonly marks: readonly Bar[];
+  /** Draws a line at this share of the full height. */
+  readonly level?: number | undefined;
   readonly width: number;
   /** The height of a bar. The chart adds 2 px above and below, for the selection's outline. */
   readonly height?: number;
@@ -103,26 +133,28 @@ interface MarksProps {
 }
 
 /** Draws all bars as one path per color. */
-export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1 }: MarksProps) {
+export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1, level }: MarksProps) {
   const pitch = width / marks.length;
-  const paths = { answered: '', failed: '', nobody: '' };
+  const paths = { answered: '', slow: '', failed: '', nobody: '' };
   const colored = new Map<string, string>();
   const bar = (index: number, from: number, to: number): string =>
     `M${(index * pitch).toFixed(1)} ${from.toFixed(1)}h${(pitch * (1 - GAP)).toFixed(1)}V${to.toFixed(1)}h-${(pitch * (1 - GAP)).toFixed(1)}z`;
-  marks.forEach(({ answered, failed, byColor = [] }, index) => {
-    const total = answered + failed;
-    const lost = total === 0 ? 0 : (failed / total) * height;
-    if (total === 0) paths.nobody += bar(index, height / 2 - 1.5, height / 2 + 1.5);
-    if (failed > 0) paths.failed += bar(index, 0, lost);
-    // A gap under the failures keeps them apart from the answers without relying on color.
-    let top = lost;
-    const gap = failed > 0 ? 1.5 : 0;
-    for (const [color, count] of byColor) {
-      const bottom = top + (count / total) * height;
-      colored.set(color, (colored.get(color) ?? '') + bar(index, top === lost ? top + gap : top, bottom));
-      top = bottom;
-    }
-    if (answered > 0 && top < height - 0.1) paths.answered += bar(index, top === lost ? top + gap : top, height);
+  marks.forEach(({ answered, failed, byColor = [], slow = 0, size = 1 }, index) => {
+    if (answered + failed === 0) return void (paths.nobody += bar(index, height - 2, height));
+    const each = (size * height) / (answered + failed);
+    let [top, gap] = [height * (1 - size), 0];
+    const stack = (count: number, gapAfter = 0): string => {
+      if (count < 0.01) return '';
+      const from = top + Math.min(gap, (count * each) / 2);
+      [top, gap] = [top + count * each, gapAfter];
+      return bar(index, from, top);
+    };
+    // Gaps keep failed, slow and fast requests apart without relying on color.
+    paths.failed += stack(failed, 1.5);
+    paths.slow += stack(slow, 1.5);
+    const fast = answered && 1 - slow / answered;
+    for (const [color, count] of byColor) colored.set(color, (colored.get(color) ?? '') + stack(count * fast));
+    paths.answered += stack((height - top) / each);
   });
   return (
     <svg
@@ -137,6 +169,8 @@ export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1 }:
       {[...colored].map(([color, path]) => (
         <path key={color} d={path} style={{ fill: color }} />
       ))}
+      <path className="users__slow" d={paths.slow} />
+      {level !== undefined && <path className="users__level" d={`M0 ${height * (1 - level)}H${width}`} />}
       <path className="users__failed" d={paths.failed} />
       {gapAt > 0 && <path className="users__gap" d={`M${(gapAt - GAP / 2) * pitch} -2v${height + 4}`} />}
       {at >= 0 && (

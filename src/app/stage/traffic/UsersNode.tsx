@@ -4,8 +4,8 @@ import { memo, useContext } from 'react';
 import { useInspection } from '../../registry/components/use-inspection.ts';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { textWidth } from '../layout/names.ts';
-import { useTexts } from '../../i18n/index.ts';
-import { failingShare, requestOutcomesOf, MARK_US, marksOf, sumOf } from './request-outcomes.ts';
+import { translate, useTexts } from '../../i18n/index.ts';
+import { MARK_US, marksOf, sumOf } from './request-outcomes.ts';
 import { sincePowerOff, withFailuresKept } from './earlier-failures.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -14,10 +14,21 @@ import { answersByVersion, versionsByIp } from './version-shares.ts';
 import { Strip } from './Strip.tsx';
 import { useDescription } from './useDescription.ts';
 import { useSelected } from '../components/useActor.ts';
+import { classNames } from '../class-names.ts';
+import { LoadSlider, useLoadControl, type LoadControl } from './LoadSlider.tsx';
+import { usersSummary } from './users-summary.ts';
+import { NameAndStatus, SliderLabel, Summary } from './UsersText.tsx';
 import './traffic.css';
 
 type Size = { readonly width: number; readonly height: number };
 
+interface UsersBarProps extends Size {
+  /** Adds the load slider. */
+  readonly control?: LoadControl | undefined;
+}
+
+/** From this width, a row with a slider has its summary after the chart. */
+const SUMMARY_WIDTH = 540;
 /** A narrower row has no icon, and shows either the name or the failures. */
 const NARROW_WIDTH = 340;
 /** The usual font size. With another one, the style sheet stretches the chart to fit. */
@@ -33,31 +44,35 @@ function originOf(streams: readonly TrafficStreamInspection[]): 'outside' | 'ins
   return inside === 0 ? 'outside' : inside === shown.length ? 'inside' : 'both';
 }
 
-/** Divides the row between the text and the chart. It doesn't depend on failures, so the bars stay in place. */
-function layoutRow(width: number, name: string, healthy: string, failing: string) {
-  const isNarrow = width < NARROW_WIDTH;
-  const widthOf = (text: string, bold = true): number => textWidth(text, { size: FONT_SIZE, bold });
+const widthOf = (text: string, bold = true): number => textWidth(text, { size: FONT_SIZE, bold });
+
+/** The widths of the text before and after the chart. They don't depend on the requests, so nothing moves. */
+function textWidths(width: number, name: string, rate: number, hasSlider: boolean): readonly [number, number] {
+  const t = translate('stage');
+  const failing = widthOf(t('fortune.third'));
+  if (hasSlider && width >= SUMMARY_WIDTH) return [Math.max(170, widthOf(name) + 110), 0.9 * failing];
+  if (hasSlider) return [Math.min(width - 54, Math.max(116, width / 2, widthOf(name) + 40)), 0];
   // In a narrow row, the failures take two lines.
-  const status = isNarrow ? 0.65 * widthOf(failing) : Math.max(widthOf(healthy, false), widthOf(failing));
-  const text = Math.max(widthOf(name), status);
-  const [spacing, pitch] = isNarrow ? [16, 8] : [56, 11];
-  const count = Math.max(MIN_BARS, Math.round((width - text - spacing) / pitch));
-  return { isNarrow, textEm: text / FONT_SIZE, count, chartWidth: count * pitch };
+  if (width < NARROW_WIDTH) return [Math.max(widthOf(name), 0.65 * failing), 0];
+  return [Math.max(widthOf(name), widthOf(t('fortune.well', { count: rate }), false), failing), 0];
 }
 
 /** The end users: where they are, how their requests are doing, and a chart of the latest ones. */
-export const UsersBar = memo(function UsersBar({ width, height }: Size) {
+export const UsersBar = memo(function UsersBar({ width, height, control }: UsersBarProps) {
   const { t } = useTexts('stage');
   const { t: tStatus } = useTexts('status');
   const { streams = [] } = useInspection('users/traffic', 'traffic') ?? {};
   const selected = useSelected('users/traffic');
-  const rate = streams.reduce((total, { requestsPerSecond }) => total + requestsPerSecond, 0);
+  const isChanging = control?.dragged !== undefined;
+  const change = isChanging ? control.dragged! - control.stream.requestsPerSecond : 0;
+  const rate = streams.reduce((total, { requestsPerSecond }) => total + requestsPerSecond, change);
   const origin = originOf(streams);
   const name = { outside: t('users'), inside: t('usersInside'), both: t('usersInsideAndOutside') }[origin];
-  const healthy = t('fortune.well', { count: rate });
-  const { isNarrow, textEm, count, chartWidth } = layoutRow(width, name, healthy, t('fortune.third'));
+  const isNarrow = width < NARROW_WIDTH;
+  const [before, after] = textWidths(width, name, rate, control !== undefined);
+  const [spacing, pitch] = isNarrow ? [16, 8] : [56, 11];
+  const count = Math.max(MIN_BARS, Math.round((width - before - after - spacing) / pitch));
   const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * MARK_US));
-  const outcomes = requestOutcomesOf(failingShare(tallies, nowUs));
   const store = useAppStore();
   const { world, topology } = store;
   const outage = sincePowerOff(store, nowUs);
@@ -70,14 +85,9 @@ export const UsersBar = memo(function UsersBar({ width, height }: Size) {
   }));
   const [, failed] = sumOf(tallies.filter(({ atUs }) => atUs > nowUs - MINUTE_US));
   const element = useDescription<HTMLDivElement>(t('fortune.description', { count: rate, failed }));
-  const well = outcomes === 'well' || outcomes === 'quiet';
-  const lost = well ? sumOf(outage)[1] : 0;
-  const words =
-    outcomes === 'well'
-      ? healthy
-      : outcomes === 'quiet' && rate > 0
-        ? t('fortune.begins', { count: rate })
-        : t(`fortune.${outcomes}`);
+  const summary = usersSummary(tallies, nowUs, rate);
+  const lost = summary.tone === 'ok' ? sumOf(outage)[1] : 0;
+  const words = { name, rate, summary, earlier: lost > 0 ? tStatus('users.failedEarlier', { count: lost }) : '' };
   return (
     <div
       ref={element}
@@ -86,20 +96,26 @@ export const UsersBar = memo(function UsersBar({ width, height }: Size) {
     >
       {!isNarrow && <Users size={26} aria-hidden="true" />}
       <div
-        className={isNarrow ? 'users__text users__text--narrow' : 'users__text'}
-        style={{ flexBasis: `${textEm}em` }}
+        className={classNames('users__text', isNarrow && 'users__text--narrow', control && 'users__text--slider')}
+        style={{ flexBasis: `${before / FONT_SIZE}em` }}
       >
-        <span>
-          {((well && lost === 0) || !isNarrow) && <b>{name}</b>}
-          {lost > 0 && <span className="users__earlier"> {tStatus('users.failedEarlier', { count: lost })}</span>}
-        </span>
-        <span className={well ? (isNarrow ? 'visually-hidden' : 'users__status') : 'users__status users__trouble'}>
-          {words}
-        </span>
+        {control ? (
+          <SliderLabel {...words} isAlone={after === 0} isChanging={isChanging} />
+        ) : (
+          <NameAndStatus {...words} isNarrow={isNarrow} />
+        )}
+        {control && <LoadSlider control={control} />}
       </div>
-      <Strip marks={marks} width={chartWidth} height={height - 4} />
+      <Strip marks={marks} width={count * pitch} height={height - 4} rate={rate} isChanging={isChanging} />
+      {after > 0 && (
+        <div className="users__text users__text--summary" style={{ flexBasis: `${after / FONT_SIZE}em` }}>
+          <Summary {...words} />
+        </div>
+      )}
     </div>
   );
 });
 
-export const UsersNode = ({ data }: NodeProps<Node<Size>>) => <UsersBar width={data.width} height={data.height} />;
+export function UsersNode({ data }: NodeProps<Node<Size>>) {
+  return <UsersBar width={data.width} height={data.height} control={useLoadControl()} />;
+}

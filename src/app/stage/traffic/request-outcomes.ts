@@ -59,7 +59,8 @@ export function failingShare(tallies: readonly TallyRecord[], nowUs: number): nu
   const outage = recent.filter(({ atUs }) => atUs > firstUs - SECOND_US);
   const share = shareOf(outage);
   const lastUs = recent.findLast((tally) => tally.failed > 0)!.atUs;
-  const [since] = sumOf(recent.filter(({ atUs }) => atUs >= lastUs + SECOND_US));
+  // Slow responses are no sign that an overload is over.
+  const [since] = sumOf(recent.filter(({ atUs, slow }) => atUs >= lastUs + SECOND_US && !slow));
   if ((1 - share) ** since < NO_LUCK || (since >= AFTER_TOTAL_OUTAGE && wasTotal(recent, lastUs))) return 0;
   const fromUs = Math.max(firstUs, nowUs - STEADY_US);
   const latest = recent.filter(({ atUs }) => atUs > fromUs);

@@ -65,11 +65,13 @@ export class Loads {
     const { about, uid } = gauge;
     const [fromUs, usedBeforeUs] = usages[0]!;
     if (usages.push([nowUs, usedUs]) > PERIODS) usages.shift();
-    const average = Math.round(((usedUs - usedBeforeUs) * 1_000) / Math.max(PERIOD_US, nowUs - fromUs));
+    // It was idle before it was watched.
+    const spanUs = Math.max(usages[0]![0] === fromUs ? PERIODS * PERIOD_US : 1, nowUs - fromUs);
+    const average = Math.round(((usedUs - usedBeforeUs) * 1_000) / spanUs);
     const least = Math.max(LEAST_MILLICORES, state.basisMillicores * (this.sent.has(about) ? IDLE : BUSY));
     if (state.waiting > 0 || average >= least)
       return { type: 'load', about, uid, part: '@load', ...state, millicores: state.millicores ?? average };
-    if (nowUs - fromUs >= PERIOD_US) this.watched.delete(gauge);
+    if (nowUs - fromUs >= PERIOD_US && average < LEAST_MILLICORES / PERIODS) this.watched.delete(gauge);
     return undefined;
   }
 }

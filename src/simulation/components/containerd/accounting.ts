@@ -67,7 +67,7 @@ export function chargeRequests(
 ): number | undefined {
   const afterUs = runtime.kernel.cpuOf(record.process!).work(runtime.nowUs, count, eachUs, maxWaitUs);
   if (!runtime.options.leniency?.ignoresCgroups) loadOf(runtime, record).add(count);
-  reportLoad(runtime, record, count, requestCpuUsOf(record) || eachUs);
+  reportLoad(runtime, record, { count, eachUs: requestCpuUsOf(record) || eachUs, afterUs });
   return afterUs;
 }
 

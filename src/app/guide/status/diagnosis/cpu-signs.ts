@@ -1,6 +1,18 @@
-import type { ContainerReading, ProbeReading } from '../../../../protocol/index.ts';
+import type { ContainerReading, LoadReading, ProbeReading } from '../../../../protocol/index.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
-import type { Moment } from './signs.ts';
+import { loadKeyOf } from '../../../state/traffic.ts';
+import { SECOND_US, type Moment } from './signs.ts';
+
+/** Whether the pod at `ip` was busy when a request was sent to it. Readings can be a second late. */
+export function wasBusy(
+  { world }: Pick<Moment, 'world'>,
+  { ip, askedUs }: { readonly ip: string | undefined; readonly askedUs: number },
+): boolean {
+  const pod = world.ownPods.keys('').find((key) => world.object(key)!.object['status']?.podIP === ip) ?? '';
+  return !!recordingOf(world)
+    .versions<LoadReading>('readings', loadKeyOf(pod), askedUs + SECOND_US)
+    .at(-1)?.record;
+}
 
 /** The shortage of CPU time that made a probe fail. */
 export type CpuShortage = NonNullable<ProbeReading['cpu']> & {

@@ -5,6 +5,7 @@ import type { Block } from '../../document/model.ts';
 import { isOthers } from '../class-facts.ts';
 import type { StatusFacts } from '../facts.ts';
 import { headlineOf, type Headline } from '../headline.ts';
+import { isOverloadEffect, loadStatus } from '../load/load-status.ts';
 import { diagnose, type Problem } from './diagnose.ts';
 import { explain, type Explanation } from './explain.ts';
 import { Follower } from './follow.ts';
@@ -17,16 +18,20 @@ export interface Diagnosis {
   readonly blocks: readonly Block[];
   /** Whether the headline is about something that a stand-in wouldn't fix. The blocks then come before that offer. */
   readonly comesFirst?: boolean;
+  /** Whether to leave out the menu of other things to do. */
+  readonly isUrgent?: boolean;
 }
 
 /** Everything in a problem that its explanation can mention. */
 const namesIn = ({ signs: { key, values, detail }, requests, because }: Problem): string =>
   JSON.stringify([key, values, detail, requests, because && namesIn(because)]);
 
+/** A challenge's cluster stays open after its lesson is closed, and finding the cause is the challenge. */
+const isChallengeOpen = (): boolean => courses().some(({ isChallenge }) => isChallenge(store().session.file));
+
 /** The problems at the time of the facts, the most important first. */
 export async function explanationsOf(facts: StatusFacts, language: Language): Promise<Explanation[]> {
-  // A challenge's cluster stays open after its lesson is closed, and finding the cause is the challenge.
-  if (courses().some(({ isChallenge }) => isChallenge(store().session.file))) return [];
+  if (isChallengeOpen()) return [];
   return (await diagnose(store(), facts))
     .filter((problem) => !store().isInClass || !isOthers(namesIn(problem), currentNamespace()))
     .map((problem) => explain(problem, { store: store(), facts, language }));
@@ -49,6 +54,11 @@ export function diagnosisOf(
   chosen: { readonly id?: string | undefined; readonly choose: (id: string) => void },
 ): Diagnosis | undefined {
   const picked = all.find(({ id }) => id === chosen.id);
+  const load = !picked && !isChallengeOpen() && loadStatus(all, facts, language);
+  if (load) {
+    const rest = all.filter((problem) => !isOverloadEffect(problem));
+    return { ...load, blocks: [...load.blocks, ...othersOf(rest, chosen.choose, language)], comesFirst: true };
+  }
   const first = picked ?? all[0];
   if (!first) return undefined;
   const isFailing = facts.users === 'failing' || facts.users === 'down';
@@ -97,13 +107,17 @@ export class Diagnoser {
     const all = await explanationsOf(...wanted).finally(() => (this.isRunning = false));
     if (!this.wanted) return;
     if (this.chosen?.over !== all[0]?.id) this.chosen = undefined;
-    const publish = (): void => this.show(diagnosisOf(all, ...wanted, { id: this.chosen?.id, choose }));
+    const publish = (): Diagnosis | undefined => {
+      const diagnosis = diagnosisOf(all, ...wanted, { id: this.chosen?.id, choose });
+      this.show(diagnosis);
+      return diagnosis;
+    };
     const choose = (id: string): void => {
       this.chosen = { id, over: all[0]?.id };
       publish();
     };
-    publish();
-    this.follower.follow(all);
+    // The Cluster view already shows an overload, and has the slider.
+    this.follower.follow(publish()?.headline?.topic === 'load' ? [] : all);
     if (this.wanted !== wanted) await this.run();
   }
 }

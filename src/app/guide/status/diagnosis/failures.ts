@@ -5,6 +5,7 @@ import { detailsOf, type Store } from '../../../state/index.ts';
 import { mainOf } from '../../../views/network/requests.ts';
 import type { StatusFacts } from '../facts.ts';
 import { hasFailed, stopOfTally, stopOfTrace, withDeadEndpoints, type Stop } from './request-signs.ts';
+import { wasBusy } from './cpu-signs.ts';
 import { SECOND_US } from './signs.ts';
 
 const FAILING_US = 3 * SECOND_US;
@@ -35,7 +36,10 @@ async function stopOf(store: Store, tally: TallyRecord): Promise<Stop> {
   if (example.request !== undefined && !traces.has(example))
     traces.set(example, askFor(store, `packet/${example.request}`));
   const trace = (await traces.get(example))?.find(hasFailed);
-  return trace ? stopOfTrace(store.world, trace) : stopOfTally(tally);
+  const stop = trace ? stopOfTrace(store.world, trace) : stopOfTally(tally);
+  // A 503 for a request that timed out in the server's queue isn't an error of the app.
+  const isQueueTimeout = stop.status === 503 && tally.timedOut === tally.failed && wasBusy(store, stop);
+  return isQueueTimeout ? { ...stop, outcome: 'timeout', status: undefined } : stop;
 }
 
 /** Where the sample requests of these seconds stopped. Leaves out endpoints that have stopped failing. */

@@ -1,7 +1,8 @@
 import { useStore } from 'zustand';
 import type { TrafficStreamInspection } from '../../../../protocol/index.ts';
 import { formatSpan, useTexts } from '../../../i18n/index.ts';
-import { store, voidsStorm } from '../../../state/index.ts';
+import { store, useLocked, voidsStorm } from '../../../state/index.ts';
+import { rateCommand } from '../../../state/traffic.ts';
 import { Button } from '../../../ui/index.ts';
 import type { InsideProps } from '../descriptor.ts';
 import { useInspection } from '../use-inspection.ts';
@@ -18,17 +19,20 @@ export function TrafficInside({ actor }: InsideProps) {
 
 function Stream({ stream }: { readonly stream: TrafficStreamInspection }) {
   const { t } = useTexts('inside');
-  const canChange = !useStore(store().playback, voidsStorm('traffic'));
-  const { service, port, host, path, requestsPerSecond: rate, last } = stream;
-  const asked = { ...(path && path !== '/' ? { path } : {}), ...(host ? { host } : {}) };
+  const isLocked = useLocked();
+  const canChange = !useStore(store().playback, voidsStorm('traffic')) && !isLocked;
+  const { service, port, host, path = '/', requestsPerSecond: rate, last } = stream;
   const ask = (requestsPerSecond: number): void => {
-    const command = { type: 'traffic', service, port, ...asked, requestsPerSecond } as const;
-    void store().actAndNotify(command, `kubeglass.command(${JSON.stringify(command)})`);
+    const { command, code } = rateCommand(stream, requestsPerSecond);
+    void store().actAndNotify(command, code);
   };
   return (
     <section className="inside__part">
-      <h3 className="facts__title mono">{host ? `${host}${path}` : `${service}:${port}`}</h3>
+      <h3 className="facts__title mono">{host ? `${host}${path}` : `${service}:${port}${path === '/' ? '' : path}`}</h3>
       <p>{rate > 0 ? t('traffic.rate', { rate: rate.toLocaleString('en-US') }) : t('traffic.quiet')}</p>
+      {last.answered > 0 && (
+        <p>{t('traffic.latency', { average: formatSpan(last.latencyUs), slowest: formatSpan(last.slowestUs) })}</p>
+      )}
       {canChange && (
         <div className="inside__buttons">
           <Button disabled={rate > 500_000} onClick={() => ask(Math.max(1, 2 * rate))}>
@@ -64,11 +68,6 @@ function Stream({ stream }: { readonly stream: TrafficStreamInspection }) {
           ))}
         </tbody>
       </table>
-      {last.answered > 0 && (
-        <p className="soft">
-          {t('traffic.latency')} {formatSpan(last.latencyUs)}
-        </p>
-      )}
     </section>
   );
 }

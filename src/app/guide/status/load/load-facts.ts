@@ -1,0 +1,126 @@
+import { givenBefore, inspectionOf } from '../../../../protocol/index.ts';
+import type { LoadReading, ObjectRecord, TallyRecord, TrafficStreamInspection } from '../../../../protocol/index.ts';
+import { endpointsOf } from '../../../stage/traffic/endpoints.ts';
+import { entriesOf, rulesFor } from '../../../stage/traffic/entries.ts';
+import { countOf, LATELY_US, responseTimesOf, type ResponseTimes } from '../../../stage/traffic/response-times.ts';
+import { conditionOf, isChange, isReady, parseTime, type Store, type World } from '../../../state/index.ts';
+import { latestStream, loadKeyOf, loadOf, rateChanges } from '../../../state/traffic.ts';
+import { recordingOf } from '../../../views/drawing/recording.ts';
+import { keyOf, lineageOf, objectsOf, scaledBy } from '../../../views/drawing/workloads.ts';
+
+/** How the workload that serves the users copes with their requests. */
+export interface LoadFacts extends ResponseTimes {
+  /**
+   * `measuring`: the rate has only just changed. `sharing`: it's too early to say whether new pods are enough.
+   * `draining`: the queues shrink, or their last requests still time out.
+   */
+  readonly state: 'measuring' | 'overloaded' | 'sharing' | 'draining' | 'cured' | 'coping' | 'stopped';
+  readonly rate: number;
+  /** What the user's last gesture did to the rate, unless they have since turned to something else. */
+  readonly change: 'raised' | 'lowered' | undefined;
+  readonly workload: ObjectRecord;
+  /** Whether it has the name of the users' Service, so that it needn't be named. */
+  readonly isEvident: boolean;
+  readonly autoscaler: ObjectRecord | undefined;
+  readonly pods: readonly ObjectRecord[];
+  readonly loads: readonly LoadReading[];
+  readonly waiting: number;
+  /** The response time before the latest change of rate that found it fast. */
+  readonly usualUs: number | undefined;
+  /** The requests that timed out since that change. */
+  readonly timedOut: number;
+}
+
+/** A request can time out this long after its queue has emptied. */
+const AFTERMATH_US = 14_000_000;
+/** Queues are compared with those of this long ago. */
+const TREND_US = 5_000_000;
+/** The first whole second at a new rate ends within this time. */
+const MEASURING_US = 2_000_000;
+/** The commands with which a user responds to load. */
+const RESPONSE = /^(traffic|add-node)|\b(scale|autoscale|hpa|resources|metrics-server)\b/;
+
+const rootOf = (world: World, pod: ObjectRecord): string => lineageOf(world, pod).at(-1)!;
+
+/** The workload behind the stream's Service, unless only another one has a queue. */
+function workloadOf(world: World, stream: TrafficStreamInspection): ObjectRecord | undefined {
+  const service = rulesFor(entriesOf(world), stream)[0]?.service ?? `services/${stream.service}`;
+  const served = endpointsOf(world, service).map(({ pod }) => pod);
+  const queued = [...served, ...world.ownPods.keys('')].find((pod) => loadOf(world, pod)?.waiting);
+  const pod = world.object(queued ?? served[0] ?? '');
+  return pod && world.object(rootOf(world, pod));
+}
+
+const hasJustJoined = (pod: ObjectRecord, nowUs: number): boolean =>
+  isReady(pod) && nowUs - parseTime(conditionOf(pod, 'Ready')?.lastTransitionTime) <= TREND_US;
+
+/** The trend of the pods' queues. */
+function queuesOf(world: World, pods: readonly ObjectRecord[], nowUs: number) {
+  const recording = recordingOf(world);
+  const histories = pods.map((pod) => recording.versions<LoadReading>('readings', loadKeyOf(keyOf(pod)), nowUs));
+  const waitingAt = (us: number): number =>
+    histories.reduce((sum, versions) => sum + (versions.findLast(({ atUs }) => atUs <= us)?.record?.waiting ?? 0), 0);
+  const ends = histories.map((versions) => {
+    const last = versions.findLastIndex(({ record }) => record?.waiting);
+    return last < 0 ? -Infinity : (versions[last + 1]?.atUs ?? nowUs);
+  });
+  return { waiting: waitingAt(nowUs), earlier: waitingAt(nowUs - TREND_US), emptiedUs: Math.max(...ends) };
+}
+
+/** The gestures that changed the stream's rate. */
+function gesturesOf(store: Store, stream: TrafficStreamInspection, nowUs: number) {
+  const { file } = store.session;
+  const changes = rateChanges(store, stream).filter(({ atUs }) => atUs <= nowUs);
+  const starts = changes.filter(({ index }) => !store.branches.continuesGesture(file.commands[index]!));
+  const start = starts.at(-1);
+  const before = start && start.index >= givenBefore(file) ? changes[changes.indexOf(start) - 1] : undefined;
+  return { starts, rateBefore: before?.command.requestsPerSecond, endUs: changes.at(-1)?.atUs ?? 0 };
+}
+
+/** Undefined if no workload serves users. */
+export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
+  const { world, tallies, marks } = store;
+  const stream = latestStream(store, inspectionOf(world.get('actors', 'users/traffic'), 'traffic')?.streams ?? []);
+  const workload = stream && workloadOf(world, stream);
+  if (!workload) return undefined;
+  const [key, rate] = [keyOf(workload), stream.requestsPerSecond];
+  const pods = objectsOf(world, 'pods').filter(
+    (pod) =>
+      !pod.object.metadata.deletionTimestamp && pod.object['status']?.phase !== 'Failed' && rootOf(world, pod) === key,
+  );
+  const until = (toUs: number, fromUs = toUs - LATELY_US): TallyRecord[] =>
+    tallies.between(fromUs, toUs).filter(({ service }) => service === stream.service);
+  const { starts, rateBefore = rate, endUs } = gesturesOf(store, stream, nowUs);
+  const calm = starts.findLast(({ atUs }) => until(atUs).every(({ slow, failed }) => !slow && !failed));
+  const since = until(nowUs, calm?.atUs ?? 0);
+  const times = responseTimesOf(until(nowUs));
+  const { waiting, earlier, emptiedUs } = queuesOf(world, pods, nowUs);
+  const isFollowed = marks
+    .actsUntil(nowUs)
+    .every((act) => act.atUs <= endUs || !isChange(act) || RESPONSE.test(act.method));
+  const stateOf = (): LoadFacts['state'] => {
+    // Queues also shrink while overloaded pods fail their probes and get no requests, which cures nothing.
+    const isShedding = pods.some((pod) => !isReady(pod) && loadOf(world, keyOf(pod)));
+    if (waiting > 0 && rate > 0 && rate < rateBefore && nowUs - endUs < MEASURING_US) return 'measuring';
+    if (waiting > 0 && !isShedding && pods.some((pod) => hasJustJoined(pod, nowUs))) return 'sharing';
+    if (waiting > 0) return rate === 0 || (waiting < 0.7 * earlier && !isShedding) ? 'draining' : 'overloaded';
+    if ((times.isSlow || times.timesOut) && nowUs - emptiedUs < AFTERMATH_US) return 'draining';
+    if (rate === 0) return 'stopped';
+    if (nowUs - endUs < MEASURING_US) return 'measuring';
+    return emptiedUs > (calm?.atUs ?? 0) ? 'cured' : 'coping';
+  };
+  return {
+    ...times,
+    state: stateOf(),
+    rate,
+    change: !isFollowed || rate === rateBefore ? undefined : rate > rateBefore ? 'raised' : 'lowered',
+    workload,
+    isEvident: key.endsWith(`/${stream.service}`),
+    autoscaler: objectsOf(world, 'horizontalpodautoscalers').find((one) => scaledBy(one) === key),
+    pods,
+    loads: pods.flatMap((pod) => loadOf(world, keyOf(pod)) ?? []),
+    waiting,
+    usualUs: calm && responseTimesOf(until(calm.atUs)).latencyUs,
+    timedOut: countOf(since, 'timedOut'),
+  };
+}

@@ -1,0 +1,87 @@
+// Follows a change of load: the overload, the scaling and the recovery.
+import { translate, type Language } from '../../../i18n/index.ts';
+import { calculationOf, phaseOf } from '../../../stage/decisions/autoscaling.ts';
+import { kubectl } from '../../../stage/interactions/actions.ts';
+import { autoscale } from '../../../stage/interactions/changes/autoscale.ts';
+import { conditionOf, keyOf, namespaceFlag, store } from '../../../state/index.ts';
+import { compact, paragraphs, type Action, type Block } from '../../document/model.ts';
+import type { Explanation } from '../diagnosis/explain.ts';
+import { courses } from '../diagnosis/offers.tsx';
+import type { StatusFacts } from '../facts.ts';
+import type { Headline } from '../headline.ts';
+import { readLoad, type LoadFacts } from './load-facts.ts';
+import { effectText, scalingText, titleOf } from './load-sentences.ts';
+
+/** The problems that an overload causes. */
+export const isOverloadEffect = ({ cause }: Explanation): boolean =>
+  /^(overload|overloaded|throttled|recovering)$/.test(cause);
+
+/** An HPA calculates every 15 seconds, so it has acted by this long after its window ends. */
+const SYNC_US = 16_000_000;
+
+function actionsOf({ state, workload, autoscaler, pods }: LoadFacts, language: Language): Action[] {
+  const t = translate('load', language);
+  const { name, namespace = '' } = workload.object.metadata;
+  const run = (line: string) => (): void => kubectl(`kubectl ${line}${namespaceFlag(namespace)}`);
+  const reading = autoscaler && calculationOf(store().world, keyOf(autoscaler));
+  if (state !== 'overloaded') {
+    const toUs = reading && phaseOf(reading) === 'holding' ? reading.window!.toUs + SYNC_US : 0;
+    return toUs ? [{ label: t('skip'), run: () => store().clock({ type: 'advance', toUs }) }] : [];
+  }
+  // More replicas don't help while some have no node.
+  if (pods.some((pod) => conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable')) return [];
+  if (autoscaler) {
+    const max = 2 * autoscaler.object['spec'].maxReplicas;
+    const patch = `patch hpa ${autoscaler.object.metadata.name} -p '{"spec":{"maxReplicas":${max}}}'`;
+    return reading && phaseOf(reading) === 'atMax' ? [{ label: t('raiseMax', { max }), run: run(patch) }] : [];
+  }
+  if (!/^(deployments|statefulsets)$/.test(workload.resource)) return [];
+  if (pods.some(({ object }) => object['status']?.phase === 'Pending')) return [];
+  const replicas = 2 * workload.object['spec'].replicas;
+  return [
+    { label: t('autoscale'), primary: true, run: () => void autoscale(keyOf(workload)) },
+    {
+      label: t('scale', { replicas }),
+      run: run(`scale ${workload.resource.slice(0, -1)}/${name} --replicas=${replicas}`),
+    },
+  ];
+}
+
+function offersOf(load: LoadFacts, language: Language): Block[] {
+  const actions = actionsOf(load, language);
+  const { name, namespace = '' } = load.autoscaler?.object.metadata ?? {};
+  const line = `kubectl get hpa ${name}${namespaceFlag(namespace)}`;
+  const lessons = courses()
+    .flatMap(({ find }) => find('scale-out', language) ?? [])
+    .map(({ title, open }) => ({ label: translate('diagnosis', language)('lesson', { title }), run: open }));
+  return compact<Block>(
+    actions.length > 0 && { kind: 'actions', actions },
+    name !== undefined && { kind: 'command', line, run: () => store().offerLine(line, true) },
+    load.state === 'overloaded' && lessons.length > 0 && { kind: 'actions', actions: lessons, isMinor: true },
+  );
+}
+
+/** Undefined if there is nothing to say about load, or if one of the `problems` has another cause and matters more. */
+export function loadStatus(
+  problems: readonly Explanation[],
+  facts: StatusFacts,
+  language: Language,
+): { readonly headline: Headline; readonly blocks: readonly Block[]; readonly isUrgent: boolean } | undefined {
+  const { world, largeCluster, playback } = store();
+  const { nowUs, users, isPast } = facts;
+  if (facts.outage || facts.recovery || facts.commandFailed || facts.retry) return undefined;
+  if (largeCluster.exists || world.isConcealed || playback.getState().isLocked) return undefined;
+  const load = readLoad(store(), nowUs);
+  if (!load) return undefined;
+  const isStrained = load.waiting > 0 || load.state === 'draining';
+  const isExplained = (problem: Explanation): boolean =>
+    problem.isQuiet || problem.cause === 'resources' || (isStrained && isOverloadEffect(problem));
+  if (!problems.every(isExplained)) return undefined;
+  if (!isStrained && (!load.change || load.isSlow || users === 'failing' || users === 'down')) return undefined;
+  const eyebrow = translate('load', language)(`eyebrow.${isPast ? 'past' : (load.change ?? 'other')}`);
+  return {
+    isUrgent: isStrained || load.state === 'measuring',
+    headline: { topic: 'load', eyebrow, title: titleOf(load, language), text: effectText(load, language) },
+    blocks: [...paragraphs(scalingText(load, world, nowUs, language)), ...(isPast ? [] : offersOf(load, language))],
+  };
+}

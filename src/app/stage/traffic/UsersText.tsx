@@ -1,0 +1,74 @@
+import { formatNumber, useTexts } from '../../i18n/index.ts';
+import type { UsersSummary } from './users-summary.ts';
+
+interface Words {
+  readonly name: string;
+  readonly rate: number;
+  readonly summary: UsersSummary;
+  /** How many requests failed in an outage that is over, or ''. */
+  readonly earlier: string;
+}
+
+const CLASSES = { ok: 'users__status', wait: 'users__status users__slowness', bad: 'users__status users__trouble' };
+
+/** The text of a row without a slider. */
+export function NameAndStatus({
+  name,
+  summary: { tone, text },
+  earlier,
+  isNarrow,
+}: Words & { readonly isNarrow: boolean }) {
+  return (
+    <>
+      <span>
+        {((tone === 'ok' && !earlier) || !isNarrow) && <b>{name}</b>}
+        {earlier && <span className="users__earlier"> {earlier}</span>}
+      </span>
+      <span className={tone === 'ok' && isNarrow ? 'visually-hidden' : CLASSES[tone]}>{text}</span>
+    </>
+  );
+}
+
+/** Screen readers get the whole sentence. */
+function ShortStatus({ tone, text, short }: UsersSummary) {
+  return (
+    <>
+      {short && (
+        <span className={CLASSES[tone]} aria-hidden={short !== text}>
+          {short}
+        </span>
+      )}
+      {short !== text && <span className="visually-hidden">{text}</span>}
+    </>
+  );
+}
+
+/** The line above the slider. If it `isAlone` in the row, trouble takes its place except while the rate is changed. */
+export function SliderLabel(props: Words & { readonly isAlone: boolean; readonly isChanging: boolean }) {
+  const { name, rate, summary, earlier, isAlone, isChanging } = props;
+  const { t } = useTexts('stage');
+  const yields = isAlone && !isChanging;
+  if (yields && summary.tone !== 'ok') return <ShortStatus {...summary} />;
+  return (
+    <>
+      {yields && earlier ? (
+        <span className="users__earlier">{earlier}</span>
+      ) : (
+        <span className="users__label">
+          <b>{name}</b> <span>{t(isAlone ? 'load.shortRate' : 'load.rate', { rate: formatNumber(rate) })}</span>
+        </span>
+      )}
+      {isAlone && <ShortStatus {...summary} short="" />}
+    </>
+  );
+}
+
+/** The text after the chart. */
+export function Summary({ summary, earlier }: Words) {
+  return (
+    <>
+      <ShortStatus {...summary} short={summary.tone === 'ok' ? summary.short : summary.text} />
+      {earlier && <span className="users__earlier">{earlier}</span>}
+    </>
+  );
+}

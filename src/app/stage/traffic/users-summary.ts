@@ -1,0 +1,36 @@
+import type { TallyRecord } from '../../../protocol/index.ts';
+import { formatSpan, translate } from '../../i18n/index.ts';
+import { failingShare, RECENT_US, requestOutcomesOf } from './request-outcomes.ts';
+import { LATELY_US, responseTimesOf } from './response-times.ts';
+
+/** How the users' requests are doing. */
+export interface UsersSummary {
+  readonly tone: 'ok' | 'wait' | 'bad';
+  readonly text: string;
+  /** For a narrow row, or one that already shows the rate. */
+  readonly short: string;
+}
+
+/** A smaller share is only called "some". */
+const LEAST_SHARE = 0.1;
+
+export function usersSummary(tallies: readonly TallyRecord[], nowUs: number, rate: number): UsersSummary {
+  const t = translate('stage');
+  const share = failingShare(tallies, nowUs);
+  const outcomes = requestOutcomesOf(share);
+  if (outcomes === 'quiet' && rate > 0) return { tone: 'ok', text: t('fortune.begins', { count: rate }), short: '' };
+  if (outcomes === 'quiet') return { tone: 'ok', text: t('fortune.quiet'), short: t('fortune.quiet') };
+  const { latencyUs = 0, isSlow } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - LATELY_US));
+  if (outcomes === 'well') {
+    const slow = t('fortune.slow', { time: formatSpan(latencyUs) });
+    if (isSlow) return { tone: 'wait', text: slow, short: slow };
+    return { tone: 'ok', text: t('fortune.well', { count: rate }), short: t('fortune.noneFailing') };
+  }
+  const { timesOut } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - RECENT_US));
+  const how = timesOut ? 'timeOut' : 'fail';
+  const short =
+    outcomes === 'none' || outcomes === 'most' || (outcomes === 'few' && (!timesOut || share! < LEAST_SHARE))
+      ? t(`fortune.${how}.${outcomes}`)
+      : t(`fortune.${how}.oneIn`, { total: Math.round(1 / share!) });
+  return { tone: 'bad', text: timesOut ? short : t(`fortune.${outcomes}`), short };
+}
