@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { openShop, statusOf } from '../harness/status.ts';
 import { faultTools, possibleFaults } from '../../src/app/registry/faults/index.ts';
 import { buildAction, offeredBuildActions, type BuildActionId } from '../../src/app/shell/rail/build-actions.ts';
+import { names } from '../../src/app/shell/rail/build-targets.ts';
 import { effectOf } from '../../src/app/shell/rail/fault-effect.ts';
 import { isReady } from '../../src/app/state/index.ts';
 import type { TestCluster } from '../harness/random-cluster.ts';
@@ -38,6 +39,7 @@ const orders: readonly (readonly BuildActionId[])[] = [
     'job',
     'cronjob',
     'node',
+    'autoscaler',
     'traffic',
   ],
   [
@@ -108,7 +110,10 @@ test.each([2])(
       const fault =
         pick(possibleFaults(menu === 1 ? pick(faultTools(), item)! : 'repair'), target) ??
         pick(possibleFaults('hang-container'), target);
-      if (menu === 0) await build(cluster, pick(offeredBuildActions(), item)!);
+      // A Deployment takes only one autoscaler.
+      const isAllAutoscaled = names('horizontalpodautoscalers').length === names('deployments').length;
+      const items = offeredBuildActions().filter((id) => id !== 'autoscaler' || !isAllAutoscaled);
+      if (menu === 0) await build(cluster, pick(items, item)!);
       else if (fault) expect((await cluster.run({ type: 'fault', ...fault })).stderr).toBe('');
       await cluster.wait(seconds);
       const { facts, headline, problems } = await statusOf(store);
