@@ -13,6 +13,7 @@ import {
   servicesAt,
   servicesOf,
   serviceToLoad,
+  specOf,
   webServices,
   workloadToAutoscale,
 } from './build-targets.ts';
@@ -151,7 +152,8 @@ spec:
 
 /**
  * Creates a NetworkPolicy that admits only labeled pods, as in the Kubernetes documentation. It selects the target
- * Deployment's pods, or else those of the Deployment that users need least, such as a database, or all pods.
+ * Deployment's pods, or else those of the Deployment that users need least, such as a database, or all pods. Without a
+ * target, it also admits the Deployments that serve users, which may depend on those pods.
  */
 function networkPolicy(at?: Target): BuildAction {
   const need = (one: string): number =>
@@ -160,6 +162,10 @@ function networkPolicy(at?: Target): BuildAction {
   const policy = free('networkpolicies', `access-${name ?? 'all'}`);
   const labels = store().world.object(`deployments/${currentNamespace()}/${name}`)?.object['spec']?.selector
     ?.matchLabels as Readonly<Record<string, string>> | undefined;
+  const clients = deploymentOf(at)
+    ? []
+    : names('deployments').filter((one) => one !== name && servicesOf(one).some(rateOf));
+  const peers = clients.map((one) => `    - podSelector: ${JSON.stringify(specOf('deployments', one).selector)}\n`);
   const manifest = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: ${policy} }
@@ -168,7 +174,7 @@ spec:
   ingress:
   - from:
     - podSelector: { matchLabels: { access: 'true' } }
-`;
+${peers.join('')}`;
   return { ...applied(manifest), shows: `networkpolicies/${currentNamespace()}/${policy}` };
 }
 
