@@ -38,3 +38,5 @@ export const loadKeyOf = (pod: string): string => `${pod}/@load`;
 
 export const loadOf = (world: World, pod: string): LoadReading | undefined =>
   world.get('readings', loadKeyOf(pod)) as LoadReading | undefined;
+
+export const hasQueues = (world: World): boolean => world.ownPods.keys('').some((pod) => loadOf(world, pod)?.waiting);

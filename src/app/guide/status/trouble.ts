@@ -2,7 +2,7 @@ import { givenBefore, type ObjectRecord } from '../../../protocol/index.ts';
 import { troubledServices } from '../../stage/traffic/endpoints.ts';
 import { isReady, parseTime, type Store } from '../../state/index.ts';
 import { isOwnPod } from '../../state/objects.ts';
-import { loadOf } from '../../state/traffic.ts';
+import { hasQueues } from '../../state/traffic.ts';
 import type { StatusFacts } from './facts.ts';
 
 /** A pod that isn't Ready after this long may be stuck. */
@@ -43,7 +43,7 @@ export function hasTrouble({ world, marks, session, activity, playback }: Store,
     troubledServices(world, world.byResource.keys('services')).length > 0 ||
     marks.actsUntil(nowUs).some(({ kind }) => kind === 'fault') ||
     session.file.commands.slice(given).some(({ command }) => command.type === 'traffic') ||
-    world.ownPods.keys('').some((pod) => loadOf(world, pod)?.waiting) ||
+    hasQueues(world) ||
     ['events', 'pods'].some((resource) => world.byResource.keys(resource).some((key) => isSuspect(world.object(key)!)))
   );
 }

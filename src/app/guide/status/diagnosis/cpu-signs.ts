@@ -3,14 +3,14 @@ import { recordingOf } from '../../../views/drawing/recording.ts';
 import { loadKeyOf } from '../../../state/traffic.ts';
 import { SECOND_US, type Moment } from './signs.ts';
 
-/** Whether the pod at `ip` was busy when a request was sent to it. Readings can be a second late. */
+/** Whether the pod at `ip` was busy while a request waited in it. */
 export function wasBusy(
   { world }: Pick<Moment, 'world'>,
   { ip, askedUs }: { readonly ip: string | undefined; readonly askedUs: number },
 ): boolean {
   const pod = world.ownPods.keys('').find((key) => world.object(key)!.object['status']?.podIP === ip) ?? '';
   return !!recordingOf(world)
-    .versions<LoadReading>('readings', loadKeyOf(pod), askedUs + SECOND_US)
+    .versions<LoadReading>('readings', loadKeyOf(pod), askedUs + 2 * SECOND_US)
     .at(-1)?.record;
 }
 

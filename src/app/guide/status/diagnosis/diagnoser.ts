@@ -1,6 +1,7 @@
 // Says why requests fail or pods are in trouble. It loads with its text when `hasTrouble` first finds something.
 import { translate, type Language } from '../../../i18n/index.ts';
 import { currentNamespace, isChange, store } from '../../../state/index.ts';
+import { hasQueues } from '../../../state/traffic.ts';
 import type { Block } from '../../document/model.ts';
 import { isOthers } from '../class-facts.ts';
 import type { StatusFacts } from '../facts.ts';
@@ -117,7 +118,8 @@ export class Diagnoser {
       publish();
     };
     // The Cluster view already shows an overload, and has the slider.
-    this.follower.follow(publish()?.headline?.topic === 'load' ? [] : all);
+    const isAboutLoad = publish()?.headline?.topic === 'load' || hasQueues(store().world);
+    this.follower.follow(isAboutLoad ? [] : all);
     if (this.wanted !== wanted) await this.run();
   }
 }

@@ -38,7 +38,7 @@ async function stopOf(store: Store, tally: TallyRecord): Promise<Stop> {
   const trace = (await traces.get(example))?.find(hasFailed);
   const stop = trace ? stopOfTrace(store.world, trace) : stopOfTally(tally);
   // A 503 for a request that timed out in the server's queue isn't an error of the app.
-  const isQueueTimeout = stop.status === 503 && tally.timedOut === tally.failed && wasBusy(store, stop);
+  const isQueueTimeout = stop.status === 503 && !!tally.timedOut && example.tookUs > SECOND_US && wasBusy(store, stop);
   return isQueueTimeout ? { ...stop, outcome: 'timeout', status: undefined } : stop;
 }
 
