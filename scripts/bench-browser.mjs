@@ -4,7 +4,7 @@ import { chromium } from 'playwright-core';
 import { measureDownload } from './bench-download.mjs';
 import { measureFleet } from './bench-fleet.mjs';
 import { measureMinutes, measureOpening } from './bench-minutes.mjs';
-import { measureLoad, measureUpdate, measureWorld } from './bench-page.mjs';
+import { measureLoad, measureOverload, measureUpdate, measureWorld } from './bench-page.mjs';
 import { findBrowser } from './browser.mjs';
 import { ensureBuilt, dist } from './fresh-build.mjs';
 import { serveFolder } from './static-server.mjs';
@@ -16,6 +16,7 @@ const measurements = {
   minutes: measureMinutes,
   small: (browser, address) => measureUpdate(browser, address, { nodes: 20, pods: 300, view: process.argv[3] }),
   middle: (browser, address) => measureUpdate(browser, address, { nodes: 60, pods: 2_000 }),
+  overload: measureOverload,
   fleet: measureFleet,
   world: measureWorld,
 };

@@ -136,3 +136,18 @@ export async function measureWorld(browser, address) {
   const { megabytes } = await tab(browser);
   return { loadSeconds, loadCpuSeconds: loaded.cpuSeconds, ...rollingFrames, megabytes };
 }
+
+/** Fifteen seconds of the first visit's shop at 1×, with the Load slider at its end. */
+export async function measureOverload(browser, address) {
+  const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
+  await page.goto(address);
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await run(page, 1);
+  await page.getByRole('slider', { name: 'Load' }).press('End');
+  const clocks = () => page.evaluate(async () => [(await globalThis.kubeglass.state()).nowMs, performance.now()]);
+  await page.waitForTimeout(3_000);
+  const before = await clocks();
+  const frames = await framesOf(page, 15);
+  const after = await clocks();
+  return { ...frames, speed: (after[0] - before[0]) / (after[1] - before[1]) };
+}

@@ -9,6 +9,8 @@ export interface Scenario {
   readonly kubernetesVersion?: string;
   /** The same seed and the same calls give the same results. Default: `kubeglass`. */
   readonly seed?: string | number;
+  /** What applications cost, need and call. docs/IMAGES.md lists the fields. */
+  readonly behaviors?: readonly object[];
   /** YAML to apply once the nodes are Ready. */
   readonly manifests?: string;
   readonly [field: string]: unknown;

@@ -3,16 +3,21 @@ import { median } from './cpu.ts';
 import type { Figure } from './table.ts';
 
 /** Runs a file in a new process, where nothing is compiled yet and the heap is empty. Returns the JSON that it prints. */
-function measure(file: string): Record<string, number> {
-  const output = execFileSync(process.execPath, ['scripts/run-ts.mjs', '--expose-gc', file], { encoding: 'utf8' });
+function measure(file: string, env: object = {}): Record<string, number> {
+  const output = execFileSync(process.execPath, ['scripts/run-ts.mjs', '--expose-gc', file], {
+    encoding: 'utf8',
+    env: { ...process.env, ...env },
+  });
   return JSON.parse(output.trim().split('\n').at(-1)!) as Record<string, number>;
 }
 
 /** Measures reopening a long session. See reopen-run.ts. */
 export function reopen(): Figure[] {
   const { seconds, peak, heap } = measure('tests/bench/reopen-run.ts');
+  const idle = measure('tests/bench/reopen-run.ts', { SHOP: 'idle' });
   return [
     { name: 'reopening ten hours of the demo shop, 12 requests/s', value: seconds, unit: 'CPU s', target: '≤ 16' },
+    { name: '… compared with the shop without a behavior', value: seconds / idle.seconds, unit: '×', target: '≤ 1.5' },
     { name: '… peak memory of the process', value: peak, unit: 'MB', target: '≤ 300' },
     { name: '… heap afterwards', value: heap, unit: 'MB', target: '' },
   ];

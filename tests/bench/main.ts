@@ -8,7 +8,7 @@ import { wakeUps } from './engine.ts';
 import { cold, reopen } from './fresh-process.ts';
 import { http, terminal } from './http.ts';
 import { packageSize } from './package.ts';
-import { download, fleet, load, middle, newcomer, page, startup, views, world } from './page.ts';
+import { download, fleet, load, middle, newcomer, overload, page, startup, views, world } from './page.ts';
 import { fork } from './replay.ts';
 import { running } from './running.ts';
 import { scheduler } from './scheduler.ts';
@@ -45,6 +45,7 @@ const benches: Benchmarks = {
   startup,
   load,
   newcomer,
+  overload,
   page,
   views,
   middle,
@@ -52,7 +53,19 @@ const benches: Benchmarks = {
   world,
 };
 /** The benchmarks of `npm run bench:browser`, which measure what a user sees. */
-const inBrowser = ['download', 'startup', 'load', 'newcomer', 'page', 'views', 'middle', 'fleet', 'world', 'scrub'];
+const inBrowser = [
+  'download',
+  'startup',
+  'load',
+  'newcomer',
+  'overload',
+  'page',
+  'views',
+  'middle',
+  'fleet',
+  'world',
+  'scrub',
+];
 
 function wanted(): { names: readonly string[]; json: boolean; minutes: number } {
   const { values } = parseArgs({

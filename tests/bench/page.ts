@@ -66,6 +66,19 @@ function frames(
   ];
 }
 
+export function overload(): Figure[] {
+  const measured = inBrowser('overload');
+  return [
+    {
+      name: 'the shop at the highest load, at 1×: virtual time per real time',
+      value: measured.speed,
+      unit: '×',
+      target: '≥ 0.98',
+    },
+    ...frames('… there', measured, { work: '≤ 8', interval: '≤ 18' }),
+  ];
+}
+
 export const page = (): Figure[] =>
   frames('page, 20 nodes, 300 pods, rolling update at 1×', inBrowser('small'), { work: '≤ 8', interval: '≤ 18' });
 export const views = (): Figure[] =>

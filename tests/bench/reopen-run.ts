@@ -1,7 +1,7 @@
 // Reopens ten hours of the demo shop in the worker's host, and prints the measurements as JSON.
 import { WorkerHost } from '../../src/hosts/worker/worker-host.ts';
 import type { Frame } from '../../src/protocol/index.ts';
-import { shop } from '../../src/protocol/shop.ts';
+import { idleShop, shop } from '../../src/protocol/shop.ts';
 import { cpuSeconds, heapMegabytes } from './cpu.ts';
 import '../../src/simulation/cluster/preload.ts';
 
@@ -18,7 +18,10 @@ const host = new WorkerHost({
   later: (callback) => void (nextTurn = callback),
 });
 const seconds = cpuSeconds(() => {
-  host.receive({ type: 'start', session: { ...shop, playheadUs: TEN_HOURS_US } });
+  host.receive({
+    type: 'start',
+    session: { ...(process.env['SHOP'] === 'idle' ? idleShop : shop), playheadUs: TEN_HOURS_US },
+  });
   while (frames.length === 0) nextTurn();
 });
 const peak = (process.resourceUsage().maxRSS * 1024) / 1e6;

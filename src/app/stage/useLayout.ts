@@ -12,6 +12,7 @@ import { LayersContext } from './layers/layers.ts';
 import type { Viewport } from './layout/viewport.ts';
 import { Routes } from './layout/route.ts';
 import type { TrafficInput } from './layout/traffic.ts';
+import { useCalls } from './traffic/useCalls.ts';
 import { troubledServices } from './traffic/endpoints.ts';
 import { rulesFor, useEntries } from './traffic/entries.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
@@ -129,6 +130,10 @@ const SYSTEM_SERVICE = /^services\/(kube-system\/|default\/kubernetes$)/;
 /** Storage appears with the first claim, and the registry with its layer, unless details are on or the guide names them. */
 function useTraffic(detailed: boolean): TrafficInput {
   const { world, session, highlight } = useAppStore();
+  const { quiet, called } = useCalls();
+  const shownQuiet = useStore(highlight, ({ shown }) =>
+    quiet.some((key) => shown.some((name) => name.includes('/') && refersTo(name, key))),
+  );
   const services = useStore(
     world.byResource.cell('services'),
     useShallow((keys) => keys.filter((key) => !SYSTEM_SERVICE.test(key))),
@@ -152,9 +157,13 @@ function useTraffic(detailed: boolean): TrafficInput {
   });
   return useMemo(() => {
     const users = used.length > 0;
+    const entrances = [...used, ...entries.flatMap(({ rules }) => rules.map(({ service }) => service))];
     const isRelevant = (id: string): boolean => (id === 'storage' ? hasClaims : id !== 'registry' || hasRegistry);
     return {
-      services,
+      services: services
+        .filter((key) => detailed || shownQuiet || !quiet.includes(key) || entrances.includes(key))
+        // A Service that appears with its calls doesn't push the others away from the users.
+        .sort((a, b) => Number(called.includes(a)) - Number(called.includes(b))),
       entries: entries.map(({ key, rules }) => ({ key, service: rules[0]?.service ?? '' })),
       users,
       used,
@@ -164,5 +173,19 @@ function useTraffic(detailed: boolean): TrafficInput {
         ({ id }) => detailed || named.includes(id) || isRelevant(id),
       ),
     };
-  }, [session, services, entries, used, direct, actors, hasClaims, hasRegistry, detailed, named]);
+  }, [
+    session,
+    services,
+    quiet,
+    called,
+    shownQuiet,
+    entries,
+    used,
+    direct,
+    actors,
+    hasClaims,
+    hasRegistry,
+    detailed,
+    named,
+  ]);
 }

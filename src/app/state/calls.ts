@@ -1,7 +1,6 @@
 // Who calls whom, from what each container reports about its own calls.
-import { nodeNameOf, type ObjectRecord } from '../../protocol/index.ts';
-import type { CallsReading, CallState } from '../../protocol/insides/calls.ts';
-import { controllerOf, keyOf } from './objects.ts';
+import { type CallsReading, type CallState, nodeNameOf } from '../../protocol/index.ts';
+import { workloadOf } from './workload.ts';
 import type { World } from './world.ts';
 
 /** A result that is older than this says nothing about the present. */
@@ -22,18 +21,11 @@ export interface WorkloadCall extends CallState {
 
 export const isFailingCall = ({ state }: WorkloadCall): boolean => state === 'failing' || state === 'partial';
 
-/** The key of a pod's top-level owner, or its own. */
-export function workloadKeyOf(world: World, record: ObjectRecord, depth = 0): string {
-  const { kind = '', name } = controllerOf(record) ?? {};
-  const owner = world.object(`${kind.toLowerCase()}s/${record.object.metadata.namespace}/${name}`);
-  return owner && depth < 3 ? workloadKeyOf(world, owner, depth + 1) : keyOf(record);
-}
-
 export const callsReadingOf = (world: World, pod: string, container: string): CallsReading | undefined =>
   world.get('readings', `${pod}/${container}/calls`) as CallsReading | undefined;
 
 /** Accepts `db`, `db.notes`, `db.notes.svc.cluster.local`, the name of a pod behind it, and a cluster IP. */
-function serviceOf(world: World, namespace: string, { host, ip = host }: CallState): string | undefined {
+export function calledService(world: World, namespace: string, { host, ip = host }: CallState): string | undefined {
   const labels = host.replace(/(\.svc(\.cluster\.local)?)?\.?$/, '').split('.');
   const named = [labels, labels.slice(1)]
     .filter(({ length }) => length <= 2)
@@ -57,8 +49,8 @@ function callsOfPod(world: World, key: string, atUs: number): WorkloadCall[] {
       const fails = isRecent && call.outcome !== 'ok';
       return {
         ...call,
-        from: workloadKeyOf(world, pod),
-        service: serviceOf(world, metadata.namespace!, call),
+        from: workloadOf(world, pod),
+        service: calledService(world, metadata.namespace!, call),
         state: fails ? (call.isPartial ? 'partial' : 'failing') : isRecent ? 'ok' : 'idle',
         pods: [key],
         failingPods: fails ? [key] : [],

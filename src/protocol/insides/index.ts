@@ -33,6 +33,7 @@ export type * from './load-balancer.ts';
 export type * from './metrics-server.ts';
 export type * from './nginx-gateway.ts';
 export type * from './packets.ts';
+export type * from './calls.ts';
 export type * from './readings.ts';
 export type * from './registry.ts';
 export type * from './storage.ts';

@@ -11,7 +11,11 @@ import { TrafficContext } from './backends.ts';
 import { RequestDots } from './RequestDots.tsx';
 import { endpointPaths, legsOf, requestPaths, type EndpointPath } from './request-paths.ts';
 import { entryLine } from './traffic-lines.ts';
+import { lazy } from '../../ui/lazy.tsx';
+import { useCalls } from './useCalls.ts';
 import { useTallies } from './useTallies.ts';
+
+const CallLines = lazy(() => import('./CallLines.tsx').then((module) => module.CallLines));
 
 /** Counts arrive once per virtual second. */
 const RECENT_US = 1_500_000;
@@ -30,6 +34,7 @@ export const RequestsNode = memo(function RequestsNode({
     () => endpointPaths(layout, backends, known, lines === 'pods'),
     [layout, backends, known, lines],
   );
+  const calls = useCalls().drawn;
   const detached = useDetached(endpoints);
   const { tallies } = useTallies(RECENT_US);
   const latest = [...new Map(tallies.map((tally) => [`${tally.service}:${tally.port}`, tally])).values()];
@@ -76,6 +81,7 @@ export const RequestsNode = memo(function RequestsNode({
       {[...new Map(failures.map((at) => [`${at.x} ${at.y}`, at]))].map(([key, { x, y }]) => (
         <i key={key} className="request-failure" style={{ left: x, top: y }} aria-hidden="true" data-text="✕" />
       ))}
+      {calls.length > 0 && <CallLines layout={layout} calls={calls} />}
       <RequestDots paths={requests} />
     </>
   );

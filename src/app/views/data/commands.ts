@@ -1,8 +1,9 @@
 // The commands behind the buttons of the Storage and Configuration views.
+import { workloadOf } from '../../state/workload.ts';
 import { namespaceFlag, splitObjectKey, type World } from '../../state/index.ts';
 import { isOld, type ConfigFacts } from './config-facts.ts';
 import { entriesOf } from './draw-parts.ts';
-import { containersOf, workloadOf } from './pods.ts';
+import { containersOf } from './pods.ts';
 import type { StorageFacts } from './storage-facts.ts';
 
 const quote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;

@@ -1,5 +1,6 @@
+import { workloadOf } from '../../state/workload.ts';
 import { type ActorRecord, type Change, type ObjectRecord } from '../../../protocol/index.ts';
-import { controllerOf, type World } from '../../state/index.ts';
+import { type World } from '../../state/index.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { contentsIn, runtimeOf, runtimesOf, type Contents } from '../drawing/contents.ts';
 import type { Ending } from './past.ts';
@@ -29,16 +30,6 @@ export function lastContentsOf(world: World, ending: Ending): Contents {
 
 export const userPods = (world: World): ObjectRecord[] =>
   world.byResource.keys('pods').flatMap((key) => (key.startsWith('pods/kube-system/') ? [] : world.object(key)!));
-
-/** The key of the workload that a pod belongs to, or the pod's own key. */
-export function workloadOf(world: World, pod: ObjectRecord): string {
-  const subjectKeyOf = (record: ObjectRecord | undefined): string | undefined => {
-    const owner = record && controllerOf(record);
-    return owner && `${owner.kind.toLowerCase()}s/${pod.object.metadata.namespace}/${owner.name}`;
-  };
-  const owner = subjectKeyOf(pod);
-  return subjectKeyOf(world.object(owner ?? '')) ?? owner ?? keyOf(pod);
-}
 
 /**
  * Picks a view's subject from `keys`: one that is named in `subjects`, or else one that a named pod or workload uses,

@@ -14,6 +14,7 @@ import { lastLogLineOf, type PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';
 import { stuckRolloutOf, type StuckRollout } from './rollout.ts';
 import { areServing, servedByStaleRules } from './served.ts';
+import { chainOf } from './chain.ts';
 
 /** A problem in words, with the ways to look into it. */
 export interface Explanation {
@@ -31,7 +32,9 @@ export interface Explanation {
   readonly command: string;
   /** The command that undoes the rollout that it holds up. */
   readonly undo: string | undefined;
-  /** Whether its view is only offered, because the stage already shows the rollout or the pod that is waiting. */
+  /** The key of an object to offer for editing. */
+  readonly edit?: string | undefined;
+  /** Whether its view is only offered, because the stage already shows the rollout, the call or the waiting pod. */
   readonly keepsStage: boolean;
   readonly view: { readonly name: ViewName; readonly subject: string | undefined };
   readonly lesson: string;
@@ -172,7 +175,7 @@ export function explain(problem: Problem, context: Context): Explanation {
   const rollout = stuckRolloutOf(world, root);
   const isFailedNode =
     signs.values['phase'] !== undefined && root.keys.length === 1 && signs.key === `nodes/${recovery?.node}`;
-  return {
+  const explanation: Explanation = {
     id: root.id,
     cause: cause.id,
     title,
@@ -187,5 +190,18 @@ export function explain(problem: Problem, context: Context): Explanation {
     lesson: rollout?.resource === 'deployments' && cause.id === 'image' ? 'deployment' : cause.lesson,
     isQuiet: problem.isQuiet,
     hasTimeline: isFailedNode || (!because && cause.id === outage?.component),
+  };
+  const chain = chainOf(problem, world, nowUs, context.language);
+  if (!chain || explanation.hasTimeline) return explanation;
+  // The title already says that the Service has no working pod.
+  const why =
+    reason && problem.cause.id === 'noEndpoints' && !rollout ? `${reason.title} ${reason.text}` : explanation.text;
+  return {
+    ...explanation,
+    title: chain.title,
+    text: compact(chain.path, why, chain.guess).join(' '),
+    edit: chain.culprit,
+    keepsStage: true,
+    view: { name: 'app', subject: undefined },
   };
 }

@@ -6,6 +6,7 @@ import { compact, type Action, type Block } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import type { Explanation } from './explain.ts';
 import { isShown, showView } from './follow.ts';
+import { namespaceFlag, splitObjectKey } from '../../../state/index.ts';
 import './diagnosis.css';
 
 export const courses = () => contributions('course').flatMap((course) => course.current() ?? []);
@@ -30,6 +31,16 @@ function LogLine({ line }: { readonly line: string }) {
   );
 }
 
+function editAction(key: string, language: Language): Action {
+  const { resource, namespace, name } = splitObjectKey(key);
+  const line = `kubectl edit ${resource}/${name}${namespaceFlag(namespace)}`;
+  return {
+    label: translate('diagnosis', language)('edit', { name }),
+    primary: true,
+    run: () => store().offerLine(line, true),
+  };
+}
+
 /** The commands, the view and the lesson for a problem, and then the `others`. */
 export function offersOf(
   explanation: Explanation,
@@ -38,9 +49,10 @@ export function offersOf(
   language: Language,
 ): Block[] {
   const views = translate('views', language);
-  const { detail, logLine, command, undo, view, keepsStage } = explanation;
+  const { detail, logLine, command, undo, edit, view, keepsStage } = explanation;
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
+    !!edit && !isPast && editAction(edit, language),
     !isShown(explanation) && {
       label: views('open', { figure: views(`figure.${view.name}`) }),
       run: () => showView(explanation),

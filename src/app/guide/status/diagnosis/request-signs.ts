@@ -17,6 +17,8 @@ import { lastChange } from '../facts.ts';
 import { isLost } from '../recovery.ts';
 import { readingOf } from './pod-signs.ts';
 import { SECOND_US, type Moment, type Signs } from './signs.ts';
+import { calledService } from '../../../state/calls.ts';
+import { workloadOf } from '../../../state/workload.ts';
 
 /** Where a request stopped. If a proxy or an app made another request to answer it, this is about that one. */
 export interface Stop {
@@ -35,6 +37,8 @@ export interface Stop {
   readonly host?: string | undefined;
   /** The host and path, if an ingress controller or a Gateway had no rule for them. */
   readonly unrouted?: string | undefined;
+  /** The keys of the workloads that it passed through, from the first to the one whose call stopped. */
+  readonly callers?: readonly string[];
 }
 
 /** For a request whose trace the host no longer has. */
@@ -50,6 +54,19 @@ export function hasFailed(request: FollowedRequest): boolean {
   return packet.outcome !== 'open' || (packet.status ?? 0) >= 400 || (!request.packet && !isResolved(packet));
 }
 
+/** Adds a pod's workload to the start of a stop's callers. */
+export function calledBy(world: World, key: string, stop: Stop): Stop {
+  const pod = world.object(key);
+  return pod ? { ...stop, callers: [workloadOf(world, pod), ...(stop.callers ?? [])] } : stop;
+}
+
+/** The `namespace/name` of the Service that a host names, if DNS lacks it only because it has no ready endpoint. */
+function emptyHeadless(world: World, sender: string, host: string): string | undefined {
+  const key = calledService(world, splitObjectKey(sender).namespace, { host });
+  if (!key || world.object(key)!.object['spec']?.clusterIP !== 'None') return undefined;
+  return endpointsOf(world, key).some(({ ready }) => ready) ? undefined : key.slice('services/'.length);
+}
+
 export function stopOfTrace(world: World, request: FollowedRequest, routedTo?: string): Stop {
   const packet = mainOf(request);
   const { askedUs, asked, hops, status, host = '', path } = packet;
@@ -57,8 +74,10 @@ export function stopOfTrace(world: World, request: FollowedRequest, routedTo?: s
   const backend = route?.rules[route.matched]?.service;
   const onward = onwardOf(packet);
   // An upstream request that never ends makes the first one time out.
-  if (request.packet && onward && (hasFailed(onward) || mainOf(onward).outcome === undefined))
-    return stopOfTrace(world, onward, backend);
+  if (request.packet && onward && (hasFailed(onward) || mainOf(onward).outcome === undefined)) {
+    const inner = stopOfTrace(world, onward, backend);
+    return route ? inner : calledBy(world, onward.by, inner);
+  }
   const hop = hops.find(({ rules }) => rules);
   const addressed = objectsOf(world, 'services').find(({ object }) => object['spec']?.clusterIP === ipOf(asked));
   const target = hops.at(-1)?.chosen ?? hops.at(-1)?.asked ?? asked;
@@ -75,6 +94,8 @@ export function stopOfTrace(world: World, request: FollowedRequest, routedTo?: s
     blocked: packet.outcome === 'open' ? undefined : hops.find(({ stopped }) => stopped)?.stopped,
     host: request.packet ? undefined : askedName(request),
   };
+  const headless = stop.host && stop.outcome === 'error' && emptyHeadless(world, request.by, stop.host);
+  if (headless) return { ...stop, service: headless, host: undefined, rule: 'reject', entered: '', ip: undefined };
   if (!route || onward) return stop;
   // The controller answered by itself.
   if (backend) return { ...stop, service: backend, rule: 'reject', entered: '', ip: undefined };

@@ -135,7 +135,7 @@ export const networkView = {
       'The rule {{rule}} matches, but {{service}} has no ready endpoints. The controller responds with {{status}}.',
     ownResponse: 'The rule {{rule}} matches, and the controller itself responds with {{status}}.',
     onward: '{{who}} makes a request of its own in order to respond.',
-    gatewayError: 'The proxy responds to the client with {{status}}.',
+    gatewayError: 'The client gets a response with status {{status}}.',
     allowedIn: 'The NetworkPolicy {{policies}} allows connections from {{who}}.',
     allowedOut: 'The NetworkPolicy {{policies}} allows {{pod}} to connect to this destination.',
     blockedIn: 'The NetworkPolicy {{policies}} doesn’t allow {{who}} to connect to {{pod}}, so the packet is dropped.',

@@ -136,7 +136,7 @@ export const networkView: Translation<typeof english> = {
       '{{rule}} 규칙과 일치하지만 {{service}}에 Ready 엔드포인트가 없어서 컨트롤러가 {{status}}(으)로 응답합니다.',
     ownResponse: '{{rule}} 규칙과 일치하며 컨트롤러가 직접 {{status}}(으)로 응답합니다.',
     onward: '{{who}}이(가) 응답하기 위해 다른 곳에 요청을 보냅니다.',
-    gatewayError: '프록시가 클라이언트에 {{status}}(으)로 응답합니다.',
+    gatewayError: '클라이언트는 {{status}} 응답을 받습니다.',
     allowedIn: '네트워크폴리시 {{policies}}이(가) {{who}}의 연결을 허용합니다.',
     allowedOut: '네트워크폴리시 {{policies}}이(가) {{pod}}에서 이 목적지로 나가는 연결을 허용합니다.',
     blockedIn:

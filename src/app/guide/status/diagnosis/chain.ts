@@ -1,0 +1,84 @@
+// Explains a failure that reached its sender through calls between workloads.
+import { type Language, translate } from '../../../i18n/index.ts';
+import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
+import { isFailingCall, workloadCalls } from '../../../state/calls.ts';
+import { keyOf, splitObjectKey } from '../../../state/objects.ts';
+import { workloadOf } from '../../../state/workload.ts';
+import type { World } from '../../../state/world.ts';
+import type { Problem } from './diagnose.ts';
+import type { RequestSigns } from './request-signs.ts';
+import type { diagnosis } from './text/en.ts';
+
+type Reason = keyof typeof diagnosis.chain.because;
+
+/** The root causes that each short reason stands for. */
+const REASONS: readonly (readonly [Reason, RegExp])[] = [
+  ['cannotStart', /^(image|configMap|secret|volume|claim|tinyLimit|podNetwork|cannotStart|unknownImage)$/],
+  ['crashes', /^(crashLoop|completes|liveness)$/],
+  ['memory', /^oomKilled$/],
+  ['noPods', /^(scaledToZero|selector|quota|admission)$/],
+  ['port', /^(targetPort|servicePort)$/],
+  ['policy', /^policy$/],
+  ['name', /^(unknownName|dnsDown|noService)$/],
+  ['errors', /^httpError$/],
+  ['slow', /^(overload|overloaded|hung|noAnswer)$/],
+];
+
+export interface Chain {
+  /** The symptom and its cause, in one sentence. */
+  readonly title: string;
+  /** Who calls whom. */
+  readonly path: string;
+  /** Set if the failing call is a guess. */
+  readonly guess: string | undefined;
+  /** The key of the object that most likely needs a change. */
+  readonly culprit: string | undefined;
+}
+
+const nameIn = (key: string): string => splitObjectKey(key).name;
+
+function reasonOf({ cause, because, signs }: Problem): Reason {
+  const reason = REASONS.find(([, ids]) => ids.test((because?.cause ?? cause).id))?.[0];
+  if (reason === 'policy' && (signs as RequestSigns).stop.host) return 'dnsPolicy';
+  return reason ?? (cause.id === 'noEndpoints' ? 'notReady' : 'unreachable');
+}
+
+function culpritOf(
+  reason: Reason,
+  { key, values, service }: RequestSigns,
+  callee: string | undefined,
+): string | undefined {
+  if (reason === 'policy' || reason === 'dnsPolicy')
+    return `networkpolicies/${values['namespace']}/${values['policy']}`;
+  if (reason === 'port') return service && key;
+  return /^(cannotStart|crashes|memory|notReady)$/.test(reason) ? callee : undefined;
+}
+
+/** Undefined unless the request failed in a call that one of the user's workloads made. */
+export function chainOf(problem: Problem, world: World, atUs: number, language: Language): Chain | undefined {
+  const { requests } = problem;
+  const signs = problem.signs as RequestSigns;
+  if (!requests || !signs.stop.callers?.length || problem.cause.id === 'recovering') return undefined;
+  const t = translate('diagnosis', language);
+  const { stop, target, workloads } = signs;
+  const callers = stop.callers!;
+  const failing = workloadCalls(world, atUs).filter((one) => one.from === callers.at(-1) && isFailingCall(one));
+  const call = failing.find(
+    ({ service, host, ip }) =>
+      service === `services/${stop.service}` || ip === stop.ip || host.split('.')[0] === stop.host?.split('.')[0],
+  );
+  const callee = target ? workloadOf(world, target) : workloads[0] && keyOf(workloads[0]);
+  const to = stop.host ?? (callee ? nameIn(callee) : String(signs.values['name'] ?? call?.host ?? stop.ip));
+  const names = [...callers.map(nameIn), to];
+  const reason = reasonOf(problem);
+  const values = { from: names.at(-2)!, to };
+  const share = 'share' in requests ? (requests.share > 0 ? requestOutcomesOf(requests.share) : 'few') : undefined;
+  const symptom = share ? t(`chain.share.${share as 'few'}`) : t('chain.call', { from: names[0]! });
+  const steps = callers.map((_, at) => t('chain.step', { from: names[at]!, to: names[at + 1]! }));
+  return {
+    title: t('chain.title', { symptom, because: t(`chain.because.${reason}`, values) }),
+    path: t('chain.path', { steps: steps.join(t('chain.and')) }),
+    guess: call?.guessedFrom === undefined ? undefined : t('chain.guess', { ...values, source: call.guessedFrom }),
+    culprit: culpritOf(reason, signs, callee),
+  };
+}

@@ -1,0 +1,57 @@
+import { useContext } from 'react';
+import { useStore } from 'zustand';
+import { useTexts } from '../../i18n/index.ts';
+import { splitObjectKey } from '../../state/index.ts';
+import { classNames } from '../class-names.ts';
+import { pathOf } from '../components/WiresNode.tsx';
+import { centerOf, type Point } from '../layout/geometry.ts';
+import type { Layout } from '../layout/layout.ts';
+import { TrafficContext } from './backends.ts';
+import { endpointPaths } from './request-paths.ts';
+import type { DrawnCall } from './useCalls.ts';
+import './call-lines.css';
+
+/** A call runs this far beside the line that brings its pod's requests, in pixels. */
+const OFFSET = -10;
+/** A card that is narrower has no room for a label between its name and its status. */
+const LABELED_WIDTH = 340;
+
+/** Draws calls from their pods to the Service that they ask. If it is missing, the caller's Service gets the label. */
+export function CallLines({ layout, calls }: { readonly layout: Layout; readonly calls: readonly DrawnCall[] }) {
+  const { t } = useTexts('stage');
+  const { backends, ports, lines } = useContext(TrafficContext);
+  const known = useStore(ports);
+  const labeled = new Set<string>();
+  return calls.map(({ from, service, host, pods, fails }) => {
+    const callers = backends.filter(({ pod }) => pods.includes(pod));
+    const key = service ?? callers[0]?.service ?? '';
+    const card = layout.services.get(key);
+    if (!card) return null;
+    const end: Point = { x: centerOf(card).x, y: card.y };
+    const paths = endpointPaths(
+      layout,
+      callers.map((one) => ({ ...one, service: key })),
+      known,
+      lines === 'pods',
+    );
+    const routes = paths.map(({ line, inside }) => {
+      const rest = [...line.slice(2), ...(lines === 'pods' ? inside : [])];
+      const beside = layout.hasRows ? rest : rest.map(({ x, y }) => ({ x: x + OFFSET, y }));
+      return pathOf([end, { x: end.x, y: line[1]!.y }, ...beside]);
+    });
+    const names = { from: splitObjectKey(from).name, to: service ? splitObjectKey(service).name : host };
+    const text = t(fails ? 'service.callFails' : 'service.called', names);
+    const hasLabel = card.width >= LABELED_WIDTH && !labeled.has(key) && labeled.add(key);
+    return (
+      <div key={`${from} ${host}`} className={classNames('call', fails && 'call--fails')} role="img" aria-label={text}>
+        <svg className="wires" width={1} height={1}>
+          {service && [...new Set(routes)].map((d) => <path key={d} d={d} />)}
+          {service && routes.length > 0 && (
+            <polygon points="-6,-6 6,-6 0,3" transform={`translate(${end.x} ${end.y})`} />
+          )}
+        </svg>
+        {hasLabel && <b style={{ left: end.x, top: centerOf(card).y, maxWidth: card.width - 190 }}>{text}</b>}
+      </div>
+    );
+  });
+}

@@ -1,0 +1,62 @@
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { isFailingCall, type WorkloadCall, workloadCalls } from '../../state/calls.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { viewUs } from '../../state/index.ts';
+import { useConcealed } from '../../state/use-concealed.ts';
+import { workloadOf } from '../../state/workload.ts';
+import type { World } from '../../state/world.ts';
+import { endpointsOf } from './endpoints.ts';
+
+/** A call that the Cluster view draws, from each of `pods`. */
+export type DrawnCall = Pick<WorkloadCall, 'from' | 'service' | 'host' | 'pods'> & { readonly fails: boolean };
+
+export interface StageCalls {
+  /** The calls that fail, and those with a selected end. */
+  readonly drawn: readonly DrawnCall[];
+  /** The Services that a behavior calls. The `quiet` ones need no card, as they work and their calls aren't drawn. */
+  readonly called: readonly string[];
+  readonly quiet: readonly string[];
+}
+
+/** Looking at more pods than this every second would slow the page down, and their lines would hide them. */
+const MAX_PODS = 100;
+const REFRESH_US = 500_000;
+
+export function stageCalls(world: World, atUs: number, selected = ''): StageCalls {
+  const all = world.ownPods.count('') > MAX_PODS ? [] : workloadCalls(world, atUs);
+  const isSelectedPod = (key: string): boolean =>
+    key === selected || (!!world.object(key) && workloadOf(world, world.object(key)!) === selected);
+  const isSelected = ({ pods, service = '-' }: WorkloadCall): boolean =>
+    selected !== '' &&
+    (service === selected || [...pods, ...endpointsOf(world, service).map(({ pod }) => pod)].some(isSelectedPod));
+  const drawn = all
+    .filter((call) => call.isDeclared && (isFailingCall(call) || isSelected(call)))
+    .map(({ from, service, host, pods, failingPods }) => {
+      const fails = failingPods.length > 0;
+      return { from, service, host, fails, pods: fails ? failingPods : pods.includes(selected) ? [selected] : pods };
+    });
+  const called = all.flatMap(({ isDeclared, guessedFrom, service }) => (isDeclared && !guessedFrom && service) || []);
+  const quiet = called.filter(
+    (key) => !drawn.some(({ service }) => service === key) && endpointsOf(world, key).some(({ ready }) => ready),
+  );
+  return { drawn, called, quiet };
+}
+
+/** Returns the same object until what is drawn changes. While faults are concealed, calls would give them away. */
+export function useCalls(): StageCalls {
+  const { world, playback, selection } = useAppStore();
+  const selected = useStore(selection, (state) => state.selected?.key);
+  const isConcealed = useConcealed();
+  const select = useMemo(() => {
+    let [moment, json] = ['', JSON.stringify({ drawn: [], called: [], quiet: [] })];
+    return (state: ReturnType<typeof playback.getState>): string => {
+      const now = `${state.revision} ${Math.floor(viewUs(state) / REFRESH_US)}`;
+      if (now !== moment && !isConcealed)
+        [moment, json] = [now, JSON.stringify(stageCalls(world, viewUs(state), selected))];
+      return json;
+    };
+  }, [world, selected, isConcealed]);
+  const json = useStore(playback, select);
+  return useMemo(() => JSON.parse(json) as StageCalls, [json]);
+}

@@ -1,0 +1,34 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { stageCalls } from '../../src/app/stage/traffic/useCalls.ts';
+import { openShop, statusOf } from '../harness/status.ts';
+
+const CART = 'services/default/cart';
+
+async function open() {
+  const cluster = await openShop();
+  onTestFinished(() => cluster.close());
+  const { world, playback } = cluster.store;
+  return { ...cluster, calls: (selected?: string) => stageCalls(world, playback.getState().nowUs, selected) };
+}
+
+test("the shop's calls are drawn only while one of their ends is selected", async () => {
+  const { calls } = await open();
+  expect(calls('nodes/node-1')).toMatchObject({ drawn: [], quiet: [CART] });
+  for (const key of ['deployments/default/shop', 'deployments/default/cart', CART])
+    expect(calls(key)).toMatchObject({ drawn: [{ service: CART, fails: false }], quiet: [] });
+});
+
+test('a failing call is drawn and explained until it works again', async () => {
+  const { calls, kubectl, wait, store } = await open();
+  await kubectl('scale deploy cart --replicas=0');
+  await wait(20);
+  expect(calls().drawn).toMatchObject([{ from: 'deployments/default/shop', service: CART, fails: true }]);
+  expect((await statusOf(store)).headline).toMatchObject({
+    title: 'Every request fails, because cart has no pods.',
+    text: expect.stringMatching(/^shop calls cart\. .*scaled to 0/),
+  });
+  expect((await statusOf(store, 'ko')).headline.title).toBe('cart에 파드가 없어 요청이 모두 실패합니다.');
+  await kubectl('scale deploy cart --replicas=1');
+  await wait(15);
+  expect(calls().drawn).toEqual([]);
+});
