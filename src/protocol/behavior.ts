@@ -21,6 +21,15 @@ const call = only({
 });
 export type BehaviorCall = Taken<typeof call>;
 
+/** A plain union would say that an object with a misspelled field must be text. */
+const addressOrCall = z.pipe(
+  z.unknown().check(({ value, issues }) => {
+    const found = typeof value === 'object' ? z.safeParse(call, value).error?.issues : undefined;
+    for (const issue of found ?? []) issues.push({ ...issue, input: value } as z.core.$ZodRawIssue);
+  }),
+  z.union([address, call]),
+);
+
 /** A unit is required, because `120` would be bytes and `120m` a fraction of one. */
 const bytes = written(form(/^(0|\d{1,9}(\.\d{1,9})?(k|Ki|Mi?|Gi?))$/, '120Mi, 1Gi'));
 
@@ -35,7 +44,7 @@ export const behavior = only({
   cpuMsPerRequest: z.optional(decimal(0, 60_000)),
   memory: z.optional(bytes),
   memoryGrowthPerMinute: z.optional(bytes),
-  calls: z.optional(list(z.union([address, call]), MAX_CALLS)),
+  calls: z.optional(list(addressOrCall, MAX_CALLS)),
   requiresEnv: z.optional(list(form(/^[^\s=]+$/, 'DB_PASSWORD'), 100)),
   errorRate: z.optional(decimal(0, 1)),
   response: z.optional(written(text(10_000))),

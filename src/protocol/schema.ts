@@ -104,10 +104,11 @@ function refusalOf(issue: z.core.$ZodIssue, around: string): Refusal {
  * deepest path and the fewest issues.
  */
 const nearest = (branches: readonly (readonly z.core.$ZodIssue[])[]): z.core.$ZodIssue =>
-  first(branches.toSorted((a, b) => misfit(a) - misfit(b) || depth(b[0]!) - depth(a[0]!) || a.length - b.length)[0]!);
+  branches.toSorted((a, b) => misfit(a) - misfit(b) || depth(b[0]!) - depth(a[0]!) || a.length - b.length)[0]![0]!;
 const misfit = (issues: readonly z.core.$ZodIssue[]): number =>
-  Math.max(...issues.map(({ path, code }) => (path.length > 0 ? 0 : (MISFITS[code] ?? 0))));
-const MISFITS: Readonly<Record<string, number>> = { unrecognized_keys: 1, invalid_type: 2 };
+  Number(
+    issues.some(({ path, code }) => path.length === 0 && (code === 'invalid_type' || code === 'unrecognized_keys')),
+  );
 const depth = ({ path, code }: z.core.$ZodIssue): number => path.length + (code === 'invalid_type' ? 0 : 0.5);
 
 const pathOf = (around: string, path: readonly PropertyKey[]): string =>

@@ -165,7 +165,9 @@ export class Branches {
     const ghost = await this.branch(present, last.atUs - 1, { commands: before, toUs: last.atUs });
     this.keep([...playback.getState().ghosts, ghost], before);
     playback.setState({ undone: [...undone, ghost.id] });
-    const what = last.command.type === 'import' ? { key: 'import-undone' } : { code: wordsOf(last.command) };
+    // A slider's gesture is known by the value that it ended at.
+    const end = last.command.type === 'traffic' && commands.slice(index).findLast((one) => this.continuesGesture(one));
+    const what = last.command.type === 'import' ? { key: 'import-undone' } : { code: wordsOf((end || last).command) };
     this.store.tell({ tone: 'info', key: 'undone', params: {}, ...what });
   }
 

@@ -30,6 +30,7 @@ export const notices = {
   undone: 'Undone. The previous future stays on the timeline.',
   'nothing-to-undo': 'There is nothing to undo.',
   skipped: {
+    stabilization: 'Skipped {{span}} while the autoscaler of {{name}} waited to scale down.',
     storm: 'Skipped {{span}}: the storm is starting.',
     eviction: "Skipped {{span}}: the toleration of {{name}} has expired, so it's being evicted.",
     'back-off': 'Skipped {{span}} of back-off: {{name}} is restarting.',

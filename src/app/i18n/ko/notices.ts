@@ -32,6 +32,7 @@ export const notices: Translation<typeof english> = {
   undone: '실행을 취소했습니다. 이전 분기는 타임라인에 남습니다.',
   'nothing-to-undo': '실행 취소할 작업이 없습니다.',
   skipped: {
+    stabilization: '{{name}}의 오토스케일러가 축소를 기다리는 시간({{span}})을 건너뛰었습니다.',
     storm: '{{span}}을(를) 건너뛰었습니다. 장애 미션이 시작됩니다.',
     eviction: '대기 시간 {{span}}을(를) 건너뛰었습니다. 톨러레이션이 만료되어 {{name}} 파드를 축출합니다.',
     'back-off': '백오프 {{span}}을(를) 건너뛰었습니다. 이제 {{name}} 파드의 컨테이너를 다시 시작합니다.',

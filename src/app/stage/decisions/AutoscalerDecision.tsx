@@ -22,7 +22,12 @@ export function AutoscalerDecision({ name, reading, width, height }: Autoscaling
       {height >= 60 && <span>{title}</span>}
       {height >= 40 && <span>{fitting(finding, `${values.metric} ${values.measured}/${values.target}`)}</span>}
       {height >= 24 && (
-        <span className={classNames('autoscaling__bar', reading.recommended > from && 'autoscaling__bar--above')}>
+        <span
+          className={classNames(
+            'autoscaling__bar',
+            (reading.recommended > from || measured > 1.1 * target) && 'autoscaling__bar--above',
+          )}
+        >
           <i style={{ width: percent(measured) }} />
           <i className="autoscaling__target" style={{ left: percent(target) }} />
         </span>

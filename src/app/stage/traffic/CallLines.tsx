@@ -34,11 +34,16 @@ export function CallLines({ layout, calls }: { readonly layout: Layout; readonly
       known,
       lines === 'pods',
     );
-    const routes = paths.map(({ line, inside }) => {
-      const rest = [...line.slice(2), ...(lines === 'pods' ? inside : [])];
-      const beside = layout.hasRows ? rest : rest.map(({ x, y }) => ({ x: x + OFFSET, y }));
-      return pathOf([end, { x: end.x, y: line[1]!.y }, ...beside]);
-    });
+    // One line stands for a node's callers. It reaches the nearest one if no other pod is in the way.
+    const nearestLast = paths.toSorted((a, b) => a.inside.at(-1)!.y - b.inside.at(-1)!.y);
+    const routes = [...new Map(nearestLast.map((path) => [path.backend.node, path])).values()].map(
+      ({ line, inside }) => {
+        const isStraight = inside.every(({ x }) => x === inside[0]!.x);
+        const rest = [...line.slice(2), ...(lines === 'pods' && isStraight ? inside : [])];
+        const beside = layout.hasRows ? rest : rest.map(({ x, y }) => ({ x: x + OFFSET, y }));
+        return pathOf([end, { x: end.x, y: line[1]!.y }, ...beside]);
+      },
+    );
     const names = { from: splitObjectKey(from).name, to: service ? splitObjectKey(service).name : host };
     const text = t(fails ? 'service.callFails' : 'service.called', names);
     const hasLabel = card.width >= LABELED_WIDTH && !labeled.has(key) && labeled.add(key);

@@ -43,12 +43,12 @@ function ShortStatus({ tone, text, short }: UsersSummary) {
   );
 }
 
-/** The line above the slider. If it `isAlone` in the row, trouble takes its place except while the rate is changed. */
+/** The line above the slider. If it `isAlone` in the row, trouble other than load takes its place except while the rate is changed. */
 export function SliderLabel(props: Words & { readonly isAlone: boolean; readonly isChanging: boolean }) {
   const { name, rate, summary, earlier, isAlone, isChanging } = props;
   const { t } = useTexts('stage');
   const yields = isAlone && !isChanging;
-  if (yields && summary.tone !== 'ok') return <ShortStatus {...summary} />;
+  if (yields && summary.tone !== 'ok' && !summary.isLoad) return <ShortStatus {...summary} />;
   return (
     <>
       {yields && earlier ? (

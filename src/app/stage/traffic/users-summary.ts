@@ -9,6 +9,8 @@ export interface UsersSummary {
   readonly text: string;
   /** For a narrow row, or one that already shows the rate. */
   readonly short: string;
+  /** Whether requests are slow, or rejected after a wait, which the rate may explain. */
+  readonly isLoad?: boolean;
 }
 
 /** A smaller share is only called "some". */
@@ -23,7 +25,7 @@ export function usersSummary(tallies: readonly TallyRecord[], nowUs: number, rat
   const { latencyUs = 0, isSlow } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - LATELY_US));
   if (outcomes === 'well') {
     const slow = t('fortune.slow', { time: formatSpan(latencyUs) });
-    if (isSlow) return { tone: 'wait', text: slow, short: slow };
+    if (isSlow) return { tone: 'wait', text: slow, short: slow, isLoad: true };
     return { tone: 'ok', text: t('fortune.well', { count: rate }), short: t('fortune.noneFailing') };
   }
   const { timesOut } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - RECENT_US));
@@ -32,5 +34,5 @@ export function usersSummary(tallies: readonly TallyRecord[], nowUs: number, rat
     outcomes === 'none' || outcomes === 'most' || (outcomes === 'few' && (!timesOut || share! < LEAST_SHARE))
       ? t(`fortune.${how}.${outcomes}`)
       : t(`fortune.${how}.oneIn`, { total: Math.round(1 / share!) });
-  return { tone: 'bad', text: timesOut ? short : t(`fortune.${outcomes}`), short };
+  return { tone: 'bad', text: timesOut ? short : t(`fortune.${outcomes}`), short, isLoad: timesOut && isSlow };
 }

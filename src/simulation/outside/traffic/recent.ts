@@ -13,6 +13,7 @@ const QUIET_US = 15_000_000;
 const lastOf = ({ packet, names }: FollowedRequest): FollowedPacket => packet ?? names.at(-1)!;
 const endOf = ({ askedUs, tookUs = Infinity }: FollowedPacket): number => askedUs + tookUs;
 const hasFailed = ({ outcome, status = 0 }: FollowedPacket): boolean => outcome !== 'open' || status >= 400;
+const callsOn = ({ hops }: FollowedPacket): boolean => hops.at(-1)?.onward !== undefined;
 const hasStarted = ({ names, packet }: FollowedRequest, atUs: number): boolean => (names[0] ?? packet).askedUs <= atUs;
 
 /** Selects the requests for the topic `recent/US` of `TrafficDetails`. `all` is newest first. */
@@ -30,7 +31,9 @@ export function recentRequests(all: readonly FollowedRequest[], atUs: number): F
     const key = request.by === 'users' ? `${request.service} ${packet.host} ${packet.path}` : request.by;
     const known = examples.get(key);
     const mayRecur = ageUs < FAILING_US && hasFailed(packet) && packet.status !== NOT_FOUND;
-    if (!known || (mayRecur && !hasFailed(lastOf(known)))) examples.set(key, request);
+    // A server that reuses its connections calls others for only some requests, and those show the whole path.
+    const showsMore = known && ageUs < FAILING_US && !hasFailed(packet) && callsOn(packet) && !callsOn(lastOf(known));
+    if (!known || ((mayRecur || showsMore) && !hasFailed(lastOf(known)))) examples.set(key, request);
   }
   return [
     ...commands.slice(0, MAX_COMMANDS),

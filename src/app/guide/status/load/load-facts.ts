@@ -103,7 +103,10 @@ export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
     const isShedding = pods.some((pod) => !isReady(pod) && loadOf(world, keyOf(pod)));
     if (waiting > 0 && rate > 0 && rate < rateBefore && nowUs - endUs < MEASURING_US) return 'measuring';
     if (waiting > 0 && !isShedding && pods.some((pod) => hasJustJoined(pod, nowUs))) return 'sharing';
-    if (waiting > 0) return rate === 0 || (waiting < 0.7 * earlier && !isShedding) ? 'draining' : 'overloaded';
+    // Requests are spread evenly, so if one busy pod keeps up, the others are only working off their old queues.
+    const hasRoom = pods.some((pod) => loadOf(world, keyOf(pod))?.waiting === 0);
+    if (waiting > 0)
+      return rate === 0 || (waiting < (hasRoom ? 1.1 : 0.7) * earlier && !isShedding) ? 'draining' : 'overloaded';
     if ((times.isSlow || times.timesOut) && nowUs - emptiedUs < AFTERMATH_US) return 'draining';
     if (rate === 0) return 'stopped';
     if (nowUs - endUs < MEASURING_US) return 'measuring';

@@ -1,3 +1,4 @@
+import type { AutoscalerReading } from '../../../../protocol/index.ts';
 import { formatDuration, formatNumber, formatSpan, translate, type Language } from '../../../i18n/index.ts';
 import { amountsOf, calculationOf, phaseOf } from '../../../stage/decisions/autoscaling.ts';
 import { percentOf } from '../../../stage/nodes/pod-load.ts';
@@ -38,12 +39,18 @@ export function effectText(load: LoadFacts, language: Language): string {
   if (state === 'measuring' || state === 'stopped') return '';
   const times = { now: unbrokenSpan(latencyUs), before: unbrokenSpan(usualUs) };
   return compact(
-    !(load.autoscaler && (state === 'cured' || state === 'coping')) && cpuSentence(load, language),
+    !(load.autoscaler && state !== 'overloaded') && cpuSentence(load, language),
     latencyUs !== undefined &&
       t(state !== 'cured' && latencyUs > 2 * (usualUs ?? Infinity) ? 'slower' : 'takes', times),
     timesOut && t(latencyUs === undefined ? 'allTimeOut' : 'someTimeOut'),
     state === 'cured' && timedOut > 0 && t('timedOut', { count: timedOut, number: formatNumber(timedOut) }),
   ).join(' ');
+}
+
+/** Why an autoscaler leaves the replicas alone although its metric isn't at the target. */
+function reasonToKeep({ measured, value, target, limit }: AutoscalerReading): 'atMin' | 'unmeasured' | 'close' | false {
+  if (limit === 'TooFewReplicas') return 'atMin';
+  return measured > target && (value < measured ? 'unmeasured' : 'close');
 }
 
 function autoscalerSentence(
@@ -77,7 +84,8 @@ function autoscalerSentence(
     : phase === 'holding' && toUs <= nowUs
       ? t('hpa.next')
       : t(`hpa.${phase}`, values);
-  return `${t(reading.unit === 'percent' ? 'hpa.percent' : 'hpa.amount', values)} ${decision}`;
+  const reason = phase === 'steady' && !isBehind && reasonToKeep(reading);
+  return `${t(reading.unit === 'percent' ? 'hpa.percent' : 'hpa.amount', values)} ${decision}${reason ? ` ${t(`hpa.${reason}`)}` : ''}`;
 }
 
 /** What the autoscaler is doing, and why some pods get no requests. */

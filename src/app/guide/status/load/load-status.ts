@@ -24,9 +24,12 @@ function actionsOf({ state, workload, autoscaler, pods }: LoadFacts, language: L
   const { name, namespace = '' } = workload.object.metadata;
   const run = (line: string) => (): void => kubectl(`kubectl ${line}${namespaceFlag(namespace)}`);
   const reading = autoscaler && calculationOf(store().world, keyOf(autoscaler));
+  const isScalable = /^(deployments|statefulsets)$/.test(workload.resource);
+  const addAutoscaler = { label: t('autoscale'), run: () => void autoscale(keyOf(workload)) };
   if (state !== 'overloaded') {
+    if (!autoscaler) return isScalable && state !== 'stopped' ? [addAutoscaler] : [];
     const toUs = reading && phaseOf(reading) === 'holding' ? reading.window!.toUs + SYNC_US : 0;
-    return toUs ? [{ label: t('skip'), run: () => store().clock({ type: 'advance', toUs }) }] : [];
+    return toUs ? [{ label: t('skip'), run: () => store().skip([toUs, 'stabilization', keyOf(workload)]) }] : [];
   }
   // More replicas don't help while some have no node.
   if (pods.some((pod) => conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable')) return [];
@@ -35,11 +38,11 @@ function actionsOf({ state, workload, autoscaler, pods }: LoadFacts, language: L
     const patch = `patch hpa ${autoscaler.object.metadata.name} -p '{"spec":{"maxReplicas":${max}}}'`;
     return reading && phaseOf(reading) === 'atMax' ? [{ label: t('raiseMax', { max }), run: run(patch) }] : [];
   }
-  if (!/^(deployments|statefulsets)$/.test(workload.resource)) return [];
+  if (!isScalable) return [];
   if (pods.some(({ object }) => object['status']?.phase === 'Pending')) return [];
   const replicas = 2 * workload.object['spec'].replicas;
   return [
-    { label: t('autoscale'), primary: true, run: () => void autoscale(keyOf(workload)) },
+    { ...addAutoscaler, primary: true },
     {
       label: t('scale', { replicas }),
       run: run(`scale ${workload.resource.slice(0, -1)}/${name} --replicas=${replicas}`),
