@@ -6,7 +6,9 @@ const KEPT = 50_000;
 export const MAX_BOOKMARKS = 1_000;
 const NONE: readonly MarkRecord[] = Object.freeze([]);
 
-const isAct = ({ kind }: MarkRecord): boolean => kind === 'command' || kind === 'fault';
+/** The traffic that an import starts is part of that import. */
+const isAct = ({ kind, params }: MarkRecord): boolean =>
+  (kind === 'command' && !params['withImport']) || kind === 'fault';
 
 const READ_ONLY =
   /^(k|kubectl) (get|describe|logs|top|events|explain|version|api-resources|auth (can-i|whoami)|rollout (status|history))\b|^(cat|ls|clear|Enter)\b[^>]*$/;

@@ -1,4 +1,4 @@
-import type { SimulationCommand } from '../../../protocol/commands.ts';
+import type { SimulationCommand, StandInCommand } from '../../../protocol/commands.ts';
 import { MAX_COMMAND_LENGTH } from '../../../protocol/excess.ts';
 import { freshSession, SETTLED_US } from '../../../protocol/fresh-session.ts';
 import {
@@ -10,6 +10,7 @@ import {
   type ImportOptions,
   type ImportRefusal,
   type ImportSummary,
+  MAX_APP_PODS,
 } from './types.ts';
 import type { SessionFile } from '../../../protocol/session-file.ts';
 import { type NodeSpec, onVersion } from '../../../protocol/topology.ts';
@@ -17,8 +18,10 @@ import { compareStrings } from '../../../simulation/apimachinery/equality.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
 import { isKind, keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
-import { releaseOf } from '../../../simulation/versions/index.ts';
+import { type Release, releaseOf } from '../../../simulation/versions/index.ts';
 import { admit } from './admit.ts';
+import { adaptToControllers, definitionsFor } from './app/controllers.ts';
+import { appSetup, type Setup, withUsers } from './app/plan.ts';
 import { forCreation, simulatePodSpecs } from './clean.ts';
 import { manifestsIn } from './files.ts';
 import { nodesOfShape } from './node-pools.ts';
@@ -35,7 +38,7 @@ import { versionFor } from './version.ts';
 /** What an import will do. It holds no value of a Secret. */
 export interface ImportPlan {
   readonly summary: ImportSummary;
-  /** Its playhead is an estimate of when the pods will have started. */
+  /** Its playhead is an estimate of when the pods will have started, and an app's users have results. */
   readonly session: SessionFile;
   readonly startupSeconds: number;
   /** Where each object was found, by `keyOf`. */
@@ -66,9 +69,15 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
     const isKubeconfig = problems.some(({ message }) => message === KUBECONFIG_MESSAGE);
     return { code: hasChart ? 'helm-chart' : isKubeconfig ? 'kubeconfig' : 'empty', problems };
   }
-  const secretsReplaced = replaceSecrets(found.map(({ object }) => object));
   const version = versionFor(found);
-  admit(found, inventory, releaseOf(version.kubernetesVersion));
+  const release = releaseOf(version.kubernetesVersion);
+  const originals = options.runsApp ? copyOfApp(found, release, options.shape) : undefined;
+  const secretsReplaced = replaceSecrets(
+    found.map(({ object }) => object),
+    originals && publicNamesOf(originals),
+  );
+  admit(originals ? [...found, ...definitionsFor(found)] : found, inventory, release);
+  const asApp = originals && { originals, inventory, ...adaptToControllers(inventory) };
   const ownNodes = takeNodes(inventory);
   const areOwnNodes = ownNodes.length > 0 && !options.shape;
   if ((options.shape?.nodes ?? ownNodes.length) > IMPORT_LIMITS.nodes) return tooLarge('nodes');
@@ -84,12 +93,18 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
   };
   const { standIns = true, startupSeconds = DEFAULT_STARTUP_SECONDS } = options;
   const images = imagesOf(objects);
-  const commands: SimulationCommand[] = [{ type: 'import', manifest }];
-  if (standIns && images.length > 0) commands.unshift({ type: 'stand-in', images, startupSeconds });
-  // Stand-ins look up no names, and a dump has its own DNS.
-  const topology = topologyOf(nodes, !standIns && !inventory.get('Service', 'kube-system', 'kube-dns'));
+  const setup = asApp
+    ? appSetup(topologyOf(nodes, false), { ...asApp, images, startupSeconds })
+    : plainSetup(inventory, nodes, standIns ? { type: 'stand-in', images, startupSeconds } : undefined);
+  const commands: SimulationCommand[] = [...setup.commands, { type: 'import', manifest }];
+  const session = {
+    ...freshSession('1', onVersion(setup.topology, version.kubernetesVersion)),
+    commands: commands.map((command) => ({ atUs: SETTLED_US, command })),
+    playheadUs: SETTLED_US + (START_SECONDS + startupSeconds + Math.ceil(pods / PODS_PER_SECOND)) * 1_000_000,
+  };
   return {
     summary: {
+      ...(setup.app && { app: setup.app }),
       found: countKinds(found),
       ...(ownNodes.length > 0 ? { cluster } : {}),
       ...version,
@@ -101,15 +116,35 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
       limitations,
       problems,
     },
-    session: {
-      ...freshSession('1', onVersion(topology, version.kubernetesVersion)),
-      commands: commands.map((command) => ({ atUs: SETTLED_US, command })),
-      playheadUs: SETTLED_US + (START_SECONDS + startupSeconds + Math.ceil(pods / PODS_PER_SECOND)) * 1_000_000,
-    },
+    session: withUsers(session, setup.app?.entrances),
     startupSeconds,
     places: new Map(found.map(({ object, ...place }) => [keyOf(nameOf(object)), place])),
   };
 }
+
+/** Stand-ins without a behavior look up no names, and a dump has its own DNS. */
+const plainSetup = (inventory: Inventory, nodes: readonly NodeSpec[], standIns: StandInCommand | undefined): Setup => ({
+  topology: topologyOf(nodes, !standIns && !inventory.get('Service', 'kube-system', 'kube-dns')),
+  commands: standIns?.images.length ? [standIns] : [],
+});
+
+/** A copy of the objects that keeps the values of Secrets, to guess from. Undefined for a dump or a large app. */
+function copyOfApp(found: readonly Found[], release: Release, shape = DEFAULT_SHAPE): Inventory | undefined {
+  const isDumped = ({ object }: Found): boolean =>
+    isKind(object, 'Node') || Boolean(podSpecOf(object) && (object.metadata.uid ?? object.status?.phase));
+  if (found.some(isDumped)) return undefined;
+  const copy = new Inventory();
+  admit(JSON.parse(JSON.stringify(found)) as Found[], copy, release);
+  return Math.max(countPods(copy, shape.nodes), copy.objects.filter(podSpecOf).length) > MAX_APP_PODS
+    ? undefined
+    : copy;
+}
+
+/** The names that an app's hosts, programs and directories are made of. */
+const publicNamesOf = (app: Inventory): string[] => [
+  ...app.ofKind('Service').map(({ metadata }) => `${metadata.name}.${metadata.namespace}.svc.cluster.local`),
+  ...imagesOf(app.objects),
+];
 
 /** Makes the objects able to run, and returns the cluster's nodes: the dump's own, or else those of the shape. */
 function complete(inventory: Inventory, ownNodes: readonly NodeSpec[], shape: ClusterShape): readonly NodeSpec[] {

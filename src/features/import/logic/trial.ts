@@ -10,6 +10,8 @@ import {
   settle,
 } from '../../../session/index.ts';
 import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
+import { outcomeOf } from './app/outcome.ts';
+import { withUsers } from './app/plan.ts';
 import { containersOf } from './objects.ts';
 import type { ImportPlan } from './plan.ts';
 import { NOT_READY_GATE } from './running.ts';
@@ -31,24 +33,40 @@ const WATCHED = [
 /** Runs a planned import until its pods have started or stopped changing. Every lazy module must be loaded. */
 export function tryImport({ summary, session, startupSeconds, places }: ImportPlan): ImportResult {
   const cluster = new HeadlessCluster({ ...session, commands: [], playheadUs: SETTLED_US });
-  const calls = session.commands.map(({ command }) => cluster.execute(command));
+  const addOns = new Set(summary.app ? cluster.pods().map(({ metadata }) => metadata.uid) : []);
+  const commands = session.commands.filter(({ command }) => command.type !== 'traffic');
+  const calls = commands.map(({ command }) => cluster.execute(command));
   while (calls.some(({ result }) => !result)) cluster.advance(SECOND_US);
   waitForPods(cluster, startupSeconds);
-  cluster.advanceTo(session.playheadUs);
+  cluster.advanceTo(session.commands[commands.length]?.atUs ?? session.playheadUs);
   const { result } = calls[session.commands.findIndex(({ command }) => command.type === 'import')]!;
   const refused = (JSON.parse(result!.stdout) as ImportProblem[]).map((problem) => ({
     ...problem,
     ...places.get(keyOf(problem.object!)),
   }));
-  const pods = activePods(cluster);
+  const app = summary.app && {
+    ...summary.app,
+    entrances: summary.app.entrances.filter(
+      (one) => !refused.some(({ object }) => keyOf(object!) === keyOf(one.object)),
+    ),
+  };
+  const tried = withUsers({ ...session, commands, playheadUs: cluster.nowUs }, app?.entrances);
+  for (const { command } of tried.commands.slice(commands.length)) cluster.execute(command);
+  cluster.advanceTo(tried.playheadUs);
+  const pods = activePods(cluster).filter(({ metadata }) => !addOns.has(metadata.uid));
   const notReady = pods
     .filter((pod) => !isPodReady(pod as PodObject))
     .map((pod) => ({ pod: nameOf(pod), message: reasonOf(pod as Pod) }));
   return {
-    session: { ...session, playheadUs: cluster.nowUs },
-    summary: { ...summary, problems: [...summary.problems, ...refused, ...failedCreations(cluster)] },
+    session: tried,
+    summary: {
+      ...summary,
+      ...(app && { app }),
+      problems: [...summary.problems, ...refused, ...failedCreations(cluster)],
+    },
     readyPods: pods.length - notReady.length,
     notReady,
+    ...(app && outcomeOf(cluster)),
   };
 }
 

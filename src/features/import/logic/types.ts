@@ -8,6 +8,9 @@ export type { ImportProblem, ObjectName };
 /** The largest input that an import accepts: all files together, in characters, and the nodes and pods in them. */
 export const IMPORT_LIMITS = { characters: 40_000_000, nodes: 100, pods: 2_000 } as const;
 
+/** Real programs, probes and calls would make a larger import slow to open. */
+export const MAX_APP_PODS = 200;
+
 /** The annotation that lists the volumes that became emptyDirs, as `NAME=TYPE` with commas between them. */
 export const REPLACED_VOLUMES = 'kubeglass.dev/replaced-volumes';
 
@@ -32,6 +35,11 @@ export const DEFAULT_SHAPE: ClusterShape = { nodes: 3, zones: 3, cpu: '4', memor
 export interface ImportOptions {
   /** Default: the nodes in the files, or `DEFAULT_SHAPE` if there are none. */
   readonly shape?: ClusterShape;
+  /**
+   * Whether manifests run as an app: with the programs of known images, DNS, guessed calls and users. `standIns` then
+   * applies only to a dump, or to more than `MAX_APP_PODS` pods. Default: false.
+   */
+  readonly runsApp?: boolean;
   /** Whether the images run as stand-ins. Default: true. */
   readonly standIns?: boolean;
   /** How long a stand-in takes to pass its probes. Default: `DEFAULT_STARTUP_SECONDS`. */
@@ -80,7 +88,46 @@ export interface Limitation {
   readonly detail?: string;
 }
 
+/** `publisher`: only the last part of its name is that of a known image. `tag`: the registry doesn't have its tag. */
+export type StandInReason = 'unknown' | 'publisher' | 'tag';
+
+export interface GuessedCall {
+  /** The caller, as `namespace/name`. */
+  readonly workload: string;
+  /** `HOST:PORT`. */
+  readonly address: string;
+  /** A variable's name, a file's name or `args`. */
+  readonly source: string;
+}
+
+/** Where users send requests. For an Ingress or a route, `service` is its controller's. */
+export interface Entrance {
+  readonly object: ObjectName;
+  readonly service: string;
+  readonly port: number;
+  readonly host?: string;
+  readonly path: string;
+}
+
+/** Which simulated controller serves an object, or what was changed so that it can. */
+export interface Adaptation {
+  readonly code: 'ingress' | 'ingress-class' | 'gateway' | 'plain-http' | 'node-port';
+  readonly object: ObjectName;
+  readonly detail?: string;
+}
+
+export interface AppSummary {
+  /** The images that run their simulated programs. */
+  readonly simulated: readonly string[];
+  readonly standIns: readonly { readonly image: string; readonly reason: StandInReason }[];
+  readonly calls: readonly GuessedCall[];
+  readonly entrances: readonly Entrance[];
+  readonly adaptations: readonly Adaptation[];
+}
+
 export interface ImportSummary {
+  /** Set if the files run as an app. */
+  readonly app?: AppSummary;
   /** How many objects of each kind the files have, most first. */
   readonly found: readonly { readonly kind: string; readonly count: number }[];
   /** The nodes and zones in the files; 0 zones if no node has a zone label. Absent if there are no Node objects. */
@@ -108,6 +155,8 @@ export interface ImportResult {
   readonly session: SessionFile;
   /** The summary, with the objects that the API server refused added to `problems`. */
   readonly summary: ImportSummary;
+  /** How the users' requests ended. Absent if there are no users. */
+  readonly requests?: { readonly succeeded: number; readonly failed: number };
   readonly readyPods: number;
   /** Pods that didn't become Ready, with the scheduler's or the kubelet's message. */
   readonly notReady: readonly { readonly pod: ObjectName; readonly message: string }[];

@@ -47,7 +47,16 @@ export function perform(
     // This throws before the mark is recorded, so a refused command leaves no mark.
     const act = planOf(cluster, command, onResult);
     const kind = command.type === 'fault' ? 'fault' : 'command';
-    engine.span = engine.trace.mark(0, kind, actor, nameOf(command), aboutOf(cluster, command), engine.nowUs).id;
+    const params = command.type === 'traffic' && command.withImport ? { withImport: true } : undefined;
+    engine.span = engine.trace.mark(
+      0,
+      kind,
+      actor,
+      nameOf(command),
+      aboutOf(cluster, command),
+      engine.nowUs,
+      params,
+    ).id;
     act();
   } catch (error) {
     if (!(error instanceof FaultRefused)) throw error;
