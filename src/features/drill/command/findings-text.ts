@@ -10,6 +10,7 @@ import {
   objectText,
   remedyOf,
   testedText,
+  type Told,
 } from '../logic/sentences.ts';
 import { foldAdvice } from '../logic/similar-advice.ts';
 import type { Advice, DrillResults } from '../logic/types.ts';
@@ -40,10 +41,10 @@ function adviceLines(similar: readonly Advice[]): string[] {
   ];
 }
 
-function causeLines(problems: readonly Problem[], all: readonly Advice[]): string[] {
+function causeLines(problems: readonly Problem[], all: readonly Advice[], told: Told): string[] {
   const cause = causeOf(problems[0]!);
   const items = problems.flatMap((problem) => {
-    const { advice, options } = remedyOf(say, problem, all);
+    const { advice, options } = remedyOf(say, problem, all, told);
     const when = say('when', { failure: failureText(say, problem.outcome), effect: effectOf(say, problem) });
     return [
       ...wrap(`- ${objectText(problem.workload)}. ${when} ${advice.length > 0 ? say('advice.above') : ''}`, 2),
@@ -55,7 +56,8 @@ function causeLines(problems: readonly Problem[], all: readonly Advice[]): strin
 
 /** The changes that were tried, and then the problems by cause, worst first. */
 export function findingLines({ outcomes, advice }: DrillResults): string[] {
-  const causes = problemsByCause(outcomes).flatMap((problems) => causeLines(problems, advice));
+  const told: Told = new Map();
+  const causes = problemsByCause(outcomes).flatMap((problems) => causeLines(problems, advice, told));
   return [
     ...titled('TESTED FIXES', foldAdvice(advice).flatMap(adviceLines)),
     ...titled('FINDINGS, WORST FIRST', causes),

@@ -187,3 +187,32 @@ describe('the gate', () => {
     expect(judge(out, [], 'outage', old).hasPassed).toBe(true);
   });
 });
+
+test('gives each explanation once, as text and as Markdown', () => {
+  const results = resultsOf(
+    [WEB, LONG].map((workload) =>
+      outcome(
+        { [workload]: harmed('outage', true) },
+        {
+          findings: [
+            {
+              workload,
+              object: workload,
+              services: [],
+              cause: 'one-replica',
+              obstacle: { kind: 'database', detail: 'mysql' },
+            },
+          ],
+          pending: [{ workload, count: 1, state: 'terminating', message: '' }],
+          dataLoss:
+            workload === WEB
+              ? [{ workload, image: 'mysql', storage: 'container', path: '/d', pods: 3, before: 3 }]
+              : [],
+        },
+      ),
+    ),
+  );
+  for (const text of [textOf(results), markdownOf(sayInEnglish, shop, results)])
+    for (const part of ['separate instance', 'applies here too', 'out-of-service', 'own file system'])
+      expect(text.split(part), part).toHaveLength(2);
+});

@@ -1,7 +1,7 @@
 import type { SessionFile } from '../../../protocol/index.ts';
 import { sayInEnglish as say } from '../logic/english.ts';
 import { foldFailures, harmedIn, isHarmless, lossesIn, workloadsWith } from '../logic/problems.ts';
-import { assumptionsOf, notesOf, objectText, pendingText, untestedOf } from '../logic/sentences.ts';
+import { assumptionsOf, notesOf, objectText, pendingText, type Told, untestedOf } from '../logic/sentences.ts';
 import type { DrillResults, FailureOutcome, WorkloadOutcome } from '../logic/types.ts';
 import { findingLines, lossLines } from './findings-text.ts';
 import { listOf, plain, plural, wrap } from './text.ts';
@@ -30,7 +30,7 @@ const namesOf = (outcomes: readonly FailureOutcome[]): string =>
     12,
   );
 
-function failureLines(group: readonly FailureOutcome[]): string[] {
+function failureLines(group: readonly FailureOutcome[], told: Told): string[] {
   const [outcome, ...same] = group as [FailureOutcome, ...FailureOutcome[]];
   if (isHarmless(outcome))
     return [...wrap(`${say('sections.harmless', { count: group.length })}: ${namesOf(group)}`), ''];
@@ -44,7 +44,7 @@ function failureLines(group: readonly FailureOutcome[]): string[] {
     ),
     ...(same.length > 0 ? wrap(`The same for: ${namesOf(same)}`, 2) : []),
     ...[...new Set([...harmed, ...reduced])].flatMap((id) => workloadRow(id, workloads[id]!, capped === true)),
-    ...notesOf(say, outcome, objectText).flatMap((note) => wrap(`! ${plain(note)}`, 2)),
+    ...notesOf(say, outcome, objectText, told).flatMap((note) => wrap(`! ${plain(note)}`, 2)),
     '',
   ];
 }
@@ -80,6 +80,7 @@ export function reportLines(session: SessionFile, results: DrillResults): string
   const { plan, outcomes } = results;
   const empty = Object.keys(plan.services).filter((name) => plan.services[name] === 0);
   const summary = wrap(summaryOf(results), 0, 0);
+  const told: Told = new Map();
   const folded = foldFailures(outcomes);
   return [
     '',
@@ -95,7 +96,7 @@ export function reportLines(session: SessionFile, results: DrillResults): string
     ...(outcomes.every(isHarmless)
       ? ['FAILURES']
       : row('FAILURES, IN WORKING PODS', 'BEFORE', 'LEAST', 'AFTER', 'RESULT')),
-    ...folded.flatMap(failureLines),
+    ...folded.flatMap((group) => failureLines(group, told)),
     ...section('ASSUMPTIONS', assumptionsOf(say, session)),
     ...summary,
   ];

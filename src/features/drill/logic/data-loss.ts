@@ -7,8 +7,9 @@ import { dataDirectoriesOf, settingsOf } from './data-directories.ts';
 import type { DataLoss } from './types.ts';
 import type { WorkloadHistory } from './working-pods.ts';
 import { workloadOf } from './workloads.ts';
+import { runsDatabase } from './single-instance.ts';
 
-type Place = Pick<DataLoss, 'image' | 'storage' | 'volume' | 'path'>;
+type Place = Pick<DataLoss, 'image' | 'storage' | 'volume' | 'path' | 'isGuess'>;
 
 interface Mount {
   readonly name: string;
@@ -66,7 +67,10 @@ function placeOf(container: Container, mounts: readonly Mount[], configuration: 
   const mount = holding[0] ?? mounts.find(({ path }) => path.endsWith('/data') && isWithin(path, paths[0]!));
   if (mount) return { image, storage: mount.storage as DataLoss['storage'], volume: mount.name, path: mount.path };
   const isOnHost = mounts.some((one) => one.storage === 'hostPath' && !SIDE_PATH.test(one.path) && mayHoldData(one));
-  return isGuess || isOnHost ? undefined : { image, storage: 'container', path: paths[0]! };
+  if (isOnHost || (isGuess && !runsDatabase(container))) return undefined;
+  return isGuess
+    ? { image, storage: 'container', path: '/', isGuess }
+    : { image, storage: 'container', path: paths[0]! };
 }
 
 /** The first of the pod's databases whose data doesn't follow the pod to another node. */

@@ -291,7 +291,7 @@ describe('a candidate', () => {
     ]);
   });
 
-  test("isn't offered for a StatefulSet of one with its own disk", () => {
+  test('adds replicas to a StatefulSet of one with its own disk', () => {
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
     const more = { serviceName: 'db', volumeClaimTemplates: [{ metadata: { name: 'data' }, spec }] };
     const session = sessionWith(app('db', 1, {}, 'StatefulSet', more));
@@ -300,7 +300,7 @@ describe('a candidate', () => {
     expect(outcome.pending).toMatchObject([{ workload: 'default/StatefulSet/db', state: 'terminating' }]);
     expect(causesOf(outcome)).toEqual(['one-replica']);
     expect(causesOf(tryFailure(session, drain(failure.target)))).toEqual(['one-replica', 'zonal-volume']);
-    expect(outcome.findings.filter(({ candidate }) => candidate)).toEqual([]);
+    expect(outcome.findings).toMatchObject([{ candidate: { kind: 'replicas' }, obstacle: { kind: 'own-disks' } }]);
   });
 
   test.each([

@@ -53,6 +53,8 @@ export const english = {
       '`{{image}}` keeps its data in the hostPath volume `{{volume}}` at `{{path}}`, which stays behind on the old node.',
     container:
       "`{{image}}` has no volume at `{{path}}`, so its data is in the container's own file system, which is deleted with the pod.",
+    guess:
+      '`{{image}}` looks like a database and has no persistent volume for data, so whatever it stores is deleted with the pod.',
     some: 'This affects {{pods}} of {{before}} pods. The data survives only if the others have a copy.',
   },
   secondNode: {
@@ -149,6 +151,9 @@ export const english = {
       "It runs `{{detail}}`, so a second replica would be a separate instance with different data. Set up the product's own replication (usually with an operator or its chart's HA mode), use a managed service, or accept the downtime.",
     'single-writer':
       "Only one node can write to its volume `{{detail}}`, so more replicas can't share its data. Move the data to a database, object storage or a ReadWriteMany volume, use the application's own replication, or accept the downtime.",
+    'own-disks':
+      'Each replica gets its own disk from the claim template `{{detail}}`. Add replicas if the application can work that way, as a cache can.',
+    same: 'The explanation for {{name}} applies here too (`{{detail}}`).',
     'pod-affinity':
       'A required pod affinity keeps it beside the pods with `{{detail}}`. Make that rule preferred, or spread those pods first.',
     'unlabeled-nodes':
@@ -189,6 +194,7 @@ export const english = {
     starting_other: "{{amount}} pods of **{{name}}** don't become Ready: {{why}}",
     terminating:
       "A StatefulSet doesn't replace a pod on an unreachable node, so pods of **{{name}}** stay Terminating.",
+    terminatingAgain: 'Pods of **{{name}}** stay Terminating.',
     'not-evicted':
       'Pods of **{{name}}** tolerate the failed node for longer than the drill runs. Lower `tolerationSeconds`.',
     volume: "no suitable node is left in its volume's zone.",
@@ -222,7 +228,7 @@ export const english = {
     standIns:
       'Stand-ins run in place of your images. They pass their probes after {{seconds}} s, and one without a probe is Ready at once.',
     pods: "Only working pods are counted. The drill doesn't know which workloads depend on each other, or whether the remaining pods can handle the load.",
-    data: 'Data loss is detected only for known database images, from their volume mounts. Redis and similar stores count as caches unless their settings turn on persistence.',
+    data: 'Data loss is detected only for images that are known or named as databases, from their volume mounts. Redis and similar stores count as caches unless their settings turn on persistence.',
     controlPlane:
       "The control plane stays up. No autoscaler, operator or cloud provider replaces or deletes nodes, and a failed node doesn't come back.",
     timings:

@@ -26,6 +26,7 @@ import {
   remedyOf,
   someOf,
   testedText,
+  type Told,
   untestedOf,
 } from './sentences.ts';
 import { foldAdvice } from './similar-advice.ts';
@@ -58,10 +59,10 @@ function adviceBlocks(say: Say, similar: readonly Advice[]): string[] {
   ];
 }
 
-function causeBlocks(say: Say, problems: readonly Problem[], all: readonly Advice[]): string[] {
+function causeBlocks(say: Say, problems: readonly Problem[], all: readonly Advice[], told: Told): string[] {
   const cause = causeOf(problems[0]!);
   const items = problems.map((problem) => {
-    const { advice, options } = remedyOf(say, problem, all);
+    const { advice, options } = remedyOf(say, problem, all, told);
     const when = say('when', { failure: failureText(say, problem.outcome), effect: effectOf(say, problem) });
     const parts = [`**${objectText(problem.workload)}.**`, when, advice.length > 0 && say('advice.above'), options];
     return parts.filter(Boolean).join(' ');
@@ -69,7 +70,7 @@ function causeBlocks(say: Say, problems: readonly Problem[], all: readonly Advic
   return [`### ${say(`cause.${cause}.title`)}`, say(`cause.${cause}.text`), ...list(items)];
 }
 
-function failureBlocks(say: Say, [outcome, ...same]: readonly FailureOutcome[]): string[] {
+function failureBlocks(say: Say, [outcome, ...same]: readonly FailureOutcome[], told: Told): string[] {
   const namesOf = (some: readonly FailureOutcome[]): string =>
     someOf(
       say,
@@ -91,7 +92,7 @@ function failureBlocks(say: Say, [outcome, ...same]: readonly FailureOutcome[]):
     `### ${failureText(say, outcome!)}`,
     ...(same.length > 0 ? [say('sections.same', { names: namesOf(same) })] : []),
     ...(rows.length > 0 ? [table.join('\n')] : []),
-    ...list(notesOf(say, outcome!, objectText)),
+    ...list(notesOf(say, outcome!, objectText, told)),
   ];
 }
 
@@ -104,6 +105,7 @@ export function markdownOf(
 ): string {
   const { plan, outcomes, advice } = results;
   const { title, totals } = headlineOf(say, results);
+  const told: Told = new Map();
   const blocks = [
     `# ${say('title')}: ${title}`,
     totals,
@@ -115,13 +117,13 @@ export function markdownOf(
     ),
     ...section(
       say('sections.findings'),
-      problemsByCause(outcomes).flatMap((problems) => causeBlocks(say, problems, advice)),
+      problemsByCause(outcomes).flatMap((problems) => causeBlocks(say, problems, advice, told)),
     ),
     ...section(say('untested.title'), list(untestedOf(say, plan))),
     ...section(say('sections.already'), list(plan.notReady.map((pods) => pendingText(say, pods, objectText)))),
     ...section(
       say('sections.failures'),
-      foldFailures(outcomes).flatMap((group) => failureBlocks(say, group)),
+      foldFailures(outcomes).flatMap((group) => failureBlocks(say, group, told)),
     ),
     ...section(say('sections.assumptions'), list(assumptionsOf(say, session))),
   ];

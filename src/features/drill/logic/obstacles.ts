@@ -1,5 +1,5 @@
 import { controllerOf, type HeadlessCluster, type PodObject, ZONE_LABEL } from '../../../session/index.ts';
-import { databaseOf, sharesSingleWriterClaim, singleWriterClaimOf } from './single-instance.ts';
+import { claimTemplateOf, databaseOf, sharesSingleWriterClaim, singleWriterClaimOf } from './single-instance.ts';
 import { nodesFor, zoneCount, zoneOf } from './spread-fix.ts';
 import type { Cause, Failure, Obstacle } from './types.ts';
 import { workloadOf } from './workloads.ts';
@@ -31,15 +31,17 @@ export function obstacleOf(
     ({ topologyKey, whenUnsatisfiable }) => topologyKey === ZONE_LABEL && whenUnsatisfiable === 'DoNotSchedule',
   );
   const unlabeled = nodes.flatMap((node) => (spreadsByZone && !zoneOf(node) ? node.metadata.name! : []));
+  const template = claimTemplateOf(cluster, object);
   const hasOneDisk = isAlone || (object !== undefined && sharesSingleWriterClaim(cluster, object));
   const details: Record<Obstacle['kind'], string | false | undefined> = {
     managed: object && controllerOf(object)?.kind,
     database: isAlone && databaseOf(pod),
-    'single-writer': hasOneDisk && singleWriterClaimOf(cluster, pod),
+    'single-writer': hasOneDisk && !template && singleWriterClaimOf(cluster, pod),
     'pod-affinity': affinityOf(pod),
     'unlabeled-nodes': unlabeled.slice(0, 3).join(', '),
     'one-node-fits': nodes.length === 1 && nodes[0]!.metadata.name,
     'few-zones': failure === 'zone' && zones < (cause === 'uneven' ? 3 : 2) && String(zones),
+    'own-disks': isAlone && template,
   };
   const [kind, detail] = Object.entries(details).find(([, value]) => value) ?? [];
   return detail ? { kind: kind as Obstacle['kind'], detail } : undefined;

@@ -24,6 +24,12 @@ const CAP_MINUTES = DRILL_LIMITS.capSeconds / 60;
 /** How a report names a workload, given as `namespace/Kind/name`. */
 export type Namer = (id: string) => string;
 
+/** The explanations that a report has given so far, each with the workload that it was given for. */
+export type Told = Map<string, string>;
+
+const isNew = (told: Told | undefined, key: string, workload = ''): boolean =>
+  !told || (!told.has(key) && Boolean(told.set(key, workload)));
+
 /** `tickets/Deployment/api` becomes `Deployment tickets/api`. */
 export const objectText: Namer = (id) => id.replace(/^([^/]*)\/([^/]*)\//, '$2 $1/').replace(' /', ' ');
 
@@ -73,8 +79,8 @@ export function headlineOf(
 }
 
 /** Where the data was, and how many pods lost theirs. */
-function lossText(say: Say, { image, storage, volume = '', path, pods, before }: DataLoss): string {
-  const place = say(`loss.${storage}`, { image, volume, path });
+function lossText(say: Say, { image, storage, volume = '', path, pods, before, isGuess }: DataLoss): string {
+  const place = say(`loss.${isGuess ? 'guess' : storage}`, { image, volume, path });
   return pods < before ? `${place} ${say('loss.some', { pods, before })}` : place;
 }
 
@@ -131,6 +137,7 @@ export function remedyOf(
   say: Say,
   { workload, outcome, finding }: Problem,
   all: readonly Advice[],
+  told?: Told,
 ): { advice: Advice[]; options: string | undefined } {
   const causes = outcome.findings.filter((one) => one.workload === workload).map(({ cause }) => cause);
   const isRelevant = ({ kind }: Fix): boolean =>
@@ -138,9 +145,16 @@ export function remedyOf(
       ? causes.includes('no-capacity')
       : causes.some((cause) => cause !== 'no-capacity' && cause !== 'zonal-volume');
   const advice = all.filter(({ workloads, fix }) => workloads.includes(workload) && isRelevant(fix));
-  if (advice.some(({ remaining }) => !remaining.includes(outcome.kind))) return { advice, options: undefined };
-  const obstacle = finding?.obstacle;
-  return { advice, options: obstacle && say(`obstacle.${obstacle.kind}`, { detail: obstacle.detail }) };
+  const isSolved = advice.some(({ remaining }) => !remaining.includes(outcome.kind));
+  const { kind, detail = '' } = finding?.obstacle ?? {};
+  // Separate disks are the condition of the fix, so they're worth knowing about even if it works.
+  if (!kind || (isSolved && kind !== 'own-disks')) return { advice, options: undefined };
+  if (isNew(told, kind, workload)) return { advice, options: say(`obstacle.${kind}`, { detail }) };
+  const first = told!.get(kind)!;
+  return {
+    advice,
+    options: first === workload ? undefined : say('obstacle.same', { name: objectText(first), detail }),
+  };
 }
 
 /** How the drill ended with the change, or with each of a group of similar ones. */
@@ -228,14 +242,14 @@ function blockedText(say: Say, { pods, budgets, error }: NonNullable<FailureOutc
   return say(budgets.length > 0 ? 'notes.budget' : 'notes.blocked', values);
 }
 
-function secondNodeText(say: Say, tried: SecondNode, nameOf: Namer): string | false {
+function secondNodeText(say: Say, tried: SecondNode, nameOf: Namer, told?: Told): string | false {
   const { workload, zone, result } = tried;
-  const key = isArtifact(tried) ? 'assumed' : result;
+  const key = isArtifact(tried) && isNew(told, 'assumed') ? 'assumed' : result;
   return key !== 'pending' && say(`secondNode.${key}`, { name: nameOf(workload), zone });
 }
 
 /** What a failure leaves behind: lost data, a blocked drain, pods that don't run and endpoints that are dead. */
-export function notesOf(say: Say, outcome: FailureOutcome, nameOf: Namer): string[] {
+export function notesOf(say: Say, outcome: FailureOutcome, nameOf: Namer, told?: Told): string[] {
   const { blocked, pending, capped, findings, dataLoss = [], secondNode = [] } = outcome;
   const paused = pending.filter(({ reason }) => reason === 'evictions-paused');
   const terminating = pending.filter(({ state }) => state === 'terminating');
@@ -246,12 +260,15 @@ export function notesOf(say: Say, outcome: FailureOutcome, nameOf: Namer): strin
     pending.some(({ message }) => message.includes('Multi-Attach')) ||
     secondNode.some(({ result }) => result === 'attached');
   return [
-    ...dataLoss.map((loss) => `${say('loss.has', { name: nameOf(loss.workload) })} ${lossText(say, loss)}`),
+    // A whole report explains each loss in a section of its own.
+    ...dataLoss.map(
+      (loss) => say('loss.has', { name: nameOf(loss.workload) }) + (told ? '' : ` ${lossText(say, loss)}`),
+    ),
     blocked && blockedText(say, blocked),
     ...others.map((pods) => pendingText(say, pods, nameOf, findings)),
-    ...secondNode.map((tried) => secondNodeText(say, tried, nameOf)),
+    ...secondNode.map((tried) => secondNodeText(say, tried, nameOf, told)),
     terminating.length > 0 &&
-      say('notes.terminating', {
+      say(isNew(told, 'terminating') ? 'notes.terminating' : 'notes.terminatingAgain', {
         name: someOf(
           say,
           terminating.map(({ workload }) => nameOf(workload)),
@@ -259,7 +276,7 @@ export function notesOf(say: Say, outcome: FailureOutcome, nameOf: Namer): strin
       }),
     paused.length > 0 && say('notes.paused', { total: paused.reduce((sum, { count }) => sum + count, 0) }),
     dead.length > 0 && say('notes.dead', { names: someOf(say, dead) }),
-    isHeld && say('notes.outOfService'),
+    isHeld && isNew(told, 'outOfService') && say('notes.outOfService'),
     capped && say('notes.capped', { minutes: CAP_MINUTES }),
   ].filter((note) => typeof note === 'string');
 }

@@ -117,7 +117,7 @@ export function spreadFix(cluster: HeadlessCluster, workload: KubeObject, pod: K
   const spec: PodSpec = { ...template.spec, containers: pod.spec.containers, resources: pod.spec.resources };
   if ((kind !== 'Deployment' && kind !== 'StatefulSet') || spec.nodeName) return undefined;
   if (controllerOf(workload) || sharesSingleWriterClaim(cluster, workload)) return undefined;
-  if (replicas < 2 && isSingleInstance(cluster, pod)) return undefined;
+  if (replicas < 2 && isSingleInstance(cluster, pod, workload)) return undefined;
   const unpinned = unpin(spec);
   const [allowed, possible] = [nodesFor(cluster, spec), nodesFor(cluster, unpinned.spec)];
   const isPinned = zoneCount(allowed) < 2 && (allowed.length < 2 || zoneCount(possible) > 1);
@@ -134,7 +134,7 @@ export function spreadFix(cluster: HeadlessCluster, workload: KubeObject, pod: K
   const [before, after] = [part(replicas, unpinned.before, old), part(wanted, unpinned.after, constraint)];
   const spread = constraint.topologyKey === ZONE_LABEL ? 'spread-zones' : 'spread-nodes';
   const change = patchOf(replicas < 2 ? 'replicas' : spread, workload, before, after);
-  const autoscalers = isSingleInstance(cluster, pod) ? [] : autoscalerFixes(cluster, workload);
+  const autoscalers = isSingleInstance(cluster, pod, workload) ? [] : autoscalerFixes(cluster, workload);
   if (autoscalers.length === 0) return change;
   // The manifest leaves `replicas` to the HPA. The command still sets it, because the HPA may have no metrics.
   const shown = patchOf(change.kind, workload, { template: before.template }, { template: after.template });

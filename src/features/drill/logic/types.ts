@@ -96,6 +96,8 @@ export interface DataLoss {
   /** The volume's name. Unset for `container`. */
   readonly volume?: string;
   readonly path: string;
+  /** Set if only the image's name suggests a database. Its data directory is unknown, so `path` is `/`. */
+  readonly isGuess?: boolean;
   /** How many of the `before` working pods lost their data. */
   readonly pods: number;
   readonly before: number;
@@ -131,7 +133,14 @@ export type Cause =
 /** Why more replicas or a spread constraint may not be the answer. `detail` names the image, labels or nodes. */
 export interface Obstacle {
   readonly kind:
-    'managed' | 'database' | 'single-writer' | 'pod-affinity' | 'unlabeled-nodes' | 'one-node-fits' | 'few-zones';
+    | 'managed'
+    | 'database'
+    | 'single-writer'
+    | 'own-disks'
+    | 'pod-affinity'
+    | 'unlabeled-nodes'
+    | 'one-node-fits'
+    | 'few-zones';
   readonly detail: string;
 }
 

@@ -2,7 +2,7 @@ import { showLesson } from '../../lesson/page/startup.ts';
 import { findEntry } from '../../lesson/page/index.ts';
 import { distinct, worstFirst } from '../logic/collections.ts';
 import { causeOf, foldFailures, harmedIn, isHarmless, type Problem, problemsIn } from '../logic/problems.ts';
-import { effectOf, failureText, notesOf, remedyOf, someOf } from '../logic/sentences.ts';
+import { effectOf, failureText, notesOf, remedyOf, someOf, type Told } from '../logic/sentences.ts';
 import type { Advice, DrillResults, FailureOutcome } from '../logic/types.ts';
 import { type Action, type Block, compact, type GuideDocument } from '../../../app/guide/document/model.ts';
 import type { Language, Translate } from '../../../app/i18n/index.ts';
@@ -32,11 +32,12 @@ function titleOf(t: Translate<'drill'>, outcome: FailureOutcome): string {
 /** Each workload with what happens to it, and then its tested change or else what can be done. */
 function problemBlocks({ results, isOutdated }: ShownFailure, problems: readonly Problem[]): Block[] {
   const nameOf = namerOf(results.plan);
+  const told: Told = new Map();
   const seen = new Set<Advice | string>();
   const isNew = (item: Advice | string): boolean => !seen.has(item) && Boolean(seen.add(item));
   return problems.flatMap((problem) => {
     const cause = causeOf(problem);
-    const { advice, options } = remedyOf(say, problem, results.advice);
+    const { advice, options } = remedyOf(say, problem, results.advice, told);
     const note = options ?? (advice.length === 0 && say(`cause.${cause}.text`));
     const cards = advice.filter(isNew).map((one): Block => {
       return { kind: 'figure', content: <AdviceCard key={one.fix.after} similar={[one]} canApply={!isOutdated} /> };

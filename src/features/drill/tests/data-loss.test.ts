@@ -30,6 +30,9 @@ const CASES: readonly (readonly [string, Parameters<typeof app>[2], string?])[] 
   ['memcached:1', {}],
   ['nginx', { volumes: { '/data': empty } }],
   ['shop/django-postgres', {}],
+  ['shop/orders-postgres', { container: { ports: [{ containerPort: 5432 }] } }, 'container /'],
+  ['acme/members-db:1.0', { volumes: { '/tmp': empty } }, 'container /'],
+  ['acme/members-db:1.0', { volumes: { '/srv': claim('members') } }],
   ['postgres:16', running('until pg_isready; do sleep 1; done; sleep infinity')],
   ['mongo:7', withArgs('mongos', '--configdb', 'config')],
   ['postgres:16', { volumes: { [PG]: claim('data'), '/dev/shm': empty, '/var/lib/postgresql': empty } }],
@@ -76,4 +79,15 @@ test('a hostPath is lost only if the replacement runs on another node', () => {
     failUnder(imported([app('db', 'postgres', { volumes, pod })]), 'db', 'drain').dataLoss;
   expect(lossWith({})).toMatchObject([{ storage: 'hostPath' }]);
   expect(lossWith(pinned)).toBeUndefined();
+});
+
+test.each([
+  ['acme/thumbnails', 'own-disks', 'replicas'],
+  ['postgres:16', 'database', undefined],
+])('one replica of %s with a claim template: %s', (image, obstacle, fix) => {
+  const set = app('a', image, { kind: 'StatefulSet', container: { volumeMounts: [{ name: 'disk', mountPath: PG }] } });
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  Object.assign((set as { spec: object }).spec, { volumeClaimTemplates: [{ metadata: { name: 'disk' }, spec }] });
+  const finding = failUnder(imported([set]), 'a', 'node').findings.find(({ cause }) => cause === 'one-replica')!;
+  expect([finding.obstacle?.kind, finding.candidate?.kind]).toEqual([obstacle, fix]);
 });

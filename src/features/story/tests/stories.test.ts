@@ -69,7 +69,7 @@ describe('how a pod is born', () => {
         "kube-controller-manager가 파드 생성을 요청합니다.",
         "파드가 노드 없이 etcd에 저장됩니다.",
         "스케줄러가 노드가 없는 파드를 발견합니다.",
-        "스케줄러가 노드를 비교해 node-2을 선택합니다.",
+        "스케줄러가 노드를 비교해 node-2를 선택합니다.",
         "파드가 node-2에 바인딩됩니다.",
         "node-2의 kubelet이 새 파드를 발견합니다.",
         "kubelet이 containerd에 컨테이너 시작을 요청합니다.",
@@ -80,28 +80,28 @@ describe('how a pod is born', () => {
     expect(told.facts['node']).toBe(node.nodeName);
     expect(told.steps.map((step) => textOf('en', told, step).text)).toMatchInlineSnapshot(`
       [
-        "The ReplicaSet shop-77dc44bc9f has too few pods. The API server authenticates, authorizes and validates the request.",
-        "It's named shop-77dc44bc9f-7pc9q. So far it's only a record: no container is running.",
+        "The ReplicaSet shop-66d4c6d7b5 has too few pods. The API server authenticates, authorizes and validates the request.",
+        "It's named shop-66d4c6d7b5-rkxfb. So far it's only a record: no container is running.",
         "It watches the API server for unscheduled pods, so nothing has to call it.",
-        "3 nodes fit, and node-1 scored highest: 684. The scheduler doesn't start containers.",
-        "The scheduler never contacts node-1. It tells the API server, which stores the binding in etcd.",
+        "3 nodes fit and 2 tied, so it picked one at random. The scheduler doesn't start containers.",
+        "The scheduler never contacts node-2. It tells the API server, which stores the binding in etcd.",
         "It watches the API server for pods that are bound to its node.",
         "The image nginx:1.27 had to be pulled first, which took 7.7 s.",
-        "Until now, only node-1 had this information.",
-        "Creating the pod took 8.8 s, mostly for the image pull.",
+        "Until now, only node-2 had this information.",
+        "Creating the pod took 9.1 s, mostly for the image pull.",
       ]
     `);
     expect(told.steps.map((step) => textOf('ko', told, step).text)).toMatchInlineSnapshot(`
       [
-        "레플리카셋 shop-77dc44bc9f의 파드가 부족합니다. API 서버가 요청을 인증, 인가, 검증합니다.",
-        "이름은 shop-77dc44bc9f-7pc9q입니다. 아직 저장된 명세일 뿐, 실행 중인 컨테이너는 없습니다.",
+        "레플리카셋 shop-66d4c6d7b5의 파드가 부족합니다. API 서버가 요청을 인증, 인가, 검증합니다.",
+        "이름은 shop-66d4c6d7b5-rkxfb입니다. 아직 저장된 명세일 뿐, 실행 중인 컨테이너는 없습니다.",
         "스케줄러는 API 서버를 워치(watch)하므로 따로 호출하지 않아도 새 파드를 알 수 있습니다.",
-        "노드 3개가 조건에 맞고 node-1이 684점으로 가장 높습니다. 스케줄러는 컨테이너를 시작하지 않습니다.",
-        "스케줄러는 node-1과 직접 통신하지 않습니다. API 서버에 알리면 바인딩이 etcd에 저장됩니다.",
+        "노드 3개가 조건에 맞고 2개가 동점이어서 무작위로 골랐습니다. 스케줄러는 컨테이너를 시작하지 않습니다.",
+        "스케줄러는 node-2와 직접 통신하지 않습니다. API 서버에 알리면 바인딩이 etcd에 저장됩니다.",
         "kubelet은 API 서버에서 자기 노드에 바인딩된 파드를 워치합니다.",
         "먼저 nginx:1.27 이미지를 받는 데 7.7 s 걸렸습니다.",
-        "지금까지는 node-1에만 있던 정보입니다.",
-        "첫 요청부터 여기까지 8.8 s 걸렸고, 대부분은 이미지를 받는 시간이었습니다.",
+        "지금까지는 node-2에만 있던 정보입니다.",
+        "첫 요청부터 여기까지 9.1 s 걸렸고, 대부분은 이미지를 받는 시간이었습니다.",
       ]
     `);
   });

@@ -46,6 +46,8 @@ export const drillReport: Translation<typeof english> = {
       '`{{image}}`의 데이터는 hostPath 볼륨 `{{volume}}`(`{{path}}`)에 있어 이전 노드에 남고 새 파드로 옮겨지지 않습니다.',
     container:
       '`{{path}}`에 볼륨이 없으므로 `{{image}}`의 데이터는 컨테이너 자체의 파일 시스템에 저장되고 파드와 함께 삭제됩니다.',
+    guess:
+      '`{{image}}` 이미지는 데이터베이스로 보이지만 데이터용 퍼시스턴트 볼륨이 없어, 저장한 내용이 파드와 함께 삭제됩니다.',
     some: '파드 {{before}}개 중 {{pods}}개가 해당합니다. 나머지 파드에 복제본이 있어야만 데이터가 보존됩니다.',
   },
   secondNode: {
@@ -142,6 +144,9 @@ export const drillReport: Translation<typeof english> = {
       '`{{detail}}` 이미지를 실행하므로 레플리카를 늘리면 데이터가 서로 다른 별개의 인스턴스가 됩니다. 오퍼레이터나 차트의 HA 모드로 제품 자체의 복제를 구성하거나, 관리형 서비스를 사용하거나, 중단 시간을 감수하세요.',
     'single-writer':
       '`{{detail}}` 볼륨에는 한 노드만 쓸 수 있어 레플리카를 늘려도 데이터를 공유하지 못합니다. 데이터를 데이터베이스, 오브젝트 스토리지, ReadWriteMany 볼륨으로 옮기거나, 애플리케이션 자체의 복제를 사용하거나, 중단 시간을 감수하세요.',
+    'own-disks':
+      '레플리카마다 클레임 템플릿 `{{detail}}`에서 별도의 디스크를 받습니다. 캐시처럼 그렇게 동작할 수 있는 애플리케이션이면 레플리카를 늘리세요.',
+    same: '{{name}}의 설명이 여기에도 해당합니다(`{{detail}}`).',
     'pod-affinity':
       '필수 파드 어피니티 때문에 `{{detail}}` 파드 옆에서만 실행됩니다. 이 규칙을 preferred로 바꾸거나 그 파드부터 분산하세요.',
     'unlabeled-nodes':
@@ -182,6 +187,7 @@ export const drillReport: Translation<typeof english> = {
     starting_other: '**{{name}}** 파드 {{amount}}개가 Ready가 되지 않습니다: {{why}}',
     terminating:
       '스테이트풀셋은 연결할 수 없는 노드의 파드를 교체하지 않으므로 **{{name}}** 파드가 Terminating 상태로 남습니다.',
+    terminatingAgain: '**{{name}}** 파드가 Terminating 상태로 남습니다.',
     'not-evicted':
       '**{{name}}** 파드는 톨러레이션 시간이 훈련 시간보다 길어 축출되지 않습니다. `tolerationSeconds`를 줄이세요.',
     volume: '볼륨이 있는 영역에 알맞은 노드가 남아 있지 않음.',
@@ -215,7 +221,7 @@ export const drillReport: Translation<typeof english> = {
     standIns:
       '실제 이미지 대신 모의 프로그램(stand-in)이 실행됩니다. {{seconds}}초 뒤 프로브를 통과하며, 프로브가 없으면 바로 Ready가 됩니다.',
     pods: '동작하는 파드 수만 셉니다. 워크로드 사이의 의존 관계나 남은 파드가 부하를 감당할 수 있는지는 확인하지 않습니다.',
-    data: '데이터 손실은 알려진 데이터베이스 이미지에 한해 볼륨 마운트를 보고 판단합니다. Redis와 같은 저장소는 영속성을 켜는 설정이 없으면 캐시로 간주합니다.',
+    data: '데이터 손실은 알려진 데이터베이스이거나 이름이 데이터베이스로 보이는 이미지에 한해 볼륨 마운트를 보고 판단합니다. Redis와 같은 저장소는 영속성을 켜는 설정이 없으면 캐시로 간주합니다.',
     controlPlane:
       '컨트롤 플레인은 계속 동작합니다. 오토스케일러, 오퍼레이터, 클라우드 제공자가 노드를 교체하거나 삭제하지 않으며, 장애가 난 노드는 복구되지 않습니다.',
     timings:
