@@ -5,6 +5,7 @@ import { openCluster } from '../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../tests/harness/component.ts';
 import { givenBefore, shop } from '../protocol/index.ts';
 import { describeStandIn } from './registry/stand-ins/describe.ts';
+import { FollowRequest } from './panels/terminal/FollowRequest.tsx';
 import { PodStandIns } from './registry/stand-ins/PodStandIns.tsx';
 import { imageProblemsOf } from './registry/stand-ins/problems.ts';
 import { PodField } from './stage/nodes/PodField.tsx';
@@ -111,4 +112,43 @@ test("a container that the user made hang isn't blamed on its image", async () =
   await wait(60);
   expect(store.world.readyPods.keys('')).toEqual([]);
   expect(problems()).toEqual([]);
+});
+
+test.each([
+  'curl IP',
+  'xdg-open IP',
+  'curl localhost:8080',
+  'xdg-open localhost:8080',
+  'kubectl exec app -- wget -qO- localhost',
+])('the response to %s is marked as a placeholder', async (line) => {
+  const { store, run, wait } = await open({ image: UNKNOWN }, 20);
+  const type = async (text: string) => {
+    await run({ type: 'terminal', terminal: 'page', input: `${text}\n` });
+    await wait(3);
+  };
+  await type('kubectl port-forward app 8080:80 &');
+  await type(line.replace('IP', store.world.object(KEY)!.object['status'].podIP));
+  const { request } = store.transcript.getState().records.findLast(({ kind }) => kind === 'request')!;
+  render(<FollowRequest request={request!} />);
+  expect(screen.getByRole('note')).toHaveTextContent(`Kubeglass doesn't run the real program of ${UNKNOWN}`);
+  await userEvent.click(screen.getByRole('button', { name: 'Give it a behavior' }));
+  expect(store.selection.getState().selected?.key).toBe(KEY);
+});
+
+test("the inspector's form names a wrong field, keeps the input, and confirms a guess", async () => {
+  const { run, wait, lastCommand, kubectl } = await open({ image: UNKNOWN }, 20);
+  expect(await kubectl('logs app')).toContain('a placeholder answers');
+  await run({ type: 'behavior', behaviors: [{ image: UNKNOWN, calls: [{ address: 'db:1', guessedFrom: 'DB' }] }] });
+  await wait(10);
+  render(<PodStandIns podKey={KEY} />);
+  expect(screen.getByText(/Guessed from DB/)).toBeVisible();
+  await userEvent.click(screen.getByRole('button', { name: 'Confirm' }));
+  await userEvent.type(screen.getByRole('textbox', { name: 'Memory' }), '120{Enter}');
+  expect(screen.getByRole('alert')).toHaveTextContent('Memory: Enter an amount with a unit');
+  await userEvent.type(screen.getByRole('textbox', { name: 'Memory' }), 'Mi{Enter}');
+  await wait(1);
+  expect(lastCommand()).toEqual({
+    type: 'behavior',
+    behaviors: [{ workload: 'default/app', image: UNKNOWN, memory: '120Mi', calls: [{ address: 'db:1' }] }],
+  });
 });

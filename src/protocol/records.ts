@@ -234,6 +234,8 @@ export interface OutputRecord {
   readonly request?: number;
   /** Whether the `request` went from outside the cluster to a ClusterIP, through the terminal's tunnel. */
   readonly isTunneled?: boolean;
+  /** Set if a placeholder answered the `request`. If it went to localhost, it has no trace, and its number is 0. */
+  readonly placeholder?: { readonly pod: string; readonly image: string };
   /** For `visit`, whose text is the address. Absent while the page is loading. */
   readonly result?: VisitResult;
 }

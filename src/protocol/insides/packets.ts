@@ -94,6 +94,8 @@ export interface FollowedPacket {
   readonly outcome?: 'open' | 'refused' | 'no-route' | 'timeout';
   /** The HTTP status. */
   readonly status?: number;
+  /** Set if the response isn't from the image's real program. `pod` is a key. */
+  readonly placeholder?: { readonly pod: string; readonly image: string };
   /** The addresses or names in a DNS response. Empty if the name doesn't exist. */
   readonly found?: readonly string[];
   /** One entry for each machine on the way. */

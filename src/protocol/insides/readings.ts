@@ -23,10 +23,12 @@ export interface ContainerReading extends Subject {
   readonly memoryBytes: number;
   /** Whether its server is still computing its start. Reported only for a start that may be long. */
   readonly isStarting?: boolean;
+  /** Set if a placeholder runs, because Kubeglass doesn't know the image. */
+  readonly isUnknownImage?: boolean;
   readonly ports: readonly number[];
   readonly exit?: { readonly code: number; readonly reason: string };
   /**
-   * After an exit, the first line of the last message in its log, or '' if there is none. Viewers who may not
+   * After an exit, the start of the last message in its log, or '' if there is none. Viewers who may not
    * read Secrets don't get it.
    */
   readonly lastLogLine?: string;

@@ -51,6 +51,8 @@ export interface ProgramLeniency {
    * memory limit applies only after the process has started.
    */
   readonly ignoresCgroups?: boolean;
+  /** The server of an unknown image logs nothing, so a saved or graded log is empty. */
+  readonly hidesPlaceholders?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */
   readonly ignoresCorefile?: boolean;
   /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */

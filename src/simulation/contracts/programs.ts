@@ -12,6 +12,8 @@ export interface ProgramSpec {
   /** The pod's hostname: its name, or spec.hostname. */
   readonly podName: string;
   readonly podNamespace?: string;
+  /** The pod's name in the API. */
+  readonly objectName?: string;
   /** True on hollow nodes, where shells exit at once and servers listen at once. */
   readonly hollow: boolean;
   /** The container's `containerPort` values and the ports of its probes. Absent: it has no `containerPort`. */
@@ -226,6 +228,8 @@ export type HostNote = { readonly host: string } & (
 export interface HttpAnswer {
   readonly status: number;
   readonly body: string;
+  /** Tells observers that the image's real program didn't write it. Clients can't see this. */
+  readonly placeholder?: { readonly pod: string; readonly image: string };
   /** The redirect target. */
   readonly location?: string;
   /** Headers that the server chooses. A client adds `Date`, `Content-Length` and a missing `Content-Type`. */

@@ -17,7 +17,7 @@ export interface Asker extends Pick<FollowedRequest, 'by' | 'service'> {
 /** The parts of a response that are recorded. */
 interface Answer {
   readonly outcome?: string;
-  readonly http?: { readonly status: number };
+  readonly http?: { readonly status: number } & Pick<FollowedPacket, 'placeholder'>;
   readonly dns?: { readonly records: readonly { readonly value: string }[] };
 }
 
@@ -121,7 +121,7 @@ export function* followed<Reply>(
   packet: Packet & Pick<FollowedPacket, 'host' | 'method'> & { readonly trail: PacketTrail },
   send: Process<Reply>,
 ): Process<Reply> {
-  if (LOOPBACK.test(packet.ip)) return yield* send;
+  if (LOOPBACK.test(packet.ip)) return yield* local(engine, asker, send);
   const { ip, port, protocol, path = '', host, method, trail } = packet;
   const askedUs = engine.nowUs;
   const sent: Written<FollowedPacket> = { protocol, asked: `${ip}:${port}`, path, askedUs, hops: trail.hops };
@@ -135,7 +135,18 @@ export function* followed<Reply>(
   sent.tookUs = engine.nowUs - askedUs;
   sent.outcome = outcome as NonNullable<FollowedPacket['outcome']>;
   if (http) sent.status = http.status;
+  if (http?.placeholder) sent.placeholder = http.placeholder;
   if (dns) sent.found = dns.records.map(({ value }) => value);
   log.onAnswer?.(request);
+  return reply;
+}
+
+/** A request to localhost, as through a forwarded port, is reported only if a placeholder answers it. */
+function* local<Reply>(engine: Engine, { by }: Asker, send: Process<Reply>): Process<Reply> {
+  const reply = yield* send;
+  const placeholder = (reply as Answer).http?.placeholder;
+  if (!placeholder) return reply;
+  const packet = { protocol: 'HTTP', asked: '', path: '', askedUs: engine.nowUs, hops: [], placeholder };
+  packetLogOf(engine).onAnswer?.({ id: 0, by, names: [], isOnward: true, packet });
   return reply;
 }

@@ -1,4 +1,5 @@
 import { givenBefore, type ObjectRecord } from '../../../protocol/index.ts';
+import { isFailingCall, workloadCalls } from '../../state/calls.ts';
 import { troubledServices } from '../../stage/traffic/endpoints.ts';
 import { isReady, parseTime, type Store } from '../../state/index.ts';
 import { isOwnPod } from '../../state/objects.ts';
@@ -41,6 +42,7 @@ export function hasTrouble({ world, marks, session, activity, playback }: Store,
     !!facts.commandFailed ||
     marks.lastBefore(nowUs, ({ method }) => /^(dns|network-policy)\./.test(method)) !== undefined ||
     troubledServices(world, world.byResource.keys('services')).length > 0 ||
+    workloadCalls(world, nowUs).some(isFailingCall) ||
     marks.actsUntil(nowUs).some(({ kind }) => kind === 'fault') ||
     session.file.commands.slice(given).some(({ command }) => command.type === 'traffic') ||
     hasQueues(world) ||

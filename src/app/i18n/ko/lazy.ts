@@ -1,6 +1,7 @@
 // The namespaces that only lazily loaded code needs. They download together, with the first lazy component.
 export { actions } from './actions.ts';
 export { backup } from './backup.ts';
+export { behavior } from './behavior.ts';
 export { causes } from './causes.ts';
 export { componentHelp } from './component-help.ts';
 export { explore } from './explore.ts';

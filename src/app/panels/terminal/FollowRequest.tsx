@@ -3,6 +3,7 @@ import type { OutputRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, useConcealed } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
+import { PlaceholderNote } from './PlaceholderNote.tsx';
 
 /** Returns the last network request that the latest command sent, or undefined if it sent none. */
 export function requestOf(records: readonly OutputRecord[]): number | undefined {
@@ -10,17 +11,14 @@ export function requestOf(records: readonly OutputRecord[]): number | undefined 
   return records.slice(typed + 1).findLast(({ kind }) => kind === 'request')?.request;
 }
 
-/** A button next to a command's output that replays its request on the stage, and a note if it needed the tunnel. */
+/** A button next to a command's output that replays its request on the stage, and notes about its response. */
 export function FollowRequest({ request }: { readonly request: number }) {
   const { t } = useTexts('terminal');
-  const isTunneled = useStore(
-    store().transcript,
-    ({ records }) => records.findLast((one) => one.request === request)?.isTunneled,
-  );
+  const record = useStore(store().transcript, ({ records }) => records.findLast((one) => one.request === request));
   const isConcealed = useConcealed();
   return (
     <>
-      {!isConcealed && (
+      {!isConcealed && request > 0 && (
         <div className="terminal__follow">
           <Button onClick={() => store().storyPlayer.begin({ id: 'request', about: `packet/${request}` })}>
             {t('follow')}
@@ -28,7 +26,8 @@ export function FollowRequest({ request }: { readonly request: number }) {
           </Button>
         </div>
       )}
-      {isTunneled && (
+      {record?.placeholder && <PlaceholderNote {...record.placeholder} />}
+      {record?.isTunneled && (
         <p className="terminal__hint" role="note">
           {t('tunnel')}
         </p>

@@ -9,6 +9,7 @@ import { isStandIn, specOf, statusesOf } from './containers.ts';
 import { allowsStandIns, imageProblemsOf } from './problems.ts';
 import { sendStandIn } from './send.ts';
 import { StandInOffer } from './StandInOffer.tsx';
+import { PodBehaviors } from './PodBehaviors.tsx';
 import './stand-ins.css';
 
 /** The inspector's section about a pod's stand-ins, or the offer of one if its image fails. */
@@ -31,26 +32,31 @@ export function PodStandIns({ podKey }: { readonly podKey: string }) {
       .map((status) => specOf(pod, status).image),
   );
   const problems = canChange ? imageProblemsOf(store(), [podKey]) : [];
-  if (images.size + problems.length === 0) return null;
+  const behaviors = canChange && <PodBehaviors pod={pod} />;
+  if (images.size + problems.length === 0) return behaviors;
   return (
-    <section className="pod-stand-ins" aria-label={t('title')}>
-      {problems.length > 0 && <StandInOffer problems={problems} />}
-      {images.size > 0 && (
-        <p>
-          <i className="stand-in-sample" /> <b>{t('runs')}</b> {t('meaning')}
-        </p>
-      )}
-      {[...images].map((image) => {
-        const seconds = times && startupSecondsOf(times, image);
-        return canChange && seconds !== undefined ? (
-          <Settings key={image} image={image} seconds={seconds} />
-        ) : (
-          <p key={image} className="mono">
-            {image}
+    <>
+      {problems.length === 0 && behaviors}
+      <section className="pod-stand-ins" aria-label={t('title')}>
+        {problems.length > 0 && <StandInOffer problems={problems} />}
+        {images.size > 0 && (
+          <p>
+            <i className="stand-in-sample" /> <b>{t('runs')}</b> {t('meaning')}
           </p>
-        );
-      })}
-    </section>
+        )}
+        {[...images].map((image) => {
+          const seconds = times && startupSecondsOf(times, image);
+          return canChange && seconds !== undefined ? (
+            <Settings key={image} image={image} seconds={seconds} />
+          ) : (
+            <p key={image} className="mono">
+              {image}
+            </p>
+          );
+        })}
+      </section>
+      {problems.length > 0 && behaviors}
+    </>
   );
 }
 

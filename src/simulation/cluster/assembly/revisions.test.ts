@@ -195,6 +195,11 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: 'kubectl logs slow',
     works: 'fully up',
   },
+  hidesPlaceholders: {
+    setup: 'kubectl run own --image=ghcr.io/acme/own:1',
+    line: 'echo "[$(kubectl logs own)]"',
+    works: '[]',
+  },
   ignoresEtcdDataDirectory: {
     line: 'etcdctl snapshot save a.db; kubectl create cm late; etcdutl snapshot restore a.db --data-dir=new; sleep 30; kubectl get cm late 2>&1',
     works: 'NotFound',

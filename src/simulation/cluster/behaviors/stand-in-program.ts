@@ -1,6 +1,7 @@
 import type { Behavior } from '../../../protocol/behavior.ts';
 import type { Listener, ProgramDescription, ProgramIo, ProgramMain } from '../../contracts/programs.ts';
 import { Future } from '../../engine/index.ts';
+import { placeholderAnswer } from '../../userland/images/placeholder.ts';
 
 /** How long a stand-in runs as an init container or in a Job. */
 const TASK_US = 1_000_000;
@@ -30,7 +31,7 @@ function* run(io: ProgramIo, startupUs: number, port: number | undefined): Progr
   io.print(`This is a Kubeglass stand-in for ${image}. The real program isn't running.`);
   yield isTask ? TASK_US : startupUs;
   if (isTask) return 0;
-  const answer = { status: 200, body: `Kubeglass stand-in for ${image} on ${podName}\n` };
+  const answer = placeholderAnswer(io.spec, `Kubeglass stand-in for ${image} on ${podName}\n`);
   const server: Listener = { ports: containerPorts, anyPort: true, grpc: true, http: () => answer };
   // Another container of the pod may have one of the declared ports.
   const isListening = port

@@ -5,7 +5,7 @@ import type {
   TerminalCommand,
   WriteFilesCommand,
 } from '../../../protocol/commands.ts';
-import { isServiceIp, type FollowedRequest } from '../../../protocol/index.ts';
+import { type FollowedRequest } from '../../../protocol/index.ts';
 import { BROWSER, type OutputRecord } from '../../../protocol/records.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { packetLogOf } from '../../linux/index.ts';
@@ -48,6 +48,7 @@ import { minikubeTool } from './minikube.ts';
 import { teacherOnly } from './teacher-only.ts';
 import { machineNetwork, usersNetwork } from './users-network.ts';
 import { writeFiles } from './write-files.ts';
+import { requestNotes } from './request-notes.ts';
 
 /** The maximum length of stdout, and of stderr, in a command's result. */
 const MAX_ANSWER = 1_000_000;
@@ -120,11 +121,10 @@ export class Terminals {
 
   /** Offers to follow a request, in the terminal whose command caused it. */
   private offer(sent: FollowedRequest): void {
-    const { id: request, by, packet } = sent;
-    if (by === 'users' || packet?.asked.endsWith(SSH)) return;
-    const about = { request, ...(by === 'terminal' && isServiceIp(packet?.asked ?? '') && { isTunneled: true }) };
+    if (sent.by === 'users' || sent.packet?.asked.endsWith(SSH)) return;
+    const about = requestNotes(sent);
     if (this.openBrowser?.isRunning) return this.show(BROWSER, 'request', '', about);
-    const isFromPod = by.startsWith('pods/');
+    const isFromPod = sent.by.startsWith('pods/');
     if (isFromPod && !this.isBehind()) return;
     const { engine } = this.callers.kubectl;
     const { task } = engine;

@@ -106,6 +106,7 @@ export function specOf(
     annotations,
     podName: hostnameOf(sandbox.status),
     podNamespace: sandbox.status.podNamespace,
+    objectName: sandbox.status.podName,
     hollow: instant,
     leniency,
     containerPorts: ports,

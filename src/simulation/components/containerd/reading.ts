@@ -8,10 +8,17 @@ export const memoryOf = ({ program, grownBytes, files }: ContainerRecord): numbe
 
 const MAX_LINE_LENGTH = 200;
 
+/** An error may be followed by this many lines of details and hints. */
+const MAX_HINTS = 3;
+
 /** Indented lines, such as a stack trace, continue the message above them. */
 function lastLogLineOf({ log }: ContainerRecord): string {
   const lines = log.lines.flatMap(({ text }) => text.split('\n')).filter((text) => text.trim() !== '');
-  const line = (lines.findLast((text) => /^\S/.test(text)) ?? lines.at(-1) ?? '').trim();
+  const last = lines.filter((text) => /^\S/.test(text)).slice(-1 - MAX_HINTS);
+  const line = (
+    last.slice(last.findLastIndex((text) => text.includes(': error: '))).join('\n') ||
+    (lines.at(-1) ?? '')
+  ).trim();
   return line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}…` : line;
 }
 
@@ -30,6 +37,7 @@ export function reportContainer({ self }: Runtime, record: ContainerRecord): voi
       hangs: process?.hangs === true,
       memoryBytes: memoryOf(record),
       ...(record.startsSlowly && !record.listeners && { isStarting: true }),
+      ...(program.isUnknownImage && { isUnknownImage: true }),
       ports: [...new Set([...program.ports, ...listeners.flatMap(({ ports }) => ports)])],
       ...(status.state === 'CONTAINER_EXITED' && {
         exit: { code: status.exitCode, reason: status.reason },

@@ -5,9 +5,12 @@ import type { Image, ProgramCall } from './image.ts';
 import { saidPorts } from './said-ports.ts';
 import { mebibytes } from './serve.ts';
 import { web } from './web.ts';
+import { placeholderAnswer } from './placeholder.ts';
 
 /** How long an unknown program takes when it runs as a task. */
 const WORK_US = 2_000_000;
+const ADVICE =
+  "a placeholder answers every request with 200. To give it a behavior, use the pod's inspector or a scenario";
 
 /**
  * The fallback for unlisted images. Its programs run briefly and exit if something waits for them: a Job, an init
@@ -76,14 +79,15 @@ export function isTask({ io, words }: ProgramCall): boolean {
 const escaped = (text: string): string => text.replace(/[^\w/]/g, '\\$&');
 
 function server(call: ProgramCall, title: string): ProgramMain {
-  const place = placeOf(call);
+  const [place, { spec }] = [placeOf(call), call.io];
   return web(call, {
     ...place,
     // If the pod names no port, the image's port is wherever a probe, a Service or a client points.
     anyPort: place.ports.length === 0,
     startUpUs: 200_000,
     grpc: true,
-    page: () => `${title} on ${call.io.spec.podName}\n`,
+    lines: spec.leniency?.hidesPlaceholders ? [] : [notSimulatedNote(spec.image, ADVICE)],
+    page: () => placeholderAnswer(spec, `${title} on ${spec.podName}\n`),
     end: { exitCode: 0, afterUs: 50_000 },
   });
 }

@@ -122,9 +122,11 @@ function requestProblems(moment: Moment, { stops, requests }: Failure, others: r
 }
 
 /** Failing users come first, then the control plane, and then causes before their effects. */
-function rankOf({ requests, cause, isQuiet }: Problem): number {
+function rankOf({ requests, cause, isQuiet, signs }: Problem): number {
   if (requests && 'share' in requests) return 0;
   if (outageCauses.includes(cause as Cause<Signs>) && !/^cl/.test(cause.id)) return 1;
+  // A call's explanation includes that of the problem that makes it fail.
+  if (requests && (signs as RequestSigns).stop.callers) return 1.5;
   return isQuiet ? 4 : requests || cause.id === 'unhealthyNodes' ? 3 : 2;
 }
 

@@ -4,7 +4,8 @@ import { failingShare, RECENT_US } from '../../../stage/traffic/request-outcomes
 import { detailsOf, type Store } from '../../../state/index.ts';
 import { mainOf } from '../../../views/network/requests.ts';
 import type { StatusFacts } from '../facts.ts';
-import { hasFailed, stopOfTally, stopOfTrace, withDeadEndpoints, type Stop } from './request-signs.ts';
+import { workloadCalls } from '../../../state/calls.ts';
+import { calledBy, hasFailed, stopOfTally, stopOfTrace, withDeadEndpoints, type Stop } from './request-signs.ts';
 import { wasBusy } from './cpu-signs.ts';
 import { SECOND_US } from './signs.ts';
 
@@ -112,5 +113,22 @@ async function otherFailures(store: Store, { nowUs }: StatusFacts): Promise<Fail
     .map((trace) => ({ stops: [stopOfTrace(store.world, trace)], requests: { by: trace.by } }));
 }
 
+let lastCalls: { readonly moment: string; readonly requests: Promise<readonly FollowedRequest[]> } | undefined;
+
+/** A behavior's call that fails although no user's request may reach it, such as a guess in a deeper tier. */
+async function callFailures(store: Store, { nowUs, users }: StatusFacts): Promise<Failure[]> {
+  const { world, playback } = store;
+  const calls = users === 'failing' || users === 'down' ? [] : workloadCalls(world, nowUs);
+  const by = calls.find(({ isDeclared, state }) => isDeclared && state === 'failing')?.failingPods[0];
+  if (!by) return [];
+  const { seed, branch } = playback.getState();
+  const moment = `${seed} ${branch} ${Math.floor(nowUs / SECOND_US)} ${by}`;
+  if (lastCalls?.moment !== moment) lastCalls = { moment, requests: askFor(store, by as `pods/${string}`) };
+  const trace = (await lastCalls.requests).find(
+    (one) => !one.isCommand && hasFailed(one) && mainOf(one).askedUs <= nowUs,
+  );
+  return trace ? [{ stops: [calledBy(world, by, stopOfTrace(world, trace))], requests: { by } }] : [];
+}
+
 export const failuresOf = async (store: Store, facts: StatusFacts): Promise<Failure[]> =>
-  (await Promise.all([...userFailures(store, facts), otherFailures(store, facts)])).flat();
+  (await Promise.all([...userFailures(store, facts), callFailures(store, facts), otherFailures(store, facts)])).flat();
