@@ -1,5 +1,6 @@
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
+import { editBehavior } from '../../registry/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../registry/stand-ins/problems.ts';
 import { store } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
@@ -11,9 +12,7 @@ export function PlaceholderNote({ pod, image }: NonNullable<OutputRecord['placeh
     <p className="terminal__hint" role="note">
       {t('placeholder', { image })}{' '}
       {allowsStandIns(store()) && store().world.object(pod) && (
-        <Button onClick={() => store().selection.getState().select({ kind: 'object', key: pod }, 'overview')}>
-          {t('give')}
-        </Button>
+        <Button onClick={() => editBehavior(pod)}>{t('give')}</Button>
       )}
     </p>
   );

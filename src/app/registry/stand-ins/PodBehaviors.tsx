@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Behavior } from '../../../protocol/behavior.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
@@ -7,6 +8,7 @@ import { workloadOf } from '../../state/workload.ts';
 import { store } from '../../state/index.ts';
 import { BehaviorForm } from './BehaviorForm.tsx';
 import { type ContainerStatus, isStandIn, specOf } from './containers.ts';
+import { wantedForm } from './edit-behavior.ts';
 import './behavior.css';
 
 /** A form for each of a pod's containers that is a stand-in or a placeholder, or that has a behavior. */
@@ -23,6 +25,14 @@ function ContainerBehavior({ pod, status }: { readonly pod: ObjectRecord; readon
     one?.type === 'calls' ? JSON.stringify(one.settings) : undefined,
   );
   const isUnknown = useStore(world.cell('readings', key), (one) => one?.type === 'container' && one.isUnknownImage);
+  const element = useRef<HTMLDetailsElement>(null);
+  const isWanted = useStore(wantedForm, (wanted) => wanted === keyOf(pod));
+  useEffect(() => {
+    if (!element.current || wantedForm.getState() === '' || !isWanted) return;
+    element.current.open = true;
+    element.current.scrollIntoView({ block: 'start' });
+    wantedForm.setState('', true);
+  }, [isWanted]);
   const hasProgram = !isStandIn(status) && !isUnknown;
   if (hasProgram && !json) return null;
   const { namespace, name } = splitObjectKey(workloadOf(world, pod));
@@ -31,7 +41,7 @@ function ContainerBehavior({ pod, status }: { readonly pod: ObjectRecord; readon
     ? settings
     : { ...settings, workload: `${namespace}/${name}`, image: specOf(pod, status).image };
   return (
-    <details className="behavior" open={!hasProgram}>
+    <details ref={element} className="behavior" open={!hasProgram}>
       <summary>{t('title', { name: status.name })}</summary>
       <p className="soft">
         {isUnknown && t('unknown')} {t('scope', { name })}

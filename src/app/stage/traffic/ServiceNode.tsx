@@ -39,7 +39,12 @@ export const ServiceNode = memo(function ServiceNode({
   const wide = width >= 500;
   const hasAddress = (useContext(LayersContext).addresses ?? (selected || highlighted)) && (dead === 0 || width >= 700);
   const { namespace } = splitObjectKey(key);
-  const hasNamespace = namespace !== 'default' && !label.includes('.') && free >= 200 + textWidth(namespace);
+  // Cards of one width agree on this, unless a name is very long.
+  const hasNamespace =
+    width >= 400 &&
+    namespace !== 'default' &&
+    !label.includes('.') &&
+    free >= KIND_WIDTH + STATUS_WIDTH + textWidth(namespace);
   const deadStatus = t(wide ? 'service.dead' : 'service.deadShort', { count: ready, answer: ready - dead });
   const status = dead > 0 ? deadStatus : t('service.answers', { count: ready });
   // Narrow cards all show a fraction, whatever their names, so that they can be compared.

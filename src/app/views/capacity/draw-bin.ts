@@ -165,22 +165,25 @@ function drawLid({ sheet }: Scene, { taints }: Bin, isOpen: boolean, box: Rect):
 
 const TILE_PITCH = 28;
 
-/** Pods without a request take no room. They float in the node's `free` space, or sit in a row under a full node. */
+/** Pods without a request take no room. They lie at the bottom of the node's `free` space, or in a row under a full node. */
 function drawUnsized(scene: Scene, blocks: readonly Block[], free: Rect, { x, y, width }: Rect): void {
   const columns = free.width >= 180 ? 2 : 1;
-  const doFloat = Math.ceil(blocks.length / columns) * TILE_PITCH <= free.height;
+  const fitInside = Math.ceil(blocks.length / columns) * TILE_PITCH <= free.height;
   const pitch = (free.width + 2) / columns;
   const places = Math.floor((width + 2) / 26);
-  const shown = doFloat || blocks.length <= places ? blocks : blocks.slice(0, places - 1);
+  const shown = fitInside || blocks.length <= places ? blocks : blocks.slice(0, places - 1);
   shown.forEach((block, at) => {
-    const tile = { x: free.x + (at % columns) * pitch, y: free.y + Math.floor(at / columns) * TILE_PITCH };
-    const box = doFloat ? { ...tile, width: pitch - 2 } : { x: x + at * 26, y: y + 3, width: 24 };
+    const tile = {
+      x: free.x + (at % columns) * pitch,
+      y: free.y + free.height - (1 + Math.floor(at / columns)) * TILE_PITCH,
+    };
+    const box = fitInside ? { ...tile, width: pitch - 2 } : { x: x + at * 26, y: y + 3, width: 24 };
     drawBlock(scene, block, { ...box, height: 24 });
   });
   const rest = blocks.length - shown.length;
   const t = translate('capacity');
-  const text = rest > 0 ? `+${rest}` : doFloat ? t('unsized', { amount: blocks.length }) : t('noRequest');
-  const left = doFloat ? 1 : shown.length * 26 + 1;
+  const text = rest > 0 ? `+${rest}` : fitInside ? t('unsized', { amount: blocks.length }) : t('noRequest');
+  const left = fitInside ? 1 : shown.length * 26 + 1;
   if (rest > 0 || (shown.length > 0 && scene.sheet.widthOf(text, { size: 12 }) <= width - left))
     scene.sheet.text(text, { x: x + left, y: y + 7, size: 12, paint: 'ink-soft' });
 }

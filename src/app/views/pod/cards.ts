@@ -106,7 +106,11 @@ export function containerCard(facts: PodFacts, container: ContainerFacts): Card 
   const { spec, probes, limitBytes, memory, exits } = container;
   const rows = probes.map((probe): Row => {
     const time = secondsText((probe.spec.periodSeconds ?? 10) * SECOND_US);
-    const text = t('probeRow', { probe: t(`probe.${probe.type}`), handler: handlerText(probe.spec), time });
+    const text = t(container.isProbedOnce ? 'probeOnce' : 'probeRow', {
+      probe: t(`probe.${probe.type}`),
+      handler: handlerText(probe.spec),
+      time,
+    });
     const slots = { filled: failuresOf(probe), count: probe.threshold };
     return { text, slots, caption: t('failures', { failed: slots.filled, threshold: slots.count }) };
   });

@@ -14,6 +14,8 @@ import type { Period, Sample } from '../drawing/time-chart.ts';
 import { SECOND_US } from '../drawing/time-range.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import type { ContainerSpec } from './spec.ts';
+import { isStandIn, statusesOf } from '../../registry/stand-ins/containers.ts';
+import { callsReadingOf } from '../../state/calls.ts';
 
 type Timed<T> = T & { readonly atUs: number };
 
@@ -61,6 +63,8 @@ export interface ContainerFacts {
   readonly restarts: readonly Timed<ContainerReading>[];
   readonly kills: readonly Kill[];
   readonly probes: readonly ProbeFacts[];
+  /** A stand-in without a behavior is probed only until it passes. */
+  readonly isProbedOnce: boolean;
   readonly memory: readonly Sample[];
   /** 0 without a limit. */
   readonly limitBytes: number;
@@ -202,6 +206,9 @@ export function containerOf(snapshot: Snapshot, pod: ObjectRecord, spec: Contain
     restarts,
     kills,
     probes,
+    isProbedOnce:
+      statusesOf(pod).some((one) => one.name === spec.name && isStandIn(one)) &&
+      !callsReadingOf(snapshot.world, keyOf(pod), spec.name)?.settings,
     memory,
     limitBytes: quantityValue(spec.resources?.limits?.['memory']),
   };

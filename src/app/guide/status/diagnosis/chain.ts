@@ -31,6 +31,8 @@ export interface Chain {
   readonly path: string;
   /** Set if the failing call is a guess. */
   readonly guess: string | undefined;
+  /** The key of a pod that makes that guess. */
+  readonly guesser: string | undefined;
   /** The key of the object that most likely needs a change. */
   readonly culprit: string | undefined;
 }
@@ -79,6 +81,7 @@ export function chainOf(problem: Problem, world: World, atUs: number, language: 
     title: t('chain.title', { symptom, because: t(`chain.because.${reason}`, values) }),
     path: t('chain.path', { steps: steps.join(t('chain.and')) }),
     guess: call?.guessedFrom === undefined ? undefined : t('chain.guess', { ...values, source: call.guessedFrom }),
+    guesser: call?.guessedFrom === undefined ? undefined : call.pods[0],
     culprit: culpritOf(reason, signs, callee),
   };
 }

@@ -34,6 +34,8 @@ export interface Explanation {
   readonly undo: string | undefined;
   /** The key of an object to offer for editing. */
   readonly edit?: string | undefined;
+  /** The key of a pod whose failing call is a guess. */
+  readonly guesser?: string | undefined;
   /** Whether its view is only offered, because the stage already shows the rollout, the call or the waiting pod. */
   readonly keepsStage: boolean;
   readonly view: { readonly name: ViewName; readonly subject: string | undefined };
@@ -201,6 +203,7 @@ export function explain(problem: Problem, context: Context): Explanation {
     title: chain.title,
     text: compact(chain.path, why, chain.guess).join(' '),
     edit: chain.culprit,
+    guesser: chain.guesser,
     keepsStage: true,
     view: { name: 'app', subject: undefined },
   };

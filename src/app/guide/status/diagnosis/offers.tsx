@@ -2,6 +2,8 @@ import { useStore } from 'zustand';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
 import { contributions } from '../../../registry/feature/index.ts';
 import { store } from '../../../state/index.ts';
+import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
+import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
 import { compact, type Action, type Block } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import type { Explanation } from './explain.ts';
@@ -49,10 +51,16 @@ export function offersOf(
   language: Language,
 ): Block[] {
   const views = translate('views', language);
-  const { detail, logLine, command, undo, edit, view, keepsStage } = explanation;
+  const { detail, logLine, command, undo, edit, guesser, view, keepsStage } = explanation;
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
     !!edit && !isPast && editAction(edit, language),
+    !!guesser &&
+      !isPast &&
+      allowsStandIns(store()) && {
+        label: translate('diagnosis', language)('chain.change'),
+        run: () => editBehavior(guesser),
+      },
     !isShown(explanation) && {
       label: views('open', { figure: views(`figure.${view.name}`) }),
       run: () => showView(explanation),

@@ -18,6 +18,7 @@ export const podView = {
   role: { init: 'Init container', sidecar: 'Sidecar', ephemeral: 'Ephemeral container' },
   phase: { running: 'Running', hanging: 'Hanging', stopping: 'Stopping', noPower: 'Node has no power' },
   probe: { startup: 'Startup probe', liveness: 'Liveness probe', readiness: 'Readiness probe' },
+  probeOnce: '{{probe}}: {{handler}}, once for a stand-in',
   probeRow: '{{probe}}: {{handler}} every {{time}}',
   failures: '{{failed}} of {{threshold}} failures in a row',
   beats: '{{passed}} passed, {{failed}} failed',

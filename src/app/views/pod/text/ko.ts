@@ -21,6 +21,7 @@ export const podView: Translation<typeof en> = {
   role: { init: '초기화 컨테이너', sidecar: '사이드카', ephemeral: '임시 컨테이너' },
   phase: { running: 'Running', hanging: '응답 없음', stopping: '종료 중', noPower: '노드 전원 꺼짐' },
   probe: { startup: 'startup 프로브', liveness: 'liveness 프로브', readiness: 'readiness 프로브' },
+  probeOnce: '{{probe}}: {{handler}}, 모의 프로그램은 한 번만',
   probeRow: '{{probe}}: {{time}}마다 {{handler}}',
   failures: '연속 실패 {{failed}}/{{threshold}}회',
   beats: '성공 {{passed}}회, 실패 {{failed}}회',
