@@ -4,10 +4,10 @@ import type { Container, Pod } from 'kubernetes-types/core/v1.d.ts';
 
 /**
  * `secret`: a Secret's value was replaced. `configMap`: a ConfigMap wasn't in the files. `hidden`: a link left a value
- * out. `unsupported`: the simulated program lacks a feature.
+ * out. `unsupported`: the simulated program lacks a feature. `external`: it needs a server outside the cluster.
  */
 export interface ImportLimit {
-  readonly cause: 'secret' | 'configMap' | 'hidden' | 'unsupported';
+  readonly cause: 'secret' | 'configMap' | 'hidden' | 'unsupported' | 'external';
   /** The variable, the mount path or the object that has a placeholder, or the program's own message. */
   readonly detail: string;
 }
@@ -21,6 +21,11 @@ interface Placeholder extends ImportLimit {
 
 const REPLACED = /placeholder|^cGxhY2Vob2xkZXI=$|\bhidden-\d+/;
 const UNSUPPORTED = /^.*Kubeglass.*(does not support|isn't simulated, so (?!it has no|it's assumed|its ssl)).*/m;
+/** The simulated databases report SQL that they lack as a syntax error. */
+const SQL_ERROR = /^(LINE \d+: |ERROR 1064 ).*/m;
+const NOT_FOUND = /^.*: (command )?not found$/m;
+const INSTALLS = /\b(pip3?|npm|apt(-get)?|apk|yum|gem) .*\b(install|add)\b/;
+const EXTERNAL_HOST = /\b[a-z0-9][\w.-]{0,200}\.(com|net|org|io|cloud|internal)\b(?![.-]\w)/;
 /** No value of a setting causes these. */
 const OWN_FAULT = /lost\+found|not empty|has files in it|Permission denied|not permitted|Read-only file/i;
 /** A client and its server get the same placeholder, so these matter only if a login fails. */
@@ -91,11 +96,19 @@ function explains({ cause, detail, use }: Placeholder, symptom: Symptom, contain
 /** The limit that may explain why a simulated program fails. Undefined if nothing links the failure to one. */
 export function limitBehind(symptom: Symptom, pod: Pod, container: Container, read: ReadData): ImportLimit | undefined {
   const log = typeof symptom === 'object' ? symptom.log : '';
-  const [message] = UNSUPPORTED.exec(log) ?? [];
+  const script = [container.command, container.args].flat().join(' ');
+  const [message] =
+    UNSUPPORTED.exec(log) ?? SQL_ERROR.exec(log) ?? (INSTALLS.test(script) ? NOT_FOUND.exec(log) : null) ?? [];
   if (message) return { cause: 'unsupported', detail: message };
   if (OWN_FAULT.test(log) && !/\bhidden-\d/.test(log)) return undefined;
   const found = [...placeholdersIn(pod, container, read)].find((one) => explains(one, symptom, container));
   if (found) return { cause: found.cause, detail: found.detail };
+  const isWaiting = symptom === 'stuck' && pod.spec!.initContainers?.includes(container);
+  const [host] =
+    EXTERNAL_HOST.exec(
+      isWaiting ? script : (/^.*(refused|timed out|resolve|host not found).*/im.exec(log)?.[0] ?? ''),
+    ) ?? [];
+  if (host) return { cause: 'external', detail: host };
   // A copy of a Secret's value was replaced in an argument or a file.
   const copy = /\S*placeholder\S*/.exec(log.split('\n').at(-1)!);
   return copy ? { cause: 'secret', detail: copy[0] } : undefined;

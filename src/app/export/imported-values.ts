@@ -1,3 +1,4 @@
+import type { Behavior } from '../../protocol/behavior.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../protocol/index.ts';
 import { splitDocuments, toYaml, tryYaml } from '../../yaml/index.ts';
 
@@ -41,6 +42,14 @@ export const logsOf = ({ commands, futures = [], bookmarks = [] }: Logs): Log[] 
   ...futures,
   ...bookmarks.flatMap(({ cluster }) => cluster ?? []),
 ];
+
+/** A guess that reads a hidden variable would call a host that doesn't exist. */
+const withoutGuessedVariables = (behavior: Behavior): Behavior => ({
+  ...behavior,
+  calls: behavior.calls?.filter(
+    (call) => typeof call === 'string' || !call.guessedFrom || !call.address.includes('$('),
+  ),
+});
 
 /** What the imports in a session created, and how to leave their environment values out of a link. */
 export class ImportedValues {
@@ -99,6 +108,7 @@ export class ImportedValues {
 
   private hideInCommand(command: SimulationCommand): SimulationCommand {
     if (command.type === 'import') return { ...command, manifest: this.manifests.get(command.manifest)! };
+    if (command.type === 'behavior') return { ...command, behaviors: command.behaviors.map(withoutGuessedVariables) };
     if (command.type === 'apply' || command.type === 'delete-manifest')
       return { ...command, manifest: this.hideInYaml(command.manifest) };
     return command.type === 'editor' && command.text ? { ...command, text: this.hideInYaml(command.text) } : command;

@@ -30,13 +30,13 @@ export function commonPastUs(one: readonly LoggedCommand[], other: readonly Logg
 
 /**
  * The log also has requests from an external kubectl. Read-only requests can't be undone, and a fetched file
- * is undone with the line that asked for it.
+ * is undone with the line that asked for it, as an import's traffic is with the import.
  */
 const ASKS = /^(get|list|watch|connect)$/;
 const isDone = ({ command }: LoggedCommand): boolean =>
   command.type === 'api'
     ? 'verb' in command.request && !ASKS.test(command.request.verb)
-    : !['input', 'hang-up', 'fetched'].includes(command.type);
+    : !['input', 'hang-up', 'fetched'].includes(command.type) && !(command.type === 'traffic' && command.withImport);
 
 export const isPrefix = (start: readonly LoggedCommand[], whole: readonly LoggedCommand[]): boolean =>
   start.length <= whole.length && start.every((entry, index) => isSame(entry, whole[index]!));

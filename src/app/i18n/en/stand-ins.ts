@@ -6,6 +6,14 @@ export const standIns = {
     "A stand-in replaces the real program. It passes its probes and answers every request with 200, so you can test your manifests, but not your app's code.",
   pull: "This image can't be pulled. Check its name and tag. Kubeglass's simulated registry doesn't have your private or local images.",
   unknown: "Kubeglass doesn't know this image. It fails here, but may work in a real cluster.",
+  secret:
+    "This may fail only in Kubeglass, which doesn't keep the values of Secrets. The container gets a placeholder for:",
+  configMap:
+    "This may fail only in Kubeglass, because your files don't have a ConfigMap's data. The container gets a placeholder for:",
+  hidden: 'This may fail only because the link left environment values out. The container gets a placeholder for:',
+  unsupported: 'This may fail only in Kubeglass, which simulates just part of this image. Its log says:',
+  external: "This may fail only in Kubeglass, which can't reach your servers outside the cluster:",
+  replace: 'Use a stand-in',
   use: 'This image exists: use a stand-in',
   useAll: 'Use stand-ins for all {{number}} images',
   more: 'These images fail too: {{images}}',

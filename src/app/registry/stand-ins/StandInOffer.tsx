@@ -7,18 +7,28 @@ import './stand-ins.css';
 
 const MAX_LISTED = 3;
 
+type Choose = (images: readonly string[], button: HTMLElement) => void;
+
+const send: Choose = (images, button) => sendStandIn({ images }, button);
+
+interface StandInOfferProps {
+  readonly problems: readonly ImageProblem[];
+  /** Default: turns the stand-ins on in the open cluster. */
+  readonly onChoose?: Choose;
+}
+
 /** Explains why images fail in Kubeglass, and offers a stand-in for each. */
-export function StandInOffer({ problems }: { readonly problems: readonly ImageProblem[] }) {
+export function StandInOffer({ problems, onChoose = send }: StandInOfferProps) {
   const { t } = useTexts('standIns');
   const images = problems.map(({ image }) => image);
   return (
     <div className="stand-in-offer">
       {problems.slice(0, MAX_LISTED).map((problem) => (
-        <Offer key={problem.image} {...problem} />
+        <Offer key={problem.image} {...problem} onChoose={onChoose} />
       ))}
       {images.length > MAX_LISTED && <p>{t('more', { images: images.slice(MAX_LISTED).join(', ') })}</p>}
       {images.length > 1 && (
-        <Button onClick={(event) => sendStandIn({ images }, event.currentTarget)}>
+        <Button onClick={(event) => onChoose(images, event.currentTarget)}>
           {t('useAll', { number: images.length })}
         </Button>
       )}
@@ -27,16 +37,16 @@ export function StandInOffer({ problems }: { readonly problems: readonly ImagePr
   );
 }
 
-function Offer({ image, cause }: ImageProblem) {
+function Offer({ image, cause, detail, onChoose }: ImageProblem & { readonly onChoose: Choose }) {
   const { t } = useTexts('standIns');
   const id = useId();
   return (
     <div className="stand-in-offer__image">
       <p id={id}>
-        <b className="mono">{image}</b> {t(cause)}
+        <b className="mono">{image}</b> {t(cause)} {detail && <code>{detail}</code>}
       </p>
-      <Button aria-describedby={id} onClick={(event) => sendStandIn({ images: [image] }, event.currentTarget)}>
-        {t('use')}
+      <Button aria-describedby={id} onClick={(event) => onChoose([image], event.currentTarget)}>
+        {t(detail ? 'replace' : 'use')}
       </Button>
     </div>
   );

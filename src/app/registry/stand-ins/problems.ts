@@ -1,12 +1,16 @@
 import { inspectionOf, nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import type { ImportLimit } from '../../../protocol/import-limit.ts';
 import { parseTime, viewUs, voidsStorm, type Store } from '../../state/index.ts';
 import { failsToPull, isStandIn, specOf, statusesOf, type ContainerStatus } from './containers.ts';
+import { importLimitOf } from './import-limits.ts';
 
-/** An image that may be failing only because Kubeglass doesn't have it. */
+/** An image that may be failing only because Kubeglass doesn't have it, or lacks something that it needs. */
 export interface ImageProblem {
   readonly image: string;
   /** `pull`: the node can't get it. `unknown`: Kubeglass guesses what it does, and that crashes or fails its probes. */
-  readonly cause: 'pull' | 'unknown';
+  readonly cause: 'pull' | 'unknown' | ImportLimit['cause'];
+  /** Set for an `ImportLimit`. */
+  readonly detail?: string;
 }
 
 /** A container that a probe restarted counts as failing for this long, even if it's ready in between. */
@@ -20,18 +24,26 @@ export function allowsStandIns({ playback, lesson }: Store): boolean {
 
 /** The problems of these pods at the displayed time, one per image. Unknown images come first. */
 export function imageProblemsOf(store: Store, podKeys: readonly string[]): ImageProblem[] {
-  const causes = new Map<string, ImageProblem['cause']>();
+  const problems = new Map<string, ImageProblem>();
+  const isImported = store.session.file.commands.some(({ command }) => command.type === 'import');
   for (const key of podKeys) {
     const pod = store.world.object(key);
     if (!pod || pod.object.metadata.deletionTimestamp) continue;
     for (const status of statusesOf(pod)) {
-      if (failsToPull(status)) causes.set(specOf(pod, status).image, 'pull');
-      else if (!isStandIn(status) && isFailing(store, key, status) && isGuessed(store, pod, status))
-        causes.set(specOf(pod, status).image, 'unknown');
+      if (isStandIn(status)) continue;
+      const { image } = specOf(pod, status);
+      const fails = isFailing(store, key, status);
+      if (failsToPull(status)) problems.set(image, { image, cause: 'pull' });
+      else if ((fails || isImported) && !wasBroken(store, pod, status)) {
+        const limit =
+          fails && isGuessed(store, pod, status)
+            ? { cause: 'unknown' as const }
+            : isImported && importLimitOf(store, key, status, fails);
+        if (limit) problems.set(image, { image, ...limit });
+      }
     }
   }
-  const problems = [...causes].map(([image, cause]) => ({ image, cause }));
-  return problems.sort((a, b) => Number(a.cause === 'pull') - Number(b.cause === 'pull'));
+  return [...problems.values()].sort((a, b) => Number(a.cause === 'pull') - Number(b.cause === 'pull'));
 }
 
 function isFailing({ world, marks, playback }: Store, key: string, status: ContainerStatus): boolean {
@@ -60,14 +72,17 @@ function isFailing({ world, marks, playback }: Store, key: string, status: Conta
     );
 }
 
-/** Whether Kubeglass only guesses what the container's image does, and the user hasn't broken it on purpose. */
-function isGuessed({ world, marks }: Store, pod: ObjectRecord, { name }: ContainerStatus): boolean {
+/** Whether Kubeglass only guesses what the container's image does. */
+function isGuessed({ world }: Store, pod: ObjectRecord, { name }: ContainerStatus): boolean {
   const node = nodeNameOf(pod);
   const podName = `${pod.object.metadata.namespace}/${pod.object.metadata.name}`;
   const runtime = world.get('actors', `${node}/${world.get('machines', node)?.runtime ?? 'containerd'}`);
   const { containers = [] } = inspectionOf(runtime, 'containerd', 'crio', 'dockerd') ?? {};
-  return (
-    containers.findLast((one) => one.pod === podName && one.name === name)?.isUnknownImage === true &&
-    ![podName, `${podName}/${name}`].some((target) => marks.about(target).some(({ kind }) => kind === 'fault'))
-  );
+  return containers.findLast((one) => one.pod === podName && one.name === name)?.isUnknownImage === true;
+}
+
+/** Whether the user has broken the container on purpose. */
+function wasBroken({ marks }: Store, { object: { metadata } }: ObjectRecord, { name }: ContainerStatus): boolean {
+  const podName = `${metadata.namespace}/${metadata.name}`;
+  return [podName, `${podName}/${name}`].some((target) => marks.about(target).some(({ kind }) => kind === 'fault'));
 }

@@ -98,7 +98,10 @@ export function entriesOf(world: World): Entry[] {
   };
   const controller = (key: string, name: string): string | undefined => {
     const { ingressClassName = 'nginx', gatewayClassName = ingressClassName } = world.object(key)!.object['spec'] ?? {};
-    return gatewayClassName === 'nginx' ? services.find((service) => service.endsWith(`/${name}`)) : undefined;
+    const isServed =
+      gatewayClassName === 'nginx' ||
+      world.object(`ingressclasses/${ingressClassName}`)?.object['spec']?.controller === 'k8s.io/ingress-nginx';
+    return isServed ? services.find((service) => service.endsWith(`/${name}`)) : undefined;
   };
   const routers = [
     ...world.byResource

@@ -1,7 +1,7 @@
 import { controllerOf, type HeadlessCluster, isPodActive, type KubeObject } from '../../../session/index.ts';
 import { distinct } from './collections.ts';
 import type { Untested } from './types.ts';
-import { idOf, workloadOf } from './workloads.ts';
+import { idOf, isImportAddOn, workloadOf } from './workloads.ts';
 
 const RESOURCES = [
   'deployments',
@@ -29,7 +29,9 @@ export function notTestedIn(cluster: HeadlessCluster, tested: ReadonlySet<string
   const operated = pods.map((pod) => workloadOf(cluster, pod)).filter(({ isCustom }) => isCustom);
   return [
     ...objects.flatMap((object) =>
-      tested.has(idOf(object)) ? [] : { object: idOf(object), reason: reasonFor(object) },
+      tested.has(idOf(object)) || isImportAddOn(cluster, idOf(object))
+        ? []
+        : { object: idOf(object), reason: reasonFor(object) },
     ),
     ...distinct(operated.map(({ id }) => id)).map((object): Untested => ({ object, reason: 'recovery' })),
   ];

@@ -9,7 +9,7 @@ import {
 import { budgetsOf } from './budgets.ts';
 import { distinct, groupBy } from './collections.ts';
 import type { Floor } from './types.ts';
-import { workloadOf } from './workloads.ts';
+import { isImportAddOn, workloadOf } from './workloads.ts';
 
 /** A workload's working pods since the start of a failure. */
 export interface WorkloadHistory {
@@ -58,7 +58,9 @@ export class WorkloadCounter {
   constructor(cluster: HeadlessCluster) {
     this.cluster = cluster;
     const working = cluster.pods().filter((pod) => isListed(pod) && !cluster.isDown(pod.spec!.nodeName));
-    const judged = working.filter((pod) => isJudged(workloadOf(cluster, pod).kind, pod));
+    const judged = working.filter(
+      (pod) => isJudged(workloadOf(cluster, pod).kind, pod) && !isImportAddOn(cluster, workloadOf(cluster, pod).id),
+    );
     for (const [id, pods] of groupBy(judged, (pod) => workloadOf(cluster, pod).id)) this.start(id, pods);
     for (const rule of [...this.budgetRules(judged), ...this.majorityRules()])
       for (const id of rule.workloads) this.rules.get(id)!.push(rule);

@@ -1,4 +1,5 @@
 import { controllerOf, type HeadlessCluster, type KubeObject } from '../../../session/index.ts';
+import { IMPORTED_CLUSTER } from '../../import/logic/types.ts';
 
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
@@ -33,6 +34,13 @@ export function workloadOf(cluster: HeadlessCluster, child: KubeObject): Workloa
   if (object && controllerOf(object)?.kind === 'Deployment') return workloadOf(cluster, object);
   return { id: `${namespace}/${kind}/${name}`, kind, isCustom, ...(object && { object }) };
 }
+
+const ADD_ONS =
+  /^(kube-system\/Deployment\/coredns|ingress-nginx\/Deployment\/ingress-nginx-controller|nginx-gateway\/Deployment\/nginx-gateway)$/;
+
+/** Whether an import added the workload in order to run an app. It says nothing about the user's own cluster. */
+export const isImportAddOn = ({ topology }: HeadlessCluster, id: string): boolean =>
+  topology.name === IMPORTED_CLUSTER && topology.dns === 'control-plane' && ADD_ONS.test(id);
 
 /** DaemonSet pods and static pods belong to their node, so nothing replaces them elsewhere. */
 export function isNodeBound(pod: KubeObject): boolean {

@@ -6,6 +6,7 @@ import { value } from '../../../simulation/apimachinery/quantity.ts';
 import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
 import { nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
 import type { Inventory } from './objects.ts';
+import { IMPORTED_CLUSTER } from './types.ts';
 
 const REGION_LABEL = 'topology.kubernetes.io/region';
 
@@ -78,7 +79,7 @@ function problemWith(spec: NodeSpec): string | undefined {
 export function topologyOf(nodes: readonly NodeSpec[], hasDns: boolean): Topology {
   const isTaken = nodes.some(({ name }) => name === 'control-plane');
   return {
-    name: 'Imported cluster',
+    name: IMPORTED_CLUSTER,
     region: nodes[0].labels?.[REGION_LABEL] || 'region-1',
     controlPlane: { name: isTaken ? 'simulated-control-plane' : 'control-plane', zone: nodes[0].zone, node: false },
     nodes,

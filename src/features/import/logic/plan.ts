@@ -94,7 +94,7 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
   const { standIns = true, startupSeconds = DEFAULT_STARTUP_SECONDS } = options;
   const images = imagesOf(objects);
   const setup = asApp
-    ? appSetup(topologyOf(nodes, false), { ...asApp, images, startupSeconds })
+    ? appSetup(topologyOf(nodes, false), { ...asApp, images, chosen: options.chosenStandIns ?? [], startupSeconds })
     : plainSetup(inventory, nodes, standIns ? { type: 'stand-in', images, startupSeconds } : undefined);
   const commands: SimulationCommand[] = [...setup.commands, { type: 'import', manifest }];
   const session = {

@@ -2,7 +2,7 @@ import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import { SETTLED_US } from '../../../protocol/fresh-session.ts';
 import type { ImportProblem, ImportResult } from './types.ts';
 import {
-  HeadlessCluster,
+  type HeadlessCluster,
   isPodReady,
   type KubeObject,
   type PodObject,
@@ -10,7 +10,7 @@ import {
   settle,
 } from '../../../session/index.ts';
 import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
-import { outcomeOf } from './app/outcome.ts';
+import { crashLogOf, outcomeOf, TrialCluster, waitForCrashes } from './app/outcome.ts';
 import { withUsers } from './app/plan.ts';
 import { containersOf } from './objects.ts';
 import type { ImportPlan } from './plan.ts';
@@ -32,7 +32,10 @@ const WATCHED = [
 
 /** Runs a planned import until its pods have started or stopped changing. Every lazy module must be loaded. */
 export function tryImport({ summary, session, startupSeconds, places }: ImportPlan): ImportResult {
-  const cluster = new HeadlessCluster({ ...session, commands: [], playheadUs: SETTLED_US });
+  const cluster = new TrialCluster(
+    { ...session, commands: [], playheadUs: SETTLED_US },
+    { observe: summary.app !== undefined },
+  );
   const addOns = new Set(summary.app ? cluster.pods().map(({ metadata }) => metadata.uid) : []);
   const commands = session.commands.filter(({ command }) => command.type !== 'traffic');
   const calls = commands.map(({ command }) => cluster.execute(command));
@@ -53,12 +56,13 @@ export function tryImport({ summary, session, startupSeconds, places }: ImportPl
   const tried = withUsers({ ...session, commands, playheadUs: cluster.nowUs }, app?.entrances);
   for (const { command } of tried.commands.slice(commands.length)) cluster.execute(command);
   cluster.advanceTo(tried.playheadUs);
+  if (app) waitForCrashes(cluster);
   const pods = activePods(cluster).filter(({ metadata }) => !addOns.has(metadata.uid));
   const notReady = pods
     .filter((pod) => !isPodReady(pod as PodObject))
-    .map((pod) => ({ pod: nameOf(pod), message: reasonOf(pod as Pod) }));
+    .map((pod) => ({ pod: nameOf(pod), message: (app && crashLogOf(cluster, pod as Pod)) ?? reasonOf(pod as Pod) }));
   return {
-    session: tried,
+    session: { ...tried, playheadUs: cluster.nowUs },
     summary: {
       ...summary,
       ...(app && { app }),
@@ -66,7 +70,7 @@ export function tryImport({ summary, session, startupSeconds, places }: ImportPl
     },
     readyPods: pods.length - notReady.length,
     notReady,
-    ...(app && outcomeOf(cluster)),
+    ...(app && outcomeOf(cluster, pods as Pod[], app)),
   };
 }
 

@@ -1,4 +1,6 @@
 import type { ImportProblem, ObjectName } from '../../../protocol/import.ts';
+import type { ImportLimit } from '../../../protocol/import-limit.ts';
+import type { CallOutcome } from '../../../protocol/insides/calls.ts';
 import type { KubernetesVersion } from '../../../protocol/index.ts';
 import type { SessionFile } from '../../../protocol/session-file.ts';
 
@@ -10,6 +12,9 @@ export const IMPORT_LIMITS = { characters: 40_000_000, nodes: 100, pods: 2_000 }
 
 /** Real programs, probes and calls would make a larger import slow to open. */
 export const MAX_APP_PODS = 200;
+
+/** The name of an import's topology. */
+export const IMPORTED_CLUSTER = 'Imported cluster';
 
 /** The annotation that lists the volumes that became emptyDirs, as `NAME=TYPE` with commas between them. */
 export const REPLACED_VOLUMES = 'kubeglass.dev/replaced-volumes';
@@ -40,6 +45,8 @@ export interface ImportOptions {
    * applies only to a dump, or to more than `MAX_APP_PODS` pods. Default: false.
    */
   readonly runsApp?: boolean;
+  /** With `runsApp`, known images that run as stand-ins anyway. */
+  readonly chosenStandIns?: readonly string[];
   /** Whether the images run as stand-ins. Default: true. */
   readonly standIns?: boolean;
   /** How long a stand-in takes to pass its probes. Default: `DEFAULT_STARTUP_SECONDS`. */
@@ -89,7 +96,7 @@ export interface Limitation {
 }
 
 /** `publisher`: only the last part of its name is that of a known image. `tag`: the registry doesn't have its tag. */
-export type StandInReason = 'unknown' | 'publisher' | 'tag';
+export type StandInReason = 'unknown' | 'publisher' | 'tag' | 'chosen';
 
 export interface GuessedCall {
   /** The caller, as `namespace/name`. */
@@ -149,16 +156,27 @@ export interface ImportSummary {
   readonly problems: readonly ImportProblem[];
 }
 
+/** What only the trial of an app finds. */
+export interface AppOutcome {
+  /** How the users' requests ended. Absent if there are no users. */
+  readonly requests?: { readonly succeeded: number; readonly failed: number };
+  readonly failedCalls?: readonly (Omit<GuessedCall, 'source'> & {
+    readonly outcome: Exclude<CallOutcome, 'ok'>;
+    /** Whether a NetworkPolicy dropped the call or its DNS query. */
+    readonly isBlocked: boolean;
+  })[];
+  /** The images that may fail only because of Kubeglass. */
+  readonly limits?: readonly (ImportLimit & { readonly image: string })[];
+}
+
 /** The result of running an import in a headless cluster. */
-export interface ImportResult {
+export interface ImportResult extends AppOutcome {
   /** Opens the imported cluster at the time when its pods have started. */
   readonly session: SessionFile;
   /** The summary, with the objects that the API server refused added to `problems`. */
   readonly summary: ImportSummary;
-  /** How the users' requests ended. Absent if there are no users. */
-  readonly requests?: { readonly succeeded: number; readonly failed: number };
   readonly readyPods: number;
-  /** Pods that didn't become Ready, with the scheduler's or the kubelet's message. */
+  /** Pods that didn't become Ready, with the scheduler's or the kubelet's message, or an app's own error. */
   readonly notReady: readonly { readonly pod: ObjectName; readonly message: string }[];
 }
 

@@ -14,7 +14,9 @@ interface OptionsProps {
 /** The kustomization, the cluster's shape and the stand-ins. */
 export function Options({ summary, choices, onChange }: OptionsProps) {
   const { t } = useTexts('importing');
-  const { kustomizations, images } = summary;
+  const { kustomizations, images, app } = summary;
+  const areAllStandIns = choices.standIns ?? !app;
+  const hasStartup = areAllStandIns || Boolean(app?.standIns.length) || invalidFields(choices).includes('startup');
   const field = (name: TextField, unit?: string) => {
     const max = name === 'startup' ? MAX_STARTUP_SECONDS : IMPORT_LIMITS.nodes;
     return (
@@ -58,10 +60,10 @@ export function Options({ summary, choices, onChange }: OptionsProps) {
       {images.length > 0 && (
         <div className="import__stand-ins">
           <div>
-            <Check label={t('standIns')} checked={choices.standIns} onChange={(standIns) => onChange({ standIns })} />
-            <p className="import__note">{t(choices.standIns ? 'standInsOn' : 'standInsOff')}</p>
+            <Check label={t('standIns')} checked={areAllStandIns} onChange={(standIns) => onChange({ standIns })} />
+            <p className="import__note">{t(areAllStandIns ? 'standInsOn' : app ? 'app.note' : 'standInsOff')}</p>
           </div>
-          {choices.standIns && field('startup', t('seconds'))}
+          {hasStartup && field('startup', t('seconds'))}
         </div>
       )}
     </div>

@@ -7,6 +7,7 @@ import { type FileSource, isFolder } from '../../../app/ui/dropped-files.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { whenLoaded } from '../../../app/state/waiting.ts';
 import { copyToHome } from '../../../app/shell/files/drop-target.ts';
+import { AppFailures } from './AppFindings.tsx';
 import { applyFile } from './apply.ts';
 import { type Choices, DEFAULT_CHOICES, optionsOf } from './choices.ts';
 import { lastImport } from './last-import.ts';
@@ -22,7 +23,7 @@ import { contributions } from '../../../app/registry/feature/index.ts';
 
 declare module '../../../app/registry/feature/feature.ts' {
   interface Feature {
-    /** A second button that imports. `run` is called as soon as the imported cluster starts loading. */
+    /** A second button that imports, by default with only stand-ins. `run` is called when the cluster starts loading. */
     readonly afterImport?: { readonly label: () => string; readonly run: () => void };
   }
 }
@@ -96,7 +97,15 @@ export function Preview({ runner, sources, onClose }: PreviewProps) {
     setChoices({ ...choices, ...changes });
     setGoal(undefined);
   };
-  const confirm = (wanted: Goal) => (): void => (result ? openResult(result, wanted) : setGoal(wanted));
+  const confirm = (wanted: Goal) => (): void => {
+    if (wanted.run && choices.standIns === undefined && (!summary || summary.app)) change({ standIns: true });
+    else if (result) return openResult(result, wanted);
+    setGoal(wanted);
+  };
+  const addStandIns = (images: readonly string[]): void => {
+    change({ chosenStandIns: [...(choices.chosenStandIns ?? []), ...images] });
+    primary.current?.focus();
+  };
   const isBlocked = failure !== undefined || options === undefined;
   const skipped = input?.skipped ?? [];
   return (
@@ -104,7 +113,11 @@ export function Preview({ runner, sources, onClose }: PreviewProps) {
       <div className="import__body">
         <Sources sources={sources} input={input} />
         {failure && <Refusal failure={failure} skipped={skipped} />}
-        {summary && !failure && <Summary summary={summary} notReady={result?.notReady ?? []} skipped={skipped} />}
+        {summary && !failure && (
+          <Summary summary={summary} notReady={result?.notReady ?? []} skipped={skipped}>
+            {result && <AppFailures outcome={result} onStandIns={addStandIns} />}
+          </Summary>
+        )}
         {summary && <Options summary={summary} choices={choices} onChange={change} />}
         <Alternative sources={sources} trial={trial} />
       </div>
@@ -149,11 +162,14 @@ function Status({ trial: { summary, result }, isConfirmed }: { readonly trial: T
   const total = result ? result.readyPods + result.notReady.length : 0;
   const waiting = isConfirmed ? 'importing' : summary ? 'trying' : 'reading';
   const outcome = total === 0 ? 'noPods' : result?.notReady.length ? 'someReady' : 'allReady';
+  const { succeeded = 0, failed = 0 } = result?.requests ?? {};
+  const served = failed === 0 ? 'app.allSucceed' : succeeded === 0 ? 'app.allFail' : 'app.someFail';
+  const requests = succeeded + failed > 0 ? `${t(served, { failed, total: succeeded + failed })} ` : '';
   return (
     <div className="import__status">
       {!result && <progress aria-label={t('progress')} />}
       <p role="status">
-        {result ? `${t(outcome, { count: total, ready: result.readyPods })} ${t('newSession')}` : t(waiting)}
+        {result ? `${t(outcome, { count: total, ready: result.readyPods })} ${requests}${t('newSession')}` : t(waiting)}
       </p>
     </div>
   );

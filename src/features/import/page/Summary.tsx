@@ -1,6 +1,8 @@
+import type { ReactNode } from 'react';
 import type { ImportResult, ImportSummary, LimitationCode } from '../logic/types.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Glyph } from '../../../app/ui/index.ts';
+import { AppFindings } from './AppFindings.tsx';
 import { Finding, labelOf, problemRow, skippedRow } from './Finding.tsx';
 import type { Skipped } from './read-input.ts';
 
@@ -8,6 +10,8 @@ interface SummaryProps {
   readonly summary: ImportSummary;
   readonly notReady: ImportResult['notReady'];
   readonly skipped: readonly Skipped[];
+  /** More failures. */
+  readonly children?: ReactNode;
 }
 
 const distinct = <T,>(values: readonly T[]): T[] => [...new Set(values)];
@@ -24,21 +28,45 @@ function Version({ summary: { kubernetesVersion, dumpVersion } }: Pick<SummaryPr
   );
 }
 
-/** What an import would do, one line per subject. */
-export function Summary({ summary, notReady, skipped }: SummaryProps) {
+function Failures({ summary: { problems }, notReady }: Pick<SummaryProps, 'summary' | 'notReady'>) {
   const { t } = useTexts('importing');
-  const { found, added, limitations, problems, secretsReplaced } = summary;
+  return (
+    <>
+      {' '}
+      <Finding
+        tone="bad"
+        title={t('problems', { count: problems.length })}
+        preview={distinct(problems.map(({ object, path }) => (object ? labelOf(object) : path))).join(', ')}
+        rows={problems.map((problem) => problemRow(problem, t))}
+      />
+      <Finding
+        tone="bad"
+        title={t('notReady', { count: notReady.length })}
+        preview={notReady.map(({ pod }) => pod.name).join(', ')}
+        rows={notReady.map(({ pod, message }) => ({ name: labelOf(pod), text: message }))}
+      />
+    </>
+  );
+}
+
+/** What an import would do, one line per subject, failures first. */
+export function Summary({ summary, notReady, skipped, children }: SummaryProps) {
+  const { t } = useTexts('importing');
+  const { found, added, limitations, secretsReplaced } = summary;
   const total = found.reduce((sum, { count }) => sum + count, 0);
   const leftOut = (summary.otherFiles ?? []).filter(({ isImported }) => !isImported);
   const topic = (code: LimitationCode): string => t(`limitations.${code}.topic`);
   return (
     <section className="import__summary" aria-label={t('summary')}>
+      <Failures summary={summary} notReady={notReady} />
+      {children}
       <Finding
         tone="ok"
         title={t('found', { count: total })}
         preview={found.map(({ kind, count }) => `${kind} (${count})`).join(', ')}
         rows={found.map(({ kind, count }) => ({ name: kind, text: String(count) }))}
       />
+      {summary.app && <AppFindings app={summary.app} />}
       <Version summary={summary} />
       <Finding
         tone="ok"
@@ -78,18 +106,6 @@ export function Summary({ summary, notReady, skipped }: SummaryProps) {
         title={t('skipped', { count: skipped.length })}
         preview={skipped.map(({ path }) => path.split('/').at(-1)).join(', ')}
         rows={skipped.map((file) => skippedRow(file, t))}
-      />
-      <Finding
-        tone="bad"
-        title={t('problems', { count: problems.length })}
-        preview={distinct(problems.map(({ object, path }) => (object ? labelOf(object) : path))).join(', ')}
-        rows={problems.map((problem) => problemRow(problem, t))}
-      />
-      <Finding
-        tone="bad"
-        title={t('notReady', { count: notReady.length })}
-        preview={notReady.map(({ pod }) => pod.name).join(', ')}
-        rows={notReady.map(({ pod, message }) => ({ name: labelOf(pod), text: message }))}
       />
     </section>
   );

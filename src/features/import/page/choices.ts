@@ -15,7 +15,9 @@ export type ShapeName = keyof typeof SHAPES;
 export interface Choices extends Readonly<Record<keyof ClusterShape | 'startup', string>> {
   /** `default`: the nodes in the files, or `small` if there are none. */
   readonly shape: 'default' | 'custom' | ShapeName;
-  readonly standIns: boolean;
+  /** Whether every image is a stand-in. Until the user decides, it is in a dump and isn't in an app. */
+  readonly standIns?: boolean;
+  readonly chosenStandIns?: readonly string[];
   readonly kustomization?: string;
   readonly otherFiles?: boolean;
 }
@@ -33,7 +35,6 @@ export const fieldsOf = ({ nodes, zones, cpu, memory }: ClusterShape): Record<ke
 export const DEFAULT_CHOICES: Choices = {
   shape: 'default',
   ...fieldsOf(SHAPES.small),
-  standIns: true,
   startup: String(DEFAULT_STARTUP_SECONDS),
 };
 
@@ -44,7 +45,7 @@ const isQuantity = (text: string, min: string, max: string): boolean =>
   compareQuantities(text.trim(), min) >= 0 && compareQuantities(text.trim(), max) <= 0;
 
 /** The fields that are in use and don't have a valid value. */
-export function invalidFields({ shape, nodes, zones, cpu, memory, standIns, startup }: Choices): TextField[] {
+export function invalidFields({ shape, nodes, zones, cpu, memory, startup }: Choices): TextField[] {
   const checks: [TextField, boolean][] = [
     ['nodes', isWhole(nodes, 1, IMPORT_LIMITS.nodes)],
     ['zones', isWhole(zones, 1, Number(nodes) || IMPORT_LIMITS.nodes)],
@@ -53,19 +54,21 @@ export function invalidFields({ shape, nodes, zones, cpu, memory, standIns, star
     ['startup', isWhole(startup, 0, MAX_STARTUP_SECONDS)],
   ];
   return checks
-    .filter(([field, isValid]) => !isValid && (field === 'startup' ? standIns : shape === 'custom'))
+    .filter(([field, isValid]) => !isValid && (field === 'startup' || shape === 'custom'))
     .map(([field]) => field);
 }
 
 /** Undefined while a field is invalid. */
 export function optionsOf(choices: Choices): ImportOptions | undefined {
   if (invalidFields(choices).length > 0) return undefined;
-  const { shape, nodes, zones, cpu, memory, standIns, startup, kustomization, otherFiles } = choices;
+  const { shape, nodes, zones, cpu, memory, standIns, startup, kustomization, otherFiles, chosenStandIns } = choices;
   const custom = { nodes: Number(nodes), zones: Number(zones), cpu: cpu.trim(), memory: memory.trim() };
   return {
     ...(shape === 'default' ? {} : { shape: shape === 'custom' ? custom : SHAPES[shape] }),
-    standIns,
-    ...(standIns ? { startupSeconds: Number(startup) } : {}),
+    runsApp: standIns !== true,
+    standIns: standIns !== false,
+    startupSeconds: Number(startup),
+    ...(chosenStandIns && { chosenStandIns }),
     ...(kustomization === undefined ? {} : { kustomization }),
     ...(otherFiles ? { otherFiles } : {}),
   };

@@ -3,6 +3,9 @@ import { act } from 'react';
 import { expect, test, vi } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../../../tests/harness/component.ts';
+import { threeTier } from '../../../../tests/harness/three-tier.ts';
+import { ImportedValues } from '../../../app/export/imported-values.ts';
+import type { SessionFile } from '../../../protocol/index.ts';
 import { importedSession } from '../tests/imported-session.ts';
 import { useVerdicts } from '../../../app/stage/decisions/useVerdicts.ts';
 import { readGravest } from '../../../app/stage/failures/useOutage.ts';
@@ -38,4 +41,34 @@ test("a pod that was imported as Pending offers no wait, and marks the nodes onl
   expect(store.marks.isJustImported(nowUs())).toBe(true);
   await kubectl('cordon node-1');
   expect(store.marks.isJustImported(nowUs())).toBe(false);
+});
+
+const appSession = (manifest: string): SessionFile => importedSession(manifest, { runsApp: true });
+
+async function openApp(session: SessionFile) {
+  const tab = await openStore();
+  const { store } = tab;
+  store.start(session);
+  await tab.until(() => store.playback.getState().nowUs >= session.playheadUs);
+  return { ...tab, facts: readFacts(store, readGravest(store)) };
+}
+
+test("an app's users are part of its import, and its own bug gets no offer of a stand-in", async () => {
+  const { store, facts, until } = await openApp(appSession(threeTier('database')));
+  expect(store.marks.isJustImported(facts.nowUs)).toBe(true);
+  expect(facts.imageProblems).toEqual([]);
+  void store.branches.undo();
+  await until(() => store.notices.getState().notices.length > 0);
+  expect(store.notices.getState().notices).toMatchObject([{ key: 'import-undone' }]);
+});
+
+test('a failure that a placeholder may have caused gets the offer', async () => {
+  const { facts } = await openApp(appSession(threeTier().replace('configMap: {name: web}', 'configMap: {name: x}')));
+  expect(facts.imageProblems).toMatchObject([{ image: 'nginx:1.27', cause: 'configMap' }]);
+});
+
+test('a link without environment values still serves users', async () => {
+  const session = appSession(threeTier());
+  const { facts } = await openApp(new ImportedValues(session).hideIn(session));
+  expect(facts.users).toBe('served');
 });

@@ -4,10 +4,11 @@ import '../../../session/preload.ts';
 import { runImport } from '../logic/index.ts';
 import type { ImportResult } from '../logic/types.ts';
 
-const run = (text: string): ImportResult => runImport([{ path: 'app.yaml', text }], { runsApp: true }) as ImportResult;
+const run = (text: string, chosenStandIns?: string[]): ImportResult =>
+  runImport([{ path: 'app.yaml', text }], { runsApp: true, chosenStandIns }) as ImportResult;
 
-function expectHealthy({ summary, notReady, requests }: ImportResult): void {
-  expect([...summary.problems, ...summary.limitations, ...notReady]).toEqual([]);
+function expectHealthy({ summary, notReady, requests, failedCalls, limits }: ImportResult): void {
+  expect([...summary.problems, ...summary.limitations, ...notReady, ...failedCalls!, ...limits!]).toEqual([]);
   expect(requests?.failed).toBe(0);
   expect(requests?.succeeded).toBeGreaterThan(280);
 }
@@ -36,12 +37,80 @@ test('a healthy app serves users through its Ingress', () => {
 });
 
 test.each([
-  ['database', ['db-0']],
-  ['port', []],
-  ['dns', []],
-] as const)('the bug "%s" fails every request', (bug, pods) => {
-  const { requests, notReady } = run(threeTier(bug));
+  ['database', ['db-0'], { address: 'db:5432', outcome: 'refused' }],
+  ['port', [], { address: 'api:8080', outcome: 'refused' }],
+  ['dns', [], { outcome: 'no-dns', isBlocked: true }],
+] as const)('the bug "%s" fails every request, and is not blamed on Kubeglass', (bug, pods, call) => {
+  const { requests, notReady, failedCalls, limits } = run(threeTier(bug));
+  expect(limits).toEqual([]);
+  expect(failedCalls).toContainEqual(expect.objectContaining(call));
   expect(requests?.succeeded).toBe(0);
   expect(requests?.failed).toBeGreaterThan(200);
   expect(notReady.map(({ pod }) => pod.name)).toEqual(pods);
+});
+
+test('a password that is also a host, a scheme and a directory is replaced only as a password', () => {
+  const text = threeTier()
+    .replace(/\bdb\b/g, 'postgres')
+    .replaceAll(THREE_TIER_PASSWORD, 'postgres')
+    .replace(
+      '- {name: REDIS_HOST',
+      "- {name: JOBS_URL, value: 'postgres://jobs:postgres@postgres.notes/jobs'}\n        $&",
+    )
+    .replace('- {name: REDIS_HOST', '- {name: PGPASSWORD, value: postgres}\n        $&');
+  const result = run(text);
+  expectHealthy(result);
+  const stored = JSON.stringify(result.session).replaceAll('\\', '');
+  for (const part of [
+    'postgres://jobs:placeholder@postgres.notes',
+    '$(JOBS_URL)',
+    'postgresql/data/pgdata',
+    '"PGPASSWORD","value":"placeholder"',
+  ])
+    expect(stored).toContain(part);
+});
+
+test("users reach the app through another controller's Ingress with TLS", () => {
+  const foreign = (text: string): string =>
+    text
+      .replace('ClassName: nginx', 'ClassName: alb\n  tls: [{hosts: [notes.example.com]}]')
+      .replace('/, pathType: Prefix', '/*, pathType: ImplementationSpecific');
+  expectHealthy(run(foreign(threeTier())));
+  const { requests, summary } = run(foreign(threeTier('port')));
+  expect(requests?.succeeded).toBe(0);
+  expect(summary.app?.adaptations.map(({ code }) => code)).toEqual(['ingress-class', 'plain-http']);
+});
+
+test("users reach the app through a route whose Gateway isn't in the files", () => {
+  const route = `apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: notes, namespace: notes}
+spec: {parentRefs: [{name: shared, namespace: infra}], hostnames: [a.example], rules: [{backendRefs: [{name: web, port: 80}]}]}`;
+  const result = run(threeTier().replace(/apiVersion: networking[^]*/, route));
+  expectHealthy(result);
+  expect(result.summary.app?.entrances).toMatchObject([{ object: { kind: 'HTTPRoute' } }]);
+});
+
+test('a missing ConfigMap is named as a limit, and a stand-in gets past it', () => {
+  const text = threeTier().replace('configMap: {name: web}', 'configMap: {name: other}');
+  expect(run(text).limits).toEqual([{ image: 'nginx:1.27', cause: 'configMap', detail: '/etc/nginx/conf.d' }]);
+  expectHealthy(run(text, ['nginx:1.27']));
+});
+
+const secret = (name: string): string => `env: [{name: ${name}, valueFrom: {secretKeyRef: {name: s, key: k}}}]`;
+
+test.each([
+  ['unsupported', "image: python, command: [python, -c, 'import asyncio']"],
+  ['unsupported', "image: python, command: [sh, -c, 'pip install uvicorn && uvicorn app']"],
+  ['external', "image: busybox, command: [nc, -zv, db.rds.amazonaws.com, '5432']"],
+  ['secret', `image: busybox, command: [sh, -c, 'wget $TARGET'], ${secret('TARGET')}`],
+  ['secret', 'image: postgres, envFrom: [{secretRef: {name: missing}}]'],
+  [undefined, `image: postgres, ${secret('POSTGRES_USER')}`],
+  [undefined, `image: busybox, command: [sh, -c, slep], ${secret('TARGET')}`],
+])('the limit is %s for {%s}', (cause, container) => {
+  const { limits, notReady } = run(
+    `apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, ${container}}]}`,
+  );
+  expect(notReady).toHaveLength(1);
+  expect(limits?.[0]?.cause).toBe(cause);
 });

@@ -213,3 +213,20 @@ test.each([
   await until(() => notice() !== undefined);
   await waitFor(() => expect(notice()?.action?.label).toBe(label));
 });
+
+test("an app's preview has its requests and offers a stand-in, and the drill gets only stand-ins", async () => {
+  const app = { simulated: ['redis'], standIns: [], calls: [], entrances: [], adaptations: [] };
+  const { store, worker, asked } = await openPlanned({ app });
+  const limits = [{ image: 'redis', cause: 'configMap', detail: '/config' }] as const;
+  const requests = { succeeded: 0, failed: 300 };
+  worker.reply({ type: 'imported', result: { ...result, summary: { ...summary, app }, limits, requests } });
+  expect(screen.getByRole('status')).toHaveTextContent('All requests fail.');
+  expect(screen.getByRole('checkbox', { name: 'Run images as stand-ins' })).not.toBeChecked();
+  await click('Use a stand-in');
+  expect((await asked(1)).inputs).toMatchObject([{ options: { runsApp: true, chosenStandIns: ['redis'] } }]);
+  await click('Import and run failure drill');
+  const last = await asked(2);
+  expect(last.inputs).toMatchObject([{ options: { runsApp: false, standIns: true } }]);
+  last.reply({ type: 'imported', result });
+  expect(store.session.wanted.seed).toBe('imported');
+});

@@ -1,5 +1,5 @@
 import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
-import type { IngressSpec } from 'kubernetes-types/networking/v1.d.ts';
+import type { IngressSpec, NetworkPolicySpec } from 'kubernetes-types/networking/v1.d.ts';
 import { traffic, type TrafficCommand } from '../../../../protocol/commands.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { nameOf } from '../../../../simulation/cluster/commands/import-objects.ts';
@@ -89,6 +89,18 @@ function ofService(service: KubeObject): Entrance[] {
   return chosen ? [{ object: nameOf(service), service: idOf(service), port: chosen.port, path: '/' }] : [];
 }
 
+/** Users stand in for a ClusterIP's clients, but they aren't pods, so policies that allow those clients would drop them. */
+function isOnlyForPods({ metadata, spec }: KubeObject, inventory: Inventory): boolean {
+  const policies = inventory
+    .ofKind('NetworkPolicy')
+    .flatMap((one): NetworkPolicySpec[] => (one.metadata.namespace === metadata.namespace ? [one.spec ?? {}] : []))
+    .filter(({ policyTypes = ['Ingress'] }) => policyTypes.includes('Ingress'))
+    .filter(({ podSelector }) =>
+      Object.entries(podSelector?.matchLabels ?? {}).every(([key, value]) => (spec.selector[key] ?? value) === value),
+    );
+  return policies.length > 0 && !policies.some(({ ingress }) => ingress?.some(({ from }) => !from?.length));
+}
+
 /** Where users arrive: at Ingresses and routes, or else exposed Services, or else an HTTP Service that isn't `called`. */
 export function entrancesOf(inventory: Inventory, called: ReadonlySet<string>): Entrance[] {
   const stores = workloadsOf(inventory).flatMap(({ spec, services }) =>
@@ -104,7 +116,7 @@ export function entrancesOf(inventory: Inventory, called: ReadonlySet<string>): 
     routed(inventory),
     services.filter(isExposed).flatMap(ofService),
     services
-      .filter((one) => !called.has(idOf(one)))
+      .filter((one) => !called.has(idOf(one)) && !isOnlyForPods(one, inventory))
       .flatMap(ofService)
       .slice(0, 1),
   ];

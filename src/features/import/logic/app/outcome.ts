@@ -1,10 +1,106 @@
+import type { ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
+import { limitBehind, type ReadData, type Symptom } from '../../../../protocol/import-limit.ts';
+import { applyChange, emptyTables } from '../../../../protocol/diff.ts';
+import type { Reading } from '../../../../protocol/insides/readings.ts';
 import type { TrafficInspection } from '../../../../protocol/insides/traffic.ts';
-import type { HeadlessCluster } from '../../../../session/index.ts';
-import type { ImportResult } from '../types.ts';
+import { HeadlessCluster, isPodReady, type PodObject } from '../../../../session/index.ts';
+import { roleOf } from '../../../../simulation/components/kubelet/runtime/role.ts';
+import { containersOf } from '../objects.ts';
+import type { AppOutcome, AppSummary } from '../types.ts';
 
-export function outcomeOf(cluster: HeadlessCluster): Pick<ImportResult, 'requests'> {
+/** An older failure happened while the app was starting, and the call hasn't been made since. */
+const RECENT_US = 20_000_000;
+const FRESH_US = 14_000_000;
+
+const podKey = ({ metadata }: Pod): string => `pods/${metadata!.namespace}/${metadata!.name}`;
+const statusesOf = ({ status }: Pod): ContainerStatus[] => [
+  ...(status?.initContainerStatuses ?? []),
+  ...(status?.containerStatuses ?? []),
+];
+const distinctBy = <T>(items: readonly T[], key: (item: T) => string): T[] => [
+  ...new Map(items.map((item) => [key(item), item])).values(),
+];
+
+/** A cluster that, if it's observed, has the readings that a page would. */
+export class TrialCluster extends HeadlessCluster {
+  private readonly tables = emptyTables();
+
+  readings(): ReadonlyMap<string, Reading> {
+    for (const change of this.takeRecords().changes) applyChange(this.tables, change);
+    return this.tables.readings as ReadonlyMap<string, Reading>;
+  }
+}
+
+/** A crashing container can be Ready for a few seconds after each start, so the trial doesn't end during those. */
+export function waitForCrashes(cluster: TrialCluster): void {
+  const endUs = cluster.nowUs + 2 * FRESH_US;
+  const isFresh = (one: Reading): boolean =>
+    one.type === 'container' && !one.exit && one.startedAtUs > cluster.nowUs - FRESH_US;
+  while (cluster.nowUs < endUs && [...cluster.readings().values()].some(isFresh)) cluster.advance(FRESH_US / 2);
+}
+
+/** The end of the log of a container that has exited by itself with an error. */
+function crashLog(readings: ReadonlyMap<string, Reading>, pod: Pod, name: string): string | undefined {
+  const reading = readings.get(`${podKey(pod)}/${name}`);
+  return reading?.type === 'container' && reading.exit?.reason === 'Error' && reading.exit.code < 128
+    ? reading.lastLogLine
+    : undefined;
+}
+
+export const crashLogOf = (cluster: TrialCluster, pod: Pod): string | undefined =>
+  statusesOf(pod)
+    .map(({ name }) => crashLog(cluster.readings(), pod, name))
+    .find(Boolean);
+
+function limitsOf(
+  cluster: TrialCluster,
+  pods: readonly Pod[],
+  app: AppSummary,
+  requestsFail: boolean,
+): NonNullable<AppOutcome['limits']> {
+  const readings = cluster.readings();
+  const read: ReadData = (key) => cluster.object(key) && (cluster.object(key)!.data ?? {});
+  const isUnexplained = requestsFail && pods.every((pod) => isPodReady(pod as PodObject));
+  const symptomOf = (pod: Pod, { name, ready, state, lastState }: ContainerStatus): Symptom | undefined => {
+    const log = crashLog(readings, pod, name);
+    if (log !== undefined) return { log };
+    if (ready) return isUnexplained && state?.running ? 'requests' : undefined;
+    const exit = state?.terminated ?? lastState?.terminated;
+    return (exit ?? state?.running) && exit?.reason !== 'OOMKilled' ? 'stuck' : undefined;
+  };
+  return pods.flatMap((pod) =>
+    statusesOf(pod).flatMap((status) => {
+      const container = containersOf(pod.spec!).find(({ name }) => name === status.name)!;
+      const symptom = app.simulated.includes(container.image!) && symptomOf(pod, status);
+      const limit = symptom && limitBehind(symptom, pod, container, read);
+      return limit ? { image: container.image!, ...limit } : [];
+    }),
+  );
+}
+
+function failedCallsOf(cluster: TrialCluster, pods: readonly Pod[]): NonNullable<AppOutcome['failedCalls']> {
+  const byKey = new Map(pods.map((pod) => [podKey(pod), pod]));
+  return [...cluster.readings().values()].flatMap((reading) => {
+    const pod = byKey.get(reading.about);
+    if (reading.type !== 'calls' || !pod?.status?.containerStatuses?.some(({ name }) => name === reading.container))
+      return [];
+    const workload = roleOf(pod, pod.spec!.containers[0]).workload!;
+    return reading.calls.flatMap(({ host, port, outcome = 'ok', stopped, atUs = 0 }) =>
+      outcome === 'ok' || atUs < cluster.nowUs - RECENT_US
+        ? []
+        : { workload, address: port ? `${host}:${port}` : host, outcome, isBlocked: stopped !== undefined },
+    );
+  });
+}
+
+/** What became of an app's requests and calls, and which of its failures may not be its own. */
+export function outcomeOf(cluster: TrialCluster, pods: readonly Pod[], app: AppSummary): AppOutcome {
   const { streams } = cluster.inspect('users/traffic') as TrafficInspection;
   const succeeded = streams.reduce((sum, { answered }) => sum + answered, 0);
   const failed = streams.reduce((sum, one) => sum + one.failed + one.refused + one.lost, 0);
-  return streams.length > 0 ? { requests: { succeeded, failed } } : {};
+  return {
+    ...(streams.length > 0 && { requests: { succeeded, failed } }),
+    failedCalls: distinctBy(failedCallsOf(cluster, pods), ({ workload, address }) => `${workload} ${address}`),
+    limits: distinctBy(limitsOf(cluster, pods, app, failed > 0), ({ image }) => image),
+  };
 }

@@ -24,6 +24,8 @@ interface AppInput extends Controllers {
   readonly originals: Inventory;
   readonly inventory: Inventory;
   readonly images: readonly string[];
+  /** The images that the user wants as stand-ins. */
+  readonly chosen: readonly string[];
   readonly startupSeconds: number;
 }
 
@@ -31,12 +33,12 @@ interface AppInput extends Controllers {
 export function appSetup(cluster: Topology, input: AppInput): Setup {
   const { originals, inventory, startupSeconds, addOns, adaptations } = input;
   const standIns = input.images.flatMap((image) => {
-    const reason = standInReason(image);
+    const reason = standInReason(image) ?? (input.chosen.includes(image) && 'chosen');
     return reason ? { image, reason } : [];
   });
   const images = standIns.map(({ image }) => image);
   const simulated = input.images.filter((image) => !images.includes(image));
-  const { behaviors, calls, called } = planStandIns(originals, inventory, startupSeconds);
+  const { behaviors, calls, called } = planStandIns(originals, inventory, images, startupSeconds);
   const controlPlane = { ...cluster.controlPlane, node: true };
   return {
     topology: { ...cluster, controlPlane, metrics: true, dns: 'control-plane', networkPlugin: 'policy', ...addOns },

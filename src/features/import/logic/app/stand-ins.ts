@@ -6,7 +6,7 @@ import { repositoryOf } from '../../../../simulation/userland/images/find.ts';
 import { containersOf, type Inventory } from '../objects.ts';
 import { DEFAULT_STARTUP_SECONDS, type GuessedCall } from '../types.ts';
 import { addressOf, guessCalls } from './calls.ts';
-import { isDataStore, standInReason } from './images.ts';
+import { isDataStore } from './images.ts';
 import { type Setting, settingsOf, variablesOf } from './settings.ts';
 import { idOf, tcpPortsOf, type Workload, workloadsOf } from './workloads.ts';
 
@@ -59,7 +59,12 @@ interface StandInPlan {
 }
 
 /** Gives each workload's stand-ins a behavior. It names no tag, so that it still applies after a rollout. */
-export function planStandIns(originals: Inventory, inventory: Inventory, startupSeconds: number): StandInPlan {
+export function planStandIns(
+  originals: Inventory,
+  inventory: Inventory,
+  images: readonly string[],
+  startupSeconds: number,
+): StandInPlan {
   const plan: StandInPlan = { behaviors: [], calls: [], called: new Set() };
   const imported = workloadsOf(inventory);
   for (const original of workloadsOf(originals)) {
@@ -72,7 +77,7 @@ export function planStandIns(originals: Inventory, inventory: Inventory, startup
       const guesses = isDataStore(container.image) ? [] : guessCalls(settings, original, originals).slice(0, MAX_CALLS);
       // A client without a Service, such as a load generator, calls the entrance.
       if (services.length > 0) for (const { service } of guesses) plan.called.add(idOf(service));
-      if (!container.image || !standInReason(container.image)) continue;
+      if (!container.image || !images.includes(container.image)) continue;
       const image = repositoryOf(container.image);
       // Containers with the same image share a behavior.
       const [first, twin] = servers.filter((one) => repositoryOf(one.image ?? '') === image);
