@@ -1,4 +1,3 @@
-import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import { type ImportLimit, limitBehind, type Symptom } from '../../../protocol/import-limit.ts';
 import { parseTime, type Store, viewUs } from '../../state/index.ts';
 import { type ContainerStatus, specOf } from './containers.ts';
@@ -40,5 +39,5 @@ export function importLimitOf(
   const { world } = store;
   const [pod, symptom] = [world.object(key)!, symptomOf(store, key, status, fails)];
   const read = (source: string) => world.object(source) && (world.object(source)!.object['data'] ?? {});
-  return symptom && limitBehind(symptom, pod.object as Pod, specOf(pod, status), read);
+  return symptom && limitBehind(symptom, pod.object as Parameters<typeof limitBehind>[1], specOf(pod, status), read);
 }

@@ -1,7 +1,6 @@
 import type { ImportProblem, ObjectName } from '../../../protocol/import.ts';
 import type { ImportLimit } from '../../../protocol/import-limit.ts';
-import type { CallOutcome } from '../../../protocol/insides/calls.ts';
-import type { KubernetesVersion } from '../../../protocol/index.ts';
+import type { CallOutcome, KubernetesVersion } from '../../../protocol/index.ts';
 import type { SessionFile } from '../../../protocol/session-file.ts';
 
 export { DEFAULT_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';

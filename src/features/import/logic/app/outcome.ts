@@ -1,8 +1,7 @@
 import type { ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
 import { limitBehind, type ReadData, type Symptom } from '../../../../protocol/import-limit.ts';
 import { applyChange, emptyTables } from '../../../../protocol/diff.ts';
-import type { Reading } from '../../../../protocol/insides/readings.ts';
-import type { TrafficInspection } from '../../../../protocol/insides/traffic.ts';
+import type { Reading, TrafficInspection } from '../../../../protocol/index.ts';
 import { HeadlessCluster, isPodReady, type PodObject } from '../../../../session/index.ts';
 import { roleOf } from '../../../../simulation/components/kubelet/runtime/role.ts';
 import { containersOf } from '../objects.ts';
