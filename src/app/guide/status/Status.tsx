@@ -146,7 +146,9 @@ function promptOf({ topic }: Headline, { setup }: StatusFacts, canDrag: boolean,
 function withSystemPods(text: string | undefined, language: Language): string | undefined {
   const keys = isImported() ? store().world.byResource.keys('pods') : [];
   const count = keys.filter((key) => key.startsWith('pods/kube-system/')).length;
-  return count > 0 ? `${translate('status', language)('systemPods', { count })} ${text ?? ''}` : text;
+  const t = translate('status', language);
+  const hasController = keys.some((key) => /^pods\/(ingress-nginx|nginx-gateway)\//.test(key));
+  return compact(hasController && t('withController'), count > 0 && t('systemPods', { count }), text).join(' ');
 }
 
 function menuOf(language: Language): Block | false {

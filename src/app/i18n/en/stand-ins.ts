@@ -3,7 +3,7 @@ export const standIns = {
   title: 'Stand-in',
   runs: 'This pod runs a stand-in.',
   meaning:
-    "A stand-in replaces the real program. It passes its probes and answers every request with 200, so you can test your manifests, but not your app's code.",
+    "A stand-in replaces the real program. It answers with 200 unless its behavior or a failed call causes an error. You can test your manifests, but not your app's code.",
   pull: "This image can't be pulled. Check its name and tag. Kubeglass's simulated registry doesn't have your private or local images.",
   unknown: "Kubeglass doesn't know this image. It fails here, but may work in a real cluster.",
   secret:

@@ -32,6 +32,7 @@ export const status = {
     text: 'If you change anything here, the simulation continues from this moment as another future.',
   },
   imported: 'You imported your app.',
+  withController: 'That includes the ingress or gateway controller.',
   systemPods_one: '1 more pod runs in `kube-system`.',
   systemPods_other: '{{count}} more pods run in `kube-system`.',
   ran: 'You ran `{{line}}`',

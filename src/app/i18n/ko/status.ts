@@ -34,6 +34,7 @@ export const status: Translation<typeof english> = {
     text: '여기서 무언가를 바꾸면 이 시점부터 새 분기가 시작됩니다.',
   },
   imported: '앱을 가져왔습니다.',
+  withController: '인그레스 또는 게이트웨이 컨트롤러를 포함한 수입니다.',
   systemPods_one: '`kube-system`에 파드 {{count}}개가 더 있습니다.',
   systemPods_other: '`kube-system`에 파드 {{count}}개가 더 있습니다.',
   ran: '실행한 명령: `{{line}}`',

@@ -75,7 +75,8 @@ export function diagnosisOf(
   return {
     headline: lead.hasTimeline ? undefined : { topic: 'problem', eyebrow, title: lead.title, text: lead.text },
     blocks: offersOf(lead, others, facts, language),
-    comesFirst: !lead.hasTimeline && (lead.cause !== 'image' || !!lead.undo) && lead.cause !== 'unknownImage',
+    comesFirst:
+      !lead.hasTimeline && !lead.isOwnLimit && (lead.cause !== 'image' || !!lead.undo) && lead.cause !== 'unknownImage',
   };
 }
 

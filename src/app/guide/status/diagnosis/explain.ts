@@ -41,6 +41,8 @@ export interface Explanation {
   readonly view: { readonly name: ViewName; readonly subject: string | undefined };
   readonly lesson: string;
   readonly isQuiet: boolean;
+  /** Whether a real cluster may not have it. The offer of a stand-in then says why. */
+  readonly isOwnLimit?: boolean;
   /** Whether it is the outage or the node failure whose steps the status already tells. */
   readonly hasTimeline: boolean;
 }
@@ -161,7 +163,25 @@ const shortened = (detail: string): string =>
 const SAID =
   /^(unhealthyNodes|noNodes|hung|oomKilled|completes|crash|unknownImage|resources|cordon|nodeSelector|affinity)/;
 
+/** Whether the pod at fault, or the one whose call failed, lacks something that only Kubeglass left out. */
+function isOwnLimit({ because, signs }: Problem, { store, facts }: Context): boolean {
+  const { stop, target } = signs as Partial<RequestSigns>;
+  const suspects = because ? [] : [target, store.world.object(stop?.callers?.at(-1) ?? '')];
+  const containers: readonly { image?: string }[] = suspects.flatMap(
+    (one) => (one?.object['spec'].template ?? one?.object)?.spec.containers ?? [],
+  );
+  const images = [(because?.signs ?? signs).values['image'], ...containers.map(({ image }) => image)];
+  return facts.imageProblems?.some(({ image, detail }) => detail !== undefined && images.includes(image)) ?? false;
+}
+
 export function explain(problem: Problem, context: Context): Explanation {
+  const explanation = explainInCluster(problem, context);
+  if (!isOwnLimit(problem, context)) return explanation;
+  const [title, text] = [textOf(context.language, 'ownLimit'), wordsOf(problem, context).title];
+  return { ...explanation, title, text, edit: undefined, keepsStage: true, isOwnLimit: true };
+}
+
+function explainInCluster(problem: Problem, context: Context): Explanation {
   const { because } = problem;
   const root = because ?? problem;
   const { cause, signs } = root;

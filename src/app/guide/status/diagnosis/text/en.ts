@@ -16,6 +16,7 @@ export const diagnosis = {
     fourth: '1 in 4 requests to {{name}} is failing.',
     fifth: '1 in 5 requests to {{name}} is failing.',
   },
+  ownLimit: 'The cause may be a limit of Kubeglass.',
   edit: 'Edit {{name}}',
   chain: {
     title: '{{symptom}}, because {{because}}.',

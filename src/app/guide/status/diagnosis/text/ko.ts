@@ -18,6 +18,7 @@ export const diagnosis: Translation<typeof english> = {
     fourth: '{{name}} 서비스의 요청 4개 중 1개가 실패합니다.',
     fifth: '{{name}} 서비스의 요청 5개 중 1개가 실패합니다.',
   },
+  ownLimit: 'Kubeglass의 한계가 원인일 수 있습니다.',
   edit: '{{name}} 편집',
   chain: {
     title: '{{because}} {{symptom}}.',
