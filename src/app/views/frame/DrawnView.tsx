@@ -51,7 +51,7 @@ export function DrawnView({ name, minText, isReadOnly }: DrawnViewProps) {
               <View room={layout.room} />
             </div>
           </div>
-          {hasStrip && <UsersStrip {...layout.strip} />}
+          {hasStrip && <UsersStrip {...layout.strip} isReadOnly={isReadOnly} />}
         </ColorsContext>
       )}
       {menu && <StageMenu menu={menu} onClose={close} />}
