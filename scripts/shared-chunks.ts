@@ -7,10 +7,12 @@ import sharedChunks from './shared-chunks.json' with { type: 'json' };
 
 const importer = join(import.meta.dirname, '../package.json');
 
-const chunksOf = (build: 'page' | 'worker') =>
-  Object.entries(sharedChunks).filter(([name]) => name.startsWith(`${build}.`));
+type Build = 'page' | 'worker' | 'layout.worker';
 
-function emit(context: Rolldown.PluginContext, build: 'page' | 'worker'): void {
+const chunksOf = (...builds: Build[]) =>
+  Object.entries(sharedChunks).filter(([name]) => builds.some((build) => name.startsWith(`${build}.`)));
+
+function emit(context: Rolldown.PluginContext, build: Build): void {
   for (const [name, id] of chunksOf(build))
     context.emitFile({ type: 'chunk', name, id, importer, preserveSignature: 'strict' });
 }
@@ -26,9 +28,10 @@ export const workerChunks = (): Plugin => ({
   name: 'kubeglass:worker-chunks',
   buildStart({ input }) {
     if (Object.values(input).some((entry) => entry.endsWith('/hosts/worker/worker.ts'))) emit(this, 'worker');
+    if (Object.values(input).some((entry) => entry.endsWith('/layout.worker.ts'))) emit(this, 'layout.worker');
   },
   generateBundle(_options, bundle) {
-    for (const [name, id] of chunksOf('worker')) {
+    for (const [name, id] of chunksOf('worker', 'layout.worker')) {
       const file = Object.values(bundle).find((output) => output.name === name);
       if (file) workerFiles.set(id, `./${basename(file.fileName)}`);
     }
@@ -44,7 +47,7 @@ export const pageChunks: Plugin = {
     emit(this, 'page');
   },
   resolveId: (source) =>
-    chunksOf('worker').some(([, id]) => id === source)
+    chunksOf('worker', 'layout.worker').some(([, id]) => id === source)
       ? { id: source, external: true, moduleSideEffects: false }
       : null,
   outputOptions: (options) => ({

@@ -176,7 +176,7 @@ export const importTable: readonly Room[] = [
     mayImport: [...view, 'app/registry/**', 'app/stage/**', 'app/views/drawing', 'yaml'].concat(
       name === 'capacity' ? ['simulation/cluster'] : [],
     ),
-    packages: [...ui, ...charts, ...types],
+    packages: [...ui, ...charts, ...types, ...(name === 'app' ? ['@dagrejs/dagre'] : [])],
   })),
   {
     room: 'app/shell/rail',

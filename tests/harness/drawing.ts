@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { fit, largestScale, MORE_HEIGHT, omittedIn, type Fitted } from '../../src/app/views/drawing/fit.ts';
 import { estimateWidth, sizeOf } from '../../src/app/views/drawing/measure.ts';
-import type { Drawing, Figure, Item, LineItem, Point, Rect, Room } from '../../src/app/views/drawing/model.ts';
-import { controlPoints } from '../../src/app/views/drawing/outlines.ts';
+import type { Drawing, Figure, Item, Point, Rect, Room } from '../../src/app/views/drawing/model.ts';
+import { pointsAlong } from '../../src/app/views/drawing/outlines.ts';
 
 /** The room that a view has on the screens that Kubeglass is made for. */
 export const rooms = {
@@ -33,21 +33,6 @@ const contains = (outer: Rect, { x, y, width = 0, height = 0 }: Point & Partial<
   y >= outer.y - margin &&
   x + width <= outer.x + outer.width + margin &&
   y + height <= outer.y + outer.height + margin;
-
-/** Points along a line, about 4 px apart. */
-function pointsAlong({ points, curve }: LineItem): Point[] {
-  return points.slice(1).flatMap((to, at) => {
-    const from = points[at]!;
-    const [first, second] = curve ? controlPoints(from, to, curve) : [from, to];
-    const count = Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / 3);
-    return Array.from({ length: count }, (_, step) => {
-      const [t, u] = [step / count, 1 - step / count];
-      const along = (axis: 'x' | 'y') =>
-        u ** 3 * from[axis] + 3 * u * u * t * first[axis] + 3 * u * t * t * second[axis] + t ** 3 * to[axis];
-      return { x: along('x'), y: along('y') };
-    });
-  });
-}
 
 const pairs = <T>(all: readonly T[]): [T, T][] => all.flatMap((a, at) => all.slice(at + 1).map((b): [T, T] => [a, b]));
 

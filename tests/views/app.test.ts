@@ -64,18 +64,23 @@ test('a zone with one node names it', () => {
   expect(textsOf(draw(rooms.desktop))).toEqual(expect.arrayContaining(['zone-a', 'node-1', 'zone-b', 'node-2']));
 });
 
-test('after a zone fails, its workloads come first, and only the one with a disk there stays down', async () => {
+test('after a zone fails, the rows keep their order, and only the workload with a disk there stays down', async () => {
+  const order = () => namesOf(draw(rooms.desktop, true), /^(Deployment|StatefulSet) /);
+  const before = order();
   await run({ type: 'fault', fault: 'power-off', target: 'node-2' });
   await wait(1);
-  expect(draw().sentences[0]).toBe("No power in zone-b. Kubernetes hasn't noticed yet. 12 workloads: 2 down.");
+  expect(draw().sentences[0]).toBe(
+    "No power in zone-b. Kubernetes hasn't noticed yet. 12 workloads: 2 down, 10 not affected.",
+  );
+  expect(order()).toEqual(before);
   const first = namesOf(draw(), /^(Deployment|StatefulSet) /).slice(0, 2);
   expect(first.sort()).toEqual(['Deployment web', 'StatefulSet db']);
   await wait(380);
-  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down, 1 recovered.');
+  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down, 1 recovered, 10 not affected.');
   expect(textsOf(draw())).toEqual(expect.arrayContaining(['Disk in zone-b', "10 workloads aren't affected"]));
   await kubectl(`kubectl scale deployment ${PREFIX}web --replicas=0`);
   await wait(5);
-  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down.');
+  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down, 11 not affected.');
 });
 
 test('a namespace shows its quota, the pods that it rejects, and who may do what', async () => {

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { kubectl, strikeAll } from '../../stage/interactions/actions.ts';
@@ -9,9 +10,13 @@ import { Button, Menu } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
+import { callsFigure } from './calls/figure.ts';
+import { callGraph } from './calls/graph.ts';
+import type { CallGraph } from './calls/model.ts';
 import type { AppActions } from './context.ts';
 import { appFacts } from './facts.ts';
 import { appFigure } from './figure.ts';
+import { defaultMode, modes, type Mode } from './mode.ts';
 import type { AppFacts, Row } from './model.ts';
 import { MAX_PLACES, zonesOf } from './places.ts';
 
@@ -57,6 +62,26 @@ function ZoneMenu() {
   );
 }
 
+interface ModeSwitchProps {
+  readonly mode: Mode;
+  /** Whether the grid's columns are nodes, as in a small cluster with one zone. */
+  readonly isByNode: boolean;
+  readonly onChange: (mode: Mode) => void;
+}
+
+function ModeSwitch({ mode, isByNode, onChange }: ModeSwitchProps) {
+  const { t } = useTexts('appView');
+  return (
+    <div role="group" aria-label={t('mode.label')} className="view-bar__switch">
+      {modes.map((one) => (
+        <button key={one} type="button" aria-pressed={one === mode} onClick={() => onChange(one)}>
+          {t(`mode.${one === 'zones' && isByNode ? 'nodes' : one}`)}
+        </button>
+      ))}
+    </div>
+  );
+}
+
 /** What the user's application is made of, and what is affected. */
 export function AppView({ room }: ViewProps) {
   const { t } = useTexts('appView');
@@ -64,12 +89,25 @@ export function AppView({ room }: ViewProps) {
   const snapshot = useSnapshot();
   const [isLocked, language] = [useLocked(), useLanguage()];
   const [scale] = useState(() => createScaler(store));
+  const activity = useStore(store.activity.state);
+  const facts = useMemo(() => appFacts(snapshot), [snapshot]);
+  const graph = useMemo(() => facts && callGraph(snapshot, facts), [snapshot, facts]);
+  // The user's choice lasts until the activity or the lesson's step asks for something else.
+  const topic = [activity.kind, activity.lesson, ...store.highlight.getState().shown].join();
+  const [chosen, setChosen] = useState<{ readonly topic: string; readonly mode: Mode }>();
+  const mode = !graph ? 'zones' : chosen?.topic === topic ? chosen.mode : defaultMode(snapshot, facts!, activity);
   // Most snapshots change nothing that is drawn, and then the picture isn't laid out or rendered again.
-  const json = useMemo(() => JSON.stringify(appFacts(snapshot) ?? null), [snapshot]);
+  const json = useMemo(() => JSON.stringify((mode === 'calls' ? graph : facts) ?? null), [mode, graph, facts]);
   const figure = useMemo(() => {
-    const facts = JSON.parse(json) as AppFacts | null;
-    const switchPower: AppActions['switchPower'] = ({ id }) => switchZone(store, id);
-    return facts && { ...appFigure(facts, store.world, { scale, ...(!isLocked && { switchPower }) }), language };
+    const data = JSON.parse(json) as AppFacts | CallGraph | null;
+    if (!data) return undefined;
+    const actions: AppActions = {
+      scale,
+      select: (key) => store.selection.getState().select({ kind: 'object', key }, 'overview'),
+      ...(!isLocked && { switchPower: ({ id }) => switchZone(store, id) }),
+    };
+    const drawn = 'edges' in data ? callsFigure(data, store.world, actions) : appFigure(data, store.world, actions);
+    return { ...drawn, language };
   }, [json, store, scale, isLocked, language]);
   if (!figure)
     return (
@@ -81,8 +119,17 @@ export function AppView({ room }: ViewProps) {
     );
   return (
     <>
-      <Controls>{!isLocked && <ZoneMenu />}</Controls>
-      <FittedPicture figure={figure} room={room} />
+      <Controls>
+        {graph && (
+          <ModeSwitch
+            mode={mode}
+            isByNode={facts!.places[0]?.kind === 'node'}
+            onChange={(next) => setChosen({ topic, mode: next })}
+          />
+        )}
+        {!isLocked && <ZoneMenu />}
+      </Controls>
+      <FittedPicture key={mode} figure={figure} room={room} />
     </>
   );
 }

@@ -11,15 +11,18 @@ import type { Plan } from './plan.ts';
 /** What the picture's buttons do. A button whose action is missing isn't drawn. */
 export interface AppActions {
   readonly scale?: (row: Row, step: 1 | -1) => void;
+  readonly select?: (key: string) => void;
   readonly switchPower?: (place: Place) => void;
 }
 
-export interface Context extends Plan {
+export interface Painter {
   readonly sheet: Sheet;
   readonly world: World;
   readonly t: Translate<'appView'>;
   readonly actions: AppActions;
 }
+
+export type Context = Painter & Plan;
 
 export const toneOf: Readonly<Record<Health, Tone>> = { down: 'bad', degraded: 'wait', recovered: 'ok', fine: 'ok' };
 

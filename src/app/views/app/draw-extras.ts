@@ -1,7 +1,7 @@
 import { Ban, Database, File, FileLock, Gauge, Shield, type LucideIcon } from 'lucide-react';
 import type { Paint, Rect } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
-import { type Context } from './context.ts';
+import type { Context, Painter } from './context.ts';
 import { describeDisk } from './draw-pods.ts';
 import type { Extra, Row } from './model.ts';
 import { CHIP } from './plan.ts';
@@ -18,7 +18,7 @@ interface Chip {
   readonly paint: Paint;
 }
 
-function chipOf({ t }: Context, { key, kind, name, isMissing, spare, bounds }: Extra, prefix: string): Chip {
+function chipOf({ t }: Painter, { key, kind, name, isMissing, spare, bounds }: Extra, prefix: string): Chip {
   const chip = { key, name: `${kind} ${name}`, paint: 'ink-soft' } as const;
   if (kind === 'HorizontalPodAutoscaler')
     return { ...chip, icon: Gauge, label: `HPA ${bounds}`, description: t('autoscaler', { bounds }) };
@@ -40,7 +40,7 @@ function chipOf({ t }: Context, { key, kind, name, isMissing, spare, bounds }: E
 }
 
 /** What explains a workload's trouble comes first. */
-export function chipsOf(context: Context, { key, cause, disks, extras }: Row, prefix: string): Chip[] {
+export function chipsOf(context: Painter, { key, cause, disks, extras }: Row, prefix: string): Chip[] {
   const { t } = context;
   const disk = disks.find(({ isStranded }) => isStranded);
   const chips = extras.map((extra) => chipOf(context, extra, prefix));

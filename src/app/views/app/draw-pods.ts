@@ -4,19 +4,19 @@ import { nameParts } from '../../stage/pod-view.ts';
 import type { Paint, Point, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/records.ts';
-import { type Context } from './context.ts';
+import type { Context, Painter } from './context.ts';
 import type { Crowd } from './crowds.ts';
 import type { DiskFacts, PodFacts } from './model.ts';
 import { NO_NODE } from './places.ts';
 import { CELL_GAP, DISK_HEIGHT, MAX_UNITS, type Cell, type PlannedRow, type Unit } from './plan.ts';
 
-export function describeDisk({ t }: Context, { size, phase, zone, isStranded }: DiskFacts): string {
+export function describeDisk({ t }: Painter, { size, phase, zone, isStranded }: DiskFacts): string {
   if (phase === '') return t('notFound');
   const place = zone === undefined ? [] : [t(isStranded ? 'disk.stranded' : 'disk.only', { zone })];
   return [`${phase}, ${size}.`, ...place].join(' ');
 }
 
-function drawDisk(context: Context, disk: DiskFacts, box: Rect, prefix: string): void {
+export function drawDisk(context: Painter, disk: DiskFacts, box: Rect, prefix: string): void {
   const { sheet } = context;
   const isBad = disk.isStranded || disk.phase === '';
   const stroke = isBad ? 'bad' : disk.phase === 'Bound' ? 'ink-soft' : 'wait';

@@ -3,13 +3,13 @@ import { translate } from '../../i18n/index.ts';
 import { openMenuFrom } from '../../stage/interactions/useContextMenu.ts';
 import type { Point, Rect, Thing } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
-import { toneOf, type Context } from './context.ts';
+import { toneOf, type Context, type Painter } from './context.ts';
 import { chipsOf, drawChips } from './draw-extras.ts';
 import { describeDisk, drawPods } from './draw-pods.ts';
 import type { Row, ServiceFacts } from './model.ts';
 import { LINE_HEIGHT, type PlannedRow } from './plan.ts';
 
-const BUTTON = 24;
+export const BUTTON = 24;
 const PILL_HEIGHT = 22;
 
 interface RowLabels {
@@ -28,7 +28,7 @@ export const nameWidth = ({ columns: { names, isNarrow }, density, actions }: Co
   (isNarrow || !actions.scale || density === 'dense' ? 0 : 3 * BUTTON);
 
 /** A workload's state as kubectl reports it, and then what kubectl doesn't know yet. */
-export function describeRow({ t }: Context, row: Row): string {
+export function describeRow({ t }: Painter, row: Row): string {
   const { kind, ready, desired, working, schedule, services } = row;
   if (kind === 'Service') return t(services[0]!.tone === 'bad' ? 'selectsNothing' : 'noWorkload');
   if (schedule !== undefined) return schedule;
@@ -51,7 +51,7 @@ function drawService(context: Context, service: ServiceFacts, box: Rect, label: 
   sheet.say(`Service ${name}: ${description}.`);
 }
 
-function drawButtons({ sheet, t, actions: { scale } }: Context, row: Row, { x, y }: Point): void {
+export function drawButtons({ sheet, t, actions: { scale } }: Painter, row: Row, { x, y }: Point): void {
   if (!scale) return;
   const button = (at: number, icon: LucideIcon, name: string, onPress: NonNullable<Thing['onPress']>): void => {
     const box = { x: x + at * BUTTON, y, width: BUTTON, height: BUTTON };
@@ -92,9 +92,8 @@ function drawName(context: Context, row: Row, { x, y, height }: Rect, label: str
     sheet.text(kind, { x: drawn.x + drawn.width + 6, y: drawn.y, ...font });
 }
 
-function sayRow(context: Context, row: Row, prefix: string): void {
+export function sayParts(context: Painter, row: Row, prefix: string): void {
   const { sheet, t } = context;
-  sheet.say(`${row.kind} ${row.name}: ${describeRow(context, row)}`);
   for (const { name, status, state, place } of row.pods)
     sheet.say(`${name}: ${status}, ${place || t('noNode')}${state === 'dead' ? `, ${t('noPower')}` : ''}`);
   for (const disk of row.disks) sheet.say(`PersistentVolumeClaim ${disk.name}: ${describeDisk(context, disk)}`);
@@ -169,7 +168,8 @@ export function drawRow(
       if (density !== 'dense') drawButtons(context, row, isNarrow ? below : beside);
       drawPods(context, planned, y, labels.prefix);
     });
-  sayRow(context, row, labels.prefix);
+  sheet.say(`${row.kind} ${row.name}: ${description}`);
+  sayParts(context, row, labels.prefix);
   drawServices(context, planned, y, labels, services);
   const chips = chipsOf(context, row, labels.prefix);
   if (!isNarrow) drawChips(context, chips, { ...extras, y, height });

@@ -1,8 +1,9 @@
 import { Users as UsersIcon } from 'lucide-react';
+import { translate } from '../../i18n/index.ts';
 import { splitObjectKey } from '../../state/index.ts';
 import type { LineStyle, Point, Rect } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
-import { labelsFor, type Context } from './context.ts';
+import { labelsFor, type Context, type Painter } from './context.ts';
 import type { Router, Users } from './model.ts';
 import { ROUTER_HEIGHT, ROW_GAP, type PlannedNamespace } from './plan.ts';
 
@@ -25,15 +26,34 @@ function connect(
   sheet.line(ends, style);
 }
 
-function drawRouter({ sheet }: Context, { key, kind, name, routes }: Router, box: Rect, label: string): void {
-  const description = routes.map(({ match, service }) => `${match} → ${splitObjectKey(service).name}`).join(', ');
-  sheet.thing({ ...box, name: `${kind} ${name}`, description, target: objectTarget(key) }, () => {
-    const at = { x: box.x + 7, maxWidth: box.width - 12 };
-    sheet.shape('document', box, { fill: 'card', stroke: 'ink-soft' });
-    sheet.text(kind, { ...at, y: box.y + 5, size: 12, paint: 'ink-soft' });
-    sheet.text(label, { ...at, y: box.y + 21, bold: true });
+const problemOf = ({ problem }: Router): string => (problem ? translate('mechanism')(`entry.${problem}`) : '');
+
+export function describeRouter(router: Router): string {
+  const routes = router.routes.map(({ match, service }) => `${match} → ${splitObjectKey(service).name}`).join(', ');
+  return [routes, problemOf(router)].filter(Boolean).join('. ');
+}
+
+/** Draws its kind, name and problem on a line each. With fewer lines, the problem replaces the name. */
+export function drawRouter({ sheet }: Painter, router: Router, box: Rect, label: string): void {
+  const { key, kind, name } = router;
+  const problem = problemOf(router);
+  const count = Math.min(problem ? 3 : 2, Math.floor((box.height - 8) / 16));
+  const at = (line: number) => ({
+    x: box.x + 6,
+    y: box.y + box.height / 2 + (line - count / 2) * 16,
+    maxWidth: box.width - 10,
   });
-  sheet.say(`${kind} ${name}: ${description}`);
+  sheet.thing(
+    { ...box, name: `${kind} ${name}`, description: describeRouter(router), target: objectTarget(key) },
+    () => {
+      sheet.shape('document', box, { fill: 'card', stroke: problem ? 'bad' : 'ink-soft' });
+      const hasKind = count > 1 || sheet.widthOf(`${kind} ${problem || label}`, { bold: true }) + 14 <= box.width;
+      const title = sheet.text(hasKind ? kind : '', { ...at(0), size: 12, paint: 'ink-soft' });
+      const last = count === 1 && hasKind ? { ...at(0), x: title.x + title.width + 5 } : at(count - 1);
+      if (count === 3) sheet.text(label, { ...at(1), bold: true });
+      sheet.text(problem || label, { ...last, bold: true, ...(problem && { size: 12, paint: 'bad' }) });
+    },
+  );
 }
 
 /** Draws each namespace's routers, with lines to the Services in `boxes`, and adds the routers to `boxes`. */
@@ -60,6 +80,7 @@ export function drawRouters(
     free = y + pitch;
     if (!columns.isNarrow) for (const key of targets) connect(context, users, box, boxes.get(key)!, key);
     drawRouter(context, router, box, label(router.name));
+    sheet.say(`${router.kind} ${router.name}: ${describeRouter(router)}`);
     boxes.set(router.key, box);
   });
 }

@@ -26,9 +26,10 @@ function headlineOf({ places, namespaces, evictionSeconds }: AppFacts, t: Contex
   const knowledge = hit.some(({ unnoticed }) => unnoticed > 0)
     ? t('headline.unnoticed')
     : evictionSeconds !== undefined && t('headline.eviction', { time: formatSpan(evictionSeconds * 1_000_000) });
-  const parts = (['down', 'degraded', 'recovered'] as const).flatMap((health) =>
+  const parts: string[] = (['down', 'degraded', 'recovered'] as const).flatMap((health) =>
     count(health) > 0 ? t(`headline.${health}`, { number: count(health) }) : [],
   );
+  if (parts.length > 0 && count('fine') > 0) parts.push(t('headline.fine', { number: count('fine') }));
   const total = t('workloads', { count: rows.length });
   const sentences = [hit.length > 0 && outage, knowledge, parts.length > 0 ? `${total}: ${parts.join(', ')}.` : total];
   const paint = count('down') > 0 ? 'bad' : count('degraded') > 0 || off > 0 ? 'wait' : 'ink-soft';

@@ -6,12 +6,20 @@ import { sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { SECOND_US } from '../drawing/time-range.ts';
-import { healths, type AppFacts, type Grant, type Namespace, type Quota, type Row, type Users } from './model.ts';
+import { knownCalls } from './calls/known-calls.ts';
+import { ranksOf } from './calls/ranks.ts';
+import {
+  ADD_ON,
+  type Router,
+  type AppFacts,
+  type Grant,
+  type Namespace,
+  type Quota,
+  type Row,
+  type Users,
+} from './model.ts';
 import { NO_NODE, placesOf, type Place } from './places.ts';
 import { isSystem, ownKeys, rowsOf } from './rows.ts';
-
-/** The namespaces of the add-ons that Kubeglass installs. They come last. */
-const ADD_ON = /^(ingress-nginx|nginx-gateway)$/;
 
 const named = (key: string) => ({ key, name: splitObjectKey(key).name });
 
@@ -60,16 +68,23 @@ function usersOf({ world, tallies, atUs }: Snapshot, entries: readonly Entry[]):
   };
 }
 
-const rankOf = (row: Row | undefined): number => healths.indexOf(row?.health ?? 'fine');
+function inCallOrder(snapshot: Snapshot, rows: readonly Row[]): Row[] {
+  const links = knownCalls(snapshot, rows).flatMap(({ from, service }) =>
+    rows.filter(({ services }) => services.some(({ key }) => key === service)).map(({ key }) => ({ from, to: key })),
+  );
+  const ranks = ranksOf(links);
+  return rows.toSorted((a, b) => (ranks.get(a.key) ?? rows.length) - (ranks.get(b.key) ?? rows.length));
+}
 
 function namespaceOf(world: World, name: string, all: readonly Row[], entries: readonly Entry[]): Namespace {
   const isInside = (key: string): boolean => splitObjectKey(key).namespace === name;
-  const rows = all.filter(({ namespace }) => namespace === name).sort((a, b) => rankOf(a) - rankOf(b));
+  const rows = all.filter(({ namespace }) => namespace === name);
   const routers = entries
     .filter(({ key, kind }) => kind !== 'LoadBalancer' && isInside(key))
-    .map(({ key, kind, rules }) => ({
+    .map(({ key, kind, rules, front, works }): Router => ({
       ...named(key),
       kind,
+      problem: front === undefined ? 'noController' : works ? undefined : 'controllerDown',
       routes: rules.map(({ host = '', path, service }) => ({ match: host + path, service })),
     }));
   const keys = (resource: string): string[] => ownKeys(world, resource).filter(isInside);
@@ -98,10 +113,10 @@ function withOtherNodes(world: World, places: readonly Place[], rows: readonly R
 export function appFacts(snapshot: Snapshot): AppFacts | undefined {
   const { world, atUs } = snapshot;
   const places = placesOf(snapshot);
-  const rows = rowsOf(snapshot, places);
+  const rows = inCallOrder(snapshot, rowsOf(snapshot, places));
   const entries = entriesOf(world);
   const rank = ({ name, rows: own }: Namespace): number =>
-    4 * rankOf(own[0]) + (own.some(({ isSubject }) => isSubject) ? 0 : ADD_ON.test(name) ? 3 : own.length > 0 ? 0 : 2);
+    own.some(({ isSubject }) => isSubject) ? 0 : ADD_ON.test(name) ? 3 : own.length > 0 ? 0 : 2;
   const namespaces = world.byResource
     .keys('namespaces')
     .map((key) => splitObjectKey(key).name)

@@ -4,6 +4,9 @@ import type { PodState } from '../drawing/model.ts';
 import type { Crowd } from './crowds.ts';
 import type { Place } from './places.ts';
 
+/** The namespaces of the add-ons that Kubeglass installs. */
+export const ADD_ON = /^(ingress-nginx|nginx-gateway)$/;
+
 export interface Named {
   readonly key: string;
   readonly name: string;
@@ -51,8 +54,7 @@ export interface Extra extends Named {
 }
 
 /** `recovered`: it has all its replicas, but also pods that were lost. Pods that are only starting aren't trouble. */
-export const healths = ['down', 'degraded', 'recovered', 'fine'] as const;
-export type Health = (typeof healths)[number];
+export type Health = 'down' | 'degraded' | 'recovered' | 'fine';
 
 /** A workload, or a Service that selects none. */
 export interface Row extends Named {
@@ -91,6 +93,7 @@ export interface Grant extends Named {
 /** An Ingress or a Gateway. */
 export interface Router extends Named {
   readonly kind: string;
+  readonly problem: 'noController' | 'controllerDown' | undefined;
   readonly routes: readonly { readonly match: string; readonly service: string }[];
 }
 
@@ -98,7 +101,7 @@ export interface Namespace {
   readonly name: string;
   /** What most of its objects' names start with, or ''. */
   readonly prefix: string;
-  /** Those in trouble first, and otherwise oldest first. */
+  /** Callers before callees, and otherwise oldest first. */
   readonly rows: readonly Row[];
   readonly routers: readonly Router[];
   readonly quotas: readonly Quota[];
@@ -118,7 +121,6 @@ export interface Users {
 
 export interface AppFacts {
   readonly places: readonly Place[];
-  /** Those in trouble first. */
   readonly namespaces: readonly Namespace[];
   readonly users: Users | undefined;
   /** The time until the next pod is evicted from a node without power, in whole seconds. */

@@ -21,6 +21,8 @@ export const [ROW_GAP, NAMESPACE_GAP, TILE_HEIGHT, FOLD_HEIGHT, LINE_HEIGHT] = [
 /** The size of an extra's icon with its margin. */
 export const CHIP = 20;
 const [PADDING, TILE_WIDTH, MAX_GRANTS] = [8, 116, 2];
+/** The width of a router that says "No controller". */
+const PROBLEM_WIDTH = 100;
 
 function columnsOf({ places, namespaces, users }: AppFacts, width: number, isNarrow: boolean): Columns {
   const rows = namespaces.flatMap((one) => one.rows);
@@ -37,13 +39,9 @@ function columnsOf({ places, namespaces, users }: AppFacts, width: number, isNar
   const usersSpan = next(users && !isNarrow ? 52 : 0, 4);
   const frame = { x, width: width - x - 1 };
   x += isNarrow ? 4 : PADDING;
-  const routers = next(
-    share(
-      namespaces.some((one) => one.routers.length > 0),
-      0.09,
-    ),
-    28,
-  );
+  const allRouters = namespaces.flatMap((one) => one.routers);
+  const hasProblem = !isNarrow && allRouters.some(({ problem }) => problem === 'noController');
+  const routers = next(Math.max(share(allRouters.length > 0, 0.09), hasProblem ? PROBLEM_WIDTH : 0), 28);
   const services = next(
     share(
       rows.some((row) => row.services.length > 0),

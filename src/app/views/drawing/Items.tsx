@@ -42,7 +42,12 @@ export function Items({ items, origin, isInButton = false }: ItemsProps): ReactN
         return shape(key, { item, origin }, colors);
       case 'line':
         return (
-          <svg key={key} style={place({ x: 0, y: 0, width: 1, height: 1 }, origin)} aria-hidden="true">
+          <svg
+            key={key}
+            className={item.isHalo ? 'picture__halo' : undefined}
+            style={place({ x: 0, y: 0, width: 1, height: 1 }, origin)}
+            aria-hidden="true"
+          >
             {line(item, colors)}
           </svg>
         );
@@ -107,11 +112,15 @@ function Thing({ item, origin }: Placed<ThingItem>) {
   return <div role="group" tabIndex={0} {...(target && targetAttribute(target))} {...shared} />;
 }
 
+/** Up to this width, the usual corners would make a pod a circle. */
+const SMALL_POD = 24;
+
 function Pod({ item, origin }: Placed<PodItem>) {
   const { key, state } = item;
   const isLinked = useStore(useAppStore().highlight, ({ hovered }) => hovered === key);
   const className = classNames(
     `drawn-pod drawn-pod--${state}`,
+    item.width <= SMALL_POD && 'drawn-pod--small',
     item.isOpen && 'drawn-pod--open',
     item.isStandIn && 'drawn-pod--stand-in',
     useIsSelected(key) && 'is-selected',

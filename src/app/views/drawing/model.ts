@@ -70,6 +70,8 @@ export interface LineStyle extends Style {
   readonly flows?: boolean;
   /** A chart's axis, cursor or grid line, which connects nothing and may cross pods. */
   readonly isGuide?: boolean;
+  /** Extends the thing that it is in along a line. It is visible only while that has the pointer or the focus. */
+  readonly isHalo?: boolean;
 }
 
 /** With `fill`, the points enclose an area. */

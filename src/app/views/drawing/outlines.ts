@@ -26,6 +26,22 @@ export function controlPoints(from: Point, to: Point, axis: 'x' | 'y'): [Point, 
   ];
 }
 
+/** Points along a line, about `spacing` pixels apart. */
+export function pointsAlong({ points, curve }: Pick<LineItem, 'points' | 'curve'>, spacing = 3): Point[] {
+  const between = points.slice(1).flatMap((to, at) => {
+    const from = points[at]!;
+    const [first, second] = curve ? controlPoints(from, to, curve) : [from, to];
+    const count = Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / spacing);
+    return Array.from({ length: count }, (_, step) => {
+      const [t, u] = [step / count, 1 - step / count];
+      const along = (axis: 'x' | 'y'): number =>
+        u ** 3 * from[axis] + 3 * u * u * t * first[axis] + 3 * u * t * t * second[axis] + t ** 3 * to[axis];
+      return { x: along('x'), y: along('y') };
+    });
+  });
+  return [...between, points.at(-1)!];
+}
+
 export function linePath({ points, curve }: LineItem): string {
   const step = (to: Point, at: number): string => {
     if (at === 0) return `M${pair(to)}`;
@@ -35,13 +51,14 @@ export function linePath({ points, curve }: LineItem): string {
 }
 
 /** The path of the arrowhead at a line's end. */
-export function arrowPath({ points, curve }: LineItem): string {
+export function arrowPath({ points, curve, strokeWidth = 0 }: LineItem): string {
   const [before, tip] = points.slice(-2) as [Point, Point];
   const from = curve ? controlPoints(before, tip, curve)[1] : before;
   const angle = Math.atan2(tip.y - from.y, tip.x - from.x);
+  const length = Math.max(8, 4 * strokeWidth);
   const corner = (turn: number): Point => ({
-    x: tip.x - 8 * Math.cos(angle + turn),
-    y: tip.y - 8 * Math.sin(angle + turn),
+    x: tip.x - length * Math.cos(angle + turn),
+    y: tip.y - length * Math.sin(angle + turn),
   });
   return `M${pair(tip)}L${pair(corner(0.5))}L${pair(corner(-0.5))}Z`;
 }

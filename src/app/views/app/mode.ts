@@ -1,0 +1,18 @@
+import { hasLesson, type Activity } from '../../state/activity.ts';
+import { workloadCalls } from '../../state/calls.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import type { AppFacts } from './model.ts';
+import { isOff } from './places.ts';
+
+export const modes = ['calls', 'zones'] as const;
+export type Mode = (typeof modes)[number];
+
+const ONLY_IN_GRID =
+  /^(nodes|namespaces|resourcequotas|(cluster)?role(binding)?s|serviceaccounts|poddisruptionbudgets|configmaps|secrets)\//;
+
+/** How an app with calls is drawn until the user chooses. A lesson gets the calls only if a behavior lists some. */
+export function defaultMode({ world, atUs, subjects }: Snapshot, { places }: AppFacts, activity: Activity): Mode {
+  const isAboutZones = (activity.kind as string) === 'drill' || places.some((one) => one.kind !== 'node' && isOff(one));
+  const isIncidental = hasLesson(activity) && !workloadCalls(world, atUs).some(({ isDeclared }) => isDeclared);
+  return isAboutZones || isIncidental || subjects.some((key) => ONLY_IN_GRID.test(key)) ? 'zones' : 'calls';
+}

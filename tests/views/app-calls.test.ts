@@ -1,0 +1,172 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { callsFigure } from '../../src/app/views/app/calls/figure.ts';
+import { callGraph } from '../../src/app/views/app/calls/graph.ts';
+import { appFacts } from '../../src/app/views/app/facts.ts';
+import { appFigure } from '../../src/app/views/app/figure.ts';
+import { defaultMode } from '../../src/app/views/app/mode.ts';
+import { appViewTexts } from '../../src/app/views/app/text/index.ts';
+import { drawAll, fit } from '../../src/app/views/drawing/fit.ts';
+import type { Drawing } from '../../src/app/views/drawing/model.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { workers } from '../../src/protocol/topology.ts';
+import { defectsOf, fitEverywhere, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { startCluster } from '../harness/random-cluster.ts';
+
+await changeLanguage('en');
+await appViewTexts.load();
+
+/** The room in a window of 1280×720. */
+const laptop = { ...rooms.laptopWithTerminal, height: 540 };
+
+const manifestOf = (name: string): string => `---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template: {metadata: {labels: {app: ${name}}}, spec: {containers: [{name: a, image: 'acme/${name}:1'}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {selector: {app: ${name}}, ports: [{port: 80}]}}
+`;
+
+/** Starts the workloads with their callees. The users call the first. */
+async function startApp(calls: Readonly<Record<string, readonly string[]>>) {
+  const cluster = await startCluster({
+    ...workers({ count: 2, zones: ['zone-a', 'zone-b'], dns: true }),
+    networkPlugin: 'policy',
+  });
+  onTestFinished(cluster.close);
+  const { store, run } = cluster;
+  const names = [...new Set([...Object.keys(calls), ...Object.values(calls).flat()])];
+  const behave = (name: string, settings: object) =>
+    run({ type: 'behavior', behaviors: [{ image: `acme/${name}`, port: 80, ...settings }] });
+  for (const name of names) await behave(name, { calls: (calls[name] ?? []).map((to) => `http://${to}`) });
+  await cluster.apply(names.map(manifestOf).join(''));
+  await cluster.wait(50);
+  await run({ type: 'traffic', service: names[0]!, requestsPerSecond: 2 });
+  await cluster.wait(8);
+  const selected: string[] = [];
+  const facts = () => appFacts(snapshotOf(store))!;
+  const graph = () => callGraph(snapshotOf(store), facts())!;
+  const figure = () => callsFigure(graph(), store.world, { scale: () => {}, select: (key) => selected.push(key) });
+  const causes = () => graph().causes.map((key) => key.replaceAll('deployments/default/', ''));
+  return { ...cluster, behave, facts, graph, figure, causes, selected, draw: () => fitEverywhere(figure(), laptop) };
+}
+type App = Awaited<ReturnType<typeof startApp>>;
+
+const TIERS = { web: ['api'], api: ['cache', 'db'], report: [] };
+const thingsOf = (drawing: Drawing, start: string) =>
+  itemsOf(drawing, 'thing').filter(({ name }) => name.startsWith(start));
+const placesOf = (drawing: Drawing) => thingsOf(drawing, 'Deployment').map(({ name, x, y }) => [name, x, y]);
+const deny = (app: string, rules: string): string =>
+  `---\n{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {matchLabels: {app: ${app}}}, ${rules}}}`;
+
+test.for<[string, string, (app: App) => Promise<unknown>]>([
+  ['Scaled to 0', 'db', (app) => app.kubectl('scale deployment db --replicas=0')],
+  ['Ready, but db fails', 'db', (app) => app.behave('db', { requiresEnv: ['PASSWORD'] })],
+  ['Ready, but requests fail', 'db', (app) => app.behave('db', { errorRate: 1 })],
+  ['No such Service', 'services/default/db', (app) => app.kubectl('delete service db')],
+  ['Service without pods', 'services/default/db', (app) => app.kubectl('delete deployment db')],
+  ['refused', 'api db', (app) => app.behave('db', { port: 81 })],
+  ['wrong port', 'api db', (app) => app.behave('api', { calls: ['db:81'] })],
+  ['blocked by a policy', 'api db', (app) => app.apply(deny('db', 'ingress: []'))],
+  [
+    'DNS blocked by a policy',
+    'api cache',
+    (app) => app.apply(deny('api', 'policyTypes: [Egress], egress: [{ports: [{port: 80}]}]')),
+  ],
+  ['508', 'db web', (app) => app.behave('db', { calls: ['http://web'] })],
+])('it shows "%s", and marks %s as the cause', async ([text, cause, breakIt]) => {
+  const app = await startApp(TIERS);
+  expect(app.causes()).toEqual([]);
+  await breakIt(app);
+  await app.wait(60);
+  expect(app.causes()).toEqual([cause]);
+  expect(textsOf(app.draw()).join(' ')).toContain(text);
+  expect(app.draw().sentences.join(' ')).toContain('The cause');
+  for (const room of Object.values(rooms)) expect(textsOf(fit(app.figure(), room)).join(' ')).toContain('The cause');
+});
+
+test("nothing moves and nothing else is blamed while a caller's pods are gone and return", async () => {
+  const app = await startApp(TIERS);
+  const before = placesOf(app.draw());
+  expect(before).toHaveLength(5);
+  for (const replicas of [0, 3]) {
+    await app.kubectl(`scale deployment api --replicas=${replicas}`);
+    for (let second = 0; second < 40; second++) {
+      await app.wait(1);
+      expect(placesOf(fit(app.figure(), laptop))).toEqual(before);
+      expect([[], ['api']]).toContainEqual(app.causes());
+    }
+  }
+});
+
+test('a guess is dashed, names its source, selects a pod of its caller, and can be removed', async () => {
+  const app = await startApp(TIERS);
+  await app.behave('api', { calls: [{ address: 'db:80', guessedFrom: 'DATABASE_URL' }] });
+  await app.wait(6);
+  expect(itemsOf(app.draw(), 'line').filter(({ dashed }) => dashed)).toHaveLength(1);
+  expect(textsOf(app.draw())).toContain('Dashed: guessed from DATABASE_URL. Select one to change it.');
+  const [edge] = thingsOf(app.draw(), 'Calls from api');
+  expect(edge!.description).toContain('Guessed from DATABASE_URL');
+  edge!.onPress!({} as never);
+  expect(app.selected).toEqual([expect.stringMatching(/^pods\/default\/api-/)]);
+  await app.behave('api', { calls: [] });
+  await app.wait(1);
+  expect(thingsOf(app.draw(), 'Calls from api')).toEqual([]);
+});
+
+test('a zone failure or a quota gets the grid, with callers first. Both pictures say "No controller"', async () => {
+  const app = await startApp(TIERS);
+  await app.kubectl('create ingress web --class=nginx --rule=a.example/*=web:80');
+  const grid = () => fitEverywhere(appFigure(app.facts(), app.store.world, {}), laptop);
+  for (const drawing of [app.draw(), grid()]) expect(textsOf(drawing)).toContain('No controller');
+  const mode = (...subjects: string[]) =>
+    defaultMode({ ...snapshotOf(app.store), subjects }, app.facts(), { kind: 'sandbox' });
+  expect([mode(), mode('resourcequotas/default/small')]).toEqual(['calls', 'zones']);
+  await app.run({ type: 'fault', fault: 'power-off', target: 'node-2' });
+  for (const seconds of [1, 380]) {
+    await app.wait(seconds);
+    expect(mode()).toBe('zones');
+    expect(app.facts().namespaces[0]!.rows.map(({ name }) => name)).toEqual(['web', 'api', 'cache', 'db', 'report']);
+  }
+});
+
+test('twelve services with twenty calls are readable at 1280×720', async () => {
+  const app = await startApp({
+    frontend: ['ads', 'cart', 'catalog', 'checkout', 'currency', 'recommend', 'shipping'],
+    checkout: ['cart', 'catalog', 'currency', 'email', 'payment', 'shipping'],
+    recommend: ['catalog'],
+    ads: ['catalog'],
+    cart: ['cache'],
+    currency: ['cache'],
+    catalog: ['db'],
+    payment: ['db'],
+    shipping: ['db'],
+  });
+  const drawing = app.draw();
+  expect(app.causes()).toEqual([]);
+  expect([defectsOf(drawing, laptop), drawing.omitted]).toEqual([[], {}]);
+  expect(thingsOf(drawing, 'Deployment')).toHaveLength(12);
+  expect(textsOf(drawing).filter((text) => text.includes('…'))).toEqual([]);
+  expect(textsOf(drawing).filter((text) => text.endsWith(' ms'))).toHaveLength(21);
+  for (const { points } of itemsOf(drawing, 'line')) expect(points[0]!.x).toBeLessThan(points.at(-1)!.x);
+  expect(fit(app.figure(), rooms.laptopWithTerminal).omitted).toEqual({});
+});
+
+test('of thirty services, the cause is always in sight and the rest can be opened', async () => {
+  const callees = (at: number) => [1, 2, 3].map((step) => `s${Math.min(29, 3 * at + step)}`);
+  const app = await startApp(Object.fromEntries(Array.from({ length: 13 }, (_, at) => [`s${at}`, callees(at)])));
+  await app.kubectl('scale deployment s22 --replicas=0');
+  await app.wait(20);
+  for (const language of ['ko', 'en'] as const) {
+    await changeLanguage(language);
+    for (const room of [laptop, ...Object.values(rooms)]) {
+      const [fitted, all] = [fit(app.figure(), room), drawAll(app.figure(), room)];
+      expect([defectsOf(fitted, room), defectsOf(all)]).toEqual([[], []]);
+      expect(thingsOf(fitted, 'Deployment s22')).toHaveLength(1);
+      expect(thingsOf(all, 'Deployment')).toHaveLength(30);
+    }
+  }
+});
