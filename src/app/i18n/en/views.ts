@@ -27,7 +27,7 @@ export const views = {
     desired: 'Desired state view',
   },
   shows: {
-    app: 'The **App** view shows each workload with its pods, and the Services that send requests to them.',
+    app: 'The **App** view shows each workload with its pods, and where its requests come from.',
     capacity: 'The **Capacity** view shows how much of each node its pods have requested, and where a pod fits.',
     network: 'The **Network** view shows each hop that a request takes, and where it stops if it fails.',
     history: "The **History** view shows one workload's replicas over time, and when each pod started and stopped.",

@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { editBehavior } from '../../registry/stand-ins/edit-behavior.ts';
 import { kubectl, strikeAll } from '../../stage/interactions/actions.ts';
 import { runScale } from '../../stage/interactions/scale.ts';
 import { replicasIn } from '../../stage/zone-replicas.ts';
@@ -103,7 +104,7 @@ export function AppView({ room }: ViewProps) {
     if (!data) return undefined;
     const actions: AppActions = {
       scale,
-      select: (key) => store.selection.getState().select({ kind: 'object', key }, 'overview'),
+      select: editBehavior,
       ...(!isLocked && { switchPower: ({ id }) => switchZone(store, id) }),
     };
     const drawn = 'edges' in data ? callsFigure(data, store.world, actions) : appFigure(data, store.world, actions);

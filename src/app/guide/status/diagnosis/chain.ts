@@ -1,7 +1,8 @@
 // Explains a failure that reached its sender through calls between workloads.
 import { type Language, translate } from '../../../i18n/index.ts';
+import { endpointsOf } from '../../../stage/traffic/endpoints.ts';
 import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
-import { isFailingCall, workloadCalls } from '../../../state/calls.ts';
+import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/calls.ts';
 import { keyOf, splitObjectKey } from '../../../state/objects.ts';
 import { workloadOf } from '../../../state/workload.ts';
 import type { World } from '../../../state/world.ts';
@@ -33,6 +34,8 @@ export interface Chain {
   readonly guess: string | undefined;
   /** The key of a pod that makes that guess. */
   readonly guesser: string | undefined;
+  /** Set if guesses keep the failure from reaching the users. */
+  readonly unnoticed: string | undefined;
   /** The key of the object that most likely needs a change. */
   readonly culprit: string | undefined;
 }
@@ -56,6 +59,13 @@ function culpritOf(
   return /^(cannotStart|crashes|memory|notReady)$/.test(reason) ? callee : undefined;
 }
 
+/** Whether a workload has callers, and all of them only open a connection. */
+function isOnlyGuessedAt(world: World, calls: readonly WorkloadCall[], workload: string): boolean {
+  const isOwn = (pod: string): boolean => !!world.object(pod) && workloadOf(world, world.object(pod)!) === workload;
+  const incoming = calls.filter(({ service = '' }) => endpointsOf(world, service).some(({ pod }) => isOwn(pod)));
+  return incoming.length > 0 && incoming.every(({ guessedFrom }) => guessedFrom !== undefined);
+}
+
 /** Undefined unless the request failed in a call that one of the user's workloads made. */
 export function chainOf(problem: Problem, world: World, atUs: number, language: Language): Chain | undefined {
   const { requests } = problem;
@@ -64,7 +74,8 @@ export function chainOf(problem: Problem, world: World, atUs: number, language: 
   const t = translate('diagnosis', language);
   const { stop, target, workloads } = signs;
   const callers = stop.callers!;
-  const failing = workloadCalls(world, atUs).filter((one) => one.from === callers.at(-1) && isFailingCall(one));
+  const all = workloadCalls(world, atUs);
+  const failing = all.filter((one) => one.from === callers.at(-1) && isFailingCall(one));
   const call = failing.find(
     ({ service, host, ip }) =>
       service === `services/${stop.service}` || ip === stop.ip || host.split('.')[0] === stop.host?.split('.')[0],
@@ -82,6 +93,8 @@ export function chainOf(problem: Problem, world: World, atUs: number, language: 
     path: t('chain.path', { steps: steps.join(t('chain.and')) }),
     guess: call?.guessedFrom === undefined ? undefined : t('chain.guess', { ...values, source: call.guessedFrom }),
     guesser: call?.guessedFrom === undefined ? undefined : call.pods[0],
+    unnoticed:
+      !share && isOnlyGuessedAt(world, all, callers[0]!) ? t('chain.unnoticed', { name: names[0]! }) : undefined,
     culprit: culpritOf(reason, signs, callee),
   };
 }

@@ -221,7 +221,7 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
   return {
     ...explanation,
     title: chain.title,
-    text: compact(chain.path, why, chain.guess).join(' '),
+    text: compact(chain.path, why, chain.guess, chain.unnoticed).join(' '),
     edit: chain.culprit,
     guesser: chain.guesser,
     keepsStage: true,

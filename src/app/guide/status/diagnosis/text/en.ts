@@ -48,6 +48,7 @@ export const diagnosis = {
     and: ', and ',
     path: '{{steps}}.',
     guess: 'The call to {{to}} is a guess, from `{{source}}`.',
+    unnoticed: 'Real users might get errors. Here, the calls to {{name}} are guesses, which only open a connection.',
     change: 'Change the guess',
   },
   sent: { pod: 'A request from {{pod}} failed.', you: 'Your request failed.' },

@@ -50,6 +50,7 @@ export const diagnosis: Translation<typeof english> = {
     and: ', ',
     path: '호출 경로는 {{steps}}입니다.',
     guess: '{{to}} 호출은 `{{source}}`에서 추측한 것입니다.',
+    unnoticed: '실제 사용자는 오류를 받을 수 있습니다. 여기서는 {{name}} 호출이 추측이라 연결만 시도합니다.',
     change: '추측 수정',
   },
   sent: { pod: '{{pod}} 파드가 보낸 요청이 실패했습니다.', you: '방금 보낸 요청이 실패했습니다.' },
