@@ -41,7 +41,13 @@ function callsOfPod(world: World, key: string, atUs: number): WorkloadCall[] {
   const { metadata, spec, status } = pod.object;
   if (metadata.deletionTimestamp || /^(Succeeded|Failed)$/.test(status?.phase)) return [];
   const isPowered = world.get('machines', nodeNameOf(pod))?.powered !== false;
-  const containers: readonly { readonly name: string }[] = spec.containers;
+  // An init container that waits for a Service explains why its pod doesn't start.
+  const inits: readonly { name: string; state?: { terminated?: { exitCode: number } } }[] =
+    status?.initContainerStatuses ?? [];
+  const containers: readonly { readonly name: string }[] = [
+    ...inits.filter(({ state }) => state?.terminated?.exitCode !== 0),
+    ...spec.containers,
+  ];
   return containers
     .flatMap(({ name }) => callsReadingOf(world, key, name)?.calls ?? [])
     .map((call) => {

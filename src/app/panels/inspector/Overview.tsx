@@ -17,6 +17,9 @@ const RouterActions = lazy(() => import('./RouterActions.tsx').then((module) => 
 /** Loaded lazily, because most pods send no requests. */
 const PodRequests = lazy(() => import('./requests/PodRequests.tsx').then((module) => module.PodRequests));
 const PodStandIns = lazy(() => import('../../registry/stand-ins/PodStandIns.tsx').then((module) => module.PodStandIns));
+const WorkloadBehaviors = lazy(() =>
+  import('../../registry/stand-ins/PodBehaviors.tsx').then((module) => module.WorkloadBehaviors),
+);
 const ObjectNotes = lazy(() => import('./ObjectNotes.tsx').then((module) => module.ObjectNotes));
 const OpenService = lazy(() => import('../terminal/OpenService.tsx').then((module) => module.OpenService));
 const TrafficInside = traffic.Inside!;
@@ -33,6 +36,7 @@ export function Overview({ target }: { readonly target: Target }) {
       {target.key === 'users/traffic' ? <TrafficInside actor={target.key} /> : <State target={target} />}
       {target.key.startsWith('services/') && <OpenService objectKey={target.key} />}
       {target.key.startsWith('pods/') && <PodStandIns podKey={target.key} />}
+      {/^(deployments|statefulsets|daemonsets)\//.test(target.key) && <WorkloadBehaviors objectKey={target.key} />}
       {target.kind === 'object' && <ObjectNotes objectKey={target.key} />}
       <Reach target={target} />
       {ROUTERS.test(target.key) && <RouterActions objectKey={target.key} />}

@@ -50,7 +50,7 @@ export function BehaviorForm({ current, hasProgram }: BehaviorFormProps) {
           />
         </label>
       ))}
-      <div className="behavior__submit">
+      <div className="behavior__submit" data-changed={JSON.stringify(draft) !== JSON.stringify(draftOf(current))}>
         {wrong && (
           <p role="alert">
             {wrong === 'calls' ? t('call', { number: Number(index) + 1 }) : t(`field.${wrong as Field}`)}:{' '}

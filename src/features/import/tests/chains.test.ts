@@ -33,7 +33,7 @@ test.each([
 ])('a crashing database behind %s is followed from the users to its log', async (_, text) => {
   expect(await (await open(text)).lead()).toMatchObject({
     title: 'Every request fails, because db keeps crashing.',
-    text: expect.stringMatching(/^web calls api, and api calls db\. .* is a guess, from `DATABASE_URL`/),
+    text: expect.stringMatching(/^web calls api, and api calls db\. The call to db is a guess, from `DATABASE_URL`/),
     logLine: expect.stringMatching(/^initdb: error: .* exists but is not empty\n.*lost\+found/),
     edit: 'statefulsets/notes/db',
   });
@@ -79,4 +79,15 @@ spec:
   volumes: [{name: site, secret: {secretName: site}}]
   containers: [{name: web, image: nginx, volumeMounts: [{name: site, mountPath: /etc/nginx/conf.d}]}]`);
   expect(await lead()).toMatchObject({ title: 'The cause may be a limit of Kubeglass.', isOwnLimit: true });
+});
+
+test('after the database is fixed, the guide says how to replace its stuck pod', async () => {
+  const { lead, kubectl, wait } = await open(threeTier('database'));
+  await kubectl('set env statefulset/db -n notes PGDATA=/var/lib/postgresql/data/pgdata');
+  await wait(20);
+  const { command } = (await lead())!;
+  expect(command).toBe('kubectl delete pod db-0 -n notes');
+  await kubectl(command);
+  await wait(60);
+  expect(await lead()).toBeUndefined();
 });

@@ -12,7 +12,7 @@ import { outageCauses, type CauseId } from './causes.ts';
 import type { Problem } from './diagnose.ts';
 import { lastLogLineOf, type PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';
-import { stuckRolloutOf, type StuckRollout } from './rollout.ts';
+import { outdatedPodFix, stuckRolloutOf, type StuckRollout } from './rollout.ts';
 import { areServing, servedByStaleRules } from './served.ts';
 import { chainOf } from './chain.ts';
 
@@ -176,6 +176,15 @@ function isOwnLimit({ because, signs }: Problem, { store, facts }: Context): boo
 
 export function explain(problem: Problem, context: Context): Explanation {
   const explanation = explainInCluster(problem, context);
+  const command = outdatedPodFix(context.store.world, problem.because ?? problem);
+  if (command)
+    return {
+      ...explanation,
+      text: textOf(context.language, 'rollout.outdated'),
+      command,
+      logLine: undefined,
+      edit: undefined,
+    };
   if (!isOwnLimit(problem, context)) return explanation;
   const [title, text] = [textOf(context.language, 'ownLimit'), wordsOf(problem, context).title];
   return { ...explanation, title, text, edit: undefined, keepsStage: true, isOwnLimit: true };
@@ -207,6 +216,7 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
     command: `kubectl ${fillIn('en', isComplete ? cause.command : 'get pods -o wide{{ns}}', { ...(signs.values as object), ns })}`,
     logLine: EXITED.test(cause.id) ? lastLogLineOf(world, signs as PodSigns, nowUs) : undefined,
     undo: rollout?.undo,
+    edit: /^(targetPort|servicePort)$/.test(cause.id) ? signs.key : undefined,
     keepsStage: !!rollout || (signs as Partial<PodSigns>).pod?.object['status']?.phase === 'Pending',
     view: { name: cause.view, subject: subjectOf(root) },
     lesson: rollout?.resource === 'deployments' && cause.id === 'image' ? 'deployment' : cause.lesson,
@@ -221,7 +231,12 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
   return {
     ...explanation,
     title: chain.title,
-    text: compact(chain.path, why, chain.guess, chain.unnoticed).join(' '),
+    text: compact(
+      chain.path,
+      !(cause.id === 'crashLoop' && explanation.logLine && !rollout) && why,
+      chain.guess,
+      chain.unnoticed,
+    ).join(' '),
     edit: chain.culprit,
     guesser: chain.guesser,
     keepsStage: true,

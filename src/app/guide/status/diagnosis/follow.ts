@@ -1,5 +1,6 @@
 import { isDragging } from '../../../stage/interactions/drag.ts';
 import { pageState, setPage, store } from '../../../state/index.ts';
+import { isImported } from '../imported.ts';
 import type { Explanation } from './explain.ts';
 
 /** A view that was chosen this recently, in real time, is left alone. */
@@ -53,7 +54,8 @@ export class Follower {
     }
     this.handled = [...this.handled, lead.id];
     const { mode, presenting } = pageState.getState();
-    const isChosen = !isOurs && ageMs < CHOSEN_MS;
+    // The App view of an imported app shows both a failure and its repair.
+    const isChosen = (!isOurs && ageMs < CHOSEN_MS) || (view.getState().name === 'app' && isImported());
     const isArranged = mode !== 'stage' || presenting || options.embedded || marks.isJustImported(nowUs);
     if (isChosen || isArranged || !settings.getState().opensViews) return;
     view.setState(lead.view);

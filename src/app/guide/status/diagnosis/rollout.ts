@@ -63,3 +63,12 @@ export function stuckRolloutOf(world: World, { signs: { group }, keys, isQuiet }
     undo: `kubectl rollout undo ${resource.slice(0, -1)}/${name}${to}${namespaceFlag(namespace)}`,
   };
 }
+
+/** The command that deletes a StatefulSet's broken pod, if that pod keeps a newer template from being rolled out. */
+export function outdatedPodFix(world: World, { signs: { group, key }, isQuiet }: Problem): string | undefined {
+  const [workload, pod] = [world.object(group), world.object(key)];
+  if (isQuiet || workload?.resource !== 'statefulsets' || pod?.resource !== 'pods' || isReady(pod)) return undefined;
+  const [latest] = revisionsOf(world, workload);
+  const { name, namespace } = namesOf(pod);
+  return latest && !belongsTo(latest, pod) ? `kubectl delete pod ${name}${namespaceFlag(namespace)}` : undefined;
+}

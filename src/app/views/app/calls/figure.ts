@@ -10,6 +10,7 @@ import { fails, idOf, rowOf, USERS, type CallGraph, type Card } from './model.ts
 import { ranksOf } from './ranks.ts';
 import { sizes, type CardSize } from './sizes.ts';
 
+const MIN_PREFIX = 8;
 /** A narrower room is drawn from top to bottom. */
 const MIN_ACROSS = 480;
 /** The most linked cards that are drawn large, and that stay clear in tight rows. */
@@ -35,7 +36,10 @@ export function callsFigure(graph: CallGraph, world: World, actions: AppActions)
   const { cards, edges } = graph;
   const ranked = byImportance(graph);
   const ranks = ranksOf(edges);
-  const prefix = sharedPrefix(cards.flatMap((card) => rowOf(card)?.name ?? []));
+  const shared = sharedPrefix(cards.flatMap((card) => rowOf(card)?.name ?? []));
+  // People type these names into calls, so they're shortened only if that saves much and can't be misread.
+  const isOnAll = cards.every(({ type, name }) => type === 'users' || type === 'router' || name.startsWith(shared));
+  const prefix = isOnAll && shared.length >= MIN_PREFIX ? shared : '';
   const level = (axis: Detail['axis'], size: CardSize, least = cards.length): Level => ({
     minWidth: axis === 'x' ? Math.max(MIN_ACROSS, widthNeeded(ranks, size)) : 0,
     counts: { least, most: cards.length },

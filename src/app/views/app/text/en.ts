@@ -15,7 +15,7 @@ export const appView = {
     down: '{{number}} down',
     degraded: '{{number}} degraded',
     recovered: '{{number}} recovered',
-    fine: '{{number}} not affected',
+    fine: '{{number}} still running',
   },
   mode: { label: 'Arrange by', calls: 'Calls', zones: 'Zones', nodes: 'Nodes' },
   calls: {

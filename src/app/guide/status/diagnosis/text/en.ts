@@ -90,6 +90,8 @@ export const diagnosis = {
     ready_one: 'The rollout is stuck, but {{count}} old pod is still Ready.',
     ready_other: 'The rollout is stuck, but {{count}} old pods are still Ready.',
     gone: 'The rollout is stuck, and no old pods are left.',
+    outdated:
+      "The pod still has the old template. Its StatefulSet won't replace it while it isn't Ready, so delete it.",
     deletePod: "If the stuck pod remains after you undo a StatefulSet's rollout, delete it.",
   },
   log: { last: 'Last log message before it exited:', empty: 'The container logged nothing before it exited.' },

@@ -92,6 +92,8 @@ export const diagnosis: Translation<typeof english> = {
     ready_one: '롤아웃은 멈췄지만 이전 파드 {{count}}개는 아직 Ready 상태입니다.',
     ready_other: '롤아웃은 멈췄지만 이전 파드 {{count}}개는 아직 Ready 상태입니다.',
     gone: '롤아웃이 멈췄고, 이전 파드는 남아 있지 않습니다.',
+    outdated:
+      '파드가 아직 이전 템플릿을 사용합니다. 스테이트풀셋은 Ready가 아닌 파드를 교체하지 않으므로 직접 삭제하세요.',
     deletePod: '스테이트풀셋을 롤백한 뒤에도 멈춘 파드가 남아 있으면 직접 삭제하세요.',
   },
   log: { last: '종료 전 마지막 로그:', empty: '컨테이너가 로그를 남기지 않고 종료되었습니다.' },
