@@ -2,6 +2,7 @@ import { translate } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { openImport } from './page/open.ts';
+import { warningBlocks } from './page/status-blocks.tsx';
 import { importTexts, texts } from './text/index.ts';
 
 declare module '../../app/state/page-state.ts' {
@@ -31,6 +32,7 @@ export const importFeature: Feature = {
     scenario: () => [{ ...importAction('scenario'), before: 'sessions' }],
     status: () => [importAction('yaml')],
   },
+  statusBlocks: warningBlocks,
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.importChoices)),
   files: {
     openText: lazyAction(() => import('./page/apply.ts').then((module) => module.openLargeManifest)),

@@ -122,7 +122,26 @@ export interface Adaptation {
   readonly detail?: string;
 }
 
+/** A likely mistake in a workload's variable (`host`, `localhost`) or in a Service. */
+export interface AppWarning {
+  readonly code: 'host' | 'localhost' | 'selector' | 'targetPort';
+  /** The workload or the Service, as `namespace/name`. */
+  readonly subject: string;
+  /** The variable's name, the selector or the port. */
+  readonly detail: string;
+}
+
+export interface AppReview {
+  readonly warnings: readonly AppWarning[];
+  /** The workloads that no request or call goes to, as `namespace/name`. */
+  readonly untested: readonly string[];
+  /** Whether there are several workloads and none makes a call. */
+  readonly lacksCalls: boolean;
+}
+
 export interface AppSummary {
+  /** The warnings that the running app can't show, because its Secret values are replaced. */
+  readonly secretWarnings?: readonly AppWarning[];
   /** The images that run their simulated programs. */
   readonly simulated: readonly string[];
   readonly standIns: readonly { readonly image: string; readonly reason: StandInReason }[];
@@ -157,6 +176,9 @@ export interface ImportSummary {
 
 /** What only the trial of an app finds. */
 export interface AppOutcome {
+  readonly review?: AppReview;
+  /** How the requests to each of the summary's entrances ended, in the same order. */
+  readonly byEntrance?: readonly { readonly succeeded: number; readonly failed: number }[];
   /** How the users' requests ended. Absent if there are no users. */
   readonly requests?: { readonly succeeded: number; readonly failed: number };
   readonly failedCalls?: readonly (Omit<GuessedCall, 'source'> & {

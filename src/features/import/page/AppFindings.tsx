@@ -3,17 +3,24 @@ import { StandInOffer } from '../../../app/registry/stand-ins/StandInOffer.tsx';
 import { Glyph } from '../../../app/ui/index.ts';
 import type { AppOutcome, AppSummary, Entrance, GuessedCall } from '../logic/types.ts';
 import { Finding, labelOf } from './Finding.tsx';
+import { requestsText, shortName, warningText } from './verdict.ts';
 
-const callLabel = ({ workload, address }: Omit<GuessedCall, 'source'>): string =>
-  `${workload.split('/')[1]} → ${address}`;
+const callLabel = ({ workload, address }: Omit<GuessedCall, 'source'>): string => `${shortName(workload)} → ${address}`;
 
 const entranceLabel = ({ object, host = '', port, path }: Entrance): string =>
   object.kind === 'Service' ? `${labelOf(object)}:${port}` : `${labelOf(object)} (${host}${path})`;
 
 /** How an app will run: its programs, its calls and its users. */
-export function AppFindings({ app }: { readonly app: AppSummary }) {
+export function AppFindings({
+  app,
+  byEntrance,
+}: {
+  readonly app: AppSummary;
+  readonly byEntrance: AppOutcome['byEntrance'];
+}) {
   const { t } = useTexts('importing');
   const { simulated, standIns, calls, entrances, adaptations } = app;
+  const fails = byEntrance?.some(({ failed }) => failed > 0);
   const changes = adaptations.map(({ code, object, detail = '' }) => ({
     name: labelOf(object),
     text: t(`app.adaptations.${code}`, { detail }),
@@ -28,7 +35,7 @@ export function AppFindings({ app }: { readonly app: AppSummary }) {
       />
       <Finding
         tone={standIns.some(({ reason }) => reason === 'tag') ? 'wait' : 'ok'}
-        title={t('app.standIns', { count: standIns.length })}
+        title={t('app.standIns', { count: standIns.length + simulated.length, replaced: standIns.length })}
         preview={standIns.map(({ image }) => image.split('/').at(-1)).join(', ')}
         rows={standIns.map(({ image, reason }) => ({ name: image, text: t(`app.reasons.${reason}`) }))}
       />
@@ -39,10 +46,13 @@ export function AppFindings({ app }: { readonly app: AppSummary }) {
         rows={calls.map((call) => ({ name: callLabel(call), text: t('app.guessedFrom', { source: call.source }) }))}
       />
       <Finding
-        tone="ok"
-        title={t('app.entrances')}
+        tone={fails ? 'bad' : byEntrance ? 'ok' : 'done'}
+        title={t(fails ? 'app.failingEntrances' : 'app.entrances')}
         preview={entrances.map(entranceLabel).join(', ')}
-        rows={entrances.map((one) => ({ name: entranceLabel(one), text: t('app.entrance') }))}
+        rows={entrances.map((one, index) => ({
+          name: entranceLabel(one),
+          text: byEntrance?.[index]?.failed ? requestsText(byEntrance[index], t) : t('app.entrance'),
+        }))}
       />
       {entrances.length === 0 && simulated.length + standIns.length > 0 && (
         <p className="import__finding import__fact tone--done">
@@ -65,8 +75,8 @@ interface AppFailuresProps {
   readonly onStandIns: (images: readonly string[]) => void;
 }
 
-/** The calls that failed in the trial, and the failures that Kubeglass may have caused. */
-export function AppFailures({ outcome: { failedCalls = [], limits = [] }, onStandIns }: AppFailuresProps) {
+/** The calls that failed in the trial, likely mistakes, and the failures that Kubeglass may have caused. */
+export function AppFailures({ outcome: { failedCalls = [], limits = [], review }, onStandIns }: AppFailuresProps) {
   const { t } = useTexts('importing');
   return (
     <>
@@ -79,6 +89,14 @@ export function AppFailures({ outcome: { failedCalls = [], limits = [] }, onStan
           text: `${t(`app.outcomes.${call.outcome}`)} ${call.isBlocked ? t('app.blocked') : ''}`,
         }))}
       />
+      {review && (
+        <Finding
+          tone="wait"
+          isOpen
+          title={t('app.warnings', { count: review.warnings.length })}
+          rows={review.warnings.map((one) => ({ name: one.subject, text: warningText(one, t) }))}
+        />
+      )}
       {limits.length > 0 && <StandInOffer problems={limits} onChoose={onStandIns} />}
     </>
   );

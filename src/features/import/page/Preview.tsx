@@ -19,6 +19,7 @@ import { Refusal } from './Refusal.tsx';
 import { Summary } from './Summary.tsx';
 import { runTrial, type TrialRunner, trialRunner } from './trial-runner.ts';
 import { type Trial, useTrial } from './useTrial.ts';
+import { verdictOf } from './verdict.ts';
 import { contributions } from '../../../app/registry/feature/index.ts';
 
 declare module '../../../app/registry/feature/feature.ts' {
@@ -114,7 +115,7 @@ export function Preview({ runner, sources, onClose }: PreviewProps) {
         <Sources sources={sources} input={input} />
         {failure && <Refusal failure={failure} skipped={skipped} />}
         {summary && !failure && (
-          <Summary summary={summary} notReady={result?.notReady ?? []} skipped={skipped}>
+          <Summary summary={summary} result={result} skipped={skipped}>
             {result && <AppFailures outcome={result} onStandIns={addStandIns} />}
           </Summary>
         )}
@@ -162,14 +163,13 @@ function Status({ trial: { summary, result }, isConfirmed }: { readonly trial: T
   const total = result ? result.readyPods + result.notReady.length : 0;
   const waiting = isConfirmed ? 'importing' : summary ? 'trying' : 'reading';
   const outcome = total === 0 ? 'noPods' : result?.notReady.length ? 'someReady' : 'allReady';
-  const { succeeded = 0, failed = 0 } = result?.requests ?? {};
-  const served = failed === 0 ? 'app.allSucceed' : succeeded === 0 ? 'app.allFail' : 'app.someFail';
-  const requests = succeeded + failed > 0 ? `${t(served, { failed, total: succeeded + failed })} ` : '';
   return (
     <div className="import__status">
       {!result && <progress aria-label={t('progress')} />}
       <p role="status">
-        {result ? `${t(outcome, { count: total, ready: result.readyPods })} ${requests}${t('newSession')}` : t(waiting)}
+        {result
+          ? `${t(outcome, { count: total, ready: result.readyPods })} ${verdictOf(result, t)} ${t('newSession')}`
+          : t(waiting)}
       </p>
     </div>
   );

@@ -8,7 +8,7 @@ import type { Skipped } from './read-input.ts';
 
 interface SummaryProps {
   readonly summary: ImportSummary;
-  readonly notReady: ImportResult['notReady'];
+  readonly result: ImportResult | undefined;
   readonly skipped: readonly Skipped[];
   /** More failures. */
   readonly children?: ReactNode;
@@ -28,7 +28,7 @@ function Version({ summary: { kubernetesVersion, dumpVersion } }: Pick<SummaryPr
   );
 }
 
-function Failures({ summary: { problems }, notReady }: Pick<SummaryProps, 'summary' | 'notReady'>) {
+function Failures({ summary: { problems }, notReady }: Pick<ImportResult, 'summary' | 'notReady'>) {
   const { t } = useTexts('importing');
   return (
     <>
@@ -50,7 +50,7 @@ function Failures({ summary: { problems }, notReady }: Pick<SummaryProps, 'summa
 }
 
 /** What an import would do, one line per subject, failures first. */
-export function Summary({ summary, notReady, skipped, children }: SummaryProps) {
+export function Summary({ summary, result, skipped, children }: SummaryProps) {
   const { t } = useTexts('importing');
   const { found, added, limitations, secretsReplaced } = summary;
   const total = found.reduce((sum, { count }) => sum + count, 0);
@@ -58,7 +58,7 @@ export function Summary({ summary, notReady, skipped, children }: SummaryProps) 
   const topic = (code: LimitationCode): string => t(`limitations.${code}.topic`);
   return (
     <section className="import__summary" aria-label={t('summary')}>
-      <Failures summary={summary} notReady={notReady} />
+      <Failures summary={summary} notReady={result?.notReady ?? []} />
       {children}
       <Finding
         tone="ok"
@@ -66,7 +66,7 @@ export function Summary({ summary, notReady, skipped, children }: SummaryProps) 
         preview={found.map(({ kind, count }) => `${kind} (${count})`).join(', ')}
         rows={found.map(({ kind, count }) => ({ name: kind, text: String(count) }))}
       />
-      {summary.app && <AppFindings app={summary.app} />}
+      {summary.app && <AppFindings app={summary.app} byEntrance={result?.byEntrance} />}
       <Version summary={summary} />
       <Finding
         tone="ok"

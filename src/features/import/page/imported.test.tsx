@@ -1,4 +1,4 @@
-import { renderHook, waitFor } from '@testing-library/react';
+import { render, renderHook, waitFor } from '@testing-library/react';
 import { act } from 'react';
 import { expect, test, vi } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
@@ -10,6 +10,8 @@ import { importedSession } from '../tests/imported-session.ts';
 import { useVerdicts } from '../../../app/stage/decisions/useVerdicts.ts';
 import { readGravest } from '../../../app/stage/failures/useOutage.ts';
 import { readFacts } from '../../../app/guide/status/facts.ts';
+import { importTexts } from '../text/index.ts';
+import { GuideWarnings } from './GuideWarnings.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -65,6 +67,15 @@ test("an app's users are part of its import, and its own bug gets no offer of a 
 test('a failure that a placeholder may have caused gets the offer', async () => {
   const { facts } = await openApp(appSession(threeTier().replace('configMap: {name: web}', 'configMap: {name: x}')));
   expect(facts.imageProblems).toMatchObject([{ image: 'nginx:1.27', cause: 'configMap' }]);
+});
+
+test('the guide shows a warning until its cause is fixed', async () => {
+  const tab = await openApp(appSession(threeTier().replace('selector: {app: db}', 'selector: {app: x}')));
+  await importTexts.load();
+  const { container } = render(<GuideWarnings />);
+  expect(container).toHaveTextContent(/Service db \(app=x\) matches no pod.*No request or call goes to db,/);
+  await openCluster(tab).kubectl('set selector service db app=db -n notes');
+  await waitFor(() => expect(container).toBeEmptyDOMElement());
 });
 
 test('a link without environment values still serves users', async () => {

@@ -16,6 +16,7 @@ function expectHealthy({ summary, notReady, requests, failedCalls, limits }: Imp
 test('a healthy app serves users through its Ingress', () => {
   const result = run(threeTier());
   expectHealthy(result);
+  expect(result.review).toEqual({ warnings: [], untested: [], lacksCalls: false });
   expect(result.readyPods).toBe(6);
   expect(result.summary.app).toMatchObject({
     simulated: ['nginx:1.27', 'postgres:16', 'redis:7'],
@@ -41,7 +42,8 @@ test.each([
   ['port', [], { address: 'api:8080', outcome: 'refused' }],
   ['dns', [], { outcome: 'no-dns', isBlocked: true }],
 ] as const)('the bug "%s" fails every request, and is not blamed on Kubeglass', (bug, pods, call) => {
-  const { requests, notReady, failedCalls, limits } = run(threeTier(bug));
+  const { requests, notReady, failedCalls, limits, byEntrance } = run(threeTier(bug));
+  expect(byEntrance).toEqual([requests]);
   expect(limits).toEqual([]);
   expect(failedCalls).toContainEqual(expect.objectContaining(call));
   expect(requests?.succeeded).toBe(0);
@@ -89,12 +91,53 @@ spec: {parentRefs: [{name: shared, namespace: infra}], hostnames: [a.example], r
   const result = run(threeTier().replace(/apiVersion: networking[^]*/, route));
   expectHealthy(result);
   expect(result.summary.app?.entrances).toMatchObject([{ object: { kind: 'HTTPRoute' } }]);
+  expect(result.review?.untested).toEqual([]);
 });
 
 test('a missing ConfigMap is named as a limit, and a stand-in gets past it', () => {
   const text = threeTier().replace('configMap: {name: web}', 'configMap: {name: other}');
   expect(run(text).limits).toEqual([{ image: 'nginx:1.27', cause: 'configMap', detail: '/etc/nginx/conf.d' }]);
   expectHealthy(run(text, ['nginx:1.27']));
+});
+
+test('hosts that lead nowhere get warnings without their values, and fail nothing', () => {
+  const variables = {
+    AI_URL: 'http://ai:5001',
+    MQ_HOST: 'localhost',
+    SELF_URL: 'http://127.0.0.1:8080',
+    HOST: 'localhost',
+    FILES_URL: 's3://bucket',
+    PAY_URL: 'https://pay.example',
+    APP_SERVER: 'puma',
+  };
+  const lines = Object.entries(variables).map(([name, value]) => `- ${JSON.stringify({ name, value })}\n        `);
+  const result = run(
+    threeTier()
+      .replace('@db:', '@reddis:')
+      .replace('- {name: REDIS_HOST', `${lines.join('')}$&`),
+  );
+  expectHealthy(result);
+  expect(result.review?.warnings.map(({ code, detail }) => `${code} ${detail}`)).toEqual([
+    'host AI_URL',
+    'localhost MQ_HOST',
+    'host DATABASE_URL',
+  ]);
+  expect(result.review?.untested).toEqual(['notes/db']);
+  expect(JSON.stringify(result)).not.toContain('reddis');
+});
+
+test('Services that nothing calls are checked, and their workloads count as untested', () => {
+  const text = threeTier('port')
+    .replace('selector: {app: db}', 'selector: {app: x}')
+    .replace(/.*(DATABASE_URL|REDIS_HOST|proxy_pass).*\n/g, '');
+  expect(run(text).review).toEqual({
+    warnings: [
+      { code: 'targetPort', subject: 'notes/api', detail: '3000' },
+      { code: 'selector', subject: 'notes/db', detail: 'app=x' },
+    ],
+    untested: ['notes/api', 'notes/db', 'notes/redis'],
+    lacksCalls: true,
+  });
 });
 
 const secret = (name: string): string => `env: [{name: ${name}, valueFrom: {secretKeyRef: {name: s, key: k}}}]`;

@@ -230,3 +230,18 @@ test("an app's preview has its requests and offers a stand-in, and the drill get
   last.reply({ type: 'imported', result });
   expect(store.session.wanted.seed).toBe('imported');
 });
+
+test("an app's preview marks a failing entrance, and says what is suspect or untested", async () => {
+  const entrances = [{ object: { kind: 'Service', name: 'web' }, service: 'a/web', port: 80, path: '/' }];
+  const app = { simulated: [], standIns: [], calls: [], entrances, adaptations: [] };
+  const { worker } = await openPlanned({ app });
+  const warnings = [{ code: 'host', subject: 'a/web', detail: 'AI_URL' }] as const;
+  const outcome = {
+    byEntrance: [{ succeeded: 0, failed: 1 }],
+    review: { warnings, untested: ['a/db'], lacksCalls: true },
+  };
+  worker.reply({ type: 'imported', result: { ...result, ...outcome, summary: { ...summary, app } } });
+  expect(screen.getByText('Requests fail where users enter').closest('details')).toHaveClass('tone--bad');
+  expect(screen.getByText(/AI_URL in web/)).toBeVisible();
+  expect(screen.getByRole('status')).toHaveTextContent(/1 setting may be wrong. No calls.*goes to db.*"Behavior"/);
+});

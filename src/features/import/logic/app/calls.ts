@@ -1,6 +1,8 @@
 import { parseCallAddress } from '../../../../protocol/call-address.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
+import { suggestions } from '../../../../simulation/components/kubectl/suggestions.ts';
 import type { Inventory } from '../objects.ts';
+import { hostsIn, isClearlyHost, mayBeCalled, portSettingFor, serviceAt } from './hosts.ts';
 import { expand, type Setting } from './settings.ts';
 import { tcpPortsOf, type Workload } from './workloads.ts';
 
@@ -14,59 +16,57 @@ export interface Guess {
   readonly templates: readonly string[];
 }
 
-/** `redisHost`, `--redis-host` and `REDIS_HOST` are all `redis_host`. */
-const wordsOf = (key: string): string =>
-  key
-    .replace(/([a-z])([A-Z])/g, '$1_$2')
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '_');
+/** Shorter words, such as `db` and `mq`, are two edits apart by chance. */
+const MIN_MISSPELLED_LENGTH = 5;
 
-const HOST_KEY = /(host(_?name)?|addr(ess)?|server|service|endpoint|url|uri|broker|upstream|seed|node)(e?s)?$/;
-/** Addresses for browsers, the server's own, and telemetry, whose failure doesn't fail a request. */
-const NOT_CALLED =
-  /(^|_)(cors|origins?|allowed|trusted|redirect|callback|public|external|advertised?|listen|bind|no_proxy|issuer|audience|frontend_url|virtual|vhost|header|react_app|vite|vue_app|otel|otlp|dd|jaeger|zipkin|tracing|statsd)(_|$)/;
-const NOT_ADDRESS = /(user(_?name)?|pass(word|wd)?|pwd|secret|token|key|image)$/;
-
-/** Finds the Service of `NAME`, `NAME.NAMESPACE`, a full name, or a StatefulSet's pod under any of those. */
-function serviceAt(host: string, ownNamespace: string | undefined, inventory: Inventory): KubeObject | undefined {
-  const labels = host.replace(/\.svc(\.cluster\.local\.?)?$/, '').split('.');
-  const find = ([name = '', namespace = ownNamespace, extra]: readonly (string | undefined)[]):
-    KubeObject | undefined => (extra === undefined ? inventory.get('Service', namespace, name) : undefined);
-  const set = /^(.+)-\d+$/.exec(labels[0])?.[1];
-  const isPod = set !== undefined && inventory.get('StatefulSet', labels[2] ?? ownNamespace, set);
-  return find(labels) ?? (isPod ? find(labels.slice(1)) : undefined);
+/** Compares only the words that differ, without digits: `ai-service` isn't `ui-service`, nor `redis2` `redis`. */
+function isMisspelling(written: string, name: string): boolean {
+  const only = (one: string, other: string): string =>
+    one
+      .split('-')
+      .filter((word) => !other.split('-').includes(word))
+      .join('-')
+      .replace(/\d/g, '');
+  const [a, b] = [only(written, name), only(name, written)];
+  const isNear = Math.abs(written.length - name.length) <= 2 && suggestions(written, [name]).length > 0;
+  return isNear && a !== b && Math.max(a.length, b.length) >= MIN_MISSPELLED_LENGTH;
 }
 
-/** The hosts in a value. A bare word counts only if the key says that it's a host. */
-function hostsIn({ key, value }: Setting): { readonly host: string; readonly port?: number }[] {
-  const [, named, ownPort] =
-    /(?:^|[;\s])(?:host|server|data source)=(?:tcp:)?([\w.-]+)(?:[:,](\d+))?/i.exec(value) ?? [];
-  if (named) return [{ host: named, port: Number(ownPort ?? /\bport=(\d+)/i.exec(value)?.[1]) || undefined }];
-  const withoutCredentials = value.replace(/(^|\/\/)(?:(?!:\/\/)\S)*@/g, '$1');
-  return withoutCredentials.split(/[\s,;"'()[\]=]+/).flatMap((word) => {
-    const [, scheme, host, port] = /^([\w+:]+:\/{2,3})?([a-z][\w.-]*)(?::(\d+))?(?:[/?].*)?$/i.exec(word) ?? [];
-    const isHost = host && (scheme || port || /\.svc\b/.test(host) || HOST_KEY.test(wordsOf(key)));
-    return isHost ? { host, port: port ? Number(port) : parseCallAddress(word)?.port } : [];
-  });
+/** The Service whose name is one or two edits from the host's first label. */
+function misspelledService(host: string, { object, spec }: Workload, inventory: Inventory): KubeObject | undefined {
+  if (spec.hostAliases?.some(({ hostnames }) => hostnames?.includes(host))) return undefined;
+  const [written, ...rest] = host.split('.');
+  return inventory
+    .ofKind('Service')
+    .flatMap(({ metadata: { name = '' } }) =>
+      isMisspelling(written, name)
+        ? (serviceAt([name, ...rest].join('.'), object.metadata.namespace, inventory) ?? [])
+        : [],
+    )[0];
 }
 
-/** `DB_PORT` for `DB_HOST`. A plain `PORT` variable is the container's own. */
-function portSettingFor(host: Setting, following: readonly Setting[]): Setting | undefined {
-  const words = wordsOf(host.key);
-  const keys = [words.replace(HOST_KEY, 'port'), `${words}_port`].filter((key) => !host.isVariable || key !== 'port');
-  const isBeside = (one: Setting): boolean => (host.isVariable ? one.isVariable === true : one.source === host.source);
-  return following.find((one) => isBeside(one) && /^\d+$/.test(one.value) && keys.includes(wordsOf(one.key)));
-}
-
-/** The Services of other workloads that these settings name, once per host and port. */
-export function guessCalls(settings: readonly Setting[], caller: Workload, inventory: Inventory): Guess[] {
+/**
+ * The Services of other workloads that these settings name, once per host and port. A misspelled name counts only if
+ * it's also in `publicSettings`, which have no Secret values, because a guess is stored and shown.
+ */
+export function guessCalls(
+  settings: readonly Setting[],
+  publicSettings: readonly Setting[],
+  caller: Workload,
+  inventory: Inventory,
+): Guess[] {
   const guesses = new Map<string, Guess>();
   for (const [index, setting] of settings.entries()) {
     const { key, value, source, isVariable } = setting;
-    if (NOT_CALLED.test(wordsOf(key)) || NOT_ADDRESS.test(wordsOf(key))) continue;
+    if (!mayBeCalled(setting)) continue;
     for (const named of hostsIn(setting)) {
       const host = named.host.toLowerCase();
-      const service = serviceAt(host, caller.object.metadata.namespace, inventory);
+      const mayBeMisspelled =
+        isClearlyHost(setting, host, named.port) &&
+        publicSettings.some((one) => one.source === source && one.value.includes(named.host));
+      const service =
+        serviceAt(host, caller.object.metadata.namespace, inventory) ??
+        (mayBeMisspelled ? misspelledService(host, caller, inventory) : undefined);
       // Without a selector, a Service leads out of the cluster, where nothing would answer.
       if (!service?.spec?.selector || service.spec.externalName || caller.services.includes(service)) continue;
       const [first] = tcpPortsOf(service);

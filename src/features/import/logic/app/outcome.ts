@@ -6,6 +6,8 @@ import { HeadlessCluster, isPodReady, type PodObject } from '../../../../session
 import { roleOf } from '../../../../simulation/components/kubelet/runtime/role.ts';
 import { containersOf } from '../objects.ts';
 import type { AppOutcome, AppSummary } from '../types.ts';
+import { reviewApp } from './review.ts';
+import { distinctWarnings } from './warnings.ts';
 
 /** An older failure happened while the app was starting, and the call hasn't been made since. */
 const RECENT_US = 20_000_000;
@@ -95,9 +97,22 @@ function failedCallsOf(cluster: TrialCluster, pods: readonly Pod[]): NonNullable
 /** What became of an app's requests and calls, and which of its failures may not be its own. */
 export function outcomeOf(cluster: TrialCluster, pods: readonly Pod[], app: AppSummary): AppOutcome {
   const { streams } = cluster.inspect('users/traffic') as TrafficInspection;
-  const succeeded = streams.reduce((sum, { answered }) => sum + answered, 0);
-  const failed = streams.reduce((sum, one) => sum + one.failed + one.refused + one.lost, 0);
+  const count = (some: typeof streams): NonNullable<AppOutcome['requests']> => ({
+    succeeded: some.reduce((sum, { answered }) => sum + answered, 0),
+    failed: some.reduce((sum, one) => sum + one.failed + one.refused + one.lost, 0),
+  });
+  const { succeeded, failed } = count(streams);
+  const readings = cluster.readings();
+  const review = reviewApp({
+    list: (resource) => cluster.objects(resource),
+    reading: (key) => readings.get(key),
+    streams,
+  });
   return {
+    review: { ...review, warnings: distinctWarnings([...review.warnings, ...(app.secretWarnings ?? [])]) },
+    byEntrance: app.entrances.map(({ service, host }) =>
+      count(streams.filter((one) => one.service === service && one.host === host)),
+    ),
     ...(streams.length > 0 && { requests: { succeeded, failed } }),
     failedCalls: distinctBy(failedCallsOf(cluster, pods), ({ workload, address }) => `${workload} ${address}`),
     limits: distinctBy(limitsOf(cluster, pods, app, failed > 0), ({ image }) => image),

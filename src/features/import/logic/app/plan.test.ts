@@ -38,6 +38,9 @@ test.each([
   [{ A: 'db:1,redis:2' }, '$(A) redis:2'],
   [{ A: 'Host=db;Port=5433;Password=redis' }, 'db:5433'],
   [{ A: 'redis:123@tcp(db:3306)/web' }, 'db:3306'],
+  [{ CACHE_HOST: 'rdis', A: 'redis://reids.notes:1' }, '$(CACHE_HOST):6379 $(A)'],
+  [{ A_HOST: 'mq', B_HOST: 'redis2', C_HOST: 'rdis.com', APP_SERVER: 'rdis' }, ''],
+  [{ VUE_APP_WEB_URL: 'http://web/' }, '$(VUE_APP_WEB_URL)'],
   [{ DB_USER: 'db', DB_NAME: 'db', CACHE_DRIVER: 'redis', SERVICE_NAME: 'web', JOB_IMAGE: 'redis:7' }, ''],
   [{ CORS_ORIGINS: 'http://web', SELF_URL: 'http://api:8080', A: 'http://web.example.com', B: 'db.other:1' }, ''],
 ])('the variables %j give the calls "%s"', (variables, calls) => {

@@ -2,11 +2,13 @@ import type { SimulationCommand } from '../../../../protocol/commands.ts';
 import type { SessionFile } from '../../../../protocol/session-file.ts';
 import type { Topology } from '../../../../protocol/topology.ts';
 import type { Inventory } from '../objects.ts';
-import type { AppSummary, Entrance } from '../types.ts';
+import type { AppSummary, AppWarning, Entrance } from '../types.ts';
 import type { Controllers } from './controllers.ts';
 import { entrancesOf, trafficTo } from './entrances.ts';
 import { standInReason } from './images.ts';
 import { planStandIns } from './stand-ins.ts';
+import { hostWarnings } from './warnings.ts';
+import { workloadsOf } from './workloads.ts';
 
 /** How long users have been sending requests when the session opens. */
 export const TRAFFIC_US = 30_000_000;
@@ -29,6 +31,13 @@ interface AppInput extends Controllers {
   readonly startupSeconds: number;
 }
 
+function secretWarningsOf({ originals, inventory }: AppInput): AppWarning[] {
+  const [before, after] = [originals, inventory].map((objects) =>
+    workloadsOf(objects).flatMap((one) => hostWarnings(objects, one)),
+  );
+  return before.filter(({ subject, detail }) => !after.some((one) => one.subject === subject && one.detail === detail));
+}
+
 /** Sets a cluster up to run an app. Its control plane is a node, so that DNS doesn't depend on the workers. */
 export function appSetup(cluster: Topology, input: AppInput): Setup {
   const { originals, inventory, startupSeconds, addOns, adaptations } = input;
@@ -46,7 +55,14 @@ export function appSetup(cluster: Topology, input: AppInput): Setup {
       ...(images.length > 0 ? [{ type: 'stand-in', images, startupSeconds } as const] : []),
       ...(behaviors.length > 0 ? [{ type: 'behavior', behaviors } as const] : []),
     ],
-    app: { simulated, standIns, calls, entrances: entrancesOf(inventory, called), adaptations },
+    app: {
+      simulated,
+      standIns,
+      calls,
+      entrances: entrancesOf(inventory, called),
+      adaptations,
+      secretWarnings: secretWarningsOf(input),
+    },
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { expandReferences } from '../../../../simulation/components/kubelet/runtime/environment.ts';
-import { decodeBase64 } from '../../../../simulation/kinds/base64.ts';
 import type { Inventory } from '../objects.ts';
+import { dataOf, MAX_VALUE_LENGTH, variablesOf } from './variables.ts';
 import type { Workload } from './workloads.ts';
 
 /** A variable, an argument or a line of a mounted file. `key` and `value` may be secret, but `source` never is. */
@@ -13,38 +13,12 @@ export interface Setting {
   readonly isVariable?: boolean;
 }
 
-/** Longer values are certificates or code, in characters. */
-const MAX_VALUE_LENGTH = 2_000;
 const MAX_FILE_LINES = 1_000;
 /** Pages and what they load run in a browser, and the rest isn't configuration. */
 const CONTENT_FILE = /\.(html?|css|md|sql|pem|crt|key)$/;
 
-function dataOf(inventory: Inventory, { object }: Workload, kind: string, name = ''): Map<string, string> {
-  const { data, stringData } = inventory.get(kind, object.metadata.namespace, name) ?? ({} as Record<string, never>);
-  const decode = kind === 'Secret' ? decodeBase64 : String;
-  const stored = Object.entries<string>(data ?? {}).map(([key, value]) => [key, decode(value ?? '')] as const);
-  return new Map([...stored, ...Object.entries<string>(stringData ?? {})]);
-}
-
 export const expand = (text: string, variables: ReadonlyMap<string, string>): string =>
   expandReferences(text, (name) => variables.get(name));
-
-/** A container's variables, as far as they're known before its pod exists. */
-export function variablesOf(inventory: Inventory, workload: Workload, container: Container): Map<string, string> {
-  const variables = new Map<string, string>();
-  const set = (name: string, value = ''): void => void variables.set(name, value.slice(0, MAX_VALUE_LENGTH));
-  const read = (secret?: { name?: string }, configMap?: { name?: string }): Map<string, string> =>
-    dataOf(inventory, workload, secret ? 'Secret' : 'ConfigMap', (secret ?? configMap)?.name);
-  for (const { prefix = '', secretRef, configMapRef } of container.envFrom ?? [])
-    for (const [key, value] of read(secretRef, configMapRef)) set(prefix + key, value);
-  for (const { name = '', value = '', valueFrom } of container.env ?? []) {
-    const { secretKeyRef, configMapKeyRef, fieldRef } = valueFrom ?? {};
-    const key = (secretKeyRef ?? configMapKeyRef)?.key;
-    if (fieldRef?.fieldPath === 'metadata.namespace') set(name, workload.object.metadata.namespace);
-    else set(name, key ? read(secretKeyRef, configMapKeyRef).get(key) : expand(value, variables));
-  }
-  return variables;
-}
 
 function argumentsOf({ command = [], args = [] }: Container, variables: ReadonlyMap<string, string>): Setting[] {
   const words = [...command, ...args].flatMap((one) => expand(one, variables).split(/\s+/));
@@ -91,7 +65,7 @@ function filesOf(inventory: Inventory, workload: Workload, { volumeMounts = [] }
 
 /** Everything that configures a container, variables first. */
 export function settingsOf(inventory: Inventory, workload: Workload, container: Container): Setting[] {
-  const variables = variablesOf(inventory, workload, container);
+  const variables = variablesOf(inventory, workload, container, expand);
   return [
     ...[...variables].map(([key, value]) => ({ key, value: value.trim(), source: key, isVariable: true })),
     ...argumentsOf(container, variables).filter(({ value }) => value.length <= MAX_VALUE_LENGTH),

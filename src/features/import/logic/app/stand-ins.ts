@@ -7,20 +7,13 @@ import { containersOf, type Inventory } from '../objects.ts';
 import { DEFAULT_STARTUP_SECONDS, type GuessedCall } from '../types.ts';
 import { addressOf, guessCalls } from './calls.ts';
 import { isDataStore } from './images.ts';
-import { type Setting, settingsOf, variablesOf } from './settings.ts';
+import { configuredPorts, declaredPorts } from './ports.ts';
+import { expand, type Setting, settingsOf } from './settings.ts';
+import { variablesOf } from './variables.ts';
 import { idOf, tcpPortsOf, type Workload, workloadsOf } from './workloads.ts';
 
 /** A port with such a name suggests that the main one isn't declared. */
 export const SIDE_PORT = /metric|prom|health|admin|manage|debug|exporter|webhook/;
-const OWN_PORT_KEY = /^-*((app|http|https|grpc|server|listen)[-_.]?)?port$|^-p$/i;
-const OWN_ADDRESS = /^(?:https?:\/\/)?(?:0\.0\.0\.0|\[::\]|[+*])?:(\d+)$/;
-
-function declaredPorts({ ports = [], startupProbe, readinessProbe, livenessProbe }: Container): number[] {
-  const probed = [startupProbe, readinessProbe, livenessProbe].map(
-    (probe) => (probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port,
-  );
-  return [...ports.map(({ containerPort }) => containerPort), ...probed].filter((port) => typeof port === 'number');
-}
 
 /** The port that a container declares, unless anything suggests that it has another. */
 function onlyPort(
@@ -29,9 +22,7 @@ function onlyPort(
   { spec, services }: Workload,
 ): number | undefined {
   const [port, ...more] = declaredPorts(container);
-  const configured = settings.map(({ key, value }) =>
-    Number(OWN_ADDRESS.exec(value)?.[1] ?? (OWN_PORT_KEY.test(key) && value)),
-  );
+  const configured = configuredPorts(settings);
   const neighbors = containersOf(spec).flatMap((one) => (one === container ? [] : declaredPorts(one)));
   const alsoServed = services
     .map((service) => tcpPortsOf(service).map((one) => one.targetPort ?? one.port))
@@ -74,7 +65,10 @@ export function planStandIns(
     const servers = [...spec.containers, ...(spec.initContainers ?? []).filter((one) => one.restartPolicy)];
     for (const [index, container] of spec.containers.entries()) {
       const settings = settingsOf(originals, original, container);
-      const guesses = isDataStore(container.image) ? [] : guessCalls(settings, original, originals).slice(0, MAX_CALLS);
+      const publicSettings = settingsOf(inventory, workload, workload.spec.containers[index]);
+      const guesses = isDataStore(container.image)
+        ? []
+        : guessCalls(settings, publicSettings, original, originals).slice(0, MAX_CALLS);
       // A client without a Service, such as a load generator, calls the entrance.
       if (services.length > 0) for (const { service } of guesses) plan.called.add(idOf(service));
       if (!container.image || !images.includes(container.image)) continue;
@@ -82,7 +76,7 @@ export function planStandIns(
       // Containers with the same image share a behavior.
       const [first, twin] = servers.filter((one) => repositoryOf(one.image ?? '') === image);
       const port = twin ? undefined : onlyPort(container, settings, original);
-      const variables = variablesOf(inventory, workload, workload.spec.containers[index]);
+      const variables = variablesOf(inventory, workload, workload.spec.containers[index], expand);
       const calls = guesses.map((guess) => ({ address: addressOf(guess, variables), guessedFrom: guess.source }));
       const behavior: Behavior = {
         workload: id,

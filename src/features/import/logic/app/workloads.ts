@@ -1,6 +1,7 @@
 import type { PodSpec, ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { type Inventory, podSpecOf } from '../objects.ts';
+import { selects } from './selects.ts';
 
 export interface Workload {
   /** `namespace/name`. */
@@ -15,13 +16,6 @@ export const idOf = ({ metadata }: KubeObject): string => `${metadata.namespace}
 
 export const tcpPortsOf = ({ spec }: KubeObject): ServicePort[] =>
   ((spec?.ports ?? []) as ServicePort[]).filter(({ protocol = 'TCP', port }) => protocol === 'TCP' && port > 0);
-
-function selects({ metadata, spec }: KubeObject, workload: KubeObject): boolean {
-  const labels = (workload.spec.template ?? workload).metadata?.labels ?? {};
-  const selector = Object.entries(spec?.selector ?? {});
-  const isNeighbor = metadata.namespace === workload.metadata.namespace;
-  return isNeighbor && selector.length > 0 && selector.every(([key, value]) => labels[key] === value);
-}
 
 export function workloadsOf(inventory: Inventory): Workload[] {
   const services = inventory.ofKind('Service');

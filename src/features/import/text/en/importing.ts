@@ -48,8 +48,8 @@ export const importing = {
   app: {
     simulated_one: '1 image runs its simulated program',
     simulated_other: '{{count}} images run their simulated programs',
-    standIns_one: '1 image runs as a stand-in',
-    standIns_other: '{{count}} images run as stand-ins',
+    standIns_one: 'A stand-in replaces the image',
+    standIns_other: 'Stand-ins replace {{replaced}} of {{count}} images',
     reasons: {
       unknown: "Kubeglass doesn't know this image.",
       publisher: "It's named like a known image, but it may contain something else.",
@@ -84,10 +84,27 @@ export const importing = {
       'no-address': "The address isn't valid.",
     },
     blocked: 'A NetworkPolicy drops the packets.',
-    allSucceed: 'All requests succeed.',
+    failingEntrances: 'Requests fail where users enter',
+    warnings_one: '1 setting may be wrong',
+    warnings_other: '{{count}} settings may be wrong',
+    firstWarnings: 'These are the first {{shown}} of {{total}} warnings.',
+    warning: {
+      host: '{{detail}} in {{name}} names a host that matches no Service. Check the name, or add the Service.',
+      localhost:
+        "{{detail}} in {{name}} points to localhost, which is the pod itself, and Kubeglass found no such server there. To reach another pod, use its Service's name.",
+      selector: "The selector of the Service {{name}} ({{detail}}) matches no pod. Compare it with the pods' labels.",
+      targetPort:
+        'The Service {{name}} has targetPort {{detail}}, but none of its pods declares that port. Compare it with their containerPort.',
+    },
+    noCalls: 'No calls between workloads were found.',
+    untested_one: "No request or call goes to {{names}}, so it isn't tested.",
+    untested_other: "No request or call goes to {{names}}, so they aren't tested.",
+    andMore: '{{names}} and {{more}} more',
+    addCalls: 'To add a call, select the calling pod in the imported cluster and open "Behavior".',
+    allSucceed: 'Requests succeed where users enter.',
     allFail: 'All requests fail.',
     someFail: 'Requests that fail: {{failed}} of {{total}}.',
-    note: 'A stand-in is a healthy program that replaces an image. Select this to replace known images too, without users or calls. Importing for the failure drill does so by default.',
+    note: 'A stand-in is a simple, healthy program. Select this to use one for every image, even those that Kubeglass can simulate. No requests or calls are tested then.',
   },
   limitations: {
     operator: {

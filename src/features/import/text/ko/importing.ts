@@ -50,8 +50,8 @@ export const importing: Translation<typeof english> = {
   app: {
     simulated_one: '이미지 {{count}}개는 실제 동작을 시뮬레이션합니다',
     simulated_other: '이미지 {{count}}개는 실제 동작을 시뮬레이션합니다',
-    standIns_one: '이미지 {{count}}개는 모의 프로그램으로 실행합니다',
-    standIns_other: '이미지 {{count}}개는 모의 프로그램으로 실행합니다',
+    standIns_one: '이미지 {{count}}개 중 {{replaced}}개를 모의 프로그램으로 대체합니다',
+    standIns_other: '이미지 {{count}}개 중 {{replaced}}개를 모의 프로그램으로 대체합니다',
     reasons: {
       unknown: 'Kubeglass가 모르는 이미지입니다.',
       publisher: '알려진 이미지와 이름이 같지만 내용은 다를 수 있습니다.',
@@ -86,10 +86,27 @@ export const importing: Translation<typeof english> = {
       'no-address': '주소가 올바르지 않습니다.',
     },
     blocked: 'NetworkPolicy가 패킷을 차단합니다.',
-    allSucceed: '요청이 모두 성공합니다.',
+    failingEntrances: '사용자의 요청이 실패합니다',
+    warnings_one: '설정 {{count}}개가 잘못되었을 수 있습니다',
+    warnings_other: '설정 {{count}}개가 잘못되었을 수 있습니다',
+    firstWarnings: '경고 {{total}}개 중 처음 {{shown}}개입니다.',
+    warning: {
+      host: '{{name}}의 {{detail}}에 지정한 호스트와 일치하는 서비스가 없습니다. 이름을 확인하거나 서비스를 추가하세요.',
+      localhost:
+        '{{name}}의 {{detail}} 값은 파드 자신(localhost)을 가리키지만 파드에서 해당 서버를 찾지 못했습니다. 다른 파드에 연결하려면 서비스 이름을 사용하세요.',
+      selector: '{{name}} 서비스의 셀렉터({{detail}})와 일치하는 파드가 없습니다. 파드의 레이블과 비교하세요.',
+      targetPort:
+        '{{name}} 서비스의 targetPort({{detail}})를 선언한 파드가 없습니다. 파드의 containerPort와 비교하세요.',
+    },
+    noCalls: '워크로드 간 호출을 찾지 못했습니다.',
+    untested_one: '{{names}}에는 요청이나 호출이 가지 않아 테스트하지 못했습니다.',
+    untested_other: '{{names}}에는 요청이나 호출이 가지 않아 테스트하지 못했습니다.',
+    andMore: '{{names}} 외 {{more}}개',
+    addCalls: '호출을 추가하려면 가져온 클러스터에서 호출하는 파드를 선택하고 "동작"을 여세요.',
+    allSucceed: '사용자가 직접 보내는 요청은 성공합니다.',
     allFail: '요청이 모두 실패합니다.',
     someFail: '요청 {{total}}개 중 {{failed}}개가 실패합니다.',
-    note: '모의 프로그램은 이미지 대신 실행되어 정상 상태를 유지합니다. 선택하면 알려진 이미지도 대체하며, 사용자와 호출은 추가하지 않습니다. 장애 훈련용으로 가져올 때의 기본값입니다.',
+    note: '모의 프로그램은 정상 상태를 유지하는 단순한 프로그램입니다. 시뮬레이션할 수 있는 이미지까지 모두 대체하려면 선택하세요. 이때 요청과 호출은 테스트하지 않습니다.',
   },
   limitations: {
     operator: {
