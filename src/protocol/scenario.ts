@@ -39,7 +39,7 @@ const scenario = only({
   ...z.partial(z.omit(parts, { name: true, region: true, controlPlane: true, nodes: true, storm: true })).shape,
   naming: z._default(naming, 'asked'),
   revision: z._default(revision, CURRENT_REVISION),
-  /** In force from the start. */
+  /** Set before the manifests and the commands. */
   behaviors: z.optional(behaviors),
   /** Applied when the cluster has settled. */
   manifests: z.optional(text(5_000_000)),
@@ -80,7 +80,14 @@ export function parseScenario(value: unknown, options: ScenarioOptions = {}): Ch
 }
 
 const commandsOf = ({ behaviors: given, manifests, commands }: Scenario): SessionFile['commands'] => [
-  ...(given?.length ? [{ atUs: 0, command: { type: 'behavior', behaviors: given } } as const] : []),
+  ...(given?.length
+    ? [
+        {
+          atUs: Math.min(SETTLED_MS, commands[0]?.atMs ?? Infinity) * 1_000,
+          command: { type: 'behavior', behaviors: given },
+        } as const,
+      ]
+    : []),
   ...(manifests === undefined ? [] : [{ atUs: SETTLED_US, command: { type: 'apply', manifest: manifests } } as const]),
   ...commands.map(({ atMs, ...command }) => ({ atUs: atMs * 1_000, command })),
 ];

@@ -211,6 +211,24 @@ describe('calls', () => {
     expect(get()).toContain('timed out\n500');
   });
 
+  it.each([
+    [1, 'connection refused'],
+    [3, 'too many calls are waiting'],
+  ])('ends a cycle through a proxy that drops the Via header, on %i nodes', (nodes, reason) => {
+    const site = 'server { listen 80; location / { proxy_set_header Via ""; proxy_pass http://api; } }';
+    const command = ['sh', '-c', `echo '${site}' > /etc/nginx/conf.d/default.conf; exec nginx -g 'daemon off;'`];
+    const { get, logs, wait } = start(
+      [{ ...api, calls: ['http://proxy'] }],
+      [app('api'), app('proxy', { image: 'nginx', command })],
+      nodes,
+    );
+    wait(30);
+    expect(get()).toMatch(/500$/);
+    expect(logs()).toContain(reason);
+    // A stack overflow would end a connection without a response.
+    expect(logs()).not.toContain('502');
+  });
+
   it('only connects for a guess, so guesses may form a cycle', () => {
     const guess = (name: string) => [{ address: `http://${name}`, guessedFrom: 'PEER_URL' }];
     const { get, shell, wait, logs } = start(

@@ -18,7 +18,7 @@ export const outlinePaths: Partial<Record<Outline, (w: number, h: number) => str
 const pair = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
 /** The two control points of the S-curve between two points. */
-export function controlPoints(from: Point, to: Point, axis: 'x' | 'y'): [Point, Point] {
+function controlPoints(from: Point, to: Point, axis: 'x' | 'y'): [Point, Point] {
   const middle = { [axis]: (from[axis] + to[axis]) / 2 };
   return [
     { ...from, ...middle },

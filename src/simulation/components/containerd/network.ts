@@ -2,7 +2,7 @@ import type { PacketAnswer, PacketRequest, ProgramWait } from '../../contracts/p
 import { followed } from '../../linux/index.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
-import type { Process } from '../../engine/index.ts';
+import type { Process, Task } from '../../engine/index.ts';
 import { LOOPBACK } from '../../linux/routing.ts';
 import { callsOf } from './calls.ts';
 
@@ -41,8 +41,16 @@ export function* request(
   return answer;
 }
 
+/** Calls on one machine share a stack. A cycle must end before that overflows, which differs between browsers. */
+const MAX_NESTING = 20;
+const nesting = new WeakMap<Task, number>();
+
 /** A server on the same machine runs in its client's task, so the network's timeout doesn't cover its delays. */
 function* until(runtime: Runtime, deadlineUs: number, sending: Process<unknown>): Process<unknown> {
+  const task = runtime.kernel.actor.engine.task!;
+  const depth = nesting.get(task) ?? 0;
+  if (depth >= MAX_NESTING) return { outcome: 'refused' };
+  nesting.set(task, depth + 1);
   try {
     let step = sending.next();
     for (; !step.done; step = sending.next(yield step.value)) {
@@ -53,5 +61,6 @@ function* until(runtime: Runtime, deadlineUs: number, sending: Process<unknown>)
     return step.value;
   } finally {
     sending.return(undefined);
+    nesting.set(task, depth);
   }
 }

@@ -11,7 +11,7 @@ import { hostWarnings } from './warnings.ts';
 import { workloadsOf } from './workloads.ts';
 
 /** How long users have been sending requests when the session opens. */
-export const TRAFFIC_US = 30_000_000;
+const TRAFFIC_US = 30_000_000;
 
 /** How an import's images run. */
 export interface Setup {
