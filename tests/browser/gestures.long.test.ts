@@ -98,7 +98,10 @@ test('in the demo shop, a node is dragged above the tray and dropped on the User
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await node(page, 'node-3').hover({ position: { x: 30, y: 14 } });
   await page.mouse.down();
-  const { x, y } = (await page.getByRole('group', { name: 'Users' }).getByRole('slider').boundingBox())!;
+  const { x, y } = (await page
+    .getByRole('group', { name: 'Users' })
+    .getByRole('slider', { name: 'Recent requests' })
+    .boundingBox())!;
   await page.mouse.move(x + 100, y + 10, { steps: 8 });
   const isInHand = (card: Element, at: number[]) => card.contains(document.elementFromPoint(at[0]!, at[1]!));
   expect(await node(page, 'node-3').evaluate(isInHand, [x + 100, y + 10])).toBe(true);

@@ -62,9 +62,12 @@ test("the shop's pods keep their size through a node failure and a rollout", asy
   const sizes = new Set<string>();
   const watch = async (steps: number, seconds: number): Promise<void> => {
     for (let step = 0; step < steps; step++) {
-      const now = await page
-        .locator('.node-card .pod__place')
-        .evaluateAll((pods) => pods.map(({ clientWidth, clientHeight }) => `${clientWidth}×${clientHeight}`));
+      // Finds and measures in one step, because a pod that is removed in between has no size.
+      const now = await page.evaluate(() =>
+        [...document.querySelectorAll('.node-card .pod__place')].map(
+          ({ clientWidth, clientHeight }) => `${clientWidth}×${clientHeight}`,
+        ),
+      );
       for (const size of now) sizes.add(size);
       await wait(page, seconds);
     }
