@@ -1,14 +1,10 @@
 import { codeFolding, foldedRanges, foldEffect, unfoldCode, unfoldEffect } from '@codemirror/language';
 import { EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
+import { type Fold, movesAfter } from './folded-blocks.ts';
 
-interface Range {
-  readonly from: number;
-  readonly to: number;
-}
-
-function foldsIn(state: EditorState): Range[] {
-  const folds: Range[] = [];
+function foldsIn(state: EditorState): Fold[] {
+  const folds: Fold[] = [];
   foldedRanges(state).between(0, state.doc.length, (from, to) => void folds.push({ from, to }));
   return folds;
 }
@@ -16,16 +12,29 @@ function foldsIn(state: EditorState): Range[] {
 /** Behind a fold's label, typing would change a hidden line. The cursor goes to the end of the visible text instead. */
 const cursorInSight = EditorState.transactionFilter.of((change) => {
   const { selection, startState, docChanged } = change;
-  const fold = !docChanged && selection?.main.empty && foldsIn(startState).find(({ to }) => to === selection.main.head);
-  if (!fold) return change;
-  return [change, { selection: { anchor: fold.from } }];
+  if (docChanged || !selection) return change;
+  const { main } = selection;
+  // A triple click also selects the line break.
+  const isBehind = ({ from, to }: Fold): boolean =>
+    main.empty ? main.to === to : [to, to + 1].includes(main.to) && startState.doc.lineAt(main.from).to === from;
+  const fold = foldsIn(startState).find(isBehind);
+  return fold ? [change, { selection: { anchor: Math.min(main.from, fold.from), head: fold.from } }] : change;
+});
+
+const foldsKeepMeaning = EditorState.transactionFilter.of((edit) => {
+  const moves = edit.docChanged && !edit.annotation(Transaction.remote) && movesAfter(edit, foldsIn(edit.state));
+  if (!moves) return edit;
+  const { changes, folds } = moves;
+  const stale = foldsIn(edit.startState.update({ changes: edit.changes.compose(changes), filter: false }).state);
+  const effects = [...stale.map((fold) => unfoldEffect.of(fold)), ...folds.map((fold) => foldEffect.of(fold))];
+  return [edit, { changes, effects, sequential: true }];
 });
 
 /**
  * Folds ranges of each text that a `YamlEditor` is given. A range starts at the end of a visible line. A click, a
  * search or the right arrow key unfolds it.
  */
-export const foldRanges = (rangesOf: (text: string) => Range[], labelOf: (lines: number) => string): Extension => [
+export const foldRanges = (rangesOf: (text: string) => Fold[], labelOf: (lines: number) => string): Extension => [
   codeFolding({
     preparePlaceholder: ({ doc }, { from, to }) => doc.lineAt(to).number - doc.lineAt(from).number,
     placeholderDOM: (_view, onclick, lines: number) =>
@@ -36,6 +45,7 @@ export const foldRanges = (rangesOf: (text: string) => Range[], labelOf: (lines:
       }),
   }),
   cursorInSight,
+  foldsKeepMeaning,
   Prec.high(
     keymap.of([
       {

@@ -10,6 +10,7 @@ import { hoverTooltip, tooltips, type EditorView, type Tooltip } from '@codemirr
 import type { Answer, SchemaField } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
 import { placeAt, type FieldPlace } from './place.ts';
+import './field-card.css';
 
 type Schema = Extract<Answer, { about: 'schema' }>;
 

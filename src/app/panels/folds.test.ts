@@ -1,0 +1,54 @@
+import { foldedRanges } from '@codemirror/language';
+import { EditorState, Transaction } from '@codemirror/state';
+import { load } from 'js-yaml';
+import { expect, test } from 'vitest';
+import { foldRanges } from './folds.ts';
+
+const shown = 'kind: Pod\nspec:\n  containers:\n  - name: a\n    probe:\n      port: 80';
+const hidden = '\n    resources:\n      cpu: 1\n    tty: true\n  priority: 5';
+const container = { name: 'a', probe: { port: 80 }, resources: { cpu: 1 }, tty: true };
+
+const opened = () =>
+  EditorState.create({ extensions: foldRanges((text) => [{ from: shown.length, to: text.length }], String) }).update({
+    changes: { from: 0, insert: shown + hidden },
+    selection: { anchor: shown.length },
+    annotations: Transaction.remote.of(true),
+  }).state;
+
+const typed = (parts: Iterable<string>) =>
+  [...parts].reduce((state, part) => state.update(state.replaceSelection(part)).state, opened());
+
+function read(state: EditorState) {
+  let [visible, at] = ['', 0];
+  foldedRanges(state).between(0, state.doc.length, (from, to) => {
+    [visible, at] = [visible + state.sliceDoc(at, from), to];
+  });
+  return { visible: visible + state.sliceDoc(at), spec: (load(state.doc.toString()) as { spec: object }).spec };
+}
+
+test.each([
+  ['\n  affinity:\n    zone: a', { containers: [container], affinity: { zone: 'a' } }],
+  ['\n  - name: b', { containers: [container, { name: 'b' }] }],
+  ['\n      path: /', { containers: [{ ...container, probe: { port: 80, path: '/' } }] }],
+  ['\n    stdin: true\nstatus:\n  phase: x', { containers: [{ ...container, stdin: true }] }],
+])('folded lines keep their parents when %j is typed or pasted', (text, spec) => {
+  const expected = { visible: shown + text, spec: { ...spec, priority: 5 } };
+  expect([read(typed(text)), read(typed([text]))]).toEqual([expected, expected]);
+});
+
+test("a line that is indented later doesn't join a folded field", () => {
+  const state = typed('\npath: /');
+  const indented = state.update({ changes: { from: state.doc.toString().indexOf('path'), insert: '      ' } }).state;
+  expect(read(indented)).toEqual(read(typed('\n      path: /')));
+});
+
+test('lines unfold when their parent is deleted', () => {
+  const from = shown.indexOf('\n  - name');
+  const { state } = opened().update({ changes: { from, to: shown.indexOf('\n    probe') } });
+  expect(read(state).visible).toContain('resources');
+});
+
+test("selecting a line doesn't select the lines that are folded behind it", () => {
+  const { state } = opened().update({ selection: { anchor: shown.length - 2, head: shown.length + hidden.length } });
+  expect(state.selection.main.to).toBe(shown.length);
+});
