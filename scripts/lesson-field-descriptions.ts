@@ -61,6 +61,8 @@ export const descriptions: Readonly<Record<string, string>> = {
   'step.remarks': 'Notes about likely mistakes.',
   'step.hints': 'Hints, shown one at a time. The solution comes after the last.',
   'step.solution': "Actions that complete the task. Defaults to the step's Run and Apply blocks.",
+  'step.solved': 'Says why a solution works, once the task is complete. It must be true of every accepted answer.',
+  'step.waiting': 'Says what is happening while the lesson is on its way to this step.',
   'step.showSolution': 'Shows the solution from the start.',
   'step.accepts': 'Other honest answers that must complete the task. Each is an action or a list of actions.',
   'step.rejects': 'Fake solutions that must not complete the task. Each is an action or a list of actions.',

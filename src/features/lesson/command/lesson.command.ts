@@ -15,6 +15,7 @@ import { tasksOf } from '../logic/graded/tasks.ts';
 import { isDeck, type Lesson } from '../logic/lesson.ts';
 import type { Finding } from '../logic/review/finding.ts';
 import { reviewFile } from '../logic/review/review.ts';
+import { isInCourse, missingSentences } from './course-rules.ts';
 import { withImagesBeside } from './image-folder.ts';
 import { textOf } from './lesson-file.ts';
 
@@ -76,6 +77,8 @@ function checkFile(
     if (!lesson.ok && lesson.problems[0]!.reason === 'isTranslation') return checkTranslation(path, text);
     const reviewed = review(path, text, readLesson);
     if (!lesson.ok || reviewed.some(({ isWarning }) => !isWarning)) return reviewed;
+    const missing = isInCourse(path) ? missingSentences(lesson.value) : [];
+    if (missing.length > 0) return [...missing, ...reviewed];
     const whole = student === undefined ? lesson.value : lessonFor(lesson.value, student);
     const played = solutionsOnly ? withOnlySolutions(whole) : whole;
     if (task !== undefined) return [...checkLesson(withOnlyTask(played, task), log), ...reviewed];

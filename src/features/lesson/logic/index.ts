@@ -22,6 +22,7 @@ export {
   type TaskWork,
   totalOf,
 } from './graded/attempt.ts';
+export { isGoal } from './goal.ts';
 export { studentsCopy } from './graded/students-copy.ts';
 export { type GradedTask, tasksOf } from './graded/tasks.ts';
 export {

@@ -51,6 +51,10 @@ export interface StepText extends Readonly<Record<ConditionField, readonly (Inli
   readonly remarks: readonly Inline[];
   readonly choices: readonly { readonly text: Inline; readonly why: Inline | undefined }[];
   readonly slider: string | undefined;
+  /** What happens on the way to this step. */
+  readonly waiting?: Inline | undefined;
+  /** Why a solution of this step's goal works. */
+  readonly solved?: Inline | undefined;
   /** Speaker notes, as Markdown source. They are shown only to the presenter of a deck. */
   readonly notes: string | undefined;
   /** What a graded task shows with its model answer. */

@@ -87,6 +87,8 @@ const playedPart = (step: Step): unknown => ({
   slow: undefined,
   manifest: undefined,
   accepts: undefined,
+  waiting: undefined,
+  solved: undefined,
   tests: step.tests.length === 0 ? undefined : step.tests.map((test) => test.steps),
 });
 
@@ -143,6 +145,8 @@ function textOf({ title, blocks, source }: Section, step: Step): StepText {
     remarks: (step.remarks ?? []).map(({ text }) => inlineOf(text)),
     choices: (step.choices ?? []).map(choiceText),
     slider: step.slider?.label,
+    waiting: optional(step.waiting),
+    solved: optional(step.solved),
     notes: step.notes,
     ...(step.explanation && { explanation: blocksOf(step.explanation, 0, []) }),
     source,

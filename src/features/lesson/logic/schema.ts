@@ -235,6 +235,7 @@ export const stepBlock = only({
   ...stageView,
   panel: optional(z.enum(['terminal', 'manifest', 'events', 'requests', 'metrics'])),
   setup: optional(actions),
+  waiting: optional(prose),
   wait: optional(many(condition)),
   verify: optional(many(condition)),
   timeout: optional(duration),
@@ -252,6 +253,7 @@ export const stepBlock = only({
   remarks: optional(many(only({ when: test, text: prose }))),
   hints: optional(many(prose)),
   solution: optional(actions),
+  solved: optional(prose),
   showSolution: optional(z.boolean()),
   accepts: optional(many(actions)),
   rejects: optional(many(actions)),
@@ -295,6 +297,8 @@ export const translatedFrontMatter = only({
 const texts = optional(many(prose));
 export const translatedStepBlock = only({
   id: optional(id),
+  waiting: optional(prose),
+  solved: optional(prose),
   wait: texts,
   verify: texts,
   check: texts,

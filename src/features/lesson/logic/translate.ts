@@ -59,6 +59,8 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
     expect(field, given.length, originals.filter(Boolean).length);
     return originals.map((text) => (text && inlineOf(given.shift() ?? '')) as T);
   };
+  const sentence = (field: 'waiting' | 'solved'): Inline | undefined =>
+    texts(field, [original[field]], fields[field] === undefined ? [] : [fields[field]])[0];
   const { id } = lesson.steps[at]!;
   const choices = (fields.choices ?? []).map(choiceText);
   expect('id', fields.id ?? id, id);
@@ -83,6 +85,8 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
     remarks: texts('remarks', original.remarks),
     choices,
     slider: fields.slider,
+    waiting: sentence('waiting'),
+    solved: sentence('solved'),
     notes: fields.notes ?? original.notes,
     ...(fields.explanation && { explanation: blocksOf(fields.explanation, lineOf(block!, 'explanation'), problems) }),
     source: original.source,

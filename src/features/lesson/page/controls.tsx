@@ -16,7 +16,8 @@ import { performVisibly } from './perform.ts';
 import type { Player } from './player.ts';
 import { questionOf } from './question.ts';
 import { recordAnswer } from './review/missed.ts';
-import { checklists, hasChecklist, isSolvedByButtons } from './task-tests/load.ts';
+import { hasChecklist, isSolvedByButtons } from '../logic/goal.ts';
+import { checklists } from './task-tests/load.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 
 // What the learner can do at the step that is shown.

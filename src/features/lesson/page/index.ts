@@ -16,3 +16,5 @@ export { performVisibly } from './perform.ts';
 export type { Player } from './player.ts';
 export { sceneOf } from './scene.ts';
 export { FilledText } from './text.ts';
+export { startAtGoal } from './linked-goal.ts';
+export { findUnfinished } from './unfinished.ts';

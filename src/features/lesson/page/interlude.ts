@@ -1,10 +1,11 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import { paragraphs, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { paragraphs, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
 import { actionLabel } from '../../../app/registry/faults/index.ts';
 import { store } from '../../../app/state/index.ts';
 import type { Action } from '../logic/schema.ts';
 import { describeAction } from '../logic/actions.ts';
 import { fillAll } from '../logic/values.ts';
+import { textAt } from './document.ts';
 import type { Player } from './player.ts';
 
 /** The kinds and names in a manifest, such as "Deployment `search`". */
@@ -26,21 +27,29 @@ export function actionText(action: Action, language: Language): string {
   return `\`${describeAction(action).split('\n')[0]!.replaceAll('`', "'")}\``;
 }
 
+/** A script would need an explanation of its own. */
+export const isScript = (action: Action): boolean => typeof action === 'string' && /[$|;&{\n]/.test(action.trim());
+
 /** What the guide shows while the next step's setup takes effect, which would contradict the previous step's text. */
-export function interludeOf({ lesson, state, visits }: Player, language: Language): GuideDocument['step'] | undefined {
+export function interludeOf(player: Player, language: Language): GuideDocument['step'] | undefined {
+  const { lesson, state, visits } = player;
   const { at, waiting } = state.getState();
-  const setup = fillAll(lesson.steps[at + 1]?.setup ?? [], visits.at(-1)?.values ?? {});
-  if (waiting === 'no' || at < 0 || setup.length === 0) return undefined;
-  const t = translate('lesson', language);
+  if (waiting === 'no' || at < 0) return undefined;
+  const text = textAt(player, at + 1, language);
+  const setup = fillAll(lesson.steps[at + 1]!.setup, visits.at(-1)!.values);
+  if (setup.length === 0 && !text.step.waiting) return undefined;
   // In a challenge or a role, the setup is the fault to find.
   const isSecret =
     lesson.isChallenge ||
     store().world.isConcealed ||
     setup.some((one) => typeof one === 'object' && 'takeOver' in one);
-  const actions = isSecret ? [] : [...new Set(setup.map((action) => actionText(action, language)))];
+  const actions = setup.filter((action) => !isSecret && !isScript(action));
+  const said: Block[] = text.step.waiting
+    ? [{ kind: 'paragraph', text: text.inline(text.step.waiting) }]
+    : paragraphs(...new Set(actions.map((action) => actionText(action, language))));
   return {
     id: 'setup',
     title: '',
-    blocks: [...paragraphs(...actions), { kind: 'feedback', tone: 'info', text: t('waiting') }],
+    blocks: [...said, { kind: 'feedback', tone: 'info', text: translate('lesson', language)('waiting') }],
   };
 }

@@ -1,6 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import { concealsAt } from '../logic/challenge.ts';
 import { SETUP_TERMINAL } from '../logic/format/session.ts';
+import { isGoal } from '../logic/goal.ts';
 import { isTask, type Step } from '../logic/lesson.ts';
 import { Playthrough, type Visit } from '../logic/playthrough.ts';
 import type { Action } from '../logic/schema.ts';
@@ -9,12 +10,13 @@ import type { LoadedLesson } from './course/load.ts';
 import { isChange, isPast, isTerminalBusy, wordsOf, type PlaybackState, type Store } from '../../../app/state/index.ts';
 import { isClusterReady, isOvertaken, isUntouched } from './cluster-start.ts';
 import { viewOf } from './cluster-view.ts';
+import { takeLinkedGoal } from './linked-goal.ts';
 import { performQuietly } from './perform.ts';
 import { keepPlace, placeIn, type LessonPlace } from './place.ts';
 import { feedbackOf, identityOf, initialState, stepStart, taskStart, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
 import type { Unfinished } from './stored-unfinished.ts';
-import { isGoal, loadChecklists } from './task-tests/load.ts';
+import { loadChecklists } from './task-tests/load.ts';
 import type { TaskTests } from './task-tests/task-tests.ts';
 import { findUnfinished, isBegun, openUnfinished, recordUnfinished } from './unfinished.ts';
 
@@ -61,12 +63,13 @@ export class Player {
     this.store.lesson.setState({ prepared: { seed: session.seed, commands: session.commands.length } });
     // A link has loaded the cluster before its setup commands were known as such.
     this.store.countCommands();
-    this.open();
+    const isLinked = this.resume(takeLinkedGoal()) === 'resumed';
+    if (!isLinked) this.open();
     const stops = [this.store.playback.subscribe(() => this.update()), this.state.subscribe(() => this.keep())];
     stops.push(
       this.state.subscribe(() => this.conceal()),
       () => this.store.concealment.set(undefined),
-      recordUnfinished(this.store, this),
+      recordUnfinished(this.store, this, isLinked),
     );
     this.conceal();
     this.keep();
@@ -373,7 +376,8 @@ export class Player {
     const { conditions } = judgment;
     if (conditions.join() !== this.state.getState().conditions.join()) this.state.setState({ conditions });
     this.tests?.update(this.playthrough, judgment);
-    if (this.action?.changes && this.hasActionEnded()) this.asksForCheck = true;
+    // After an Apply that failed, the editor says what is wrong.
+    if (this.action?.changes && this.hasActionEnded() && !this.state.getState().apply) this.asksForCheck = true;
     const [before, feedback] = [this.state.getState().feedback, feedbackOf(judgment, this.asksForCheck)];
     if (identityOf(feedback) === identityOf(before)) return;
     this.state.setState({ feedback });
@@ -381,11 +385,11 @@ export class Player {
     else if (before?.kind === 'settling') this.speed.settlingEnded(this.playthrough);
   }
 
-  /** A goal waits for Next, and plays its first test meanwhile. */
+  /** A goal waits for Next, and shows its success meanwhile. */
   private complete(): void {
     if (!this.tests || !isGoal(this.lesson, this.playthrough.index)) return this.next();
     this.state.setState({ isSolved: true, feedback: undefined });
     this.speed.rest();
-    this.watch(0);
+    void this.tests.showSuccess(this.playthrough);
   }
 }

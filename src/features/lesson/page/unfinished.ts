@@ -30,14 +30,15 @@ export const isBegun = (store: Store, { session, steps }: LoadedLesson, place: L
 
 /**
  * Stores the place after each step and command, unless another tab or a restore has stored one that is further.
- * Returns a function that stores it once more and stops.
+ * After a link to a goal, a place that was further stays too. Returns a function that stores it once more and stops.
  */
-export function recordUnfinished(store: Store, player: Player): () => void {
+export function recordUnfinished(store: Store, player: Player, isLinked: boolean): () => void {
   const { lesson, state } = player;
   const key = unfinishedKey(lesson.key);
   const files = findOwnLesson(lesson.key);
   const own = files && { ...files, title: lesson.text.title };
   const warning = new StorageWarning((notice) => store.tell(notice));
+  const earlier = isLinked ? findUnfinished(store, lesson) : undefined;
   let isLeaving = false;
   const isAhead = (otherText: string, text: string): boolean => {
     const other = unfinishedAt(key, otherText);
@@ -53,6 +54,7 @@ export function recordUnfinished(store: Store, player: Player): () => void {
     const isOwnCluster = !left && seed === place.seed && !store.playback.getState().progress;
     if (!isOwnCluster || !continues(store, lesson) || playheadUs < (place.visits.at(-1)?.us ?? 0)) return;
     const unfinished: Unfinished = { ...place, cluster: { revision, commands, playheadUs }, own };
+    if (earlier && isFurther(earlier, unfinished)) return;
     if (isBegun(store, lesson, place) && place.visits.length < lesson.steps.length)
       warning.report(stored.write(() => JSON.stringify(unfinished)) === 'failed', { key: 'work-not-saved' });
     else if (place.visits.length === lesson.steps.length || !stored.hasChanged()) stored.remove();

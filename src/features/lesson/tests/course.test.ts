@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { isInCourse, missingSentences } from '../command/course-rules.ts';
 import { catalog } from '../page/course/catalog.ts';
 import { conditionFields, isTask } from '../logic/lesson.ts';
-import { lessonAt, lessonPaths } from '../../../../tests/harness/lessons.ts';
+import { examplePath, lessonAt, lessonFrom, lessonPaths, webLesson } from '../../../../tests/harness/lessons.ts';
 
 // The `lessons` stage of `npm test` plays these lessons.
 const lessons = lessonPaths.map(lessonAt);
@@ -60,4 +61,10 @@ test.each([
   ['a policy that allows everything', /egress.{0,12}\{\}/],
 ])('a challenge rejects %s', (_, pattern) => {
   expect(JSON.stringify(challenges.flatMap(({ steps }) => steps.map(({ rejects }) => rejects)))).toMatch(pattern);
+});
+
+test('only the course has to explain its goals and waits', () => {
+  const bare = lessonFrom(webLesson(['A'], ['B', 'setup: ls\ncheck: [{get: cm/a, label: A}]']));
+  expect(missingSentences(bare).map(({ message }) => message.split(':')[0])).toEqual(['waiting', 'solved']);
+  expect([lessonPaths[0]!, examplePath].map(isInCourse)).toEqual([true, false]);
 });

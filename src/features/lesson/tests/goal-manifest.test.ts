@@ -146,3 +146,7 @@ test.each([
 ])('the manifest %s is refused', (manifest, front, field, reason) => {
   expect(lessonWith(`manifest: ${manifest}`, front)).toMatchObject({ problems: [{ field, reason }] });
 });
+
+test("adding `solved` and `waiting` keeps a lesson's revision", () => {
+  expect(valid('solved: It works.\nwaiting: It starts.').revision).toBe(valid('').revision);
+});

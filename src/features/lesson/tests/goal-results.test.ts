@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
 import { applySummary } from '../logic/manifest/apply-summary.ts';
 import { changedObjects } from '../logic/manifest/changes.ts';
-import { isDecided } from '../logic/task-tests/measurement.ts';
+import { isDecided, measurementsOf } from '../logic/task-tests/measurement.ts';
 import type { TestResult } from '../logic/task-tests/result.ts';
 
 function changeOf(from: object, to: object) {
@@ -42,4 +42,13 @@ test("a run isn't marked as failed beside a count of zero failed requests", () =
   expect(decided(failed)).toEqual([false, true, true]);
   expect(decided({ ...failed, failure: undefined })).toEqual([false, false, true]);
   expect(isDecided({ kind: 'verdict' }, failed, 0)).toBe(true);
+});
+
+test.each([
+  ['Connection refused', 'output'],
+  ['Hostname: shop-7d9f8b6c5-x2x4z', 'verdict'],
+])('outputs are compared only if they differ in more than a generated name: %s', (before, kind) => {
+  const run = (output: string, failure?: object) => ({ steps: [{ output }], failure }) as unknown as TestResult;
+  const runs = [run(before, { at: 0 }), run('Hostname: shop-7d9f8b6c5-b7k9q')];
+  expect(measurementsOf({ name: '', steps: [{ run: 'curl shop' }] }, runs)).toMatchObject([{ kind }, { kind }]);
 });

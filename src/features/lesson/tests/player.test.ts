@@ -262,3 +262,17 @@ test('an embedded lesson leaves the reader’s own position alone', async () => 
   expect(keptPlace()).toEqual(own);
   close();
 });
+
+test('the work in a lesson that has changed since stays in the list of sessions', async () => {
+  const tab = await openTab();
+  const { player, leave } = await begun(tab);
+  void tab.store.act({ type: 'kubectl', line: 'create configmap mine' });
+  await tab.until(() => player.visits[0]!.acted === true);
+  leave();
+  const changed = await begun(tab, lessonFrom(source.replace('30s', '40s')));
+  const { saved, file } = tab.store.session;
+  const sessions = await Promise.all((await saved.list()).map(({ id }) => saved.peek(id)));
+  expect(changed.player.state.getState().restarted).toBe(true);
+  expect([file, sessions].map((one) => JSON.stringify(one).includes('configmap mine'))).toEqual([false, true]);
+  tab.close();
+});

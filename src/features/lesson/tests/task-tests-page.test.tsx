@@ -87,3 +87,39 @@ test("a goal's file is shown, and follows the terminal", async () => {
   await app.command({ type: 'terminal', terminal: 'page', input: 'sed -i s/red/gray/ a.yaml\n' });
   await lessonShows('sky: gray');
 });
+
+test('a link to a goal can be solved after a typo, and Share offers that link', async () => {
+  const text = source
+    .replace(
+      '## Make',
+      '## Create\n```yaml step\ncheck: [{get: cm/color}]\nsolution: kubectl create cm color\n```\n## Make',
+    )
+    .replace(
+      'tests:',
+      'id: blue\nmanifest: {objects: [cm/color]}\nsolved: Pods now read blue.\ntests:\n- {name: A guard, steps: [kubectl get cm]}',
+    );
+  const app = await openApp({ hash: `#step=blue&md=${packText(text)}` });
+  await lessonShows('name: color');
+  const view = EditorView.findFromDOM(screen.getByRole('textbox', { name: 'Goal manifest' }))!;
+  act(() => view.dispatch({ changes: { from: view.state.doc.length, insert: '\ndtaa:\n  sky: blue' } }));
+  await pressInLesson('Apply');
+  await lessonShows('Apply failed. Unknown field dtaa. Did you mean data?');
+  await pressInLesson("kubectl's message");
+  expect(screen.getByRole('dialog', { name: "kubectl's message" })).toHaveTextContent('unknown field "dtaa"');
+  await pressInLesson('Correct it');
+  await pressInLesson('Apply');
+  await lessonShows('SolvedPods now read blue.');
+  expect(await screen.findByRole('region', { name: 'Test' })).toHaveTextContent('Test: It is blue');
+  await app.user.click(screen.getByRole('button', { name: 'Share' }));
+  expect((await screen.findByRole<HTMLInputElement>('textbox', { name: 'Share' })).value).toContain('#step=blue&md=');
+});
+
+test('a wait shows its sentence instead of its commands', async () => {
+  const wait =
+    '## Start\n## Later\n```yaml step\nsetup: sleep 500\nwait: [{after: 9m}]\nwaiting: Time passes.\n```\n## Make';
+  await openApp({ hash: `#md=${packText(source.replace('## Make', wait))}` });
+  await says('Start');
+  await pressInLesson('Next');
+  expect(lesson()).toHaveTextContent('Time passes.');
+  expect(lesson()).not.toHaveTextContent('sleep');
+});

@@ -5,12 +5,15 @@ import { store } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button, copyText, Icon } from '../../../app/ui/index.ts';
 import { ClipFields } from './clip/ClipFields.tsx';
+import { CheckedLink } from '../../../app/export/CheckedLink.tsx';
+import { openStep } from './embed-lessons.ts';
 import { EmbedFields } from './EmbedFields.tsx';
 import { ImportedValues } from '../../../app/export/imported-values.ts';
 import { LinkProblem } from './LinkProblem.tsx';
 import { QrCode } from './QrCode.tsx';
 import { type Included, useShareLink } from '../../../app/export/share-address.ts';
 import { lazyModule } from '../../../app/ui/lazy.tsx';
+import { pageAddress } from '../../../app/ui/page-address.ts';
 import './export.css';
 
 /**
@@ -19,19 +22,34 @@ import './export.css';
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('share');
   const [seenUs] = useState(() => store().playback.getState().playheadUs);
-  const [start, setStart] = useState(() => startsAt(seenUs)[0]!);
+  const [step] = useState(openStep);
+  const [start, setStart] = useState(() => startsAt(seenUs, step?.title)[0]!);
   const [included, setIncluded] = useState<Included>({});
   const [hasEnv] = useState(() => new ImportedValues(store().session.file).hasValues);
   const include = (changes: Included): void => setIncluded((before) => ({ ...before, ...changes }));
   const link = useShareLink(start === 'moment' ? seenUs : null, { ...included, fromStart: start === 'firstSlide' });
   const offersReplay = start === 'present' && store().deck.slides.length === 0 && store().playback.getState().done > 0;
   return (
-    <Dialog open onClose={onClose} title={t('title')} text={t('text')} className="share">
-      <Opens seenUs={seenUs} start={start} onChoose={setStart} />
-      <Extras hasEnv={hasEnv} included={included} onChange={include} />
-      <LinkProblem link={link} onShareSecrets={() => include({ secrets: true })} />
-      {link.status === 'ready' && <Link link={offersReplay ? `${link.address}&replay` : link.address} />}
-      {link.status === 'loading' && <Link link="" />}
+    <Dialog
+      open
+      onClose={onClose}
+      title={t('title')}
+      text={t(start === 'step' ? 'stepText' : 'text')}
+      className="share"
+    >
+      <Opens step={step?.title} seenUs={seenUs} start={start} onChoose={setStart} />
+      {start === 'step' && step ? (
+        <CheckedLink text={step.text}>
+          <Link link={pageAddress() + step.fragment} />
+        </CheckedLink>
+      ) : (
+        <>
+          <Extras hasEnv={hasEnv} included={included} onChange={include} />
+          <LinkProblem link={link} onShareSecrets={() => include({ secrets: true })} />
+          {link.status === 'ready' && <Link link={offersReplay ? `${link.address}&replay` : link.address} />}
+          {link.status === 'loading' && <Link link="" />}
+        </>
+      )}
       <Take withheld={link.status === 'withheld'} hasEnv={hasEnv} />
       <Clip />
       <Embed seenUs={seenUs} included={included} />
@@ -42,24 +60,27 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-type Start = 'firstSlide' | 'moment' | 'present';
+type Start = 'step' | 'firstSlide' | 'moment' | 'present';
 
 interface OpensProps {
   readonly seenUs: number | null;
+  /** The title of the open lesson's step. */
+  readonly step: string | undefined;
   readonly start: Start;
   readonly onChoose: (start: Start) => void;
 }
 
 /** Where a link can open. The first is the default. */
-const startsAt = (seenUs: number | null): Start[] => [
+const startsAt = (seenUs: number | null, step: string | undefined): Start[] => [
+  ...(step ? (['step'] as const) : []),
   ...(store().deck.slides.length > 0 ? (['firstSlide'] as const) : []),
   ...(seenUs === null ? [] : (['moment'] as const)),
   'present',
 ];
 
-function Opens({ seenUs, start, onChoose }: OpensProps) {
+function Opens({ seenUs, step, start, onChoose }: OpensProps) {
   const { t } = useTexts('share');
-  const starts = startsAt(seenUs);
+  const starts = startsAt(seenUs, step);
   if (starts.length < 2) return null;
   return (
     <fieldset className="share__opens">
@@ -67,7 +88,7 @@ function Opens({ seenUs, start, onChoose }: OpensProps) {
       {starts.map((one) => (
         <label key={one}>
           <input type="radio" name="opens" checked={start === one} onChange={() => onChoose(one)} />
-          {t(one, { time: formatVirtual(seenUs ?? 0) })}
+          {t(step && one === 'present' ? 'ownCluster' : one, { name: step ?? '', time: formatVirtual(seenUs ?? 0) })}
         </label>
       ))}
     </fieldset>

@@ -27,6 +27,16 @@ export function openLessonFile() {
   };
 }
 
+/** The fragment that opens the current step of the open lesson, and the lesson file that it contains, if any. */
+export function openStep(): { readonly fragment: string; readonly text: string; readonly title: string } | undefined {
+  const activity = store().activity.current;
+  const lesson = activity.kind === 'lesson' ? loadedLesson(activity.lesson) : undefined;
+  const { step, titles } = store().lesson.getState();
+  if (!lesson || !titles?.step) return undefined;
+  const { link = `lesson=${lesson.key}`, text = '' } = openLessonFile() ?? {};
+  return { fragment: `#step=${stepLinkName(lesson, step)}&${link}`, text, title: titles.step };
+}
+
 interface LinkedStep {
   /** The value of `step` in a link. */
   readonly value: string;

@@ -1,14 +1,16 @@
 import type { SessionFile } from '../../../protocol/index.ts';
-import { isDeck } from '../../lesson/logic/index.ts';
+import { isDeck, isGoal, type Visit } from '../../lesson/logic/index.ts';
 import {
   concealEarly,
+  findUnfinished,
+  startAtGoal,
   linkedStepIndex,
   type LoadedLesson,
   loadLesson,
   ownLessonLinks,
   startLessonOnArrival,
 } from '../../lesson/page/index.ts';
-import { deckNamed, figureOf, lessonSource } from './present-lesson.ts';
+import { deckNamed, figureOf, lessonSource, makeWithNotice } from './present-lesson.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { decoded, OWN_LESSON } from '../../../app/state/session/link-request.ts';
@@ -30,6 +32,21 @@ function wholeLesson({ key, session }: LoadedLesson): SessionFile {
   return session;
 }
 
+/** The lesson's cluster at a goal, with the earlier steps solved. A learner who stopped there continues their own work. */
+async function lessonAtGoal(lesson: LoadedLesson, index: number): Promise<SessionFile | undefined> {
+  // The open lesson would take its own link for a rewind.
+  store().activity.endLesson();
+  const unfinished = findUnfinished(store(), lesson);
+  if (unfinished?.revision === lesson.revision && unfinished.visits.length === index + 1) return wholeLesson(lesson);
+  const { title, make } = lessonSource(lesson);
+  let visits: readonly Visit[] = [];
+  const until = { count: index + 1, onVisits: (played: readonly Visit[]) => void (visits = played) };
+  const made = await makeWithNotice({ title, make: (options) => make({ ...options, ...until }) }, 'figure.preparing');
+  if (!made[index]) return undefined;
+  startAtGoal(lesson, visits);
+  return { ...wholeLesson(lesson), ...made[index].cluster };
+}
+
 /** A lesson that ends with a task or a question gets such a step, which its author didn't write. */
 const isEmptyEnding = ({ text }: LoadedLesson, index: number): boolean =>
   index === text.steps.length - 1 && text.steps[index]!.title.length === 0;
@@ -45,6 +62,8 @@ export async function figureIn(written: string): Promise<SessionFile | undefined
     const lesson = await loadLesson(key);
     if (!lesson) return void store().tell({ tone: 'error', key: 'link-unknown.lesson', params: { name } });
     const index = linkedStepIndex(lesson, decoded(step));
+    const isPlayed = what !== 'slides' && !isDeck(lesson) && !lesson.graded;
+    if (index !== undefined && isPlayed && isGoal(lesson, index)) return lessonAtGoal(lesson, index);
     if (index !== undefined && !isEmptyEnding(lesson, index)) return figureOf(lesson, index, `#${opens}`);
     reportUnknownStep(lesson, decoded(step));
     return what === 'slides' || isDeck(lesson) ? deckNamed(key) : wholeLesson(lesson);

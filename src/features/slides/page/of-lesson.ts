@@ -42,6 +42,8 @@ export interface MakeOptions {
   readonly onProgress?: (fraction: number) => void;
   /** Reports the first slides as they get ready, with the recording so far. The last slide only comes with the result. */
   readonly onSlides?: (slides: readonly OwnBookmark[]) => void;
+  /** Reports the steps that were played. */
+  readonly onVisits?: (visits: readonly Visit[]) => void;
 }
 
 export interface MadeSlides {
@@ -143,7 +145,7 @@ async function play(
   page: Store,
   lesson: LoadedLesson,
   { from, to, before }: { from: number; to: number; before: OwnBookmark | undefined },
-  { language, signal, count, onProgress, onSlides }: MakeOptions,
+  { language, signal, count, onProgress, onSlides, onVisits }: MakeOptions,
 ): Promise<OwnBookmark[]> {
   const visit = { us: before?.atUs ?? 0, values: {} };
   if (before && !lesson.steps.slice(from, to).some(isPlayed))
@@ -176,6 +178,7 @@ async function play(
       if (from === 0 && reached < to) onSlides?.(slidesBefore(recorder.nowUs - TAIL_US));
       if (reached === count || !(await finishStep(recorder, playthrough, lesson))) break;
     }
+    onVisits?.(playthrough.visits);
     await recorder.advance(TAIL_US);
     return slidesBefore(Infinity);
   } finally {

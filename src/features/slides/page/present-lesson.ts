@@ -87,11 +87,14 @@ async function openDeck(slides: readonly OwnBookmark[]): Promise<boolean> {
 }
 
 /** Like `make`, with a notice that stays while it works. */
-async function makeWithNotice(source: SlideSource): Promise<readonly OwnBookmark[]> {
+export async function makeWithNotice(
+  source: SlideSource,
+  notice: 'making' | 'figure.preparing' = 'making',
+): Promise<readonly OwnBookmark[]> {
   const { notices } = store();
-  const params = { message: translate('slides')('making', { title: source.title }) };
-  const notice = notices.getState().tell({ tone: 'info', key: 'refused', params, stays: true });
-  return make(source).finally(() => notices.getState().dismiss(notice));
+  const params = { message: translate('slides')(notice, { title: source.title }) };
+  const id = notices.getState().tell({ tone: 'info', key: 'refused', params, stays: true });
+  return make(source).finally(() => notices.getState().dismiss(id));
 }
 
 /** Opens a lesson as a deck at its first slide, and resolves to whether it did. Tells the user about a failure. */

@@ -120,7 +120,7 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
     report('reveal', 'unknownStep', reveal);
   if (reveal !== undefined && !step.message && step.wait.length + step.verify.length === 0)
     report('reveal', 'needs', 'verify');
-  for (const field of ['solution', 'accepts', 'rejects', 'hints', 'remarks'] as const)
+  for (const field of ['solution', 'accepts', 'rejects', 'hints', 'remarks', 'solved'] as const)
     if (!isGraded && !isTask(step) && step[field]?.length) report(field, 'needs', 'check');
   if (!isGraded && step.setup.some((action) => typeof action === 'object' && 'sleep' in action))
     report('setup', 'misplaced', 'sleep');
@@ -200,7 +200,7 @@ export function stepProblems(steps: readonly Step[], at: number): Problem[] {
     if (typeof entry !== 'string') checkTest({ output: entry.output }, `diagnosis[${index}]`, [], report);
   for (const [field, data] of Object.entries(fields)) {
     // These are used before the step's own values are read.
-    const isEarly = ['setup', 'wait', 'message', 'files'].includes(field);
+    const isEarly = ['setup', 'waiting', 'wait', 'message', 'files'].includes(field);
     const known = [...valueNames(steps.slice(0, isEarly ? at : at + 1)), ...Object.keys(step.variables ?? {})];
     for (const name of unknownValues(data, known)) report(field, 'unknownValue', name);
   }
@@ -208,7 +208,7 @@ export function stepProblems(steps: readonly Step[], at: number): Problem[] {
 }
 
 /** Only the texts of a test can use the values that it reads. */
-function unknownInText(steps: readonly Step[], { tests = [], ...text }: Partial<StepText>): string[] {
+function unknownInText(steps: readonly Step[], { tests = [], waiting, ...text }: Partial<StepText>): string[] {
   const known = valueNames(steps);
   const ownNames = (index: number): string[] =>
     steps
@@ -218,6 +218,7 @@ function unknownInText(steps: readonly Step[], { tests = [], ...text }: Partial<
       );
   return [
     ...unknownValues({ ...text, source: undefined }, known),
+    ...unknownValues(waiting, valueNames(steps.slice(0, -1))),
     ...tests.flatMap((test, index) => unknownValues(test, [...known, ...ownNames(index)])),
   ];
 }

@@ -20,7 +20,7 @@ const countsRequests = (step: TestStep): boolean => JSON.stringify(step).include
  * The step at which runs of a test are compared: the one that counts requests if any failed, or else where a run
  * failed, or else the last one that checks anything.
  */
-export function decidingStep({ steps }: TaskTest, runs: readonly TestResult[]): number {
+function decidingStep({ steps }: TaskTest, runs: readonly TestResult[]): number {
   const counting = steps.findIndex(countsRequests);
   if (
     counting >= 0 &&
@@ -34,7 +34,7 @@ export function decidingStep({ steps }: TaskTest, runs: readonly TestResult[]): 
   );
 }
 
-export function measurementOf(test: TaskTest, at: number, result: TestResult): Measurement {
+function measurementOf(test: TaskTest, at: number, result: TestResult): Measurement {
   const [given, record] = [test.steps[at], result.steps[at]];
   const step = typeof given === 'string' ? result.failure && { run: given, output: undefined } : given;
   if (!step || !record) return { kind: 'verdict' };
@@ -49,7 +49,19 @@ export function measurementOf(test: TaskTest, at: number, result: TestResult): M
     return line === undefined ? { kind: 'verdict' } : { kind: 'output', line };
   }
   const us = record.endUs - (result.commands.findLast(({ atUs }) => atUs <= record.fromUs)?.atUs ?? result.fromUs);
-  return 'expect' in step && step.within && us >= MIN_MEASURED_US ? { kind: 'time', us } : { kind: 'verdict' };
+  return 'expect' in step && step.within ? { kind: 'time', us } : { kind: 'verdict' };
+}
+
+/** What each run measured. If that doesn't show how the runs differ, only their verdicts are compared. */
+export function measurementsOf(test: TaskTest, runs: readonly TestResult[]): Measurement[] {
+  const at = decidingStep(test, runs);
+  const all = runs.map((run) => measurementOf(test, at, run));
+  // Generated names differ in every run.
+  const shapes = new Set(all.map((one) => JSON.stringify(one).replace(/-[a-z0-9]{5,10}\b/g, '')));
+  const isTelling =
+    all.every(({ kind }) => kind === all[0]!.kind) && (all[0]!.kind === 'requests' || shapes.size === all.length);
+  if (isTelling && all.some((one) => one.kind !== 'time' || one.us >= MIN_MEASURED_US)) return all;
+  return all.map(() => ({ kind: 'verdict' }));
 }
 
 /**

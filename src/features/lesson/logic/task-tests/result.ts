@@ -1,6 +1,7 @@
-import type { LoggedCommand, SessionFile, TallyRecord } from '../../../../protocol/index.ts';
+import type { LoggedCommand, SessionFile } from '../../../../protocol/index.ts';
 import type { StoredValue } from '../conditions/near-miss.ts';
 import type { Reading } from '../conditions/view.ts';
+import type { RequestCounts } from '../request-counts.ts';
 import type { Action, TaskTest, Test } from '../schema.ts';
 import type { Values } from '../values.ts';
 
@@ -24,6 +25,17 @@ export interface TestReply {
   readonly result?: TestResult;
 }
 
+/** A connection that a pod tried. */
+export interface Connection {
+  readonly pod: string;
+  readonly namespace: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** `pod/NAME`, `service/NAME` or an address. */
+  readonly to: string;
+  readonly port: string;
+  readonly isOpen: boolean;
+}
+
 /** What a test saw instead of what it expected. */
 export type Mismatch =
   /** `exitCode` is undefined if the command didn't end. */
@@ -36,6 +48,7 @@ export type Mismatch =
       readonly stderr?: string | undefined;
       /** Where the expected output may come from. */
       readonly stored?: readonly StoredValue[];
+      readonly connection?: Connection | undefined;
     }
   /** The query that decided, with its values filled in. With `isNegated`, it should have been false. */
   | { readonly condition: Test; readonly isNegated: boolean; readonly reading: Reading };
@@ -72,7 +85,7 @@ export interface TestResult {
   /** The highest value that each `keep` step with `atMost` has read, by its position. */
   readonly peaks: Readonly<Record<number, number>>;
   /** How the users' requests ended during the test. */
-  readonly requests: readonly Pick<TallyRecord, 'atUs' | 'answered' | 'failed'>[];
+  readonly requests: RequestCounts;
 }
 
 /** The results of a task's tests, in their order, on copies of the cluster as it was at `atUs`. */

@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin } from '@codemirror/view';
-import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import type { Action } from '../../../../app/guide/document/model.ts';
 import { translate, useTexts } from '../../../../app/i18n/index.ts';
 import { foldRanges } from '../../../../app/panels/folds.ts';
@@ -10,12 +10,16 @@ import { useManifest } from '../../../../app/panels/manifest/useManifest.ts';
 import { YamlEditor } from '../../../../app/panels/YamlEditor.tsx';
 import { watchSize } from '../../../../app/ui/watch-size.ts';
 import { applySummary } from '../../logic/manifest/apply-summary.ts';
+import { editedLines } from '../../logic/manifest/edited-lines.ts';
 import type { GoalManifest } from '../../logic/schema.ts';
 import type { Player } from '../player.ts';
 import { Examples } from './Examples.tsx';
 import { FieldHelp } from './FieldHelp.tsx';
 import { foldedRanges } from './folded-lines.ts';
 import { indentation } from './indentation.ts';
+import { lineNote } from './line-note.ts';
+import { Refusal } from './Refusal.tsx';
+import { useFeedback } from './useFeedback.ts';
 import { useGoalDraft } from './useGoalDraft.ts';
 
 interface GoalEditorProps {
@@ -26,7 +30,7 @@ interface GoalEditorProps {
 
 const changedLine = Decoration.line({ class: 'cm-changedLine' });
 
-/** When a message takes some of the editor's height, the cursor stays in sight, or else the first of the fields. */
+/** When the editor's size changes, the cursor stays in sight, or else the first of the fields. */
 const subjectInSight = (fields: readonly string[] = []): Extension =>
   ViewPlugin.define((view) => {
     const scroll = (): void => {
@@ -40,6 +44,18 @@ const subjectInSight = (fields: readonly string[] = []): Extension =>
     return { destroy: watchSize(view.dom, () => queueMicrotask(scroll)) };
   });
 
+/** The editor keeps the height that it started with, and the guide scrolls to a message. Returns a function that stops. */
+function keepHeight(box: HTMLElement): () => void {
+  const editor = box.querySelector<HTMLElement>('.editor')!;
+  const stop = watchSize(editor, () => {
+    // A phone's sheet takes its height from its content.
+    if (!box.closest('.shell--stacked')) editor.style.minHeight = `${editor.offsetHeight}px`;
+  });
+  const release = (): void => void editor.style.removeProperty('min-height');
+  addEventListener('resize', release);
+  return () => (stop(), removeEventListener('resize', release));
+}
+
 function extensionsOf(
   { fields }: GoalManifest,
   original: () => string,
@@ -48,6 +64,7 @@ function extensionsOf(
   return [
     assist,
     indentation,
+    lineNote,
     EditorView.lineWrapping,
     subjectInSight(fields),
     foldRanges(
@@ -55,9 +72,10 @@ function extensionsOf(
       (count) => translate('goal')('manifest.folded', { count }),
     ),
     EditorView.decorations.compute(['doc'], ({ doc }) => {
-      const known = new Set(original().split('\n'));
-      const lines = Array.from({ length: doc.lines }, (_, at) => doc.line(at + 1));
-      return Decoration.set(lines.flatMap(({ text, from }) => (known.has(text) ? [] : changedLine.range(from))));
+      const edited = editedLines(doc.toString(), original());
+      return Decoration.set(
+        edited.flatMap((isEdited, at) => (isEdited ? changedLine.range(doc.line(at + 1).from) : [])),
+      );
     }),
     EditorView.updateListener.of(({ state, selectionSet }) => {
       if (selectionSet) onPlace(placeIn(state, state.doc.lineAt(state.selection.main.head).to));
@@ -70,7 +88,8 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
   const { t } = useTexts('goal');
   const id = JSON.stringify([player.lesson.session.seed, player.step!.id]);
   const { draft, text, base, conflicts, drift, isPending } = useGoalDraft(manifest, id);
-  const { run, outcome, problems, isAnswered, busy } = useManifest(text);
+  const kubectl = useManifest(text);
+  const { run, outcome } = kubectl;
   const [place, setPlace] = useState<FieldPlace>();
   const [extensions] = useState(() => extensionsOf(manifest, () => draft.original, setPlace));
   const [isReported, setReported] = useState(false);
@@ -82,15 +101,8 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
     return () => player.state.setState({ apply: undefined });
   }, [player, isPending]);
   useEffect(() => setReported(false), [place]);
-  // What is still missing from the starting text is the task, and not a mistake.
-  const isJudged = isAnswered || text !== base;
-  // An error about a whole object has its first line and no column.
-  const marked = useMemo(
-    () => problems.filter(({ line = 1, column }) => isJudged && (line > 1 || column)),
-    [problems, isJudged],
-  );
-  const error =
-    isAnswered && !busy && outcome?.exitCode ? problems.map(({ message }) => message).join('\n') || outcome.stderr : '';
+  const { underlined, refusal } = useFeedback(box, { text, base }, kubectl);
+  useLayoutEffect(() => keepHeight(box.current!), []);
   const overwritten = [...new Set([...conflicts, ...drift])];
   return (
     <div ref={box} className="goal-manifest__box">
@@ -109,7 +121,7 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
       <YamlEditor
         label={t('manifest.label')}
         text={text}
-        problems={marked}
+        problems={underlined}
         onChange={(next) => draft.edit(next)}
         onSubmit={apply}
         extensions={extensions}
@@ -119,10 +131,8 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
           {t(conflicts.length > 0 ? 'manifest.conflict' : 'manifest.drift', { names: overwritten.join(', ') })}
         </p>
       )}
-      {error !== '' ? (
-        <p className="goal-manifest__error" role="alert" tabIndex={0}>
-          {error.trim()}
-        </p>
+      {refusal ? (
+        <Refusal {...refusal} />
       ) : isReported && outcome?.exitCode === 0 ? (
         <p className="goal-manifest__help" role="status" title={outcome.stdout.trim()}>
           <samp>{applySummary(outcome.stdout)}</samp>

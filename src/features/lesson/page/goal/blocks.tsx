@@ -53,9 +53,18 @@ export function solvedStep(player: Player, language: Language): GuideStep {
     id: `${at} solved`,
     title: translate('goal', language)('solved'),
     blocks: [
-      { kind: 'verdict', correct: true, text: text.plain(text.step.title) },
+      text.step.solved
+        ? { kind: 'paragraph', text: text.inline(text.step.solved) }
+        : { kind: 'verdict', correct: true, text: text.plain(text.step.title) },
       checklistBlock(player, true),
-      { kind: 'figure', content: <Changes player={player} /> },
+      {
+        kind: 'figure',
+        content: (
+          <div className="goal-solved">
+            <Changes player={player} />
+          </div>
+        ),
+      },
     ],
   };
 }

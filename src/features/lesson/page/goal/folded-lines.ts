@@ -1,5 +1,7 @@
+import { depthOf } from '../../../../app/panels/folded-blocks.ts';
 import { placeAt } from '../../../../app/panels/manifest/place.ts';
 import type { Range } from '../../../../yaml/index.ts';
+import { editedLines } from '../../logic/manifest/edited-lines.ts';
 
 /** Finding each line's field takes quadratic time, so a longer text isn't folded. */
 const MAX_LINES = 400;
@@ -18,9 +20,6 @@ function linesOf(text: string): Line[] {
   });
 }
 
-/** An item's dash is deeper than its list's key, and less deep than the item's other fields. */
-const depthOf = ({ text }: Line): number => text.search(/\S|$/) + (/^\s*- /.test(text) ? 1 : 0);
-
 /**
  * The ranges of a manifest to fold. What stays is `kind`, the named fields, the lines that `original` doesn't have,
  * an empty last line, and the lines that contain any of these. With several objects, their names stay too.
@@ -28,7 +27,7 @@ const depthOf = ({ text }: Line): number => text.search(/\S|$/) + (/^\s*- /.test
 export function foldedRanges(text: string, fields: readonly string[] | undefined, original: string): Range[] {
   if (!fields || text.split('\n').length > MAX_LINES) return [];
   const lines = linesOf(text);
-  const known = new Set(linesOf(original).map((line) => line.path + line.text));
+  const edited = editedLines(text, original);
   const hasSeveral = /^---/m.test(text);
   const isShown = lines.map(
     (line, at) =>
@@ -36,7 +35,7 @@ export function foldedRanges(text: string, fields: readonly string[] | undefined
       line.from === text.length ||
       /^(kind:|---|\s*#)/.test(line.text) ||
       (hasSeveral && (line.path === '.metadata.name.' || line.text.startsWith('metadata:'))) ||
-      !known.has(line.path + line.text) ||
+      edited[at] ||
       fields.some((field) => line.path.includes(`.${field}.`)),
   );
   let depth = 0;

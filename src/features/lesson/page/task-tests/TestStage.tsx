@@ -11,7 +11,7 @@ import type { TaskTest } from '../../logic/schema.ts';
 import type { TestResult } from '../../logic/task-tests/result.ts';
 import { activePlayer } from '../active-player.ts';
 import { textAt } from '../document.ts';
-import { actionText } from '../interlude.ts';
+import { actionText, isScript } from '../interlude.ts';
 import type { Watched } from '../player-state.ts';
 import type { Player } from '../player.ts';
 import { TestResults } from './TestResults.tsx';
@@ -92,10 +92,10 @@ function WatchedTest({ player, watched }: WatchedProps) {
   );
 }
 
-/** What the test did last. A script is left out, because it would need an explanation of its own. */
+/** What the test did last. */
 function actionAt({ steps }: TestResult, us: number, language: Language): string {
   const action = steps.findLast((step) => step.action !== undefined && step.fromUs <= us)?.action ?? '';
-  return typeof action === 'string' && /^$|[$|]/.test(action) ? '' : actionText(action, language);
+  return action === '' || isScript(action) ? '' : actionText(action, language);
 }
 
 function Progress({

@@ -88,6 +88,20 @@ export class TaskTests {
     this.player.setState({ watched: { index, session, result: results[index] } });
   }
 
+  /**
+   * Plays the first test that the learner's changes made pass. A test that passed anyway only guards against a fake
+   * solution, so without any other the stage stays on the learner's cluster.
+   */
+  async showSuccess(playthrough: Playthrough): Promise<void> {
+    const { runs } = this;
+    for (const index of this.state.results.keys()) {
+      await this.runUnchanged(playthrough, index);
+      const { watched, waiting, at } = this.player.getState();
+      if (runs !== this.runs || watched || waiting !== 'no' || at !== playthrough.index) return;
+      if (this.state.before?.results[index]?.failure) return this.watch(playthrough, index);
+    }
+  }
+
   private async runUnchanged(playthrough: Playthrough, index: number): Promise<void> {
     const { runs } = this;
     const { lesson, values, index: at } = playthrough;

@@ -12,7 +12,8 @@ export const lesson = {
   continued: 'This is where you left off.',
   unfinished_one: 'Step {{step}} · {{count}} command',
   unfinished_other: 'Step {{step}} · {{count}} commands',
-  restarted: 'This lesson has changed since you left it, so it starts from the beginning.',
+  restarted:
+    'This lesson has changed since you left it, so it starts from the beginning. If you changed its cluster, that work is in Sessions.',
   waiting: 'Watch the cluster. The lesson continues by itself.',
   setup: {
     apply: 'Applying {{objects}}',

@@ -14,7 +14,8 @@ export const lesson: Translation<typeof english> = {
   continued: '지난번에 멈춘 곳부터 이어서 진행합니다.',
   unfinished_one: '{{step}}단계 · 명령 {{count}}개',
   unfinished_other: '{{step}}단계 · 명령 {{count}}개',
-  restarted: '그동안 레슨 내용이 바뀌어 처음부터 다시 시작합니다.',
+  restarted:
+    '그동안 레슨 내용이 바뀌어 처음부터 다시 시작합니다. 클러스터를 변경했다면 그 작업은 세션 목록에 있습니다.',
   waiting: '클러스터를 지켜보세요. 레슨은 자동으로 이어집니다.',
   setup: {
     apply: '{{objects}} 적용',

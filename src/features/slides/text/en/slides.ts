@@ -4,6 +4,7 @@ export const slides = {
   title: 'Slides',
   hint: 'Go to the moment you want to show, select what to highlight, and add a slide.',
   figure: {
+    preparing: 'Preparing this step of “{{title}}”…',
     label: 'Figure',
     answer: 'Show the answer',
     whole: 'Open the whole lesson',

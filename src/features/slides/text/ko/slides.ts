@@ -6,6 +6,7 @@ export const slides: Translation<typeof english> = {
   title: '슬라이드',
   hint: '보여 주고 싶은 순간으로 가서 중요한 것을 선택한 다음 추가하세요.',
   figure: {
+    preparing: '“{{title}}”의 해당 단계를 준비하는 중…',
     label: '그림',
     answer: '정답 보기',
     whole: '전체 레슨 열기',
