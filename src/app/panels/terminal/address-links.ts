@@ -20,9 +20,15 @@ export function addressLinks(terminal: Terminal): ILinkProvider {
       let first = row - 1;
       while (first > 0 && buffer.getLine(first)?.isWrapped) first--;
       let line = '';
-      for (let y = first; y === first || buffer.getLine(y)?.isWrapped; y++)
-        line += buffer.getLine(y)?.translateToString() ?? '';
-      const cell = (at: number) => ({ x: (at % terminal.cols) + 1, y: first + Math.floor(at / terminal.cols) + 1 });
+      const starts: number[] = [];
+      for (let y = first; y === first || buffer.getLine(y)?.isWrapped; y++) {
+        starts.push(line.length);
+        line += buffer.getLine(y)?.translateToString(true) ?? '';
+      }
+      const cell = (at: number) => {
+        const index = starts.findLastIndex((start) => start <= at);
+        return { x: at - starts[index]! + 1, y: first + index + 1 };
+      };
       const links = addressesIn(line).map(({ text, index }) => ({
         text,
         range: { start: cell(index), end: cell(index + text.length - 1) },

@@ -13,6 +13,7 @@ import { tableWidth } from './table-width.ts';
 import { Keyboard } from './keyboard.ts';
 import { objectLinks } from './object-links.ts';
 import { withNonce } from './with-nonce.ts';
+import { wrapProse } from './wrap-prose.ts';
 
 export interface EmulatorEvents {
   /** Whole lines, Ctrl-C and Ctrl-D, as a terminal sends them. */
@@ -32,6 +33,9 @@ const PLAIN = '\u001b[0m';
 const FIRST_PROMPT = '~ $ ';
 const INTERRUPT = '\u0003';
 const ENTER = '\r';
+
+/** How long the panel must keep its width before the output is wrapped again. */
+const REWRAP_MS = 200;
 
 /** In characters. The line editor processes a paste one character at a time. */
 const LONGEST_PASTED = 200_000;
@@ -67,6 +71,9 @@ export class Emulator {
   private isMidLine = false;
   /** The width of the widest table on the screen, in columns. */
   private tableColumns = 0;
+  /** The output was wrapped for another width. It's drawn again at a prompt, where no command is reading keys. */
+  private needsRewrap = false;
+  private rewrapTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(place: HTMLElement, label: string, events: EmulatorEvents) {
     this.events = events;
@@ -96,6 +103,7 @@ export class Emulator {
     this.terminal.attachCustomKeyEventHandler((event) => this.keyboard.handle(event));
     this.gate = new KeyGate(this.terminal);
     this.terminal.onData((data) => this.onData(data));
+    this.terminal.onCursorMove(() => this.followCursor());
     this.attach();
     this.watcher = new MutationObserver(() => (this.terminal.options.theme = colours()));
     this.watcher.observe(document.documentElement, {
@@ -143,6 +151,27 @@ export class Emulator {
     // The font is larger in presentation mode.
     this.terminal.options.fontSize = font(this.place).size;
     this.widen();
+    clearTimeout(this.rewrapTimer);
+    if (this.needsRewrap) this.rewrapTimer = setTimeout(() => this.rewrap(), REWRAP_MS);
+  }
+
+  private rewrap(): void {
+    const { line } = this;
+    if (!this.needsRewrap || line === undefined || this.keyboard.isSearching) return;
+    this.showAll();
+    if (line !== '') this.early.push(line);
+    this.readWhenPrompted(true);
+  }
+
+  /** Whether a table has made the terminal wider than its panel. */
+  private get isWide(): boolean {
+    return this.tableColumns > this.seenColumns;
+  }
+
+  private followCursor(): void {
+    const { place, terminal, seenColumns } = this;
+    if (this.isWide && this.reading)
+      place.scrollLeft = ((terminal.buffer.active.cursorX - seenColumns) * place.clientWidth) / seenColumns;
   }
 
   /** Widens the terminal to fit its widest table, so that it scrolls horizontally instead of wrapping rows. */
@@ -154,8 +183,10 @@ export class Emulator {
     screen.style.width = '';
     const room = this.fit.proposeDimensions();
     if (!room || Number.isNaN(room.cols)) return;
-    this.seenColumns = room.cols;
     const columns = Math.max(room.cols, this.tableColumns);
+    const hasChanged = columns !== terminal.cols || room.cols !== this.seenColumns;
+    if (hasChanged && (this.isWide || columns > room.cols)) this.needsRewrap = true;
+    this.seenColumns = room.cols;
     if (columns > room.cols) screen.style.width = `${Math.ceil((place.clientWidth * (columns + 2)) / room.cols)}px`;
     if (columns !== terminal.cols || room.rows !== terminal.rows) terminal.resize(columns, room.rows);
   }
@@ -172,6 +203,7 @@ export class Emulator {
   }
 
   dispose(): void {
+    clearTimeout(this.rewrapTimer);
     this.watcher.disconnect();
     this.terminal.element?.remove();
     // The line editor still uses the terminal when its queued writes finish.
@@ -202,6 +234,7 @@ export class Emulator {
     this.epoch = epoch;
     if (!grown || fresh.some((record) => this.isSurprise(record))) this.showAll();
     else for (const record of fresh) this.write(record);
+    if (this.needsRewrap && fresh.at(-1)?.kind === 'prompt' && this.unconfirmed.length === 0) this.showAll();
     this.readWhenPrompted(!grown);
   }
 
@@ -226,16 +259,17 @@ export class Emulator {
     this.terminal.write('\u001bc');
     this.isMidLine = false;
     this.attach();
+    for (const { kind, text } of this.records.slice(from)) if (kind === 'stdout') this.makeRoom(text);
     this.widen();
+    this.needsRewrap = false;
     let prompt = from === 0 ? FIRST_PROMPT : '';
     for (const record of this.records.slice(from)) {
-      if (record.kind === 'typed' && prompt !== '') this.terminal.write(`${BLUE}${prompt}${PLAIN}`);
+      this.write(record, prompt);
       if (record.kind !== 'tool') prompt = record.kind === 'prompt' ? record.text : '';
-      this.write(record);
     }
   }
 
-  private write({ kind, text }: OutputRecord): void {
+  private write({ kind, text }: OutputRecord, prompt = ''): void {
     // The line editor clears the line on which it draws the prompt.
     if (kind === 'prompt' && this.isMidLine) this.terminal.write('\n');
     if (kind !== 'request' && kind !== 'tool' && !kind.startsWith('fetch'))
@@ -243,16 +277,20 @@ export class Emulator {
     switch (kind) {
       case 'stdout':
         this.makeRoom(text);
-        return this.terminal.write(text);
+        return this.print(text);
       case 'stderr':
-        return this.terminal.write(`${RED}${text}${PLAIN}`);
+        return this.print(`${RED}${text}${PLAIN}`);
       case 'clear':
         return this.terminal.write('\u001b[2J\u001b[3J\u001b[H');
       case 'typed':
         if (this.unconfirmed[0] === text) this.unconfirmed.shift();
-        else this.terminal.write(text);
+        else this.print(`${BLUE}${prompt}${PLAIN}${text}`);
         return this.readline.appendHistory(text.trimEnd());
     }
+  }
+
+  private print(text: string): void {
+    this.terminal.write(this.isWide ? wrapProse(text, this.seenColumns) : text);
   }
 
   private readWhenPrompted(restart: boolean): void {

@@ -12,3 +12,10 @@ test('prose may be broken', () => {
     tableWidth('Error from server (NotFound): deployments.apps "web" not found, however long the sentence is\n'),
   ).toBe(0);
 });
+
+test.each([
+  '2s   Warning   FailedCreate   replicaset/web   exceeded quota',
+  '  Ready   False   KubeletNotReady   container runtime network not ready',
+])('a row that ends with a message may be broken: %s', (line) => {
+  expect(tableWidth(line)).toBe(0);
+});

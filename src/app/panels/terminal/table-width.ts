@@ -1,5 +1,7 @@
 /** Matches a table row. Columns are separated by two or more spaces, unlike words in prose. */
 const ROW = /\S {2,}\S.* {2,}\S/;
+/** An event, or another row that ends with a sentence. Its end matters most, so it wraps like prose. */
+const MESSAGE = / {2}(Normal|Warning) {2}|( \S+){5}$/;
 /** Output meant for reading is never wider than this. */
 const MOST_COLUMNS = 400;
 const COLOURS = /\u001b\[[\d;]*m/g;
@@ -9,7 +11,7 @@ export function tableWidth(text: string): number {
   let width = 0;
   for (const line of text.split('\n')) {
     const shown = line.replace(COLOURS, '').trimEnd();
-    if (shown.length > width && ROW.test(shown)) width = shown.length;
+    if (shown.length > width && ROW.test(shown) && !MESSAGE.test(shown)) width = shown.length;
   }
   return Math.min(MOST_COLUMNS, width);
 }
