@@ -1,5 +1,6 @@
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Glyph, Icon, Menu, whenNear } from '../../ui/index.ts';
+import { CodeLines } from './CodeLines.tsx';
 import type { Action, Block, Question, RichText, TimelineEntry, Verdict } from './model.ts';
 import { Text } from './Text.tsx';
 
@@ -127,7 +128,9 @@ function Code({ text, action }: Extract<Block, { kind: 'yaml' }>) {
   return (
     <div className="guide__code guide__manifest" data-reveal={action?.focus || undefined}>
       {action && actionButton({ ...action, primary: true })}
-      <pre>{text.trimEnd()}</pre>
+      <pre>
+        <CodeLines text={text.trimEnd()} />
+      </pre>
     </div>
   );
 }
@@ -162,7 +165,7 @@ function Command({ line, run, focus }: Extract<Block, { kind: 'command' }>) {
         </Button>
       )}
       <code>
-        {line.split(/(\s+)/).map((word, index) => (index % 2 === 1 ? word : <span key={index}>{word}</span>))}
+        <CodeLines text={line} />
       </code>
     </div>
   );

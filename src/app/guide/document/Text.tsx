@@ -25,13 +25,27 @@ export function Text({ text }: { readonly text: RichText }) {
   return (typeof text === 'string' ? spansOf(text) : text).map((span, index) => <SpanView key={index} {...span} />);
 }
 
+const FLAG = /(\B-[\w-]{1,28})/;
+
+/** A browser would break a line after any of a flag's dashes. */
+const withWholeFlags = (code: string): ReactNode =>
+  code.split(FLAG).map((part, index) =>
+    index % 2 === 0 ? (
+      part
+    ) : (
+      <span key={index} className="guide__flag">
+        {part}
+      </span>
+    ),
+  );
+
 function SpanView({ text, code, bold, italic, href }: Span) {
   const hasGlossary = useContext(GlossaryContext);
   let content: ReactNode = text;
   if (code)
     content = (
       <ObjectName name={text}>
-        <code>{text}</code>
+        <code>{withWholeFlags(text)}</code>
       </ObjectName>
     );
   else if (!bold && href === undefined)
