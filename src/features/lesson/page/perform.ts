@@ -7,6 +7,22 @@ import { TERMINAL, type Store } from '../../../app/state/index.ts';
 /** A command that reads the keyboard, or runs until Ctrl+C. */
 const INTERACTIVE = /\s(-it|-ti|--stdin|-w|--watch)(\s[^&]*)?$|^ssh \S+$/;
 
+const DOUBLE_TAP_MS = 500;
+
+const lastRuns = new WeakMap<Store, { readonly text: string; readonly atMs: number }>();
+
+/** Whether a button has just started this command, or it's still running. A second run would often fail. */
+function isUnderWay(store: Store, text: string): boolean {
+  const last = lastRuns.get(store);
+  if (last?.text !== text) return false;
+  const { records, active } = store.transcript.getState();
+  const latest = records.findLast(
+    ({ terminal, kind }) => terminal === active && (kind === 'typed' || kind === 'prompt'),
+  );
+  const isRunning = latest?.kind === 'typed' && text.includes(latest.text.trim());
+  return isRunning || performance.now() - last.atMs < DOUBLE_TAP_MS;
+}
+
 /**
  * Does what a button in the guide says, visibly and in the present. With `keepsFocus`, the terminal gets the focus only
  * for an interactive command.
@@ -20,6 +36,8 @@ export function performVisibly(store: Store, action: Action, keepsFocus = false)
     return void (command && store.actAndNotify(command, describeAction(action)));
   }
   const text = action.trimEnd();
+  if (isUnderWay(store, text)) return store.settings.getState().change({ drawerOpen: true, drawerPanel: 'terminal' });
+  lastRuns.set(store, { text, atMs: performance.now() });
   const isOneLine = !text.includes('\n');
   store.offerLine(isOneLine ? text : '', isOneLine, !keepsFocus || INTERACTIVE.test(text));
   if (!isOneLine) store.type(`${text}\n`);
