@@ -176,6 +176,29 @@ test('on a phone the picture keeps 40% of the height, whatever the sheet shows',
   expect(complaints).toEqual([]);
 });
 
+test('above the keyboard, a task and its buttons stay in sight', async () => {
+  const { page, complaints } = await kubeglass.open(
+    {
+      size: { width: 390, height: 664 },
+      touch: true,
+      first: true,
+      reducedMotion: true,
+    },
+    '#lesson=lost-label',
+  );
+  await page.getByRole('button', { name: 'Hint' }).waitFor();
+  await openTab(page, 'Terminal');
+  await page.locator('.terminal__screen').tap();
+  await page.setViewportSize({ width: 390, height: 380 });
+  await page.locator('.shell--typing').waitFor();
+  const body = (await page.locator('.guide__body').boundingBox())!;
+  const hint = (await page.getByRole('button', { name: 'Hint' }).boundingBox())!;
+  expect(hint.y - body.y).toBeGreaterThanOrEqual(85);
+  expect(hint.y + hint.height).toBeLessThanOrEqual(body.y + body.height);
+  await terminalRows(page).toBeGreaterThanOrEqual(6);
+  expect(complaints).toEqual([]);
+});
+
 test('at 200% zoom the stage keeps most of the height, and can have the full width', async () => {
   const { page, complaints } = await open(640, 360);
   await openTab(page, 'Terminal');

@@ -21,6 +21,10 @@ export function FittedDocument({ document }: { readonly document: GuideDocument 
   const hasQuestion = step.blocks.some(({ kind }) => kind === 'question');
   useFit(root, document, !watching && (hasQuestion || actedIn === undefined));
   useEffect(() => (setPage({ isWatching: watching }), () => setPage({ isWatching: false })), [watching]);
+  useEffect(() => {
+    // This also closes the on-screen keyboard.
+    if (step.isResult && root.current!.closest('.shell--phone .column--in-drawer')) targetIn(root.current!)?.focus();
+  }, [step.isResult]);
   useKeyBindings('overlay', {
     Escape: ({ target }) =>
       commandLines.get(target!)?.input === '' && !pageState.getState().presenting && targetIn(root.current!)?.focus(),

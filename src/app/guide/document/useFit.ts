@@ -10,8 +10,8 @@ const CONTROLS = '.guide__question, .guide__fold:has(.button), .guide__slider, [
 const PHONE_SHARE = 0.5;
 
 /** The height at which the document shows its last control, if its code is folded. It's 0 without controls. */
-function heightForControls(root: HTMLElement, body: HTMLElement): number {
-  const last = [...body.querySelectorAll(CONTROLS)].at(-1);
+function heightForControls(root: HTMLElement, body: HTMLElement, controls: string): number {
+  const last = [...body.querySelectorAll(controls)].at(-1);
   if (!last) return 0;
   const { scrollTop } = body;
   root.toggleAttribute('data-folded', true);
@@ -33,6 +33,7 @@ function tighten(root: HTMLElement, body: HTMLElement): void {
 
 /** Fits the step to the column. In the sheet below the stage, it asks for more height while `needsControls` is set. */
 export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocument, needsControls: boolean): void {
+  const controls = document.step.isResult ? '.guide__step > *' : CONTROLS;
   const fit = useCallback(() => {
     const root = ref.current;
     const body = root?.querySelector<HTMLElement>('.guide__body');
@@ -41,13 +42,13 @@ export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocume
     root.toggleAttribute('data-tight', false);
     // A bar above the document, as in homework, needs its room too.
     const bars = root.parentElement!.offsetHeight - root.offsetHeight;
-    const height = needsControls ? heightForControls(root, body) : 0;
+    const height = needsControls ? heightForControls(root, body, controls) : 0;
     root.toggleAttribute(
       'data-tight',
       root.closest('.shell--phone') !== null && height + bars > innerHeight * PHONE_SHARE,
     );
     setPage({ guideHeight: height && height + bars });
-  }, [ref, needsControls]);
+  }, [ref, needsControls, controls]);
   const content = JSON.stringify([document.notice, document.step], (key, value: unknown) =>
     key === 'content' ? undefined : value,
   );

@@ -104,9 +104,9 @@ function useGuideContent(railTab: Settings['railTab']): PaneFacts['guide'] {
   return roles.includes('story') ? 'story' : roles.includes('lesson') ? 'lesson' : 'status';
 }
 
-function roomOn({ isDocked, isPhone, isShort }: Screen): PaneFacts['room'] {
+function roomOn({ isDocked, isPhone, isShort, hasKeyboard }: Screen): PaneFacts['room'] {
   if (isDocked) return 'docked';
-  if (isShort) return 'one';
+  if (isShort && !hasKeyboard) return 'one';
   return isPhone ? 'phone' : 'two';
 }
 
