@@ -51,6 +51,7 @@ export function solvedStep(player: Player, language: Language): GuideStep {
   const text = textAt(player, at, language);
   return {
     id: `${at} solved`,
+    isResult: true,
     title: translate('goal', language)('solved'),
     blocks: [
       text.step.solved
