@@ -20,6 +20,7 @@ export const textEditor = {
   written: 'Saved {{file}}.',
   restored: 'Your unsaved changes were restored.',
   writtenForKubectl: 'Saved. kubectl applies it when you close the editor.',
+  invalidPattern: "The pattern is invalid, or uses a part of Vim's syntax that isn't supported here.",
   unsaved: 'You have unsaved changes. Enter :wq to save and close, or :q! to discard them.',
   failed: "Your text wasn't saved ({{reason}}). Copy it before you close the editor.",
   options: 'This editor has only these options: paste, et, ai, nu, ts=N, sw=N and sts=N.',

@@ -22,6 +22,7 @@ export const textEditor: Translation<typeof english.textEditor> = {
   written: '{{file}} 파일을 저장했습니다.',
   restored: '저장하지 않은 변경 사항을 복원했습니다.',
   writtenForKubectl: '저장했습니다. 편집기를 닫으면 kubectl이 적용합니다.',
+  invalidPattern: '패턴이 올바르지 않거나 지원하지 않는 Vim 문법을 사용합니다.',
   unsaved: '저장하지 않은 변경이 있습니다. 저장하고 닫으려면 :wq를, 변경을 취소하려면 :q!를 입력하세요.',
   failed: '저장하지 못했습니다({{reason}}). 편집기를 닫기 전에 내용을 복사해 두세요.',
   options: '이 편집기에서 쓸 수 있는 옵션은 paste, et, ai, nu, ts=N, sw=N, sts=N입니다.',

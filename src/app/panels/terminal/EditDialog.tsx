@@ -69,6 +69,7 @@ function useEdit(record: OutputRecord) {
   const run = async (command: ViCommand): Promise<void> => {
     if (command === 'unsupported') return warn(t('noArguments'));
     if (command === 'unknown-option') return warn(t('options'));
+    if (command === 'invalid-pattern') return warn(t('invalidPattern'));
     const isClean = (command === 'quit' || command === 'exit') && (await saved.current) === current.current;
     if (command === 'discard' || isClean) await send({ ...editor, text: null }).then((reason) => reason ?? forget());
     else if (command === 'quit') warn(t('unsaved'));

@@ -2,11 +2,13 @@ import { EditorState, type Extension, Prec } from '@codemirror/state';
 import { drawSelection, type EditorView, ViewPlugin } from '@codemirror/view';
 import { type CodeMirror, getCM, Vim, vim } from '@replit/codemirror-vim';
 import { setOptions, viOptions } from './vi-options.ts';
+import { acceptVimPatterns } from './vi-prompts.ts';
 
 export type ViMode = 'normal' | 'insert' | 'visual' | 'replace';
 
 /** What a command such as `:wq` asks for. `exit` saves only if the text changed. `unsupported` is `:w FILE` or `:1,2w`. */
-export type ViCommand = 'write' | 'write-quit' | 'exit' | 'quit' | 'discard' | 'unsupported' | 'unknown-option';
+export type ViCommand =
+  'write' | 'write-quit' | 'exit' | 'quit' | 'discard' | 'unsupported' | 'unknown-option' | 'invalid-pattern';
 
 export interface ViListener {
   readonly onMode: (mode: ViMode) => void;
@@ -56,6 +58,7 @@ export function viKeys(listener: ViListener): Extension {
       listener.onMode(mode);
     };
     listeners.set(view, listener);
+    acceptVimPatterns(cm, () => listener.onCommand('invalid-pattern'));
     cm.on('vim-mode-change', onMode);
     cm.on('dialog', () => {
       cm.state.dialog?.querySelector('input')?.setAttribute('aria-label', listener.promptLabel);
