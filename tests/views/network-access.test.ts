@@ -57,3 +57,15 @@ test('a workload without a Service is drawn instead of an unrelated Service', as
   await cluster.kubectl('kubectl expose deployment cart --port=80');
   expect(unexposedSubject(snapshotOf(store))).toBeUndefined();
 });
+
+test('without a Service, the grid has the ports that policies name', async () => {
+  const ingress = [{ from: [{ podSelector: { matchLabels: { run: 'shop' } } }], ports: [{ port: 6379 }] }];
+  const spec = { podSelector: { matchLabels: { run: 'db' } }, ingress };
+  const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'db' }, spec };
+  await cluster.kubectl('kubectl delete services,networkpolicies --all');
+  await cluster.run({ type: 'apply', manifest: JSON.stringify(policy) });
+  await cluster.wait(2);
+  expect(fitAndOpen(accessFigure(snapshotOf(store))!).sentences).toEqual(
+    expect.arrayContaining(['shop → db:6379: Allowed.', 'cart → db:6379: Blocked (ingress).']),
+  );
+});

@@ -15,6 +15,7 @@ const SYSTEM = /^(kube-[\w-]+|ingress-nginx|nginx-gateway)$/;
 
 /** A port of a pod behind a Service. Policies see this port, not the Service's. */
 export interface Destination {
+  /** The pod's own key if it has no Service. */
   readonly service: string;
   readonly pod: ObjectRecord;
   readonly port: number;
@@ -50,7 +51,7 @@ export const clientsOf = (world: World): ObjectRecord[] =>
   );
 
 /** The ports behind the user's Services, and then DNS. */
-export const destinationsOf = (world: World): Destination[] =>
+const servicePorts = (world: World): Destination[] =>
   servicesOf(world)
     .filter((service) => service === DNS || isOwn(world.object(service)!))
     .flatMap((service) => {
@@ -64,6 +65,27 @@ export const destinationsOf = (world: World): Destination[] =>
         }),
       );
     });
+
+/** The ports that ingress rules name, on the pods that their policies select. */
+function policyPorts(world: World, pod: ObjectRecord): Destination[] {
+  const service = `pods/${pod.object.metadata.namespace}/${pod.object.metadata.name}`;
+  const named = objectsOf(world, 'networkpolicies')
+    .filter((policy) => selects(policy, pod))
+    .flatMap(({ object }) => ((object['spec'].ingress ?? []) as readonly Rule[]).flatMap(({ ports = [] }) => ports))
+    .flatMap(({ port: name = '', protocol = 'TCP' }) => {
+      const port = portNumber(pod, name);
+      return port === undefined ? [] : [[`${port}/${protocol}`, { service, pod, port, protocol }] as const];
+    });
+  return [...new Map(named).values()];
+}
+
+/** Without any Service of the user's, the destinations are the pods that policies protect. */
+export function destinationsOf(world: World): Destination[] {
+  const served = servicePorts(world);
+  return served.some(({ service }) => service !== DNS)
+    ? served
+    : [...clientsOf(world).flatMap((pod) => policyPorts(world, pod)), ...served];
+}
 
 function isPeer(world: World, peer: NetworkPolicyPeer, policy: ObjectRecord, { object }: ObjectRecord): boolean {
   const { ipBlock, namespaceSelector, podSelector = {} } = peer;

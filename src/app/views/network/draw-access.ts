@@ -78,7 +78,9 @@ export function accessFigure(snapshot: Snapshot): Figure | undefined {
   const policies = objectsOf(world, 'networkpolicies').map((one) => policyTable(one, enforcesPolicies(topology)));
   const draw = (sheet: Sheet, count: number, height: number, isComplete: boolean): Drawing => {
     const maxWidth = sheet.room.width - 2 * MARGIN;
-    const title = translate('networkView')('access.title');
+    const title = translate('networkView')(
+      destinations[0]!.service.startsWith('pods/') ? 'access.podsTitle' : 'access.title',
+    );
     sheet.text(title, { x: sheet.room.width / 2, y: 2, align: 'center', size: 15, bold: true, maxWidth });
     const across = Math.max(1, Math.min(destinations.length, Math.floor(maxWidth / COLUMN.least) - 1));
     const pitch = Math.min(COLUMN.most, maxWidth / (across + 1));

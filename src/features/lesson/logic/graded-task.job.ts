@@ -12,6 +12,7 @@ export const job: Job<TaskRequest, TaskReply> = ({ lesson, at, work, wants }) =>
   if (wants === 'diagnosis') return { start: task.start, diagnosis: task.diagnose() };
   if (!work) return { start: task.start };
   if (wants === 'saved') return { start: task.start, saved: savedTexts(task, work) };
+  if (wants === 'review') return { start: task.start, ...task.review(work) };
   task.replay(work);
   return { start: task.start, score: task.score() };
 };

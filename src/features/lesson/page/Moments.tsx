@@ -29,8 +29,8 @@ export const commandMoments = (commands: readonly LoggedCommand[]): Moment[] =>
     command.type === 'fetched' ? [] : { atUs, text: textOf(command), isStep: false },
   );
 
-/** The moment that the stage shows. It follows the timeline, and starts at the first one. */
-export function useCurrentMoment(moments: readonly Moment[], endUs: number) {
+/** The moment that the stage shows. It follows the timeline. */
+export function useShownMoment(moments: readonly Moment[], endUs: number) {
   // Several moments can have the same time.
   const [chosen, setChosen] = useState(0);
   const shownUs = (index: number): number => {
@@ -40,12 +40,17 @@ export function useCurrentMoment(moments: readonly Moment[], endUs: number) {
   const current = useStore(store().playback, (playback) =>
     viewUs(playback) === shownUs(chosen) ? chosen : moments.findLastIndex(({ atUs }) => atUs <= viewUs(playback)),
   );
+  return { current, go: (index: number): void => (setChosen(index), store().seek(shownUs(index))) };
+}
+
+/** Like `useShownMoment`, but starts at the first moment, with the terminal open. */
+export function useCurrentMoment(moments: readonly Moment[], endUs: number) {
   const startUs = moments[0]?.atUs;
   useEffect(() => {
     store().settings.getState().change({ railTab: '', drawerOpen: true, drawerPanel: 'terminal' });
     if (startUs !== undefined) store().seek(startUs);
   }, [startUs]);
-  return { current, go: (index: number): void => (setChosen(index), store().seek(shownUs(index))) };
+  return useShownMoment(moments, endUs);
 }
 
 interface MomentsProps {

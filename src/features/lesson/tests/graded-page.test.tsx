@@ -52,7 +52,14 @@ test('an exam survives a reload and another link, is scored by domain, and can b
   await press('1. Create a Deployment');
   const review = await region('Task review');
   await shows(/2 of 6 points.*printenv MODE.*Model answer.*MODE=live.*rolling update.*Lesson to revisit/s, review);
+  await shows(/printenv MODE.*cluster after the work.*replicas/s, review);
+  expect(store().settings.getState().drawerOpen).toBe(false);
+  await find('group', `Deployment ${name}`, await region('Stage'));
+  screen.getAllByRole('button', { name: 'Watch the test' })[0]!.click();
+  await app.wait(500);
+  await shows('The stage shows the test', review);
   await press(/End of the work/, review);
+  await shows('cluster after the work', review);
   await find('group', `Deployment ${name}`, await region('Stage'));
   await click('button', 'Next task', review);
   await shows('listens on port 80');

@@ -99,7 +99,12 @@ export const networkView = {
     blocked: 'Blocked',
     unenforced: 'Not enforced by this network plugin',
   },
-  access: { option: 'NetworkPolicies', title: 'Which pods may connect to which Services', axes: 'From ↓ to →' },
+  access: {
+    option: 'NetworkPolicies',
+    title: 'Which pods may connect to which Services',
+    podsTitle: 'Which pods may connect to which ports',
+    axes: 'From ↓ to →',
+  },
   unexposed: {
     title: 'No Service selects {{name}}',
     effect: 'Its pods have no stable name or address.',

@@ -100,7 +100,12 @@ export const networkView: Translation<typeof english> = {
     blocked: '차단됨',
     unenforced: '네트워크 플러그인이 적용하지 않음',
   },
-  access: { option: '네트워크폴리시', title: '파드별로 접속할 수 있는 서비스', axes: '출발↓ 도착→' },
+  access: {
+    option: '네트워크폴리시',
+    title: '파드별로 접속할 수 있는 서비스',
+    podsTitle: '파드별로 접속할 수 있는 포트',
+    axes: '출발↓ 도착→',
+  },
   unexposed: {
     title: '{{name}} 파드를 선택하는 서비스 없음',
     effect: '고정된 이름과 주소가 없습니다.',

@@ -26,6 +26,12 @@ export interface Context {
   readonly reachedUs: (step: string) => number;
 }
 
+/** Without a value, the field isn't set. */
+export interface FoundField {
+  readonly path: string;
+  readonly value?: string | undefined;
+}
+
 /** What a query found. */
 export interface Reading {
   /** How many objects or records matched. */
@@ -35,6 +41,8 @@ export interface Reading {
   readonly requests?: { readonly answered: number; readonly failed: number };
   /** A field that keeps a `cel` expression from being true. */
   readonly wrongField?: { readonly path: string; readonly expected: string; readonly found: string } | undefined;
+  /** The objects and fields behind a graded task's failure. */
+  readonly objects?: readonly { readonly name: string; readonly fields: readonly FoundField[] }[] | undefined;
   /** Why there is no value, for the lesson's author. */
   readonly error?: string;
 }

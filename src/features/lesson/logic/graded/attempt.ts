@@ -1,8 +1,9 @@
 import type { LoggedCommand, SessionFile } from '../../../../protocol/index.ts';
 import type { Evidence } from '../conditions/evaluate.ts';
 import type { Lesson, Step } from '../lesson.ts';
-import type { TestFailure } from '../task-tests/result.ts';
+import type { TestFailure, TestResult } from '../task-tests/result.ts';
 import type { Values } from '../values.ts';
+import type { Grant } from './grants.ts';
 import { tasksOf } from './tasks.ts';
 
 // A student's work on a graded lesson and its score. All of it is plain data, so that it can be stored and sent.
@@ -63,12 +64,23 @@ export interface TaskRequest {
   readonly at: number;
   readonly work?: TaskWork | undefined;
   /** What to reply with besides the start. By default, the score of the work. */
-  readonly wants?: 'diagnosis' | 'saved' | undefined;
+  readonly wants?: 'diagnosis' | 'saved' | 'review' | undefined;
+}
+
+/** How some work was scored, to be watched. */
+export interface ScoringRun {
+  /** The work, and then the tests. */
+  readonly session: SessionFile;
+  /** When the conditions were judged, before any test. */
+  readonly endUs: number;
+  readonly tests: readonly TestResult[];
+  readonly grants: readonly Grant[];
 }
 
 export interface TaskReply {
   readonly start: TaskStart;
   readonly score?: TaskScore;
+  readonly run?: ScoringRun;
   readonly diagnosis?: readonly DiagnosisStep[];
   readonly saved?: readonly SavedText[];
 }

@@ -2,7 +2,7 @@ import type { OutputRecord } from '../../../../protocol/index.ts';
 import type { SavedText, TaskWork } from './attempt.ts';
 import type { TaskCluster } from './task-cluster.ts';
 
-const HEREDOC = /^(.*<<-? *['"]?(\w+)['"]?.*)\n([^]*?)^\t*\2$/gm;
+export const HEREDOC = /^(.*<<-? *['"]?(\w+)['"]?.*)\n([^]*?)^\t*\2$/gm;
 /** A terminal's first command has no prompt record before it. */
 const FIRST_PROMPT = '~ $';
 const HOME = /^\/home\/[^/]+/;

@@ -10,6 +10,7 @@ import { LessonCluster } from '../lesson-cluster.ts';
 import type { Lesson, Step } from '../lesson.ts';
 import type { Action } from '../schema.ts';
 import { COMMAND_TIMEOUT_US, perform, type Script, type ScriptTarget, waitUntil } from '../script.ts';
+import type { TestResult } from '../task-tests/result.ts';
 import { runTest } from '../task-tests/run-test.ts';
 import { settleWork } from '../task-tests/settle-work.ts';
 import { durationUs, fillAll, type Values } from '../values.ts';
@@ -17,11 +18,14 @@ import {
   type Criterion,
   type DiagnosisStep,
   roundPoints,
+  type ScoringRun,
   sessionAfter,
   type TaskScore,
   type TaskStart,
   type TaskWork,
 } from './attempt.ts';
+import { detailedFailure, withObjects } from './findings.ts';
+import { changedGrants } from './grants.ts';
 import { variablesOf } from './tasks.ts';
 
 const MAX_WAIT_US = 600 * SECOND_US;
@@ -29,6 +33,13 @@ const MAX_WAIT_US = 600 * SECOND_US;
 const MIN_SETTLING_US = 5 * SECOND_US;
 const DEFAULT_TIMEOUT = '30s';
 const SLICE_US = 30 * SECOND_US;
+
+const criterionOf = ({ failure }: TestResult, index: number): Criterion => ({
+  field: 'tests',
+  index,
+  passed: !failure,
+  failure,
+});
 
 /**
  * The cluster of one graded task, without a page. Each task has its own, so tasks can't affect each other, and scoring
@@ -105,18 +116,52 @@ export class TaskCluster {
    * `stopsEarly`, none runs after a failure, so the points say only whether everything passed.
    */
   score({ stopsEarly = false } = {}): TaskScore {
-    const { points = 0, check, tests, timeout = DEFAULT_TIMEOUT } = this.step;
+    const criteria = this.judgeSettled();
+    for (const index of this.step.tests.keys())
+      if (!stopsEarly || criteria.every(({ passed }) => passed)) criteria.push(criterionOf(this.test(index), index));
+    return this.scoreOf(criteria);
+  }
+
+  /** Replays and scores some work, and keeps what its review shows. */
+  review(work: TaskWork): { readonly score: TaskScore; readonly run: ScoringRun } {
+    const { cluster, step } = this;
+    const before = new Map(cluster.tables.objects);
+    this.replay(work);
+    const conditions = this.judgeSettled();
+    // Each end is a microsecond early, because the next test may start at once.
+    const endUs = cluster.nowUs - 1;
+    const grants = step.competencies?.includes('rbac') ? changedGrants(before, cluster.tables.objects) : [];
+    const tests = step.tests.map((_, index) => {
+      const result = this.test(index);
+      // Components report what they did with a delay, and the next test would hide it.
+      cluster.advance(2 * SECOND_US);
+      return { ...result, endUs: cluster.nowUs - 1 };
+    });
+    return {
+      score: this.scoreOf([...conditions, ...tests.map(criterionOf)]),
+      run: { session: cluster.session, endUs, tests, grants },
+    };
+  }
+
+  private judgeSettled(): Criterion[] {
+    const { timeout = DEFAULT_TIMEOUT } = this.step;
     const conditions = (): Criterion[] => [...this.judge('check'), ...this.judge('keep')];
     this.finishReplay();
     this.cluster.advance(MIN_SETTLING_US);
     settleWork(this.cluster);
     this.until(() => conditions().every(({ passed }) => passed), durationUs(timeout) - MIN_SETTLING_US);
-    const criteria = conditions();
-    for (const [index, test] of tests.entries()) {
-      if (stopsEarly && criteria.some(({ passed }) => !passed)) break;
-      const { failure } = runTest(test, this.cluster, { values: this.values, startUs: this.fromUs });
-      criteria.push({ field: 'tests', index, passed: !failure, failure });
-    }
+    return conditions().map((one) =>
+      one.evidence ? { ...one, evidence: withObjects(one.evidence, this.context) } : one,
+    );
+  }
+
+  private test(index: number): TestResult {
+    const result = runTest(this.step.tests[index]!, this.cluster, { values: this.values, startUs: this.fromUs });
+    return { ...result, failure: detailedFailure(result, this.cluster, this.context) };
+  }
+
+  private scoreOf(criteria: readonly Criterion[]): TaskScore {
+    const { points = 0, check, tests } = this.step;
     const weightOf = (parts: readonly { readonly weight?: number | undefined }[]): number =>
       parts.reduce((sum, { weight = 1 }) => sum + weight, 0);
     const earned = weightOf(

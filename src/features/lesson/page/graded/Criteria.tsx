@@ -1,6 +1,6 @@
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { Glyph } from '../../../../app/ui/index.ts';
+import { Button, Glyph } from '../../../../app/ui/index.ts';
 import type { Criterion, TaskScore } from '../../logic/graded/attempt.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
 import type { Values } from '../../logic/values.ts';
@@ -16,10 +16,14 @@ interface CriteriaProps {
   readonly values: Values;
   /** Without it, nothing has been judged yet. */
   readonly score: TaskScore | undefined;
+  /** Lists only the failed parts, or only the others. */
+  readonly only?: 'failed' | 'others';
+  /** Gets the index of a failed test. */
+  readonly onWatch?: ((index: number) => void) | undefined;
 }
 
 /** What a task is judged by, and why each part failed. */
-export function Criteria({ lesson, task: { at, step }, values, score }: CriteriaProps) {
+export function Criteria({ lesson, task: { at, step }, values, score, only, onWatch }: CriteriaProps) {
   const { t } = useTexts('graded');
   const language = useLanguage();
   const text = new FilledText(lesson, at, language, values);
@@ -32,6 +36,7 @@ export function Criteria({ lesson, task: { at, step }, values, score }: Criteria
       : result.passed
         ? (['ok', 'passed'] as const)
         : (['bad', 'failed'] as const);
+    if (only && (only === 'failed') !== (state === 'failed')) return [];
     const otherwise = field === 'tests' ? undefined : text.step[field][index];
     const mismatch = result?.evidence;
     return (
@@ -49,16 +54,21 @@ export function Criteria({ lesson, task: { at, step }, values, score }: Criteria
             />
           )}
           {result?.failure && <TestFailureView {...{ lesson, at, index }} failure={result.failure} />}
+          {result?.failure && onWatch && (
+            <Button aria-description={text.plain(label)} onClick={() => onWatch(index)}>
+              {t('review.watch')}
+            </Button>
+          )}
         </div>
       </li>
     );
   };
-  const rows = (['check', 'tests', 'keep'] as const).flatMap((field) =>
-    step[field].map((_, index) => row(field, index)),
-  );
+  // A failed `keep` costs all of the points.
+  const fields: Criterion['field'][] = only === 'failed' ? ['keep', 'check', 'tests'] : ['check', 'tests', 'keep'];
+  const rows = fields.flatMap((field) => step[field].flatMap((_, index) => row(field, index)));
   return (
     rows.length > 0 && (
-      <ul className="graded-criteria" aria-label={t('criterion.label')}>
+      <ul className="graded-criteria" aria-label={t(only === 'failed' ? 'criterion.unmet' : 'criterion.label')}>
         {rows}
       </ul>
     )

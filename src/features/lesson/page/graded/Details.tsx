@@ -1,11 +1,14 @@
 // The parts of a task's review that need another run of its cluster.
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import type { Block } from '../../../../app/guide/document/model.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button } from '../../../../app/ui/index.ts';
 import type { SavedText, TaskReply, TaskWork } from '../../logic/graded/attempt.ts';
+import { differingLines } from '../../logic/graded/differences.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
 import type { Lesson } from '../../logic/lesson.ts';
+import { Blocks } from './blocks.tsx';
 import { TaskJobs } from './task-jobs.ts';
 
 /** Wrapping would break a table's columns. */
@@ -59,31 +62,68 @@ export function Diagnosis(props: DetailsProps) {
 }
 
 /** What the student wrote. `answer` is the model answer, which a dialog shows beside it. */
-export function SavedWork(props: DetailsProps & { readonly work: TaskWork; readonly answer: ReactNode }) {
+export function SavedWork(props: DetailsProps & { readonly work: TaskWork; readonly answer: readonly Block[] }) {
   const { t } = useTexts('graded');
   const { saved = [], status } = useDetails(props, 'saved', props.work);
-  const texts = (
-    <div className="graded-details">
-      <h3 className="guide__heading">{t('saved.title')}</h3>
-      {status || (saved.length === 0 && <p className="guide__note">{t('saved.none')}</p>)}
-      {saved.map((one, index) => (
-        <Listing key={index} {...one} />
-      ))}
-      {saved.some(({ before }) => before) && <p className="guide__note">{t('saved.marked')}</p>}
-    </div>
-  );
   return (
     <div className="graded-details">
-      {texts}
+      <SavedTexts saved={saved} />
+      {status || (saved.length === 0 && <p className="guide__note">{t('saved.none')}</p>)}
       {saved.length > 0 && (
         <WideView label={t('saved.compare')}>
-          {texts}
-          <div className="graded-details" tabIndex={0}>
-            {props.answer}
-          </div>
+          <Comparison saved={saved} answer={props.answer} />
         </WideView>
       )}
     </div>
+  );
+}
+
+function changedLines({ text, before }: SavedText): number[] {
+  const old = new Set(before?.split('\n'));
+  return before ? text.split('\n').flatMap((line, index) => (old.has(line) ? [] : index)) : [];
+}
+
+/** Marks each text's `differing` lines, or else those that the student changed. */
+function SavedTexts({
+  saved,
+  differing,
+}: {
+  readonly saved: readonly SavedText[];
+  readonly differing?: readonly number[][] | undefined;
+}) {
+  const { t } = useTexts('graded');
+  return (
+    <div className="graded-details">
+      <h3 className="guide__heading">{t('saved.title')}</h3>
+      {saved.map((one, index) => (
+        <Listing key={index} {...one} marked={differing?.[index] ?? changedLines(one)} />
+      ))}
+      {(differing ?? saved.some(({ before }) => before)) && (
+        <p className="guide__note">{t(differing ? 'saved.differing' : 'saved.marked')}</p>
+      )}
+    </div>
+  );
+}
+
+function Comparison({ saved, answer }: { readonly saved: readonly SavedText[]; readonly answer: readonly Block[] }) {
+  const solution = answer.find((block) => block.kind === 'yaml');
+  const text = solution?.text ?? '';
+  const lines = useMemo(
+    () =>
+      differingLines(
+        saved.map((one) => one.text),
+        text,
+      ),
+    [saved, text],
+  );
+  const marked: Block = { kind: 'figure', content: <Listing name="" text={text} marked={lines?.model ?? []} /> };
+  return (
+    <>
+      <SavedTexts saved={saved} differing={lines?.own} />
+      <div className="graded-details" tabIndex={0}>
+        <Blocks blocks={answer.map((block) => (lines && block === solution ? marked : block))} />
+      </div>
+    </>
   );
 }
 
@@ -104,22 +144,26 @@ function WideView(props: { readonly label: string; readonly title?: string; read
   );
 }
 
-/** Marks the lines that `before` doesn't have, and scrolls to the first of them. */
-function Listing({ name, text, before, wraps }: SavedText & { readonly wraps?: boolean }) {
+/** Scrolls to the first of the `marked` lines. */
+function Listing({
+  name,
+  text,
+  marked = [],
+  wraps,
+}: SavedText & { readonly marked?: readonly number[]; readonly wraps?: boolean }) {
   const body = useRef<HTMLPreElement>(null);
   useEffect(() => {
     const mark = body.current?.querySelector('mark');
     if (mark) body.current!.scrollTop = mark.offsetTop - body.current!.clientHeight / 3;
   }, []);
-  const old = new Set(before?.split('\n'));
   const lineOf = (line: string, index: number) =>
-    old.has(line) ? `${line}\n` : <mark key={index}>{`${line}\n`}</mark>;
+    marked.includes(index) ? <mark key={index}>{`${line}\n`}</mark> : `${line}\n`;
   return (
     <div className="graded-listing">
       <b>{name}</b>
       {text !== '' && (
         <pre ref={body} tabIndex={0} className={wraps ? 'is-wrapped' : undefined}>
-          {before ? text.trimEnd().split('\n').map(lineOf) : text}
+          {marked.length > 0 ? text.trimEnd().split('\n').map(lineOf) : text}
         </pre>
       )}
     </div>

@@ -1,62 +1,90 @@
-import { useEffect, useMemo } from 'react';
+import { useMemo } from 'react';
 import { DocumentView } from '../../../../app/guide/document/DocumentView.tsx';
 import { compact, type Block, type GuideDocument } from '../../../../app/guide/document/model.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { leaveActivity } from '../../../../app/state/activity-switch.ts';
 import { store } from '../../../../app/state/index.ts';
-import { CLUSTER_VIEW } from '../../../../app/state/stage-view.ts';
+import { Button } from '../../../../app/ui/index.ts';
 import { entryOf, isSkipped } from '../../logic/graded/attempt.ts';
 import { tasksOf } from '../../logic/graded/tasks.ts';
-import { viewOfStep } from '../../logic/lesson.ts';
-import { fillAll } from '../../logic/values.ts';
 import { textIn } from '../course/load.ts';
-import { commandMoments, Moments, useCurrentMoment } from '../Moments.tsx';
+import { commandMoments, Moments, useShownMoment } from '../Moments.tsx';
+import { usePlayback } from '../task-tests/useCopy.ts';
 import { FilledText } from '../text.ts';
-import { Blocks, modelAnswer } from './blocks.tsx';
+import { modelAnswer } from './blocks.tsx';
 import { Criteria, Revisit } from './Criteria.tsx';
 import { Diagnosis, SavedWork } from './Details.tsx';
+import { Grants } from './Grants.tsx';
 import { openReview, timeOn, type Review } from './review.ts';
+import { showEnd, useReviewStage } from './useReviewStage.ts';
 import './graded.css';
 
-function Commands({ start, session }: Review) {
+function Commands({ start, session, endUs, onGo }: Review & { readonly onGo: () => void }) {
   const { t } = useTexts('graded');
   const moments = useMemo(
     () => [
       { atUs: start.session.playheadUs, text: t('review.start'), isStep: true },
-      ...commandMoments(session.commands.slice(start.session.commands.length)),
-      { atUs: session.playheadUs, text: t('review.end'), isStep: true },
+      ...commandMoments(session.commands.slice(start.session.commands.length).filter(({ atUs }) => atUs <= endUs)),
+      { atUs: endUs, text: t('review.end'), isStep: true },
     ],
-    [start, session, t],
+    [start, session, endUs, t],
   );
-  const position = useCurrentMoment(moments, session.playheadUs);
-  return <Moments label={t('review.commands')} moments={moments} {...position} />;
+  const { current, go } = useShownMoment(moments, endUs);
+  const show = (index: number): void => {
+    onGo();
+    go(index);
+    if (!moments[index]!.isStep) store().settings.getState().change({ drawerOpen: true, drawerPanel: 'terminal' });
+  };
+  return <Moments label={t('review.commands')} moments={moments} current={current} go={show} />;
 }
 
-/** Opens the view of the task's subject. */
-function useTaskView({ task: { step }, start }: Review): void {
-  useEffect(() => {
-    store().view.setState({ name: viewOfStep(step), subject: step.subject && fillAll(step.subject, start.values) });
-    return () => store().view.setState(CLUSTER_VIEW);
-  }, [step, start]);
+type ReviewStage = ReturnType<typeof useReviewStage>;
+
+function TestPlayback({ watched }: { readonly watched: NonNullable<ReviewStage['watched']> }) {
+  usePlayback(store(), watched.review.tests[watched.index]!, watched);
+  return null;
 }
 
-/** Beside the stage while it replays a graded task: what was asked, what passed, the commands and a model answer. */
+/** Says which moment the stage shows, and leads back to the final cluster. */
+function StageNote({
+  review,
+  text,
+  shown,
+  watched,
+  stop,
+}: ReviewStage & { readonly review: Review; readonly text: FilledText }) {
+  const { t } = useTexts('graded');
+  const test = typeof shown === 'number' && review.tests[shown] && text.step.tests[shown];
+  return (
+    <div className="graded-details">
+      <p className="guide__note">
+        {test
+          ? t('review.showsTest', { name: text.plain(test.name) })
+          : t(shown === 'work' ? 'review.showsWork' : 'review.showsEnd')}
+      </p>
+      {shown !== 'end' && <Button onClick={() => (stop(), showEnd(review))}>{t('review.showEnd')}</Button>}
+      {watched && <TestPlayback watched={watched} />}
+    </div>
+  );
+}
+
+/** Beside the stage while it replays a graded task: what failed, what was asked, the commands and a model answer. */
 export function TaskReview({ review }: { readonly review: Review }) {
   const { t } = useTexts('graded');
   const language = useLanguage();
-  const { reviewed, task, start } = review;
+  const { reviewed, task, start, score, tests, grants } = review;
   const { lesson, student, back, remarks = {} } = reviewed;
   const { id, points, choices } = task.step;
   const { values } = start;
   const text = new FilledText(lesson, task.at, language, values);
-  const score = entryOf(reviewed.scores, id);
   const chosen = text.step.choices[entryOf(reviewed.answers, id) ?? -1];
   const remark = entryOf(remarks, id);
   const tasks = tasksOf(lesson);
   const index = tasks.findIndex(({ at }) => at === task.at);
   const goTo = (other = task) => (other === task ? undefined : () => void openReview(reviewed, other));
   const leave = (): void => void leaveActivity(store()).then(back.run);
-  useTaskView(review);
+  const stage = useReviewStage(review);
+  const criteria = { lesson, task, values, score, onWatch: tests.length > 0 ? stage.watch : undefined };
   const [work, time] = [entryOf(reviewed.work, id), timeOn(task, reviewed)];
   const earned = t('pointsOf', { points: score?.points ?? 0, count: points });
   const answer = modelAnswer(lesson, task, language, values);
@@ -66,23 +94,28 @@ export function TaskReview({ review }: { readonly review: Review }) {
     wasSkipped
       ? { kind: 'paragraph', text: `**${t('skipped')}** · ${earned}` }
       : { kind: 'verdict', correct: score?.points === points, text: earned },
-    time !== undefined && { kind: 'paragraph', text: t('timeSpent', { time }) },
     remark !== undefined && { kind: 'feedback', tone: 'bad', text: [{ text: remark }] },
+    score?.criteria.some(({ passed }) => !passed) && {
+      kind: 'figure',
+      content: <Criteria {...criteria} only="failed" />,
+    },
+    !choices && !wasSkipped && { kind: 'figure', content: <StageNote {...{ review, text }} {...stage} /> },
+    grants.length > 0 && { kind: 'figure', content: <Grants grants={grants} /> },
+    { kind: 'figure', content: <Criteria {...criteria} only="others" /> },
+    { kind: 'heading', text: t('task') },
     ...text.step.blocks.map((block) => text.block(block)),
-    { kind: 'figure', content: <Criteria {...{ lesson, task, values, score }} /> },
+    time !== undefined && { kind: 'note', text: t('timeSpent', { time }) },
     { kind: 'heading', text: t(choices ? 'review.answer' : 'review.commands') },
     choices
       ? { kind: 'paragraph', text: chosen ? text.inline(chosen.text) : t('review.noAnswer') }
-      : { kind: 'figure', content: <Commands key={id} {...review} /> },
+      : { kind: 'figure', content: <Commands key={id} {...review} onGo={stage.stop} /> },
     task.step.diagnosis && { kind: 'figure', content: <Diagnosis key={key} {...{ lesson, task }} /> },
     work &&
-      !choices && {
-        kind: 'figure',
-        content: <SavedWork key={key} {...{ lesson, task, work }} answer={<Blocks blocks={answer} />} />,
-      },
+      !choices && { kind: 'figure', content: <SavedWork key={key} {...{ lesson, task, work }} answer={answer} /> },
     ...answer,
     { kind: 'figure', content: <Revisit task={task} /> },
-    { kind: 'actions', actions: [{ label: back.label(), run: leave }] },
+    // On a phone, a block of actions would stay in view and cover the failure.
+    { kind: 'figure', content: <Button onClick={leave}>{back.label()}</Button> },
   );
   const document: GuideDocument = {
     source: 'lesson',

@@ -1,13 +1,14 @@
 import { formatSpan, translate } from '../../../../app/i18n/index.ts';
-import { enterActivity } from '../../../../app/state/activity-switch.ts';
+import { enterOpenCluster } from '../../../../app/state/activity-switch.ts';
 import { setPage, store } from '../../../../app/state/index.ts';
-import type { SessionFile } from '../../../../protocol/index.ts';
-import { entryOf, sessionAfter, type TaskStart } from '../../logic/graded/attempt.ts';
+import { startSession, whenLoaded } from '../../../../app/state/waiting.ts';
+import { entryOf, sessionAfter, type ScoringRun, type TaskScore, type TaskStart } from '../../logic/graded/attempt.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
 import type { LoadedLesson } from '../course/load.ts';
 import { tell } from './open.ts';
 import type { Attempt } from './stored-attempt.ts';
 import { TaskJobs } from './task-jobs.ts';
+import { showOpening } from './useReviewStage.ts';
 
 /** Scored work: the user's own, or a student's hand-in. */
 export interface Reviewed extends Pick<Attempt, 'work' | 'answers' | 'scores' | 'student' | 'taskSeconds'> {
@@ -19,11 +20,11 @@ export interface Reviewed extends Pick<Attempt, 'work' | 'answers' | 'scores' | 
   readonly remarks?: Readonly<Record<string, string>>;
 }
 
-export interface Review {
+export interface Review extends ScoringRun {
   readonly reviewed: Reviewed;
   readonly task: GradedTask;
   readonly start: TaskStart;
-  readonly session: SessionFile;
+  readonly score: TaskScore | undefined;
 }
 
 declare module '../../../../app/state/activity.ts' {
@@ -48,6 +49,20 @@ const TAIL_US = 20_000_000;
 
 let preparing: TaskJobs | undefined;
 
+const verdictsOf = (score?: TaskScore): string => String(score?.criteria.map(({ passed }) => passed));
+
+/** Runs the tests again, to be watched. The recorded points always stand, so a run that ends differently isn't shown. */
+async function prepare(jobs: TaskJobs, reviewed: Reviewed, task: GradedTask): Promise<Review> {
+  const [work, score] = [entryOf(reviewed.work, task.step.id), entryOf(reviewed.scores, task.step.id)];
+  const again = score?.criteria.length ? await jobs.details(task.at, 'review', work).catch(() => undefined) : undefined;
+  const start = again?.start ?? (await jobs.start(task.at));
+  if (again?.run && verdictsOf(again.score) === verdictsOf(score))
+    return { reviewed, task, start, ...again.run, score: { ...again.score!, points: score!.points } };
+  const after = sessionAfter(start, work);
+  const endUs = Math.max(after.playheadUs, (after.commands.at(-1)?.atUs ?? 0) + TAIL_US);
+  return { reviewed, task, start, score, session: { ...after, playheadUs: endUs }, endUs, tests: [], grants: [] };
+}
+
 /** Shows a task's replay on the stage, and its model answer in the guide. `onReady` is called just before. */
 export async function openReview(reviewed: Reviewed, task: GradedTask, onReady?: () => void): Promise<void> {
   const notices = store().notices.getState();
@@ -56,24 +71,31 @@ export async function openReview(reviewed: Reviewed, task: GradedTask, onReady?:
   setPage({ dialog: null });
   preparing?.close();
   const jobs = (preparing = new TaskJobs(reviewed.lesson));
-  const start = await jobs.start(task.at).catch((error: Error) => error);
+  const review = await prepare(jobs, reviewed, task).catch((error: Error) => error);
   jobs.close();
+  // Until the task's cluster has loaded, the stage still has the previous one.
+  const hasStarted =
+    !(review instanceof Error) && (await startSession(store(), review.session, { origin: 'lesson', paused: true }));
+  if (hasStarted) await whenLoaded(store());
   notices.dismiss(notice);
-  if (start instanceof Error) return tell(`${translate('graded')('notPrepared')} ${start.message}`, { tone: 'error' });
-  const after = sessionAfter(start, entryOf(reviewed.work, task.step.id));
-  const session = { ...after, playheadUs: Math.max(after.playheadUs, (after.commands.at(-1)?.atUs ?? 0) + TAIL_US) };
-  const review = { reviewed, task, start, session };
-  const activity = { kind: 'task-review', lesson: `task-review:${task.step.id}`, review } as const;
+  if (review instanceof Error)
+    return tell(`${translate('graded')('notPrepared')} ${review.message}`, { tone: 'error' });
+  if (!hasStarted || preparing !== jobs || store().session.file.seed !== review.session.seed) return;
   onReady?.();
   setPage({ mode: 'stage' });
-  if (await enterActivity(store(), activity, session, { paused: true })) hideSetup(start.session.playheadUs);
+  enterOpenCluster(store(), { kind: 'task-review', lesson: `task-review:${task.step.id}`, review });
+  hideSetup(review.start.session.playheadUs, review.endUs);
+  // The guide may still be loading.
+  showOpening(review);
 }
 
 /** The stage and the timeline would show the commands that prepared the task as the student's own. */
-function hideSetup(startUs: number): void {
+function hideSetup(startUs: number, endUs: number): void {
   const { marks, playback } = store();
   const kept = marks.about('').filter(({ kind, atUs }) => kind !== 'command' || atUs >= startUs);
   marks.clear();
   marks.take(kept);
-  playback.setState(({ bookmarks }) => ({ bookmarks: bookmarks.filter(({ atUs }) => atUs >= startUs) }));
+  playback.setState(({ bookmarks }) => ({
+    bookmarks: bookmarks.filter(({ atUs }) => atUs >= startUs && atUs <= endUs),
+  }));
 }

@@ -1,7 +1,7 @@
 import { matchesText } from '../../logic/conditions/history.ts';
 import { differenceOf, literalOf } from '../../logic/conditions/near-miss.ts';
 import type { TestStep } from '../../logic/schema.ts';
-import type { Mismatch } from '../../logic/task-tests/result.ts';
+import type { Connection, Mismatch } from '../../logic/task-tests/result.ts';
 import { differenceSentence, fact, fallback, quote, type Sentence, type Translate } from './sentence.ts';
 
 type CommandMismatch = Extract<Mismatch, { command: string }>;
@@ -32,6 +32,25 @@ function errorOf(text: string): string | undefined {
   if (message === undefined || message.length <= MAX_ERROR_LENGTH) return message;
   // A wrapped error of the operating system has its cause at the end.
   return /[^:]+: (no such file|executable file not found|permission denied)[^:]*/.exec(message)?.[0] ?? message;
+}
+
+function errorFact(error: string, t: Translate): Sentence {
+  const [, user, verb = '', resource = '', namespace = ''] =
+    /User "(.+?)" cannot (\w+) resource "(.+?)"(?: in the namespace "(.+?)")?/.exec(error) ?? [];
+  if (!user) return fact(t('says.error', { error: quote(error, Infinity) }));
+  const values = { user: quote(user), permission: quote(`${verb} ${resource}`), namespace: quote(namespace) };
+  return fact(t(namespace ? 'says.forbiddenIn' : 'says.forbidden', values));
+}
+
+function connectionFact({ pod, namespace, labels, to, port, isOpen }: Connection, t: Translate): Sentence {
+  const filters = Object.entries(labels)
+    .filter(([key]) => !key.startsWith('topology.kubernetes.io/'))
+    .map((label) => quote(label.join('=')))
+    .join(', ');
+  const from = filters ? t('filter.list', { objects: quote(pod), filters }) : quote(pod);
+  return fact(
+    t(isOpen ? 'says.reached' : 'says.notReached', { from, namespace: quote(namespace), to: quote(to), port }),
+  );
 }
 
 /** The part of an output to show beside the expected text. Undefined if the output is long and has no such part. */
@@ -73,14 +92,26 @@ function nearMissSentence(mismatch: CommandMismatch, expected: string, t: Transl
   return { text, role: stored.some((entry) => !entry.difference) ? 'fact' : 'cause' };
 }
 
+/** Names the URL or the file that a simple command prints. */
+function outputName(command: string, t: Translate): string {
+  const [, file] = /^(?:kubectl exec [^|&;]* -- )?cat ([~/]\S+)$/.exec(command) ?? [];
+  if (file) return t('subject.file', { file: quote(file) });
+  const [, host, path] = /^curl [^|&;]*-H Host:(\S+)[^|&;]* [\w.:-]+(\/\S*)$/.exec(command) ?? [];
+  return host ? t('subject.response', { url: quote(host + path!) }) : t('subject.output');
+}
+
 function outputSentence(mismatch: CommandMismatch, pattern: string, t: Translate): Sentence {
   const literal = literalOf(pattern);
   const nearMiss = literal && nearMissSentence(mismatch, literal, t);
   if (nearMiss) return nearMiss;
   const error = !mismatch.stdout?.trim() && errorOf(mismatch.stderr ?? '');
-  if (error) return fact(t('says.error', { error: quote(error, MAX_ERROR_LENGTH) }));
+  if (error) return errorFact(error, t);
   const excerpt = excerptOf(mismatch.output, literal);
-  const values = { subject: t('subject.output'), found: quote(excerpt ?? '', 80), expected: quote(literal ?? '') };
+  const values = {
+    subject: outputName(mismatch.command, t),
+    found: quote(excerpt ?? '', 300),
+    expected: quote(literal ?? ''),
+  };
   if (excerpt === '') return fact(t(literal ? 'says.emptyBut' : 'says.empty', values));
   const isMissing = literal !== undefined && !mismatch.output.includes(literal);
   const isWhole = literal !== undefined && /^(\^|\\A)[^(]*(\([^)]*\)\?[^(]*)?(\$|\\z)$/.test(pattern);
@@ -99,19 +130,21 @@ function permissionOf(command: string): string | undefined {
 }
 
 /** For a command that should have failed. */
-function successSentence({ command, output }: CommandMismatch, t: Translate): Sentence {
+function successSentence({ command, output, connection }: CommandMismatch, t: Translate): Sentence {
   const permission = permissionOf(command);
   if (permission) return fact(t('says.allowed', { permission }));
   const line = linesOf(output)[0]?.replace(/\s+/g, ' ');
   if (line && line !== 'yes' && /\|\s*grep /.test(command)) return fact(t('says.unwantedLine', { found: quote(line) }));
-  return fallback(t(/\b(nc|curl|wget) /.test(command) ? 'says.connected' : 'says.succeeded'));
+  if (connection?.isOpen) return connectionFact(connection, t);
+  if (/\b(nc|curl|wget) /.test(command)) return fallback(t('says.connected'));
+  return fallback(t('says.succeeded', { command: quote(command) }));
 }
 
 function errorSentence({ command, exitCode, output, stderr = output }: CommandMismatch, t: Translate): Sentence {
   const permission = permissionOf(command);
   if (permission && /^no\b/m.test(output)) return fact(t('says.denied', { permission }));
   const error = errorOf(stderr) ?? (ERROR_WORDS.test(output) && errorOf(output));
-  if (error) return fact(t('says.error', { error: quote(error, MAX_ERROR_LENGTH) }));
+  if (error) return errorFact(error, t);
   const known = /\bcurl /.test(command)
     ? CURL_ERRORS[exitCode as keyof typeof CURL_ERRORS]
     : /\bnc /.test(command) && 'refused';
@@ -127,6 +160,8 @@ export function commandSentence(mismatch: CommandMismatch, wanted: Wanted, t: Tr
   const { exitCode, output } = mismatch;
   if (exitCode === undefined) return fact(t('says.noEnd'));
   if (exitCode === 0 && (wanted.exitCode ?? wanted.fails)) return successSentence(mismatch, t);
+  if (mismatch.connection?.isOpen === false && exitCode !== 0 && !(wanted.exitCode ?? wanted.fails))
+    return connectionFact(mismatch.connection, t);
   const endsRight = wanted.fails || exitCode === (wanted.exitCode ?? 0);
   return endsRight && wanted.output && !matchesText(wanted.output, output)
     ? outputSentence(mismatch, wanted.output, t)

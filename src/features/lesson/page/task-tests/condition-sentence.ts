@@ -7,6 +7,8 @@ import { differenceSentence, durationText, fact, fallback, quote, type Sentence,
 const BOUNDS = { '': 'exactly', '>=': 'atLeast', '<=': 'atMost', '>': 'moreThan', '<': 'fewerThan' } as const;
 /** These field names mean little without their parent's. */
 const VAGUE_FIELD = /^(name|value|type|kind|key|status|path|port|cpu|memory|storage|apiVersion)$/;
+/** A pod template's fields, labels and annotations are clear without the way to them. */
+const LONG_PATH = /^.*\btemplate\.spec\.|^metadata\.\w+\['(.+)'\]$/;
 
 const isNamed = ({ get = '' }: Test): boolean => /\/[^*]+$/.test(get);
 
@@ -96,8 +98,7 @@ function valueSentence(evidence: Evidence, t: Translate): Sentence {
   return say(t(value === '' ? 'says.unsetBut' : isPart ? 'says.without' : 'says.value', { subject, found, expected }));
 }
 
-/** What the query that failed a condition found. */
-export function conditionSentence(evidence: Evidence, t: Translate): Sentence {
+function querySentence(evidence: Evidence, t: Translate): Sentence {
   const { condition, isNegated, reading } = evidence;
   const { get, cel, jsonpath, count, exists, equals, matches, atLeast, atMost } = condition;
   if (condition.users !== undefined) return requestsSentence(evidence, t);
@@ -114,7 +115,32 @@ export function conditionSentence(evidence: Evidence, t: Translate): Sentence {
   }
   if (readsValue && reading.value !== undefined && typeof reading.value !== 'boolean')
     return valueSentence(evidence, t);
+  if (condition.process && condition.state === 'running' && !isNegated && reading.count === 0)
+    return fallback(t('says.notRunning', { process: quote(condition.process) }));
   if (get) return fallback(t('says.objectUnmet', { objects: selectionOf({ ...condition, where: undefined }, t) }));
   const isTerminal = !isNegated && reading.count === 0 && (condition.command ?? condition.output) !== undefined;
   return fallback(t(isTerminal ? 'says.notInTerminal' : 'says.unmet'));
+}
+
+/** What the query that failed a condition found. */
+export function conditionSentence(evidence: Evidence, t: Translate): Sentence {
+  const { objects = [], wrongField } = evidence.reading;
+  const sentence = querySentence(evidence, t);
+  if (objects.length === 0 || wrongField || sentence.role !== 'fallback' || evidence.condition.for) return sentence;
+  const namesByState = new Map<string, string[]>();
+  for (const { name, fields } of objects) {
+    const state = fields
+      .map(({ path, value }) =>
+        t(value === undefined ? 'field.unset' : 'field.value', {
+          field: quote(path.replace(LONG_PATH, '$1')),
+          value: quote(value ?? ''),
+        }),
+      )
+      .join(', ');
+    namesByState.set(state, [...(namesByState.get(state) ?? []), quote(name)]);
+  }
+  const states = [...namesByState].map(([fields, names]) =>
+    t('field.list', { object: names.join(t('field.and')), fields }),
+  );
+  return fact(states.join(' '));
 }

@@ -15,7 +15,7 @@ export const fact = (text: string): Sentence => ({ text, role: 'fact' });
 export const fallback = (text: string): Sentence => ({ text, role: 'fallback' });
 
 /** A value as one line of code. */
-export function quote(value: string | number | boolean, maxLength = 60): string {
+export function quote(value: string | number | boolean, maxLength = 160): string {
   const line = String(value)
     .trim()
     .replace(/\s*\n\s*/g, ' ↵ ')

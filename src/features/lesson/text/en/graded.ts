@@ -49,6 +49,8 @@ export const graded = {
   saved: {
     title: 'Saved files and YAML',
     compare: 'Compare side by side',
+    differing:
+      "Lines that differ between manifests of the same kind are highlighted. A difference isn't always a mistake.",
     marked: 'New and changed lines are highlighted.',
     none: 'No files or YAML were saved.',
     busy: 'Reading the saved files…',
@@ -75,6 +77,7 @@ export const graded = {
     open: 'Not checked',
     passed: 'Passed',
     failed: 'Failed',
+    unmet: 'Failed requirements',
     required: '(required for any points)',
   },
   keepWorking: 'Keep working',
@@ -135,6 +138,12 @@ export const graded = {
     noRoom:
       "This browser's storage is too full to keep this attempt and start another. Delete an earlier attempt or a draft, and try again.",
   },
+  grants: {
+    title: 'Permissions granted',
+    inNamespace: '{{subjects}}, in the namespace {{namespace}} ({{role}}):',
+    inCluster: '{{subjects}}, in the whole cluster ({{role}}):',
+    none: "The role has no rules or doesn't exist.",
+  },
   review: {
     label: 'Task review',
     back: 'Back to the result',
@@ -142,6 +151,11 @@ export const graded = {
     start: 'Start of the task',
     end: 'End of the work',
     answer: 'Selected answer',
+    watch: 'Watch the test',
+    showEnd: 'Show the final cluster',
+    showsEnd: 'The stage shows the cluster after the work.',
+    showsWork: 'The stage shows the cluster during the work.',
+    showsTest: 'The stage shows the test “{{name}}”.',
     noAnswer: 'None',
   },
   notAffiliated:

@@ -51,6 +51,7 @@ export const graded: Translation<typeof english> = {
   saved: {
     title: '저장한 파일과 YAML',
     compare: '나란히 비교',
+    differing: '같은 종류의 매니페스트에서 서로 다른 줄을 강조합니다. 다르다고 해서 모두 오답은 아닙니다.',
     marked: '추가하거나 바꾼 줄은 강조해서 표시합니다.',
     none: '저장한 파일이나 YAML이 없습니다.',
     busy: '저장한 파일을 읽는 중…',
@@ -77,6 +78,7 @@ export const graded: Translation<typeof english> = {
     open: '확인 전',
     passed: '통과',
     failed: '실패',
+    unmet: '충족하지 못한 요구 사항',
     required: '(지키지 않으면 0점)',
   },
   keepWorking: '계속 풀기',
@@ -137,6 +139,12 @@ export const graded: Translation<typeof english> = {
     noRoom:
       '브라우저 저장 공간이 부족해 이 기록을 보관하고 새로 응시할 수 없습니다. 이전 응시 기록이나 초안을 삭제한 뒤 다시 시도하세요.',
   },
+  grants: {
+    title: '부여한 권한',
+    inNamespace: '{{subjects}}, {{namespace}} 네임스페이스({{role}}):',
+    inCluster: '{{subjects}}, 클러스터 전체({{role}}):',
+    none: '롤이 없거나 롤에 규칙이 없습니다.',
+  },
   review: {
     label: '문제 검토',
     back: '결과로 돌아가기',
@@ -144,6 +152,11 @@ export const graded: Translation<typeof english> = {
     start: '문제 시작',
     end: '작업 끝',
     answer: '선택한 답',
+    watch: '테스트 보기',
+    showEnd: '최종 클러스터 보기',
+    showsEnd: '작업을 마친 뒤의 클러스터를 표시하고 있습니다.',
+    showsWork: '작업 도중의 클러스터를 표시하고 있습니다.',
+    showsTest: '“{{name}}” 테스트를 표시하고 있습니다.',
     noAnswer: '없음',
   },
   notAffiliated:
