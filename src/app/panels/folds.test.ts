@@ -1,7 +1,7 @@
 import { foldedRanges } from '@codemirror/language';
 import { EditorState, Transaction } from '@codemirror/state';
-import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
+import { readYaml } from '../../yaml/index.ts';
 import { foldRanges } from './folds.ts';
 
 const shown = 'kind: Pod\nspec:\n  containers:\n  - name: a\n    probe:\n      port: 80';
@@ -23,7 +23,7 @@ function read(state: EditorState) {
   foldedRanges(state).between(0, state.doc.length, (from, to) => {
     [visible, at] = [visible + state.sliceDoc(at, from), to];
   });
-  return { visible: visible + state.sliceDoc(at), spec: (load(state.doc.toString()) as { spec: object }).spec };
+  return { visible: visible + state.sliceDoc(at), spec: (readYaml(state.doc.toString()) as { spec: object }).spec };
 }
 
 test.each([

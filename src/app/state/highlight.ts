@@ -13,6 +13,8 @@ export interface HighlightState {
   readonly previousSlideUs?: number | undefined;
   /** A slide has asked for a prediction, so the stage doesn't announce what will happen. */
   readonly awaitsAnswer?: boolean;
+  /** A goal is solved, so the stage shows the result and not the alternatives. */
+  readonly isSolved?: boolean;
   /** The time that a recording covers. Charts show it instead of the latest events. */
   readonly period?: { readonly fromUs: number; readonly toUs: number };
 }

@@ -1,9 +1,10 @@
 import { Compartment } from '@codemirror/state';
-import { EditorView, ViewPlugin } from '@codemirror/view';
+import { type EditorView, ViewPlugin } from '@codemirror/view';
 import { useEffect, useRef, useState } from 'react';
 import { translate } from '../../i18n/index.ts';
 import { keep, kept } from '../../state/local-storage.ts';
 import { type ViCommand, viKeys, type ViMode } from './vi.ts';
+import { lineWrapping } from '../line-wrapping.ts';
 
 /** `on` or `off` once the user has used the switch. */
 const STORAGE_KEY = 'kubeglass.viKeys';
@@ -20,7 +21,7 @@ function createSwitch(
   return {
     extensions: [
       // Validation errors appear as long lines at the top of the text.
-      EditorView.lineWrapping,
+      lineWrapping,
       compartment.of(isOn ? keys : []),
       ViewPlugin.define((own) => ((view = own), {})),
     ],

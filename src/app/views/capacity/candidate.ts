@@ -39,7 +39,7 @@ export interface Candidate {
   readonly isInQuestion: boolean;
 }
 
-export function candidateOf({ world, marks, subjects, changed, atUs }: Snapshot): Candidate | undefined {
+export function candidateOf({ world, marks, subjects, changed, atUs, isSolved }: Snapshot): Candidate | undefined {
   const all = candidatesOf(world);
   const podOf = (key: string): ObjectRecord[] => {
     const found = all.filter((pod) => (key.startsWith('pods/') ? keyOf(pod) === key : belongsTo(pod, key, world)));
@@ -54,7 +54,7 @@ export function candidateOf({ world, marks, subjects, changed, atUs }: Snapshot)
     .some(
       (mark) => mark.method.startsWith('kube-scheduler.bound') && mark.atUs <= atUs && atUs - mark.atUs < RECENT_US,
     );
-  return { pod, isInQuestion: named.length > 0 || !nodeNameOf(pod) || isNew };
+  return { pod, isInQuestion: !nodeNameOf(pod) || (!isSolved && (named.length > 0 || isNew)) };
 }
 
 /** The request that a pod's first container needs for the whole pod to request `total`. */

@@ -23,6 +23,7 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
   readonly changed: readonly string[];
   /** The time that charts are asked to cover, or to start at. */
   readonly period?: TimeRange | undefined;
+  readonly isSolved?: boolean | undefined;
   readonly sinceUs?: number | undefined;
 }
 
@@ -30,12 +31,25 @@ export function snapshotOf(store: Store): Snapshot {
   const { world, marks, messages, tallies, largeCluster } = store;
   const playback = store.playback.getState();
   const { subject } = store.view.getState();
-  const { shown, period, sinceUs } = store.highlight.getState();
+  const { shown, period, sinceUs, isSolved } = store.highlight.getState();
   const subjects = keysNamed(world, [...(subject ? [subject] : []), ...shown]);
   const { topology } = playback;
   const atUs = viewUs(playback);
   const changed = lastChanged(store, atUs);
-  return { world, marks, messages, tallies, largeCluster, topology, atUs, subjects, changed, period, sinceUs };
+  return {
+    world,
+    marks,
+    messages,
+    tallies,
+    largeCluster,
+    topology,
+    atUs,
+    subjects,
+    changed,
+    period,
+    sinceUs,
+    isSolved,
+  };
 }
 
 /** Whether the view is shown as its text equivalent instead of a picture. */
@@ -59,9 +73,10 @@ export function useSnapshot(): Snapshot {
   const playback = store.playback.getState();
   const view = useStore(store.view);
   const shown = useStore(store.highlight, (state) => state.shown);
+  const isSolved = useStore(store.highlight, (state) => state.isSolved);
   const language = useLanguage();
   return useMemo(
-    () => ({ ...snapshotOf(store), inputs: [playback, view, shown, language] }),
-    [store, playback, view, shown, language],
+    () => ({ ...snapshotOf(store), inputs: [playback, view, shown, isSolved, language] }),
+    [store, playback, view, shown, isSolved, language],
   );
 }

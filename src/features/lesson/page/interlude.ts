@@ -28,7 +28,8 @@ export function actionText(action: Action, language: Language): string {
 }
 
 /** A script would need an explanation of its own. */
-export const isScript = (action: Action): boolean => typeof action === 'string' && /[$|;&{\n]/.test(action.trim());
+export const isScript = (action: Action): boolean =>
+  typeof action === 'string' && /^sleep |[$|;&{\n]/.test(action.trim());
 
 /** What the guide shows while the next step's setup takes effect, which would contradict the previous step's text. */
 export function interludeOf(player: Player, language: Language): GuideDocument['step'] | undefined {

@@ -50,6 +50,11 @@ export function usePublishedStep(player: Player, at: number, language: Language)
     highlight.setState({ shown: fillAll(lesson.steps[staged]?.show ?? [], values ?? {}).filter(isKnown), sinceUs });
     return () => highlight.setState({ shown: [], sinceUs: undefined });
   }, [lesson, staged, values, sinceUs]);
+  const isSolved = useStore(player.state, (state) => state.isSolved) && !isWaiting && !player.isBehind;
+  useEffect(() => {
+    store().highlight.setState({ isSolved });
+    return () => store().highlight.setState({ isSolved: false });
+  }, [isSolved]);
   useView(player, staged, values);
   usePanel(player, at);
 }

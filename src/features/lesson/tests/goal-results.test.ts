@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
 import { applySummary } from '../logic/manifest/apply-summary.ts';
 import { changedObjects } from '../logic/manifest/changes.ts';
-import { isDecided, measurementsOf } from '../logic/task-tests/measurement.ts';
+import { isDecided, measurementsOf, untilSuccess } from '../logic/task-tests/measurement.ts';
 import type { TestResult } from '../logic/task-tests/result.ts';
 
 function changeOf(from: object, to: object) {
@@ -51,4 +51,11 @@ test.each([
   const run = (output: string, failure?: object) => ({ steps: [{ output }], failure }) as unknown as TestResult;
   const runs = [run(before, { at: 0 }), run('Hostname: shop-7d9f8b6c5-b7k9q')];
   expect(measurementsOf({ name: '', steps: [{ run: 'curl shop' }] }, runs)).toMatchObject([{ kind }, { kind }]);
+});
+
+test("a solved goal's test ends where it had failed, before it breaks something else", () => {
+  const steps = [{ run: 'curl shop' }, 'kubectl cordon node-1'];
+  const passed = { fromUs: 0, endUs: 9, steps: [{ endUs: 5 }, { endUs: 9 }], commands: [{ atUs: 0 }, { atUs: 5 }] };
+  const shown = untilSuccess({ name: '', steps }, { failure: { at: 0 } } as never, passed as never);
+  expect(shown).toMatchObject({ endUs: 5, commands: [{ atUs: 0 }] });
 });

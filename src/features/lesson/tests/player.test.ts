@@ -266,8 +266,9 @@ test('an embedded lesson leaves the reader’s own position alone', async () => 
 test('the work in a lesson that has changed since stays in the list of sessions', async () => {
   const tab = await openTab();
   const { player, leave } = await begun(tab);
-  void tab.store.act({ type: 'kubectl', line: 'create configmap mine' });
-  await tab.until(() => player.visits[0]!.acted === true);
+  const done = vi.fn();
+  void tab.store.act({ type: 'kubectl', line: 'create configmap mine' }).then(done);
+  await tab.until(() => player.visits[0]!.acted === true && done.mock.calls.length > 0);
   leave();
   const changed = await begun(tab, lessonFrom(source.replace('30s', '40s')));
   const { saved, file } = tab.store.session;

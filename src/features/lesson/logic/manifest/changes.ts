@@ -52,7 +52,9 @@ export function changedObjects(changes: readonly (Change | WireChange)[]): Chang
   }
   return [...objects.values()].flatMap(({ name, before, after }): ChangedObject | [] => {
     if (!before || !after) return before === after ? [] : { name, change: after ? 'created' : 'deleted', lines: [] };
-    const differences = readableDifferences(before, after);
+    // A Binding copies the node's topology labels to the pod.
+    const isCopied = ({ path }: Difference): boolean => name.startsWith('Pod ') && path.at(-1)!.startsWith('topology.');
+    const differences = readableDifferences(before, after).filter((one) => !isCopied(one));
     // A Job that was created again has new generated labels.
     const lines = linesOf(differences.filter((one) => !isRestart(one))).filter(
       (line) => !line.includes('controller-uid: '),

@@ -73,3 +73,13 @@ export const isDecided = ({ kind }: Measurement, result: TestResult, playedUs: n
   playedUs === Infinity ||
   (result.failure !== undefined &&
     result.requests.some(({ atUs, failed }) => failed > 0 && atUs - result.fromUs <= playedUs));
+
+/** A passed run up to the step at which `before` failed. Later steps often break something on purpose. */
+export function untilSuccess(test: TaskTest, before: TestResult, passed: TestResult): TestResult {
+  const at = decidingStep(test, [before, passed]);
+  const [step, endUs] = [test.steps[at]!, passed.steps[at]!.endUs];
+  const isMoment = typeof step === 'object' && ('expect' in step || 'run' in step) && !countsRequests(step);
+  if (!isMoment || endUs <= passed.fromUs || at === test.steps.length - 1) return passed;
+  const commands = passed.commands.filter(({ atUs }) => atUs < endUs);
+  return { ...passed, endUs, commands, steps: passed.steps.slice(0, at + 1) };
+}

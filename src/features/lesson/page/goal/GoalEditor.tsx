@@ -4,6 +4,7 @@ import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 're
 import type { Action } from '../../../../app/guide/document/model.ts';
 import { translate, useTexts } from '../../../../app/i18n/index.ts';
 import { foldRanges } from '../../../../app/panels/folds.ts';
+import { lineWrapping } from '../../../../app/panels/line-wrapping.ts';
 import { assist, placeIn } from '../../../../app/panels/manifest/assist.ts';
 import type { FieldPlace } from '../../../../app/panels/manifest/place.ts';
 import { useManifest } from '../../../../app/panels/manifest/useManifest.ts';
@@ -65,7 +66,7 @@ function extensionsOf(
     assist,
     indentation,
     lineNote,
-    EditorView.lineWrapping,
+    lineWrapping,
     subjectInSight(fields),
     foldRanges(
       (text) => foldedRanges(text, fields, original()),

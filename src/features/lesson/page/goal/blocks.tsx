@@ -1,12 +1,13 @@
 import { Fragment, useState } from 'react';
 import type { Action, Block, GuideStep } from '../../../../app/guide/document/model.ts';
-import { translate, useTexts, type Language } from '../../../../app/i18n/index.ts';
+import { translate, useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { lazy } from '../../../../app/ui/lazy.tsx';
 import { changedObjects } from '../../logic/manifest/changes.ts';
 import { fillAll } from '../../logic/values.ts';
 import { fieldHelpTexts } from '../../text/index.ts';
 import { textAt } from '../document.ts';
+import { actionText } from '../interlude.ts';
 import type { Player } from '../player.ts';
 import { checklistBlock } from '../task-tests/Checklist.tsx';
 import './goal.css';
@@ -29,15 +30,29 @@ export function manifestBlock(player: Player, hint: Action | undefined): Block {
 function Changes({ player }: { readonly player: Player }) {
   const { t } = useTexts('goal');
   const [objects] = useState(() => changedObjects(store().world.between(player.visits.at(-1)!.us, Infinity)));
-  if (objects.length === 0) return null;
+  const language = useLanguage();
+  const faults = store().session.file.commands.flatMap(({ atUs, command }) =>
+    atUs >= player.visits.at(-1)!.us && command.type === 'fault' ? actionText(command, language) : [],
+  );
+  if (objects.length + faults.length === 0) return null;
   return (
     <div className="goal-changes" data-wide={player.step!.manifest && ''}>
       <strong>{t('changes.title')}</strong>
       <pre>
+        {faults.map((text, index) => (
+          <b key={index}>{text}</b>
+        ))}
         {objects.map(({ name, change, lines }, index) => (
           <Fragment key={index}>
             <b>{t(`changes.${change}`, { name })}</b>
-            {lines.map((line, at) => (line.startsWith('+') ? <ins key={at}>{line}</ins> : <del key={at}>{line}</del>))}
+            {lines.map((line, at) => {
+              const [Tag, hang] = [line.startsWith('+') ? 'ins' : 'del', line.search(/[^-+ ]/) + 2] as const;
+              return (
+                <Tag key={at} style={{ paddingLeft: `${hang}ch`, textIndent: `-${hang}ch` }}>
+                  {line}
+                </Tag>
+              );
+            })}
           </Fragment>
         ))}
       </pre>

@@ -10,6 +10,7 @@ import type { Watched } from '../player-state.ts';
 import type { Player } from '../player.ts';
 import { RequestBars } from '../RequestBars.tsx';
 import { FilledText } from '../text.ts';
+import { explain } from './explain.ts';
 
 /** `tone` is undefined while the test is still playing. */
 function Verdict({ tone }: { readonly tone: 'ok' | 'bad' | undefined }) {
@@ -50,7 +51,8 @@ export function TestResults({ player, watched, playedUs }: ResultsProps) {
   const before = tests.before?.results[index];
   const runs = before?.failure ? [before, yours] : [yours];
   if (!runs[0]!.failure) return null;
-  const measurements = measurementsOf(player.lesson.steps[at]!.tests[index]!, runs);
+  const test = player.lesson.steps[at]!.tests[index]!;
+  const measurements = measurementsOf(test, runs);
   const spanUs = Math.max(...runs.map(({ fromUs, endUs }) => endUs - fromUs));
   const outcomeOf = ({ failure, requests, fromUs }: TestResult, measured: Measurement) => {
     if (measured.kind === 'requests') {
@@ -68,8 +70,14 @@ export function TestResults({ player, watched, playedUs }: ResultsProps) {
     const text = new FilledText(player.lesson, at, language, failure?.values ?? player.visits[at]!.values);
     const { name, otherwise } = text.step.tests[index]!;
     const said = failure ? otherwise[failure.at] : name;
+    if (!said)
+      return (
+        <p>
+          <Text text={explain(failure!, test.steps[failure!.at]!, language).sentence.text} />
+        </p>
+      );
     // The first sentence says what happened, and the others give advice.
-    return <p>{said ? text.plain(said).split(/(?<=\.)\s/)[0] : t('result.fails')}</p>;
+    return <p>{text.plain(said).split(/(?<=\.)\s/)[0]}</p>;
   };
   return (
     <ul className="test-results" aria-label={t('result.title')}>

@@ -3,6 +3,7 @@ import type { SessionFile, SimulationCommand } from '../../../../protocol/index.
 import { JobRunner } from '../../../../session/jobs/runner.ts';
 import { isChange, isTerminalBusy, wordsOf, type Store } from '../../../../app/state/index.ts';
 import { TEST_DELAY_US, type Judgment, type Playthrough } from '../../logic/playthrough.ts';
+import { untilSuccess } from '../../logic/task-tests/measurement.ts';
 import type { TestReply, TestRequest, TestResult } from '../../logic/task-tests/result.ts';
 import type { PlayerState, TestsState } from '../player-state.ts';
 
@@ -98,7 +99,10 @@ export class TaskTests {
       await this.runUnchanged(playthrough, index);
       const { watched, waiting, at } = this.player.getState();
       if (runs !== this.runs || watched || waiting !== 'no' || at !== playthrough.index) return;
-      if (this.state.before?.results[index]?.failure) return this.watch(playthrough, index);
+      const { session, results, before } = this.state;
+      if (!session || !before?.results[index]?.failure) continue;
+      const result = untilSuccess(playthrough.lesson.steps[at]!.tests[index]!, before.results[index], results[index]!);
+      return this.player.setState({ watched: { index, session, result } });
     }
   }
 

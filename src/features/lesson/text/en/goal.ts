@@ -91,6 +91,5 @@ export const goal = {
     peak: '`{{field}}` went up to {{value}}',
     after: 'After {{time}}',
     late: 'Still not after {{time}}',
-    fails: 'The test failed.',
   },
 } as const;

@@ -94,6 +94,5 @@ export const goal: Translation<typeof english> = {
     peak: '`{{field}}` 최댓값 {{value}}',
     after: '{{time}} 만에 완료',
     late: '{{time}} 후에도 미완료',
-    fails: '테스트에 실패했습니다.',
   },
 };
