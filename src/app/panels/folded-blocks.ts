@@ -89,3 +89,11 @@ export function movesAfter(
   });
   return { changes, folds: joined(hidden) };
 }
+
+/** The hidden blocks whose parent is above the line at an offset. */
+export const blocksOwnedAbove = (doc: Text, folds: readonly Fold[], offset: number): Fold[] =>
+  folds
+    .flatMap((fold) => blocksIn(doc, fold))
+    .filter(({ from, depth }) =>
+      [doc.lineAt(offset), ...linesIn(doc, offset, from)].every((line) => isBlank(line) || depthOf(line) >= depth),
+    );

@@ -1,3 +1,4 @@
+import { indentLess } from '@codemirror/commands';
 import { foldedRanges } from '@codemirror/language';
 import { EditorState, Transaction } from '@codemirror/state';
 import { expect, test } from 'vitest';
@@ -51,4 +52,11 @@ test('lines unfold when their parent is deleted', () => {
 test("selecting a line doesn't select the lines that are folded behind it", () => {
   const { state } = opened().update({ selection: { anchor: shown.length - 2, head: shown.length + hidden.length } });
   expect(state.selection.main.to).toBe(shown.length);
+});
+
+test('Shift+Tab on a pasted block leaves the folded lines behind it alone', () => {
+  let state = typed(['\n    affinity:\n      zone: a']);
+  state = state.update({ selection: { anchor: shown.length + 1, head: state.doc.length } }).state;
+  indentLess({ state, dispatch: (change) => (state = change.state) });
+  expect(read(state)).toEqual(read(typed('\n  affinity:\n    zone: a')));
 });

@@ -1,7 +1,7 @@
 import { codeFolding, foldedRanges, foldEffect, unfoldCode, unfoldEffect } from '@codemirror/language';
 import { EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
-import { type Fold, movesAfter } from './folded-blocks.ts';
+import { blocksOwnedAbove, type Fold, movesAfter } from './folded-blocks.ts';
 
 function foldsIn(state: EditorState): Fold[] {
   const folds: Fold[] = [];
@@ -19,6 +19,13 @@ const cursorInSight = EditorState.transactionFilter.of((change) => {
     main.empty ? main.to === to : [to, to + 1].includes(main.to) && startState.doc.lineAt(main.from).to === from;
   const fold = foldsIn(startState).find(isBehind);
   return fold ? [change, { selection: { anchor: Math.min(main.from, fold.from), head: fold.from } }] : change;
+});
+
+/** Hidden lines in a selection are indented only together with their parent. */
+const indentsVisible = EditorState.changeFilter.of((edit) => {
+  if (!edit.isUserEvent('input.indent') && !edit.isUserEvent('delete.dedent')) return true;
+  const { doc, selection } = edit.startState;
+  return blocksOwnedAbove(doc, foldsIn(edit.startState), selection.main.from).flatMap(({ from, to }) => [from, to]);
 });
 
 const foldsKeepMeaning = EditorState.transactionFilter.of((edit) => {
@@ -45,6 +52,7 @@ export const foldRanges = (rangesOf: (text: string) => Fold[], labelOf: (lines: 
       }),
   }),
   cursorInSight,
+  indentsVisible,
   foldsKeepMeaning,
   Prec.high(
     keymap.of([

@@ -54,8 +54,9 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verd
     const isFull = reasons.some((text) => parseReason(text).resource === resource);
     const own = bin.blocks.some(({ pod }) => pod === subject.pod) ? subject.request : 0;
     const free = amountText(Math.max(0, bin.allocatable - bin.requested + own), resource);
+    const filter = reasons[0]?.includes('missing required label') ? 'topologyKey' : plugin;
     const why =
-      wordsFor('filter', parseReason(reasons[0]).kind === 'antiAffinity' ? 'antiAffinity' : plugin) ??
+      wordsFor('filter', parseReason(reasons[0]).kind === 'antiAffinity' ? 'antiAffinity' : filter) ??
       reasons.join(', ');
     const isNominated = decision.nominatedNode === bin.name;
     return {

@@ -31,6 +31,13 @@ function podsFor(world: World, key: string): ObjectRecord[] {
   });
 }
 
+/** Whether a pod's Deployment has moved on to another ReplicaSet. */
+function isOutdated(world: World, pod: ObjectRecord): boolean {
+  const revisionOf = (key: string) =>
+    world.object(key)?.object.metadata.annotations?.['deployment.kubernetes.io/revision'];
+  return new Set(lineageOf(world, pod).flatMap((key) => revisionOf(key) ?? [])).size > 1;
+}
+
 function isTroubled(world: World, pod: ObjectRecord): boolean {
   const hangs = specsOf(pod).some(({ name }) => {
     const reading = world.get('readings', `${keyOf(pod)}/${name}`) as ContainerReading | undefined;
@@ -40,8 +47,8 @@ function isTroubled(world: World, pod: ObjectRecord): boolean {
 }
 
 /**
- * The pod that the view is asked about, or else one that the user last changed. Among several, it takes one in trouble,
- * or else stays on the `kept` one, or else takes the newest.
+ * The pod that the view is asked about, or else one that the user last changed. Among several, it takes one from the
+ * current template, and of those one in trouble, or else stays on the `kept` one, or else takes the newest.
  */
 export function subjectOf({ world, subjects, changed, atUs }: Snapshot, kept = ''): ObjectRecord | undefined {
   let asked: ObjectRecord[] = [];
@@ -52,7 +59,8 @@ export function subjectOf({ world, subjects, changed, atUs }: Snapshot, kept = '
   for (const key of changed) if (asked.length === 0) asked = podsFor(world, key);
   const pods = asked.length > 0 ? asked : podsOf(world).filter((pod) => !isInKubeSystem(pod));
   const rank = (pod: ObjectRecord): string =>
-    [isTroubled(world, pod), !pod.object.metadata.deletionTimestamp, keyOf(pod) === kept].map(Number).join('') +
-    pod.object.metadata.creationTimestamp;
+    [!isOutdated(world, pod), isTroubled(world, pod), !pod.object.metadata.deletionTimestamp, keyOf(pod) === kept]
+      .map(Number)
+      .join('') + pod.object.metadata.creationTimestamp;
   return pods.map((pod) => ({ pod, rank: rank(pod) })).sort((a, b) => b.rank.localeCompare(a.rank))[0]?.pod;
 }

@@ -219,6 +219,11 @@ export class Player {
     this.update();
   }
 
+  /** Stops racing through the effect of a command, because it was refused. */
+  endEffect(): void {
+    this.speed.stepShown(this.playthrough);
+  }
+
   /** Plays one of the latest task's tests on the stage. */
   watch(index: number): void {
     this.tests?.watch(this.playthrough, index);

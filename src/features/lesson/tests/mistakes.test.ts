@@ -65,6 +65,9 @@ test.each([
   [probe, '    resources: {limits: {memory: 64MB}}', 'quantity', 'memory'],
   [probe, '    resources: {memory: 64Mi}', 'unknown', 'memory'],
   [probe, '    limits: {memory: 64Mi}', 'elsewhere', 'limits'],
+  [probe, '    resources: {limits: {memory: 300m}}', 'milli', 'memory'],
+  ['spec:', '    labels:\n      a: b\nspec:', 'repeated', 'labels'],
+  ['kind: Pod', 'kind: Pod\n    tty: true', 'elsewhere', 'tty: true'],
   [probe, '    image: httpd', 'duplicate', 'image'],
   ['spec:', '  color: red\nspec:', 'unknown', 'color'],
   ['port: 80', 'port: "80', 'syntax', 'port: "80'],
@@ -95,4 +98,9 @@ test.each([
   ],
 ])("the server's %j is shortened", (message, reason, detail) => {
   expect(refusalOf({ message, from: 0, to: 0 })).toMatchObject({ reason, params: { detail } });
+});
+
+test("a field that is indented among labels isn't taken for a label, even if its value is wrong too", async () => {
+  const text = right.replace('spec:', '    finalizers:\n    - 1\nspec:');
+  expect(await find(text)).toMatchObject({ reason: 'indentLess', params: { name: 'finalizers', parent: 'metadata' } });
 });

@@ -77,6 +77,7 @@ export const capacity = {
     NodeAffinity: "Labels don't match",
     NodeUnschedulable: 'Cordoned',
     NodePorts: 'Host port in use',
+    topologyKey: 'Lacks the topologyKey label',
     PodTopologySpread: 'Would spread unevenly',
     VolumeBinding: "Can't reach its volume",
     VolumeZone: 'Its volume is in another zone',

@@ -75,6 +75,7 @@ export const capacity: Translation<typeof en> = {
     NodeAffinity: '레이블 불일치',
     NodeUnschedulable: '코든 상태',
     NodePorts: '호스트 포트 사용 중',
+    topologyKey: 'topologyKey 레이블 없음',
     PodTopologySpread: '고르게 분산되지 않음',
     VolumeBinding: '볼륨을 연결할 수 없음',
     VolumeZone: '볼륨이 다른 영역에 있음',

@@ -21,7 +21,17 @@ export interface FieldPath {
 export type FieldsAt = (place: FieldPath) => Promise<readonly SchemaField[]>;
 
 export type Flaw =
-  'unknown' | 'duplicate' | 'list' | 'notList' | 'fields' | 'value' | 'integer' | 'boolean' | 'quotes' | 'quantity';
+  | 'unknown'
+  | 'duplicate'
+  | 'list'
+  | 'notList'
+  | 'fields'
+  | 'value'
+  | 'integer'
+  | 'boolean'
+  | 'quotes'
+  | 'quantity'
+  | 'milli';
 
 /** A key in the text. */
 export interface Key extends Range {
@@ -54,6 +64,13 @@ function typeFlaw(node: YamlNode, type: string, hasFields: boolean): Flaw | unde
   return type === 'string' && typeof value !== 'string' ? 'quotes' : undefined;
 }
 
+/** Whether a key among labels is an outer field that was indented too far. A label would have a plain value. */
+async function isStrayField(name: string, value: YamlNode, parent: FieldPath, fieldsAt: FieldsAt): Promise<boolean> {
+  if (value.kind === 'scalar' && valueOf(value) !== null) return false;
+  const outer = await Promise.all(parent.path.map((_, at) => fieldsAt({ ...parent, path: parent.path.slice(0, at) })));
+  return outer.flat().some((field) => field.name === name);
+}
+
 async function keysUnder(node: YamlNode, parent: FieldPath, parentType: string, fieldsAt: FieldsAt): Promise<Key[]> {
   if (node.kind === 'sequence')
     return (await Promise.all(node.items.map((item) => keysUnder(item, parent, parentType, fieldsAt)))).flat();
@@ -69,7 +86,17 @@ async function keysUnder(node: YamlNode, parent: FieldPath, parentType: string, 
     const hasFields = field !== undefined && !SCALAR_TYPES.test(type) && (await fieldsAt(place)).length > 0;
     // A custom resource's schema needn't list the fields that every object has.
     const isUnknown = !field && fields.length > 0 && !/^(apiVersion|kind|metadata)$/.test(place.path.join('.'));
-    const flaw = isUnknown ? 'unknown' : names.has(name) ? 'duplicate' : typeFlaw(value, type, hasFields);
+    const isStray = valueType !== undefined && (await isStrayField(name, value, parent, fieldsAt));
+    const isMilli =
+      /^(memory|storage)$/.test(name) && type === 'Quantity' && value.kind === 'scalar' && value.text.endsWith('m');
+    const flaw =
+      isUnknown || isStray
+        ? 'unknown'
+        : names.has(name)
+          ? 'duplicate'
+          : isMilli
+            ? 'milli'
+            : typeFlaw(value, type, hasFields);
     names.add(name);
     keys.push({ from: key.start, to: key.end, name, parent, isField: field !== undefined, flaw });
     if (!flaw) keys.push(...(await keysUnder(value, place, type, fieldsAt)));

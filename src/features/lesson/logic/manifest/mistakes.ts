@@ -12,7 +12,16 @@ type Slip = 'spelling' | 'indentMore' | 'indentLess' | 'tab' | 'space' | 'dash' 
 
 export interface Mistake extends Range {
   readonly reason:
-    Flaw | Slip | 'syntax' | 'elsewhere' | 'required' | 'unsupported' | 'immutable' | 'invalid' | 'refused';
+    | Flaw
+    | Slip
+    | 'syntax'
+    | 'elsewhere'
+    | 'repeated'
+    | 'required'
+    | 'unsupported'
+    | 'immutable'
+    | 'invalid'
+    | 'refused';
   readonly params: {
     readonly name?: string;
     readonly parent?: string;
@@ -28,7 +37,7 @@ const MAX_LINES = 400;
 /** A parser notices a mistake up to this many lines after it. */
 const LINES_BACK = 4;
 const UNCLOSED = /[:-] +("[^"]*|'[^']*|\[[^\]]*|\{[^}]*)$/;
-const SHIFTS = [1, 2, 3, 4, 5, 6, 7, 8, 10, 12].flatMap((spaces) => [spaces, -spaces]);
+const SHIFTS = [1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 14, 16].flatMap((spaces) => [spaces, -spaces]);
 
 const SLIPS: readonly (readonly [Slip, RegExp, (found: string) => string])[] = [
   ['tab', /^ *[\t\u00a0]\s*/, (found) => found.replaceAll('\t', '  ').replaceAll('\u00a0', ' ')],
@@ -98,9 +107,13 @@ function guessesFor(lines: readonly Line[]): Mistake[] {
 
 const nameOf = ({ kind, path }: FieldPath): string => path.at(-1) ?? kind;
 
+const isMisplaced = (flaw: Flaw | undefined): boolean => flaw === 'unknown' || flaw === 'duplicate';
+
 /** Lower is better. An error that the parser meets later is progress, but worse than any valid YAML. */
 const scoreOf = (text: string, keys: readonly Key[] | number): number =>
-  typeof keys === 'number' ? 2 * MAX_LINES - positionAt(text, keys).line : keys.filter(({ flaw }) => flaw).length;
+  typeof keys === 'number'
+    ? 4 * MAX_LINES - positionAt(text, keys).line
+    : keys.reduce((sum, { flaw }) => sum + (isMisplaced(flaw) ? 2 : flaw ? 1 : 0), 0);
 
 /** The correction of one of the `suspects` that leaves the fewest mistakes, if it's an improvement. */
 async function bestGuess(
@@ -120,7 +133,7 @@ async function bestGuess(
     const key =
       typeof keys === 'number' ? undefined : keys.find(({ from, name }) => from >= start && name === guess.params.name);
     // Any key is valid among labels, which doesn't mean that it belongs there.
-    if (isShift && (!key || (typeof before !== 'number' && (!key.isField || key.flaw)))) continue;
+    if (isShift && (!key || (typeof before !== 'number' && (!key.isField || isMisplaced(key.flaw))))) continue;
     best = { score, mistake: { ...guess, params: { ...guess.params, ...(key && { parent: nameOf(key.parent) }) } } };
     if (score === 0) break;
   }
@@ -161,6 +174,12 @@ export async function mistakeIn(text: string, original: string, fieldsAt: Fields
     lines.length > MAX_LINES || key?.flaw === 'duplicate'
       ? undefined
       : await bestGuess(text, lines, suspects, fieldsAt);
+  if (!key && guess?.reason.startsWith('indent')) {
+    // Lining a field up is no help where it can't be at all.
+    const next = await mistakeIn(corrected(text, guess.fix!), original, fieldsAt);
+    if (next?.reason === 'elsewhere' && next.params.name === guess.params.name)
+      return { ...next, from: guess.from, to: guess.to };
+  }
   if (guess) return guess;
   if (!key || typeof keys === 'number') {
     const {
@@ -173,6 +192,7 @@ export async function mistakeIn(text: string, original: string, fieldsAt: Fields
   const { from, to, name } = key;
   const params = { name, parent: nameOf(key.parent) };
   if (key.flaw !== 'unknown') return { from, to, reason: key.flaw!, params };
+  if (key.parent.path.includes(name)) return { from, to, reason: 'repeated', params };
   const names = (await fieldsAt(key.parent)).map((field) => field.name);
   const longer = names.filter((one) => name.length > 3 && one.toLowerCase().startsWith(name.toLowerCase()));
   const insert = nearest(name, names) ?? (longer.length === 1 ? longer[0] : undefined);

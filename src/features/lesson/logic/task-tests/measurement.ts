@@ -60,7 +60,7 @@ export function measurementsOf(test: TaskTest, runs: readonly TestResult[]): Mea
   const shapes = new Set(all.map((one) => JSON.stringify(one).replace(/-[a-z0-9]{5,10}\b/g, '')));
   const isTelling =
     all.every(({ kind }) => kind === all[0]!.kind) && (all[0]!.kind === 'requests' || shapes.size === all.length);
-  if (isTelling && all.some((one) => one.kind !== 'time' || one.us >= MIN_MEASURED_US)) return all;
+  if (isTelling && all.every((one) => one.kind !== 'time' || one.us >= MIN_MEASURED_US)) return all;
   return all.map(() => ({ kind: 'verdict' }));
 }
 

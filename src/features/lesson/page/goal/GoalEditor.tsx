@@ -104,6 +104,15 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
   useEffect(() => setReported(false), [place]);
   const { underlined, refusal } = useFeedback(box, { text, base }, kubectl);
   useLayoutEffect(() => keepHeight(box.current!), []);
+  useEffect(
+    () => void (!kubectl.busy && outcome?.exitCode && player.endEffect()),
+    [player, kubectl.busy, outcome?.exitCode],
+  );
+  const undo = !isPending && player.visits.at(-1)!.acted ? 'rewind' : 'reset';
+  const reset = async (): Promise<void> => {
+    if (undo === 'rewind') await player.rewindTo(player.visits.length - 1);
+    await draft.reset();
+  };
   const overwritten = [...new Set([...conflicts, ...drift])];
   return (
     <div ref={box} className="goal-manifest__box">
@@ -115,8 +124,8 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
           </button>
         )}
         <Examples player={player} beside={box} />
-        <button type="button" className="link" title={t('manifest.resets')} onClick={() => void draft.reset()}>
-          {t('manifest.reset')}
+        <button type="button" className="link" title={t(`manifest.${undo}s`)} onClick={() => void reset()}>
+          {t(`manifest.${undo}`)}
         </button>
       </p>
       <YamlEditor
@@ -134,7 +143,7 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
       )}
       {refusal ? (
         <Refusal {...refusal} />
-      ) : isReported && outcome?.exitCode === 0 ? (
+      ) : isReported && undo === 'rewind' && outcome?.exitCode === 0 ? (
         <p className="goal-manifest__help" role="status" title={outcome.stdout.trim()}>
           <samp>{applySummary(outcome.stdout)}</samp>
         </p>

@@ -27,10 +27,12 @@ export function useFeedback(
   const found = useMistake(text, base);
   const stderr = isAnswered && !busy && outcome?.exitCode ? outcome.stderr : undefined;
   const refused = found === null && stderr ? refusalOf(problems[0] ?? { message: stderr, from: 0, to: 0 }) : undefined;
+  // The API server accepts these, so they can't wait for Apply to fail.
+  const isAccepted = found?.reason === 'duplicate' || found?.reason === 'milli';
   // What is still missing from the starting text is the task, and not a mistake.
-  const mistake = stderr || text !== base ? (found ?? refused) : undefined;
+  const mistake = stderr || isAccepted || text !== base ? (found ?? refused) : undefined;
   const [isExplaining, setExplaining] = useState(false);
-  const explains = stderr !== undefined || (isExplaining && found !== null);
+  const explains = stderr !== undefined || isAccepted || (isExplaining && found !== null);
   if (explains !== isExplaining) setExplaining(explains);
   const { from = 0, to = 0, fix } = mistake ?? {};
   const sentence = mistake

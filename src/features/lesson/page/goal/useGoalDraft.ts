@@ -19,6 +19,7 @@ import {
   type Draft,
 } from '../../logic/manifest/draft.ts';
 import type { GoalManifest } from '../../logic/schema.ts';
+import { hasMistake } from './useMistake.ts';
 
 /** How often the text follows its source, in real time. */
 const FOLLOW_MS = 300;
@@ -88,6 +89,9 @@ class GoalDraft {
     if (!isReadable(text)) return void (await send({ type: 'apply', manifest: text, dryRun: 'client' }));
     this.isApplying = true;
     try {
+      // A mistake in one object must not leave the others applied.
+      const isRisky = /^---/m.test(text) && (await hasMistake(text));
+      if (isRisky && (await send({ type: 'apply', manifest: text, dryRun: 'server' }))?.exitCode !== 0) return;
       const commands = applyCommands(this.manifest, text, store().world.tables);
       for (const command of commands.slice(0, -1)) await store().act(command);
       const result = await send(commands.at(-1)!);

@@ -22,6 +22,9 @@ function cachedSchemas(): FieldsAt {
   };
 }
 
+export const hasMistake = async (text: string): Promise<boolean> =>
+  (await mistakeIn(text, text, cachedSchemas())) !== undefined;
+
 /** The first mistake in a manifest, shortly after the last keystroke. Null if it has none, and undefined until then. */
 export function useMistake(text: string, original: string): Mistake | null | undefined {
   const [fieldsAt] = useState(cachedSchemas);

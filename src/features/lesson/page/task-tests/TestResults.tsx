@@ -53,10 +53,13 @@ export function TestResults({ player, watched, playedUs }: ResultsProps) {
   if (!runs[0]!.failure) return null;
   const test = player.lesson.steps[at]!.tests[index]!;
   const measurements = measurementsOf(test, runs);
-  const spanUs = Math.max(...runs.map(({ fromUs, endUs }) => endUs - fromUs));
+  // A run that waits in vain lasts longer, so both are counted for the same time if that shows the difference.
+  const ownUs = yours.endUs - yours.fromUs;
+  const early = runs[0]!.requests.filter(({ atUs }) => atUs - runs[0]!.fromUs <= ownUs);
+  const spanUs = Math.max(ownUs, failedIn(early) > failedIn(yours.requests) ? 0 : runs[0]!.endUs - runs[0]!.fromUs);
   const outcomeOf = ({ failure, requests, fromUs }: TestResult, measured: Measurement) => {
     if (measured.kind === 'requests') {
-      const played = requests.filter(({ atUs }) => atUs - fromUs <= playedUs);
+      const played = requests.filter(({ atUs }) => atUs - fromUs <= Math.min(playedUs, spanUs));
       return figure(
         t('result.failed', { count: failedIn(played) }),
         <RequestBars counts={played} fromUs={fromUs} spanUs={spanUs} />,
