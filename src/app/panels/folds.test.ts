@@ -2,12 +2,11 @@ import { indentLess } from '@codemirror/commands';
 import { foldedRanges } from '@codemirror/language';
 import { EditorState, Transaction } from '@codemirror/state';
 import { expect, test } from 'vitest';
-import { readYaml } from '../../yaml/index.ts';
 import { foldRanges } from './folds.ts';
 
 const shown = 'kind: Pod\nspec:\n  containers:\n  - name: a\n    probe:\n      port: 80';
-const hidden = '\n    resources:\n      cpu: 1\n    tty: true\n  priority: 5';
-const container = { name: 'a', probe: { port: 80 }, resources: { cpu: 1 }, tty: true };
+const [inContainer, inSpec] = ['\n    resources:\n      cpu: 1\n    tty: true', '\n  priority: 5'];
+const hidden = inContainer + inSpec;
 
 const opened = () =>
   EditorState.create({ extensions: foldRanges((text) => [{ from: shown.length, to: text.length }], String) }).update({
@@ -24,16 +23,16 @@ function read(state: EditorState) {
   foldedRanges(state).between(0, state.doc.length, (from, to) => {
     [visible, at] = [visible + state.sliceDoc(at, from), to];
   });
-  return { visible: visible + state.sliceDoc(at), spec: (readYaml(state.doc.toString()) as { spec: object }).spec };
+  return { visible: visible + state.sliceDoc(at), whole: state.doc.toString() };
 }
 
 test.each([
-  ['\n  affinity:\n    zone: a', { containers: [container], affinity: { zone: 'a' } }],
-  ['\n  - name: b', { containers: [container, { name: 'b' }] }],
-  ['\n      path: /', { containers: [{ ...container, probe: { port: 80, path: '/' } }] }],
-  ['\n    stdin: true\nstatus:\n  phase: x', { containers: [{ ...container, stdin: true }] }],
-])('folded lines keep their parents when %j is typed or pasted', (text, spec) => {
-  const expected = { visible: shown + text, spec: { ...spec, priority: 5 } };
+  ['\n  affinity:\n    zone: a', `${inContainer}\n  affinity:\n    zone: a${inSpec}`],
+  ['\n  - name: b', `${inContainer}\n  - name: b${inSpec}`],
+  ['\n      path: /', `\n      path: /${hidden}`],
+  ['\n    stdin: true\nstatus:\n  phase: x', `\n    stdin: true${hidden}\nstatus:\n  phase: x`],
+])('folded lines keep their parents when %j is typed or pasted', (text, whole) => {
+  const expected = { visible: shown + text, whole: shown + whole };
   expect([read(typed(text)), read(typed([text]))]).toEqual([expected, expected]);
 });
 
