@@ -49,6 +49,7 @@ async function complete(page: Page, step: Step, index: number): Promise<void> {
     if (step.predict) return;
   }
   if (!isTask(step)) return page.locator('.guide__next').click();
+  if (step.countdown) await page.locator('.guide__next').click();
   const { values } = (await visitsOf(page))[index]!;
   await perform(page, fillAll(step.solution, values));
 }

@@ -39,9 +39,16 @@ const COMPONENT =
   /^(control-plane|kubectl|kube-apiserver|etcd|kube-scheduler|(kube|cloud)-controller-manager|cloud|registry|storage|users)$/;
 const DAEMON = /^(kubelet|containerd|kube-proxy)(\/[a-z0-9][a-z0-9.-]*\*?)?$/;
 const DETAIL =
-  /^(etcd\/keys|watch|kube-apiserver\/stages|cri|containers|usage|qos|rules|proxy-modes|leader|zone|taint|toleration|nodeselector|affinity|selector|gpu|ip|image|probe\/(readiness|liveness|startup))$/;
+  /^(etcd\/keys|watch|kube-apiserver\/stages|cri|containers|usage|qos|rules|proxy-modes|leader|link|zone|taint|toleration|nodeselector|affinity|selector|gpu|ip|image|probe\/(readiness|liveness|startup))$/;
 /** `KIND`, `KIND/NAME` or `KIND/NAMESPACE/NAME`. A name that ends in `*` matches by prefix. */
 const OBJECT = /^([a-z]+)(?:(?:\/[a-z0-9][a-z0-9-]*)?\/(?:[a-z0-9][a-z0-9.-]*\*?|\*))?$/;
+
+const HIDDEN =
+  /^hide\/(kubectl|kube-apiserver|etcd|kube-scheduler|kube-controller-manager|kubelet|containerd|kube-proxy)$/;
+
+/** The components that a step's `show` leaves out of the Cluster view, as `hide/COMPONENT`. */
+export const hiddenComponents = (show: readonly string[]): string[] =>
+  show.flatMap((name) => HIDDEN.exec(name)?.[1] ?? []);
 
 /** The words that a name can start with. */
 export const stageNames = (): string[] => [
@@ -51,7 +58,8 @@ export const stageNames = (): string[] => [
 
 /** Whether the stage knows this name: an object as kubectl names it, a component or a detail. */
 export const isStageSubject = (name: string): boolean =>
-  COMPONENT.test(name) || DAEMON.test(name) || DETAIL.test(name) || resourceByKind.has(OBJECT.exec(name)?.[1] ?? '');
+  [COMPONENT, DAEMON, DETAIL, HIDDEN].some((pattern) => pattern.test(name)) ||
+  resourceByKind.has(OBJECT.exec(name)?.[1] ?? '');
 
 /** The details and resources that only one view draws. */
 const OWN_VIEWS: readonly (readonly [RegExp, ViewName])[] = [

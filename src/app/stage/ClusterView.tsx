@@ -47,6 +47,7 @@ import './large-cluster/large-cluster.css';
 import './highlight.css';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
+import { usePlayedCards } from './played-cards.ts';
 
 const MultiSelectBar = lazy(
   () =>
@@ -142,7 +143,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
     () => ({ readOnly: watching, takePart: watching ? () => undefined : takePart }),
     [takePart, watching],
   );
-  const [isLocked, isConcealed] = [useLocked(), useConcealed()];
+  const [isLocked, isConcealed, played] = [useLocked(), useConcealed(), usePlayedCards()];
   const drag = useNodeDrag(graph, routes);
   const { draggedItem: taken, take } = useDraggedNodes(drag.tray);
   const offer = drag.offer ?? trayOffer(taken, part);
@@ -156,7 +157,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
     'stage__graph',
     large && 'stage__graph--fleet',
     zoomedIn && 'stage__graph--among',
-    isConcealed && 'stage__graph--concealed',
+    isConcealed && (played ? 'stage__graph--played' : 'stage__graph--concealed'),
     offer && 'stage__graph--dragging',
     layout.compact && 'stage__graph--compact',
     highlighting && 'stage__graph--highlighting',

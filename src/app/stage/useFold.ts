@@ -6,6 +6,7 @@ import { useAppStore } from '../registry/components/use-app-store.ts';
 import type { World } from '../state/index.ts';
 import { useHasOutage } from './failures/useOutage.ts';
 import type { Fold } from './layout/layout.ts';
+import { usePlayedCards } from './played-cards.ts';
 
 /** The resources that are listed in etcd's card. */
 const LISTED =
@@ -61,7 +62,8 @@ export function useFold(workloads: number, height: number): readonly [Fold, (fol
   const isBroken = useHasOutage();
   const isFresh = useStore(playback, ({ done }) => done === 0);
   const seed = useStore(playback, (state) => state.seed);
-  const isSubject = isSelected || isTold || isBeingBuilt || isBroken || shown.some(isInControlPlane);
+  const isPlayed = usePlayedCards() !== undefined;
+  const isSubject = isPlayed || isSelected || isTold || isBeingBuilt || isBroken || shown.some(isInControlPlane);
   const situation = `${seed} ${height < LOW_STAGE} ${isSubject} ${shown.join()}`;
   const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));
   const isInTheWay = workloads >= MANY_WORKLOADS;

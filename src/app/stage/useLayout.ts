@@ -16,6 +16,7 @@ import { useCalls } from './traffic/useCalls.ts';
 import { troubledServices } from './traffic/endpoints.ts';
 import { rulesFor, useEntries } from './traffic/entries.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
+import { usePlayedCards } from './played-cards.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
 export function useLayout({ size, isProjected }: Viewport, fold: Fold, prefix: string): Routes | undefined {
@@ -100,7 +101,8 @@ function useUrgent(services: readonly string[]): readonly string[] {
   return useMemo(() => joined.split(',').filter((key) => services.includes(key)), [joined, services]);
 }
 
-function useControlPlane(): ControlPlaneInput {
+function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
+  const played = usePlayedCards();
   const { world, settings, highlight } = useAppStore();
   const controlPlanes = useStore(world.machinesByRole.cell('control-plane'));
   const first = controlPlanes[0] ?? '';
@@ -119,8 +121,10 @@ function useControlPlane(): ControlPlaneInput {
         .filter((id) => id !== 'etcd' && id !== 'kubectl'),
       etcd: etcd.filter(isExternalEtcd),
       detailed,
+      // The user stands in for all replicas of a component, so one is drawn.
+      ...(played && { played, controlPlanes: controlPlanes.slice(0, 1), etcd: [], machineCards: false }),
     }),
-    [controlPlanes, first, etcd, processes, detailed, named],
+    [played, controlPlanes, first, etcd, processes, detailed, named],
   );
 }
 

@@ -143,7 +143,7 @@ export class Store {
     const waiting = notifyIfPaused(this, code);
     try {
       const result = await this.act(command);
-      const isEvident = command.type === 'fault' && command.fault.startsWith('power-');
+      const isEvident = command.type === 'fault' && command.fault.startsWith('power-') && !this.world.isConcealed;
       if (result.exitCode === 0 && !isQuiet && !isEvident) this.tell({ tone: 'done', key: 'done', params: {}, code });
       else if (result.exitCode !== 0)
         this.tell({

@@ -35,6 +35,7 @@ const replacing: Partial<Recovery> = {
   evictedUs: 360 * S,
   tolerationUs: 300 * S,
   createdUs: 360 * S,
+  scheduledUs: 360 * S,
   replacements: [{ name: 'shop-m3x8q', node: 'node-3', ready: false }],
 };
 const recovered: Partial<Recovery> = { ...replacing, stage: 'settled', readyUs: 362 * S };

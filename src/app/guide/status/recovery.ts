@@ -31,6 +31,10 @@ export interface Recovery {
   /** The scheduler has tried, and found no node for any of the replacements. */
   readonly isUnschedulable?: boolean;
   readonly createdUs?: number | undefined;
+  readonly scheduledUs?: number | undefined;
+  /** What the user did instead of a controller. */
+  readonly isMarkedByUser?: boolean;
+  readonly deletedByUserUs?: number | undefined;
   readonly readyUs?: number | undefined;
   /** Failed user requests from the start until the recovery. Undefined if there were no requests. */
   readonly failedRequests?: number | undefined;
@@ -106,8 +110,34 @@ export function readRecovery(store: Store, failure: NodeFailure, nowUs: number):
     ),
     ...outcomeOf(lost, replacements),
     createdUs: earliest(timesOf(replacements, 'replicaset.created-pod')),
+    scheduledUs: earliest(timesOf(replacements, 'kube-scheduler.bound')),
+    ...usersPart(world, node, startUs, nowUs),
     readyUs,
     ...requestsOf(tallies, startUs, stage === 'settled' ? endOf(readyUs ?? notReadyUs!, nowUs) : nowUs),
+  };
+}
+
+function usersPart(
+  world: World,
+  node: string,
+  startUs: number,
+  nowUs: number,
+): Pick<Recovery, 'isMarkedByUser' | 'deletedByUserUs'> {
+  // Only the history has what each write replaced.
+  const writes = world.userWrites.flatMap(({ atUs }) =>
+    atUs >= startUs && atUs <= nowUs ? world.between(atUs - 1, atUs) : [],
+  );
+  const firstUs = (holds: (record: ObjectRecord) => boolean): number | undefined =>
+    writes.find((change) => {
+      if (change.table !== 'objects' || !change.isByUser || !('before' in change)) return false;
+      return (
+        change.before && change.after && !holds(change.before as ObjectRecord) && holds(change.after as ObjectRecord)
+      );
+    })?.atUs;
+  const isMarked = (record: ObjectRecord): boolean => keyOf(record) === `nodes/${node}` && !isReady(record);
+  return {
+    isMarkedByUser: firstUs(isMarked) !== undefined,
+    deletedByUserUs: firstUs((record) => record.resource === 'pods' && nodeNameOf(record) === node && isLost(record)),
   };
 }
 

@@ -13,7 +13,7 @@ export const secondsSince = (atUs: number, startUs: number): number =>
   Math.max(0, Math.floor(atUs / 1_000_000) - Math.floor(startUs / 1_000_000));
 
 /** `m:ss`. */
-function formatElapsed(atUs: number, startUs: number): string {
+export function formatElapsed(atUs: number, startUs: number): string {
   const seconds = secondsSince(atUs, startUs);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
@@ -43,18 +43,22 @@ function recoveryEntries(recovery: Recovery, language: Language): TimelineEntry[
   const count = replacements.length;
   const nodes = listOf([...new Set(replacements.map((pod) => pod.node))].filter(Boolean).sort());
   const servesUsers = recovery.failedRequests !== undefined && recovery.remaining + recovery.evicted > 0;
-  const notReady = servesUsers ? 'notReadyWithTraffic' : 'notReady';
+  const { scheduledUs, deletedByUserUs } = recovery;
+  const isScheduledLater = scheduledUs !== undefined && scheduledUs - (createdUs ?? 0) >= SAME_STEP_US;
+  const notReady = recovery.isMarkedByUser ? 'markedByUser' : servesUsers ? 'notReadyWithTraffic' : 'notReady';
   const toleration = formatDuration(recovery.tolerationUs ?? 0, language);
   const events = compact<[number, ...(string | false)[]]>(
     [startUs, t(`timeline.start.${cause}`, { node })],
     notReadyUs !== undefined && [notReadyUs, t(`timeline.${cause === 'shutdown' ? 'reported' : notReady}`)],
     taintedUs !== undefined && [taintedUs, t('timeline.tainted', { toleration })],
     evictedUs !== undefined && [evictedUs, t('timeline.evicted', { count: recovery.evicted, toleration })],
+    deletedByUserUs !== undefined && [deletedByUserUs, t('timeline.deletedByUser')],
     createdUs !== undefined && [
       createdUs,
       t('timeline.created', { count }),
-      nodes !== '' && t('timeline.scheduled', { nodes }),
+      nodes !== '' && scheduledUs !== undefined && !isScheduledLater && t('timeline.scheduled', { nodes }),
     ],
+    isScheduledLater && [scheduledUs, t('timeline.scheduled', { nodes })],
     readyUs !== undefined && [readyUs, t('timeline.ready', { count })],
   ).sort(([a], [b]) => a - b);
   if (failingUs !== undefined) {

@@ -234,6 +234,8 @@ export const stage = {
     keep: 'Drag out of the node to delete',
     delete: 'Release to delete {{name}}',
     move: "Pods can't move. Release to delete {{name}}",
+    aim: 'Drag it to a node',
+    assign: 'Release to bind {{name}} here',
     bind: "Choosing a node is the scheduler's job",
   },
   poweredOff: '{{name}} (powered off)',

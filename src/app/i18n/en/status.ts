@@ -153,6 +153,8 @@ export const status = {
     requestsFail: 'Requests start to fail.',
     notReadyWithTraffic: 'The node controller marks it `NotReady`. Services stop using its pods.',
     notReady: 'The node controller marks it `NotReady`.',
+    markedByUser: 'You mark it `NotReady`.',
+    deletedByUser: 'You remove a pod from it.',
     reported: 'Its kubelet reports `NotReady`.',
     tainted: 'It taints the node. The pods tolerate that for {{toleration}}.',
     evicted_one: "After {{toleration}}, its pod's toleration expires and the pod is evicted (deleted).",

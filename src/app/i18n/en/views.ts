@@ -39,6 +39,7 @@ export const views = {
     desired: "The **Desired state** view compares a workload's last applied manifest, its spec and its pods.",
   },
   open: 'Open the {{figure}}',
+  inRole: 'You see only API objects and what users get.',
   concealed:
     "Until you solve the challenge, you see only what kubectl and users see. Components don't show their state.",
   more: {

@@ -248,6 +248,8 @@ export const stage: Translation<typeof english> = {
     keep: '노드 밖으로 끌면 삭제',
     delete: '놓으면 {{name}} 삭제',
     move: '파드는 옮길 수 없습니다. 놓으면 {{name}} 삭제',
+    aim: '노드로 끌어다 놓으세요',
+    assign: '놓으면 이 노드에 {{name}} 배치',
     bind: '노드는 스케줄러가 고릅니다',
   },
   poweredOff: '{{name}} (전원 꺼짐)',

@@ -150,6 +150,8 @@ export const status: Translation<typeof english> = {
       unknown: '{{node}}이(가) 마지막 하트비트를 보냅니다.',
     },
     requestsFail: '요청이 실패하기 시작합니다.',
+    markedByUser: '직접 노드를 `NotReady`로 표시합니다.',
+    deletedByUser: '직접 노드의 파드를 삭제합니다.',
     notReadyWithTraffic:
       '노드 컨트롤러가 노드를 `NotReady`로 표시합니다. 서비스는 그 노드의 파드를 엔드포인트에서 제외합니다.',
     notReady: '노드 컨트롤러가 노드를 `NotReady`로 표시합니다.',

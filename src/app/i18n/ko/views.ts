@@ -42,6 +42,7 @@ export const views: Translation<typeof en> = {
     desired: '**의도한 상태** 보기는 워크로드에 마지막으로 적용한 매니페스트, spec, 파드를 비교합니다.',
   },
   open: '{{figure}} 열기',
+  inRole: 'API 오브젝트와 사용자의 결과만 보입니다.',
   concealed: '도전 과제를 해결할 때까지는 kubectl과 사용자에게 보이는 것만 표시하고, 컴포넌트의 상태는 숨깁니다.',
   more: {
     nodes_one: '노드 {{count}}개 더 보기',

@@ -24,7 +24,9 @@ const faults: Readonly<Record<FaultType, Fault>> = {
 export type FaultTool = FaultType | 'repair';
 
 function available(): readonly FaultType[] {
-  if (store().playback.getState().isLocked || store().world.isConcealed) return [];
+  if (store().playback.getState().isLocked || store().concealment.isChallenge) return [];
+  // In a role, only a fault that stops heartbeats has an effect that can be seen.
+  if (store().world.isConcealed) return ['power-off', 'cut'];
   const hasCloud = store().world.get('actors', 'outside/cloud') !== undefined;
   const canRestore = !voidsStorm('restore')(store().playback.getState());
   return (Object.keys(faults) as FaultType[]).filter(
@@ -33,7 +35,10 @@ function available(): readonly FaultType[] {
 }
 
 /** The tools that make sense in this cluster. */
-export const faultTools = (): readonly FaultTool[] => [...available().filter((type) => faults[type].icon), 'repair'];
+export const faultTools = (): readonly FaultTool[] => [
+  ...available().filter((type) => faults[type].icon),
+  ...(store().world.isConcealed ? [] : (['repair'] as const)),
+];
 
 /** Not every fault has every text, so the key can't be checked by type. `faults.test.tsx` checks it. */
 const textOf = (tool: FaultTool, part: string, values: object = {}): string =>

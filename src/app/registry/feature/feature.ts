@@ -76,6 +76,9 @@ export interface SlotProps {
   readonly aboveStage: object;
   readonly overStage: object;
   readonly belowStage: { readonly panes: readonly Pane[] };
+  /** In place of a component's card, and on the API server's bar, while the user does a component's job. */
+  readonly playedCard: { readonly actor: string; readonly width: number; readonly height: number };
+  readonly playedRequest: { readonly width: number };
   readonly aboveGuide: object;
   /** A section of the Learn panel. `onDone` closes the panel. */
   readonly learnPanel: { readonly onDone: () => void };

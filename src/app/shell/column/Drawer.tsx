@@ -35,7 +35,13 @@ export function Drawer({ isShown, splitter, children }: DrawerProps) {
         className={`drawer ${isShown ? 'drawer--open' : instruments ? 'drawer--beside-lanes' : ''}`}
         aria-label={t('drawer')}
         data-panel={current.id}
-        data-size={current.id !== 'terminal' || isBrowsing ? 'tall' : isConcealed ? 'work' : 'low'}
+        data-size={
+          current.id !== 'terminal' || isBrowsing
+            ? 'tall'
+            : isConcealed && store().concealment.isChallenge
+              ? 'work'
+              : 'low'
+        }
       >
         {splitter}
         <div className="tabs__bar">

@@ -26,7 +26,7 @@ import { Slot } from '../../registry/feature/Slot.tsx';
 /** Lists faults. The user drags one onto a target, or selects it and then picks a target with the keyboard. */
 export function BreakPanel(props: RailPanelProps) {
   const [isLocked, isConcealed] = [useLocked(), useConcealed()];
-  if (isConcealed) return <HiddenInChallenge control="faults" />;
+  if (isConcealed && store().concealment.isChallenge) return <HiddenInChallenge control="faults" />;
   return isLocked ? <Slot name="lockedBreakPanel" /> : <Faults {...props} />;
 }
 

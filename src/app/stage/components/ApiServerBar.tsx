@@ -18,6 +18,8 @@ import { requestStages, type ApiServer } from '../layout/control-plane.ts';
 import { Grip } from './Grip.tsx';
 import { useActorState, useSelected } from './useActor.ts';
 import { useActorVersion, VersionTag } from './VersionTag.tsx';
+import { Slot } from '../../registry/feature/Slot.tsx';
+import { usePlayedCards } from '../played-cards.ts';
 
 interface ApiServerBarProps {
   readonly server: ApiServer;
@@ -36,6 +38,7 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const named = useStore(useAppStore().highlight, ({ shown }) => shown.includes('watch'));
   // While the scheduler's verdicts fill the lane, the messages' labels are on this bar.
   const hasLabels = useContext(VerdictsContext) !== undefined;
+  const isPlayed = usePlayedCards() !== undefined;
   const version = useActorVersion(actor);
   const outage = useOutage(actor);
   const failure = !replicated && rect.width >= 480 ? outage : undefined;
@@ -53,7 +56,9 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
       {running &&
         stages.length === 0 &&
         !replicated &&
-        (selected || named ? (
+        (isPlayed ? (
+          <Slot name="playedRequest" width={rect.width} />
+        ) : selected || named ? (
           <OpenWatches actor={actor} />
         ) : (
           !hasLabels && <span className="api-server__role">{rect.width >= 400 ? role : t('apiserver')}</span>

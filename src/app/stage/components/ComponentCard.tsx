@@ -20,6 +20,8 @@ import { placeOf } from '../layout/route.ts';
 import { Card, CARD_HEAD, Crown, ROOMY, TWO_LINES } from './Card.tsx';
 import { useActorState } from './useActor.ts';
 import { useActorVersion, VERSION_TAG_WIDTH, VersionTag } from './VersionTag.tsx';
+import { Slot } from '../../registry/feature/Slot.tsx';
+import { usePlayedCards } from '../played-cards.ts';
 
 export interface ComponentCardProps {
   readonly actor: string;
@@ -54,8 +56,15 @@ function titleLook(title: string, room: number, mayBeLarge: boolean, mayHaveGrip
   return { isLarge, hasGrip: mayHaveGrip && textWidth(title, isLarge ? { size: 15 } : {}) + GRIP_WIDTH <= room };
 }
 
+export const ComponentCard = (props: ComponentCardProps) =>
+  usePlayedCards()?.[placeOf(props.actor).component] ? (
+    <Slot name="playedCard" {...props} />
+  ) : (
+    <WorkingCard {...props} />
+  );
+
 /** A client of the API server: its name, its role and what it is doing. */
-export const ComponentCard = memo(function ComponentCard(props: ComponentCardProps) {
+const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const { actor, width, height, replicated, isWide = false } = props;
   const component = componentOf(placeOf(actor).component)!;
   const { id, Now, Aside } = component;

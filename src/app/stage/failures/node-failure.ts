@@ -1,4 +1,5 @@
 import { copiesOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { inspectionOf } from '../../../protocol/index.ts';
 import { conditionOf, controllerOf, parseTime, type World } from '../../state/index.ts';
 import type { Source } from '../../ui/useThrottled.ts';
 
@@ -91,6 +92,16 @@ export function nodeFailureOf(world: World, node: string, graceUs: number): Node
   // A controller manager counts from when it became the leader, however old the last heartbeat is.
   const leadsUs = parseTime(world.object('leases/kube-system/kube-controller-manager')?.object['spec']?.acquireTime);
   const fromUs = Math.max(heardUs, leadsUs || 0);
+  const hasNoController = world.machinesByRole
+    .keys('control-plane')
+    .every((name) =>
+      inspectionOf(
+        world.get('actors', `${name}/kube-controller-manager`),
+        'kube-controller-manager',
+      )?.disabled?.includes('node-lifecycle-controller'),
+    );
+  if (hasNoController && cause !== 'restarted')
+    return { ...common, recoveryPhase: believed === 'Ready' ? 'silent' : 'given-up', fromUs };
   if (believed === 'Ready') return { ...common, recoveryPhase: 'silent', fromUs, untilUs: fromUs + graceUs };
   if (cause === 'restarted')
     return { ...common, recoveryPhase: 'returning', fromUs: parseTime(ready?.lastTransitionTime) };

@@ -19,6 +19,8 @@ export function stoppedProcesses(store: Store): StoppedProcess[] {
   const stopped = new Map<string, StoppedProcess>();
   for (const { kind, method, about, atUs } of world.isConcealed ? [] : marks.actsUntil(viewUs(playback.getState()))) {
     if (kind !== 'fault' || !/^(stop|start|restart)$/.test(method)) continue;
+    // A component whose job the user has taken over isn't missing.
+    if (store.session.file.commands.some((one) => one.atUs === atUs && 'takeOver' in one.command)) continue;
     for (const actor of about.split(',').flatMap((name) => actorNamed(store, name) ?? [])) {
       const { id, component, machine, state, restart } = actor;
       const isDown = state === 'stopped' && !restart && world.get('machines', machine)?.powered === true;

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -76,9 +76,11 @@ interface TraceProps {
   readonly ageUs: number;
   /** Whether there is room for the node's status. */
   readonly hasWord: boolean;
+  /** Takes the place of the countdown. */
+  readonly children?: ReactNode;
 }
 
-function Trace({ node, label, path, ageUs, hasWord }: TraceProps) {
+export function Trace({ node, label, path, ageUs, hasWord, children }: TraceProps) {
   const { t } = useTexts('stage');
   const failure = useNodeFailure(node);
   const state = Number.isNaN(ageUs) ? 'none' : ageUs > LATE_US ? 'expired' : 'fresh';
@@ -92,9 +94,10 @@ function Trace({ node, label, path, ageUs, hasWord }: TraceProps) {
       <svg viewBox={`0 0 ${TRACE_BOX.width} ${TRACE_BOX.height}`} preserveAspectRatio="none">
         <path d={path} vectorEffect="non-scaling-stroke" />
       </svg>
+      {children}
       {hasWord && failure && failure.believed !== 'Ready' && <b data-text={t('notReady')} />}
       {/* The node's own card has this countdown for screen readers. */}
-      {failure?.untilUs !== undefined && (
+      {!children && failure?.untilUs !== undefined && (
         <div aria-hidden="true">
           <Countdown fromUs={failure.fromUs} untilUs={failure.untilUs} />
         </div>

@@ -14,7 +14,7 @@ interface Hands {
   readonly scrolls: boolean;
 }
 
-const HANDLES = '.grip, .node-card--row .node-card__header';
+const HANDLES = '.grip, .node-card--row .node-card__header, .stage__graph--played .pending';
 /** How far the pointer may slip on a button and still press it, in screen pixels. */
 const BUTTON_SLACK = 16;
 

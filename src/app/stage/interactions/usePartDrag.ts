@@ -4,12 +4,15 @@ import { processName } from '../failures/stopped.ts';
 import { deleteObject, fault, processSwitch } from './actions.ts';
 import { startDrag, type DragStart, type Spot } from './drag.ts';
 import { droppedPod } from './dropped-pod.ts';
+import { played } from '../played-cards.ts';
+import { targetAt } from './targets.ts';
 
 /**
  * What releasing a part would do. `stay` (a process) and `keep` (a pod) do nothing. `move` and `bind` are a pod over
- * another node, which deletes a scheduled pod and leaves a Pending one alone.
+ * another node, which deletes a scheduled pod and leaves a Pending one alone. While the user is the scheduler, a Pending
+ * pod has `assign` over a node, and `aim` anywhere else.
  */
-type Outcome = 'stay' | 'stop' | 'start' | 'keep' | 'delete' | 'move' | 'bind';
+type Outcome = 'stay' | 'stop' | 'start' | 'keep' | 'delete' | 'move' | 'bind' | 'aim' | 'assign';
 
 /** A pod or a process in the user's hand. */
 export interface DraggedPart {
@@ -30,12 +33,15 @@ const STOP_DISTANCE = 56;
 const isInside = (rect: DOMRect, { clientX: x, clientY: y }: Spot): boolean =>
   x >= rect.left && x <= rect.right && y >= rect.top && y <= rect.bottom;
 
-function podOutcome(element: HTMLElement): (at: Spot) => Outcome {
+const nodeAt = (graph: Element | null, at: Spot): Element | undefined =>
+  [...(graph?.querySelectorAll('.node-card') ?? [])].find((node) => isInside(node.getBoundingClientRect(), at));
+
+function podOutcome(element: HTMLElement, graph: Element | null): (at: Spot) => Outcome {
   const home = element.closest('.node-card, .pending, .fleet-cell') ?? element;
-  const nodes = [...(element.closest('.stage__graph')?.querySelectorAll('.node-card') ?? [])];
   return (at) => {
+    if (played.getState().bind && home.matches('.pending')) return nodeAt(graph, at) ? 'assign' : 'aim';
     if (isInside(home.getBoundingClientRect(), at)) return 'keep';
-    if (!nodes.some((node) => isInside(node.getBoundingClientRect(), at))) return 'delete';
+    if (!nodeAt(graph, at)) return 'delete';
     return home.matches('.pending') ? 'bind' : 'move';
   };
 }
@@ -45,7 +51,8 @@ function processOutcome(target: Target, from: Spot): (at: Spot) => Outcome {
   return (at) => (Math.hypot(at.clientX - from.clientX, at.clientY - from.clientY) > STOP_DISTANCE ? 'stop' : 'stay');
 }
 
-function release({ key }: Target, outcome: Outcome): void {
+function release({ key }: Target, outcome: Outcome, node: Element | undefined): void {
+  if (outcome === 'assign') played.getState().bind?.(key, splitObjectKey(targetAt(node!)!.target.key).name);
   if (outcome === 'stop' || outcome === 'start') fault(outcome, key);
   if (outcome !== 'delete' && outcome !== 'move') return;
   droppedPod.setState(outcome === 'move' ? splitObjectKey(key).name : '', true);
@@ -58,12 +65,13 @@ export function usePartDrag(): { readonly part: DraggedPart | null; readonly tak
   const takePart: TakePart = useCallback((from, target, element) => {
     const isPod = target.kind === 'object';
     const name = isPod ? splitObjectKey(target.key).name : processName(target.key);
-    const outcomeAt = isPod ? podOutcome(element) : processOutcome(target, from);
+    const graph = element.closest('.stage__graph');
+    const outcomeAt = isPod ? podOutcome(element, graph) : processOutcome(target, from);
     const home = element.getBoundingClientRect();
     startDrag(from, {
       move: (at) => setPart({ name, element, home, from, at, outcome: outcomeAt(at) }),
       drop: () => setPart(null),
-      release: (at) => release(target, outcomeAt(at)),
+      release: (at) => release(target, outcomeAt(at), nodeAt(graph, at)),
     });
   }, []);
   return { part, takePart };

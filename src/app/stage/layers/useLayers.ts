@@ -7,6 +7,7 @@ import { momentOf } from '../desired-state/useWorkloads.ts';
 import { workloadsOf } from '../desired-state/workloads.ts';
 import { isCrowded } from '../nodes/crowd.ts';
 import { layerNames, namedLayers, neededLayers, type Layers } from './layers.ts';
+import { usePlayedCards } from '../played-cards.ts';
 
 const REFRESH_MS = 200;
 
@@ -26,13 +27,15 @@ export function useLayers(): Layers {
       return (json = JSON.stringify(neededLayers(world, isCrowded(world) ? [] : workloadsOf(world))));
     };
   }, [world, isConcealed]);
+  const isScheduler = usePlayedCards()?.['kube-scheduler'] !== undefined;
   const needed = useThrottled(playback, read, REFRESH_MS);
   return useMemo(() => {
     const chosen = layerNames.filter((name) => stored.includes(name));
     return {
       ...(JSON.parse(needed) as Layers),
+      ...(isScheduler && { meters: true as const }),
       ...Object.fromEntries([...chosen, ...namedLayers(shown)].map((name) => [name, true])),
       podLines: chosen.filter((name) => /^(images|addresses|labels)$/.test(name)).length,
     };
-  }, [needed, stored, shown]);
+  }, [needed, isScheduler, stored, shown]);
 }

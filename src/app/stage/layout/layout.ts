@@ -16,6 +16,7 @@ import { layoutNodeRows } from './node-rows.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
 import { groupsOf, layoutWorkers, preferredHeight, type Worker, type WorkerLevel, type Workers } from './workers.ts';
+import { layoutPlayed, playedQueue, type PlayedCards } from './played.ts';
 
 export type { Point, Rect, Size } from './geometry.ts';
 
@@ -37,6 +38,7 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   readonly subjects?: readonly string[];
   /** The nodes that show a failure's status. */
   readonly failed?: readonly string[];
+  readonly played?: PlayedCards | undefined;
   /** The default is `open`. */
   readonly fold?: Fold;
 }
@@ -125,7 +127,7 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level 
   const compact = isCompact(input.size);
   const tight = isTight(input.size);
   const count = input.workers.length;
-  const hasRows = isPhone(input) && !level.hasColumns && count > 0 && count <= MAX_FITTED_NODES;
+  const hasRows = isPhone(input) && !level.hasColumns && !input.played && count > 0 && count <= MAX_FITTED_NODES;
   const hasList = hasRows && Boolean(level.hidden?.length);
   const [laneHeight, networkGap] = [hasList ? 26 : 22, compact ? 8 : 12];
   const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
@@ -143,7 +145,10 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level 
     compact,
     hasRows,
     lane: hasList ? { ...lane, width: workers.moreNodes!.rect.x } : lane,
-    pending: pendingOf(controlPlane, lane),
+    pending:
+      input.played?.['kube-scheduler'] && !folded
+        ? playedQueue(controlPlane.cards.get('kube-scheduler')!)
+        : pendingOf(controlPlane, lane),
     networkY: workersBottom + networkGap / 2,
     wires: wiresOf(controlPlane, workers, traffic, input),
     ...controlPlane,
@@ -159,6 +164,7 @@ const hasZones = ({ workers, detailed, namesZones = false }: LayoutInput): boole
 function controlPlaneOf(input: LayoutInput, height: number): ControlPlane {
   const { width } = input.size;
   const [compact, tight] = [isCompact(input.size), isTight(input.size)];
+  if (input.played) return layoutPlayed(input, input.played, width, height);
   if (input.controlPlanes.length > 1) return layoutControlPlanes(input, width, tight);
   const { min, max } = cardHeights(input, compact);
   const smallest = bottomOf(layoutControlPlane(input, width, min, compact).frame);

@@ -18,6 +18,7 @@ import { exitOf } from './pod-line.ts';
 import { PodField } from './PodField.tsx';
 import { usePullHint } from './PullHint.tsx';
 import { usePodsHeights } from './shared-grid.ts';
+import { usePlayedCards } from '../played-cards.ts';
 
 type WorkerNode = Node<{
   readonly name: string;
@@ -44,7 +45,8 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const { header, daemons, textWidth } = nodeRegions(data);
   const runtime = machine?.runtime ?? 'containerd';
   const named = useNamedDaemons(name, daemons ? [] : ['kubelet', runtime, 'kube-proxy']);
-  const marks = marksOf(useConcealed() ? { ...view, taints: [] } : view, textWidth);
+  const isPlayed = usePlayedCards() !== undefined;
+  const marks = marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, textWidth);
   const contents = nodeContents(data, {
     status: failure !== undefined,
     hint: hinted,

@@ -81,7 +81,7 @@ export function Stage({ large = false, onlooker }: StageProps) {
               </Tabs.Trigger>
             ))}
           </Tabs.List>
-          {isConcealed && <p className="view-bar__note">{t('concealed')}</p>}
+          {isConcealed && <p className="view-bar__note">{t(concealment.isChallenge ? 'concealed' : 'inRole')}</p>}
           {isCloserLook && <strong className="view-bar__look">{t(`name.${name}`)}</strong>}
           <div className="view-bar__controls" ref={setControls} />
           {name === 'cluster' && !isReadOnly && <ClusterButtons isConcealed={isConcealed} />}

@@ -18,7 +18,7 @@ test('a stopped scheduler gets experiments, which can be closed, reopened and le
     /shop-\w{5} was created, but nothing picked its node/,
   );
   await press('Do its job yourself');
-  await screen.findByRole('region', { name: 'Your roles' });
+  await screen.findByRole('button', { name: 'Bind to node-1' });
 });
 
 test("a node's menu stops its kubelet, and restarting the cluster brings the whole shop back", async () => {

@@ -47,3 +47,5 @@ export { goToNextStep, perform, type Script, type ScriptTarget, taskTimeoutUs, w
 export { cleanName, lessonFor, MAX_NAME_LENGTH } from './student.ts';
 export { readTranslation } from './translate.ts';
 export { durationUs, fill, fillAll, type Values } from './values.ts';
+export { failedIn } from './request-counts.ts';
+export { periodOf } from './step-period.ts';

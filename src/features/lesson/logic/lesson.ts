@@ -51,6 +51,8 @@ export interface StepText extends Readonly<Record<ConditionField, readonly (Inli
   readonly remarks: readonly Inline[];
   readonly choices: readonly { readonly text: Inline; readonly why: Inline | undefined }[];
   readonly slider: string | undefined;
+  /** The label of each pair of `runs`. */
+  readonly runs?: readonly string[] | undefined;
   /** What happens on the way to this step. */
   readonly waiting?: Inline | undefined;
   /** Why a solution of this step's goal works. */

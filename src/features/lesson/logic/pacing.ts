@@ -28,6 +28,8 @@ export function directionDuring({ lesson: { steps }, index, values }: Playthroug
 /** The direction on the way to the next step. */
 export function directionToNext({ lesson: { steps }, index, values }: Playthrough): Direction {
   const next = steps[index + 1]!;
+  // Racing would use up some of the round before it has started.
+  if (next.countdown && next.wait.length === 0) return READING;
   const cues = cuesBefore(next, values);
   return cues.length === 0 && next.setup.length > 0 ? SKIPPING : { cues };
 }

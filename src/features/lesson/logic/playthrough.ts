@@ -21,6 +21,8 @@ export interface Visit {
   readonly values: Values;
   /** The message that the step shows. */
   readonly message?: MessageRecord | undefined;
+  /** In a step without a task, the position of the first remark that applied when it was reached. */
+  readonly remark?: number | undefined;
   /** The learner gave a command during this step. */
   readonly acted?: boolean | undefined;
   /** A permanent `keep` condition that was broken during this step. */
@@ -128,7 +130,9 @@ export class Playthrough {
     const failure = this.failures(at, 'verify', { ...context, values })[0] ?? unread;
     if (failure) return { state: 'stuck', failure, timedOut: false };
     const start = at === 0 ? { fingerprint: fingerprintOf(view.tables) } : {};
-    this.visits = [...this.visits, { us: view.nowUs, values, message, ...start }];
+    const remarks = isTask(step) ? [] : (step.remarks ?? []);
+    const remark = remarks.findIndex(({ when }) => evaluate(when, { ...context, values }, this.timers).holds);
+    this.visits = [...this.visits, { us: view.nowUs, values, message, ...start, ...(remark >= 0 && { remark }) }];
     this.timers.clear();
     this.retestAt(0);
     return { state: 'reached' };
@@ -201,6 +205,16 @@ export class Playthrough {
   /** The last moment before anything that the learner did in a step, which can be in the µs in which it started. */
   untouchedUs(index: number): number {
     return Math.max(this.lesson.session.commands.at(-1)?.atUs ?? 0, this.visits[index]!.us - 1);
+  }
+
+  /** Undo stops 1 µs before a command, which may have been given in the µs in which its step started. */
+  stepAt(nowUs: number): number {
+    const acted = this.visits.findIndex(({ us, acted }) => acted && us === nowUs + 1);
+    return Math.max(
+      0,
+      acted,
+      this.visits.findLastIndex(({ us }) => us <= nowUs),
+    );
   }
 
   /** Returns to a step, after the cluster was rewound to `nowUs`. */

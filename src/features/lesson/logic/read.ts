@@ -145,6 +145,7 @@ function textOf({ title, blocks, source }: Section, step: Step): StepText {
     remarks: (step.remarks ?? []).map(({ text }) => inlineOf(text)),
     choices: (step.choices ?? []).map(choiceText),
     slider: step.slider?.label,
+    runs: step.runs?.map(({ label }) => label),
     waiting: optional(step.waiting),
     solved: optional(step.solved),
     notes: step.notes,

@@ -67,6 +67,7 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
   expect('choices', choices.length, original.choices.length);
   expect('choices.why', choices.filter(({ why }) => why).length, original.choices.filter(({ why }) => why).length);
   expect('tests', fields.tests?.length ?? 0, original.tests.length);
+  expect('runs', fields.runs?.length ?? 0, original.runs?.length ?? 0);
   expect('slider', Number(fields.slider !== undefined), Number(original.slider !== undefined));
   expect('explanation', Number(Boolean(fields.explanation)), Number(original.explanation !== undefined));
   const text = {
@@ -85,6 +86,7 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
     remarks: texts('remarks', original.remarks),
     choices,
     slider: fields.slider,
+    runs: fields.runs,
     waiting: sentence('waiting'),
     solved: sentence('solved'),
     notes: fields.notes ?? original.notes,

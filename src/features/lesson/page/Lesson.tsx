@@ -97,6 +97,8 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   useStore(pageState, ({ mode }) => mode === 'platforms');
   // A solved challenge offers either the broken or the repaired cluster.
   useStore(store().playback, (state) => lesson.isChallenge && isPast(state));
+  // A timed round's button starts and stops the clock.
+  useStore(store().playback, ({ clock }) => player.step?.countdown && clock.paused);
   useEffect(() => player.begin(), [player]);
   useEffect(() => {
     activePlayer.setState({ player });
@@ -176,6 +178,11 @@ function nextAction(player: Player, language: Language): Action {
   const { waiting, isSolved, apply } = player.state.getState();
   if (waiting !== 'no') return { label: t('skip'), run: waiting === 'watching' ? () => player.skip() : undefined };
   if (apply) return { label: t(player.step!.manifest?.replace ? 'replace' : 'apply'), run: apply };
+  if (player.step!.countdown && !player.isBehind && !isSolved) {
+    const { clock, nowUs } = store().playback.getState();
+    const verb = !clock.paused ? 'pause' : nowUs - player.visits.at(-1)!.us < 1_000_000 ? 'start' : 'resume';
+    return { label: t(`round.${verb}`), run: () => store().replay.toggle(), primary: clock.paused };
+  }
   if (isTask(player.step!) && !player.isBehind && !isSolved)
     return { label: tGuide('check'), run: () => player.check(), primary: false };
   return { label: tGuide('next'), run: () => player.next() };

@@ -31,7 +31,7 @@ export function RequestBars({ counts, fromUs, spanUs }: RequestBarsProps) {
   }
   return (
     <div ref={box} className="request-bars" style={{ contain: 'size' }}>
-      <Marks marks={marks} width={width} height={Math.max(0, height - 4)} at={-1} />
+      <Marks marks={marks} width={width} height={Math.max(1, height - 4)} at={-1} />
     </div>
   );
 }

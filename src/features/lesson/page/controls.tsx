@@ -86,6 +86,7 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
         ),
       },
     step.choices && questionBlock(player, step, language),
+    ...(checklists.current()?.roundBlocks(player) ?? []),
     hasChecklist(step) && checklists.current()?.checklistBlock(player, !isActive),
     ...(isTask(step) && isActive ? taskControls(player, step, language) : []),
     isTask(step) && !isActive && { kind: 'verdict', correct: true, text: t('done') },
@@ -127,8 +128,9 @@ function questionBlock(player: Player, step: Step, language: Language): Question
 /** Rewinds to the step in which the learner last changed something. */
 export function rewindAction(player: Player, language: Language): Action {
   const t = translate('lesson', language);
-  const target = player.rewindTarget;
-  const label = target === player.state.getState().at ? t('rewind') : t('rewindTo', { step: target + 1 });
+  const { at, stuck } = player.state.getState();
+  const target = player.step?.countdown && !stuck ? at : player.rewindTarget;
+  const label = target === at ? t('rewind') : t('rewindTo', { step: target + 1 });
   return { label, run: () => void player.rewindTo(target) };
 }
 
@@ -138,11 +140,15 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
   const { at, hints, feedback } = player.state.getState();
   const text = textAt(player, at, language);
   const buttons = text.step.blocks.flatMap((block) => (block.kind === 'code' && actionOf(block)) || []);
-  const isInText = isSolvedByButtons(step, text.step);
+  // A round without hints is the learner's own decision.
+  const isInText = isSolvedByButtons(step, text.step) || (step.countdown !== undefined && !step.hints);
   const showsSolution = !isInText && (step.showSolution || hints > text.step.hints.length);
   const hasHint = hints < text.step.hints.length;
   const types = step.solution.some((action) => typeof action === 'string') && buttons.length === 0 && !showsSolution;
-  const canRewind = feedback && feedback.kind !== 'settling' && player.visits.some(({ acted }) => acted);
+  const canRewind =
+    feedback &&
+    feedback.kind !== 'settling' &&
+    (step.countdown ? feedback.kind === 'broken' : player.visits.some(({ acted }) => acted));
   const help = { label: t(hasHint ? 'hint' : 'solution'), focus: !step.speed, run: () => player.hint() };
   const hint = hasHint || (!isInText && !showsSolution) ? help : undefined;
   const editor = step.manifest && checklists.current()?.manifestBlock(player, hint);
@@ -168,7 +174,8 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
 function feedbackBlock(player: Player, language: Language): Block | undefined {
   const t = translate('lesson', language);
   const { at, feedback } = player.state.getState();
-  if (!feedback) return undefined;
+  // In a timed round, what is missing would dictate the next move.
+  if (!feedback || (feedback.kind === 'unmet' && player.step!.countdown)) return undefined;
   if (feedback.kind === 'settling') return { kind: 'feedback', tone: 'info', text: t('settling') };
   if (feedback.kind !== 'remark') {
     const written = diagnosisOf(player, feedback.failure, language, '');

@@ -22,6 +22,8 @@ export function stepText(
     ...revelation(player, index, language),
     ...text.step.blocks.map((block) => render(block) ?? text.block(block)),
   ];
+  const remark = text.step.remarks[player.visits[index]?.remark ?? -1];
+  if (remark) blocks.push({ kind: 'paragraph', text: text.inline(remark) });
   return { id: String(index), title: text.title, blocks };
 }
 

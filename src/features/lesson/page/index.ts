@@ -18,3 +18,4 @@ export { sceneOf } from './scene.ts';
 export { FilledText } from './text.ts';
 export { startAtGoal } from './linked-goal.ts';
 export { findUnfinished } from './unfinished.ts';
+export { RequestBars } from './RequestBars.tsx';

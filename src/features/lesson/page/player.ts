@@ -92,6 +92,8 @@ export class Player {
     if (resumption === 'resumed') return;
     if (unfinished?.revision === lesson.revision) return void this.reopen(unfinished);
     if (!isFresh || !isClusterReady(store, lesson.session)) this.startOver();
+    // A player that begins again has released the clock.
+    else if (this.step) this.speed.stepShown(this.playthrough);
     if (unfinished || resumption === 'outdated') this.state.setState({ restarted: true });
   }
 
@@ -250,7 +252,7 @@ export class Player {
   /** Forgets the steps after a time, because another branch has replaced the commands that led to them. */
   forgetAfter(us: number): void {
     if (this.isRewinding || us >= (this.visits.at(-1)?.us ?? 0)) return;
-    this.returnTo(this.stepAt(us), this.store.playback.getState().nowUs);
+    this.returnTo(this.playthrough.stepAt(us), this.store.playback.getState().nowUs);
   }
 
   private returnTo(index: number, nowUs: number): void {
@@ -306,7 +308,8 @@ export class Player {
     if (state.seed !== this.lesson.session.seed) return this.state.setState({ left: true });
     if (state.progress) return;
     // The learner undid something, or acted in the past.
-    if (state.nowUs < (this.visits.at(-1)?.us ?? 0)) return this.returnTo(this.stepAt(state.nowUs), state.nowUs);
+    if (state.nowUs < (this.visits.at(-1)?.us ?? 0))
+      return this.returnTo(this.playthrough.stepAt(state.nowUs), state.nowUs);
     const isUnsolved = isSolved && state.nowUs < this.visits.at(-1)!.passedUs!;
     if (isUnsolved || (this.hasLeft && state.done < this.done))
       return this.returnTo(this.playthrough.index, state.nowUs);
@@ -315,16 +318,6 @@ export class Player {
     if (this.isBehind) return this.state.setState({ ...stepStart, at: this.playthrough.index });
     if (waiting !== 'no') this.approach();
     else if (!stuck && !isSolved && isTask(this.step!)) this.watchTask();
-  }
-
-  /** Undo stops 1 µs before a command, which may have been given in the µs in which its step started. */
-  private stepAt(nowUs: number): number {
-    const acted = this.visits.findIndex(({ us, acted }) => acted && us === nowUs + 1);
-    return Math.max(
-      0,
-      acted,
-      this.visits.findLastIndex(({ us }) => us <= nowUs),
-    );
   }
 
   private noticeCommands({ done, nowUs }: PlaybackState): void {

@@ -20,7 +20,7 @@ export class LessonSpeed {
     const step = lesson.steps[index]!;
     if (index === lesson.steps.length - 1) return this.release();
     this.direct(directionDuring(playthrough));
-    if (step.predict || (!isTask(step) && this.hasOwnSpeed)) this.pause();
+    if (step.predict || step.countdown || (!isTask(step) && this.hasOwnSpeed)) this.pause();
     else this.play();
   }
 

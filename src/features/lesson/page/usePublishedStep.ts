@@ -33,6 +33,7 @@ export function usePublishedStep(player: Player, at: number, language: Language)
       steps: lesson.steps.length - 1,
       titles,
       pulls: nodeToPull(player),
+      comparesRuns: lesson.steps[at]?.runs !== undefined,
       needsControls: at >= 0 && needsControls(player, at),
     });
   }, [player, lesson, at, language]);

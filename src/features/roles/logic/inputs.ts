@@ -1,15 +1,12 @@
 // What the three components know, which is only API objects.
 import type { Taint } from 'kubernetes-types/core/v1.d.ts';
 import { nodeNameOf, type ObjectRecord, type Tables } from '../../../protocol/index.ts';
-import { timeToUs } from '../../../simulation/apimachinery/time.ts';
 
 export interface NodeInput {
   readonly name: string;
   readonly record: ObjectRecord;
   readonly pods: readonly ObjectRecord[];
   readonly taints: readonly Taint[];
-  /** When its Lease was last renewed. */
-  readonly heartbeatUs: number | undefined;
 }
 
 export interface SetInput {
@@ -61,13 +58,11 @@ export function inputsOf({ objects }: Tables): Inputs {
   const pods = all('pods');
   const nodes = all('nodes').map((record): NodeInput => {
     const name = record.object.metadata.name!;
-    const heartbeatUs = timeToUs(objects.get(`leases/kube-node-lease/${name}`)?.object.spec.renewTime);
     return {
       name,
       record,
       pods: pods.filter((pod) => nodeNameOf(pod) === name),
       taints: record.object.spec?.taints ?? [],
-      heartbeatUs,
     };
   });
   return {

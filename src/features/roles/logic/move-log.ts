@@ -5,6 +5,7 @@ export interface LoggedMove {
   readonly kind: 'bound' | 'created' | 'deleted' | 'evicted' | 'marked' | 'untainted';
   readonly name: string;
   readonly node: string;
+  readonly isByUser: boolean;
 }
 
 function kindOf(before: ObjectRecord | null, after: ObjectRecord | null): LoggedMove['kind'] | undefined {
@@ -21,11 +22,19 @@ function kindOf(before: ObjectRecord | null, after: ObjectRecord | null): Logged
   return nodeNameOf(before) === nodeNameOf(after) ? undefined : 'bound';
 }
 
-/** What the user's requests did. It's read from the stored objects, so a refused request isn't listed. */
+/** What the user or Kubernetes did in the three roles. It's read from the stored objects, so a refused request isn't listed. */
 export const loggedMoves = (changes: readonly (Change | WireChange)[]): LoggedMove[] =>
   changes.flatMap((change) => {
-    if (!change.isByUser || change.table !== 'objects' || !('before' in change)) return [];
+    if (change.table !== 'objects' || !('before' in change)) return [];
     const [before, after] = [change.before as ObjectRecord | null, change.after as ObjectRecord | null];
     const [kind, record] = [kindOf(before, after), (after ?? before)!];
-    return kind ? { atUs: change.atUs, kind, name: record.object.metadata.name!, node: nodeNameOf(record) } : [];
+    return kind
+      ? {
+          atUs: change.atUs,
+          kind,
+          name: record.object.metadata.name!,
+          node: nodeNameOf(record),
+          isByUser: change.isByUser === true,
+        }
+      : [];
   });

@@ -26,8 +26,6 @@ export interface Request {
 export interface Move {
   readonly role: Role;
   readonly requests: readonly Request[];
-  /** The node on which its result shows, or '' for a pod without one. */
-  readonly node: string;
 }
 
 const USERS: Readonly<Record<Role, string>> = {
@@ -47,14 +45,13 @@ export function bind(pod: ObjectRecord, node: string): Move {
     metadata: { namespace, name, uid },
     target: { kind: 'Node', name: node },
   };
-  return { role: 'scheduler', node, requests: [{ method: 'POST', ...podAt(pod), subresource: 'binding', body }] };
+  return { role: 'scheduler', requests: [{ method: 'POST', ...podAt(pod), subresource: 'binding', body }] };
 }
 
 export function createPod({ record: { object } }: SetInput): Move {
   const body = podFromTemplate(object.spec.template, object);
   return {
     role: 'replicaset',
-    node: '',
     requests: [{ method: 'POST', resource: 'pods', namespace: object.metadata.namespace, body }],
   };
 }
@@ -68,7 +65,6 @@ export function deletePod({ pods }: SetInput): Move {
     pods.toSorted((a, b) => crowdOf(a) - crowdOf(b)).at(-1);
   return {
     role: 'replicaset',
-    node: pod ? nodeNameOf(pod) : '',
     requests: pod ? [{ method: 'DELETE', ...podAt(pod) }] : [],
   };
 }
@@ -102,20 +98,20 @@ export function markNotReady(node: NodeInput, nowUs: number): Move {
   const added = ['NoSchedule', 'NoExecute'].map((effect) => ({ key: UNREACHABLE_TAINT, effect, timeAdded: now }));
   if (!taints.some(({ key }) => key === UNREACHABLE_TAINT))
     requests.push(setTaints(node, [...otherTaints(node), ...added]));
-  return { role: 'node', node: name, requests };
+  return { role: 'node', requests };
 }
 
 /** A kubelet reports its node Ready again by itself, but leaves the controller's taints. */
 export function removeTaints(node: NodeInput): Move {
   const isDue = isReady(node.record) && otherTaints(node).length < node.taints.length;
-  return { role: 'node', node: node.name, requests: isDue ? [setTaints(node, otherTaints(node))] : [] };
+  return { role: 'node', requests: isDue ? [setTaints(node, otherTaints(node))] : [] };
 }
 
 /**
  * Deletes the node's pods, except those that tolerate an unreachable node forever, as a DaemonSet's do. The controller
  * patches the condition in. This uses PUT, because `kubectl patch` first reads the status, which its user may not.
  */
-export function evictPods({ name, pods }: NodeInput, nowUs: number): Move {
+export function evictPods({ pods }: NodeInput, nowUs: number): Move {
   const condition = {
     type: 'DisruptionTarget',
     status: 'True',
@@ -130,7 +126,7 @@ export function evictPods({ name, pods }: NodeInput, nowUs: number): Move {
       { ...podAt(pod), ...withConditions(pod, [...(pod.object.status?.conditions ?? []), condition]) },
       { method: 'DELETE', ...podAt(pod) },
     ]);
-  return { role: 'node', node: name, requests };
+  return { role: 'node', requests };
 }
 
 /** The path below the namespace. */

@@ -13,7 +13,7 @@ export const componentOf = (role: Role): string =>
   role === 'scheduler' ? 'kube-scheduler' : 'kube-controller-manager';
 
 /** All replicas of a role's component. */
-export const processesOf = (role: Role, { actors }: Tables) =>
+export const processesOf = (role: Role, { actors }: Pick<Tables, 'actors'>) =>
   [...actors.values()].filter(({ component }) => component === componentOf(role));
 
 /** The last command up to a time that turned a role's component on or off. */
@@ -27,7 +27,7 @@ function lastSwitch(role: Role, log: readonly LoggedCommand[], us: number): Faul
 const entriesOf = ({ controllers = '*' }: FaultCommand): string[] => controllers.split(',').map((one) => one.trim());
 
 /** The roles that are played at a time. `tables` must show that time. */
-export const playedRoles = (log: readonly LoggedCommand[], us: number, tables: Tables): Role[] =>
+export const playedRoles = (log: readonly LoggedCommand[], us: number, tables: Pick<Tables, 'actors'>): Role[] =>
   roles.filter((role) => {
     const command = lastSwitch(role, log, us);
     if (!command?.takeOver) return false;
@@ -57,4 +57,11 @@ export function switchCommands(
   );
   const controllers = [...others, ...(isTaken ? own : [])].join(',');
   return [...commands, { ...on('node'), fault: 'set-controllers', controllers, takeOver: true }];
+}
+
+/** When the user last took a role while they had none. */
+export function turnStartUs(log: readonly LoggedCommand[]): number {
+  const isPlaying = (length: number): boolean =>
+    playedRoles(log.slice(0, length), Infinity, { actors: new Map() }).length > 0;
+  return log.findLast(({ command }, at) => command.type === 'fault' && isPlaying(at + 1) && !isPlaying(at))?.atUs ?? 0;
 }

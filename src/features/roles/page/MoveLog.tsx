@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
 import { store, viewUs } from '../../../app/state/index.ts';
 import { loggedMoves } from '../logic/move-log.ts';
-import './board.css';
+import './roles.css';
 
 const MAX_SHOWN = 4;
 
@@ -14,7 +14,9 @@ export function MoveLog({ sinceUs }: { readonly sinceUs: number }) {
     playback,
     (state) => world.userWrites.findLast(({ atUs }) => atUs <= viewUs(state))?.atUs ?? 0,
   );
-  const moves = loggedMoves(world.between(sinceUs, lastUs)).slice(-MAX_SHOWN);
+  const moves = loggedMoves(world.between(sinceUs, lastUs))
+    .filter(({ isByUser }) => isByUser)
+    .slice(-MAX_SHOWN);
   return (
     <div className="role-log" role="log" aria-label={t('log.title')}>
       {moves.map(({ atUs, kind, name, node }) => (

@@ -5,8 +5,11 @@ import { compact, paragraphs, type Action, type GuideDocument } from '../../../a
 import { useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { inputsOf } from '../logic/inputs.ts';
+import { processesOf, turnStartUs } from '../logic/roles.ts';
+import { inspectionOf } from '../../../protocol/index.ts';
 import { MoveLog } from './MoveLog.tsx';
-import { currentRoles, switchRoles } from './played.ts';
+import { HandedBack } from './HandedBack.tsx';
+import { currentRoles, REAL_TIME, switchRoles, useIsPlaying } from './played.ts';
 
 const anyOf = <T,>(items: readonly T[]): T | undefined => items[Math.floor(Math.random() * items.length)];
 
@@ -31,8 +34,14 @@ function deletePod(): void {
   void store().actAndNotify({ type: 'kubectl', line }, line, true);
 }
 
-/** The guide while a role is played outside a lesson. It keeps Auto tempo at real time. */
-export function RoleGuide() {
+/** After a restart, kube-controller-manager waits for its old leader Lease to expire. */
+const hasNoLeader = (): boolean =>
+  !processesOf('node', store().world.actualTables).some((one) => inspectionOf(one, 'kube-controller-manager')?.leader);
+
+/** The guide for a role outside a lesson. */
+export const RoleGuide = () => (useIsPlaying() ? <Playing /> : <HandedBack />);
+
+function Playing() {
   const { t } = useTexts('roles');
   const { t: tMenu } = useTexts('roleMenu');
   const { playback, session, world } = store();
@@ -42,11 +51,13 @@ export function RoleGuide() {
     inputsOf(world.tables).sets.some(({ pods }) => pods.length > 0),
   );
   useEffect(() => {
-    session.advise({ type: 'direct', direction: { cues: [], restSpeed: 1 } });
+    session.advise(REAL_TIME);
     return () => session.advise({ type: 'direct', direction: null });
   }, [session, branch]);
   const roles = currentRoles();
-  const sinceUs = session.file.commands.find(({ command }) => command.type === 'fault' && command.takeOver)?.atUs ?? 0;
+  const sinceUs = turnStartUs(session.file.commands);
+  const isPaused = useStore(playback, ({ clock }) => clock.paused);
+  const isRestarting = useStore(playback, hasNoLeader) && played !== 'scheduler';
   const actions = compact<Action>(
     played !== 'node' && { label: t(hasPods ? 'guide.deletePod' : 'guide.deploy'), run: deletePod },
     { label: t('guide.breakNode'), run: breakNode },
@@ -63,8 +74,11 @@ export function RoleGuide() {
         { kind: 'actions', actions },
         { kind: 'figure', content: <MoveLog sinceUs={sinceUs} /> },
         { kind: 'note', text: [t('guide.hidden'), roles.includes('replicaset') ? t('guide.status') : ''].join(' ') },
+        ...(isRestarting ? [{ kind: 'note', text: t('starting') } as const] : []),
       ],
     },
+    // A presentation has no time controls.
+    aside: { label: t(isPaused ? 'play' : 'pause'), run: () => store().replay.toggle() },
     next: { label: tMenu('handBack'), primary: false, run: () => void switchRoles(roles, false) },
   };
   return <DocumentView document={document} />;

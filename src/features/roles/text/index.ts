@@ -1,10 +1,10 @@
 import { textBundle } from '../../../app/i18n/index.ts';
-import type * as board from './en/board.ts';
+import type * as roles from './en/roles.ts';
 import type * as initial from './en/initial.ts';
 
 declare module '../../../app/i18n/texts.ts' {
   interface TextOwners {
-    roles: typeof initial & typeof board;
+    roles: typeof initial & typeof roles;
   }
 }
 
@@ -15,7 +15,7 @@ export const texts = {
   ),
 };
 
-export const boardTexts = textBundle(
-  () => import('./en/board.ts'),
-  () => import('./ko/board.ts'),
+export const roleTexts = textBundle(
+  () => import('./en/roles.ts'),
+  () => import('./ko/roles.ts'),
 );

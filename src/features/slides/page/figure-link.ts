@@ -63,7 +63,12 @@ export async function figureIn(written: string): Promise<SessionFile | undefined
     if (!lesson) return void store().tell({ tone: 'error', key: 'link-unknown.lesson', params: { name } });
     const index = linkedStepIndex(lesson, decoded(step));
     const isPlayed = what !== 'slides' && !isDeck(lesson) && !lesson.graded;
-    if (index !== undefined && isPlayed && isGoal(lesson, index)) return lessonAtGoal(lesson, index);
+    if (
+      index !== undefined &&
+      isPlayed &&
+      (isGoal(lesson, index) || (lesson.steps[index]!.countdown ?? lesson.steps[index]!.runs))
+    )
+      return lessonAtGoal(lesson, index);
     if (index !== undefined && !isEmptyEnding(lesson, index)) return figureOf(lesson, index, `#${opens}`);
     reportUnknownStep(lesson, decoded(step));
     return what === 'slides' || isDeck(lesson) ? deckNamed(key) : wholeLesson(lesson);

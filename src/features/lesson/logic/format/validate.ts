@@ -114,13 +114,16 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
   if (choices && !isGraded && (choices.length < 2 || choices.filter(({ correct }) => correct).length !== 1))
     report('choices', 'choices');
   if (step.speed && !isTask(step)) report('speed', 'needs', 'check');
+  if (step.countdown && !step.speed) report('countdown', 'needs', 'speed');
+  for (const name of step.runs?.flatMap(({ yours, kubernetes }) => [yours, kubernetes]) ?? [])
+    if (!steps.slice(0, at).some((earlier) => earlier.id === name)) report('runs', 'unknownStep', name);
   if (predict && !choices) report('predict', 'needs', 'choices');
   if (predict && !steps.slice(at + 1).some((later) => later.reveal === id)) report('predict', 'unrevealed', id);
   if (reveal !== undefined && !steps.slice(0, at).some((earlier) => earlier.id === reveal && earlier.predict))
     report('reveal', 'unknownStep', reveal);
   if (reveal !== undefined && !step.message && step.wait.length + step.verify.length === 0)
     report('reveal', 'needs', 'verify');
-  for (const field of ['solution', 'accepts', 'rejects', 'hints', 'remarks', 'solved'] as const)
+  for (const field of ['solution', 'accepts', 'rejects', 'hints', 'solved'] as const)
     if (!isGraded && !isTask(step) && step[field]?.length) report(field, 'needs', 'check');
   if (!isGraded && step.setup.some((action) => typeof action === 'object' && 'sleep' in action))
     report('setup', 'misplaced', 'sleep');

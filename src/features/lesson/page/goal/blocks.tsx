@@ -10,6 +10,7 @@ import { textAt } from '../document.ts';
 import { actionText } from '../interlude.ts';
 import type { Player } from '../player.ts';
 import { checklistBlock } from '../task-tests/Checklist.tsx';
+import { roundBlocks } from './Round.tsx';
 import './goal.css';
 
 const GoalEditor = lazy(() => import('./GoalEditor.tsx').then((module) => module.GoalEditor), {
@@ -72,6 +73,7 @@ export function solvedStep(player: Player, language: Language): GuideStep {
       text.step.solved
         ? { kind: 'paragraph', text: text.inline(text.step.solved) }
         : { kind: 'verdict', correct: true, text: text.plain(text.step.title) },
+      ...roundBlocks(player),
       checklistBlock(player, true),
       {
         kind: 'figure',

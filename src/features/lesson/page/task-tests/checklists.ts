@@ -1,6 +1,15 @@
 import { manifestBlock, solvedStep } from '../goal/blocks.tsx';
+import { roundBlocks } from '../goal/Round.tsx';
 import { checklistBlock, failureBlock } from './Checklist.tsx';
 import { TaskTests } from './task-tests.ts';
 import { unmetCheckText } from './unmet-check.ts';
 
-export const parts = { checklistBlock, failureBlock, manifestBlock, solvedStep, TaskTests, unmetCheckText };
+export const parts = {
+  checklistBlock,
+  failureBlock,
+  manifestBlock,
+  roundBlocks,
+  solvedStep,
+  TaskTests,
+  unmetCheckText,
+};

@@ -14,6 +14,7 @@ export const goal = {
   watch: 'Watch',
   again: 'Again',
   solved: 'Solved',
+  round: { left: 'Time left', used: 'Time taken', failed: 'Failed requests' },
   changes: {
     title: 'What you changed',
     created: '{{name}} (created)',

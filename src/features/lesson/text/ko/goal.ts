@@ -16,6 +16,7 @@ export const goal: Translation<typeof english> = {
   watch: '보기',
   again: '다시 보기',
   solved: '해결했습니다',
+  round: { left: '남은 시간', used: '걸린 시간', failed: '실패한 요청' },
   changes: {
     title: '변경한 내용',
     created: '{{name}} (생성)',

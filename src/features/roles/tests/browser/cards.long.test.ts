@@ -23,6 +23,7 @@ const hidden = (page: Page, selector: string): Promise<string[]> =>
 
 test.each([
   { start: 'zones', nodes: 6, hasPanel: false },
+  { start: 'ha', nodes: 3, hasPanel: false },
   { start: 'demo', nodes: 3, hasPanel: true },
 ])(
   'the node controller sees all $nodes heartbeats and nodes in $start (panel: $hasPanel)',
@@ -34,20 +35,20 @@ test.each([
     const controllers = '*,-replicaset-controller,-node-lifecycle-controller,-taint-eviction-controller';
     const target = 'kube-controller-manager';
     await command(page, { type: 'fault', fault: 'set-controllers', target, controllers, takeOver: true });
-    await expect.poll(() => page.locator('.board__rows label').count()).toBe(nodes);
-    await expect.poll(() => hidden(page, '.board__rows label, .board__free')).toEqual([]);
+    await expect.poll(() => page.locator('.role-node').count()).toBe(nodes);
+    await expect.poll(() => hidden(page, '.role-button, .node-card__header')).toEqual([]);
   },
 );
 
 test('a finger drags a pod to a full node, and the phone shows the request and its result', async () => {
   const view = { size: { width: 390, height: 664 }, touch: true };
   const { page, complaints } = await kubeglass.open(view, '#lesson=be-the-control-plane');
-  const board = page.getByRole('region', { name: 'Your roles' });
-  const node = board.getByRole('group', { name: 'node-1' });
-  await board.getByText('Pods without a node').waitFor();
-  const from = await middleOf(board.getByRole('button', { name: /^shop-/, pressed: true }));
-  await (await Finger.on(page)).drag(from, await middleOf(node.getByText('node-1')));
-  await board.getByText('POST /pods/…/binding').waitFor();
-  await node.getByText('OutOfcpu').waitFor();
+  const stage = page.getByRole('region', { name: 'Stage' });
+  const node = stage.getByRole('group', { name: 'node-1', exact: true });
+  await stage.getByText('Bind to node-1').waitFor();
+  const from = await middleOf(stage.locator('.pending .pod'));
+  await (await Finger.on(page)).drag(from, await middleOf(node));
+  await stage.getByText('POST /pods/…/binding').waitFor();
+  await node.locator('.pod[title*=OutOfcpu]').waitFor();
   expect(complaints).toEqual([]);
 });

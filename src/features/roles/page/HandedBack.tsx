@@ -1,0 +1,59 @@
+import { useStore } from 'zustand';
+import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
+import { paragraphs, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { formatElapsed } from '../../../app/guide/status/timeline.ts';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { actionLabel } from '../../../app/registry/faults/index.ts';
+import { store } from '../../../app/state/index.ts';
+import { useSnapshot } from '../../../app/views/drawing/snapshot.ts';
+import { failedIn } from '../../lesson/logic/index.ts';
+import { loggedMoves } from '../logic/move-log.ts';
+import { endedTurn } from './played.ts';
+
+const MAX_MOVES = 40;
+
+/** After a role: the faults that were hidden, and who did what, including what Kubernetes does next. */
+export function HandedBack() {
+  const { t } = useTexts('roles');
+  const name = useTexts('roleMenu').t('lesson');
+  const { fromUs = 0, toUs = 0 } = useStore(endedTurn) ?? {};
+  const { world, tallies, atUs: nowUs } = useSnapshot();
+  const faults = store().session.file.commands.flatMap(({ atUs, command }) => {
+    if (command.type !== 'fault' || atUs < fromUs || atUs > toUs || /kube-(sched|contr)/.test(String(command.target)))
+      return [];
+    const { fault } = command;
+    const target = [command.target].flat().join(', ');
+    const isKnown = fault === 'power-off' || (fault === 'cut' && !command.peer);
+    return { atUs, text: `**${isKnown ? t(`report.${fault}`, { target }) : actionLabel({ fault, target })}**` };
+  });
+  const moves = loggedMoves(world.between(fromUs, nowUs));
+  const events = [
+    ...faults,
+    ...moves
+      .slice(0, MAX_MOVES)
+      .map(({ atUs, kind, isByUser, ...names }) => ({ atUs, text: t(`${isByUser ? 'log' : 'done'}.${kind}`, names) })),
+    { atUs: toUs, text: `**${t('report.handedBack')}**` },
+  ].sort((one, other) => one.atUs - other.atUs);
+  const requests = tallies.between(fromUs, toUs);
+  const summary = [
+    t('report.moves', { count: moves.filter(({ isByUser }) => isByUser).length }),
+    requests.length > 0 ? t('report.failed', { count: failedIn(requests) }) : '',
+  ];
+  const entries = events.map(({ atUs, text }) => ({ time: formatElapsed(atUs, fromUs), text, state: 'done' as const }));
+  const document: GuideDocument = {
+    source: 'status',
+    label: name,
+    eyebrow: name,
+    step: {
+      id: 'handed back',
+      title: t('report.title'),
+      blocks: [
+        ...paragraphs(summary.join(' ')),
+        { kind: 'timeline', label: t('report.title'), entries },
+        ...paragraphs(moves.length > MAX_MOVES ? t('report.more', { count: moves.length - MAX_MOVES }) : undefined),
+      ],
+    },
+    next: { label: t('report.close'), run: () => endedTurn.setState(undefined, true) },
+  };
+  return <DocumentView document={document} />;
+}
