@@ -123,18 +123,16 @@ function usersPart(
   startUs: number,
   nowUs: number,
 ): Pick<Recovery, 'isMarkedByUser' | 'deletedByUserUs'> {
-  // Only the history has what each write replaced.
-  const writes = world.userWrites.flatMap(({ atUs }) =>
-    atUs >= startUs && atUs <= nowUs ? world.between(atUs - 1, atUs) : [],
-  );
+  const writes = world.userWrites.filter(({ atUs }) => atUs >= startUs && atUs <= nowUs);
   const firstUs = (holds: (record: ObjectRecord) => boolean): number | undefined =>
     writes.find((change) => {
-      if (change.table !== 'objects' || !change.isByUser || !('before' in change)) return false;
+      if (change.table !== 'objects' || !('before' in change)) return false;
       return (
         change.before && change.after && !holds(change.before as ObjectRecord) && holds(change.after as ObjectRecord)
       );
     })?.atUs;
-  const isMarked = (record: ObjectRecord): boolean => keyOf(record) === `nodes/${node}` && !isReady(record);
+  const isMarked = (record: ObjectRecord): boolean =>
+    record.resource === 'nodes' && record.object.metadata.name === node && !isReady(record);
   return {
     isMarkedByUser: firstUs(isMarked) !== undefined,
     deletedByUserUs: firstUs((record) => record.resource === 'pods' && nodeNameOf(record) === node && isLost(record)),
