@@ -27,12 +27,16 @@ export function arrange(workloads: readonly Workload[], lines: number, interests
   const causesOf = (one: Workload): number => attachments(one).filter(({ prominent }) => prominent).length;
   const reasons = [isSelected, isNamed, isFailing, causesOf, (one: Workload) => one.changing];
   const urgent = reasons.flatMap((reason) => workloads.filter(reason));
+  const hasNamed = workloads.some(isNamed);
   const details = new Map<string, Detail>();
   let spare = workloads.reduce((rest, one) => rest - (one.autoscaler ? 2 : 1) - attachments(one).length, lines);
   for (const one of new Set([...urgent, ...workloads])) {
     // The first one may push the others out of sight.
     const room = one === urgent[0] ? Math.max(spare, lines - (one.autoscaler ? 2 : 1) - causesOf(one)) : spare;
-    const hasSets = one.kind === 'Deployment' && (layers.replicaSets ?? (isSelected(one) && one.sets.length <= room));
+    const fits = one.sets.length <= room;
+    // Other workloads' ReplicaSets must not push those of a named one out of sight.
+    const givesWay = !fits && hasNamed && !isNamed(one);
+    const hasSets = one.kind === 'Deployment' && (layers.replicaSets ? !givesWay : isSelected(one) && fits);
     const hasImages = one.kind !== 'Pod' && (layers.images ?? isSelected(one)) && room > 0;
     details.set(one.key, hasSets ? 'sets' : hasImages ? 'images' : undefined);
     spare -= hasSets ? one.sets.length : Number(hasImages);

@@ -35,7 +35,8 @@ const [COUNTDOWN_WIDTH, RING_WIDTH, SIGN_WIDTH] = [42, 26, 16];
 /** A node's dark name bar: its name, and as much of its status and its Lease as there is room for. */
 export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, y, width, height } }: NodeHeaderProps) {
   const { t } = useTexts('stage');
-  const { topology, settings, world } = useAppStore();
+  const { topology, settings, world, highlight } = useAppStore();
+  const awaitsAnswer = useStore(highlight, (state) => state.awaitsAnswer);
   const isBare = useStore(topology, (cluster) => cluster?.bare === true);
   const detailed = useStore(settings, ({ instruments }) => instruments);
   // A kubelet registers only when it starts, so a running one whose Node was deleted isn't joining.
@@ -46,7 +47,7 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   const version = useShownVersion(view.kubeletVersion);
   const isStacked = isRow === true && height >= STACKED_HEIGHT;
   const beside = isStacked ? width : width - NAME_INSET - label.length * MONO_WIDTH - 8;
-  const countdown = failure?.untilUs !== undefined && beside + SIGN_WIDTH >= COUNTDOWN_WIDTH && (
+  const countdown = !awaitsAnswer && failure?.untilUs !== undefined && beside + SIGN_WIDTH >= COUNTDOWN_WIDTH && (
     <Countdown fromUs={failure.fromUs} untilUs={failure.untilUs} />
   );
   // The sign already says that a node is Ready, but nothing else shows its version. A long name gives way.
