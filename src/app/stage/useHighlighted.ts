@@ -4,26 +4,31 @@ import { useStore } from 'zustand';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { refersTo } from '../state/index.ts';
 import { InvolvedContext } from './involved.ts';
+import { useHidden } from './useHidden.ts';
 
 /** These cards draw their own outline. */
 const SELF_OUTLINED = /^(worker|service|entry)$/;
 
-/** Outlines the graph nodes that the guide's step names, and fades the others while it replays a message. */
+/** Outlines or hides the graph nodes that the guide's step names, and fades the others while it replays a message. */
 export function useHighlighted(all: Node[]): { readonly highlighting: boolean; readonly nodes: Node[] } {
   const { storyPlayer, highlight } = useAppStore();
   const scene = useStore(storyPlayer.state, (state) => state.scene);
   const shown = useStore(highlight, (state) => state.shown);
   const keys = useContext(InvolvedContext);
+  const isHidden = useHidden();
   const nodes = useMemo(() => {
     if (!scene && shown.length === 0) return all;
     return all.map((node) => {
       const key = targetKeyOf(node);
+      // Pods without a node are drawn on the scheduler's card.
+      if (isHidden(node.type === 'pending' ? 'control-plane/kube-scheduler' : (key ?? '')))
+        return { ...node, hidden: true };
       if (key === undefined) return node;
       if (shown.some((name) => refersTo(name, key)))
         return SELF_OUTLINED.test(node.type!) ? node : { ...node, className: 'is-named' };
       return !scene || scene.subjects.includes(key) || keys.includes(key) ? node : { ...node, className: 'is-faded' };
     });
-  }, [all, scene, shown, keys]);
+  }, [all, scene, shown, keys, isHidden]);
   return { highlighting: scene !== null, nodes };
 }
 

@@ -16,6 +16,7 @@ import { styleOf, rightOf } from '../layout/geometry.ts';
 import type { Layout, Rect } from '../layout/layout.ts';
 import { InvolvedContext } from '../involved.ts';
 import { FoldContext } from '../useFold.ts';
+import { useHidden } from '../useHidden.ts';
 import { ApiServerBar } from './ApiServerBar.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
 import { Card, CARD_HEAD } from './Card.tsx';
@@ -141,6 +142,7 @@ function Actor({ id, label, rect, children }: ActorProps) {
   );
   const named = useIsHighlighted(id);
   const involved = useContext(InvolvedContext).includes(id);
+  if (useHidden()(id)) return null;
   return (
     <div
       className={classNames('control-plane__actor nopan', named ? 'is-named' : faded && !involved && 'is-faded')}

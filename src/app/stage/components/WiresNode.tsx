@@ -8,6 +8,7 @@ import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { actorOf, parseCardId } from '../layout/control-plane.ts';
 import type { Layout, Point } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
+import { useHidden } from '../useHidden.ts';
 
 export const pathOf = (points: readonly Point[]): string =>
   points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${x} ${y}`).join(' ');
@@ -52,6 +53,9 @@ interface WireProps {
 function Wire({ points, client, server, pull, labelY }: WireProps) {
   const { t } = useTexts('stage');
   const { fault, ms = 0 } = useWireFault(client, server);
+  const isHidden = useHidden();
+  // A node's wire is its kubelet's connection.
+  if (isHidden(server) || isHidden(client.includes('/') ? client : `${client}/kubelet`)) return null;
   const path = pathOf(points);
   return (
     <g className={`wire wire--${fault ?? pull ?? 'whole'}`} data-wire={client}>

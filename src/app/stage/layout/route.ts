@@ -46,9 +46,11 @@ export class Routes {
   private readonly known = new Map<string, Route | undefined>();
   /** The zones of a large cluster, by their own name and by the names of their nodes. */
   private readonly zones = new Map<string, GridZone>();
+  private readonly isHidden: (actor: string) => boolean;
   readonly layout: Layout;
 
-  constructor(layout: Layout) {
+  constructor(layout: Layout, isHidden: (actor: string) => boolean = () => false) {
+    this.isHidden = isHidden;
     this.layout = layout;
     for (const zone of layout.grid?.zones ?? [])
       for (const name of [zone.name, ...zone.nodes]) this.zones.set(name, zone);
@@ -73,6 +75,7 @@ export class Routes {
   }
 
   private find(from: string, to: string): readonly Point[] | undefined {
+    if (this.isHidden(from) || this.isHidden(to)) return undefined;
     if (placeOf(to).component === 'kube-apiserver') return this.fromServer(to, from, true)?.toReversed();
     if (placeOf(from).component === 'kube-apiserver') return this.fromServer(from, to, false);
     return this.direct(from, to);

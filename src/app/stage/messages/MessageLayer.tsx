@@ -1,12 +1,13 @@
 import { useStoreApi } from '@xyflow/react';
 import { useContext, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Routes } from '../layout/route.ts';
+import { Routes } from '../layout/route.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { messageColours } from '../../registry/components/message-symbols.tsx';
 import { everyFrame } from '../../ui/frames.ts';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { isCrowded } from '../nodes/crowd.ts';
+import { useHidden } from '../useHidden.ts';
 import { useTheme } from '../useTheme.ts';
 import { MarkerPicker, type Caught } from './MarkerPicker.ts';
 import { CanvasHost } from './canvas-host.ts';
@@ -32,6 +33,7 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
   const flow = useStoreApi();
   const store = useAppStore();
   const hasVerdicts = useContext(VerdictsContext) !== undefined && !routes.layout.hasRows;
+  const isHidden = useHidden();
   const theme = useTheme();
   const instruments = useStore(store.settings, (settings) => settings.instruments);
 
@@ -71,7 +73,7 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
     // eslint-disable-next-line react-hooks/exhaustive-deps -- new routes are handed over below; the painter stays
   }, [flow, store, watching]);
 
-  useEffect(() => painter.current?.useRoutes(routes), [routes]);
+  useEffect(() => painter.current?.useRoutes(new Routes(routes.layout, isHidden)), [routes, isHidden]);
   useEffect(() => void (palette.current = null), [theme]);
   usePainterSettings(painter);
 

@@ -5,6 +5,7 @@ import { targetAttribute } from '../interactions/targets.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useKubeletText } from '../decisions/useKubeletText.ts';
 import { useActorState, useIsHighlighted } from '../components/useActor.ts';
+import { useHidden } from '../useHidden.ts';
 
 export interface DaemonBadgeProps {
   readonly machine: string;
@@ -28,11 +29,13 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
       (scene.message.to === id || scene.message.from === id),
   );
   const named = useIsHighlighted(id);
+  const isHidden = useHidden()(id);
   const word = state === 'running' ? activity?.text : t(state);
   return (
     <button
       type="button"
       className={`daemon daemon--${state} ${selected ? 'is-selected' : ''} ${named ? 'is-named' : ''} ${visited ? 'daemon--visited' : ''} ${activity ? `daemon--busy tone--${activity.bad ? 'bad' : 'wait'}` : ''}`}
+      style={isHidden ? { visibility: 'hidden' } : undefined}
       tabIndex={-1}
       aria-label={component}
       title={word === undefined ? component : `${component}: ${word}`}
