@@ -98,6 +98,8 @@ function drawAxis({ sheet, facts, scale }: Scene, most: number, right: number, f
 interface Detail {
   /** Where the pod in question is: beside the bins with their axis, above them, or only named in a line. */
   readonly queue: 'beside' | 'above' | 'line';
+  /** Draws the axis although the pod isn't beside it. */
+  readonly hasAxis?: true;
   /** The most lines that explain a verdict. */
   readonly reasons: number;
   /** The least height of the space in which the bins stand. */
@@ -111,7 +113,7 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
   sheet.omit('nodes', facts.bins.length - bins.length);
   const asked = subject && (subject.decision || subject.isLifted) ? subject : undefined;
   const isNarrow = detail.queue !== 'beside';
-  const left = isNarrow ? 0 : AXIS_WIDTH + 4 + (asked ? QUEUE_WIDTH : 0);
+  const left = (detail.hasAxis || !isNarrow ? AXIS_WIDTH + 4 : 0) + (asked && !isNarrow ? QUEUE_WIDTH : 0);
   const rowCount = Math.ceil(bins.length / Math.floor((room.width - left) / LEAST_PITCH));
   const rowsOfBins = chunks(bins, Math.ceil(bins.length / rowCount));
   const pitch = (room.width - left) / rowsOfBins[0]!.length;
@@ -153,7 +155,7 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
     drawQueue(scene, asked, { x: 0, y: top + 3, width: QUEUE_WIDTH - 6, height: ZONE_TITLE + space - 3 }, false);
   for (const row of rowsOfBins) {
     drawZones(scene, row, pitch, { x: left, y: top, width: 0, height: space + fixed });
-    if (!isNarrow && most > 1) drawAxis(scene, most, left - 3, top + ZONE_TITLE + space);
+    if (left > 0 && most > 1) drawAxis(scene, most, left - 3, top + ZONE_TITLE + space);
     row.forEach((bin, at) => {
       const column = {
         x: left + (at + 0.5) * pitch - width / 2,
@@ -198,6 +200,7 @@ export function capacityFigure(world: World, facts: Capacity): Figure {
     level({ queue: 'beside', reasons: 4, space: 150 }),
     level({ queue: 'beside', reasons: 3, space: 80 }),
     level({ queue: 'beside', reasons: 2, space: 80 }, 3),
+    { ...level({ queue: 'above', hasAxis: true, reasons: 4, space: 150 }), minWidth: AXIS_WIDTH + 4 * LEAST_PITCH },
     level({ queue: 'above', reasons: 3, space: 94 }, 2),
     level({ queue: 'line', reasons: 2, space: 70 }, 2),
     level({ queue: 'line', reasons: 0, space: 56 }, 1),

@@ -36,7 +36,8 @@ export function scoreRows({ parts, total = 0 }: Verdict, rows: number): ScorePar
   if (parts.length === 0 || rows < 2) return [];
   const named = parts.slice(0, rows - 1);
   const points = named.reduce((rest, part) => rest - part.points, total);
-  return [...named, { label: translate('capacity')('otherScores'), points, share: 0 }];
+  const label = translate('capacity')(named.length === parts.length ? 'equalScores' : 'otherScores');
+  return [...named, { label, points, share: 0 }];
 }
 
 /** What a plugin's filter or score means, in words. Undefined for a plugin that has none. */

@@ -47,6 +47,10 @@ function wordOf({ stage, status, isReady }: Span): string {
 
 /** What a span's bar can say, from the longest text to the shortest. */
 function textsOf(span: Span, { pod, version }: Lifeline, { revisions, lifelines = [], workload }: History): string[] {
+  if (span.stage === 'noPower') {
+    const time = secondsText(span.toUs - span.fromUs);
+    return [`${wordOf(span)} · ${time}`, `${translate('views')('noPower')} · ${time}`, time];
+  }
   if (span.stage !== 'ready') return [wordOf(span)];
   if (/jobs$/.test(workload.resource)) return ['Running'];
   if (lifelines.every((one) => one.version === version)) return ['Ready'];

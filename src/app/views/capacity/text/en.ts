@@ -65,6 +65,7 @@ export const capacity = {
   onlyFit: 'Only fit',
   placed: 'Runs here',
   notScored: "It's the only node that fits, so the scheduler doesn't score it.",
+  equalScores: 'Same for all',
   otherScores: 'Other scores',
   total: {
     here: 'Here: {{total}} pts',
