@@ -29,6 +29,7 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const slides = useStore(playback, (state) => state.ownBookmarks);
   const [slide, visible, total] = [slides[at], audienceSlide(slides, at, open), slides.length];
   const [votes, revealedVotes] = [useVotes(visible?.question), useVotes(visible?.revealed)];
+  const awaited = useStore(playerOf(store()).awaited);
   useSubjects(contextOf(slides, at));
   useComparison(figureShownBy(slides)?.opensComparison === true);
   useHiddenCountdowns(slides, at);
@@ -46,6 +47,8 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const ending = compact<Block>(
     votes &&
       !showsVotes && { kind: 'note', text: tGuide('votes', { count: votes.reduce((sum, one) => sum + one, 0) }) },
+    // A presentation hides the notice that says this.
+    presenting && awaited !== undefined && { kind: 'note', text: t('pending.one', { at: awaited + 1 }) },
     isLast && !presenting && { kind: 'actions', actions: [{ label: t('explore'), run: leave }] },
   );
   const ready = total - slides.filter(isPlaceholder).length;

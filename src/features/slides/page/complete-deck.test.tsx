@@ -12,6 +12,7 @@ import { addOwnLesson } from '../../lesson/page/course/own-lessons.ts';
 import { isPlaceholder, placeholderSubject } from '../logic/placeholders.ts';
 import { completeDeck } from './complete-deck.ts';
 import { startAndWait } from './deck-clusters.ts';
+import { playerOf } from './deck-player.ts';
 import { changeSlide } from './edit.ts';
 import { slidesOfLesson } from './of-lesson.ts';
 import { presentLesson } from './present-lesson.ts';
@@ -61,6 +62,14 @@ test('Next waits for its slide', () =>
   present(async ({ store: { deck } }) => {
     await deck.walk(1);
     expect([deck.state.getState().at, deck.slides[1]!.name]).toEqual([1, 'Three']);
+  }));
+
+test("more presses during that wait don't skip slides", () =>
+  present(async ({ store }) => {
+    const first = store.deck.walk(1);
+    await new Promise((resolve) => playerOf(store).awaited.subscribe(resolve));
+    await Promise.all([first, store.deck.walk(1), store.deck.walk(1)]);
+    expect([store.deck.state.getState().at, playerOf(store).awaited.getState()]).toEqual([1, undefined]);
   }));
 
 test('a deck that was edited and saved early is completed after it is opened again', async () => {

@@ -1,4 +1,5 @@
-import { viewOfScene } from '../../../protocol/stage-subjects.ts';
+import { createStore } from 'zustand/vanilla';
+import { hiddenComponents, viewOfScene } from '../../../protocol/stage-subjects.ts';
 import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
 import { cutAt, isPrediction, MESSAGE_US } from '../../../protocol/slide-audience.ts';
 import { wordsOf } from '../../../app/state/command-words.ts';
@@ -60,6 +61,8 @@ export function playerOf(store: Store): DeckPlayer {
 class DeckPlayer implements SlidePlayer {
   /** Presses a slide's Run or Apply button, by position. Resolves to false if there is none. The slide's view sets it. */
   press: ((slide: OwnBookmark, index: number) => Promise<boolean>) | undefined;
+  /** The index of the slide that is being waited for, because it hasn't been made yet. */
+  readonly awaited = createStore<number | undefined>()(() => undefined);
   private readonly store: Store;
   /** How many commands lead up to the current slide's moment. */
   private prepared = 0;
@@ -87,6 +90,8 @@ class DeckPlayer implements SlidePlayer {
    * the change to the next slide.
    */
   walk(by: 1 | -1): Promise<void> {
+    // Someone who sees no change presses again, and doesn't mean to skip slides.
+    if (by > 0 && this.awaited.getState() !== undefined) return this.queue.then(() => undefined);
     const { saved } = this.store.session;
     const { present } = saved;
     return this.inTurn(async (hasFinishedChange) => {
@@ -146,11 +151,13 @@ class DeckPlayer implements SlidePlayer {
   private async goWhenReady(index: number, move?: Move): Promise<void> {
     const { store } = this;
     const { deck } = store;
+    const { shown } = deck.state.getState();
+    // A link starts the clock, which would run past the slide's moment. The page may not know yet that it runs.
+    if (!shown && !store.session.isServed && deck.slides.some(isPlaceholder)) store.clock({ type: 'pause' });
     if (isPlaceholder(deck.slides[index])) {
-      const { shown } = deck.state.getState();
-      // A link starts the clock, which would run past the slide's moment.
-      if (!shown && !store.session.isServed) store.clock({ type: 'pause' });
-      if (!(await waitForSlides(store, index)) || shown !== deck.state.getState().shown) return;
+      this.awaited.setState(index, true);
+      const isOpen = await waitForSlides(store, index).finally(() => this.awaited.setState(undefined, true));
+      if (!isOpen || shown !== deck.state.getState().shown) return;
     }
     await this.goTo(index, move);
     if (deck.slides.some(isPlaceholder)) void completeDeck(store);
@@ -166,7 +173,9 @@ class DeckPlayer implements SlidePlayer {
     const plays = isSameRun && !slide.covered && !slide.story && leftUs !== undefined && leftUs < slide.atUs;
     const fromUs = plays ? leftUs : undefined;
     // A talk runs the cluster no further than each slide needs. The slide editor gets the whole recording if it can.
-    const isCut = isStill(slide) && (isWalk || needsPresent(slide));
+    // A diagram that is being built up must stay in place, and later pods and Services would rearrange it.
+    const isPartial = hiddenComponents(slide.show ?? []).length > 0;
+    const isCut = isStill(slide) && (isWalk || isPartial || needsPresent(slide));
     deck.isMoving = true;
     try {
       store.replay.pause();
