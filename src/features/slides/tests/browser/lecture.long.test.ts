@@ -48,6 +48,51 @@ async function blankAndShow(page: Page): Promise<void> {
   await blank.waitFor({ state: 'detached' });
 }
 
+const INTRODUCED = [
+  'kube-apiserver',
+  'etcd',
+  'kube-controller-manager',
+  'kube-scheduler',
+  'kubelet',
+  'containerd',
+  'kubectl',
+];
+
+/** The place of each component that is drawn, by its name. */
+async function placesOn(page: Page): Promise<Record<string, unknown>> {
+  const places: Record<string, unknown> = {};
+  for (const name of [...INTRODUCED, 'kube-proxy']) {
+    const card = page.locator('#stage').getByLabel(name, { exact: true }).first();
+    if (await card.isVisible()) places[name] = await card.boundingBox();
+  }
+  return places;
+}
+
+test('each of the first slides adds one component in its final place, also going back and as a figure', async () => {
+  const view = { size: { width: 1024, height: 768 }, first: true, reducedMotion: true };
+  const { page, complaints } = await kubeglass.open(view, '#slides=lecture');
+  for (let place = 1; place <= INTRODUCED.length; place++)
+    await slide(page, place).getByRole('button', { name: 'Next' }).click();
+  const namesOn = async (shown: Page): Promise<string[]> => Object.keys(await placesOn(shown));
+  await expect.poll(() => namesOn(page)).toEqual(INTRODUCED);
+  const final = Object.entries(await placesOn(page));
+  for (let place = INTRODUCED.length; place >= 1; place--) {
+    await slide(page, place + 1)
+      .getByRole('button', { name: 'Back' })
+      .click();
+    await page
+      .locator('#stage')
+      .getByLabel(INTRODUCED[place - 1]!, { exact: true })
+      .first()
+      .waitFor({ state: 'hidden' });
+    expect(Object.entries(await placesOn(page))).toEqual(final.slice(0, place - 1));
+  }
+  expect([await page.locator('.wire').count(), await page.locator('.pod').count(), complaints]).toEqual([0, 5, []]);
+  const figure = await kubeglass.open(view, '#step=add-etcd&slides=lecture');
+  await figure.page.getByRole('heading', { name: 'etcd' }).waitFor();
+  await expect.poll(() => namesOn(figure.page)).toEqual(['kube-apiserver', 'etcd']);
+}, 120_000);
+
 test('the lecture is given with a clicker alone, in text that the back row can read', async () => {
   const view = { size: { width: 1024, height: 768 }, first: true, reducedMotion: true };
   const { page, complaints } = await kubeglass.open(view, '#slides=lecture');
