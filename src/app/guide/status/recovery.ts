@@ -123,10 +123,13 @@ function usersPart(
   startUs: number,
   nowUs: number,
 ): Pick<Recovery, 'isMarkedByUser' | 'deletedByUserUs'> {
-  const writes = world.userWrites.filter(({ atUs }) => atUs >= startUs && atUs <= nowUs);
+  // Only the history has what each write replaced.
+  const writes = world.userWrites
+    .filter(({ atUs }) => atUs >= startUs && atUs <= nowUs)
+    .flatMap(({ atUs }) => world.between(atUs - 1, atUs));
   const firstUs = (holds: (record: ObjectRecord) => boolean): number | undefined =>
     writes.find((change) => {
-      if (change.table !== 'objects' || !('before' in change)) return false;
+      if (change.table !== 'objects' || !change.isByUser || !('before' in change)) return false;
       return (
         change.before && change.after && !holds(change.before as ObjectRecord) && holds(change.after as ObjectRecord)
       );
