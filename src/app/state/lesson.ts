@@ -12,6 +12,8 @@ export interface RunningLesson {
   readonly needsControls?: boolean;
   /** The step has `runs`, which take the stage's place. */
   readonly comparesRuns?: boolean;
+  /** The next step is a timed round, and this one has no task. */
+  readonly awaitsRound?: boolean;
   /** The titles of the lesson, this step and the next one, in the page's language. */
   readonly titles?: { readonly lesson: string; readonly step: string; readonly next: string | undefined };
   /** The seed of the last lesson's cluster and the number of its setup commands, which can't be undone. */

@@ -27,7 +27,8 @@ export function useLayers(): Layers {
       return (json = JSON.stringify(neededLayers(world, isCrowded(world) ? [] : workloadsOf(world))));
     };
   }, [world, isConcealed]);
-  const isScheduler = usePlayedCards()?.['kube-scheduler'] !== undefined;
+  // With more roles, the pods need the meters' room.
+  const isScheduler = Object.keys(usePlayedCards() ?? {}).join() === 'kube-scheduler';
   const needed = useThrottled(playback, read, REFRESH_MS);
   return useMemo(() => {
     const chosen = layerNames.filter((name) => stored.includes(name));

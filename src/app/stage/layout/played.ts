@@ -77,4 +77,4 @@ export const hasQueueRow = ({ width, height }: Pick<Rect, 'width' | 'height'>): 
 export const playedQueue = (card: Rect): Rect =>
   hasQueueRow(card)
     ? { x: card.x + 6, y: card.y + PLAYED.head - 3, width: card.width - 99, height: PLAYED.queue - 2 }
-    : { x: card.x + 68, y: card.y + 2, width: Math.max(44, card.width - 182), height: 24 };
+    : { x: card.x + 66, y: card.y + 2, width: Math.max(58, card.width - 182), height: 24 };

@@ -57,6 +57,8 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
   const { world } = useAppStore();
   const colors = useContext(ColorsContext);
   const keys = useStore(world.podsByNode.cell(node));
+  // A pod that its kubelet rejects stays on the node, but no longer requests anything.
+  useStore(world.pendingPods.cell(''), (pending) => keys.filter((key) => pending.includes(key)).length);
   const record = useStore(world.cell('objects', `nodes/${node}`));
   const { allocatable } = nodeView(record);
   const used = useUsed(node);

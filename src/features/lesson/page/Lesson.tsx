@@ -175,10 +175,11 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
 
 function nextAction(player: Player, language: Language): Action {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
-  const { waiting, isSolved, apply } = player.state.getState();
+  const { waiting, isSolved, apply, feedback } = player.state.getState();
   if (waiting !== 'no') return { label: t('skip'), run: waiting === 'watching' ? () => player.skip() : undefined };
   if (apply) return { label: t(player.step!.manifest?.replace ? 'replace' : 'apply'), run: apply };
   if (player.step!.countdown && !player.isBehind && !isSolved) {
+    if (feedback?.kind === 'broken') return { ...rewindAction(player, language), label: t('round.again') };
     const { clock, nowUs } = store().playback.getState();
     const verb = !clock.paused ? 'pause' : nowUs - player.visits.at(-1)!.us < 1_000_000 ? 'start' : 'resume';
     return { label: t(`round.${verb}`), run: () => store().replay.toggle(), primary: clock.paused };

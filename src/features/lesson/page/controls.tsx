@@ -146,9 +146,7 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
   const hasHint = hints < text.step.hints.length;
   const types = step.solution.some((action) => typeof action === 'string') && buttons.length === 0 && !showsSolution;
   const canRewind =
-    feedback &&
-    feedback.kind !== 'settling' &&
-    (step.countdown ? feedback.kind === 'broken' : player.visits.some(({ acted }) => acted));
+    feedback && feedback.kind !== 'settling' && !step.countdown && player.visits.some(({ acted }) => acted);
   const help = { label: t(hasHint ? 'hint' : 'solution'), focus: !step.speed, run: () => player.hint() };
   const hint = hasHint || (!isInText && !showsSolution) ? help : undefined;
   const editor = step.manifest && checklists.current()?.manifestBlock(player, hint);

@@ -33,11 +33,16 @@ export function usePublishedStep(player: Player, at: number, language: Language)
       steps: lesson.steps.length - 1,
       titles,
       pulls: nodeToPull(player),
+      awaitsRound: lesson.steps[step + 1]?.countdown !== undefined && !isTask(lesson.steps[step]!),
       comparesRuns: lesson.steps[at]?.runs !== undefined,
       needsControls: at >= 0 && needsControls(player, at),
     });
   }, [player, lesson, at, language]);
-  useEffect(() => () => store().lesson.setState({ id: '', step: 0, pulls: undefined, needsControls: false }), []);
+  useEffect(
+    () => () =>
+      store().lesson.setState({ id: '', step: 0, pulls: undefined, needsControls: false, awaitsRound: false }),
+    [],
+  );
   const values = visit?.values;
   const isWaiting = useStore(player.state, ({ waiting }) => waiting !== 'no');
   const isConcealed = useConcealed();

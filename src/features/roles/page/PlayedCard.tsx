@@ -23,6 +23,7 @@ export function PlayedCard({ actor, width, height }: SlotProps['playedCard']) {
   const { t } = useTexts('roles');
   const { world, atUs } = useSnapshot();
   useStore(pageState, ({ isWatching }) => isWatching);
+  useStore(store().lesson, ({ awaitsRound }) => awaitsRound);
   const menu = useRef<HTMLButtonElement>(null);
   // A lesson keeps the focus in its guide.
   useEffect(() => void (store().activity.current.lesson ?? completeFocusRequest(menu.current)), []);

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type GuideDocument } from '../../../app/guide/document/model.ts';
-import { useTexts } from '../../../app/i18n/index.ts';
+import { translate, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { inputsOf } from '../logic/inputs.ts';
 import { processesOf, turnStartUs } from '../logic/roles.ts';
@@ -16,13 +16,19 @@ const anyOf = <T,>(items: readonly T[]): T | undefined => items[Math.floor(Math.
 /** Powers off a node or cuts its link, without saying which. */
 function breakNode(): void {
   const { world } = store();
-  const node = anyOf(inputsOf(world.tables).nodes.filter(({ name }) => world.actualTables.machines.get(name)?.powered));
+  const isCut = (name: string): boolean =>
+    [...world.actualTables.links.values()].some(({ a, b, cut }) => cut && [a, b].includes(name));
+  const node = anyOf(
+    inputsOf(world.tables).nodes.filter(({ name }) => world.actualTables.machines.get(name)?.powered && !isCut(name)),
+  );
   if (node)
     void store().actAndNotify(
       { type: 'fault', fault: anyOf(['power-off', 'cut'] as const)!, target: node.name },
       '',
       true,
     );
+  const message = translate('roles')(node ? 'guide.broken' : 'guide.allBroken');
+  store().tell({ tone: 'info', key: 'refused', params: { message } });
 }
 
 /** Deletes a pod of a ReplicaSet, which gives the scheduler and the ReplicaSet controller work. */
@@ -60,7 +66,7 @@ function Playing() {
   const isRestarting = useStore(playback, hasNoLeader) && played !== 'scheduler';
   const actions = compact<Action>(
     played !== 'node' && { label: t(hasPods ? 'guide.deletePod' : 'guide.deploy'), run: deletePod },
-    { label: t('guide.breakNode'), run: breakNode },
+    roles.includes('node') && { label: t('guide.breakNode'), run: breakNode },
   );
   const document: GuideDocument = {
     source: 'status',

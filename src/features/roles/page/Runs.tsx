@@ -23,7 +23,9 @@ function Run({ name, fromUs, toUs, spanUs }: RunProps) {
   const { world, tallies } = store();
   const events = useMemo(() => runEvents(world.between(fromUs, toUs)), [world, fromUs, toUs]);
   const counts = tallies.between(fromUs, toUs);
-  const isLate = (atUs: number): boolean => atUs - fromUs > spanUs * 0.6;
+  const shares = events.map(({ atUs }) => (atUs - fromUs) / spanUs);
+  // Near the right edge, labels go to the left of their lines.
+  const isLate = (atUs: number): boolean => shares.at(-1)! > 0.6 && atUs - fromUs > spanUs * 0.25;
   const early = events.filter(({ atUs }) => !isLate(atUs)).length;
   return (
     <div className="runs__run" role="group" aria-label={name}>
@@ -31,19 +33,19 @@ function Run({ name, fromUs, toUs, spanUs }: RunProps) {
         <b>{name}</b> <span>{t('runs.failed', { count: failedIn(counts) })}</span>
       </p>
       {/* Labels form stairs, so that none crosses another's line. */}
-      <ul style={{ '--rows': Math.max(1, early, events.length - early) } as CSSProperties}>
-        {events.map(({ kind, atUs }, at) => (
+      <ul style={{ '--rows': Math.max(1, events.length) } as CSSProperties}>
+        {events.map(({ kind, atUs, ...values }, at) => (
           <li
             key={kind}
             data-late={isLate(atUs)}
             style={
               {
                 '--at': `${(100 * (atUs - fromUs)) / spanUs}%`,
-                '--rows': at < early ? early - at : at - early + 1,
+                '--rows': at < early ? early - at : at + 1,
               } as CSSProperties
             }
           >
-            <b>{formatElapsed(atUs - fromUs, 0)}</b> {t(`runs.${kind}`)}
+            <b>{formatElapsed(atUs - fromUs, 0)}</b> {t(`runs.${kind}`, values)}
           </li>
         ))}
         {events.length === 0 && world.earliestUs <= fromUs && <li>{t('runs.waited')}</li>}

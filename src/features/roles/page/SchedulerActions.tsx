@@ -32,18 +32,23 @@ export function SchedulerActions({ inputs: { nodes, unscheduled }, ...size }: Si
   const cpuText = (millicores: number): string => t('cpu', { count: Math.round(millicores / 10) / 100 });
   const needs = [cpuText(cpuMillicores), ...(memoryBytes ? [memoryText(memoryBytes)] : [])].join(', ');
   const hasRows = hasQueueRow(size) && size.height >= PLAYED.head + PLAYED.queue + nodes.length * (PLAYED.row - 3);
+  const isRoomy = hasRows || size.width >= 330;
   return (
     <>
       <p className={hasQueueRow(size) ? 'role-queue' : 'role-queue role-queue--brief'} data-empty={!pod}>
-        {!pod ? t('allBound') : hasQueueRow(size) ? t('needs', { needs }) : cpuText(cpuMillicores)}
+        {!pod
+          ? t('allBound')
+          : hasQueueRow(size)
+            ? t('needs', { needs, name: pod.object.metadata.name!.split('-')[0]!.slice(0, 7) })
+            : cpuText(cpuMillicores)}
       </p>
       <div className="role-list role-list--nodes nowheel" data-rows={hasRows}>
         {nodes.map(({ name, record, pods, taints }) => {
           const [{ allocatable }, used] = [record.node!, requestsOf(pods)];
           const memory = Math.max(0, allocatable.memoryBytes - used.memoryBytes);
           const cpu = cpuText(allocatable.cpuMillicores - used.cpuMillicores);
-          const free = t(hasRows || size.width >= 330 ? 'free' : 'freeShort', {
-            amount: memory < memoryBytes ? memoryText(memory) : cpu,
+          const free = t('free', {
+            amount: memory < memoryBytes ? memoryText(memory) : isRoomy ? cpu : cpu.replace(/[^-\d.]/g, ''),
           });
           const state = !isReady(record) ? 'NotReady' : taints.length > 0 ? t('tainted') : free;
           return (
@@ -54,7 +59,7 @@ export function SchedulerActions({ inputs: { nodes, unscheduled }, ...size }: Si
               aria-description={state}
               title={t('free', { amount: `${cpu}, ${memoryText(memory)}` })}
             >
-              <b>{hasRows || size.width >= 330 ? t('bind', { name }) : name}</b> <span>{state}</span>
+              <b>{isRoomy ? t('bind', { name }) : name}</b> <span>{state}</span>
             </MoveButton>
           );
         })}

@@ -14,8 +14,9 @@ export const lastRequest = createStore<
 type Plan = (nowUs: number) => Move | undefined;
 
 const planned = (plan: Plan): Move | undefined => {
-  // A lesson has judged the round, or is setting up the next one.
-  const isOver = store().highlight.getState().isSolved || pageState.getState().isWatching;
+  // A lesson has judged the round, or hasn't started the next one.
+  const isOver =
+    store().highlight.getState().isSolved || pageState.getState().isWatching || store().lesson.getState().awaitsRound;
   const move = isOver ? undefined : plan(viewUs(store().playback.getState()));
   return move?.requests.length ? move : undefined;
 };

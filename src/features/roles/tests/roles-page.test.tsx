@@ -20,7 +20,7 @@ test('a role hides what really happened, sends its move, and ends with Hand back
   await app.command({ type: 'fault', fault: 'power-off', target: 'node-2' });
   await app.command({ type: 'kubectl', line: 'run web --image=nginx:1.27' });
   const isPowered = () => store().world.get('machines', 'node-2')!.powered;
-  await stage.findByText(/^Requests\s+0 CPUs/);
+  await stage.findByText(/^web needs\s+0 CPUs/);
   await app.user.click(stage.getByRole('button', { name: 'Bind to node-2' }));
   await stage.findByText('POST /pods/web/binding → 201 Created');
   await screen.findByText('You bound web to node-2.');
@@ -83,6 +83,6 @@ test('a timed round starts paused, and later steps say and draw what happened in
   await app.command({ type: 'advance', toUs: nowUs + 31_000_000 });
   await screen.findByText('Fewer.');
   await app.user.click(screen.getByRole('button', { name: 'Next' }));
-  expect(await screen.findByRole('group', { name: 'You' })).toHaveTextContent(/0:10 Evicted0:1\d New pod Ready/);
+  expect(await screen.findByRole('group', { name: 'You' })).toHaveTextContent(/0:10 Evicted0:1\d New web Ready/);
   expect(screen.getByRole('group', { name: 'Kubernetes' })).toHaveTextContent('No node marked');
 });

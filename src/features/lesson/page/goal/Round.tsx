@@ -15,11 +15,11 @@ function Round({ player, at }: { readonly player: Player; readonly at: number })
   const { playback, tallies } = store();
   const { lesson, visits } = player;
   const { fromUs, toUs } = periodOf(lesson, visits, at);
+  const limitUs = durationUs(lesson.steps[at]!.countdown!);
   const isOver = toUs < Infinity;
-  const untilUs = (): number => (isOver ? toUs : viewUs(playback.getState()));
+  const untilUs = (): number => (isOver ? toUs : Math.min(viewUs(playback.getState()), visits[at]!.us + limitUs));
   const usedUs = useStore(playback, () => SECOND_US * Math.floor(Math.max(0, untilUs() - visits[at]!.us) / SECOND_US));
   const failed = useStore(playback, () => failedIn(tallies.between(fromUs, untilUs())));
-  const limitUs = durationUs(lesson.steps[at]!.countdown!);
   return (
     <div className="goal-round" data-control>
       <p role="timer" aria-label={t(isOver ? 'round.used' : 'round.left')}>

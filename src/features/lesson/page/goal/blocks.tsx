@@ -35,7 +35,8 @@ function Changes({ player }: { readonly player: Player }) {
   const faults = store().session.file.commands.flatMap(({ atUs, command }) =>
     atUs >= player.visits.at(-1)!.us && command.type === 'fault' ? actionText(command, language) : [],
   );
-  if (objects.length + faults.length === 0) return null;
+  // Moves on the stage have their result there.
+  if (objects.length + faults.length === 0 || player.step!.speed) return null;
   return (
     <div className="goal-changes" data-wide={player.step!.manifest && ''}>
       <strong>{t('changes.title')}</strong>

@@ -60,7 +60,7 @@ function Checklist({ player, isDone }: { readonly player: Player; readonly isDon
   const total = text.step.tests.length;
   if (total === 0 && !labels.some(Boolean)) return null;
   return (
-    <div className="checklist" data-control={player.step!.speed && ''}>
+    <div className="checklist" data-control={player.step!.speed && !player.step!.countdown ? '' : undefined}>
       <GlossaryContext value={false}>
         <ul aria-label={t('goal')}>
           {labels.map(

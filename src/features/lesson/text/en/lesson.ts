@@ -15,7 +15,7 @@ export const lesson = {
   restarted:
     'This lesson has changed since you left it, so it starts from the beginning. If you changed its cluster, that work is in Sessions.',
   waiting: 'Watch the cluster. The lesson continues by itself.',
-  round: { start: 'Start the round', pause: 'Stop the clock', resume: 'Continue' },
+  round: { start: 'Start the round', pause: 'Stop the clock', resume: 'Continue', again: 'Rewind' },
   setup: {
     apply: 'Applying {{objects}}',
     traffic: 'Requests per second to {{name}}: {{rate}}',

@@ -17,7 +17,7 @@ export const lesson: Translation<typeof english> = {
   restarted:
     '그동안 레슨 내용이 바뀌어 처음부터 다시 시작합니다. 클러스터를 변경했다면 그 작업은 세션 목록에 있습니다.',
   waiting: '클러스터를 지켜보세요. 레슨은 자동으로 이어집니다.',
-  round: { start: '라운드 시작', pause: '시간 멈추기', resume: '계속' },
+  round: { start: '라운드 시작', pause: '시간 멈추기', resume: '계속', again: '되감기' },
   setup: {
     apply: '{{objects}} 적용',
     traffic: '{{name}}에 보내는 초당 요청 수: {{rate}}',
