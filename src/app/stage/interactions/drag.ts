@@ -37,7 +37,12 @@ export const LONG_PRESS_MS = 550;
 export function swallowTap(): void {
   const swallow = (event: TouchEvent): void => void (event.cancelable && event.preventDefault());
   // `touchend` fires right away, or never if the touched element was removed.
-  window.addEventListener('touchend', swallow, { capture: true, passive: false, signal: AbortSignal.timeout(50) });
+  window.addEventListener('touchend', swallow, {
+    capture: true,
+    passive: false,
+    once: true,
+    signal: AbortSignal.timeout(50),
+  });
 }
 
 /** A mouse drag ends with a click on whatever is under it, even if Escape has canceled the drag. */
