@@ -32,7 +32,7 @@ export function SchedulerActions({ inputs: { nodes, unscheduled }, ...size }: Si
   const cpuText = (millicores: number): string => t('cpu', { count: Math.round(millicores / 10) / 100 });
   const needs = [cpuText(cpuMillicores), ...(memoryBytes ? [memoryText(memoryBytes)] : [])].join(', ');
   const hasRows = hasQueueRow(size) && size.height >= PLAYED.head + PLAYED.queue + nodes.length * (PLAYED.row - 3);
-  const isRoomy = hasRows || size.width >= 330;
+  const isRoomy = hasRows || size.width >= 305;
   return (
     <>
       <p className={hasQueueRow(size) ? 'role-queue' : 'role-queue role-queue--brief'} data-empty={!pod}>

@@ -23,7 +23,7 @@ const hidden = (page: Page, selector: string): Promise<string[]> =>
 
 test.each([
   { start: 'zones', nodes: 6, hasPanel: false },
-  { start: 'ha', nodes: 3, hasPanel: false },
+  { start: 'ha', nodes: 6, hasPanel: false },
   { start: 'demo', nodes: 3, hasPanel: true },
 ])(
   'the node controller sees all $nodes heartbeats and nodes in $start (panel: $hasPanel)',
