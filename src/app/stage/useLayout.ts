@@ -121,8 +121,14 @@ function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
         .filter((id) => id !== 'etcd' && id !== 'kubectl'),
       etcd: etcd.filter(isExternalEtcd),
       detailed,
-      // The user stands in for all replicas of a component, so one is drawn.
-      ...(played && { played, controlPlanes: controlPlanes.slice(0, 1), etcd: [], machineCards: false }),
+      // The user stands in for all replicas of a component, so one is drawn. Its actions take the details' room.
+      ...(played && {
+        played,
+        controlPlanes: controlPlanes.slice(0, 1),
+        etcd: [],
+        machineCards: false,
+        detailed: false,
+      }),
     }),
     [played, controlPlanes, first, etcd, processes, detailed, named],
   );

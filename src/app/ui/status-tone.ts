@@ -1,6 +1,6 @@
 import type { Tone } from './Glyph.tsx';
 
-const FAILURES = /BackOff|Err|Error|Failed|Evicted|OOMKilled|ExitCode|Signal|Invalid|DeadlineExceeded|Lost/;
+const FAILURES = /BackOff|Err|Error|Failed|Evicted|OutOf|OOMKilled|ExitCode|Signal|Invalid|DeadlineExceeded|Lost/;
 const WELL = new Set(['Running', 'Ready', 'Bound', 'Available', 'Active']);
 const DONE = new Set(['Succeeded', 'Completed', 'Complete', 'Terminating', 'Released']);
 

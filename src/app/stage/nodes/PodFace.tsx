@@ -55,9 +55,9 @@ export function PodFace(props: FaceProps) {
   const view = podView(record);
   if (size === 'dot') return height >= 18 && view.tone === 'bad' ? <Sign tone={view.tone} /> : null;
   const { workload } = nameParts(record);
-  const isEvicted = record.object['status']?.reason === 'Evicted';
-  if (isEvicted && (size === 'suffix' || size === 'tile'))
-    return <span className="pod__workload" data-text="Evicted" />;
+  // The kubelet evicted or rejected it.
+  const reason = /^(Evicted|OutOf.*)$/.exec(record.object['status']?.reason ?? '')?.[0];
+  if (reason && (size === 'suffix' || size === 'tile')) return <span className="pod__workload" data-text={reason} />;
   if (size === 'suffix' && count > 1) return <span className="pod__workload" data-text={labelOf(workload, width)} />;
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
   const Face = size === 'tile' ? TileFace : CardFace;

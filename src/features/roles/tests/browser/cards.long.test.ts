@@ -49,6 +49,7 @@ test('a finger drags a pod to a full node, and the phone shows the request and i
   const from = await middleOf(stage.locator('.pending .pod'));
   await (await Finger.on(page)).drag(from, await middleOf(node));
   await stage.getByText('POST /pods/…/binding').waitFor();
-  await node.locator('.pod[title*=OutOfcpu]').waitFor();
+  // A pod's visible text is generated from `data-text`.
+  await node.locator('.tone--bad [data-text=OutOfcpu]').waitFor();
   expect(complaints).toEqual([]);
 });
