@@ -53,6 +53,8 @@ export interface ProgramLeniency {
   readonly ignoresCgroups?: boolean;
   /** The server of an unknown image logs nothing, so a saved or graded log is empty. */
   readonly hidesPlaceholders?: boolean;
+  /** kubectl in a container always reads its input, so a `while read` loop around it ends after one line. */
+  readonly consumesKubectlInput?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */
   readonly ignoresCorefile?: boolean;
   /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */

@@ -195,6 +195,12 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: 'kubectl logs slow',
     works: 'fully up',
   },
+  consumesKubectlInput: {
+    on: 'latest',
+    setup: 'kubectl run client --image=bitnami/kubectl --command -- sleep 9999',
+    line: `kubectl exec client -- sh -c 'seq 2 | while read n; do kubectl version --client >/dev/null; echo $n; done; echo end'`,
+    works: '1\nend',
+  },
   hidesPlaceholders: {
     setup: 'kubectl run own --image=ghcr.io/acme/own:1',
     line: 'echo "[$(kubectl logs own)]"',

@@ -94,9 +94,10 @@ export const removedInRevision = {
   // Revision 5: default feature gates.
   /** No version has the features in `laterGates`. */
   lacksLaterGates: 5,
-  // Revision 6: requests and limits, and unknown images. `ProgramLeniency` describes them.
+  // Revision 6: requests and limits, unknown images, and kubectl in a pod. `ProgramLeniency` describes them.
   ignoresCgroups: 6,
   hidesPlaceholders: 6,
+  consumesKubectlInput: 6,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */

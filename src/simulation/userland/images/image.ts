@@ -18,7 +18,11 @@ export interface ProgramCall {
 }
 
 /** A program in an image. It returns its exit code. */
-export type ImageProgram = (call: ProgramCall) => ProgramMain;
+export interface ImageProgram {
+  (call: ProgramCall): ProgramMain;
+  /** Whether this command line reads its input. Otherwise that's left for the next command. The default is true. */
+  readsInput?: (words: readonly string[]) => boolean;
+}
 
 /** The approximate resource usage of an image's server. */
 export interface Appetite {

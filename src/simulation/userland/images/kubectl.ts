@@ -1,3 +1,4 @@
+import { readsInput } from '../../contracts/kubectl-input.ts';
 import type { ProgramMain } from '../../contracts/programs.ts';
 import { normal } from '../shell/world.ts';
 import type { Family, Image, ImageProgram } from './image.ts';
@@ -5,6 +6,7 @@ import { mebibytes } from './serve.ts';
 
 const kubectl: ImageProgram = ({ io, words, input, out, err, variables, folder }): ProgramMain =>
   io.kubectl({ words, input, out, err, variables, path: (name) => normal(name, folder) });
+kubectl.readsInput = (words) => readsInput(words.slice(1), false);
 
 const holding =
   (image: Image): Family =>
