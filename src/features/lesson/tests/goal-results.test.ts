@@ -59,3 +59,8 @@ test("a solved goal's test ends where it had failed, before it breaks something 
   const shown = untilSuccess({ name: '', steps }, { failure: { at: 0 } } as never, passed as never);
   expect(shown).toMatchObject({ endUs: 5, commands: [{ atUs: 0 }] });
 });
+
+test('of a script, only the lines that changed are listed', () => {
+  const [before, after] = ['abcdefg', 'abcXdefg'].map((lines) => ({ args: [[...lines].join('\n')] }));
+  expect(changeOf(before!, after!)?.lines).toEqual(['+   X']);
+});

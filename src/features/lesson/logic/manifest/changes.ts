@@ -24,16 +24,29 @@ const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 const isRestart = ({ path, after }: Difference): boolean =>
   path.at(-1) === RESTARTED_AT || (isObject(after) && Object.keys(after).join() === RESTARTED_AT);
 
+/** A value with more lines than this, such as a script, is shown without the unchanged lines at its start and end. */
+const WHOLE_LINES = 6;
+
+function signedLines(before: readonly string[], after: readonly string[]): string[] {
+  const most = before.length > WHOLE_LINES ? Math.min(before.length, after.length) : 0;
+  let [start, end] = [0, 0];
+  while (start < most && before[start] === after[start]) start++;
+  while (start + end < most && before.at(-end - 1) === after.at(-end - 1)) end++;
+  const signed = (sign: string, lines: readonly string[]): string[] =>
+    lines.slice(start, lines.length - end).map((line) => `${sign} ${line}`);
+  return [...signed('-', before), ...signed('+', after)];
+}
+
 const linesOf = (differences: readonly Difference[]): string[] =>
   differences.flatMap(({ path, ...sides }, _, all) => {
     const isAmbiguous = all.filter((other) => fieldOf(other.path) === fieldOf(path)).length > 1;
     const name = isAmbiguous ? `${fieldOf(path.slice(0, -1))}.${fieldOf(path)}` : fieldOf(path);
-    const signed = (sign: string, value: unknown): string[] => {
+    const written = (value: unknown): string[] => {
       if (value === undefined) return [];
       const text = yamlOf(path.at(-1)!.startsWith('[') ? [value] : { [name]: value });
-      return text.split('\n').map((line) => `${sign} ${line}`);
+      return text.split('\n');
     };
-    return [...signed('-', sides.before), ...signed('+', sides.after)];
+    return signedLines(written(sides.before), written(sides.after));
   });
 
 /** The net effect of the user's own writes, without what controllers changed in between. */
