@@ -57,6 +57,8 @@ export interface AutoscalerReading extends Subject, AutoscalerMath {
   readonly limit: string;
   /** The scale-down stabilization window that keeps the current replicas, if one does. */
   readonly window?: { readonly fromUs: number; readonly toUs: number };
+  /** The highest result in that window, which the HPA used instead of `recommended`. */
+  readonly highest?: number;
 }
 
 /** The HPA's formula is `ceil(pods × value ÷ target)`. Amounts are in thousandths of a core or of a byte. */
@@ -91,5 +93,25 @@ export interface LoadReading extends Subject {
   readonly isThrottled: boolean;
 }
 
+/** A pod's latest request to the API server with one verb and resource. What doesn't apply is ''. */
+export interface ApiRequestReading extends Subject {
+  readonly type: 'api-request';
+  readonly verb: string;
+  readonly group: string;
+  readonly resource: string;
+  readonly name: string;
+  readonly subresource: string;
+  /** The response's HTTP status, and the reason of a failure, such as `Forbidden`. */
+  readonly code: number;
+  readonly reason: string;
+  readonly atUs: number;
+}
+
 export type Reading =
-  LoadReading | CallsReading | ContainerReading | ProbeReading | AutoscalerReading | ScheduleReading;
+  | ApiRequestReading
+  | LoadReading
+  | CallsReading
+  | ContainerReading
+  | ProbeReading
+  | AutoscalerReading
+  | ScheduleReading;

@@ -72,6 +72,8 @@ export interface ApiRequest {
   readonly accept?: 'object' | 'table' | 'partial-metadata';
   /** Set by clients that don't read managedFields, to save the server the work of producing them. */
   readonly withoutManagedFields?: boolean;
+  /** The pod that sends it as `user`, without presenting its token. This only describes the request. */
+  readonly pod?: { readonly name: string; readonly uid: string };
   /** The common name of the client certificate, such as 'system:kube-scheduler'; '' without one. */
   readonly user: string;
   readonly credential?: Credential;

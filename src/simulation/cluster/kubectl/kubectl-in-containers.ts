@@ -1,6 +1,6 @@
 import type { KubectlCall, ProgramIo } from '../../contracts/programs.ts';
 import type { Actor, Process } from '../../engine/index.ts';
-import { accountOf, ANONYMOUS } from '../../userland/daemons/account.ts';
+import { accountOf, ANONYMOUS, boundPodOf } from '../../userland/daemons/account.ts';
 import { ClosableClient } from './closable-client.ts';
 import { kubectlIo } from './kubectl-io.ts';
 import type { KubectlLeniency } from './kubectl-leniency.ts';
@@ -35,6 +35,7 @@ export function* kubectlInContainer(
     qps: 50,
     burst: 300,
   });
+  if (!isConfigured) client.pod = boundPodOf(io);
   const context = {
     client,
     student,

@@ -18,3 +18,5 @@ export const kubectlIo = (
     },
     onOutput: (stream, text) => (stream === 'stdout' ? call.out(text) : call.err(text)),
   }) satisfies Partial<KubectlContext>;
+
+export { readsInput } from '../../contracts/kubectl-input.ts';

@@ -29,8 +29,7 @@ import {
 } from '../../userland/terminal/index.ts';
 import type { Assembly } from '../assembly/assembly.ts';
 import { ClosableClient } from '../kubectl/closable-client.ts';
-import { readsInput } from '../../contracts/kubectl-input.ts';
-import { kubectlIo } from '../kubectl/kubectl-io.ts';
+import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
 import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
 import { runKubectl } from '../kubectl/run-kubectl.ts';
 import { findKubeconfig } from '../node-tools/kubeconfig.ts';

@@ -36,6 +36,7 @@ import { EtcdClusterClient } from './storage/etcd-cluster-client.ts';
 import { LeaseManager } from './storage/event-leases.ts';
 import { Storage } from './storage/storage.ts';
 import { withErrorValues } from './error-values.ts';
+import { podRequestOf } from './pod-requests.ts';
 
 /** The state shared by all requests. It's recreated on every start, because persistent state is in etcd. */
 export class ApiServer {
@@ -232,6 +233,13 @@ export class ApiServer {
     this.counts.count(request.verb, response.code, request);
     this.audit.record(record);
     this.self.touch();
+    const sent = podRequestOf(
+      request,
+      user,
+      record,
+      isStatusFailure(response.body) ? (response.body.reason ?? '') : '',
+    );
+    if (sent) this.self.report(() => sent);
     if (response.code >= 400) this.explain(request, response, record.about, user);
     const given = scope?.warnings ?? [];
     // Retries repeat their warnings, so remove duplicates.
