@@ -58,7 +58,8 @@ function withBothAddresses(spec: ServiceSpec, old: ServiceSpec | undefined): Ser
 /** Keeps what was allocated and drops what the new type has no use for. Source: kubernetes v1.32 pkg/registry/core/service/strategy.go, PrepareForUpdate. */
 export function prepareServiceUpdate(service: Typed<Service>, old: Typed<Service>): Typed<Service> {
   const before = old.spec;
-  const kept = withField(service, 'status', old.status);
+  const losesBalancer = before?.type === 'LoadBalancer' && service.spec?.type !== 'LoadBalancer';
+  const kept = withField(service, 'status', losesBalancer ? { ...old.status, loadBalancer: {} } : old.status);
   if (before === undefined || service.spec === before) return kept;
   return changeField(kept, 'spec', (spec) =>
     dropUnused(keepAllocated(withBothAddresses(spec, before), before), before),
