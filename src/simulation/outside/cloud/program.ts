@@ -1,6 +1,7 @@
-import type { InspectionOf } from '../../../protocol/insides/index.ts';
+import type { CloudCallInspection, InspectionOf } from '../../../protocol/insides/index.ts';
 import { type CloudCall, isCloudError } from '../../contracts/cloud.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
+import { describeAnswer, describeCall, withCall } from './calls.ts';
 import type { Provider } from './provider.ts';
 
 /** The latency of each API call. */
@@ -14,11 +15,23 @@ const ANSWER_US = 150_000;
  */
 export function cloudProgram(provider: Provider): Program {
   return function* (self: Actor): Process<void> {
-    self.inspect = (): InspectionOf<'cloud'> => provider.inspect();
+    let calls: readonly CloudCallInspection[] = [];
+    self.inspect = (): InspectionOf<'cloud'> => ({ ...provider.inspect(), calls });
     provider.onChange = () => self.touch();
-    self.serve('cloud', function* (body) {
+    self.serve('cloud', function* (body, { from }) {
+      const call = body as CloudCall;
+      const asked = describeCall(call, provider);
+      const record = (result: Pick<CloudCallInspection, 'outcome' | 'error'>): void => {
+        if (!asked) return;
+        const latest = { caller: from.id, method: call.method, atUs: self.engine.nowUs, ...asked, ...result };
+        calls = withCall(calls, latest);
+        self.touch();
+      };
+      record({ outcome: 'pending' });
       yield ANSWER_US;
-      return yield* answer(provider, body as CloudCall, self);
+      const answered = yield* answer(provider, call, self);
+      record(describeAnswer(call, answered));
+      return answered;
     });
   };
 }

@@ -46,6 +46,7 @@ export class Provider {
   /** The autoscaled group of machines, or undefined if there is none. */
   group: NodeGroup | undefined;
   readonly routes: Routes;
+  private haveMachinesChanged = false;
   private readonly quotas: Quotas;
   private readonly engine: Engine;
   private readonly labelOf: (zone: string) => string;
@@ -70,6 +71,7 @@ export class Provider {
 
   addMachine(machine: Machine, order: MachineOrder): void {
     this.machines.set(machine.name, { machine, order });
+    this.haveMachinesChanged ||= this.engine.nowUs > 0;
     this.onChange();
   }
 
@@ -93,6 +95,7 @@ export class Provider {
 
   removeMachine(name: string): void {
     this.machines.delete(name);
+    this.haveMachinesChanged = true;
     this.onChange();
   }
 
@@ -152,9 +155,11 @@ export class Provider {
     this.onChange();
   }
 
-  inspect(): CloudInspection {
+  inspect(): Omit<CloudInspection, 'calls'> {
     return {
       machines: this.machineCount,
+      machinesComing: this.group?.coming ?? 0,
+      machinesVary: this.group !== undefined || this.haveMachinesChanged,
       machineQuota: this.quotas.limitOf('machines'),
       loadBalancers: this.balancers.size,
       loadBalancerQuota: this.quotas.limitOf('load-balancers'),
