@@ -51,7 +51,7 @@ test("kube-scheduler shows each plugin's score for a scheduled pod, and why anot
   const pod = /default\/(web-[\w-]+?-\w{5})\b/.exec(dialog.querySelector('caption')!.textContent)![1];
   await press('Close', dialog.querySelector<HTMLElement>('.dialog__buttons')!);
   await press('Open the Capacity view', await select('.inside'));
-  await shows(`Current results: ${pod}`, await find('figure', 'Capacity view'));
+  await shows(`Assigned to ${rows[0][0].replace('chosen', '')}: ${pod}`, await find('figure', 'Capacity view'));
 });
 
 test("kube-controller-manager shows each controller's desired state, actual state and recent syncs", async () => {

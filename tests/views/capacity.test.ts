@@ -62,9 +62,17 @@ test('a trial predicts the node that the scheduler then picks, and explains the 
 });
 
 test('a pod that has a node is outlined on the others only during a trial', () => {
-  expect(textsOf(draw(REPORT)).join(' ')).toContain('Assigned to node-2.');
+  expect(textsOf(draw(REPORT)).join(' ')).toContain('Assigned to node-2');
   expect(textsOf(draw(REPORT))).not.toContain('report?');
   expect(textsOf(draw(REPORT, { trial: 950 }))).toContain('report?');
+});
+
+test('a running pod is drawn only in its node, and the other nodes keep their results', () => {
+  const ARCHIVE = 'pods/default/archive';
+  const drawing = draw(ARCHIVE);
+  expect(itemsOf(drawing, 'pod').filter(({ key }) => key === ARCHIVE)).toHaveLength(1);
+  expect(itemsOf(drawing, 'shape').filter(({ dashed }) => dashed)).toEqual([]);
+  expect(results(ARCHIVE)).toEqual(['Runs here', "Doesn't fit | Needs 3, only 2.6 free", whilePending[2]]);
 });
 
 test('the past shows the results of its own time', () => {

@@ -1,4 +1,4 @@
-import { ArrowUp, Ban, Cpu, Key, Magnet, Tag, Trash2, type LucideIcon } from 'lucide-react';
+import { ArrowUp, Ban, Cpu, Key, Magnet, MapPin, Tag, Trash2, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
@@ -38,17 +38,18 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
   const { workload } = nameParts(pod);
   const label = labelOf(workload);
   const whole = label.includes('…') ? workload : label;
+  const icon = pod === facts.subject?.pod && facts.subject.decision ? MapPin : relation && relationIcons[relation];
   const draw = (): void => {
     const top = y + Math.min(5, (height - 17) / 2);
     const size = width >= 170 ? t('requests', { request: text(request) }) : text(request);
     // The name matters more than the amount, which the block's area shows too.
-    const isCrowded = sheet.widthOf(label + size, { bold: true }) > width - (relation ? 33 : 17);
+    const isCrowded = sheet.widthOf(label + size, { bold: true }) > width - (icon ? 33 : 17);
     const amount =
       request === 0 || isCrowded
         ? { width: 0 }
         : sheet.text(size, { x: x + width - 6, y: top, align: 'end', bold: true });
-    if (relation) sheet.icon(relationIcons[relation], { x: x + 5, y: top + 1.5 }, 14);
-    const left = relation ? 23 : 7;
+    if (icon) sheet.icon(icon, { x: x + 5, y: top + 1.5 }, 14);
+    const left = icon ? 23 : 7;
     const maxWidth = width - amount.width - left - 10;
     const name = sheet.widthOf(whole, { bold: true }) <= maxWidth ? whole : label;
     sheet.text(name, { x: x + left, y: top, bold: true, maxWidth });
@@ -58,7 +59,7 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
     sheet.shape('pill', bar, { fill: 'card', opacity: 0.35 });
     sheet.shape('pill', { ...bar, width: bar.width * Math.min(1, used / request) }, { fill: 'card' });
   };
-  const mark = (): void => sheet.icon(relationIcons[relation!], { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
+  const mark = (): void => sheet.icon(icon!, { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
   const limit = limitOf(pod, facts.resource);
   const note = [
     request > 0 ? t('requests', { request: text(request) }) : t('noRequest'),
@@ -66,8 +67,7 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
     used !== undefined && t('using', { used: text(used) }),
     relation && t(`relation.${relation}`),
   ];
-  const face =
-    height >= LABELED - 2 && width >= 80 ? draw : relation && Math.min(width, height) >= 14 ? mark : undefined;
+  const face = height >= LABELED - 2 && width >= 80 ? draw : icon && Math.min(width, height) >= 14 ? mark : undefined;
   drawPod(sheet, world, pod, box, { label, note: note.filter(Boolean).join(', '), ...(face && { draw: face }) });
 }
 
@@ -239,13 +239,8 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   sheet.shape('box', { x, y: rim, width, height: floor - rim + 8 }, { fill: 'card', radius: 0 });
   const walls = [rim, floor + 8, floor + 8, rim].map((wallY, at) => ({ x: at < 2 ? x + 1 : x + width - 1, y: wallY }));
   sheet.line(walls, { stroke: 'ink-soft', strokeWidth: 2, isGuide: true });
-  const isElsewhere = !bin.blocks.some(({ pod }) => pod === facts.subject?.pod);
-  // Once the pod has a node, a green outline on another one would look like a second placement.
-  const hasGhost =
-    verdict &&
-    isElsewhere &&
-    ((verdict.fits && facts.subject!.isLifted) || verdict.isFull) &&
-    facts.subject!.request > 0;
+  // Once the pod has a node, an outline on another one would look like a second placement.
+  const hasGhost = verdict && facts.subject!.isLifted && (verdict.fits || verdict.isFull) && facts.subject!.request > 0;
   const hasLid = bin.taints.length > 0;
   drawDeferred(scene, bin, { ...inside, y: level, height: floor - level });
   drawStack(scene, bin.blocks, inside, hasGhost ? 0 : level - rim);
@@ -265,12 +260,12 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   const ends = [x - 3, x + width + 3].map((endX) => ({ x: endX, y: rim }));
   sheet.line(
     ends,
-    verdict?.isFull
+    hasGhost && verdict.isFull
       ? { stroke: 'bad', strokeWidth: 3, isGuide: true }
       : { stroke: 'ink-soft', dashed: true, isGuide: true },
   );
   const isOpen = verdict?.tolerates === true;
-  const isOverfull = level < rim || verdict?.isFull === true;
+  const isOverfull = level < rim || (hasGhost && verdict.isFull);
   if (hasLid)
     drawLid(scene, bin, isOpen, {
       x: x - 3,

@@ -1,8 +1,8 @@
-import { Ban, Key, Magnet, Spline, Tag, type LucideIcon } from 'lucide-react';
+import { Ban, Key, Magnet, MapPin, Spline, Tag, type LucideIcon } from 'lucide-react';
 import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
 import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts, podView } from '../../stage/pod-view.ts';
+import { nameParts, podView, shortPodName } from '../../stage/pod-view.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { LINE, type Scene } from './draw-bin.ts';
@@ -41,9 +41,9 @@ function headingOf({ pod, isLifted, isTrial }: Subject): string {
   return isLifted ? t(isTrial ? 'trying' : 'waiting') : t('assigned', { node: nodeNameOf(pod) });
 }
 
-/** The subject, at the same scale as the blocks in the nodes. A pod that has a node is drawn there, so this is a copy. */
+/** A subject that is in no node, at the same scale as the blocks in the nodes. */
 function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, box: Rect): void {
-  const { pod, request, isLifted, isTrial } = subject;
+  const { pod, request, isTrial } = subject;
   const t = translate('capacity');
   const label = labelOf(nameParts(pod).workload);
   const amount = amountText(request, facts.resource) + { cpu: ' CPU', memory: '', [GPU]: ' GPU' }[facts.resource];
@@ -66,9 +66,13 @@ function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, 
         maxWidth: width - 16,
       });
   };
-  if (isLifted) return drawPod(sheet, world, pod, box, { note: size, draw, ...(isTrial && { state: 'wait' }) });
-  sheet.shape('box', box, { fill: 'card', stroke: 'ink-soft', dashed: true, radius: 8 });
-  draw();
+  drawPod(sheet, world, pod, box, { note: size, draw, ...(isTrial && { state: 'wait' }) });
+}
+
+/** Names a subject that is drawn in its node. */
+function drawName({ sheet }: Scene, { pod }: Subject, { x, y, width }: Omit<Rect, 'height'>): Rect {
+  sheet.icon(MapPin, { x, y: y + 1 }, 14);
+  return sheet.text(shortPodName(pod.object.metadata.name!), { x: x + 16, y, bold: true, maxWidth: width - 16 });
 }
 
 /** Why a pod without a node isn't getting one, if the nodes' verdicts don't say. */
@@ -86,9 +90,11 @@ export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: bo
   const { sheet, world, facts, scale } = scene;
   const t = translate('capacity');
   const small = { size: 12, paint: 'ink-soft' } as const;
-  const x = isStrip ? box.x + 128 : box.x;
+  const { isLifted } = subject;
+  const x = isStrip && isLifted ? box.x + 128 : box.x;
   const width = box.x + box.width - x;
-  let y = box.y + sheet.paragraph(headingOf(subject), { x, y: box.y, maxWidth: width, bold: true, ...small });
+  let y = box.y + (isLifted ? 0 : drawName(scene, subject, box).height);
+  y += sheet.paragraph(headingOf(subject), { x, y, maxWidth: width, bold: isLifted, ...small });
   const lines = [...rulesOf(subject.pod).slice(0, 3), [Ban, obstacleOf(subject)] as const].filter(([, text]) => text);
   for (const [icon, text] of lines) {
     sheet.icon(icon, { x, y: y + 4 }, 12, 'ink-soft');
@@ -97,16 +103,13 @@ export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: bo
   const least = isStrip || nodeNameOf(subject.pod) ? 42 : 58;
   const height = isStrip ? least : Math.max(least, Math.min(subject.request * scale, box.y + box.height - y - 6));
   const top = isStrip ? box.y : Math.max(y + 6, box.y + box.height - height);
-  drawSubject(scene, subject, { x: box.x, y: top, width: isStrip ? 120 : width, height });
+  if (isLifted) drawSubject(scene, subject, { x: box.x, y: top, width: isStrip ? 120 : width, height });
   const { name } = subject.pod.object.metadata;
   const request = amountText(subject.request, facts.resource);
   sheet.say(
-    [
-      `${headingOf(subject).replace(/:$/, '')}: ${name}, ${t('requests', { request })}`,
-      ...lines.map(([, text]) => text),
-    ].join('. '),
+    [`${headingOf(subject)}: ${name}, ${t('requests', { request })}`, ...lines.map(([, text]) => text)].join('. '),
   );
-  y = Math.max(y, top + height) + 4;
+  y = Math.max(y, isLifted ? top + height : 0) + 4;
   if (facts.waiting.length === 0) return y;
   y += sheet.paragraph(t('alsoWaiting', { count: facts.waiting.length }), {
     x: box.x,
@@ -126,8 +129,10 @@ export function drawQueueLine(scene: Scene, subject: Subject, { x, y, width }: R
   const { sheet, facts } = scene;
   const heading = headingOf(subject);
   const title = sheet.text(heading, { x, y: y + 4, maxWidth: width - 138, size: 12, bold: true, paint: 'ink-soft' });
-  drawSubject(scene, subject, { x: x + title.width + 8, y, width: Math.min(220, width - title.width - 8), height: 24 });
-  sheet.say(`${heading} ${subject.pod.object.metadata.name}`);
+  const box = { x: x + title.width + 8, y, width: Math.min(220, width - title.width - 8), height: 24 };
+  if (subject.isLifted) drawSubject(scene, subject, box);
+  else drawName(scene, subject, { ...box, y: y + 3 });
+  sheet.say(`${heading}: ${subject.pod.object.metadata.name}`);
   sheet.omit('pods', facts.waiting.length);
   sheet.omit('details', rulesOf(subject.pod).length + Number(obstacleOf(subject) !== ''));
   return y + 28;

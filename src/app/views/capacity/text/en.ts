@@ -25,7 +25,7 @@ export const capacity = {
   noNodes: 'This cluster has no nodes yet. They appear here when a kubelet registers one.',
   waiting: 'Waiting for a node',
   trying: 'If it were this size',
-  assigned: 'Assigned to {{node}}. Current results:',
+  assigned: 'Assigned to {{node}}',
   alsoWaiting_one: '{{count}} other pod is Pending',
   alsoWaiting_other: '{{count}} other pods are Pending',
   gated: 'A scheduling gate holds it back.',

@@ -28,7 +28,7 @@ export const capacity: Translation<typeof en> = {
   noNodes: '아직 노드가 없습니다. kubelet이 노드를 등록하면 여기에 나타납니다.',
   waiting: '노드를 기다리는 중',
   trying: '이 크기일 때의 결과',
-  assigned: '{{node}}에 배치됨. 현재 평가 결과:',
+  assigned: '{{node}}에 배치됨',
   alsoWaiting_one: '그 외 {{count}}개 Pending',
   alsoWaiting_other: '그 외 {{count}}개 Pending',
   gated: '스케줄링 게이트가 막고 있습니다.',
