@@ -104,6 +104,24 @@ test('pods and disks keep their names in a taller room', async ({ onTestFinished
   expect(textsOf(fitEverywhere(figure, { ...rooms.laptopWithTerminal, height: 570 }))).toContain('data-db-0');
 });
 
+test.for([
+  ['nfs: {server: files, path: /data}', true],
+  ['hostPath: {path: /data}', false],
+] as const)('a volume with %s is drawn outside the nodes: %s', async ([source, isOutside], { onTestFinished }) => {
+  const small = await startCluster(workers({ count: 3 }));
+  onTestFinished(small.close);
+  const spec = `{capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], ${source}}`;
+  await small.apply(`---\n{apiVersion: v1, kind: PersistentVolume, metadata: {name: data}, spec: ${spec}}`);
+  await small.apply(workload('db', 'zone-a', 'StatefulSet').replaceAll(PREFIX, ''));
+  await small.wait(20);
+  const things = itemsOf(fitEverywhere(appFigure(appFacts(snapshotOf(small.store))!, small.store.world, {})), 'thing');
+  const [row, disk] = ['StatefulSet db', 'PersistentVolumeClaim data-db-0'].map((name) =>
+    things.find((one) => one.name === name)!,
+  );
+  expect(disk!.description).toContain('Bound');
+  expect(disk!.y > row!.y + row!.height).toBe(isOutside);
+});
+
 test('only users inside the cluster are drawn reaching a ClusterIP', async ({ onTestFinished }) => {
   const small = await startCluster(workers({ count: 2 }));
   onTestFinished(small.close);

@@ -26,7 +26,7 @@ export function claimsOfStatefulSet(world: World, { object: { metadata, spec } }
   });
 }
 
-/** A disk is drawn where it is confined to, or else beside a pod that uses it. */
+/** A disk is drawn where it is confined to, or else outside the columns, under a pod that uses it. */
 export function diskOf(world: World, places: readonly Place[], key: string, pods: readonly PodFacts[]): DiskFacts {
   const claim = world.object(key)?.object;
   const [spec, status] = [claim?.['spec'], claim?.['status']];
@@ -39,6 +39,7 @@ export function diskOf(world: World, places: readonly Place[], key: string, pods
     key,
     name: splitObjectKey(key).name,
     place: home ?? user?.place ?? NO_NODE,
+    isOutside: spec !== undefined && home === undefined && node === undefined && !volume?.object['spec'].hostPath,
     size: String(status?.capacity?.storage ?? spec?.resources?.requests?.storage ?? ''),
     phase: spec ? String(status?.phase ?? 'Pending') : '',
     zone: zone ?? node,

@@ -89,20 +89,24 @@ function crowdOf(pods: readonly PodFacts[], missing: number): Crowd {
   return { ok: count('ok'), dead: count('dead'), wait: pods.length + missing - count('ok') - count('dead') };
 }
 
+/** Where a cell's unit is, in a column that starts at `x`. */
+export function unitAt({ perLine, unitWidth, unitHeight }: Cell, at: number, { x, y }: Point): Point {
+  return {
+    x: x + 5 + (at % perLine) * (unitWidth + CELL_GAP),
+    y: y + Math.floor(at / perLine) * (unitHeight + CELL_GAP),
+  };
+}
+
 /** Draws a workload's pods and disks in the columns of their places. */
 export function drawPods(context: Context, { row, cells, mainHeight }: PlannedRow, top: number, prefix: string): void {
   for (const [id, span] of context.columns.places) {
     const cell = cells.get(id)!;
-    const { units, perLine, unitWidth, unitHeight, height } = cell;
+    const { units, height } = cell;
     const y = top + Math.round((mainHeight - height) / 2);
     const pods = row.pods.filter(({ place }) => place === id);
     const crowd = units.length > MAX_UNITS ? crowdOf(pods, id === NO_NODE ? row.missing : 0) : row.crowds[id];
     const paint: Paint = pods[0] ? `workload:${pods[0].version}` : 'accent';
     if (crowd) drawCrowd(context, crowd, { x: span.x + 5, y, width: span.width - 8, height }, paint);
-    else
-      units.forEach((unit, at) => {
-        const x = span.x + 5 + (at % perLine) * (unitWidth + CELL_GAP);
-        drawUnit(context, unit, cell, { x, y: y + Math.floor(at / perLine) * (unitHeight + CELL_GAP) }, prefix);
-      });
+    else units.forEach((unit, at) => drawUnit(context, unit, cell, unitAt(cell, at, { x: span.x, y }), prefix));
   }
 }

@@ -6,6 +6,7 @@ import { objectTarget } from '../drawing/records.ts';
 import { toneOf, type Context, type Painter } from './context.ts';
 import { chipsOf, drawChips } from './draw-extras.ts';
 import { describeDisk, drawPods } from './draw-pods.ts';
+import { drawShelf } from './draw-shelf.ts';
 import type { Row, ServiceFacts } from './model.ts';
 import { LINE_HEIGHT, type PlannedRow } from './plan.ts';
 
@@ -136,7 +137,8 @@ export function drawRow(
   services: Map<string, Rect>,
 ) {
   const { sheet, density, columns } = context;
-  const { row, height, mainHeight } = planned;
+  const { row, mainHeight } = planned;
+  const height = planned.height - planned.shelf.height;
   const { names, extras, isNarrow } = columns;
   const box = {
     x: names.x,
@@ -170,6 +172,7 @@ export function drawRow(
     });
   sheet.say(`${row.kind} ${row.name}: ${description}`);
   sayParts(context, row, labels.prefix);
+  drawShelf(context, planned, box, labels.prefix);
   drawServices(context, planned, y, labels, services);
   const chips = chipsOf(context, row, labels.prefix);
   if (!isNarrow) drawChips(context, chips, { ...extras, y, height });

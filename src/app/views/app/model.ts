@@ -28,6 +28,8 @@ export interface DiskFacts extends Named {
   readonly place: string;
   readonly size: string;
   readonly phase: string;
+  /** It belongs to no column, like a network disk among nodes. `place` is then where it's used. */
+  readonly isOutside: boolean;
   /** Set if the disk can only be used in one zone. */
   readonly zone: string | undefined;
   /** Whether every node that could use it has no power. */

@@ -1,5 +1,5 @@
 // Measures one level of the App view: the columns' widths and the sizes of the rows.
-import type { Room } from '../drawing/model.ts';
+import type { Rect, Room } from '../drawing/model.ts';
 import type { AppFacts, DiskFacts, Namespace, PodFacts, Row } from './model.ts';
 import { NO_NODE } from './places.ts';
 
@@ -99,7 +99,7 @@ const POD_SIZES = { large: [84, 40, 30, 20, 12], normal: [30, 20, 12], dense: [2
 export const MAX_UNITS = 40;
 
 function unitsIn({ pods, disks, missing }: Row, place: string): Unit[] {
-  const left = new Set(disks.filter((disk) => disk.place === place));
+  const left = new Set(disks.filter((disk) => disk.place === place && !disk.isOutside));
   const units = pods
     .filter((pod) => pod.place === place)
     .map((pod) => ({ pod, disks: [...left].filter((disk) => pod.claims.includes(disk.key) && left.delete(disk)) }));
@@ -132,7 +132,32 @@ function cellsOf(row: Row, columns: Columns, density: Density, most = Infinity):
   return new Map(arrange(POD_SIZES[density].find((size) => size <= most && fits(size)) ?? 12));
 }
 
+/** The strip under a row with the disks that are outside the nodes. The boxes' `y` counts from its top. */
+export interface Shelf {
+  readonly boxes: ReadonlyMap<DiskFacts, Rect>;
+  readonly height: number;
+}
+
+/** The space between a row and its shelf, which the cables cross. */
+export const SHELF_GAP = 10;
+
+function shelfOf({ disks }: Row, columns: Columns, cells: ReadonlyMap<string, Cell>): Shelf {
+  const boxes = new Map<DiskFacts, Rect>();
+  for (const [id, { x }] of columns.places) {
+    const { podWidth: width, podHeight, unitWidth, perLine } = cells.get(id)!;
+    const height = width > podHeight ? DISK_HEIGHT : podHeight;
+    const own = disks.filter(({ place, isOutside }) => isOutside && place === id).slice(0, MAX_UNITS);
+    for (const [at, disk] of own.entries()) {
+      const y = SHELF_GAP + 4 + Math.floor(at / perLine) * (height + CELL_GAP);
+      boxes.set(disk, { x: x + 5 + (at % perLine) * (unitWidth + CELL_GAP), y, width, height });
+    }
+  }
+  return { boxes, height: Math.max(0, ...[...boxes.values()].map(({ y, height }) => y + height + 4)) };
+}
+
 export interface PlannedRow {
+  /** It takes the lowest part of `height`. */
+  readonly shelf: Shelf;
   readonly row: Row;
   readonly cells: ReadonlyMap<string, Cell>;
   /** The height of the part with its name and pods. In a narrow room, its Services and extras are below that. */
@@ -154,7 +179,8 @@ function planRow(row: Row, columns: Columns, density: Density, spare: number, po
   const beside = Math.max(row.services.length * LINE_HEIGHT, density === 'dense' ? 0 : chipLines * CHIP);
   const mainHeight = Math.max(MIN_HEIGHTS[density], tallest, columns.isNarrow ? 0 : beside) + spare;
   const below = columns.isNarrow && density !== 'dense' ? Math.max(LINE_HEIGHT, beside) + 2 : 0;
-  return { row, cells, mainHeight, height: mainHeight + below };
+  const shelf = shelfOf(row, columns, cells);
+  return { row, cells, shelf, mainHeight, height: mainHeight + below + shelf.height };
 }
 
 export interface PlannedNamespace {

@@ -92,6 +92,8 @@ export const appView = {
   selectsNothing: 'Its selector matches no workload',
   noWorkload: 'No workload in this namespace',
   disk: {
+    outside: 'Disks outside the nodes',
+    outsideShort: 'Outside the nodes',
     in: 'Disk in {{zone}}',
     only: 'The disk can only be used in {{zone}}.',
     stranded: "The disk can only be used in {{zone}}, which has no power, so its pod can't start anywhere else.",

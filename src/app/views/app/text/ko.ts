@@ -95,6 +95,8 @@ export const appView: Translation<typeof en> = {
   selectsNothing: '셀렉터와 일치하는 워크로드 없음',
   noWorkload: '이 네임스페이스에 워크로드 없음',
   disk: {
+    outside: '노드 외부의 디스크',
+    outsideShort: '노드 외부',
     in: '{{zone}}의 디스크',
     only: '이 디스크는 {{zone}}에서만 사용할 수 있습니다.',
     stranded: '이 디스크는 전원이 꺼진 {{zone}}에서만 사용할 수 있어서 파드가 다른 곳에서 시작할 수 없습니다.',
