@@ -2,7 +2,7 @@ import { afterAll, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { actionsOf } from '../../src/app/views/history/actions.ts';
-import { arithmeticOf } from '../../src/app/views/history/draw-autoscaler.ts';
+import { arithmeticOf, decisionsOf } from '../../src/app/views/history/draw-autoscaler.ts';
 import { type Calculation, readHistory } from '../../src/app/views/history/facts.ts';
 import { historyFigure } from '../../src/app/views/history/layout.ts';
 import { historyTexts } from '../../src/app/views/history/text/index.ts';
@@ -32,10 +32,10 @@ test.each([
 });
 
 test('an HPA that scales beyond its result says that it used an earlier one', () => {
-  const counts = { pods: 6, current: 6, recommended: 6, replicas: 7, window: { fromUs: 0, toUs: 1 } };
+  const counts = { pods: 6, current: 6, recommended: 6, replicas: 7, highest: 7 };
   expect(arithmeticOf({ ...counts, unit: 'percent', target: 20, measured: 41, value: 17 } as Calculation)).toEqual([
     '6 pods × 17% ÷ 20% = 5.1',
-    'scale up to 7 (a recent result was higher)',
+    'max(6 now, 7 earlier) → scale up to 7',
   ]);
 });
 
@@ -47,6 +47,14 @@ test.each([
   const counts = { pods: 2, current: 2, recommended, replicas: 2, limit };
   const calculation = { ...counts, unit: 'percent', target: 30, value: 15 * recommended } as Calculation;
   expect(arithmeticOf(calculation)[1]).toBe(`stay at 2 (${cause})`);
+});
+
+test('a scale-up in two steps has the arithmetic that asked for it', () => {
+  const steps = [
+    { pods: 3, current: 3, value: 42, recommended: 7, replicas: 6, limit: 'ScaleUpLimit' },
+    { pods: 6, current: 6, value: 17, recommended: 6, replicas: 7, highest: 7 },
+  ].map((one) => ({ ...one, unit: 'percent', target: 20 }) as Calculation);
+  expect([...decisionsOf(steps)]).toEqual([[steps[0], ['3 pods × 42% ÷ 20% = 6.3', 'scale up to 6, then 7']]]);
 });
 
 test('an HPA shows its arithmetic, and the window that it waits for before it scales down', async () => {
@@ -62,8 +70,16 @@ test('an HPA shows its arithmetic, and the window that it waits for before it sc
   const HPA = 'horizontalpodautoscalers/default/shop';
   expect(textsOf(draw(HPA))).toContainEqual(expect.stringMatching(/^1 pod × 12\d% ÷ 50% = 2\.\d+$/));
   expect(textsOf(draw(HPA))).toContain('→ scale up to 3');
+  // The chart has the formula's numbers, also where those aren't the measured ones.
+  const facts = read(HPA);
+  const calculations = facts.autoscaler!.calculations.map((one) => ({ ...one, measured: 999 }));
+  const other = fitEverywhere(
+    historyFigure(store.world, { ...facts, autoscaler: { ...facts.autoscaler!, calculations } }, actionsOf(facts)),
+  );
+  expect(itemsOf(other, 'line')).toEqual(itemsOf(draw(HPA), 'line'));
   await run({ type: 'traffic', service: 'shop', requestsPerSecond: 0 });
   await wait(60);
+  expect(draw(HPA).sentences.join()).toMatch(/max\([01] now, 3 earlier\) → stay at 3/);
   expect(textsOf(draw(HPA))).toContainEqual(expect.stringMatching(/^Scale-down waits .* more$/));
   await wait(120);
   expect(textsOf(draw(HPA))).toContain('→ scale down to 1');

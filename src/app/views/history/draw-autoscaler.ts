@@ -13,12 +13,15 @@ function amountText(value: number, { unit, resource }: Calculation): string {
   return resource === 'cpu' ? `${Math.round(value)}m` : `${Math.round(value / 1_000 / 2 ** 20)}Mi`;
 }
 
+type Arithmetic = readonly [formula: string, outcome: string];
+
 /** The HPA's formula with a calculation's numbers, and what it did with the result. */
-export function arithmeticOf(one: Calculation): readonly [formula: string, outcome: string] {
+export function arithmeticOf(one: Calculation): Arithmetic {
   const t = translate('history');
-  const { pods, value, target, current, recommended, replicas: count, limit, window } = one;
+  const { pods, value, target, current, recommended, replicas: count, limit, highest } = one;
   const exact = (pods * value) / target;
-  const formula = t('hpa.formula', {
+  const formula = t(pods < current ? 'hpa.formulaOfSome' : 'hpa.formula', {
+    current,
     count: pods,
     value: amountText(value, one),
     target: amountText(target, one),
@@ -31,9 +34,15 @@ export function arithmeticOf(one: Calculation): readonly [formula: string, outco
     // Stabilization changed the result. A scale-down has no `window` only if `minReplicas` would stop it anyway.
     DesiredWithinRange: count > recommended ? 'minReplicas' : t('hpa.held'),
   };
-  const reason = window
-    ? t(count === current ? 'hpa.held' : 'hpa.highest')
-    : count !== recommended
+  if (highest !== undefined) {
+    const cap =
+      highest > count
+        ? ` (${limit === 'DesiredWithinRange' ? t('hpa.held') : (limits[limit] ?? t('hpa.limited'))})`
+        : '';
+    return [formula, `${t('hpa.highest', { recommended, highest })} → ${action}${cap}`];
+  }
+  const reason =
+    count !== recommended
       ? (limits[limit] ?? t('hpa.limited'))
       : Math.ceil(exact) !== count && t(value === one.measured ? 'hpa.tolerated' : 'hpa.unmeasured');
   return [formula, reason ? `${action} (${reason})` : action];
@@ -60,9 +69,34 @@ export function drawWindows(chart: TimeChart, { windows }: Autoscaler, lane: Lan
   }
 }
 
-function drawCallout(chart: TimeChart, one: Calculation, dot: Point, curve: readonly Point[], lane: Lane): void {
+/** Whether a scale-up only completes an earlier result, which the HPA wasn't allowed to reach in one step. */
+const isCatchingUp = ({ highest, replicas, current }: Calculation): boolean =>
+  highest !== undefined && replicas > current;
+
+/** The arithmetic of each calculation that changed the replica count, with the later steps that completed it. */
+export function decisionsOf(calculations: readonly Calculation[]): Map<Calculation, Arithmetic> {
+  const decisions = new Map<Calculation, Arithmetic>();
+  let cause: Calculation | undefined;
+  for (const one of calculations.filter(({ current, replicas }) => current !== replicas)) {
+    if (cause && isCatchingUp(one) && cause.recommended === one.highest) {
+      const outcome = translate('history')('hpa.upInSteps', { first: cause.replicas, last: one.replicas });
+      decisions.set(cause, [
+        arithmeticOf(cause)[0],
+        outcome + (one.limit === 'TooManyReplicas' ? ' (maxReplicas)' : ''),
+      ]);
+    } else decisions.set((cause = one), arithmeticOf(one));
+  }
+  return decisions;
+}
+
+function drawCallout(
+  chart: TimeChart,
+  [formula, outcome]: Arithmetic,
+  dot: Point,
+  curve: readonly Point[],
+  lane: Lane,
+): void {
   const { sheet } = chart;
-  const [formula, outcome] = arithmeticOf(one);
   const action = `→ ${outcome}`;
   const width = 16 + Math.max(sheet.widthOf(formula, { size: 12 }), sheet.widthOf(action, { size: 12, bold: true }));
   const covers = ({ x, y }: Rect): boolean =>
@@ -82,7 +116,7 @@ function drawCallout(chart: TimeChart, one: Calculation, dot: Point, curve: read
   sheet.text(action, { x: box.x + 8, y: box.y + 19, size: 12, bold: true });
 }
 
-/** Draws the measured use against the target, and the arithmetic of each change of the replica count. */
+/** Draws the use in the HPA's formula against the target, and the arithmetic of each change of the replica count. */
 export function drawMetric(chart: TimeChart, { record, calculations }: Autoscaler, lane: Lane): void {
   const t = translate('history');
   const { sheet, left, right } = chart;
@@ -105,7 +139,7 @@ export function drawMetric(chart: TimeChart, { record, calculations }: Autoscale
       same.findLastIndex(({ atUs }) => atUs <= chart.range.fromUs),
     ),
   );
-  const peak = Math.max(...shown.map(({ measured }) => measured));
+  const peak = Math.max(...shown.map(({ value }) => value));
   const most = Math.max(peak, ...shown.map(({ target }) => 2 * target));
   const yOf = (value: number): number => floor - (value / most) * (lane.height - 8);
   const targets = shown.map(({ atUs, target }, at) => ({ atUs: at === 0 ? 0 : atUs, value: target }));
@@ -116,19 +150,23 @@ export function drawMetric(chart: TimeChart, { record, calculations }: Autoscale
     chart.label([t('hpa.target', { target }), target], { x: left - 5, align: 'end', ...ofTarget });
   for (const value of [peak, 0])
     chart.label(amountText(value, last), { x: left - 5, y: yOf(value) - 10, align: 'end', paint: 'ink-soft' });
-  const pointOf = ({ atUs, measured }: Calculation): Point => ({ x: chart.x(atUs), y: yOf(measured) });
+  const pointOf = ({ atUs, value }: Calculation): Point => ({ x: chart.x(atUs), y: yOf(value) });
   const curve = shown.map(pointOf);
   chart.guide(curve, { stroke: 'accent', strokeWidth: 2.5 });
-  const changes = shown.filter(({ current, replicas, atUs }) => current !== replicas && chart.has(atUs));
+  const decisions = decisionsOf(shown.filter(({ atUs }) => chart.has(atUs)));
+  const changes = [...decisions.keys()];
   // The first step of each run of changes in one direction explains the run, so those get their callouts first.
   const isUp = (one: Calculation | undefined) => one && one.replicas > one.current;
   const firsts = changes.filter((one, at) => isUp(one) !== isUp(changes[at - 1]));
   if (lane.height >= CALLOUT_HEIGHT + 20)
     for (const one of new Set([...firsts.slice(-2), ...changes.slice(-1), ...firsts]))
-      drawCallout(chart, one, pointOf(one), curve, lane);
+      drawCallout(chart, decisions.get(one)!, pointOf(one), curve, lane);
   for (const one of changes) {
     const { x, y } = pointOf(one);
-    const [name, description] = [t('hpa.decision', { time: clockText(one.atUs) }), arithmeticOf(one).join(' → ')];
+    const name = t('hpa.decision', { time: clockText(one.atUs) });
+    const assumed =
+      one.value === one.measured ? '' : `. ${t('hpa.assumed', { measured: amountText(one.measured, one) })}`;
+    const description = decisions.get(one)!.join(' → ') + assumed;
     const dot = { x: x - 6, y: y - 6, width: 12, height: 12 };
     sheet.thing({ ...dot, name, description }, () => sheet.shape('pill', dot, { fill: 'ink', stroke: 'card' }));
     sheet.say(`${name}: ${description}`);

@@ -16,6 +16,8 @@ export function readingOf(
   const seconds = behavior?.scaleDown?.stabilizationWindowSeconds ?? defaultScaleDown.stabilizationWindowSeconds!;
   const isHeld = able?.reason === 'ScaleDownStabilized' && Math.max(recommended, minReplicas) < replicas;
   const fromUs = isHeld ? recommendations.findLast(({ value }) => value >= replicas)?.atUs : undefined;
+  const startUs = (recommendations.at(-1)?.atUs ?? 0) - seconds * 1_000_000;
+  const recent = recommendations.filter(({ atUs }) => atUs >= startUs).map(({ value }) => value);
   return {
     type: 'autoscaler',
     about: `horizontalpodautoscalers/${objectKey(autoscaler)}`,
@@ -26,6 +28,9 @@ export function readingOf(
     recommended,
     replicas,
     limit: limited.reason,
-    ...(fromUs !== undefined && { window: { fromUs, toUs: fromUs + seconds * 1_000_000 } }),
+    ...(fromUs !== undefined && {
+      window: { fromUs, toUs: fromUs + seconds * 1_000_000 },
+      highest: Math.max(...recent),
+    }),
   };
 }
