@@ -44,6 +44,12 @@ describe('a worker', () => {
     expect(pulling).toContain('RunPodSandbox (done), PullImage (in progress)');
     expect(pulling).toMatch(/web: Pulling the image, \d+%. Sandbox: 10\./);
     expect(await until(/web: Running/)).toMatch(/StartContainer \(done\)[^]*Images \(1\).*nginx:1.27/);
+    const { highlight, playback } = cluster.store;
+    highlight.setState({ stepFromUs: playback.getState().nowUs });
+    expect(look(), 'in a later step').not.toContain('StartContainer');
+    highlight.setState({ shown: ['cri'] });
+    expect(look(), 'in a later step about the calls').toContain('StartContainer');
+    highlight.setState({ stepFromUs: undefined, shown: [] });
     await cluster.kubectl('kubectl run typo --image=nginx:no-such-tag');
     await until(/PullImage \(failed\)[^]*The last pull failed/);
   });

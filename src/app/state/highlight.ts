@@ -11,6 +11,10 @@ export interface HighlightState {
   readonly sinceUs?: number | undefined;
   /** The previous slide's moment. The stage doesn't present what happened up to then as new. */
   readonly previousSlideUs?: number | undefined;
+  /** When the events that a lesson's step is about began. */
+  readonly stepFromUs?: number | undefined;
+  /** When the lesson's latest setup ended. It's Infinity while one runs. */
+  readonly setupUntilUs?: number | undefined;
   /** A slide has asked for a prediction, so the stage doesn't announce what will happen. */
   readonly awaitsAnswer?: boolean;
   /** A goal is solved, so the stage shows the result and not the alternatives. */
@@ -58,3 +62,16 @@ export function refersTo(reference: string, key: string): boolean {
 /** Whether the guide's step or the pointer highlights an object. */
 export const isHighlighted = ({ hovered, shown }: HighlightState, key: string): boolean =>
   hovered === key || shown.some((reference) => refersTo(reference, key));
+
+/**
+ * Whether something that an actor did belongs to an earlier step or slide, so that the stage leaves it out. A step that
+ * names the actor keeps it, and so does a look at the time before the step.
+ */
+export function isFromEarlierStep(
+  { atUs, actor }: { readonly atUs: number; readonly actor: string },
+  { previousSlideUs = -1, stepFromUs = 0, shown }: Pick<HighlightState, 'previousSlideUs' | 'stepFromUs' | 'shown'>,
+  nowUs: number,
+): boolean {
+  const isEarlier = atUs <= previousSlideUs || (atUs < stepFromUs && stepFromUs <= nowUs);
+  return isEarlier && !shown.some((name) => refersTo(name, actor));
+}

@@ -33,6 +33,8 @@ export interface CriCallInspection {
   /** `namespace/name`. */
   readonly pod: string;
   readonly result: 'pending' | 'done' | 'failed';
+  /** When it was sent. */
+  readonly atUs: number;
 }
 
 export interface ResourceUse {
@@ -55,6 +57,8 @@ export interface HostRecord {
   readonly disk: ResourceUse;
   /** The installed versions on a bare machine, such as `v1.37.2`. The kubelet runs its own from its next start on. */
   readonly packages?: { readonly kubeadm: string; readonly kubelet: string };
+  /** The minor versions whose repositories apt last read on a bare machine, newest first, such as `1.37`. */
+  readonly repositories?: readonly string[];
   /** The last line that the kubelet logged before it exited. */
   readonly exitMessage?: string;
 }

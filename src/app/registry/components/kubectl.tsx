@@ -9,11 +9,13 @@ const RECENT_US = 60_000_000;
 
 /** The arguments of the user's last kubectl command. Only the verb while a notice has the line. */
 function Now({ role }: NowProps) {
-  const { marks, playback, notices } = useAppStore();
+  const { marks, playback, notices, highlight } = useAppStore();
+  // A lesson's own commands aren't the user's.
+  const fromUs = useStore(highlight, ({ stepFromUs = 0, setupUntilUs = 0 }) => Math.max(stepFromUs, setupUntilUs));
   const last = useStore(playback, (state) => {
     const nowUs = viewUs(state);
     const mark = state.done > 0 ? marks.lastAct(nowUs) : undefined;
-    const isRecent = mark && mark.actor !== STORM_ACTOR && nowUs - mark.atUs < RECENT_US;
+    const isRecent = mark && mark.actor !== STORM_ACTOR && mark.atUs >= fromUs && nowUs - mark.atUs < RECENT_US;
     return isRecent ? (/^(?:kubectl|k) (.*)/.exec(mark.method)?.[1] ?? '') : '';
   });
   const isNoticed = useStore(notices, (state) => state.notices.some(({ code }) => code === `kubectl ${last}`));

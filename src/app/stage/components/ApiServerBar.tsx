@@ -50,7 +50,7 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
       <b className={rect.width >= 480 ? 'card__title--large' : undefined}>
         {rect.width < 170 && (!running || version) ? 'API' : 'kube-apiserver'}
       </b>
-      {running && version && stages.length === 0 && <VersionTag of="kube-apiserver" version={version} />}
+      {version && (refusal || (running && stages.length === 0)) && <VersionTag of="kube-apiserver" version={version} />}
       {failure ? <ComponentFailureStatus outage={failure} /> : state !== 'running' && <span>{t(state)}</span>}
       {refusal && <Refusal mark={refusal} />}
       {running &&

@@ -1,6 +1,6 @@
-import type { MarkRecord } from '../../../protocol/index.ts';
+import type { MarkRecord, MessageRecord } from '../../../protocol/index.ts';
 import { isReady, nodeNameOf, type Marks, type World } from '../../state/index.ts';
-import { refersTo, type HighlightState } from '../../state/highlight.ts';
+import { isFromEarlierStep, type HighlightState } from '../../state/highlight.ts';
 import { placeOf } from '../layout/route.ts';
 
 const SECOND_US = 1_000_000;
@@ -61,11 +61,17 @@ export function isCurrent({ atUs, params }: MarkRecord, nowUs: number): boolean 
 /** Decisions that describe a state, for as long as they hold. */
 const LASTING = /^(kubelet\.|kube-scheduler\.failed|tainteviction\.scheduled|attachdetach\.multi-attach|job\.backoff)/;
 
-/** Whether a decision belongs to an earlier slide. A slide about a component keeps that component's last decision. */
-export const isFromEarlierSlide = (
-  { atUs, method, actor }: MarkRecord,
-  { previousSlideUs = -1, shown }: HighlightState,
-): boolean => atUs <= previousSlideUs && !LASTING.test(method) && !shown.some((name) => refersTo(name, actor));
+/** Whether a decision is over, and belongs to an earlier step or slide. */
+export const isOutdated = (mark: MarkRecord, highlight: HighlightState, nowUs: number): boolean =>
+  !LASTING.test(mark.method) && isFromEarlierStep(mark, highlight, nowUs);
+
+/** The decision that a controller's request to create a pod carries out. It's recorded only with the response. */
+export function decisionBehind({ method, from, sentUs }: MessageRecord, marks: Marks): MarkRecord | undefined {
+  if (method !== 'create pods') return undefined;
+  return marks
+    .between(sentUs, sentUs + SECOND_US)
+    .find((mark) => mark.actor === from && mark.method.endsWith('.created-pod'));
+}
 
 /** Whether what a decision says about the present or the future is still so. One about the past always is. */
 export function holds({ method, about, params, atUs }: MarkRecord, world: World, nowUs: number): boolean {

@@ -4,7 +4,7 @@ import type { MarkRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { refersTo, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { activityAt, holds, isCurrent, isFromEarlierSlide, type Activity } from './activity.ts';
+import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
 
 const REFRESH_MS = 120;
 /** While nothing is recorded, decisions are searched again after this much virtual time, because they expire. */
@@ -29,16 +29,28 @@ function activityOf(store: Store, state: PlaybackState, awaitsAnswer: boolean): 
 export function useDecision(of: 'controller' | 'scheduler' | 'refusal' | 'kubelet', node = ''): MarkRecord | undefined {
   const store = useAppStore();
   const awaitsAnswer = useStore(store.highlight, (state) => state.awaitsAnswer === true);
+  const message = useStore(store.storyPlayer.state, ({ scene }) => (of === 'controller' ? scene?.message : undefined));
   const read = useCallback(
     (state: PlaybackState) => {
+      const sent = message && decisionBehind(message, store.marks);
+      if (sent && viewUs(state) <= sent.atUs) return sent;
       const activity = activityOf(store, state, awaitsAnswer);
       const mark = of === 'kubelet' ? activity.kubelets.get(node) : activity[of];
       return mark && holds(mark, store.world, viewUs(state)) ? mark : undefined;
     },
-    [store, of, node, awaitsAnswer],
+    [store, of, node, awaitsAnswer, message],
   );
   const latest = useThrottled(store.playback, read, REFRESH_MS);
-  return useStore(store.highlight, (state) => (latest && !isFromEarlierSlide(latest, state) ? latest : undefined));
+  return useUnlessOutdated(latest);
+}
+
+/** A decision, unless it belongs to an earlier step or slide. */
+function useUnlessOutdated(mark: MarkRecord | undefined): MarkRecord | undefined {
+  const { highlight, playback } = useAppStore();
+  const read = (): MarkRecord | undefined =>
+    mark && !isOutdated(mark, highlight.getState(), viewUs(playback.getState())) ? mark : undefined;
+  useStore(playback, read);
+  return useStore(highlight, read);
 }
 
 /** Whether a decision is still in effect at the moment that is shown. */
@@ -60,5 +72,9 @@ export function useNews(
   const hasActed = useStore(playback, ({ done }) => done > 0);
   const isNamed = useStore(highlight, ({ shown }) => shown.some((name) => refersTo(name, actor)));
   const isSelected = useStore(selection, ({ selected }) => selected?.key === actor);
-  return { mark: current || (hasActed && (isNamed || isSelected)) ? latest : undefined, current };
+  const isSetup = useStore(
+    highlight,
+    ({ setupUntilUs = 0, stepFromUs = 0 }) => (latest?.atUs ?? 0) < Math.min(setupUntilUs, stepFromUs),
+  );
+  return { mark: current || (hasActed && ((isNamed && !isSetup) || isSelected)) ? latest : undefined, current };
 }

@@ -5,6 +5,7 @@ import { useLanguage } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { redrawMs } from '../../stage/nodes/crowd.ts';
 import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
+import { isFromEarlierStep } from '../../state/highlight.ts';
 import { keysNamed } from '../../state/stage-view.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { lastChanged } from './last-changed.ts';
@@ -25,13 +26,16 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
   readonly period?: TimeRange | undefined;
   readonly isSolved?: boolean | undefined;
   readonly sinceUs?: number | undefined;
+  /** Whether something that an actor did belongs to an earlier step or slide. */
+  readonly isFromEarlierStep?: (atUs: number, actor: string) => boolean;
 }
 
 export function snapshotOf(store: Store): Snapshot {
   const { world, marks, messages, tallies, largeCluster } = store;
   const playback = store.playback.getState();
   const { subject } = store.view.getState();
-  const { shown, period, sinceUs, isSolved } = store.highlight.getState();
+  const highlight = store.highlight.getState();
+  const { shown, period, sinceUs, isSolved } = highlight;
   const subjects = keysNamed(world, [...(subject ? [subject] : []), ...shown]);
   const { topology } = playback;
   const atUs = viewUs(playback);
@@ -49,6 +53,7 @@ export function snapshotOf(store: Store): Snapshot {
     period,
     sinceUs,
     isSolved,
+    isFromEarlierStep: (us, actor) => isFromEarlierStep({ atUs: us, actor }, highlight, atUs),
   };
 }
 

@@ -89,12 +89,21 @@ function drawRuntime(scene: Scene, box: Rect, calls: readonly CriCallInspection[
   });
 }
 
+/** The kubelet's latest calls to the runtime, unless they all succeeded in an earlier step. */
+function callsOf({ snapshot, machine }: Scene): readonly CriCallInspection[] {
+  const calls = inspectionOf(machine.kubelet, 'kubelet')?.criCalls ?? [];
+  const isOver = calls.every(
+    ({ result, atUs }) => result === 'done' && snapshot.isFromEarlierStep?.(atUs, machine.runtime.id),
+  );
+  return isOver ? [] : calls;
+}
+
 /** Draws the kubelet and the container runtime side by side. Returns their boxes. */
 export function drawServices(scene: Scene, { x, y, width, height }: Rect): { kubelet: Rect; runtime: Rect } {
   const { sheet, machine } = scene;
   const kubelet = { x, y, width: (width - CRI_GAP) / 2, height };
   const runtime = { ...kubelet, x: x + kubelet.width + CRI_GAP };
-  const calls = inspectionOf(machine.kubelet, 'kubelet')?.criCalls ?? [];
+  const calls = callsOf(scene);
   const isLinked = isRunning(machine, machine.kubelet) && isRunning(machine, machine.runtime);
   const flows = calls.some(({ result }) => result === 'pending');
   const points = [kubelet.x + kubelet.width, runtime.x].map((end) => ({ x: end, y: y + height / 2 + 2 }));

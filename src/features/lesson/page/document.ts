@@ -1,4 +1,4 @@
-import type { TextBlock } from '../logic/lesson.ts';
+import { isTask, type TextBlock } from '../logic/lesson.ts';
 import type { Failure } from '../logic/playthrough.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { compact, type Block, type GuideStep, type RichText } from '../../../app/guide/document/model.ts';
@@ -18,13 +18,14 @@ export function stepText(
   render: (block: TextBlock) => Block | undefined,
 ): GuideStep {
   const text = textAt(player, index, language);
-  const blocks = [
-    ...revelation(player, index, language),
-    ...text.step.blocks.map((block) => render(block) ?? text.block(block)),
-  ];
+  const step = player.lesson.steps[index]!;
+  const verdict = revelation(player, index, language);
+  // Under the heading of a new question or task, the verdict would seem to be about that.
+  const asksMore = isTask(step) || step.choices !== undefined;
+  const blocks = [...(asksMore ? [] : verdict), ...text.step.blocks.map((block) => render(block) ?? text.block(block))];
   const remark = text.step.remarks[player.visits[index]?.remark ?? -1];
   if (remark) blocks.push({ kind: 'paragraph', text: text.inline(remark) });
-  return { id: String(index), title: text.title, blocks };
+  return { id: String(index), title: text.title, blocks, ...(asksMore && { recap: verdict }) };
 }
 
 function chosenAt(player: Player, index: number, language: Language) {

@@ -8,6 +8,7 @@ import { setPage, store, useConcealed } from '../../../app/state/index.ts';
 import { CLUSTER_VIEW } from '../../../app/state/stage-view.ts';
 import { textAt } from './document.ts';
 import type { Player } from './player.ts';
+import { setupEndUs, stepStartUs } from './step-period.ts';
 
 /** The node that the step asks the learner to power off. */
 function nodeToPull(player: Player): string | undefined {
@@ -51,11 +52,19 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   // A permanent condition judges what happens from this step on. Earlier failures would seem to break it.
   const sinceUs =
     lesson.steps[at]?.keep.some(({ permanent }) => permanent) && isTask(lesson.steps[at]) ? visit?.us : undefined;
+  const stepFromUs = stepStartUs(lesson.steps, player.visits, at);
+  const setupUntilUs =
+    isWaiting && lesson.steps[at + 1]?.setup.length ? Infinity : setupEndUs(lesson.steps, player.visits, at);
   useEffect(() => {
     const { highlight } = store();
-    highlight.setState({ shown: fillAll(lesson.steps[staged]?.show ?? [], values ?? {}).filter(isKnown), sinceUs });
-    return () => highlight.setState({ shown: [], sinceUs: undefined });
-  }, [lesson, staged, values, sinceUs]);
+    highlight.setState({
+      shown: fillAll(lesson.steps[staged]?.show ?? [], values ?? {}).filter(isKnown),
+      sinceUs,
+      stepFromUs,
+      setupUntilUs,
+    });
+    return () => highlight.setState({ shown: [], sinceUs: undefined, stepFromUs: undefined, setupUntilUs: undefined });
+  }, [lesson, staged, values, sinceUs, stepFromUs, setupUntilUs]);
   const isSolved = useStore(player.state, (state) => state.isSolved) && !isWaiting && !player.isBehind;
   useEffect(() => {
     store().highlight.setState({ isSolved });

@@ -18,6 +18,7 @@ const SHOWN_CALLS = 4;
 interface RecentCall {
   readonly method: string;
   readonly about: string;
+  readonly atUs: number;
   result: CriCallInspection['result'];
 }
 
@@ -63,11 +64,11 @@ export class CriClient {
     return this.recent
       .filter(({ about }) => about === subject?.about)
       .slice(-SHOWN_CALLS)
-      .map(({ method, about, result }) => ({ method, pod: about.slice('pods/'.length), result }));
+      .map(({ method, about, result, atUs }) => ({ method, atUs, pod: about.slice('pods/'.length), result }));
   }
 
   private note(method: string, about: string): RecentCall {
-    const call: RecentCall = { method, about, result: 'pending' };
+    const call: RecentCall = { method, about, result: 'pending', atUs: this.self.engine.nowUs };
     if (this.recent.push(call) > KEPT_CALLS) this.recent.shift();
     this.self.touch();
     return call;

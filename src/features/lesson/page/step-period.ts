@@ -1,0 +1,18 @@
+import { isTask, type Step } from '../logic/lesson.ts';
+import type { Visit } from '../logic/playthrough.ts';
+
+/** When the events that a step is about began. The stage leaves out the decisions and errors before that. */
+export function stepStartUs(steps: readonly Step[], visits: readonly Visit[], at: number): number | undefined {
+  const [step, visit, previous] = [steps[at], visits[at], visits[at - 1]];
+  if (!step || !visit || !previous) return visit?.us;
+  const leftUs = previous.leftUs ?? visit.us;
+  // A setup is the subject only if the learner watches it.
+  if (step.setup.length > 0) return step.reveal || step.message || step.slow?.length ? leftUs : visit.us;
+  // A step explains the result of the task before it, unless it sets a new one.
+  if (isTask(steps[at - 1]!)) return isTask(step) ? leftUs : previous.us;
+  return step.message ? stepStartUs(steps, visits, at - 1) : leftUs;
+}
+
+/** When the latest setup up to a step ended. The first step's is the starting cluster. */
+export const setupEndUs = (steps: readonly Step[], visits: readonly Visit[], at: number): number | undefined =>
+  visits.findLast((_, index) => index <= at && (index === 0 || steps[index]!.setup.length > 0))?.us;

@@ -1,0 +1,39 @@
+import { act, waitFor } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openApp } from '../../../../tests/harness/app.tsx';
+import { region } from '../../../../tests/harness/app/find.ts';
+import { webLesson } from '../../../../tests/harness/lessons.ts';
+import { enterLesson } from '../page/activity.ts';
+import { addOwnLesson } from '../page/course/own-lessons.ts';
+import { clickInLesson, lessonShows, pressInLesson, says } from './lesson-page.ts';
+
+const SHOW = 'show: [control-plane]';
+const source = webLesson(
+  ['Guess', 'id: guess\npredict: true\nchoices: [{text: Three, correct: true}, {text: Two}]'],
+  [
+    'Scale',
+    `${SHOW}\nreveal: guess\nverify: [{get: pods}]\ncheck: [{get: pods, ready: true, count: 3}]\nsolution: kubectl scale deploy web --replicas=3`,
+  ],
+  ['Request', 'show: [kube-controller-manager]\nmessage: {method: create pods}'],
+  ['Later', SHOW],
+  ['Prepared', `${SHOW}\nsetup: kubectl scale deploy web --replicas=4\nwait: [{get: pods, ready: true, count: 4}]`],
+  ['End'],
+);
+
+test("a step shows its own decisions, and neither an earlier step's nor its setup's", async () => {
+  const app = await openApp({ hash: '#start=shop' });
+  act(() => void enterLesson(addOwnLesson('web', { source })));
+  await clickInLesson('radio', 'Three');
+  await pressInLesson('Check');
+  await lessonShows('Your prediction was correct.Scale');
+  await app.command({ type: 'kubectl', line: 'kubectl scale deploy web --replicas=3' });
+  await says('Request');
+  const stage = await region('Stage');
+  await waitFor(() => expect(stage).toHaveTextContent(/created web/));
+  for (const title of ['Later', 'Prepared']) {
+    await pressInLesson('Next');
+    await says(title);
+    await app.wait(300);
+    expect(stage).not.toHaveTextContent(/created web|chose node|scale deploy/);
+  }
+});
