@@ -31,6 +31,8 @@ import { nodeTexts } from '../../src/app/views/node/text/index.ts';
 import { readPod } from '../../src/app/views/pod/facts.ts';
 import { podFigure } from '../../src/app/views/pod/layout.ts';
 import { podTexts } from '../../src/app/views/pod/text/index.ts';
+import { versionsFigure } from '../../src/app/views/versions/draw.ts';
+import { versionsTexts } from '../../src/app/views/versions/text/index.ts';
 import type { ViewName } from '../../src/protocol/views.ts';
 import { drawCluster } from './draw-cluster.ts';
 import type { Scene } from './scene.ts';
@@ -44,6 +46,7 @@ export const viewTexts = [
   networkTexts,
   nodeTexts,
   podTexts,
+  versionsTexts,
 ];
 
 const ignore = (): void => {};
@@ -67,6 +70,7 @@ const views: Readonly<Record<Exclude<ViewName, 'cluster'>, (scene: Scene) => Fig
     const facts = appFacts(snapshot);
     return facts && appFigure(facts, snapshot.world, {});
   },
+  versions: ({ snapshot }) => versionsFigure(snapshot),
   capacity: ({ snapshot }) => capacityFigure(snapshot.world, readCapacity(snapshot)),
   history({ snapshot }) {
     const facts = readHistory(snapshot, false);

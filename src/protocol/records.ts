@@ -78,6 +78,8 @@ export interface ActorRecord {
   readonly restart?: { readonly fromUs: number; readonly atUs: number };
   /** What a Kubernetes component or etcd runs or last ran, such as `v1.37.2`. Only on bare machines, which can be upgraded. */
   readonly version?: string;
+  /** The version that the cluster started with, if it's another one. */
+  readonly initialVersion?: string;
   /** What a component's own flags and files set. Only on bare machines, where they replace the topology's timings. */
   readonly timings?: Timings;
   /** Only a kubelet has this. Unlike its inspection, it's there while the kubelet is down. */

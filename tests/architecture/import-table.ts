@@ -170,7 +170,7 @@ export const importTable: readonly Room[] = [
     mayImport: [...view, 'app/registry/components', 'app/stage'],
     packages: [...ui, ...charts],
   },
-  ...['app', 'data', 'capacity', 'network', 'history', 'control-plane', 'node', 'pod'].map((name) => ({
+  ...['app', 'data', 'capacity', 'network', 'history', 'control-plane', 'node', 'pod', 'versions'].map((name) => ({
     room: `app/views/${name}`,
     // The Capacity view runs the scheduler's plugins on the objects that the page has.
     mayImport: [...view, 'app/registry/**', 'app/stage/**', 'app/views/drawing', 'yaml'].concat(

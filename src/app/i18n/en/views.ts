@@ -12,6 +12,7 @@ export const views = {
     storage: 'Storage',
     config: 'Configuration',
     desired: 'Desired state',
+    versions: 'Versions',
   },
   figure: {
     cluster: 'Cluster view',
@@ -25,6 +26,7 @@ export const views = {
     storage: 'Storage view',
     config: 'Configuration view',
     desired: 'Desired state view',
+    versions: 'Versions view',
   },
   shows: {
     app: 'The **App** view shows each workload with its pods, and where its requests come from.',
@@ -37,6 +39,7 @@ export const views = {
     storage: 'The **Storage** view shows a volume with its files, and the pods that use it.',
     config: 'The **Configuration** view shows a ConfigMap or Secret, and the values that each pod sees.',
     desired: "The **Desired state** view compares a workload's last applied manifest, its spec and its pods.",
+    versions: 'The **Versions** view shows the version of each control plane component and kubelet, and their skew.',
   },
   open: 'Open the {{figure}}',
   inRole: 'You see only API objects and what users get.',

@@ -1,22 +1,32 @@
-import { Database, FileCog } from 'lucide-react';
+import { Database, FileCog, Tags } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { isOwnConfig } from '../../state/index.ts';
+import { isOwnConfig, type World } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 
-const ICONS = { storage: Database, config: FileCog };
+const ICONS = { storage: Database, config: FileCog, versions: Tags };
 
-/** The buttons that open the Storage and Configuration views. Each appears if the cluster has objects for it. */
+/** Whether the kubelets and API servers run more than one version. */
+function hasVersionSkew(world: World): boolean {
+  const machines = ['control-plane', 'worker'].flatMap((role) => world.machinesByRole.keys(role));
+  const actors = machines
+    .flatMap((name) => [`${name}/kubelet`, `${name}/kube-apiserver`])
+    .map((id) => world.get('actors', id));
+  return new Set(actors.flatMap((actor) => (actor?.starts && actor.version) || [])).size > 1;
+}
+
+/** The buttons that open the Storage, Configuration and Versions views. Each appears if it has something to show. */
 export function DataButtons() {
   const { t } = useTexts('views');
-  const { world, view } = useAppStore();
+  const { world, view, playback } = useAppStore();
   const hasClaim = useStore(world.byResource.cell('persistentvolumeclaims'), (keys) => keys.length > 0);
   const hasVolume = useStore(world.byResource.cell('persistentvolumes'), (keys) => keys.length > 0);
   const hasConfigMap = useStore(world.byResource.cell('configmaps'), (keys) => keys.some(isOwnConfig));
   const hasSecret = useStore(world.byResource.cell('secrets'), (keys) => keys.some(isOwnConfig));
-  const isUseful = { storage: hasClaim || hasVolume, config: hasConfigMap || hasSecret };
-  const buttons = (['storage', 'config'] as const)
+  const versions = useStore(playback, ({ topology }) => topology?.bare === true && hasVersionSkew(world));
+  const isUseful = { versions, storage: hasClaim || hasVolume, config: hasConfigMap || hasSecret };
+  const buttons = (['storage', 'config', 'versions'] as const)
     .filter((name) => isUseful[name])
     .map((name) => {
       const [Icon, label] = [ICONS[name], t('open', { figure: t(`figure.${name}`) })];

@@ -10,6 +10,7 @@ import { networkTexts } from '../network/text/index.ts';
 import { nodeTexts } from '../node/text/index.ts';
 import { historyTexts } from '../history/text/index.ts';
 import { podTexts } from '../pod/text/index.ts';
+import { versionsTexts } from '../versions/text/index.ts';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
 export const drawnViews: Record<Exclude<ViewName, 'cluster'>, ComponentType<ViewProps>> = {
@@ -34,6 +35,9 @@ export const drawnViews: Record<Exclude<ViewName, 'cluster'>, ComponentType<View
   node: lazy(() => import('../node/NodeView.tsx').then((module) => module.NodeView), { needs: [nodeTexts] }),
   history: lazy(() => import('../history/HistoryView.tsx').then((module) => module.HistoryView), {
     needs: [historyTexts],
+  }),
+  versions: lazy(() => import('../versions/VersionsView.tsx').then((module) => module.VersionsView), {
+    needs: [versionsTexts],
   }),
   pod: lazy(() => import('../pod/PodView.tsx').then((module) => module.PodView), { needs: [podTexts] }),
 };

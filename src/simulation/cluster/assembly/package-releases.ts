@@ -1,5 +1,5 @@
 import type { Actor, Engine, Machine } from '../../engine/index.ts';
-import type { Release } from '../../versions/index.ts';
+import type { KubernetesVersion, Release } from '../../versions/index.ts';
 
 /** The packages that an upgrade replaces. */
 export const packageNames = ['kubeadm', 'kubectl', 'kubelet'] as const;
@@ -32,4 +32,15 @@ export function releaseAtStart({ component, machine, release, engine }: Actor, s
   if (component !== 'kubelet') return release;
   const before = installations(machine).findLast((one) => one.name === 'kubelet' && one.kubeletStarts < start);
   return before?.release ?? engine.release;
+}
+
+const LISTS = 'package lists';
+
+/** The minor versions whose package lists the last `apt-get update` read, newest first. Unset before the first login. */
+export const packageLists = ({ disk }: Machine): readonly KubernetesVersion[] | undefined =>
+  disk.get(LISTS) as readonly KubernetesVersion[] | undefined;
+
+export function setPackageLists({ disk, actors }: Machine, versions: readonly KubernetesVersion[]): void {
+  disk.set(LISTS, versions);
+  actors.find(({ component }) => component === 'kubelet')?.touch();
 }

@@ -2,9 +2,9 @@ import type { Machine } from '../../engine/index.ts';
 import { machineFiles } from '../../linux/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { type KubernetesVersion, kubernetesVersions } from '../../versions/index.ts';
+import { packageLists, setPackageLists } from '../assembly/package-releases.ts';
 
 export const SOURCE_LIST = '/etc/apt/sources.list.d/kubernetes.list';
-const LISTS = 'package lists';
 
 export const repositoryOf = (version: string): string => `https://pkgs.k8s.io/core:/stable:/v${version}/deb`;
 
@@ -13,12 +13,11 @@ export function addPackageSource(machine: Machine, version: KubernetesVersion): 
   const files = machineFiles(machine);
   const line = `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${repositoryOf(version)}/ /\n`;
   if (!files.has(SOURCE_LIST.slice(1))) files.set(SOURCE_LIST.slice(1), line);
-  machine.disk.set(LISTS, [version]);
+  setPackageLists(machine, [version]);
 }
 
 /** The minor versions whose package lists the last `apt-get update` read, newest first. */
-export const listedVersions = ({ disk }: Machine): readonly KubernetesVersion[] =>
-  disk.get(LISTS) as readonly KubernetesVersion[];
+export const listedVersions = (machine: Machine): readonly KubernetesVersion[] => packageLists(machine)!;
 
 function sourcesOf(machine: Machine): readonly string[] {
   const files = machineFiles(machine);
@@ -41,5 +40,5 @@ export function updateLists(machine: Machine, { out, err }: Pick<ToolCall, 'out'
     err(
       `Kubeglass note: the repository ${source} isn't simulated. Use ${repositoryOf('X.Y')}/, with a version from ${kubernetesVersions[0]} to ${kubernetesVersions.at(-1)}.\n`,
     );
-  machine.disk.set(LISTS, found);
+  setPackageLists(machine, found);
 }

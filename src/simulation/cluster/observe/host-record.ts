@@ -1,4 +1,4 @@
-import type { HostRecord, ResourceUse } from '../../../protocol/index.ts';
+import type { ActorRecord, HostRecord, ResourceUse } from '../../../protocol/index.ts';
 import { EVICTION_HARD, type Starved, thresholdsOf } from '../../components/kubelet/eviction/thresholds.ts';
 import { KUBELET_UNIT } from '../../components/kubelet/options.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
@@ -10,7 +10,7 @@ import {
   processLog,
   runningKernel,
 } from '../../linux/index.ts';
-import { type PackageName, packageRelease } from '../assembly/package-releases.ts';
+import { packageLists, type PackageName, packageRelease } from '../assembly/package-releases.ts';
 
 function useOf({ disk }: Machine, resource: Starved, usedBytes: number, capacityBytes: number): ResourceUse {
   const thresholds = thresholdsOf(disk.get(EVICTION_HARD) as Record<string, string> | undefined);
@@ -33,14 +33,15 @@ export function hostRecordOf(kubelet: Actor, isBare: boolean): HostRecord {
     ...(kernel && { memory: useOf(machine, 'memory', kernel.takenBytes + kernel.ballastBytes, kernel.memoryBytes) }),
     disk: useOf(machine, 'ephemeral-storage', disk.usedBytes, disk.capacityBytes),
     ...(isBare && { packages: { kubeadm: installed('kubeadm'), kubelet: installed('kubelet') } }),
+    ...(isBare && { repositories: packageLists(machine) ?? [kubelet.engine.release.version] }),
     ...(line?.start === starts && { exitMessage: line.text }),
   };
 }
 
 /** The version of a Kubernetes component or of etcd. Other processes have none. */
-export const versionOf = ({ component, release }: Actor): { readonly version: string } | undefined =>
-  component === 'etcd'
-    ? { version: release.etcd }
-    : /^kube(let|-)/.test(component)
-      ? { version: release.gitVersion }
-      : undefined;
+export function versionOf({ component, release, engine }: Actor): Pick<ActorRecord, 'version' | 'initialVersion'> {
+  if (!/^(etcd$|kubelet|kube-)/.test(component)) return {};
+  const field = component === 'etcd' ? 'etcd' : 'gitVersion';
+  const [version, initialVersion] = [release[field], engine.release[field]];
+  return { version, ...(version !== initialVersion && { initialVersion }) };
+}

@@ -1,0 +1,18 @@
+export const versionsView = {
+  empty: 'This cluster has no nodes yet. Their versions appear here when they join.',
+  components: 'Control plane components',
+  repository: 'apt repository',
+  pods: 'Your pods',
+  skew: 'Version skew',
+  same: 'None',
+  behind_one: '{{count}} minor behind',
+  behind_other: '{{count}} minors behind',
+  tooOld: 'Too old',
+  newer: 'Too new',
+  policy: 'A kubelet may be up to three minor versions older than the API server, but never newer.',
+  stopped: 'Not running',
+  restart: '{{version}} on restart',
+  pending_one: '{{count}} pod is Pending, with no node',
+  pending_other: '{{count}} pods are Pending, with no node',
+  cordoned: 'Cordoned',
+};

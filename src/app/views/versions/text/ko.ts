@@ -1,0 +1,18 @@
+export const versionsView = {
+  empty: '아직 노드가 없습니다. 노드가 클러스터에 참여하면 버전이 표시됩니다.',
+  components: '컨트롤 플레인 컴포넌트',
+  repository: 'apt 저장소',
+  pods: '내 파드',
+  skew: '버전 차이',
+  same: '없음',
+  behind_one: '마이너 {{count}}개 낮음',
+  behind_other: '마이너 {{count}}개 낮음',
+  tooOld: '너무 낮음',
+  newer: '너무 높음',
+  policy: 'kubelet은 API 서버보다 마이너 버전이 3개까지 낮아도 되지만, 높으면 안 됩니다.',
+  stopped: '실행 중 아님',
+  restart: '재시작 시 {{version}}',
+  pending_one: '노드가 없어 Pending인 파드 {{count}}개',
+  pending_other: '노드가 없어 Pending인 파드 {{count}}개',
+  cordoned: 'cordon됨',
+};
