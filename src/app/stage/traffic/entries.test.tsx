@@ -23,7 +23,7 @@ async function open(addOn: { readonly ingress: true; readonly cloud?: false } | 
   const cluster = openCluster(tab);
   await cluster.kubectl('create service loadbalancer web --tcp=80');
   await cluster.kubectl('create service clusterip cart --tcp=80');
-  return { ...cluster, world: tab.store.world };
+  return { ...cluster, world: tab.store.world, store: tab.store };
 }
 
 test('requests pass through the load balancer, or through the Ingress to the Service that its rules name', async () => {
@@ -97,4 +97,14 @@ test("without a cloud, an Ingress's address isn't called a load balancer", async
   await kubectl("create ingress doors --rule='/*=web:80'");
   await wait(90);
   expect(entriesOf(world)[0]).toMatchObject({ address: expect.stringMatching(/^172\./), balanced: false });
+});
+
+test('requests through a load balancer are counted for the pod that answers, so that they can be drawn', async () => {
+  const { kubectl, wait, store } = await open({ ingress: true });
+  await kubectl('create deployment web --image=nginx:1.27');
+  await wait(60);
+  await store.act({ type: 'traffic', service: 'default/web', requestsPerSecond: 4 });
+  await wait(3);
+  const ip = await kubectl("get pods -o jsonpath='{.items[0].status.podIP}'");
+  expect(store.tallies.between(0, Infinity).at(-1)!.targets).toEqual([{ ip, answered: 4, failed: 0 }]);
 });

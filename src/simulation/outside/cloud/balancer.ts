@@ -94,6 +94,8 @@ export class Balancer {
     }
     if (packet.trail) {
       packet.trail.entered = node;
+      // The cloud's network has no Service rules. The node's rules choose the pod.
+      if (packet.trail.rule === 'none') delete packet.trail.rule;
       Object.assign(packet.trail.hops.at(-1) ?? {}, { chosen: `${hostAddress(node)}:${nodePort}` });
     }
     const about = `services/${this.spec.service}`;
