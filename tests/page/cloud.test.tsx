@@ -11,10 +11,11 @@ test('with the cloud quota used up, the page explains why a pod is Pending, and 
   await click('tab', 'Break');
   await press(/^Use up the quota/);
   await press('machines');
-  await shows('quota reached', await card('cloud'));
+  await shows('quota reached', await card('VM quota'));
   await app.command({ type: 'apply', manifest: bigDeployment });
   await app.advanceBy(40_000);
   await shows('scale-up failed', await card('cluster-autoscaler'));
+  await shows('New VM refused', await card('VM quota'));
   await shows(/The cloud request for big-.* will be retried in 4 min/);
 
   await press(/^big-/, await select('.pending'));
@@ -49,4 +50,30 @@ test('a cloud outage is reported, and a node that joins during it says what it i
   await app.command({ type: 'fault', fault: 'start', target: 'outside/cloud' });
   await app.advanceBy(60_000);
   await shows("It's healthy and runs 0 pods.", inspector);
+});
+
+test('under a folded control plane, the cloud controller manager shows each call and its result', async () => {
+  const app = await openApp({ hash: '#start=cloud' });
+  const run = async (line: string, ms: number): Promise<void> => {
+    await app.command({ type: 'speed', speed: 1 });
+    await app.command({ type: 'play' });
+    await app.command({ type: 'kubectl', line });
+    await app.advanceBy(ms);
+  };
+  await press('Control plane');
+  const cloud = await select('.cloud');
+  await find('group', 'cluster-autoscaler', cloud);
+  await app.command({ type: 'fault', fault: 'set-quota', target: 'load-balancers', limit: 1 });
+  await run('kubectl create service loadbalancer web --tcp=80', 5_000);
+  await shows('Create a load balancer for web In progress', cloud);
+  await shows('Creating…', await card('Load balancer web'));
+  await run('kubectl create service loadbalancer blog --tcp=80', 28_000);
+  await shows('203.0.113.', await card('Load balancer web'));
+  await shows('Create a load balancer for blog Quota exceeded', cloud);
+  await shows('1 of 1 used', await card('Load balancer quota'));
+  await run('kubectl delete service web --wait=false', 50_000);
+  await shows('203.0.113.', await card('Load balancer blog'));
+  await app.command({ type: 'fault', fault: 'delete-machine', target: 'node-2' });
+  await app.advanceBy(20_000);
+  await shows('Look up the VM node-2 Not found', cloud);
 });

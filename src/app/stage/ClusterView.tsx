@@ -48,6 +48,7 @@ import './highlight.css';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { usePlayedCards } from './played-cards.ts';
+import { SubjectContext, useSubject } from './subjects/useSubject.ts';
 
 const MultiSelectBar = lazy(
   () =>
@@ -109,8 +110,9 @@ interface SizedProps {
 function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'>) {
   const { t } = useTexts('stage');
   const names = useNames();
-  const [fold, setFold] = useFold(names.count, props.viewport.size.height);
-  const routes = useLayout(props.viewport, fold, names.prefix);
+  const subject = useSubject();
+  const [fold, setFold] = useFold(names.count, props.viewport.size.height, subject?.name);
+  const routes = useLayout(props.viewport, fold, names.prefix, subject?.name);
   if (!routes) return null;
   const note = (
     <span className="shared-prefix">
@@ -122,9 +124,11 @@ function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'
       {bar && names.prefix !== '' && createPortal(note, bar)}
       <NamesContext value={names}>
         <FoldContext value={setFold}>
-          <StageContexts layout={routes.layout}>
-            <Graph routes={routes} {...props} />
-          </StageContexts>
+          <SubjectContext value={routes.layout.subject && subject}>
+            <StageContexts layout={routes.layout}>
+              <Graph routes={routes} {...props} />
+            </StageContexts>
+          </SubjectContext>
         </FoldContext>
       </NamesContext>
     </ReactFlowProvider>

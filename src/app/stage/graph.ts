@@ -29,6 +29,8 @@ export const nodeTypes: NodeTypes = {
   labels: LabelsNode,
   requests: RequestsNode,
   zone: lazy(() => import('./components/ZoneNode.tsx').then((module) => module.ZoneNode), { skipsText: true }),
+  subject: lazy(() => import('./subjects/SubjectNode.tsx').then((module) => module.SubjectNode)),
+  cloud: lazy(() => import('./cloud/CloudNode.tsx').then((module) => module.CloudNode)),
   worker: NodeCard,
   'fleet-cell': LazyNodeCell,
   'fleet-zone': LazyGridZone,
@@ -80,7 +82,12 @@ function entryLabel(key: string): string {
 /** A mouse drags a machine, and doesn't pan there. Its description lists its keys. */
 function machine(id: string, type: string, rect: Rect & CardShape, name: string, keys: string, label = name): Node {
   const target = { kind: 'object', key: `nodes/${name}` } as const;
-  const node = group(id, type, rect, name, target, { name, label, isRow: rect.isRow === true });
+  const node = group(id, type, rect, name, target, {
+    name,
+    label,
+    isRow: rect.isRow === true,
+    isPlain: rect.isPlain === true,
+  });
   const hints = { 'aria-description': keys, 'aria-keyshortcuts': 'Enter P Shift+F10' };
   return { ...node, className: 'nopan', domAttributes: { ...node.domAttributes, ...hints } };
 }
@@ -94,8 +101,12 @@ export function graphOf(layout: Layout, keys: string): Node[] {
     ...(client ? [group('kubectl', 'component', client, 'kubectl', actor(kubectl), { actor: kubectl })] : []),
     decoration('frame', 'control-plane', { ...frame, y: 0, height: bottomOf(frame) }, { layout }),
     // The frames are behind the wires.
+    ...(layout.cloud
+      ? [{ ...decoration('cloud frame', 'cloud', ORIGIN, { layout, isBackground: true }), zIndex: -2 }]
+      : []),
     ...zones.map((zone) => ({ ...decoration(`zone ${zone.name}`, 'zone', zone, { zone }), zIndex: -1 })),
     decoration('wires', 'wires', ORIGIN, { layout }),
+    ...(layout.cloud ? [decoration('cloud', 'cloud', ORIGIN, { layout })] : []),
     ...machines.map(([id, rect]) => machine(id, 'machine', rect, servers[parseCardId(id).index]!.machine, keys)),
     decoration('pending', 'pending', layout.pending, {}),
     ...[...nodes].map(([name, rect]) =>
@@ -120,6 +131,7 @@ export function graphOf(layout: Layout, keys: string): Node[] {
     ...(users ? [group('users', 'users', users, 'Users', actor('users/traffic'))] : []),
     ...[...outside].map(([name, rect]) => group(name, 'outside', rect, name, actor(`outside/${name}`), { name })),
     decoration('requests', 'requests', ORIGIN, { layout }),
+    ...(layout.subject ? [decoration('subject', 'subject', ORIGIN, { layout })] : []),
     decoration('labels', 'labels', ORIGIN, { layout }),
   ];
 }

@@ -116,6 +116,7 @@ function useSubject(layout: Layout, height: number): Rect | undefined {
 function rectOf(layout: Layout, world: World, key: string): Rect | undefined {
   const { services, entries, nodes, outside, users, frame } = layout;
   if (key === 'users/traffic') return users;
+  if (key === 'outside/cloud') return layout.cloud?.api;
   if (key === 'users/kubectl') return layout.title;
   const card = services.get(key) ?? entries.get(key) ?? outside.get(key.replace('outside/', ''));
   return card ?? nodes.get(nodeOf(world, key)) ?? frame;

@@ -4,7 +4,9 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { resourceOfKind } from '../../protocol/stage-subjects.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import type { World } from '../state/index.ts';
+import { useHasCloud, useIsCloudSubject } from './cloud/useCloud.ts';
 import { useHasOutage } from './failures/useOutage.ts';
+import { isCloudClient } from './layout/cloud.ts';
 import type { Fold } from './layout/layout.ts';
 import { usePlayedCards } from './played-cards.ts';
 
@@ -21,10 +23,10 @@ const MANY_WORKLOADS = 10;
 const LOW_STAGE = 240;
 
 /** Whether a name in a step's `show`, an object key or an actor ID is of something that the control plane draws. */
-function isInControlPlane(name: string): boolean {
+function isInControlPlane(name: string, listsObjects: boolean): boolean {
   const [first = '', second = '', third] = name.split('/');
   const resource = resourceOfKind(first) ?? (third === undefined ? undefined : first);
-  if (resource !== undefined && resource !== 'nodes') return LISTED.test(resource);
+  if (resource !== undefined && resource !== 'nodes') return listsObjects && LISTED.test(resource);
   return COMPONENT.test(first) || COMPONENT.test(second.replace(/(-\d+|\*)$/, ''));
 }
 
@@ -51,22 +53,28 @@ export const FoldContext = createContext<(fold: Fold) => void>(() => undefined);
 
 /**
  * The control plane is open while it is the subject, and otherwise if it fits. In a step about something else, and after
- * the user's first action, it folds if the nodes need its room, as they do with many `workloads`.
+ * the user's first action, it folds if the nodes need its room, as they do with many `workloads`. A `drawn`
+ * subject takes the components' place, unless one of them is needed.
  */
-export function useFold(workloads: number, height: number): readonly [Fold, (fold: Fold) => void] {
+export function useFold(workloads: number, height: number, drawn?: string): readonly [Fold, (fold: Fold) => void] {
   const { world, highlight, selection, storyPlayer, playback, topology } = useAppStore();
   const shown = useStore(highlight, (state) => state.shown);
-  const isSelected = useStore(selection, ({ selected }) => isInControlPlane(selected?.key ?? ''));
+  const [hasCloud, isAboutCloud] = [useHasCloud(), useIsCloudSubject()];
+  // The cloud's clients keep their cards when the control plane folds.
+  const needsCards = (name: string): boolean =>
+    isInControlPlane(name, !drawn) && !(hasCloud && !drawn && isCloudClient(name));
+  const isSelected = useStore(selection, ({ selected }) => needsCards(selected?.key ?? ''));
   const isTold = useStore(storyPlayer.state, ({ story, scene }) => story !== null || scene !== null);
   const isBeingBuilt = useStore(topology, (cluster) => cluster?.bare === true);
   const isBroken = useHasOutage();
   const isFresh = useStore(playback, ({ done }) => done === 0);
   const seed = useStore(playback, (state) => state.seed);
   const isPlayed = usePlayedCards() !== undefined;
-  const isSubject = isPlayed || isSelected || isTold || isBeingBuilt || isBroken || shown.some(isInControlPlane);
-  const situation = `${seed} ${height < LOW_STAGE} ${isSubject} ${shown.join()}`;
+  const isNamed = shown.some(needsCards);
+  const isSubject = isPlayed || isSelected || isTold || isBeingBuilt || isBroken || isNamed;
+  const situation = `${seed} ${height < LOW_STAGE} ${isSubject} ${drawn} ${shown.join()}`;
   const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));
-  const isInTheWay = workloads >= MANY_WORKLOADS;
+  const isInTheWay = drawn !== undefined || isAboutCloud || workloads >= MANY_WORKLOADS;
   const fold =
     chosen ??
     (isSubject ? 'open' : isInTheWay ? 'folded' : shown.length > 0 ? 'aside' : isFresh ? 'if-needed' : 'auto');

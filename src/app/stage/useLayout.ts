@@ -6,6 +6,7 @@ import { componentsAt } from '../registry/components/index.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { listedPods, refersTo, useConcealed, type PlaybackState } from '../state/index.ts';
 import { useThrottled } from '../ui/index.ts';
+import { useHasCloud } from './cloud/useCloud.ts';
 import { isExternalEtcd, type ControlPlaneInput } from './layout/control-plane.ts';
 import { layoutStage, type Fold, type LayoutInput } from './layout/layout.ts';
 import { LayersContext } from './layers/layers.ts';
@@ -19,7 +20,12 @@ import { useSubjectNodes } from './useSubjectNodes.ts';
 import { usePlayedCards } from './played-cards.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
-export function useLayout({ size, isProjected }: Viewport, fold: Fold, prefix: string): Routes | undefined {
+export function useLayout(
+  { size, isProjected }: Viewport,
+  fold: Fold,
+  prefix: string,
+  subject?: LayoutInput['subject'],
+): Routes | undefined {
   const { world, highlight, playback } = useAppStore();
   const names = useStore(world.machinesByRole.cell('worker'));
   const controlPlane = useControlPlane();
@@ -48,6 +54,7 @@ export function useLayout({ size, isProjected }: Viewport, fold: Fold, prefix: s
       workers,
       fold,
       prefix,
+      subject,
       urgent,
       namesZones,
       failed,
@@ -64,6 +71,7 @@ export function useLayout({ size, isProjected }: Viewport, fold: Fold, prefix: s
     runsPods,
     fold,
     prefix,
+    subject,
     urgent,
     namesZones,
     failed,
@@ -151,6 +159,7 @@ function useTraffic(detailed: boolean): TrafficInput {
   const actors = useStore(world.actorsByMachine.cell('outside'));
   const entries = useEntries();
   const hasRegistry = useContext(LayersContext).registry === true;
+  const hasCloud = useHasCloud();
   const named = useStore(
     highlight,
     useShallow(({ shown }) => shown.filter((name) => actors.includes(`outside/${name}`))),
@@ -178,9 +187,10 @@ function useTraffic(detailed: boolean): TrafficInput {
       users,
       used,
       direct,
+      hasCloud,
       expectsUsers: session.file.commands.some(({ command }) => command.type === 'traffic'),
       outside: componentsAt('outside', 'outside', actors).filter(
-        ({ id }) => detailed || named.includes(id) || isRelevant(id),
+        ({ id }) => id !== 'cloud' && (detailed || named.includes(id) || isRelevant(id)),
       ),
     };
   }, [
@@ -195,6 +205,7 @@ function useTraffic(detailed: boolean): TrafficInput {
     actors,
     hasClaims,
     hasRegistry,
+    hasCloud,
     detailed,
     named,
   ]);

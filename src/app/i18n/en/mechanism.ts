@@ -176,6 +176,7 @@ export const mechanism = {
   },
   entry: {
     loadBalancer: 'Load balancer',
+    creating: 'Creating…',
     noRoutes: 'No routes',
     noController: 'No controller',
     controllerDown: 'Controller not ready',

@@ -169,6 +169,7 @@ export const mechanism: Translation<typeof english> = {
   },
   entry: {
     loadBalancer: '로드 밸런서',
+    creating: '생성 중…',
     noRoutes: '라우트 없음',
     noController: '컨트롤러 없음',
     controllerDown: 'Ready 컨트롤러 없음',

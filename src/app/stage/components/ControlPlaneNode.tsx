@@ -51,7 +51,11 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
   const Chevron = folded ? ChevronRight : ChevronDown;
   return (
     <div
-      className={classNames('control-plane', folded && 'control-plane--folded')}
+      className={classNames(
+        'control-plane',
+        folded && 'control-plane--folded',
+        (layout.subject ?? layout.cloud?.band) && 'control-plane--continued',
+      )}
       role="group"
       aria-label={t('controlPlane')}
       aria-description={t('fold.keys')}
@@ -135,7 +139,7 @@ interface ActorProps {
 }
 
 /** Positions a component in the frame as a focusable group. It fades while a guide step is about something else. */
-function Actor({ id, label, rect, children }: ActorProps) {
+export function Actor({ id, label, rect, children }: ActorProps) {
   const faded = useStore(
     useAppStore().storyPlayer.state,
     ({ scene }) => scene !== null && !scene.subjects.includes(id),

@@ -31,7 +31,7 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
   const { t } = useTexts('stage');
   const { lane, zones, nodes, grid, hasRows } = layout;
   // The scheduler's verdicts take the place of the heading.
-  const headings = useContext(VerdictsContext) === undefined;
+  const headings = useContext(VerdictsContext) === undefined && !layout.subject && !layout.cloud;
   const hasLegend = isNameless(useContext(SharedGridContext)) && hasRows;
   const top = bottomOf(lane) - LINE - 1;
   const firstRow = Math.min(...[...nodes.values()].map(({ y }) => y));
@@ -54,6 +54,7 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
         </span>
       )}
       {nodes.size <= MAX_LABELED &&
+        !layout.subject &&
         [...nodes].map(([name, rect]) => (
           <NodeLabel
             key={name}

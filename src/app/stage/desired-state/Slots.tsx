@@ -54,7 +54,7 @@ function motionFor(state: SlotState | 'missing', before: SlotState | 'missing' |
   return state === 'missing' || state === 'failing' || before === 'ready' ? 'fail' : 'fillSlot';
 }
 
-function Slot({ pod }: { readonly pod: SlotPod | undefined }) {
+export function Slot({ pod }: { readonly pod: SlotPod | undefined }) {
   const { t } = useTexts('mechanism');
   const { key = '', state = 'missing', version = '' } = pod ?? {};
   const { selection, highlight } = useAppStore();

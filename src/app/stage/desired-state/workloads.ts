@@ -149,9 +149,15 @@ function podSetOf(world: World, record: ObjectRecord): PodSet {
     name: record.object.metadata.name ?? '',
     image: containerOf(record).image,
     ...countsOf(record),
-    pods: counted.map((pod) => ({ key: keyOf(pod), state: stateOf(pod), version: versionOf(pod) })),
+    pods: counted.map(slotOf),
   };
 }
+
+export const slotOf = (pod: ObjectRecord): SlotPod => ({
+  key: keyOf(pod),
+  state: stateOf(pod),
+  version: versionOf(pod),
+});
 
 function stateOf(pod: ObjectRecord): SlotState {
   const { ready, phase, tone } = podView(pod);

@@ -34,7 +34,7 @@ const isPulledOut = (position: XYPosition, home: XYPosition, overTray: boolean, 
   zoom * Math.hypot(position.x - home.x, position.y - home.y) > (overTray ? TRAY_DISTANCE : POWER_OFF_DISTANCE);
 
 /** The graph nodes that draw something between cards. */
-const FOLLOWERS = new Set(['wires', 'requests']);
+const FOLLOWERS = new Set(['subject', 'wires', 'requests']);
 
 /** The graph and the routes of its messages, with the dragged card in the user's hand. */
 function withDrag(graph: Node[], routes: Routes, drag: Drag | undefined): { nodes: Node[]; routes: Routes } {

@@ -4,18 +4,21 @@ import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { Button, Menu, type MenuItem } from '../../ui/index.ts';
 import { layerNames } from './layers.ts';
+import { subjectNames } from '../subjects/subject.ts';
 
 /** Turns the Cluster view's layers on and off. */
 export function LayersMenu() {
   const { t } = useTexts('stage');
-  const { settings } = useAppStore();
+  const { settings, topology } = useAppStore();
+  const hasCloud = useStore(topology, (cluster) => cluster?.cloud === true);
   const chosen = useStore(settings, ({ layers }) => layers);
-  const items = layerNames.map((id): MenuItem => ({
+  const isSubject = (id: string): boolean => subjectNames.some((name) => name === id);
+  const others = (id: string): string[] => chosen.filter((name) => name !== id && !(isSubject(id) && isSubject(name)));
+  const items = [...layerNames.filter((id) => id !== 'cloud' || hasCloud), ...subjectNames].map((id): MenuItem => ({
     id,
     label: t(`layers.${id}`),
     checked: chosen.includes(id),
-    onSelect: () =>
-      settings.getState().change({ layers: layerNames.filter((name) => chosen.includes(name) !== (name === id)) }),
+    onSelect: () => settings.getState().change({ layers: chosen.includes(id) ? others(id) : [...others(id), id] }),
   }));
   return (
     <Menu align="end" items={[{ kind: 'label', id: 'title', label: t('layers.always') }, ...items]}>

@@ -2,12 +2,13 @@ import { createContext } from 'react';
 import { conditionOf } from '../../../protocol/index.ts';
 import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
 import type { World } from '../../state/index.ts';
+import { isCloudNeeded } from '../cloud/needed.ts';
 import type { Workload } from '../desired-state/workloads.ts';
 import { nodeView } from '../node-view.ts';
 import { podView } from '../pod-view.ts';
 
 /** The details that the Cluster view leaves out by default. Settings store these names. */
-export const layerNames = ['meters', 'images', 'addresses', 'labels', 'replicaSets', 'registry'] as const;
+export const layerNames = ['meters', 'images', 'addresses', 'labels', 'replicaSets', 'registry', 'cloud'] as const;
 export type Layer = (typeof layerNames)[number];
 
 export interface Layers extends Readonly<Partial<Record<Layer, true>>> {
@@ -27,6 +28,7 @@ const BY_NAME = new Map<string, readonly Layer[]>([
   ['image', ['images']],
   ['cri', ['images', 'registry']],
   ['registry', ['images', 'registry']],
+  ['cloud', ['cloud']],
   ['ip', ['addresses']],
   ['services', ['addresses']],
   ['replicasets', ['replicaSets']],
@@ -62,6 +64,7 @@ export function neededLayers(world: World, workloads: readonly Workload[]): Laye
       lacksMemory: true,
     }),
     ...((failsToPull || workloads.some(hasTwoImages)) && { images: true }),
+    ...(isCloudNeeded(world) && { cloud: true }),
     ...(failsToPull && { registry: true }),
   };
 }

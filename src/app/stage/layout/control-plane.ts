@@ -42,6 +42,8 @@ export interface ControlPlane {
   readonly cardWires: ReadonlyMap<CardId, readonly Point[]>;
   /** Where the desired state is listed if no single etcd card can hold it. */
   readonly desiredState?: Rect;
+  /** The band under the folded bar, in which a subject such as a disruption budget is drawn. */
+  readonly subject?: Rect;
   readonly servers: readonly ApiServer[];
   /** The outline of each machine that has a name bar, around the components that run on it. */
   readonly machines: readonly Rect[];

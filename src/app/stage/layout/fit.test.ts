@@ -93,3 +93,32 @@ test.each([3, 4, 6])('the control plane shrinks instead of folding above %d node
   );
   expect(folds).not.toContain(true);
 });
+
+test.each([...ROOMS.slice(0, 3), { width: 378, height: 290 }])(
+  "in %o, the cloud's frame holds all but the users",
+  (size) => {
+    const key = 'services/default/shop';
+    const components = ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-manager', 'cluster-autoscaler'];
+    for (const count of [1, 3, 8, 12]) {
+      const layout = layoutStage({
+        ...shop(size, count),
+        components,
+        entries: [{ key, service: key }],
+        hasCloud: true,
+        fold: 'folded',
+      });
+      const { frame, api, machineQuota, clients } = layout.cloud!;
+      const outside = [...layout.nodes.values(), ...layout.entries.values()].filter(
+        (card) =>
+          card.x <= frame.x ||
+          card.y < bottomOf(api) ||
+          rightOf(card) >= machineQuota.x ||
+          bottomOf(card) >= bottomOf(frame),
+      );
+      expect(outside).toEqual([]);
+      expect(clients.map(({ arrow }) => arrow.at(-1)!.y)).toEqual([api.y, api.y]);
+      expect(layout.users!.y).toBeGreaterThan(bottomOf(frame));
+      expect(layout.height).toBeLessThanOrEqual(size.height);
+    }
+  },
+);

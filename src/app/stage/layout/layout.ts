@@ -1,4 +1,6 @@
 import { MAX_DETAILED_NODES } from '../../../protocol/index.ts';
+import type { SubjectName } from '../subjects/subject.ts';
+import { cloudSpace, insideCloud, layoutCloud, NO_CLOUD, withCloudBand, type Cloud } from './cloud.ts';
 import {
   cardHeights,
   FULL_CARD,
@@ -13,6 +15,7 @@ import type { HeldNode } from './held-node.ts';
 import { compareNames } from './names.ts';
 import { NODE_ROW, WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutNodeRows } from './node-rows.ts';
+import { plainNodes, subjectLane, withSubject } from './subject.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
 import { groupsOf, layoutWorkers, preferredHeight, type Worker, type WorkerLevel, type Workers } from './workers.ts';
@@ -39,6 +42,8 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   /** The nodes that show a failure's status. */
   readonly failed?: readonly string[];
   readonly played?: PlayedCards | undefined;
+  /** What a folded control plane draws under its name. */
+  readonly subject?: SubjectName | undefined;
   /** The default is `open`. */
   readonly fold?: Fold;
 }
@@ -56,6 +61,7 @@ export interface Layout extends Size, ControlPlane, Workers, Traffic {
   /** The y coordinate at which packets travel between nodes. */
   readonly networkY: number;
   readonly wires: ReadonlyMap<string, Wire>;
+  readonly cloud?: Cloud;
   readonly held?: HeldNode;
 }
 
@@ -122,19 +128,34 @@ function* levelsOf({ workers, namesZones, subjects = [] }: LayoutInput, folded: 
 }
 
 function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level }: Level): Layout {
-  const input = { ...given, hasFewServices };
+  const hasBand = given.hasCloud === true && folded && !(given.fold === 'folded' && given.subject);
+  const space = given.hasCloud ? cloudSpace(given.size, hasBand) : NO_CLOUD;
+  const input = { ...given, hasFewServices, cloudSpace: space };
   const { width, height } = input.size;
   const compact = isCompact(input.size);
   const tight = isTight(input.size);
   const count = input.workers.length;
-  const hasRows = isPhone(input) && !level.hasColumns && !input.played && count > 0 && count <= MAX_FITTED_NODES;
+  const subject = input.fold === 'folded' ? input.subject : undefined;
+  const hasColumns = level.hasColumns || input.played || ((subject || hasBand) && count <= PHONE_COLUMNS);
+  const hasRows = isPhone(input) && !hasColumns && count > 0 && count <= MAX_FITTED_NODES;
   const hasList = hasRows && Boolean(level.hidden?.length);
-  const [laneHeight, networkGap] = [hasList ? 26 : 22, compact ? 8 : 12];
+  const [laneHeight, networkGap] = [hasList ? 26 : subject ? subjectLane(compact) : 22, compact ? 8 : 12];
   const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
   const below = laneHeight + networkGap + trafficHeight;
-  const controlPlane = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below);
-  const lane = { x: 0, y: bottomOf(controlPlane.frame), width, height: laneHeight };
-  const area = { x: 0, y: bottomOf(lane), width, height: height - lane.y - below };
+  const components = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below - space.top);
+  const controlPlane = subject
+    ? withSubject(components, subject, compact)
+    : hasBand
+      ? withCloudBand(components, input.components, input.size)
+      : components;
+  const band = hasBand ? controlPlane.bar : undefined;
+  const lane = {
+    x: 0,
+    y: bottomOf(band ?? controlPlane.subject ?? controlPlane.frame) + space.top,
+    width,
+    height: laneHeight,
+  };
+  const area = insideCloud({ x: 0, y: bottomOf(lane), width, height: height - lane.y - below }, space);
   const { bottom: workersBottom, ...workers } = hasRows
     ? layoutNodeRows(input, area, level)
     : layoutWorkers(input.workers, area, tight, input.detailed || input.namesZones === true, level);
@@ -153,6 +174,8 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level 
     wires: wiresOf(controlPlane, workers, traffic, input),
     ...controlPlane,
     ...workers,
+    ...((subject || (hasBand && input.fold === 'folded')) && { nodes: plainNodes(workers) }),
+    ...(input.hasCloud && { cloud: layoutCloud({ ...input, band, lane, workersBottom, traffic }, space) }),
     ...traffic,
   };
 }

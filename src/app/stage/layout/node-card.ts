@@ -3,6 +3,8 @@ import { bottomOf, rightOf, type Point, type Rect, type Size } from './geometry.
 export interface CardShape extends Size {
   /** Whether the name is on the left and the pods are beside it, as on a phone. */
   readonly isRow?: boolean;
+  /** Whether it leaves out its daemons at any size. */
+  readonly isPlain?: boolean;
 }
 
 /** The regions of a node's card, relative to its corner. A region is left out if the card is too small for it. */
@@ -42,7 +44,7 @@ function rowRegions({ width, height }: Size, hasStatus: boolean): NodeRegions {
 }
 
 /** `hasStatus`: whether the footer must hold two lines of text, even if that takes space from the pods. */
-export function nodeRegions({ width, height, isRow }: CardShape, hasStatus = false): NodeRegions {
+export function nodeRegions({ width, height, isRow, isPlain }: CardShape, hasStatus = false): NodeRegions {
   if (isRow) return rowRegions({ width, height }, hasStatus);
   const padding = width >= 176 ? 7 : 4;
   // The card's border is 1 px wide.
@@ -53,14 +55,14 @@ export function nodeRegions({ width, height, isRow }: CardShape, hasStatus = fal
     height: rowHeight,
   });
   const header = { x: -1, y: -1, width, height: height >= 100 ? 25 : 21 };
-  const hasDaemons = width >= WITH_DAEMONS.width && height >= WITH_DAEMONS.height;
+  const hasDaemons = !isPlain && width >= WITH_DAEMONS.width && height >= WITH_DAEMONS.height;
   const daemons = hasDaemons ? row(bottomOf(header) + 4, 19) : undefined;
   const footerHeight = hasStatus && height >= WITH_STATUS_HEIGHT ? STATUS_HEIGHT : hasDaemons ? 19 : 0;
   // A narrow card has one lane, in its padding.
   const lanes = width >= 176 ? [width - 13, width - 10, width - 7] : [width - 4];
   const textWidth = lanes[0]! - padding - (lanes.length > 1 ? 5 : 2);
   const footer = footerHeight > 0 ? { ...row(height - footerHeight - 5, footerHeight), width: textWidth } : undefined;
-  const top = bottomOf(daemons ?? header) + (daemons ? 4 : 3);
+  const top = bottomOf(daemons ?? header) + (daemons ? 4 : isPlain && height >= WITH_DAEMONS.height ? 12 : 3);
   const pods = row(top, (footer ? footer.y - 3 : height - 5) - top);
   return { header, pods, textWidth, lanes, ...(daemons && { daemons }), ...(footer && { footer }) };
 }

@@ -8,6 +8,8 @@ const SIDE = 4;
 const MAX_HEIGHT = 104;
 /** The size of the list of hidden nodes, which is above the rows. */
 const MORE = { width: 112, height: 24 };
+/** Inside the cloud's frame, the list makes way for the API. */
+const BESIDE_CLOUD_API = 42;
 
 interface RowsInput {
   readonly workers: readonly Worker[];
@@ -39,14 +41,18 @@ export function layoutNodeRows(
     y += head;
     for (const name of group[1]) {
       const height = Math.max(usual, failed.includes(name) ? NODE_ROW.twoLines : 0);
-      nodes.set(name, { x: SIDE, y, width: area.width - 2 * SIDE, height, isRow: true });
+      nodes.set(name, { x: area.x + SIDE, y, width: area.width - 2 * SIDE, height, isRow: true });
       y += height + gap;
     }
     y += padding;
     if (head > 0) zones.push(...framesOf([group], nodes, area.width, top, y - gap));
   }
   const keys = (hidden ?? []).map((name) => `nodes/${name}`);
-  const rect = { ...MORE, x: area.width - SIDE - MORE.width, y: area.y - MORE.height - 1 };
+  const rect = {
+    ...MORE,
+    x: area.width - SIDE - MORE.width - (area.x > 0 ? BESIDE_CLOUD_API : 0),
+    y: area.y - MORE.height - 1,
+  };
   return {
     nodes,
     nodeLabels: nodeLabels([...names, ...(hidden ?? [])], Math.floor((NODE_ROW.plate - NAME_INSET - 2) / MONO_WIDTH)),

@@ -78,7 +78,18 @@ export class Routes {
     if (this.isHidden(from) || this.isHidden(to)) return undefined;
     if (placeOf(to).component === 'kube-apiserver') return this.fromServer(to, from, true)?.toReversed();
     if (placeOf(from).component === 'kube-apiserver') return this.fromServer(from, to, false);
+    if (placeOf(to).component === 'cloud') return this.toCloudApi(from);
+    if (placeOf(from).component === 'cloud') return this.toCloudApi(to)?.toReversed();
     return this.direct(from, to);
+  }
+
+  /** Along a client's arrow after its label, or from its card in the open control plane down the right margin. */
+  private toCloudApi(client: string): readonly Point[] | undefined {
+    const { cloud, width } = this.layout;
+    const start = this.anchor(client)?.at;
+    if (!cloud || !start) return cloud?.clients.find(({ id }) => id === placeOf(client).component)?.arrow.slice(1);
+    const [x, { y }] = [width + 4, centerOf(cloud.api)];
+    return [start, { x, y: start.y }, { x, y }, { x: rightOf(cloud.api), y }];
   }
 
   /** From an API server to a client, along the bar's edges so that its text stays readable. */
@@ -125,6 +136,8 @@ export class Routes {
       const y = Math.min(start!.y, end!.y) - 2;
       return [start!, { x: start!.x, y }, { x: end!.x, y }, end!];
     }
+    // The users reach a load balancer without entering the nodes' network.
+    if ([from, to].every((actor) => /^(users|cloud)\//.test(actor))) return [a.at, { x: b.at.x, y: a.at.y }, b.at];
     return [a.at, ...this.toNetwork(a), ...this.toNetwork(b).reverse(), b.at];
   }
 
@@ -160,7 +173,7 @@ export class Routes {
     const onMachine = index >= 0 && MACHINE_PROCESSES.test(component);
     // A control plane machine has a card among the nodes while it runs one of the user's pods.
     if (node && (index < 0 || onMachine)) return { at: portOf(node, component), wire: machine, node };
-    // A cloud's load balancers are drawn as part of the cloud.
+    if (machine === 'cloud') return balancersAnchor(this.layout);
     const system = outside.get(machine === 'outside' ? component : machine);
     if (system) return { at: { x: rightOf(system) - 20, y: system.y }, wire: component };
     // Requests from the terminal leave from the users' machine too.
@@ -175,6 +188,12 @@ export class Routes {
     const { machine } = placeOf(actor);
     return this.layout.servers.find((server) => server.machine === machine) ?? this.layout.servers[0]!;
   }
+}
+
+/** One actor runs all of a cloud's load balancers, so with several, its packets use the gap after the first. */
+function balancersAnchor({ entries }: Layout): Anchor | undefined {
+  const [first, second] = entries.values();
+  return first && { at: { x: second ? rightOf(first) + 4 : first.x + Math.round(first.width * 0.72), y: first.y } };
 }
 
 /** Where the users' packets leave: under a gap between two Services, or near the end of a single one. */

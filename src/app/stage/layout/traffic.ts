@@ -1,3 +1,4 @@
+import { insideCloud, NO_CLOUD, type CloudSpace } from './cloud.ts';
 import { bottomOf, equal, splitColumns, type More, type Rect } from './geometry.ts';
 import { serviceLabels } from './names.ts';
 
@@ -20,6 +21,9 @@ export interface TrafficInput {
   readonly users: boolean;
   /** Whether they do at any time in the session. Their space is then kept, so that rewinding moves nothing. */
   readonly expectsUsers: boolean;
+  /** Whether the cloud's frame is drawn around the nodes, the Services and the entries, and the space that it takes. */
+  readonly hasCloud?: boolean;
+  readonly cloudSpace?: CloudSpace;
   /** What is outside the cluster, such as the registry. A `wired` one is a client of the API server. */
   readonly outside: readonly { readonly id: string; readonly wired?: boolean }[];
 }
@@ -66,9 +70,17 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
     return { x: 0, y: y - height - gap, width, height };
   };
   const hasUsers = input.users || input.expectsUsers;
-  if (compact && hasUsers && input.services.length <= 1 && input.outside.length === 0 && !input.entries?.length)
+  const { cloudSpace: space = NO_CLOUD } = input;
+  if (
+    compact &&
+    hasUsers &&
+    !input.hasCloud &&
+    input.services.length <= 1 &&
+    input.outside.length === 0 &&
+    !input.entries?.length
+  )
     return singleRow(input, nextRow(serviceHeight), gap);
-  const perRow = Math.max(1, Math.floor(width / (compact ? 120 : 145)));
+  const perRow = Math.max(1, Math.floor((width - (compact ? 0 : space.side)) / (compact ? 120 : 145)));
   const needed = new Set([...(input.urgent ?? []), ...(input.used ?? [])]).size;
   const cells = Math.min(
     input.services.length,
@@ -76,7 +88,7 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   );
   const rowCount = Math.ceil(cells / perRow);
   const rects = Array.from({ length: rowCount }, () => nextRow(serviceHeight)).flatMap((row) =>
-    splitColumns(row, equal(Math.ceil(cells / rowCount)), gap),
+    splitColumns(insideCloud(row, compact ? { ...space, side: 0 } : space), equal(Math.ceil(cells / rowCount)), gap),
   );
   if (rowCount === 0 && hasUsers) nextRow(serviceHeight);
   const shown = cells < input.services.length ? cells - 1 : cells;
@@ -86,8 +98,9 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
     aboveBypass(input, ordered.slice(0, shown), rects).map((key, index) => [key, rects[index]!]),
   );
   const entries = input.entries?.length
-    ? layoutEntries(input, services, nextRow(tight ? 24 : 28), perRow, gap)
+    ? layoutEntries(input, services, insideCloud(nextRow(tight ? 24 : 28), space), perRow, gap)
     : { entries: new Map<string, Rect>() };
+  y += space.padding;
 
   const outsideWidth = Math.min(tight ? 84 : 132, (width + gap) / Math.max(1, input.outside.length) - gap);
   const usersWidth = width - input.outside.length * (outsideWidth + gap);
@@ -119,7 +132,11 @@ function layoutEntries(
 ): Pick<Traffic, 'entries' | 'moreEntries'> {
   const leftOf = (service: string): number => services.get(service)?.x ?? row.width;
   const x = direct ? BYPASS_WIDTH : 0;
-  const rects = splitColumns({ ...row, x, width: row.width - x }, equal(Math.min(cells, entries.length)), gap);
+  const rects = splitColumns(
+    { ...row, x: row.x + x, width: row.width - x },
+    equal(Math.min(cells, entries.length)),
+    gap,
+  );
   const count = entries.length > cells ? cells - 1 : cells;
   const shown = entries.slice(0, count).sort((a, b) => leftOf(a.service) - leftOf(b.service));
   const keys = entries.slice(count).map(({ key }) => key);
@@ -132,7 +149,7 @@ function layoutEntries(
 /** Moves the Service that is used directly to the start of the last row, where the line past the entries arrives. */
 function aboveBypass({ direct = '', entries = [] }: TrafficInput, keys: string[], rects: readonly Rect[]): string[] {
   if (entries.length === 0 || !keys.includes(direct)) return keys;
-  const at = rects.findLastIndex(({ x }) => x === 0);
+  const at = rects.findLastIndex(({ x }) => x === rects[0]!.x);
   return keys.filter((key) => key !== direct).toSpliced(at, 0, direct);
 }
 

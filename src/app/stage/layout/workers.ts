@@ -79,7 +79,7 @@ export function layoutWorkers(
   const gap = gapFor(workers.length, compact);
   if (workers.length > MAX_DETAILED_NODES) {
     const grid = nodeGrid(zones, { ...area, height: Math.max(MIN_GRID_HEIGHT, area.height) }, area.width < 560);
-    const origin = { x: Math.round((area.width - grid.width) / 2), y: area.y };
+    const origin = { x: area.x + Math.round((area.width - grid.width) / 2), y: area.y };
     const bottom = area.y + Math.ceil(grid.height);
     return { nodes: new Map(), nodeLabels: new Map(), gap, zones: [], grid: moved(grid, origin), bottom };
   }
@@ -87,7 +87,7 @@ export function layoutWorkers(
   const groups: Zones = hidden?.length ? [['', [...shown[0]![1], MORE]]] : shown;
   const grouped = groups.length > 1;
   const { head, padding } = grouped ? ZONE : { head: 0, padding: 0 };
-  const inner = { x: 0, y: area.y + head, width: area.width - 2 * padding * groups.length };
+  const inner = { x: area.x, y: area.y + head, width: area.width - 2 * padding * groups.length };
   const nodes = placeNodes(groups, { ...inner, height: area.height - head - padding }, gap, padding, isLow);
   const narrowest = Math.min(MAX.width, ...[...nodes.values()].map(({ width }) => width));
   // A wide card also has its status and a countdown in the name bar.
@@ -125,7 +125,11 @@ function placeNodes(groups: Zones, area: Rect, gap: number, padding: number, isL
   const counts = groups.map(([, names]) => Math.ceil(names.length / rows));
   const total = counts.reduce((sum, count) => sum + count, 0);
   const width = Math.min(area.width, total * (MAX.width + gap) - gap);
-  const columns = splitColumns({ ...area, x: Math.round((area.width - width) / 2), width, height }, equal(total), gap);
+  const columns = splitColumns(
+    { ...area, x: area.x + Math.round((area.width - width) / 2), width, height },
+    equal(total),
+    gap,
+  );
   return new Map(
     groups.flatMap(([, names], group) => {
       const own = columns.splice(0, counts[group]);

@@ -26,12 +26,13 @@ type WorkerNode = Node<{
   readonly width: number;
   readonly height: number;
   readonly isRow: boolean;
+  readonly isPlain: boolean;
   readonly isHeld?: boolean;
 }>;
 
 /** A worker node: the kubelet and runtime at the top, pods in the middle, and kube-proxy at the bottom. */
 export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) {
-  const { name, label, width, height, isRow } = data;
+  const { name, label, width, height, isRow, isPlain } = data;
   const { world } = useAppStore();
   const machine = useStore(world.cell('machines', name));
   const view = nodeView(useStore(world.cell('objects', `nodes/${name}`)));
@@ -60,11 +61,14 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const podsLost = off ? 'dead' : lost && 'unreachable';
   // Without power, a node has no lines inside, so they end right under its pods.
   const [from, to] = blockedRangeOf(off ? { pods } : contents);
-  const exit = useMemo(() => exitOf({ width, height, isRow }, [from, to]), [width, height, isRow, from, to]);
+  const exit = useMemo(
+    () => exitOf({ width, height, isRow, isPlain }, [from, to]),
+    [width, height, isRow, isPlain, from, to],
+  );
   const className = classNames(
     `node-card tone--${view.tone}`,
     (!daemons || width < 176) && 'node-card--small',
-    isRow && 'node-card--row',
+    isRow ? 'node-card--row' : isPlain && 'node-card--plain',
     off && 'node-card--off',
     lost && 'node-card--lost',
     data.isHeld && 'node-card--dragged',

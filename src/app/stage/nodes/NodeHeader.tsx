@@ -4,6 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { Glyph } from '../../ui/index.ts';
 import { classNames } from '../class-names.ts';
+import { useHasCloud } from '../cloud/useCloud.ts';
 import { useShownVersion, VERSION_TAG_WIDTH, VersionTag } from '../components/VersionTag.tsx';
 import { Countdown } from '../failures/Countdown.tsx';
 import type { NodeFailure } from '../failures/node-failure.ts';
@@ -30,7 +31,7 @@ const TAIL = 4;
 /** The number of a label's characters that a version tag leaves room for. */
 const SHORTEST_LABEL = 6;
 const STACKED_HEIGHT = 34;
-const [COUNTDOWN_WIDTH, RING_WIDTH, SIGN_WIDTH] = [42, 26, 16];
+const [COUNTDOWN_WIDTH, RING_WIDTH, SIGN_WIDTH, VM_WIDTH] = [42, 26, 16, 30];
 
 /** A node's dark name bar: its name, and as much of its status and its Lease as there is room for. */
 export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, y, width, height } }: NodeHeaderProps) {
@@ -57,8 +58,13 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   const hasRing = !isRow && !failure && !tag && detailed && height >= 24 && beside >= textWidth(word) + RING_WIDTH;
   const free = beside - (countdown ? COUNTDOWN_WIDTH : tag ? VERSION_TAG_WIDTH : hasRing ? RING_WIDTH : 0);
   const whole = view.cordoned ? `${word},${t('cordoned')}` : word;
-  const status = [whole, word].find((text) => textWidth(text) <= free) ?? (isStacked && countdown ? word : undefined);
-  const hasGrip = !isRow && status === t('ready') && !countdown && !tag && beside > width / 2 + 8;
+  const fitting = [whole, word].find((text) => textWidth(text) <= free) ?? (isStacked && countdown ? word : undefined);
+  // If both don't fit, the sign alone says that it is Ready.
+  const hasBoth = free - textWidth(fitting ?? '') >= VM_WIDTH;
+  const isVm = useHasCloud() && (whole === t('ready') ? free >= VM_WIDTH : hasBoth && !isRow);
+  const status = isVm && !hasBoth ? undefined : fitting;
+  const hasGrip =
+    !isRow && !(isVm && width < 240) && status === t('ready') && !countdown && !tag && beside > width / 2 + 8;
   return (
     <div
       className={classNames('node-card__header', isStacked && 'node-card__header--stacked')}
@@ -71,6 +77,11 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
         <span>{label.slice(0, -TAIL)}</span>
         {label.slice(-TAIL)}
       </b>
+      {isVm && (
+        <abbr className="node-card__vm" title={t('vm')}>
+          VM
+        </abbr>
+      )}
       {hasGrip && <GripHorizontal className="node-card__grip" size={14} aria-hidden="true" />}
       <span className={status ? 'node-card__status' : 'visually-hidden'}>{status ?? whole}</span>
       {countdown || tag || (hasRing && <LeaseRing node={name} />)}

@@ -15,6 +15,8 @@ import { NamesContext } from '../useNames.ts';
 import { cpuText } from './pod-load.ts';
 import { detailsOf, statusLines } from './pod-texts.ts';
 import { podHeightFor, type PodSize } from './slots.ts';
+import { readLabels, shortKey, type ReadLabel } from '../subjects/read-labels.ts';
+import { SubjectContext } from '../subjects/useSubject.ts';
 
 /** Passed down as a prop, because a hook in each of hundreds of pods is measurably slower. */
 export type Translate = ReturnType<typeof useTexts<'stage'>>['t'];
@@ -52,6 +54,7 @@ function namespaceMark({ object: { metadata } }: ObjectRecord, room: number): Po
 export function PodFace(props: FaceProps) {
   const { record, size, width, height } = props;
   const { labelOf, count } = useContext(NamesContext);
+  const { selectors = [] } = useContext(SubjectContext) ?? {};
   const view = podView(record);
   if (size === 'dot') return height >= 18 && view.tone === 'bad' ? <Sign tone={view.tone} /> : null;
   const { workload } = nameParts(record);
@@ -61,10 +64,13 @@ export function PodFace(props: FaceProps) {
   if (size === 'suffix' && count > 1) return <span className="pod__workload" data-text={labelOf(workload, width)} />;
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
   const Face = size === 'tile' ? TileFace : CardFace;
-  return <Face {...props} label={labelOf(workload, width - PADDING)} />;
+  const labels = readLabels(selectors, record.object.metadata.labels);
+  // A mark that is only text would repeat the labels.
+  const mark = labels.length > 0 && !props.mark?.icon ? undefined : props.mark;
+  return <Face {...props} mark={mark} labels={labels} label={labelOf(workload, width - PADDING)} />;
 }
 
-type LabeledProps = FaceProps & { readonly label: string };
+type LabeledProps = FaceProps & { readonly label: string; readonly labels: readonly ReadLabel[] };
 
 /** The pod's icon and its workload's name, in type of up to `most` pixels. The icon gives way to a long name. */
 function Title({
@@ -103,7 +109,7 @@ function TileFace({ record, label, width, mark: given }: LabeledProps) {
 }
 
 /** The name, and under it the most important of the status, the mark, the layers and the suffix. */
-function CardFace({ podKey, record, label, width, height, lost, mark, load, t }: LabeledProps) {
+function CardFace({ podKey, record, label, labels, width, height, lost, mark, load, t }: LabeledProps) {
   const layers = useContext(LayersContext);
   const view = podView(record);
   const { suffix } = nameParts(record);
@@ -111,11 +117,16 @@ function CardFace({ podKey, record, label, width, height, lost, mark, load, t }:
   // The fill already says that a pod is Ready.
   const isWell = view.ready && view.status === 'Running' && !lost;
   const status = isWell ? [] : statusLines(statusText(view, t), width - PADDING, room);
-  const hasMarkLine = mark !== undefined && status.length < room;
-  const details = [...detailsOf(record, layers, width - PADDING), ...(load ? [cpuText(load, width - PADDING)] : [])]
+  const read = labels.slice(0, room - status.length);
+  const free = room - status.length - read.length;
+  const hasMarkLine = mark !== undefined && free > 0;
+  const details = [
+    ...detailsOf(record, layers, width - PADDING, labels.length > 0),
+    ...(load ? [cpuText(load, width - PADDING)] : []),
+  ]
     .filter((text) => text !== mark?.text)
-    .slice(0, room - status.length - Number(hasMarkLine));
-  const spare = room - status.length - Number(hasMarkLine) - details.length;
+    .slice(0, free - Number(hasMarkLine));
+  const spare = free - Number(hasMarkLine) - details.length;
   const hasCounters = view.restarts > 0 || (lost && view.evictedAtUs !== undefined);
   const icon = !hasMarkLine && mark?.icon && <PodMarkBadge mark={mark} small />;
   const counters = hasCounters && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />;
@@ -147,6 +158,7 @@ function CardFace({ podKey, record, label, width, height, lost, mark, load, t }:
       {[...details, ...(note ? [note] : [])].map((text) => (
         <span key={text} className="pod__word" data-text={text} />
       ))}
+      <Labels labels={read} t={t} />
       {hasMarkLine && (
         <span className="pod__line">
           <PodMarkBadge mark={mark} small={false} />
@@ -161,6 +173,17 @@ function CardFace({ podKey, record, label, width, height, lost, mark, load, t }:
       ))}
     </>
   );
+}
+
+/** The labels that the drawn selectors read. */
+function Labels({ labels, t }: Pick<LabeledProps, 'labels' | 't'>) {
+  return labels.map(({ key, value, isMatch }) => (
+    <b
+      key={key}
+      className={isMatch ? 'pod__word pod__label' : 'pod__word pod__label pod__label--other'}
+      data-text={value === undefined ? t('pod.noLabel', { key: shortKey(key) }) : `${shortKey(key)}=${value}`}
+    />
+  ));
 }
 
 /** The STATUS column of `kubectl get pods`. For a pod that runs but isn't Ready, that alone would mislead. */

@@ -12,6 +12,7 @@ import { placeAt, type Occupancy } from './slots.ts';
 import { useGrid } from './useGrid.ts';
 import { usePodSlots } from './usePodSlots.ts';
 import { useSharedField } from './shared-grid.ts';
+import { useReportedPlaces } from '../subjects/useSubject.ts';
 
 export interface PodFieldProps {
   /** The node's name, or '' for pods without a node. */
@@ -34,6 +35,7 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
   const { grid, ref } = useGrid(places, useSharedField(node, places, { width, height }));
   const { marks } = useContext(AttachmentsContext);
   const slots = useVisibleSlots(occupancy.slots, grid);
+  useReportedPlaces(node, grid, slots);
   const hidden = keys.filter((key) => !slots.has(key)).length;
   const lineOf = useCallback(
     (pod: string, service: number) =>

@@ -20,12 +20,17 @@ export function statusLines(status: string, width: number, lines: number): strin
 }
 
 /** The lines that the layers add to a pod. The end of an image or an address tells pods apart, so it's kept. */
-export function detailsOf(record: ObjectRecord, { images, addresses, labels }: Layers, width: number): string[] {
+export function detailsOf(
+  record: ObjectRecord,
+  { images, addresses, labels }: Layers,
+  width: number,
+  hasLabels: boolean,
+): string[] {
   const { image } = podView(record);
   const ending = (text: string): string => shorten(text, fitsIn(width), 0);
   return [
     images && ending(image.name + image.tag),
     addresses && ending(String(record.object['status']?.podIP ?? '')),
-    labels && ownLabels(record.object),
+    labels && !hasLabels && ownLabels(record.object),
   ].flatMap((text) => text || []);
 }

@@ -9,6 +9,8 @@ import { nodeRegions } from '../layout/node-card.ts';
 import type { NodeNeeds } from '../layout/node-contents.ts';
 import { NamesContext } from '../useNames.ts';
 import { gridFor, nextGrid, placeAt, podHeightFor, reservedIn, type Field, type Grid } from './slots.ts';
+import { keysReadBy } from '../subjects/read-labels.ts';
+import { SubjectContext } from '../subjects/useSubject.ts';
 
 /** The number of slots that each node needs, by its name. */
 type Places = Readonly<Record<string, number>>;
@@ -42,9 +44,13 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   const hasCards = fields.length > 0;
   const least = (side: 'width' | 'height'): number => (hasCards ? Math.min(...fields.map((one) => one[side])) : 0);
   const { podLines = 0, labels, addresses } = useContext(LayersContext);
-  const textWidth = Math.min(WIDEST_TEXT, Math.max(useContext(NamesContext).width + 12, labels || addresses ? 86 : 0));
+  const read = keysReadBy(useContext(SubjectContext)?.selectors ?? []).length;
+  const textWidth = Math.min(
+    WIDEST_TEXT,
+    Math.max(useContext(NamesContext).width + 12, read > 0 ? WIDEST_TEXT : labels || addresses ? 86 : 0),
+  );
   const field = { width: least('width'), height: least('height'), textWidth };
-  const reserved = reservedIn(field, podHeightFor(Math.max(1, podLines)));
+  const reserved = reservedIn(field, podHeightFor(Math.max(1, podLines, read && Math.min(4, read + 2))));
   const [before, setGrid] = useState(() => gridFor(Math.max(most, reserved), field));
   const grid = nextGrid(before, most, field, reserved);
   if (grid !== before) setGrid(grid);

@@ -1,8 +1,11 @@
 import type { Node, NodeProps } from '@xyflow/react';
+import { Split } from 'lucide-react';
 import { memo, useContext } from 'react';
 import { useTexts } from '../../i18n/index.ts';
+import { useInspection } from '../../registry/components/use-inspection.ts';
 import { splitObjectKey, useConcealed } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
+import { CLOUD } from '../cloud/needed.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { TrafficContext } from './backends.ts';
 import { useDescription } from './useDescription.ts';
@@ -24,20 +27,31 @@ export const EntryNode = memo(function EntryNode({
   const detail = isBalancer ? `→ ${splitObjectKey(subject).name}` : routes.join(', ') || t('entry.noRoutes');
   const place = balanced && !isBalancer && width >= 520 ? `${t('entry.loadBalancer')} ${address}` : address;
   const isDown = !isBalancer && !works && !isConcealed;
-  const problem = front === undefined ? 'noController' : isDown ? 'controllerDown' : address ? undefined : 'pending';
+  const isCreating = useInspection(CLOUD, 'cloud')?.list.some(({ service }) => `services/${service}` === front);
+  const waiting = isCreating ? 'creating' : 'pending';
+  const problem = front === undefined ? 'noController' : isDown ? 'controllerDown' : address ? undefined : waiting;
   const status = problem ? t(`entry.${problem}`) : place;
   const element = useDescription<HTMLDivElement>(`${detail} ${status}`.trim());
   return (
     <div
       ref={element}
-      className={classNames('service service--entry', selected && 'is-selected', highlighted && 'is-highlighted')}
+      className={classNames(
+        'service service--entry',
+        isBalancer && 'service--balancer',
+        isBalancer && works && 'service--provisioned',
+        selected && 'is-selected',
+        highlighted && 'is-highlighted',
+      )}
       title={`${detail} ${status}`.trim()}
     >
-      <b className="service__name">
-        {isBalancer ? t('entry.loadBalancer') : `${kind} ${splitObjectKey(subject).name}`}
-      </b>
-      {width >= 240 && <span className="service__role">{detail}</span>}
-      {width >= (isBalancer || problem ? 190 : 380) && (
+      {isBalancer && width >= 130 && (width < 190 || width >= 240) && <Split size={14} aria-hidden="true" />}
+      {(!isBalancer || width >= 190) && (
+        <b className="service__name">
+          {isBalancer ? t('entry.loadBalancer') : `${kind} ${splitObjectKey(subject).name}`}
+        </b>
+      )}
+      {width >= (isBalancer ? 300 : 240) && <span className="service__role">{detail}</span>}
+      {(isBalancer || width >= (problem ? 190 : 380)) && (
         <span className={classNames('service__address', problem && 'service__address--none')}>{status}</span>
       )}
     </div>

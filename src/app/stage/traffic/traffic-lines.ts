@@ -44,12 +44,18 @@ export const clearOfText = ({ x, width }: Rect): number => Math.round(x + width 
 /** The line from the users to an entry or a Service. */
 export function usersLine(traffic: Traffic, users: Rect, card: Rect): readonly Point[] {
   if (users.y === card.y) return [users.x, rightOf(card)].map((x) => ({ x, y: centerOf(users).y }));
-  return lineUp(traffic, users, card, card.x === users.x ? card.x + BYPASS_WIDTH / 2 : clearOfText(card));
+  return lineUp(
+    traffic,
+    users,
+    card,
+    Math.abs(card.x - users.x) < INSET ? users.x + BYPASS_WIDTH / 2 : clearOfText(card),
+  );
 }
 
 /** The line from an entry up to a Service. It is straight if one is directly above the other. */
 export function entryLine(traffic: Traffic, entry: Rect, service: Rect): readonly Point[] {
   const [left, right] = [Math.max(entry.x, service.x), Math.min(rightOf(entry), rightOf(service))];
   if (right - left < 2 * INSET) return usersLine(traffic, entry, service);
-  return lineUp(traffic, entry, service, Math.round((left + right) / 2));
+  // At the edge of the cloud's frame, it continues the users' line.
+  return lineUp(traffic, entry, service, left > 0 && left < INSET ? BYPASS_WIDTH / 2 : Math.round((left + right) / 2));
 }

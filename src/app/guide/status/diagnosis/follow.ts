@@ -1,4 +1,5 @@
 import { isDragging } from '../../../stage/interactions/drag.ts';
+import { neededSubject } from '../../../stage/subjects/subject.ts';
 import { pageState, setPage, store } from '../../../state/index.ts';
 import { isImported } from '../imported.ts';
 import type { Explanation } from './explain.ts';
@@ -37,7 +38,7 @@ export class Follower {
 
   follow(all: readonly Explanation[]): void {
     clearTimeout(this.retry);
-    const { view, settings, options, marks, playback } = store();
+    const { view, settings, options, marks, playback, world } = store();
     const { playheadUs, nowUs } = playback.getState();
     if (playheadUs !== null) return;
     this.handled = this.handled.filter((id) => all.some((one) => one.id === id));
@@ -57,7 +58,9 @@ export class Follower {
     // The App view of an imported app shows both a failure and its repair.
     const isChosen = (!isOurs && ageMs < CHOSEN_MS) || (view.getState().name === 'app' && isImported());
     const isArranged = mode !== 'stage' || presenting || options.embedded || marks.isJustImported(nowUs);
-    if (isChosen || isArranged || !settings.getState().opensViews) return;
+    // The Cluster view already draws the selector or the label that the user has changed.
+    const isDrawn = view.getState().name === 'cluster' && neededSubject({ world, marks, nowUs })?.name === 'selectors';
+    if (isChosen || isArranged || isDrawn || !settings.getState().opensViews) return;
     view.setState(lead.view);
     this.opened = { id: lead.id, state: view.getState() };
   }

@@ -1,0 +1,24 @@
+import type { SubjectName } from '../subjects/subject.ts';
+import type { ControlPlane } from './control-plane.ts';
+import { bottomOf } from './geometry.ts';
+import type { Workers } from './workers.ts';
+
+/** In pixels, on a usual stage and on a compact one. */
+const HEIGHTS: Readonly<Record<SubjectName, readonly [number, number]>> = {
+  selectors: [72, 50],
+  budget: [88, 60],
+  operator: [108, 72],
+};
+
+/** The lane under a subject has its lines and their labels. */
+export const subjectLane = (compact: boolean): number => (compact ? 24 : 34);
+
+/** Adds a band for the subject under the folded control plane. The nodes' wires then start under that. */
+export function withSubject(folded: ControlPlane, name: SubjectName, compact: boolean): ControlPlane {
+  const subject = { ...folded.frame, y: bottomOf(folded.frame), height: HEIGHTS[name][compact ? 1 : 0] };
+  return { ...folded, subject, bar: subject };
+}
+
+/** Nodes without their daemons, which leaves room for the pods' labels and for lines from above. */
+export const plainNodes = ({ nodes }: Pick<Workers, 'nodes'>): Workers['nodes'] =>
+  new Map([...nodes].map(([name, card]) => [name, { ...card, isPlain: true }]));

@@ -1,0 +1,55 @@
+import { useContext, type CSSProperties } from 'react';
+import { useTexts } from '../../i18n/index.ts';
+import { requirementsOf } from '../../state/label-selector.ts';
+import { keyOf } from '../../state/objects.ts';
+import { countsOf } from '../desired-state/workloads.ts';
+import { bottomOf, clamp, rightOf, splitColumns, styleOf } from '../layout/geometry.ts';
+import { ColorsContext, cssColor, versionOf } from '../workload-colors.ts';
+import { selectedPods } from './facts.ts';
+import { ObjectCard, PodLink, type LayerProps } from './parts.tsx';
+import { shortKey } from './read-labels.ts';
+import { selectorOf } from './subject.ts';
+
+/** In pixels. A card that is narrower than `WHOLE_KEYS` shortens the keys of its labels. */
+const [WIDEST, WHOLE_KEYS] = [540, 420];
+
+/** Each object's selector, with a line to every pod that it finds. A Service's lines are under the nodes already. */
+export function Selectors({ moment: { world }, area, objects, reach }: LayerProps) {
+  const { t } = useTexts('subjects');
+  const colors = useContext(ColorsContext);
+  const width = Math.min(area.width, WIDEST * objects.length);
+  // A controller has a longer name than a Service, and usually one more label.
+  const weights = objects.map(([, { resource }]) => (resource === 'services' ? 3 : 5));
+  const rects = splitColumns({ ...area, x: area.x + (area.width - width) / 2, width }, weights, 6);
+  return objects.map(([key, record], index) => {
+    const [rect, pods, isService] = [rects[index]!, selectedPods(world, record), record.resource === 'services'];
+    const [count, { desired }] = [pods.length, countsOf(record)];
+    const color = isService ? 'var(--ok)' : cssColor(pods[0] && colors.get(versionOf(pods[0])));
+    const isAsDesired = isService ? count > 0 : count === desired;
+    const lined = isService && objects.length > 1 ? [] : pods.map(keyOf);
+    return (
+      <div key={key} style={{ '--subject': color } as CSSProperties}>
+        <svg className="subject-lines" aria-hidden="true">
+          {lined.map((pod) => {
+            const to = reach(pod);
+            const x = clamp(to?.line?.[0]?.x ?? 0, rect.x + 24, rightOf(rect) - 24);
+            return to && <PodLink key={pod} from={{ x, y: bottomOf(rect) }} to={to} />;
+          })}
+        </svg>
+        <ObjectCard objectKey={key} record={record} className="selector-card" style={styleOf(rect)}>
+          <b className={isAsDesired ? 'subject-card__verdict' : 'subject-card__verdict subject-card__verdict--wait'}>
+            {isService ? t('selectors.findsPods', { count }) : t('selectors.finds', { found: count, desired })}
+          </b>
+          <span className="selector-card__labels">
+            <span>{t('selectors.selects')}</span>
+            {requirementsOf(selectorOf(record) ?? {}).map((one) => (
+              <b key={one.text} className="subject-pill" title={one.text}>
+                {rect.width < WHOLE_KEYS ? one.text.replace(one.key, shortKey(one.key)) : one.text}
+              </b>
+            ))}
+          </span>
+        </ObjectCard>
+      </div>
+    );
+  });
+}
