@@ -33,6 +33,7 @@ const STEPS: Readonly<Partial<Record<string, string>>> = {
   'brain-stops': 'serving',
   kubeadm: 'mirror',
   'cloud-controller': 'deleted',
+  operator: 'predict-stop',
   'whole-cluster': 'test-failure',
 };
 

@@ -39,7 +39,9 @@ describe.each(lessons)('$id', ({ id, steps, text, translation, isChallenge }) =>
     const links = (ending: unknown): boolean => JSON.stringify(ending).includes('"href":"https://kubernetes.io/');
     const parts = {
       task: steps.some(isTask),
-      question: steps.some(({ choices, predict }) => choices && !predict),
+      // A second question can be a prediction too, whose answer the lesson runs.
+      question:
+        steps.some(({ choices, predict }) => choices && !predict) || steps.filter(({ predict }) => predict).length > 1,
       documentation: links(text.steps.at(-1)) && links(translation!.steps.at(-1)),
       ...(isChallenge
         ? { keep: steps.some(({ keep }) => keep.length > 0), rejects: steps.some(({ rejects }) => rejects.length > 0) }
