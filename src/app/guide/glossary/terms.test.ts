@@ -7,9 +7,9 @@ await Promise.all([loadTexts('en'), loadTexts('ko')]);
 const found = (text: string, language: 'en' | 'ko' = 'en'): readonly string[] =>
   glossed(text, language).flatMap((piece) => (piece.term ? [piece.term.english] : []));
 
-test('62 terms, each with a word of its own in both languages', () => {
+test('66 terms, each with a word of its own in both languages', () => {
   for (const language of ['en', 'ko'] as const)
-    expect(new Set(termsIn(language).map(({ word }) => word)).size).toBe(62);
+    expect(new Set(termsIn(language).map(({ word }) => word)).size).toBe(66);
 });
 
 test('words of a sentence are found where they come first, also as the first word and as many', () => {

@@ -29,6 +29,7 @@ const unlinked = [
   'resource limit',
   'affinity',
   'eviction',
+  'operator',
 ];
 /** The Korean word for Job also starts a common verb. */
 const unlinkedIn: Record<Language, readonly string[]> = { en: unlinked, ko: [...unlinked, 'Job'] };

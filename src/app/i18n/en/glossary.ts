@@ -204,6 +204,19 @@ export const glossary = {
       word: 'affinity',
       text: 'Scheduling rules that place a pod on certain nodes, or near or away from other pods.',
     },
+    ServiceAccount: { word: 'ServiceAccount', text: 'The identity that a pod uses when it calls the API server.' },
+    RBAC: {
+      word: 'RBAC',
+      text: 'Role-based access control. A Role lists what is allowed, and a RoleBinding grants it to a user or a ServiceAccount.',
+    },
+    'custom resource': {
+      word: 'custom resource',
+      text: 'An object of a kind that a CustomResourceDefinition (CRD) has added to the API.',
+    },
+    operator: {
+      word: 'operator',
+      text: 'A controller that runs in a pod and manages an application, as its custom resources describe.',
+    },
     eviction: {
       word: 'eviction',
       text: 'Terminating a pod to remove it from its node. If the pod has a controller, that creates a replacement.',

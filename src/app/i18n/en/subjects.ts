@@ -22,7 +22,7 @@ export const subjects = {
   },
   operator: {
     owns: 'owns',
-    ownsNothing: 'It owns nothing',
+    ownsNothing: 'Nothing belongs to it',
     noObjects: 'No {{kind}} yet',
     unread: 'No pod asks for {{kind}} objects',
     empty: 'There are no custom resources. Apply a CustomResourceDefinition to add a kind.',

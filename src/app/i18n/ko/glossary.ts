@@ -206,6 +206,19 @@ export const glossary: Translation<typeof english> = {
       word: '어피니티',
       text: '파드를 특정 노드에, 또는 다른 파드와 가깝거나 멀게 배치하는 스케줄링 규칙입니다.',
     },
+    ServiceAccount: { word: '서비스어카운트', text: '파드가 API 서버를 호출할 때 사용하는 계정입니다.' },
+    RBAC: {
+      word: '역할 기반 접근 제어',
+      text: '롤에 허용할 동작을 적고, 롤바인딩으로 사용자나 서비스어카운트에 부여합니다.',
+    },
+    'custom resource': {
+      word: '커스텀 리소스',
+      text: 'CustomResourceDefinition(CRD)으로 API에 추가한 종류의 오브젝트입니다.',
+    },
+    operator: {
+      word: '오퍼레이터',
+      text: '파드로 실행되며, 커스텀 리소스에 적힌 대로 애플리케이션을 관리하는 컨트롤러입니다.',
+    },
     eviction: {
       word: '축출',
       text: '파드를 종료해 노드에서 제거하는 것입니다. 컨트롤러가 있으면 대체할 파드를 생성합니다.',

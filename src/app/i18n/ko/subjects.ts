@@ -24,7 +24,7 @@ export const subjects: Translation<typeof english> = {
   },
   operator: {
     owns: '소유',
-    ownsNothing: '소유한 오브젝트 없음',
+    ownsNothing: '딸린 오브젝트 없음',
     noObjects: '아직 {{kind}} 없음',
     unread: '{{kind}} 오브젝트를 조회하는 파드 없음',
     empty: '커스텀 리소스가 없습니다. CustomResourceDefinition을 적용해서 새 종류를 추가하세요.',

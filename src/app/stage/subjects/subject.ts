@@ -51,12 +51,13 @@ export const definitionsOf = (world: World): string[] =>
 export const definitionOf = ({ resource, group }: ApiRequestReading): string =>
   `customresourcedefinitions/${resource}.${group}`;
 
-/** A custom resource's key has its group only if another resource has the same plural. */
+/** Oldest first. A custom resource's key has its group only if another resource has the same plural. */
 function instancesOf(world: World, definition: string): string[] {
   const { group, names } = world.object(definition)!.object['spec'];
-  return ownKeys(world, names.plural, `${names.plural}.${group}`).filter((key) =>
-    world.object(key)!.object.apiVersion.startsWith(`${group}/`),
-  );
+  const createdOf = (key: string): string => world.object(key)!.object.metadata.creationTimestamp ?? '';
+  return ownKeys(world, names.plural, `${names.plural}.${group}`)
+    .filter((key) => world.object(key)!.object.apiVersion.startsWith(`${group}/`))
+    .sort((a, b) => createdOf(a).localeCompare(createdOf(b)));
 }
 
 /** Each pod's latest request for each verb and resource. */

@@ -42,7 +42,12 @@ const subjectInSight = (fields: readonly string[] = []): Extension =>
       // `scrollIntoView` would scroll the guide too.
       view.scrollDOM.scrollTop = view.lineBlockAt(head || first).top - view.scrollDOM.clientHeight * (head ? 0.5 : 0.2);
     };
-    return { destroy: watchSize(view.dom, () => queueMicrotask(scroll)) };
+    return {
+      // A file's text arrives after the editor has opened.
+      update: ({ docChanged, startState }) =>
+        void (docChanged && startState.doc.length === 0 && requestAnimationFrame(scroll)),
+      destroy: watchSize(view.dom, () => queueMicrotask(scroll)),
+    };
   });
 
 /** The editor keeps the height that it started with, and the guide scrolls to a message. Returns a function that stops. */
