@@ -25,7 +25,10 @@ export class Storyboard {
 
   /** Adds a frame, labeled with `name` and the guide's heading. */
   async capture(name: string, settleMs = SETTLE_MS): Promise<void> {
+    // A pointer that stays where a button was would open a tooltip.
+    await this.page.mouse.move(0, 0);
     await this.page.waitForTimeout(settleMs);
+    if (settleMs > 0) await this.page.locator('.test-stage__picture[aria-busy=true]').waitFor({ state: 'detached' });
     const label = [name, (await readGuide(this.page)).title].filter(Boolean).join(': ');
     const file = `frame-${String(this.frames.length + 1).padStart(2, '0')}.png`;
     this.frames.push({ file, label, png: await this.page.screenshot({ path: join(this.folder, file) }) });

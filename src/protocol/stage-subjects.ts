@@ -39,10 +39,11 @@ const COMPONENT =
   /^(control-plane|kubectl|kube-apiserver|etcd|kube-scheduler|(kube|cloud)-controller-manager|cloud|registry|storage|users)$/;
 const DAEMON = /^(kubelet|containerd|kube-proxy)(\/[a-z0-9][a-z0-9.-]*\*?)?$/;
 const DETAIL =
-  /^(etcd\/keys|watch|kube-apiserver\/stages|cri|containers|usage|qos|rules|proxy-modes|leader|link|zone|taint|toleration|nodeselector|affinity|selector|operator|gpu|ip|image|probe\/(readiness|liveness|startup))$/;
+  /^(etcd\/keys|watch|kube-apiserver\/stages|cri|containers|usage|qos|limits|rules|proxy-modes|leader|link|zone|taint|toleration|nodeselector|affinity|selector|operator|gpu|ip|image|probe\/(readiness|liveness|startup))$/;
 /** `KIND`, `KIND/NAME` or `KIND/NAMESPACE/NAME`. A name that ends in `*` matches by prefix. */
 const OBJECT = /^([a-z]+)(?:(?:\/[a-z0-9][a-z0-9-]*)?\/(?:[a-z0-9][a-z0-9.-]*\*?|\*))?$/;
 
+const USER = /^user\/[^\s/]+$/;
 const HIDDEN =
   /^hide\/(kubectl|kube-apiserver|etcd|kube-scheduler|kube-controller-manager|kubelet|containerd|kube-proxy)$/;
 
@@ -58,7 +59,7 @@ export const stageNames = (): string[] => [
 
 /** Whether the stage knows this name: an object as kubectl names it, a component or a detail. */
 export const isStageSubject = (name: string): boolean =>
-  [COMPONENT, DAEMON, DETAIL, HIDDEN].some((pattern) => pattern.test(name)) ||
+  [COMPONENT, DAEMON, DETAIL, USER, HIDDEN].some((pattern) => pattern.test(name)) ||
   resourceByKind.has(OBJECT.exec(name)?.[1] ?? '');
 
 /** The details and resources that only one view draws. */
@@ -72,6 +73,7 @@ const OWN_VIEWS: readonly (readonly [RegExp, ViewName])[] = [
   [/^persistentvolume(claim)?s$/, 'storage'],
   [/^(configmaps|secrets)$/, 'config'],
   [/^(resourcequotas|poddisruptionbudgets)$/, 'app'],
+  [USER, 'app'],
 ];
 
 interface Scene {

@@ -97,3 +97,15 @@ test('a node shows its own labels and its GPUs before any pod asks for them', as
   await kubectl(`kubectl patch node node-3 --subresource=status -p '${patch}'`);
   expect(textsOf(draw('nodes/node-3'))).toEqual(expect.arrayContaining(['chip=a1', '4 GPUs']));
 });
+
+test('a step about rules writes them on the pods, and a pod that no longer meets its rule still runs', async () => {
+  await kubectl('kubectl delete deployments,pods --all --now');
+  await kubectl('kubectl label node node-2 rack=a');
+  await apply(`---\n${pod('racked', '1', 'nodeName: node-2, nodeSelector: {rack: a},')}`);
+  await wait(5);
+  const facts = readCapacity({ ...snapshotOf(store), subjects: [], shown: ['nodeselector'] });
+  const blocks = itemsOf(fitEverywhere(capacityFigure(store.world, facts)), 'pod');
+  expect(blocks.map(({ children }) => textsOf({ items: children }).sort())).toContainEqual(['Needs rack=a', 'racked']);
+  await kubectl('kubectl label node node-2 rack-');
+  expect(results('pods/default/racked')[1]).toMatch(/^Still runs here/);
+});

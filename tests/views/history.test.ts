@@ -165,3 +165,15 @@ test('many deleted pods share one row, which opens', async () => {
   expect(rows(false)).toEqual(['19 deleted', expect.stringMatching(/^Life of many-/)]);
   expect(rows(true)).toHaveLength(21);
 });
+
+test("a pod's outcome is written after its run", async () => {
+  const spec = `{restartPolicy: Never, containers: [{name: a, image: busybox, command: [sleep, '20']}]}`;
+  await apply(
+    `---\n{apiVersion: batch/v1, kind: Job, metadata: {name: steps}, spec: {completions: 6, template: {spec: ${spec}}}}`,
+  );
+  await wait(140);
+  const labels = itemsOf(draw('jobs/default/steps'), 'text').filter(({ text }) => text === 'Completed');
+  const xs = labels.sort((a, b) => a.y - b.y).map(({ x }) => x);
+  expect(xs.length).toBeGreaterThanOrEqual(5);
+  expect(xs).toEqual(xs.toSorted((a, b) => a - b));
+});

@@ -78,3 +78,13 @@ test("a changed ConfigMap reaches the file but not the variable, and a Secret's 
   expect(read('site').variables.get('app')![0]).toEqual({ name: 'COLOR', value: 'blue', newer: 'green' });
   expect(JSON.stringify(fitEverywhere(podFigure(store.world, read('site'))))).not.toContain('hunter2');
 });
+
+test('a step leaves out the chart of a low memory use, unless it names `usage`', async () => {
+  await apply(pod('quiet', 'image: nginx'));
+  await wait(20);
+  const hasChart = (shown: string[]): boolean => {
+    const facts = readPod({ ...snapshotOf(store), shown }, { kept: 'pods/default/quiet' })!;
+    return textsOf(fitEverywhere(podFigure(store.world, facts))).includes('Memory');
+  };
+  expect([[], ['containers'], ['usage']].map(hasChart)).toEqual([true, false, true]);
+});

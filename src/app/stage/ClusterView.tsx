@@ -24,7 +24,7 @@ import { useKeys } from './interactions/useKeys.ts';
 import { useNodeDrag } from './interactions/useNodeDrag.ts';
 import { useDraggedNodes, type DraggedNodes } from './interactions/useDraggedNodes.ts';
 import { usePartDrag, type DraggedPart } from './interactions/usePartDrag.ts';
-import { LayersContext } from './layers/layers.ts';
+import { isAboutResources, LayersContext } from './layers/layers.ts';
 import { useLayers } from './layers/useLayers.ts';
 import { MessageLayer } from './messages/MessageLayer.tsx';
 import { WorkloadLegend } from './nodes/WorkloadLegend.tsx';
@@ -81,9 +81,11 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const hasButtons = mayScroll || (!isReadOnly && (hasTray || hasMessageLegend));
   const hasFewNodes = useHasFewNodes();
   const layers = useLayers();
+  const hasOneNode = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length === 1);
+  const isCloseUp = useStore(store().highlight, ({ shown }) => hasOneNode && isAboutResources(shown));
   const viewport = useMemo(
-    () => size && viewportOf(size, minText, hasButtons, hasFewNodes),
-    [size, minText, hasButtons, hasFewNodes],
+    () => size && viewportOf(size, minText, hasButtons, hasFewNodes, isCloseUp),
+    [size, minText, hasButtons, hasFewNodes, isCloseUp],
   );
   return (
     <div ref={element} className="cluster-view">

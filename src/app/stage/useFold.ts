@@ -7,6 +7,7 @@ import type { World } from '../state/index.ts';
 import { useHasCloud, useIsCloudSubject } from './cloud/useCloud.ts';
 import { useHasOutage } from './failures/useOutage.ts';
 import { isCloudClient } from './layout/cloud.ts';
+import { isAboutResources } from './layers/layers.ts';
 import type { Fold } from './layout/layout.ts';
 import { usePlayedCards } from './played-cards.ts';
 
@@ -57,7 +58,7 @@ export const FoldContext = createContext<(fold: Fold) => void>(() => undefined);
  * subject takes the components' place, unless one of them is needed.
  */
 export function useFold(workloads: number, height: number, drawn?: string): readonly [Fold, (fold: Fold) => void] {
-  const { world, highlight, selection, storyPlayer, playback, topology } = useAppStore();
+  const { world, highlight, selection, storyPlayer, playback, topology, lesson } = useAppStore();
   const shown = useStore(highlight, (state) => state.shown);
   const [hasCloud, isAboutCloud] = [useHasCloud(), useIsCloudSubject()];
   // The cloud's clients keep their cards when the control plane folds.
@@ -68,13 +69,14 @@ export function useFold(workloads: number, height: number, drawn?: string): read
   const isBeingBuilt = useStore(topology, (cluster) => cluster?.bare === true);
   const isBroken = useHasOutage();
   const isFresh = useStore(playback, ({ done }) => done === 0);
+  const step = useStore(lesson, (state) => state.step);
   const seed = useStore(playback, (state) => state.seed);
   const isPlayed = usePlayedCards() !== undefined;
   const isNamed = shown.some(needsCards);
   const isSubject = isPlayed || isSelected || isTold || isBeingBuilt || isBroken || isNamed;
-  const situation = `${seed} ${height < LOW_STAGE} ${isSubject} ${drawn} ${shown.join()}`;
+  const situation = `${seed} ${step} ${height < LOW_STAGE} ${isSubject} ${drawn} ${shown.join()}`;
   const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));
-  const isInTheWay = drawn !== undefined || isAboutCloud || workloads >= MANY_WORKLOADS;
+  const isInTheWay = drawn !== undefined || isAboutCloud || isAboutResources(shown) || workloads >= MANY_WORKLOADS;
   const fold =
     chosen ??
     (isSubject ? 'open' : isInTheWay ? 'folded' : shown.length > 0 ? 'aside' : isFresh ? 'if-needed' : 'auto');

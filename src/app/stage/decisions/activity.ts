@@ -81,6 +81,7 @@ export function holds({ method, about, params, atUs }: MarkRecord, world: World,
     case 'kube-scheduler.failed':
       return isThere && !nodeNameOf(record);
     case 'tainteviction.scheduled':
+      return isThere && world.object(`nodes/${nodeNameOf(record)}`) !== undefined;
     case 'tainteviction.cancelled':
       return isThere;
     case 'attachdetach.multi-attach':
@@ -116,7 +117,7 @@ export function activityAt(marks: Marks, nowUs: number, subject = '', awaitsAnsw
       if (!scheduler || (current && about === subject && scheduler.about !== subject)) scheduler = mark;
     } else if (REFUSAL.test(method) && current && atUs >= lastActUs) {
       // The cluster's setup acts as an administrator, and can find that an object already exists.
-      if (lastActUs === 0 && mark.params['reason'] === 'AlreadyExists') return false;
+      if (mark.params['isExpected'] || (lastActUs === 0 && mark.params['reason'] === 'AlreadyExists')) return false;
       // A refused eviction is over once the kubelet stops the pod.
       if (!seen.has(about) || mark.params['code'] !== 429) refusal ??= mark;
     } else if (KUBELET.test(method) && !seen.has(about)) {

@@ -14,6 +14,9 @@ export type Layer = (typeof layerNames)[number];
 export interface Layers extends Readonly<Partial<Record<Layer, true>>> {
   /** Whether a node with room for one meter shows memory instead of CPU. All nodes show the same one. */
   readonly lacksMemory?: true;
+  /** What a step asks pods to show of their resources. */
+  readonly qos?: true;
+  readonly limits?: true;
   /** The lines that each pod needs for the layers that the user has turned on. */
   readonly podLines?: number;
 }
@@ -21,10 +24,11 @@ export interface Layers extends Readonly<Partial<Record<Layer, true>>> {
 export const LayersContext = createContext<Layers>({});
 
 /** By a detail's name, or by the resource of a named object. */
-const BY_NAME = new Map<string, readonly Layer[]>([
+const BY_NAME = new Map<string, readonly (keyof Layers)[]>([
   ['usage', ['meters']],
   ['gpu', ['meters']],
-  ['qos', ['meters']],
+  ['qos', ['qos']],
+  ['limits', ['limits']],
   ['image', ['images']],
   ['cri', ['images', 'registry']],
   ['registry', ['images', 'registry']],
@@ -36,8 +40,12 @@ const BY_NAME = new Map<string, readonly Layer[]>([
 ]);
 
 /** The layers that the names in a step's `show` need. */
-export const namedLayers = (shown: readonly string[]): Layer[] =>
+export const namedLayers = (shown: readonly string[]): (keyof Layers)[] =>
   shown.flatMap((name) => BY_NAME.get(name) ?? BY_NAME.get(resourceOfKind(name.split('/')[0]!) ?? '') ?? []);
+
+/** Whether a step is about the requests and limits that are written on the pods, which then get the stage. */
+export const isAboutResources = (shown: readonly string[]): boolean =>
+  shown.includes('qos') || shown.includes('limits');
 
 /** Limits what is examined, so that the cost doesn't grow with the cluster. */
 const MAX_EXAMINED = 60;

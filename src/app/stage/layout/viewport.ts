@@ -18,6 +18,8 @@ export interface Viewport {
 const NATURAL = { width: 1060, height: 790 };
 /** A few nodes need less room, so a laptop draws them with 14 px text. */
 const NATURAL_FOR_FEW = { width: 790, height: 496 };
+/** One node under a folded control plane. */
+const CLOSE_UP = { width: 540, height: 330 };
 const PRESENTED = { width: 720, height: 560 };
 
 /** The space between the view's tabs and the content, in CSS pixels. */
@@ -51,8 +53,9 @@ export function viewportOf(
   minText: number | undefined,
   hasButtons = true,
   hasFewNodes = false,
+  isCloseUp = false,
 ): Viewport {
-  const base = minText ? PRESENTED : hasFewNodes ? NATURAL_FOR_FEW : NATURAL;
+  const base = isCloseUp ? CLOSE_UP : minText ? PRESENTED : hasFewNodes ? NATURAL_FOR_FEW : NATURAL;
   const zoom = Math.max(
     leastZoom(minText),
     Math.min(width / base.width, height / base.height, minText ? 3 : hasFewNodes ? 2 : 1.5),

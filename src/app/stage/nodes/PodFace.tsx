@@ -50,6 +50,10 @@ function namespaceMark({ object: { metadata } }: ObjectRecord, room: number): Po
   return /^(default$|kube-)/.test(namespace) || name.startsWith(`${namespace}-`) ? undefined : { text: namespace };
 }
 
+/** Set if the kubelet evicted or rejected the pod. */
+const kubeletReason = ({ object }: ObjectRecord): string | undefined =>
+  /^(Evicted|OutOf.*)$/.exec(object['status']?.reason ?? '')?.[0];
+
 /** As much of a pod's name, version and status as its size allows. The text is generated content, set by `data-text`. */
 export function PodFace(props: FaceProps) {
   const { record, size, width, height } = props;
@@ -58,8 +62,7 @@ export function PodFace(props: FaceProps) {
   const view = podView(record);
   if (size === 'dot') return height >= 18 && view.tone === 'bad' ? <Sign tone={view.tone} /> : null;
   const { workload } = nameParts(record);
-  // The kubelet evicted or rejected it.
-  const reason = /^(Evicted|OutOf.*)$/.exec(record.object['status']?.reason ?? '')?.[0];
+  const reason = kubeletReason(record);
   if (reason && (size === 'suffix' || size === 'tile')) return <span className="pod__workload" data-text={reason} />;
   if (size === 'suffix' && count > 1) return <span className="pod__workload" data-text={labelOf(workload, width)} />;
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
@@ -116,7 +119,7 @@ function CardFace({ podKey, record, label, labels, width, height, lost, mark, lo
   const room = [4, 3, 2].find((lines) => podHeightFor(lines) + (load ? CPU_BAR_HEIGHT : 0) <= height) ?? 1;
   // The fill already says that a pod is Ready.
   const isWell = view.ready && view.status === 'Running' && !lost;
-  const status = isWell ? [] : statusLines(statusText(view, t), width - PADDING, room);
+  const status = isWell ? [] : statusLines(kubeletReason(record) ?? statusText(view, t), width - PADDING, room);
   const read = labels.slice(0, room - status.length);
   const free = room - status.length - read.length;
   const hasMarkLine = mark !== undefined && free > 0;

@@ -22,13 +22,19 @@ export function statusLines(status: string, width: number, lines: number): strin
 /** The lines that the layers add to a pod. The end of an image or an address tells pods apart, so it's kept. */
 export function detailsOf(
   record: ObjectRecord,
-  { images, addresses, labels }: Layers,
+  { images, addresses, labels, qos, limits }: Layers,
   width: number,
   hasLabels: boolean,
 ): string[] {
   const { image } = podView(record);
   const ending = (text: string): string => shorten(text, fitsIn(width), 0);
+  const { requests, limits: most } = record.object['spec']?.containers?.[0]?.resources ?? {};
   return [
+    qos && record.object['status']?.qosClass,
+    qos && requests?.memory && `requests: ${requests.memory}`,
+    qos && most?.memory && `limits: ${most.memory}`,
+    limits && most?.cpu && `cpu ≤ ${most.cpu}`,
+    limits && most?.memory && `memory ≤ ${most.memory}`,
     images && ending(image.name + image.tag),
     addresses && ending(String(record.object['status']?.podIP ?? '')),
     labels && !hasLabels && ownLabels(record.object),

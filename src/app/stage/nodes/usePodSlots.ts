@@ -12,7 +12,7 @@ const QUIET_MS = 2_000;
 
 /** The slots of a node's pods, including those that are fading out. `waits` is true for the pending pods. */
 export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy {
-  const { playback, world, highlight } = useAppStore();
+  const { playback, world, highlight, lesson } = useAppStore();
   const [occupancy, setOccupancy] = useState(() => occupy(vacant, keys));
   if (occupancy.keys !== keys) {
     const next = occupy(occupancy, keys);
@@ -39,5 +39,8 @@ export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy 
   useEffect(() => {
     if (closesGaps) setOccupancy((before) => ({ ...occupy(vacant, keys), round: before.round }));
   }, [closesGaps, keys]);
+  // A lesson's step starts without the gaps that earlier steps' pods have left.
+  const step = useStore(lesson, (state) => state.step);
+  useEffect(() => setOccupancy((before) => closeGaps(before, 0)), [step]);
   return occupancy;
 }

@@ -39,7 +39,15 @@ export interface Candidate {
   readonly isInQuestion: boolean;
 }
 
-export function candidateOf({ world, marks, subjects, changed, atUs, isSolved }: Snapshot): Candidate | undefined {
+export function candidateOf({
+  world,
+  marks,
+  subjects,
+  changed,
+  atUs,
+  isSolved,
+  shown = [],
+}: Snapshot): Candidate | undefined {
   const all = candidatesOf(world);
   const podOf = (key: string): ObjectRecord[] => {
     const found = all.filter((pod) => (key.startsWith('pods/') ? keyOf(pod) === key : belongsTo(pod, key, world)));
@@ -54,7 +62,9 @@ export function candidateOf({ world, marks, subjects, changed, atUs, isSolved }:
     .some(
       (mark) => mark.method.startsWith('kube-scheduler.bound') && mark.atUs <= atUs && atUs - mark.atUs < RECENT_US,
     );
-  return { pod, isInQuestion: !nodeNameOf(pod) || (!isSolved && (named.length > 0 || isNew)) };
+  // In a step, the verdicts for a pod that it doesn't name would seem to answer its question.
+  const isAsked = named.length > 0 || (isNew && shown.length === 0);
+  return { pod, isInQuestion: !nodeNameOf(pod) || (!isSolved && isAsked) };
 }
 
 /** The request that a pod's first container needs for the whole pod to request `total`. */

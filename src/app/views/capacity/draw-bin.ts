@@ -9,6 +9,7 @@ import { drawResizes, resizingOf } from './draw-resize.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText, limitOf } from './resources.ts';
 import { scoreRows, type Verdict } from './verdict.ts';
+import { rulesOf } from './rules.ts';
 
 /** What all the bins of a picture share. */
 export interface Scene {
@@ -40,12 +41,17 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
   const whole = label.includes('…') ? workload : label;
   const icon = pod === facts.subject?.pod && facts.subject.decision ? MapPin : relation && relationIcons[relation];
   const draw = (): void => {
-    const top = y + Math.min(5, (height - 17) / 2);
-    const size = width >= 170 ? t('requests', { request: text(request) }) : text(request);
+    const rule = facts.namesRules ? (rulesOf(pod).at(-1)?.[1] ?? '') : undefined;
+    const hasRuleLine = rule !== undefined && height >= 36;
+    const top = y + Math.min(5, (height - (hasRuleLine ? 33 : 17)) / 2);
+    if (hasRuleLine) sheet.text(rule, { x: x + 7, y: top + 17, size: 12, maxWidth: width - 14 });
+    const size = hasRuleLine
+      ? ''
+      : (rule ?? (width >= 170 ? t('requests', { request: text(request) }) : text(request)));
     // The name matters more than the amount, which the block's area shows too.
     const isCrowded = sheet.widthOf(label + size, { bold: true }) > width - (icon ? 33 : 17);
     const amount =
-      request === 0 || isCrowded
+      request === 0 || size === '' || isCrowded
         ? { width: 0 }
         : sheet.text(size, { x: x + width - 6, y: top, align: 'end', bold: true });
     if (icon) sheet.icon(icon, { x: x + 5, y: top + 1.5 }, 14);
@@ -53,7 +59,7 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
     const maxWidth = width - amount.width - left - 10;
     const name = sheet.widthOf(whole, { bold: true }) <= maxWidth ? whole : label;
     sheet.text(name, { x: x + left, y: top, bold: true, maxWidth });
-    if (used === undefined || height < 52) return;
+    if (used === undefined || height < 52 || hasRuleLine) return;
     sheet.text(t('using', { used: text(used) }), { x: x + 7, y: y + height - 29, size: 12, maxWidth: width - 14 });
     const bar = { x: x + 7, y: y + height - 11, width: width - 14, height: 5 };
     sheet.shape('pill', bar, { fill: 'card', opacity: 0.35 });

@@ -1,40 +1,13 @@
-import { Ban, Key, Magnet, MapPin, Spline, Tag, type LucideIcon } from 'lucide-react';
-import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
-import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
+import { Ban, MapPin } from 'lucide-react';
+import { nodeNameOf } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts, podView, shortPodName } from '../../stage/pod-view.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { LINE, type Scene } from './draw-bin.ts';
-import { termsOf, type Subject } from './facts.ts';
+import type { Subject } from './facts.ts';
 import { amountText, GPU } from './resources.ts';
-
-type Fields = Readonly<Partial<Record<string, string>>>;
-
-const pairs = (labels: object = {}): string[] => Object.entries(labels).map(([key, value]) => `${key}=${value}`);
-const lastPart = (key = ''): string => key.slice(key.lastIndexOf('/') + 1);
-
-/** The rules in a pod's spec that steer it toward or away from nodes. */
-function rulesOf(pod: ObjectRecord): (readonly [LucideIcon, string])[] {
-  const t = translate('capacity');
-  const { tolerations = [], nodeSelector, affinity, topologySpreadConstraints = [] } = pod.object['spec'];
-  const selected = (kind: 'podAffinity' | 'podAntiAffinity'): string[] =>
-    termsOf(pod, kind).map(
-      ({ labelSelector }) => selectorFromLabelSelector(labelSelector).toString() || t('rule.selected'),
-    );
-  return [
-    ...(tolerations as Fields[])
-      .filter(({ key }) => !key?.startsWith('node.kubernetes.io/'))
-      .map(({ key = '*' }) => [Key, t('rule.tolerates', { what: lastPart(key) })] as const),
-    ...pairs(nodeSelector).map((what) => [Tag, t('rule.needs', { what: lastPart(what) })] as const),
-    ...(affinity?.nodeAffinity ? [[Tag, t('score.NodeAffinity')] as const] : []),
-    ...selected('podAffinity').map((what) => [Magnet, t('rule.near', { what })] as const),
-    ...selected('podAntiAffinity').map((what) => [Ban, t('rule.away', { what })] as const),
-    ...(topologySpreadConstraints as Fields[]).map(
-      ({ topologyKey }) => [Spline, t('rule.spread', { what: lastPart(topologyKey) })] as const,
-    ),
-  ];
-}
+import { rulesOf } from './rules.ts';
 
 function headingOf({ pod, isLifted, isTrial }: Subject): string {
   const t = translate('capacity');

@@ -50,6 +50,9 @@ export interface Capacity {
   readonly subject: Subject | undefined;
   /** The other pods that have no node. */
   readonly waiting: readonly ObjectRecord[];
+  /** Whether the step is about placement rules, which pods then show in place of their requests, or about zones. */
+  readonly namesRules: boolean;
+  readonly namesZones: boolean;
 }
 
 interface Term {
@@ -136,7 +139,7 @@ function shownNodes(world: World): ObjectRecord[] {
 }
 
 export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacity {
-  const { world } = snapshot;
+  const { world, shown = [] } = snapshot;
   const candidate = candidateOf(snapshot);
   const { resource = resourceFor(candidate?.pod), trial } = choices;
   const isTrial = trial !== undefined;
@@ -153,5 +156,6 @@ export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacit
     .map((node) => binOf(world, node, { resource, subject }, usage))
     .sort((a, b) => order.compare(a.zone, b.zone) || order.compare(a.name, b.name));
   const waiting = candidatesOf(world).filter((pod) => !nodeNameOf(pod) && pod !== subject?.pod);
-  return { resource, bins, subject, waiting };
+  const namesRules = shown.some((name) => /^(affinity|taint|toleration|nodeselector|zone)$/.test(name));
+  return { resource, bins, subject, waiting, namesRules, namesZones: shown.includes('zone') };
 }

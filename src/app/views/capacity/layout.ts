@@ -55,11 +55,21 @@ function drawZones({ sheet, facts }: Scene, row: readonly Bin[], pitch: number, 
     if (row[at - 1]?.zone === zone) return;
     const count = row.filter((bin) => bin.zone === zone).length;
     const box = { ...area, x: area.x + at * pitch + 2, width: count * pitch - 4 };
-    sheet.shape('box', box, { fill: 'well', radius: 12 });
-    const small = { y: box.y + 3, size: 12, paint: 'ink-soft' } as const;
+    sheet.shape('box', box, {
+      fill: 'well',
+      radius: 12,
+      ...(facts.namesZones && { stroke: 'accent', strokeWidth: 2 }),
+    });
+    const small = {
+      y: box.y + 3,
+      ...(facts.namesZones
+        ? ({ size: 15, bold: true, paint: 'accent' } as const)
+        : ({ size: 12, paint: 'ink-soft' } as const)),
+    };
     const title = sheet.text(zone, { x: box.x + PADDING, bold: true, maxWidth: box.width - 2 * PADDING, ...small });
     const { subject } = facts;
-    if (!subject?.decision || !subject.pod.object['spec'].topologySpreadConstraints) return;
+    const isSpread = subject?.decision && subject.pod.object['spec'].topologySpreadConstraints;
+    if (!subject || !(isSpread || facts.namesZones)) return;
     const { workload } = nameParts(subject.pod);
     const pods = facts.bins.filter((bin) => bin.zone === zone).flatMap(({ blocks }) => blocks);
     const siblings = translate('capacity')('siblings', {

@@ -50,6 +50,7 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verd
   if (!subject || !decision || at < 0) return undefined;
   const t = translate('capacity');
   const refusal = decision.verdicts[at];
+  const isHome = !subject.isLifted && nodeNameOf(subject.pod) === bin.name;
   if (refusal) {
     const { plugin, reasons } = refusal;
     const isFull = reasons.some((text) => parseReason(text).resource === resource);
@@ -61,8 +62,8 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verd
       reasons.join(', ');
     const isNominated = decision.nominatedNode === bin.name;
     return {
-      tone: isNominated ? 'wait' : 'bad',
-      headline: t(isNominated ? 'preempts' : plugin === 'NodeResourcesFit' ? 'filtered' : 'keptOut'),
+      tone: isNominated || isHome ? 'wait' : 'bad',
+      headline: t(isHome ? 'stays' : isNominated ? 'preempts' : plugin === 'NodeResourcesFit' ? 'filtered' : 'keptOut'),
       reason: isFull ? t('needs', { request: amountText(subject.request, resource), free }) : why,
       detail: `${plugin}: ${reasons.join(', ')}`,
       fits: false,
@@ -85,7 +86,6 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verd
     }));
   const total = decision.totals[at] ?? undefined;
   const isBest = total === undefined || total === Math.max(...decision.totals.map((one) => one ?? 0));
-  const isHome = !subject.isLifted && nodeNameOf(subject.pod) === bin.name;
   const place = isHome ? 'here' : !isBest ? 'fits' : decision.tied > 1 ? 'tied' : 'best';
   return {
     tone: isHome || (isBest && subject.isLifted) ? 'ok' : 'done',

@@ -24,6 +24,8 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
   readonly changed: readonly string[];
   /** The time that charts are asked to cover, or to start at. */
   readonly period?: TimeRange | undefined;
+  /** The names in the step's `show`. A view stresses the details among them, such as `zone`. Empty in free play. */
+  readonly shown?: readonly string[];
   readonly isSolved?: boolean | undefined;
   readonly sinceUs?: number | undefined;
   /** Whether something that an actor did belongs to an earlier step or slide. */
@@ -50,6 +52,7 @@ export function snapshotOf(store: Store): Snapshot {
     atUs,
     subjects,
     changed,
+    shown,
     period,
     sinceUs,
     isSolved,

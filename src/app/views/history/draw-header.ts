@@ -69,11 +69,17 @@ function drawSlots(sheet: Sheet, { workload: { object } }: History, y: number): 
 }
 
 /** The settings or the calculation that explain the picture. */
-function noteOf({ workload: { resource, object }, autoscaler, revisions }: History): string {
+function noteOf({ workload: { resource, object }, autoscaler, revisions, ticks }: History): string {
+  const active = autoscaler && conditionOf(autoscaler.record, 'ScalingActive');
+  const missing = /missing request for (\w+)/.exec(active?.message ?? '')?.[1];
+  if (missing) return translate('history')('noRequest', { resource: missing });
   const last = autoscaler?.calculations.at(-1);
   if (last) return `HPA: ${arithmeticOf(last).join(' → ')}`;
-  if (resource === 'cronjobs')
-    return `schedule: ${object['spec'].schedule}, concurrencyPolicy: ${object['spec'].concurrencyPolicy}`;
+  if (resource === 'cronjobs') {
+    // The policy explains nothing until a second run has been due.
+    const hasPolicy = ticks.filter(({ outcome }) => outcome !== 'due').length > 1;
+    return `schedule: ${object['spec'].schedule}${hasPolicy ? `, concurrencyPolicy: ${object['spec'].concurrencyPolicy}` : ''}`;
+  }
   if (revisions.size < 2) return '';
   const { type, rollingUpdate: rolling } = object['spec'].strategy ?? {};
   return rolling ? `${type}: maxSurge ${rolling.maxSurge}, maxUnavailable ${rolling.maxUnavailable}` : (type ?? '');

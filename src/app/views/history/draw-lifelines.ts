@@ -46,15 +46,19 @@ function wordOf({ stage, status, isReady }: Span): string {
 }
 
 /** What a span's bar can say, from the longest text to the shortest. */
-function textsOf(span: Span, { pod, version }: Lifeline, { revisions, lifelines = [], workload }: History): string[] {
+function textsOf(
+  span: Span,
+  { pod, version }: Lifeline,
+  { revisions, lifelines = [], workload, namesImage }: History,
+): string[] {
   if (span.stage === 'noPower') {
     const time = secondsText(span.toUs - span.fromUs);
     return [`${wordOf(span)} · ${time}`, `${translate('views')('noPower')} · ${time}`, time];
   }
   if (span.stage !== 'ready') return [wordOf(span)];
   if (/jobs$/.test(workload.resource)) return ['Running'];
-  if (lifelines.every((one) => one.version === version)) return ['Ready'];
   const { name, tag } = podView(pod).image;
+  if (lifelines.every((one) => one.version === version)) return namesImage ? [name + tag, 'Ready'] : ['Ready'];
   const number = revisions.get(version);
   if (number === undefined) return [name + tag];
   const revision = translate('history')('revision', { number });
@@ -90,15 +94,8 @@ function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: 
   chart.result(result.isSuccess, { x, y: beside.y + 8 }, Math.min(18, lane.height));
   const texts = [wait && !isLabeled ? `${outcome} · ${wait}` : outcome, result.status];
   const look = { ...beside, bold: true, paint: result.isSuccess ? 'ok' : 'bad' } as const;
-  const before = chart.x(lifeline.spans[0]?.fromUs ?? endUs) - 12;
   const after = Math.max(x + 14, box ? box.x + box.width + 6 : 0);
-  const places = [
-    { x: after, maxWidth: chart.x(facts.nowUs) > after ? chart.x(facts.nowUs) - after - 2 : Infinity },
-    { x: before, align: 'end', maxWidth: before - chart.left },
-  ] as const;
-  // After a back-off, the outcome would seem to belong to the retry, so it goes before the run if it fits there.
-  const ordered = [...(box ? places.toReversed() : places), { x: after }];
-  if (hasRoom) texts.some((text) => ordered.some((place) => chart.label(text, { ...look, ...place })));
+  if (hasRoom) texts.some((text) => chart.label(text, { ...look, x: after }));
   return [outcome, wait].filter(Boolean).join(', ');
 }
 

@@ -70,6 +70,8 @@ export interface History {
   /** A Job's waits before it retries, by the key of the Job. */
   readonly backOffs: readonly (Period & { readonly job: string })[];
   readonly ticks: readonly Tick[];
+  /** Whether a step asks for the pods' image, although all have the same one. */
+  readonly namesImage: boolean;
   /** Revision numbers by version, for a Deployment. */
   readonly revisions: ReadonlyMap<string, string>;
 }
@@ -243,8 +245,10 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     ready,
     lifelines: largeCluster.exists ? undefined : lifelines,
     load: service === undefined ? undefined : { service, stream, rates },
-    users: usersOf(snapshot, range),
+    // In a step, another workload's users would seem to be this one's.
+    users: service === undefined && snapshot.shown?.length ? undefined : usersOf(snapshot, range),
     revisions,
+    namesImage: snapshot.shown?.includes('image') === true,
     bounds:
       revisions.size > 1 && workload.object['spec'].strategy?.rollingUpdate
         ? { most: bound('most'), least: bound('least') }

@@ -112,7 +112,7 @@ function drawBeats(chart: TimeChart, { beats, spec, type }: ProbeFacts, lane: La
   let lastX = -Infinity;
   shown.forEach(({ atUs, passed }, at) => {
     const x = chart.x(atUs);
-    if (x - lastX < (passed || size < 12 ? 5 : size - 4) && passed === shown[at - 1]?.passed) return;
+    if (x - lastX < (passed || size < 12 ? 5 : size - 1) && passed === shown[at - 1]?.passed) return;
     lastX = x;
     const side = passed ? Math.min(8, size - 1) : size;
     const box = { x: x - side / 2, y: y - side / 2, width: side, height: side };
@@ -227,9 +227,10 @@ function plansOf(chart: TimeChart, facts: PodFacts): { plans: Plan[]; optional: 
       ? [chartOf('CPU', { samples: cpu, limit, format, ...(isThrottled && { note: t('throttled') }) })]
       : [];
   const isMemoryKey = killsUs.length > 0 || (focus.limitBytes > 0 && chart.peak(focus.memory) > focus.limitBytes / 2);
+  const idle = [...(isMemoryKey || focus.memory.length === 0 ? [] : [memory]), ...(isThrottled ? [] : cpus)];
   return {
     plans: [...runs, ...probes, ...(isMemoryKey ? [memory] : []), ...(isThrottled ? cpus : []), ready],
-    optional: [...(isMemoryKey || focus.memory.length === 0 ? [] : [memory]), ...(isThrottled ? [] : cpus)],
+    optional: facts.hasUsage ? idle : [],
   };
 }
 

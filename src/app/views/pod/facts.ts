@@ -26,6 +26,8 @@ export interface PodFacts {
   readonly readiness: readonly (Period & { readonly isReady: boolean })[];
   /** The whole pod's use in millicores, as metrics-server measured it. Empty unless the pod has a CPU limit. */
   readonly cpu: readonly Sample[];
+  /** Whether to chart CPU and memory use that is far from a limit. A step does only if it names `usage`. */
+  readonly hasUsage: boolean;
 }
 
 export interface Choices {
@@ -109,7 +111,7 @@ function focusOf(containers: readonly ContainerFacts[], name: string | undefined
 export function readPod(snapshot: Snapshot, { kept, container }: Choices = {}): PodFacts | undefined {
   const pod = subjectOf(snapshot, kept);
   if (!pod) return undefined;
-  const { world, atUs: nowUs } = snapshot;
+  const { world, atUs: nowUs, shown = [] } = snapshot;
   const all = recordingOf(world).versions<ObjectRecord>('objects', keyOf(pod), nowUs);
   const versions = all.filter(({ record }) => record?.object.metadata.uid === pod.object.metadata.uid);
   const isGone = !world.object(keyOf(pod));
@@ -128,5 +130,6 @@ export function readPod(snapshot: Snapshot, { kept, container }: Choices = {}): 
     volumes: volumesOf(snapshot, pod),
     readiness: readinessOf(versions, life.toUs),
     cpu,
+    hasUsage: shown.length === 0 || shown.includes('usage'),
   };
 }

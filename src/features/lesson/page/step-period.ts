@@ -16,3 +16,12 @@ export function stepStartUs(steps: readonly Step[], visits: readonly Visit[], at
 /** When the latest setup up to a step ended. The first step's is the starting cluster. */
 export const setupEndUs = (steps: readonly Step[], visits: readonly Visit[], at: number): number | undefined =>
   visits.findLast((_, index) => index <= at && (index === 0 || steps[index]!.setup.length > 0))?.us;
+
+/** Where the History view starts in a task to which earlier failures would seem to belong. */
+export function chartStartUs(steps: readonly Step[], visits: readonly Visit[], at: number): number | undefined {
+  const step = steps[at];
+  if (!step || !isTask(step)) return undefined;
+  // A permanent condition judges what happens from this step on.
+  if (step.keep.some(({ permanent }) => permanent)) return visits[at]?.us;
+  return step.reveal && step.setup.length > 0 ? stepStartUs(steps, visits, at) : undefined;
+}

@@ -8,7 +8,7 @@ import { setPage, store, useConcealed } from '../../../app/state/index.ts';
 import { CLUSTER_VIEW } from '../../../app/state/stage-view.ts';
 import { textAt } from './document.ts';
 import type { Player } from './player.ts';
-import { setupEndUs, stepStartUs } from './step-period.ts';
+import { chartStartUs, setupEndUs, stepStartUs } from './step-period.ts';
 
 /** The node that the step asks the learner to power off. */
 function nodeToPull(player: Player): string | undefined {
@@ -49,9 +49,7 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   const isConcealed = useConcealed();
   // The step after a challenge's task names the cause.
   const staged = isWaiting && !isConcealed && canStage(lesson.steps[at + 1]!, values) ? at + 1 : at;
-  // A permanent condition judges what happens from this step on. Earlier failures would seem to break it.
-  const sinceUs =
-    lesson.steps[at]?.keep.some(({ permanent }) => permanent) && isTask(lesson.steps[at]) ? visit?.us : undefined;
+  const sinceUs = chartStartUs(lesson.steps, player.visits, at);
   const stepFromUs = stepStartUs(lesson.steps, player.visits, at);
   const setupUntilUs =
     isWaiting && lesson.steps[at + 1]?.setup.length ? Infinity : setupEndUs(lesson.steps, player.visits, at);

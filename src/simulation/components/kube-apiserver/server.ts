@@ -267,6 +267,8 @@ export class ApiServer {
         verb: request.verb,
         code,
         reason: body.reason ?? '',
+        // kubeadm creates each object, and updates it if it exists.
+        ...(body.reason === 'AlreadyExists' && request.userAgent?.startsWith('kubeadm') && { isExpected: true }),
         message: body.message ?? '',
       });
   }

@@ -63,6 +63,7 @@ export const capacity = {
   needs: 'Needs {{request}}, only {{free}} free',
   fits: 'Fits',
   onlyFit: 'Only fit',
+  stays: 'Still runs here',
   placed: 'Runs here',
   notScored: "It's the only node that fits, so the scheduler doesn't score it.",
   equalScores: 'Same for all',

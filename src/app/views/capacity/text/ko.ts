@@ -66,6 +66,7 @@ export const capacity: Translation<typeof en> = {
   needs: '{{request}} 필요, 여유 {{free}}',
   fits: '배치 가능',
   onlyFit: '유일한 후보',
+  stays: '계속 실행 중',
   placed: '현재 노드',
   notScored: '배치할 수 있는 노드가 하나뿐이라 점수를 매기지 않습니다.',
   equalScores: '공통 점수',

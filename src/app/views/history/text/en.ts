@@ -17,6 +17,7 @@ export const history = {
   notReady: 'Not ready',
   deleted: 'Deleted',
   left: 'Removed',
+  noRequest: "HPA: usage ÷ no {{resource}} request = <unknown> → can't scale",
   exited: '{{status}}, exit code {{code}}',
   backOff: 'Waits {{time}} to retry',
   restarts_one: '{{count}} restart',

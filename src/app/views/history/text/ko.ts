@@ -20,6 +20,7 @@ export const history: Translation<typeof en> = {
   notReady: 'Ready 아님',
   deleted: '삭제됨',
   left: '제외됨',
+  noRequest: 'HPA: 사용량 ÷ {{resource}} 요청 없음 = <unknown> → 스케일링 불가',
   exited: '{{status}}, 종료 코드 {{code}}',
   backOff: '재시도까지 {{time}} 대기',
   restarts_one: '재시작 {{count}}회',
