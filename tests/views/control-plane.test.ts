@@ -85,6 +85,17 @@ describe('one member', () => {
     store.toPresent();
   });
 
+  test('draws only what a step is about', async () => {
+    const { highlight, playback } = cluster.store;
+    await cluster.kubectl('kubectl run typo --image=ngnix');
+    await cluster.wait(5);
+    expect(look({ focus: 'stages' })).toContain('typo: ErrImagePull');
+    highlight.setState({ stepFromUs: playback.getState().nowUs, shown: ['kubectl'] });
+    expect(look({ focus: 'stages' })).not.toMatch(/typo|kubelet/);
+    expect(look({ focus: 'watch' })).not.toContain('kubelet');
+    highlight.setState({ stepFromUs: undefined, shown: [] });
+  });
+
   test('masks a Secret', async () => {
     await cluster.kubectl('kubectl create secret generic db --from-literal=password=hunter2');
     expect(look()).toContain('data.password: ••••');
@@ -108,6 +119,21 @@ describe('one member', () => {
     await cluster.wait(620);
     expect(look({ focus: 'keys', selected })).toContain('This value was compacted');
     expect(look({ focus: 'keys' })).not.toContain('blue');
+  });
+
+  test("draws a named key's old value at the revisions that etcdctl can read, after any number of writes", async () => {
+    cluster.store.highlight.setState({ shown: ['configmap/theme'] });
+    const key = 'configmaps/default/theme';
+    const selected = { key, revision: Number(cluster.store.world.object(key)!.object.metadata.resourceVersion) };
+    expect(look({ focus: 'keys' })).toMatch(/Compacted. Can no longer be read\n.*Current value. data.color: pink/);
+    for (const color of 'abcdefghij')
+      await cluster.kubectl(`kubectl patch cm theme -p '{"data":{"color":"${color}"}}'`);
+    expect(look({ focus: 'keys' })).not.toContain('pink');
+    const [, ...ends] = /Revision (\d+)–(\d+): Old value. data.color: pink/.exec(look({ focus: 'keys', selected }))!;
+    for (const end of ends) {
+      const input = `etcdctl get --rev=${end} /registry/${key}\n`;
+      expect((await cluster.run({ type: 'terminal', terminal: 'main', input })).stdout).toContain('pink');
+    }
   });
 });
 

@@ -143,7 +143,7 @@ function drawColumns(sheet: Sheet, grid: Grid, selected: Version | undefined): v
 }
 
 /** etcd reports its state a moment after a write, which would leave its revision behind that of a key. */
-function caughtUp(etcd: Etcd, { histories, atUs }: Keys): Etcd {
+export function caughtUp(etcd: Etcd, { histories, atUs }: Keys): Etcd {
   if (!etcd.store) return etcd;
   // An older version may have been undone by a restore.
   const fresh = histories.flatMap(({ versions }) => versions.filter((one) => one.atUs > atUs - SECOND_US));

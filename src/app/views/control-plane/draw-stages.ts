@@ -226,3 +226,15 @@ export function drawStorageLink(sheet: Sheet, { report }: LatestRequest, from: P
   sheet.text(t(`outcome.${what}`), { ...at, size: 12, bold: true, paint: isUsed ? 'accent' : 'ink-soft' });
   sheet.say(`etcd: ${t(`outcome.${what}`)}`);
 }
+
+/** Draws the API server without a request, at the top. Returns the bottom. */
+export function drawServerName(sheet: Sheet, { server }: LatestRequest): number {
+  const [name, x] = ['kube-apiserver', sheet.room.width / 2];
+  const box = { x: x - 80, y: 1, width: 160, height: 28 };
+  const isUp = server?.state === 'running';
+  sheet.thing({ ...box, name, ...(server && { target: { kind: 'actor', key: server.id } }) }, () => {
+    sheet.shape('box', box, { fill: 'card', stroke: isUp ? 'accent' : 'bad-fill', dashed: !isUp });
+    sheet.text(name, { x, y: 6, align: 'center', mono: true, bold: true, paint: isUp ? 'accent' : 'bad' });
+  });
+  return box.y + box.height;
+}

@@ -101,7 +101,7 @@ interface Lane {
   readonly open?: readonly [number, number] | undefined;
 }
 
-/** Polling and each watch in the last minute, kubectl's first. */
+/** Polling and each watch in the last minute, kubectl's first. A step about kubectl gets only those two. */
 export function lanesOf(snapshot: Snapshot): Lane[] {
   const fromUs = snapshot.atUs - WINDOW_SECONDS * SECOND_US;
   const t = translate('controlPlaneView');
@@ -109,7 +109,9 @@ export function lanesOf(snapshot: Snapshot): Lane[] {
   const events = recent.filter(isWatchEvent);
   const asked = recent.filter(({ from, kind }) => from === KUBECTL && kind === 'request');
   const polls = asked.filter(({ method }) => /^(get|list) /.test(method)).map(({ sentUs }) => sentUs);
-  const watchers = watchersOf(snapshot);
+  const watchers = watchersOf(snapshot).filter(
+    ({ component }) => component === 'kubectl' || !snapshot.subjects.includes(KUBECTL),
+  );
   const laneOf = (component: string, watcher: Watcher | undefined, sinceUs: number): Lane => {
     const times = events.filter(({ to }) => componentOf(to) === component).map(({ sentUs }) => sentUs);
     const untilUs = watcher ? snapshot.atUs : times.at(-1);
@@ -183,10 +185,11 @@ function drawLane(sheet: Sheet, lane: Lane, box: Rect, axis: Rect, xOf: (us: num
   sheet.say(`${lane.name}: ${lane.note}. ${lane.total}`);
 }
 
-function drawLegend(sheet: Sheet, y: number, isNarrow: boolean): void {
+function drawLegend(sheet: Sheet, y: number, isNarrow: boolean, hasWatch: boolean): void {
   const t = translate('controlPlaneView');
   let x = 4;
   for (const what of isNarrow ? (['poll', 'event'] as const) : (['poll', 'open', 'event'] as const)) {
+    if (what !== 'poll' && !hasWatch) return;
     if (what === 'poll') sheet.icon(ArrowUpDown, { x, y: y + 1 }, 14, 'ink');
     else if (what === 'open')
       sheet.shape('box', { x, y: y + 5, width: 14, height: 6 }, { fill: 'accent-edge', radius: 0 });
@@ -213,5 +216,10 @@ export function drawWatchTimeline(
   sheet.text(t('watch.recent', { seconds: WINDOW_SECONDS }), { ...soft, x: axis.x });
   sheet.text(t('watch.now'), { ...soft, x: axis.x + axis.width, align: 'end' });
   lanes.forEach((lane, at) => drawLane(sheet, lane, { x: 0, y: top + 18 + at * 44, width, height: 40 }, axis, xOf));
-  drawLegend(sheet, top + 20 + lanes.length * 44, isNarrow);
+  drawLegend(
+    sheet,
+    top + 20 + lanes.length * 44,
+    isNarrow,
+    lanes.some(({ open }) => open),
+  );
 }

@@ -1,16 +1,18 @@
-import type { RequestReport } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import type { Figure, Level } from '../drawing/model.ts';
-import { drawBadge } from '../drawing/parts.ts';
+import { clamp } from '../../stage/layout/geometry.ts';
+import { podView } from '../../stage/pod-view.ts';
+import type { Figure, Level, Rect } from '../drawing/model.ts';
+import { drawBadge, drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { drawKeyHistory, KEY_HISTORY_HEIGHT } from './draw-key-history.ts';
 import { DISK_BOTTOM, DISK_TOP, drawDisk, drawKeys, drawValue, KEY_ROW, type Keys } from './draw-keys.ts';
 import { drawLeaders, drawMemberRevisions, drawMembers, drawQuorum } from './draw-members.ts';
 import { drawReason, hasReason } from './draw-reason.ts';
-import { drawCommand, drawServer, drawStorageLink, outcomeOf, type Detail } from './draw-stages.ts';
+import { drawCommand, drawServer, drawServerName, drawStorageLink, outcomeOf, type Detail } from './draw-stages.ts';
 import { drawWatchers, drawWatchTimeline, lanesOf } from './draw-watches.ts';
 import { etcdOf, type Etcd, type Member } from './members.ts';
-import { latestRequest, objectKeyOf, type LatestRequest } from './request.ts';
+import { hasFailed, isRead, latestRequest, objectKeyOf, withoutCommand, type LatestRequest } from './request.ts';
 import { keyHistories, type Version } from './revisions.ts';
 
 /** What gets the room, by its name in a step's `show`. */
@@ -77,6 +79,11 @@ function levelOf(isNarrow: boolean, least: number, most: number, draw: (sheet: S
   };
 }
 
+function drawPort(sheet: Sheet, x: number, y: number): void {
+  const port = translate('controlPlaneView')('etcd.port');
+  sheet.text(port, { x: x - 10, y: y + 2, align: 'end', size: 12, paint: 'ink-soft' });
+}
+
 /** What goes with etcd's keys: the selected value and all watches, the value and some watches, one of them, or none. */
 type Side = 'all' | 'both' | 'one' | 'none';
 
@@ -97,8 +104,7 @@ function drawStore(
     height: DISK_TOP + DISK_BOTTOM + keys.histories.length * KEY_ROW,
   };
   drawStorageLink(sheet, request, { x: disk.width / 2, y: top }, LINK);
-  const port = translate('controlPlaneView')('etcd.port');
-  sheet.text(port, { x: disk.width / 2 - 10, y: top + 2, align: 'end', size: 12, paint: 'ink-soft' });
+  drawPort(sheet, disk.width / 2, top);
   drawKeys(sheet, etcd, keys, disk);
   const hasMembers = options.focus === 'keys' && etcd.members.length > 1;
   const bottom = hasMembers ? drawMemberRevisions(sheet, etcd, disk) : disk.y + disk.height;
@@ -121,7 +127,7 @@ function drawRequest(sheet: Sheet, { request }: Facts, stages: Detail): number {
 
 /** Only the way through the API server. */
 const stagesLevel = (facts: Facts, stages: Detail): Level =>
-  levelOf(stages !== 'gates', 0, 0, (sheet) => (drawRequest(sheet, facts, stages), sheet.omit('details')));
+  levelOf(true, 0, 0, (sheet) => (drawRequest(sheet, facts, stages), sheet.omit('details')));
 
 /** Only etcd's keys and the selected value. */
 const valueLevel = (facts: Facts, most: number): Level =>
@@ -135,6 +141,29 @@ const valueLevel = (facts: Facts, most: number): Level =>
     // The API server and the watches.
     sheet.omit('details', 2);
   });
+
+/** The values of the one key that a step is about. Undefined if it names none. */
+function keyHistoryLevels(facts: Facts): Level[] | undefined {
+  const keys = keysOf(facts, 1);
+  if (!facts.snapshot.subjects.includes(keys.histories[0]?.key ?? '')) return undefined;
+  // The key's last write may not be the user's, so their request isn't drawn.
+  return [true, false].map((hasServer) =>
+    levelOf(true, 0, 0, (sheet) => {
+      const { width, height } = sheet.room;
+      const top = hasServer ? drawServerName(sheet, facts.request) : 0;
+      if (hasServer) {
+        sheet.line(
+          [top, top + LINK].map((y) => ({ x: width / 2, y })),
+          { stroke: 'accent', strokeWidth: 2, arrow: true },
+        );
+        drawPort(sheet, width / 2, top);
+      } else sheet.omit('details');
+      const y = hasServer ? top + LINK : 1;
+      const disk = { x: 1, y, width: width - 2, height: clamp(height - y - 2, KEY_HISTORY_HEIGHT, 260) };
+      drawKeyHistory(sheet, facts.etcd, keys, disk);
+    }),
+  );
+}
 
 function storeLevels(facts: Facts): Level[] {
   const { focus } = facts.options;
@@ -150,7 +179,7 @@ function storeLevels(facts: Facts): Level[] {
     ...(isAboutKeys
       ? [level(false, 'folded', 'both', 2)]
       : [level(false, 'questions', 'both', 2), level(false, 'questions', 'one', 2), level(false, 'gates', 'one', 1)]),
-    focus === 'stages' ? stagesLevel(facts, 'gates') : level(false, 'folded', 'one', 1),
+    level(false, 'folded', 'one', 1),
     level(true, 'list', 'all', most),
     ...(isAboutKeys
       ? [level(true, 'folded', 'one', 2), valueLevel(facts, most)]
@@ -159,12 +188,35 @@ function storeLevels(facts: Facts): Level[] {
   ];
 }
 
-function reasonLevels(facts: Facts, report: RequestReport): Level[] {
+/** Draws the object that a request wrote, beside etcd. A pod has its current status. */
+function drawStored(sheet: Sheet, { snapshot: { world }, request: { report } }: Facts, disk: Rect): void {
+  const isWritten = report?.code !== undefined && !isRead(report) && !hasFailed(report) && !report.isDryRun;
+  const record = isWritten && world.object(objectKeyOf(report));
+  if (!record) return;
+  const box = { x: disk.x - 220, y: disk.y + 14, width: 180, height: 52 };
+  const detail = report.resource === 'pods' ? podView(record).status : String(record.object['kind']);
+  sheet.line(
+    [disk.x, box.x + box.width].map((x) => ({ x, y: box.y + box.height / 2 })),
+    { stroke: 'wire' },
+  );
+  sheet.say(`${report.name}: ${detail}`);
+  if (report.resource === 'pods') return drawPod(sheet, world, record, box, { detail });
+  const at = { x: box.x + 10, maxWidth: box.width - 28 };
+  sheet.shape('document', box, { fill: 'card', stroke: 'accent' });
+  sheet.text(detail, { ...at, y: box.y + 7, size: 12, paint: 'ink-soft' });
+  sheet.text(record.object.metadata.name!, { ...at, y: box.y + 25, mono: true, bold: true });
+}
+
+/** The stages, with the reason for their answer or with what they let through. */
+function reasonLevels(facts: Facts): Level[] {
+  const { report } = facts.request;
   const level = (isNarrow: boolean, stages: Detail, lines: number): Level =>
     levelOf(isNarrow, 0, 0, (sheet) => {
       const bottom = drawRequest(sheet, facts, stages);
       const disk = { x: sheet.room.width - 200, y: bottom + 34, width: 198, height: 80 };
-      drawReason(sheet, report, { x: 0, y: bottom + 10, width: isNarrow ? sheet.room.width : disk.x - 16 }, lines);
+      if (hasReason(report))
+        drawReason(sheet, report, { x: 0, y: bottom + 10, width: isNarrow ? sheet.room.width : disk.x - 16 }, lines);
+      else if (!isNarrow) drawStored(sheet, facts, disk);
       if (isNarrow) return;
       drawStorageLink(sheet, facts.request, { x: disk.x + 36, y: bottom }, 36);
       drawDisk(sheet, facts.etcd, disk);
@@ -180,7 +232,7 @@ function watchLevels({ snapshot, request }: Facts): Level[] {
   const lanes = lanesOf(snapshot);
   return [false, true].map((isNarrow) =>
     levelOf(isNarrow, 2, lanes.length, (sheet, count) => {
-      const top = drawServer(sheet, request, drawCommand(sheet, request), 'folded') + 6;
+      const top = drawServerName(sheet, request) + 6;
       sheet.omit('details', lanes.length - count);
       drawWatchTimeline(sheet, snapshot, lanes.slice(0, count), top, isNarrow);
     }),
@@ -220,13 +272,17 @@ function isAboutMembers({ snapshot: { marks, atUs, subjects }, request, etcd }: 
 
 /** Returns undefined if there is no control plane yet. */
 export function controlPlaneFigure(snapshot: Snapshot, options: Options = {}): Figure | undefined {
-  const [request, etcd] = [latestRequest(snapshot), etcdOf(snapshot.world)];
+  const [latest, etcd] = [latestRequest(snapshot), etcdOf(snapshot.world)];
+  const isOver = options.focus === 'stages' && snapshot.isFromEarlierStep?.(latest.atUs, latest.server?.id ?? '');
+  const request = isOver ? withoutCommand(latest) : latest;
   if (!request.server && etcd.members.length === 0) return undefined;
   const facts = { snapshot, request, etcd, options };
   const { focus = isAboutMembers(facts) ? 'leader' : undefined } = options;
   if (focus === 'leader') return { subject: focus, levels: leaderLevels(facts) };
   if (focus === 'watch') return { subject: focus, levels: watchLevels(facts) };
-  if (focus !== 'keys' && hasReason(request.report))
-    return { subject: 'reason', levels: reasonLevels(facts, request.report) };
+  const ofKey = focus === 'keys' && etcd.members.length === 1 && keyHistoryLevels(facts);
+  if (ofKey) return { subject: 'key', levels: ofKey };
+  if (focus !== 'keys' && hasReason(request.report)) return { subject: 'reason', levels: reasonLevels(facts) };
+  if (focus === 'stages') return { subject: focus, levels: reasonLevels(facts) };
   return { subject: focus ?? 'request', levels: storeLevels(facts) };
 }

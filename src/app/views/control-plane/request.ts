@@ -66,6 +66,13 @@ export function latestRequest({ world, marks, messages, atUs }: Snapshot): Lates
   };
 }
 
+export const withoutCommand = (request: LatestRequest): LatestRequest => ({
+  ...request,
+  line: '',
+  report: undefined,
+  isReceived: false,
+});
+
 export function stageState(report: RequestReport | undefined, stage: RequestStage): StageState {
   if (!report) return 'idle';
   if (report.refusedAt === stage) return 'refused';

@@ -62,6 +62,15 @@ export function fieldsOf(history: KeyHistory, version: Version): Field[] {
   }));
 }
 
+/** The notable fields, in the same order for every version. A pod's are its node and its phase, even if unset. */
+export function mainFieldsOf(history: KeyHistory, version: Version): Field[] {
+  const fields = fieldsOf(history, version);
+  const notable = fields.map(({ path }) => path).filter((path) => NOTABLE.test(path));
+  const paths = history.key.startsWith('pods/') ? ['spec.nodeName', 'status.phase'] : notable.sort();
+  if (paths.length === 0) return fields;
+  return paths.map((path) => fields.find((one) => one.path === path) ?? { path, value: undefined, isChanged: false });
+}
+
 /** Returns a function that labels a key's versions by one field, which is the notable one that changed last. */
 export function labelerOf(history: KeyHistory): (version: Version) => string | undefined {
   if (history.key.startsWith('pods/')) return ({ record }) => record?.object['status']?.phase as string | undefined;

@@ -18,7 +18,7 @@ export const controlPlaneView = {
   },
   empty: 'There’s no control plane yet. Run kubeadm init on a machine to start one.',
   openNode: 'Open the Node view',
-  command: { name: 'Latest command', none: 'No kubectl command yet. Use “Send a request” or the terminal.' },
+  command: { name: 'Latest command', none: 'Waiting for a kubectl command. Use “Send a request” or the terminal.' },
   stage: {
     authentication: 'Authentication',
     authorization: 'Authorization',
@@ -85,6 +85,17 @@ export const controlPlaneView = {
     removed: '(removed)',
     key: '{{key}} was written at revisions {{revisions}}.',
     none: 'No keys have been written yet.',
+  },
+  history: {
+    current: 'Current value',
+    old: 'Old value',
+    compacted: 'Compacted',
+    deleted: 'Deleted',
+    revision: 'Revision {{revisions}}',
+    select: 'Select to read',
+    unreadable: 'Can no longer be read',
+    unset: '(none)',
+    some: '{{shown}} of {{total}} values',
   },
   watch: {
     title: 'Open watches',

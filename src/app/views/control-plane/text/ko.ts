@@ -18,7 +18,7 @@ export const controlPlaneView = {
   },
   empty: '아직 컨트롤 플레인이 없습니다. 머신에서 kubeadm init을 실행해 시작하세요.',
   openNode: '노드 보기 열기',
-  command: { name: '최근 명령', none: '아직 kubectl 명령이 없습니다. “요청 보내기”나 터미널을 사용하세요.' },
+  command: { name: '최근 명령', none: 'kubectl 명령을 기다립니다. “요청 보내기”나 터미널을 사용하세요.' },
   stage: {
     authentication: '인증',
     authorization: '인가',
@@ -85,6 +85,17 @@ export const controlPlaneView = {
     removed: '(삭제됨)',
     key: '{{key}}의 리비전: {{revisions}}.',
     none: '아직 저장된 키가 없습니다.',
+  },
+  history: {
+    current: '현재 값',
+    old: '이전 값',
+    compacted: '컴팩션됨',
+    deleted: '삭제됨',
+    revision: '리비전 {{revisions}}',
+    select: '선택해서 읽기',
+    unreadable: '더는 읽을 수 없음',
+    unset: '(없음)',
+    some: '값 {{total}}개 중 {{shown}}개',
   },
   watch: {
     title: '열려 있는 워치',
