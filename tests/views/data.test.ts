@@ -176,6 +176,7 @@ test("a bare pod's manifest stands beside its stored object and the running pod"
   await apply('apiVersion: v1\nkind: Pod\nmetadata: {name: hello}\nspec: {containers: [{name: web, image: nginx}]}');
   await kubectl(`kubectl run waiting --image=nginx --overrides='{"spec":{"schedulerName":"none"}}'`);
   await wait(20);
+  await kubectl('kubectl label pod hello --overwrite topology.kubernetes.io/zone=a');
   const node = await kubectl('kubectl get pod hello -o jsonpath={.spec.nodeName}');
   const fields = 'apiVersion: v1 kind: Pod metadata: name: hello spec: containers: - name: web image: nginx';
   expect(said('hello').slice(0, 3)).toEqual([

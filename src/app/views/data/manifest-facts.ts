@@ -29,8 +29,13 @@ export const barePods = (world: World): ObjectRecord[] =>
     .filter((pod) => !controllerOf(pod) && !isInKubeSystem(pod))
     .sort((a, b) => createdUs(b) - createdUs(a));
 
+/** The API server copies these labels from a pod's node. */
+const NODE_LABELS = 'topology.kubernetes.io/';
+
 function mainFieldsOf({ metadata, spec }: ObjectRecord['object']): YamlLine[] {
-  const labels = Object.entries(metadata.labels ?? {}).map(([key, value]) => `    ${key}: ${value}`);
+  const labels = Object.entries(metadata.labels ?? {})
+    .filter(([key]) => !key.startsWith(NODE_LABELS))
+    .map(([key, value]) => `    ${key}: ${value}`);
   const containers: readonly { readonly name: string; readonly image: string }[] = spec.containers;
   return [
     'apiVersion: v1',
