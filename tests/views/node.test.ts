@@ -3,6 +3,7 @@ import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { controllerTiming } from '../../src/app/state/timings.ts';
 import { fit } from '../../src/app/views/drawing/fit.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { imageFlowFigure } from '../../src/app/views/node/draw-image-flow.ts';
 import { nodeFigure } from '../../src/app/views/node/draw.ts';
 import { chooseNode } from '../../src/app/views/node/subject.ts';
 import { nodeTexts } from '../../src/app/views/node/text/index.ts';
@@ -33,6 +34,39 @@ async function until(pattern: RegExp, name?: string): Promise<string> {
   expect(look(name)).toMatch(pattern);
   return text();
 }
+
+describe('a node with Docker Engine', () => {
+  const topology = workers({ count: 1 });
+  withCluster({ ...topology, nodes: topology.nodes.map((node) => ({ ...node, runtime: 'docker' })) });
+  const flow = (): string => fitEverywhere(imageFlowFigure(snapshotOf(cluster.store))).sentences.join('\n');
+
+  test("follows an image from the user's computer through the registry", async () => {
+    expect(flow()).toMatch(/Your computer: No images[^]*kubelet → cri-dockerd → Docker Engine/);
+    await cluster.run({
+      type: 'terminal',
+      terminal: 'main',
+      input: 'echo FROM nginx > Dockerfile; docker build -t you/a:1 .\n',
+    });
+    await cluster.kubectl('kubectl run a --image=you/a:1');
+    await cluster.wait(5);
+    expect(flow()).toContain('Your computer: you/a:1\nImage registry: Public images\nnode-1: Pull failed');
+    await cluster.run({ type: 'terminal', terminal: 'main', input: 'docker push you/a:1\n' });
+    await cluster.wait(60);
+    expect(flow()).toMatch(/registry: you\/a:1\nnode-1: Pull\n.*you\/a:1\na: Running/);
+  });
+
+  test('leaves out the files and the network in a step about CRI', () => {
+    const text = fitEverywhere(nodeFigure(snapshotOf(cluster.store), 'node-1', true)!).sentences.join();
+    expect(text).toMatch(/StartContainer.*Images \(1\)/);
+    expect(text).not.toMatch(/manifests|kube-proxy/);
+  });
+
+  test('reaches it only through cri-dockerd', async () => {
+    expect(look()).toContain('through cri-dockerd');
+    await cluster.run({ type: 'fault', fault: 'stop', target: 'node-1/cri-dockerd' });
+    await until(/Can’t reach the container runtime/);
+  });
+});
 
 describe('a worker', () => {
   withCluster(workers({ count: 1 }));

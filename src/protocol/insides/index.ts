@@ -53,6 +53,8 @@ export interface Inspections {
   readonly 'kube-controller-manager': KubeControllerManagerInspection;
   readonly 'kube-proxy': KubeProxyInspection;
   readonly 'kube-scheduler': KubeSchedulerInspection;
+  /** The images on the user's computer, once an image command has run there. */
+  readonly kubectl: { readonly images: readonly string[] };
   readonly kubelet: KubeletInspection;
   readonly 'load-balancer': LoadBalancerInspection;
   readonly 'metrics-server': MetricsServerInspection;

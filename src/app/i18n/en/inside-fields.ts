@@ -75,6 +75,7 @@ export const insideFields = {
   running: 'running',
   exited: 'exited',
   images: 'images',
+  pushed: 'pushed images',
   imageStore: 'image store',
   image: 'image',
   bytes: 'bytes',

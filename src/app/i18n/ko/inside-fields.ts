@@ -77,6 +77,7 @@ export const insideFields: Translation<typeof english> = {
   running: '실행 중',
   exited: '종료됨',
   images: '이미지',
+  pushed: '푸시된 이미지',
   imageStore: '이미지 저장소',
   image: '이미지',
   bytes: '받은 크기',

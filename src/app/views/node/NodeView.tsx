@@ -9,6 +9,7 @@ import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/C
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
 import { machineActions, toggleOf } from './actions.ts';
+import { IMAGE_FLOW, imageFlowFigure, MAX_NODES } from './draw-image-flow.ts';
 import { nodeFigure } from './draw.ts';
 import { readMachine, type Machine } from './machine.ts';
 import { chooseNode, machineNamed, nodeNames } from './subject.ts';
@@ -46,22 +47,29 @@ function Actions({ machine }: { readonly machine: Machine }) {
 /** One machine: its services, its files and images, its pods with their containers, and its heartbeats. */
 export function NodeView({ room }: ViewProps) {
   const { t } = useTexts('nodeView');
-  const { view } = useAppStore();
+  const { view, highlight } = useAppStore();
   const snapshot = useSnapshot();
   const isLocked = useLocked();
   const name = useMachineName(snapshot);
-  const figure = useMemo(() => (name ? nodeFigure(snapshot, name) : undefined), [snapshot, name]);
-  const machine = name ? readMachine(snapshot, name) : undefined;
+  const isAboutCri = useStore(highlight, ({ shown }) => shown.includes('cri'));
+  const isFlow = useStore(view, ({ subject }) => subject === IMAGE_FLOW);
+  const figure = useMemo(
+    () => (isFlow ? imageFlowFigure(snapshot) : name ? nodeFigure(snapshot, name, isAboutCri) : undefined),
+    [snapshot, name, isFlow, isAboutCri],
+  );
+  const machine = name && !isFlow ? readMachine(snapshot, name) : undefined;
   const nodes = nodeNames(snapshot.world);
   const options = [...new Set([...nodes.slice(0, MAX_OPTIONS), ...(name ? [name] : [])])];
+  const drawsAll = snapshot.world.machinesByRole.count('worker') <= MAX_NODES;
+  const flow = isFlow || drawsAll ? [{ value: IMAGE_FLOW, label: t('flow.title') }] : [];
   return (
     <>
       <Controls>
         {name && (
           <SubjectSelect
             label={t('select')}
-            value={`nodes/${name}`}
-            options={options.map((label) => ({ value: `nodes/${label}`, label }))}
+            value={isFlow ? IMAGE_FLOW : `nodes/${name}`}
+            options={[...options.map((label) => ({ value: `nodes/${label}`, label })), ...flow]}
           />
         )}
         {machine && !isLocked && <Actions machine={machine} />}

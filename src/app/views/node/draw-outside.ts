@@ -9,7 +9,7 @@ import { controllerTiming } from '../../state/timings.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';
 import type { Scene } from './draw-pods.ts';
-import { isRunning, megabytes } from './machine.ts';
+import { isRunning, megabytes, registryOf } from './machine.ts';
 import { isMirror } from './pods.ts';
 
 const MAX_MIRRORS = 4;
@@ -142,9 +142,7 @@ export function drawRegistry(scene: Scene, area: Omit<Rect, 'height'>): Rect {
   const stack = Math.min(MAX_LAYERS, layers.length) * LAYER_STEP;
   const box = { ...area, height: 33 + stack + lines.length * 16 };
   const description = [...lines, ...(pull?.totalBytes ? [megabytes(pull.totalBytes)] : [])].join(', ');
-  const id = [...snapshot.world.machinesByRole.keys('outside')]
-    .map((name) => `${name}/registry`)
-    .find((key) => snapshot.world.get('actors', key));
+  const id = registryOf(snapshot.world)?.id;
   sheet.thing(
     { ...box, name: t('registry.name'), description, ...(id && { target: { kind: 'actor', key: id } }) },
     () => {

@@ -6,7 +6,7 @@ import type { Tone } from '../../ui/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';
 import type { Scene } from './draw-pods.ts';
-import { isRunning } from './machine.ts';
+import { isRunning, reachesRuntime } from './machine.ts';
 
 export const SERVICE_HEIGHT = 108;
 /** Leaves a service only its name and its state. */
@@ -35,8 +35,9 @@ function kubeletNote({ machine }: Scene): string {
   if (!host.hasConfig && !state) return t('kubelet.unconfigured');
   if (!isRunning(machine, kubelet)) return t(kubelet.restart ? 'kubelet.exited' : 'kubelet.stopped');
   if (!state) return t('kubelet.connecting');
-  if (!isRunning(machine, machine.runtime)) return t('kubelet.noRuntime');
+  if (!reachesRuntime(machine)) return t('kubelet.noRuntime');
   const count = state.manifests.filter(({ file }) => host.manifests.includes(file)).length;
+  if (count === 0 && machine.adapter) return t('kubelet.adapter');
   return count > 0 ? t('kubelet.manifests', { count }) : t('kubelet.pods', { count: state.pods });
 }
 
@@ -104,7 +105,7 @@ export function drawServices(scene: Scene, { x, y, width, height }: Rect): { kub
   const kubelet = { x, y, width: (width - CRI_GAP) / 2, height };
   const runtime = { ...kubelet, x: x + kubelet.width + CRI_GAP };
   const calls = callsOf(scene);
-  const isLinked = isRunning(machine, machine.kubelet) && isRunning(machine, machine.runtime);
+  const isLinked = isRunning(machine, machine.kubelet) && reachesRuntime(machine);
   const flows = calls.some(({ result }) => result === 'pending');
   const points = [kubelet.x + kubelet.width, runtime.x].map((end) => ({ x: end, y: y + height / 2 + 2 }));
   sheet.line(

@@ -29,9 +29,10 @@ import { readPods, type LocalPod, type Manifest } from './pods.ts';
 type Pods = ReturnType<typeof readPods> & { readonly isEmpty: boolean };
 /**
  * Each has less than the one before it: `most` leaves out images or the disk, `core` has little but the services and the
- * pods, and `brief` also shortens the services.
+ * pods, and `brief` also shortens the services. `runtime` has what CRI calls involve: the services, the images and
+ * the pods.
  */
-type Detail = 'all' | 'most' | 'core' | 'brief';
+type Detail = 'all' | 'most' | 'core' | 'brief' | 'runtime';
 type Column = Omit<Rect, 'height'>;
 
 const PAD = 8;
@@ -127,30 +128,31 @@ function drawUplink(scene: Scene, points: readonly Point[]): void {
   if (heartbeat) sheet.icon(X, { x: end.x - 21, y: end.y - 9 }, 18, 'bad');
 }
 
-/** The disk on the left, the services and the pods in the middle, and what is outside the machine on the right. */
-function drawWide(scene: Scene, pods: Pods, frame: Column, detail: Detail): number {
+/** Draws the gauges, and the kubelet's files with arrows to the middle `column`. Returns the bottom. */
+function drawFiles(scene: Scene, pods: Pods, left: Omit<Column, 'y'>, column: Column, isBrief: boolean): number {
   const { sheet, machine } = scene;
-  const { width, height } = sheet.room;
-  const left = { x: PAD, width: clamp(width - 520, 170, 238) };
-  const middle = { x: left.x + left.width + 16, width: frame.width - left.width - 16 - 2 * PAD };
-  const top = NODE_HEADER_HEIGHT + 18;
-  const isBrief = detail === 'brief';
-  const { kubelet, runtime } = drawServices(scene, { ...middle, y: top, height: serviceHeight(detail) });
-  const networkY = top + kubelet.height + 8;
-  const podsY = networkY + (isBrief ? 0 : NETWORK_HEIGHT + 8);
-  // The network, the gauges and the images.
-  if (isBrief) sheet.omit('details', 3);
-  else drawNetwork(scene, { ...middle, y: networkY });
   const configY = isBrief ? NODE_HEADER_HEIGHT + 4 : drawGauges(scene, { ...left, y: NODE_HEADER_HEIGHT + 8 }) + 2;
   const configEnd = drawConfig(scene, { ...left, y: configY });
-  const config = [configEnd + 4, kubelet.x].map((x) => ({ x, y: configY + FOLDER_TOP + 10 }));
+  const config = [configEnd + 4, column.x].map((x) => ({ x, y: configY + FOLDER_TOP + 10 }));
   if (machine.host.hasConfig) sheet.line(config, { stroke: 'accent', strokeWidth: 2, arrow: true });
-  const folderEnd = drawManifests(
-    scene,
-    pods.manifests,
-    { ...left, y: configY + CONFIG_HEIGHT + 6 },
-    { ...middle, y: podsY },
-  );
+  return drawManifests(scene, pods.manifests, { ...left, y: configY + CONFIG_HEIGHT + 6 }, column);
+}
+
+/** The disk on the left, the services and the pods in the middle, and what is outside the machine on the right. */
+function drawWide(scene: Scene, pods: Pods, frame: Column, detail: Detail): number {
+  const { sheet } = scene;
+  const { width, height } = sheet.room;
+  const left = { x: PAD, width: detail === 'runtime' ? 116 : clamp(width - 520, 170, 238) };
+  const middle = { x: left.x + left.width + 16, width: frame.width - left.width - 16 - 2 * PAD };
+  const top = NODE_HEADER_HEIGHT + 18;
+  const [isBrief, isRuntime] = [detail === 'brief', detail === 'runtime'];
+  const { kubelet, runtime } = drawServices(scene, { ...middle, y: top, height: serviceHeight(detail) });
+  const networkY = top + kubelet.height + 8;
+  const podsY = networkY + (isBrief || isRuntime ? 0 : NETWORK_HEIGHT + 8);
+  // The network, the gauges and the images.
+  if (isBrief) sheet.omit('details', 3);
+  else if (!isRuntime) drawNetwork(scene, { ...middle, y: networkY });
+  const folderEnd = isRuntime ? top - 4 : drawFiles(scene, pods, left, { ...middle, y: podsY }, isBrief);
   const podsEnd = drawOthers(scene, pods, { ...middle, y: podsY + pods.manifests.length * POD_STEP }, detail);
   const bottom = Math.max(podsEnd, Math.min(height, USUAL_HEIGHT) - PAD);
   const diskEnd = isBrief
@@ -190,7 +192,7 @@ function drawNarrow(scene: Scene, pods: Pods, frame: Column, detail: Detail): nu
   if (pods.manifests.length > 0) y = drawManifests(scene, pods.manifests, { ...all, y }, column) + 6;
   y = drawOthers(scene, pods, { ...all, y }, detail);
   // The network, the gauges, the configuration and the images, and then the API server and the registry.
-  scene.sheet.omit('details', { all: 0, most: 4, core: 6, brief: 6 }[detail]);
+  scene.sheet.omit('details', { all: 0, most: 4, core: 6, brief: 6, runtime: 4 }[detail]);
   if (detail === 'core' || detail === 'brief') return y + 2;
   if (detail === 'all') {
     drawNetwork(scene, { ...all, y });
@@ -221,7 +223,7 @@ function layOut(scene: Scene, pods: Pods, isNarrow: boolean, detail: Detail): Dr
 }
 
 /** One machine. With little room, the pods that are subjects or aren't Ready stay. Undefined if it has no kubelet. */
-export function nodeFigure(snapshot: Snapshot, name: string): Figure | undefined {
+export function nodeFigure(snapshot: Snapshot, name: string, isAboutCri = false): Figure | undefined {
   const machine = readMachine(snapshot, name);
   if (!machine) return undefined;
   const { manifests, others } = readPods(snapshot, machine);
@@ -233,7 +235,7 @@ export function nodeFigure(snapshot: Snapshot, name: string): Figure | undefined
   ];
   const ranked = ranks.sort(([, a], [, b]) => a - b).map(([one]) => one);
   const level = (isNarrow: boolean, detail: Detail, least: number): Level => ({
-    minWidth: isNarrow ? 0 : 690,
+    minWidth: isNarrow ? 0 : detail === 'runtime' ? 640 : 690,
     counts: { least, most: ranked.length },
     draw(room, count) {
       const sheet = new Sheet(room);
@@ -249,11 +251,12 @@ export function nodeFigure(snapshot: Snapshot, name: string): Figure | undefined
   });
   const few = Math.max(2, manifests.length);
   const wide = [level(false, 'all', Infinity), level(false, 'most', few), level(false, 'brief', 1)];
+  const ofCri = isAboutCri && manifests.length === 0 ? [level(false, 'runtime', few)] : [];
   const narrow = [
     level(true, 'all', Infinity),
     level(true, 'most', few),
     level(true, 'core', 1),
     level(true, 'brief', 1),
   ];
-  return { subject: `nodes/${name}`, levels: [...wide, ...narrow] };
+  return { subject: `nodes/${name}`, levels: [...ofCri, ...wide, ...narrow] };
 }

@@ -7,6 +7,7 @@ import {
   type KubeletInspection,
   type ObjectRecord,
 } from '../../../protocol/index.ts';
+import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 /** One machine at the time being viewed. */
@@ -17,6 +18,8 @@ export interface Machine {
   readonly node: ObjectRecord | undefined;
   readonly kubelet: ActorRecord;
   readonly runtime: ActorRecord;
+  /** cri-dockerd, on a node that runs Docker Engine. */
+  readonly adapter: ActorRecord | undefined;
   readonly host: HostRecord;
   /** What the kubelet and the runtime last reported, since files, images and containers outlast both. */
   readonly kubeletState: KubeletInspection | undefined;
@@ -51,6 +54,7 @@ export function readMachine(snapshot: Snapshot, name: string): Machine | undefin
     node: world.object(`nodes/${name}`),
     kubelet,
     runtime,
+    adapter: world.get('actors', `${name}/cri-dockerd`),
     host,
     kubeletState: inspectionOf(host.manifests.length > 0 ? lastReport(snapshot, kubelet) : kubelet, 'kubelet'),
     runtimeState: inspectionOf(lastReport(snapshot, runtime), 'containerd', 'crio', 'dockerd'),
@@ -59,6 +63,12 @@ export function readMachine(snapshot: Snapshot, name: string): Machine | undefin
 
 export const isRunning = ({ isPowered }: Machine, actor: ActorRecord | undefined): boolean =>
   isPowered && actor?.state === 'running';
+
+export const reachesRuntime = (machine: Machine): boolean =>
+  isRunning(machine, machine.runtime) && (!machine.adapter || isRunning(machine, machine.adapter));
+
+export const registryOf = (world: World): ActorRecord | undefined =>
+  world.machinesByRole.keys('outside').flatMap((name) => world.get('actors', `${name}/registry`) ?? [])[0];
 
 /** An image's name without the default registry. */
 export const imageName = (image: string): string => image.replace(/^docker\.io\/(library\/)?/, '');

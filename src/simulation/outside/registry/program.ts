@@ -100,7 +100,8 @@ class ImageRegistry {
   }
 
   inspect(): ImageRegistryInspection {
-    return { manifests: this.manifestCount, blobs: this.blobCount, recent: [...this.recent] };
+    const pushed = this.pushed.size > 0 && { pushed: [...this.pushed.keys()] };
+    return { manifests: this.manifestCount, blobs: this.blobCount, recent: [...this.recent], ...pushed };
   }
 
   private keep(image: string, manifest: ImageManifest): RegistryError | null {

@@ -1,3 +1,4 @@
+import type { InspectionOf } from '../../../protocol/insides/index.ts';
 import { splitNames } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
 import { type Files, isDirectory } from '../shell/world.ts';
@@ -60,7 +61,12 @@ export function imageTool(line: Line): Tool {
     const words = rest[0] === 'image' ? rest.slice(1) : rest[0] === 'buildx' ? rest.slice(1) : rest;
     const [name = 'help', ...args] = words;
     const command = Object.hasOwn(commands, name) ? commands[name] : name === 'ls' ? images : undefined;
-    if (command) return yield* command(call, line, args);
+    if (command) {
+      const exitCode = yield* command(call, line, args);
+      line.actor.inspect = (): InspectionOf<'kubectl'> => ({ images: [...line.store.images.keys()] });
+      line.actor.touch();
+      return exitCode;
+    }
     if (/^(--)?help$/.test(name)) return (call.out(HELP.replace('{}', program)), 0);
     if (/^(--)?version$/.test(name)) return (call.out(`${program} on the users' machine\n`), 0);
     call.err(

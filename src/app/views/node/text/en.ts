@@ -30,6 +30,7 @@ export const nodeView = {
     exited: 'Exited. systemd will restart it',
     stopped: 'No heartbeats, and no pod is started or stopped',
     connecting: 'Starting',
+    adapter: 'Calls dockerd through cri-dockerd',
     noRuntime: 'Can’t reach the container runtime',
     manifests_one: 'Found {{count}} static pod manifest',
     manifests_other: 'Found {{count}} static pod manifests',
@@ -94,6 +95,15 @@ export const nodeView = {
     mirrors: 'Mirror pods ({{amount}})',
     mirror: 'Mirror pod {{name}}',
     aboutMirror: 'It makes a static pod visible in the API. Deleting it doesn’t stop the containers.',
+  },
+  flow: {
+    title: 'Images',
+    computer: 'Your computer',
+    public: 'Public images',
+    noImages: 'No images',
+    push: 'Push',
+    pull: 'Pull',
+    failed: 'Pull failed',
   },
   registry: {
     name: 'Image registry',

@@ -30,6 +30,7 @@ export const nodeView = {
     exited: '종료됨. systemd가 다시 시작합니다',
     stopped: '하트비트도, 파드의 시작과 종료도 멈춥니다',
     connecting: '시작 중',
+    adapter: 'cri-dockerd를 거쳐 dockerd 호출',
     noRuntime: '컨테이너 런타임에 연결할 수 없음',
     manifests_one: '스태틱 파드 매니페스트 {{count}}개 발견',
     manifests_other: '스태틱 파드 매니페스트 {{count}}개 발견',
@@ -94,6 +95,15 @@ export const nodeView = {
     mirrors: '미러 파드 ({{amount}})',
     mirror: '미러 파드 {{name}}',
     aboutMirror: '스태틱 파드를 API에서 볼 수 있게 합니다. 삭제해도 컨테이너는 멈추지 않습니다.',
+  },
+  flow: {
+    title: '이미지',
+    computer: '내 컴퓨터',
+    public: '공개 이미지',
+    noImages: '이미지 없음',
+    push: '푸시',
+    pull: '내려받기',
+    failed: '받기 실패',
   },
   registry: {
     name: '이미지 레지스트리',
