@@ -137,6 +137,15 @@ describe('bare machines', () => {
     expect(chooseNode({ ...snapshot, subjects })).toBe('control-plane');
   });
 
+  test('points out a mirror pod that was deleted, and the certificate of an earlier cluster', async () => {
+    expect(look('control-plane') + look()).not.toMatch(/re-created|ca\.crt/);
+    await cluster.kubectl('kubectl delete pod -n kube-system etcd-control-plane');
+    await until(/etcd-control-plane: Deleted, then re-created/, 'control-plane');
+    const input = "ssh node-1 'mkdir -p /etc/kubernetes/pki; touch /etc/kubernetes/pki/ca.crt'\n";
+    await cluster.run({ type: 'terminal', terminal: 'main', input });
+    await until(/ca\.crt/);
+  });
+
   test("counts down the grace period in the controller manager's flag", async () => {
     const edit = 's/- kube-controller-manager$/&\\n    - --node-monitor-grace-period=20s/';
     const input = `ssh control-plane "sed -i '${edit}' /etc/kubernetes/manifests/kube-controller-manager.yaml"\n`;

@@ -50,6 +50,8 @@ export interface HostRecord {
   readonly manifests: readonly string[];
   /** Whether /var/lib/kubelet/config.yaml exists. */
   readonly hasConfig: boolean;
+  /** Whether a bare machine has `/etc/kubernetes/pki/ca.crt`. */
+  readonly hasCertificate?: boolean;
   /** Whether a network plugin is installed. */
   readonly hasNetwork: boolean;
   /** Absent without power. */

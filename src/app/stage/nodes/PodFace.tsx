@@ -64,7 +64,8 @@ export function PodFace(props: FaceProps) {
   const { workload } = nameParts(record);
   const reason = kubeletReason(record);
   if (reason && (size === 'suffix' || size === 'tile')) return <span className="pod__workload" data-text={reason} />;
-  if (size === 'suffix' && count > 1) return <span className="pod__workload" data-text={labelOf(workload, width)} />;
+  if (size === 'suffix' && (count > 1 || props.podKey.startsWith('pods/kube-')))
+    return <span className="pod__workload" data-text={labelOf(workload, width)} />;
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
   const Face = size === 'tile' ? TileFace : CardFace;
   const labels = readLabels(selectors, record.object.metadata.labels);

@@ -55,6 +55,15 @@ export function drawConfig({ sheet, machine: { host } }: Scene, { x, y, width }:
   return end;
 }
 
+/** Draws the CA certificate of a machine that isn't in a cluster, which stops `kubeadm join`. Returns the bottom. */
+export function drawCertificate({ sheet, machine }: Scene, { x, y, width }: Omit<Rect, 'height'>): number {
+  if (!machine.host.hasCertificate || machine.host.hasConfig) return y;
+  drawFolder(sheet, '/etc/kubernetes/pki', { x, y: y + 4, width, height: CONFIG_HEIGHT });
+  const file = { name: 'ca.crt', exists: true, description: translate('nodeView')('file.certificate') };
+  drawFile(sheet, file, { x: x + 6, y: y + 4 + FOLDER_TOP, width: width - 10 });
+  return y + 4 + CONFIG_HEIGHT;
+}
+
 function drawGauge(sheet: Sheet, resource: 'memory' | 'disk', use: ResourceUse, box: Rect): void {
   const t = translate('nodeView');
   const share = (bytes: number): number => Math.min(1, bytes / use.capacityBytes);

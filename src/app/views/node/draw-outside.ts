@@ -1,6 +1,6 @@
 // What a node talks to: the API server and the image registry.
 import { Copy, Heart, HeartCrack, X } from 'lucide-react';
-import { inspectionOf, type PullInspection } from '../../../protocol/index.ts';
+import { inspectionOf, type ObjectRecord, type PullInspection } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { nodeView } from '../../stage/node-view.ts';
 import { shortImage } from '../../stage/pod-view.ts';
@@ -50,13 +50,35 @@ function drawHeartbeat({ sheet }: Scene, { seconds, graceSeconds, isLate }: Hear
   sheet.say(description);
 }
 
-function drawMirrors({ sheet, machine }: Scene, keys: readonly string[], area: Omit<Rect, 'height'>): void {
+/** A deletion is pointed out for this long, in virtual time. */
+const RECENT_US = 30_000_000;
+
+/** The mirror pod that the user has just deleted, once the kubelet has created it again. */
+const recreatedOf = ({ snapshot: { world, atUs } }: Scene, keys: readonly string[]): string | undefined =>
+  world.userWrites.findLast(({ key, atUs: writtenUs, after }) => {
+    const isRecent = keys.includes(key) && writtenUs <= atUs && atUs - writtenUs < RECENT_US;
+    return isRecent && (after as ObjectRecord | null)?.object.metadata.uid !== world.object(key)?.object.metadata.uid;
+  })?.key;
+
+function drawMirrors(scene: Scene, all: readonly string[], area: Omit<Rect, 'height'>): void {
+  const { sheet, machine } = scene;
+  const recreated = recreatedOf(scene, all);
+  const keys = all.toSorted((a, b) => Number(b === recreated) - Number(a === recreated));
   const t = translate('nodeView');
   const title = t('api.mirrors', { amount: keys.length });
   sheet.text(title, { ...area, size: 12, bold: true });
   keys.slice(0, MAX_MIRRORS).forEach((key, at) => {
     const name = key.split('/')[2]!;
-    const box = { ...area, y: area.y + 17 + at * 17, height: 17 };
+    const box = { ...area, y: area.y + 17 + (recreated && at > 0 ? at + 1 : at) * 17, height: 17 };
+    if (key === recreated) {
+      sheet.shape(
+        'box',
+        { x: box.x - 4, y: box.y, width: box.width + 8, height: 34 },
+        { fill: 'wait-soft', radius: 4 },
+      );
+      sheet.text(t('api.recreated'), { x: box.x, y: box.y + 17, size: 12, paint: 'wait', maxWidth: box.width + 4 });
+      sheet.say(`${name}: ${t('api.recreated')}`);
+    }
     const about = { name: t('api.mirror', { name }), description: t('api.aboutMirror') };
     sheet.thing({ ...box, ...about, target: { kind: 'object', key } }, () => {
       sheet.icon(Copy, { x: box.x, y: box.y + 2 }, 13, 'ink-soft');
@@ -89,7 +111,8 @@ export function drawApiServer(scene: Scene, area: Omit<Rect, 'height'>): number 
   const beatY =
     area.y + 27 + (note ? sheet.wrap(note, inner.width, { size: 12 }).length * 16 + 4 : conditions.length * 24);
   const mirrorY = beatY + (heartbeat ? 32 : 0);
-  const height = mirrorY - area.y + 4 + (mirrors.length > 0 ? 17 * (1 + Math.min(MAX_MIRRORS, mirrors.length)) + 2 : 0);
+  const rows = 1 + Math.min(MAX_MIRRORS, mirrors.length) + (recreatedOf(scene, mirrors) ? 1 : 0);
+  const height = mirrorY - area.y + 4 + (mirrors.length > 0 ? 17 * rows + 2 : 0);
   const description = note || `Node ${machine.name}: ${conditions.join(', ')}`;
   const target = server && ({ target: { kind: 'actor', key: server.id } } as const);
   sheet.shape(

@@ -10,6 +10,7 @@ import type { Snapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import {
   CONFIG_HEIGHT,
+  drawCertificate,
   drawConfig,
   drawFile,
   drawFolder,
@@ -135,7 +136,8 @@ function drawFiles(scene: Scene, pods: Pods, left: Omit<Column, 'y'>, column: Co
   const configEnd = drawConfig(scene, { ...left, y: configY });
   const config = [configEnd + 4, column.x].map((x) => ({ x, y: configY + FOLDER_TOP + 10 }));
   if (machine.host.hasConfig) sheet.line(config, { stroke: 'accent', strokeWidth: 2, arrow: true });
-  return drawManifests(scene, pods.manifests, { ...left, y: configY + CONFIG_HEIGHT + 6 }, column);
+  const y = drawManifests(scene, pods.manifests, { ...left, y: configY + CONFIG_HEIGHT + 6 }, column);
+  return drawCertificate(scene, { ...left, y });
 }
 
 /** The disk on the left, the services and the pods in the middle, and what is outside the machine on the right. */

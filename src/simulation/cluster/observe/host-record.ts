@@ -32,6 +32,7 @@ export function hostRecordOf(kubelet: Actor, isBare: boolean): HostRecord {
     hasNetwork: !isBare || peekDirectory(machine, NETWORK_DIRECTORY).length > 0,
     ...(kernel && { memory: useOf(machine, 'memory', kernel.takenBytes + kernel.ballastBytes, kernel.memoryBytes) }),
     disk: useOf(machine, 'ephemeral-storage', disk.usedBytes, disk.capacityBytes),
+    ...(isBare && { hasCertificate: peekDirectory(machine, '/etc/kubernetes/pki').includes('ca.crt') }),
     ...(isBare && { packages: { kubeadm: installed('kubeadm'), kubelet: installed('kubelet') } }),
     ...(isBare && { repositories: packageLists(machine) ?? [kubelet.engine.release.version] }),
     ...(line?.start === starts && { exitMessage: line.text }),

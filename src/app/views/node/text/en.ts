@@ -69,6 +69,7 @@ export const nodeView = {
   legend: { sandbox: 'Sandbox (the pod’s network)', container: 'Container' },
   file: {
     config: 'The kubelet reads its settings from this file when it starts.',
+    certificate: 'A cluster’s CA certificate. kubeadm doesn’t join a machine that already has one.',
     noConfig: 'This file is missing. kubeadm init and kubeadm join write it.',
     missing: 'Missing',
     manifest: 'The kubelet runs this file as a static pod, without the scheduler or the API server.',
@@ -92,6 +93,7 @@ export const nodeView = {
     heartbeat: 'Heartbeat',
     ago: 'Heartbeat {{seconds}} s ago',
     grace: 'The kubelet renews the node’s Lease. After {{seconds}} s without a renewal, the node is marked NotReady.',
+    recreated: 'Deleted, then re-created',
     mirrors: 'Mirror pods ({{amount}})',
     mirror: 'Mirror pod {{name}}',
     aboutMirror: 'It makes a static pod visible in the API. Deleting it doesn’t stop the containers.',

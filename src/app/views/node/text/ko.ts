@@ -69,6 +69,7 @@ export const nodeView = {
   legend: { sandbox: '샌드박스(파드의 네트워크)', container: '컨테이너' },
   file: {
     config: 'kubelet은 시작할 때 이 파일에서 설정을 읽습니다.',
+    certificate: '클러스터의 CA 인증서입니다. 이 파일이 이미 있으면 kubeadm join이 실패합니다.',
     noConfig: '이 파일이 없습니다. kubeadm init이나 kubeadm join이 만듭니다.',
     missing: '없음',
     manifest: 'kubelet은 스케줄러나 API 서버 없이 이 파일을 스태틱 파드로 실행합니다.',
@@ -92,6 +93,7 @@ export const nodeView = {
     heartbeat: '하트비트',
     ago: '{{seconds}}초 전 하트비트',
     grace: 'kubelet은 노드의 Lease를 갱신합니다. {{seconds}}초 동안 갱신이 없으면 노드는 NotReady로 표시됩니다.',
+    recreated: '삭제 후 다시 생성됨',
     mirrors: '미러 파드 ({{amount}})',
     mirror: '미러 파드 {{name}}',
     aboutMirror: '스태틱 파드를 API에서 볼 수 있게 합니다. 삭제해도 컨테이너는 멈추지 않습니다.',
