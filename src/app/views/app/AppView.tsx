@@ -15,10 +15,12 @@ import { callsFigure } from './calls/figure.ts';
 import { callGraph } from './calls/graph.ts';
 import type { CallGraph } from './calls/model.ts';
 import type { AppActions } from './context.ts';
+import { permissionsFigure } from './draw-permissions.ts';
 import { appFacts } from './facts.ts';
 import { appFigure } from './figure.ts';
-import { defaultMode, modes, type Mode } from './mode.ts';
+import { defaultMode, modesOf, type Mode } from './mode.ts';
 import type { AppFacts, Row } from './model.ts';
+import { permissionsOf, shownUsers, type NamespacePermissions } from './permissions.ts';
 import { MAX_PLACES, zonesOf } from './places.ts';
 
 /** A second click can come before etcd has the first one, so it counts from what was last asked for. */
@@ -64,13 +66,14 @@ function ZoneMenu() {
 }
 
 interface ModeSwitchProps {
+  readonly modes: readonly Mode[];
   readonly mode: Mode;
   /** Whether the grid's columns are nodes, as in a small cluster with one zone. */
   readonly isByNode: boolean;
   readonly onChange: (mode: Mode) => void;
 }
 
-function ModeSwitch({ mode, isByNode, onChange }: ModeSwitchProps) {
+function ModeSwitch({ modes, mode, isByNode, onChange }: ModeSwitchProps) {
   const { t } = useTexts('appView');
   return (
     <div role="group" aria-label={t('mode.label')} className="view-bar__switch">
@@ -96,12 +99,19 @@ export function AppView({ room }: ViewProps) {
   // The user's choice lasts until the activity or the lesson's step asks for something else.
   const topic = [activity.kind, activity.lesson, ...store.highlight.getState().shown].join();
   const [chosen, setChosen] = useState<{ readonly topic: string; readonly mode: Mode }>();
-  const mode = !graph ? 'zones' : chosen?.topic === topic ? chosen.mode : defaultMode(snapshot, facts!, activity);
+  const modes = facts ? modesOf(snapshot, facts, Boolean(graph)) : [];
+  const usual =
+    shownUsers(snapshot).length > 0 ? 'permissions' : graph ? defaultMode(snapshot, facts!, activity) : 'zones';
+  const mode = chosen?.topic === topic && modes.includes(chosen.mode) ? chosen.mode : usual;
   // Most snapshots change nothing that is drawn, and then the picture isn't laid out or rendered again.
-  const json = useMemo(() => JSON.stringify((mode === 'calls' ? graph : facts) ?? null), [mode, graph, facts]);
+  const json = useMemo(() => {
+    if (facts && mode === 'permissions') return JSON.stringify(permissionsOf(snapshot, facts));
+    return JSON.stringify((mode === 'calls' ? graph : facts) ?? null);
+  }, [mode, graph, facts, snapshot]);
   const figure = useMemo(() => {
-    const data = JSON.parse(json) as AppFacts | CallGraph | null;
+    const data = JSON.parse(json) as AppFacts | CallGraph | NamespacePermissions[] | null;
     if (!data) return undefined;
+    if (Array.isArray(data)) return { ...permissionsFigure(data), language };
     const actions: AppActions = {
       scale,
       select: editBehavior,
@@ -121,8 +131,9 @@ export function AppView({ room }: ViewProps) {
   return (
     <>
       <Controls>
-        {graph && (
+        {modes.length > 1 && (
           <ModeSwitch
+            modes={modes}
             mode={mode}
             isByNode={facts!.places[0]?.kind === 'node'}
             onChange={(next) => setChosen({ topic, mode: next })}

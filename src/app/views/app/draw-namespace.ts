@@ -1,6 +1,8 @@
-import { Bot, User, Users } from 'lucide-react';
+import { Bot, User, Users, type LucideIcon } from 'lucide-react';
+import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
+import type { Sheet } from '../drawing/sheet.ts';
 import { labelsFor, type Context } from './context.ts';
 import { describeRow, drawRow, nameWidth } from './draw-row.ts';
 import type { Grant, Namespace, Quota, Row } from './model.ts';
@@ -39,12 +41,24 @@ function drawQuota({ sheet, columns: { frame, isNarrow } }: Context, { key, name
   return height;
 }
 
-/** Draws who → RoleBinding → role. */
-function drawGrant({ sheet, t, columns: { frame } }: Context, { key, name, subjects, role }: Grant, y: number): void {
+export const subjectIcon = (kind: string): LucideIcon => (kind === 'User' ? User : kind === 'Group' ? Users : Bot);
+
+/** Draws who → binding → role. */
+export function drawGrant(
+  sheet: Sheet,
+  { key, name, subjects, role }: Grant,
+  { y, ...frame }: Omit<Rect, 'height'>,
+): void {
+  const t = translate('appView');
+  const bindingKind = key.startsWith('cluster') ? 'ClusterRoleBinding' : 'RoleBinding';
   const unit = Math.min(140, Math.floor((frame.width - 56) / 3.4));
   const height = GRANT_HEIGHT - 4;
   const boxAt = (at: number, width: number) => ({ x: frame.x + 8 + at * (unit + 20), y, width, height });
-  const [who, binding, granted] = [boxAt(0, unit), boxAt(1, unit), boxAt(2, Math.floor(unit * 1.4))];
+  const [who, binding, granted] = [
+    boxAt(0, unit),
+    boxAt(1, unit),
+    boxAt(2, Math.min(420, frame.width - 56 - 2 * unit)),
+  ];
   const lines = (box: Rect, kind: string, title: string, detail = '', inset = 8): void => {
     const at = { x: box.x + inset, maxWidth: box.width - inset - 6 };
     const top = box.y + (detail === '' ? 10 : 2);
@@ -56,13 +70,13 @@ function drawGrant({ sheet, t, columns: { frame } }: Context, { key, name, subje
   const everyone = subjects.map((subject) => `${subject.kind} ${subject.name}`).join(', ') || t('nobody');
   const rules = role.rules ?? t('notFound');
   sheet.thing({ ...who, name: everyone }, () => {
-    sheet.icon(kind === 'User' ? User : kind === 'Group' ? Users : Bot, { x: who.x, y: y + 14 }, 26, 'ink');
+    sheet.icon(subjectIcon(kind), { x: who.x, y: y + 14 }, 26, 'ink');
     lines(who, kind, subjects.map((subject) => subject.name).join(', ') || t('nobody'), '', 30);
   });
   const description = t('grants', { role: `${role.kind} ${role.name}`, who: everyone });
-  sheet.thing({ ...binding, name: `RoleBinding ${name}`, description, target: objectTarget(key) }, () => {
+  sheet.thing({ ...binding, name: `${bindingKind} ${name}`, description, target: objectTarget(key) }, () => {
     sheet.shape('document', binding, { fill: 'card', stroke: 'ink-soft' });
-    lines(binding, 'RoleBinding', name);
+    lines(binding, bindingKind, name);
   });
   sheet.thing(
     { ...granted, name: `${role.kind} ${role.name}`, description: rules, target: objectTarget(role.key) },
@@ -75,7 +89,7 @@ function drawGrant({ sheet, t, columns: { frame } }: Context, { key, name, subje
     const points = [x - 19, x - 1].map((end) => ({ x: end, y: y + height / 2 }));
     sheet.line(points, { stroke: 'ink-soft', arrow: true });
   }
-  sheet.say(`RoleBinding ${name}: ${description} ${rules}`);
+  sheet.say(`${bindingKind} ${name}: ${description} ${rules}`);
 }
 
 /** Draws the folded workloads as small tiles. Returns their height. */
@@ -150,5 +164,5 @@ export function drawNamespace(context: Context, planned: PlannedNamespace, top: 
   }
   y = top + bodyOffset(namespace) + bodyHeight;
   if (folded.length > 0) y += drawFolded(context, planned, y);
-  namespace.grants.forEach((grant, at) => drawGrant(context, grant, y + at * GRANT_HEIGHT));
+  namespace.grants.forEach((grant, at) => drawGrant(sheet, grant, { ...columns.frame, y: y + at * GRANT_HEIGHT }));
 }

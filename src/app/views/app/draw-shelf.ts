@@ -25,7 +25,12 @@ function drawCables({ sheet, columns, density }: Context, planned: PlannedRow, r
       for (const [disk, box] of shelf.boxes) {
         if (!pod?.claims.includes(disk.key)) continue;
         const to = { x: box.x + box.width / 2, y: shelfY + box.y };
-        const points = [...down, { x: down.at(-1)!.x, y: lane }, { x: to.x, y: lane }, to];
+        const side = { x: box.x, y: to.y + box.height / 2 };
+        const isCovered = [...shelf.boxes.values()].some((other) => other.x === box.x && other.y < box.y);
+        const end = isCovered
+          ? [{ x: side.x - 3, y: lane }, { ...side, x: side.x - 3 }, side]
+          : [{ x: to.x, y: lane }, to];
+        const points = [...down, { x: down.at(-1)!.x, y: lane }, ...end];
         sheet.line(points, {
           stroke: pod.state === 'dead' ? 'bad' : 'accent',
           strokeWidth: 2,

@@ -35,7 +35,7 @@ function quotaOf(world: World, key: string): Quota {
   return { ...named(key), limits };
 }
 
-function grantOf(world: World, key: string): Grant {
+export function grantOf(world: World, key: string): Grant {
   const { subjects = [], roleRef, metadata } = world.object(key)!.object;
   const { kind, name } = roleRef as { readonly kind: string; readonly name: string };
   const roleKey = kind === 'Role' ? `roles/${metadata.namespace}/${name}` : `clusterroles/${name}`;
@@ -44,7 +44,8 @@ function grantOf(world: World, key: string): Grant {
     .map(({ verbs = [], resources = [] }) => `${verbs.join(', ')}: ${resources.join(', ')}`)
     .join('; ');
   const to = { key: roleKey, kind, name, rules: role && rules };
-  return { ...named(key), subjects: subjects as Grant['subjects'], role: to };
+  const who = (subjects as Grant['subjects']).map((subject) => ({ namespace: metadata.namespace ?? '', ...subject }));
+  return { ...named(key), subjects: who, role: to };
 }
 
 function usersOf({ world, tallies, atUs }: Snapshot, entries: readonly Entry[]): Users | undefined {

@@ -2,10 +2,16 @@ import { hasLesson, type Activity } from '../../state/activity.ts';
 import { workloadCalls } from '../../state/calls.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { AppFacts } from './model.ts';
+import { shownUsers } from './permissions.ts';
 import { isOff } from './places.ts';
 
-export const modes = ['calls', 'zones'] as const;
-export type Mode = (typeof modes)[number];
+export type Mode = 'calls' | 'zones' | 'permissions';
+
+/** The modes that have something to draw. */
+export function modesOf(snapshot: Snapshot, { namespaces }: AppFacts, hasCalls: boolean): Mode[] {
+  const hasSubjects = shownUsers(snapshot).length > 0 || namespaces.some(({ grants }) => grants.length > 0);
+  return ([hasCalls && 'calls', 'zones', hasSubjects && 'permissions'] as const).filter((mode) => mode !== false);
+}
 
 const ONLY_IN_GRID =
   /^(nodes|namespaces|resourcequotas|(cluster)?role(binding)?s|serviceaccounts|poddisruptionbudgets|configmaps|secrets)\//;

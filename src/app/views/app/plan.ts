@@ -148,7 +148,9 @@ function shelfOf({ disks }: Row, columns: Columns, cells: ReadonlyMap<string, Ce
     const height = width > podHeight ? DISK_HEIGHT : podHeight;
     const own = disks.filter(({ place, isOutside }) => isOutside && place === id).slice(0, MAX_UNITS);
     for (const [at, disk] of own.entries()) {
-      const y = SHELF_GAP + 4 + Math.floor(at / perLine) * (height + CELL_GAP);
+      // The lines mirror those of the pods, so that the cables nest instead of crossing.
+      const line = Math.ceil(own.length / perLine) - 1 - Math.floor(at / perLine);
+      const y = SHELF_GAP + 4 + line * (height + CELL_GAP);
       boxes.set(disk, { x: x + 5 + (at % perLine) * (unitWidth + CELL_GAP), y, width, height });
     }
   }

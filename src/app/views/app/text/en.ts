@@ -17,7 +17,14 @@ export const appView = {
     recovered: '{{number}} recovered',
     fine: '{{number}} still running',
   },
-  mode: { label: 'Arrange by', calls: 'Calls', zones: 'Zones', nodes: 'Nodes' },
+  mode: { label: 'Arrange by', calls: 'Calls', zones: 'Zones', nodes: 'Nodes', permissions: 'Permissions' },
+  permissions: {
+    title: 'Who may do what in each namespace',
+    cell: '{{who}}, {{resource}} in {{namespace}}',
+    none: 'Denied',
+    all: 'Read and write',
+    byName: 'by name: {{verbs}}',
+  },
   calls: {
     namespaces: 'Namespaces {{name}}',
     edge: 'Calls from {{from}} to {{to}}',

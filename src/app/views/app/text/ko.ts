@@ -20,7 +20,14 @@ export const appView: Translation<typeof en> = {
     recovered: '복구 {{number}}개',
     fine: '계속 실행 중 {{number}}개',
   },
-  mode: { label: '배치 기준', calls: '호출', zones: '영역', nodes: '노드' },
+  mode: { label: '배치 기준', calls: '호출', zones: '영역', nodes: '노드', permissions: '권한' },
+  permissions: {
+    title: '네임스페이스별로 허용된 동작',
+    cell: '{{who}}, {{namespace}}의 {{resource}}',
+    none: '거부',
+    all: '읽기와 쓰기',
+    byName: '지정된 이름만: {{verbs}}',
+  },
   calls: {
     namespaces: '네임스페이스 {{name}}',
     edge: '{{from}}의 {{to}} 호출',

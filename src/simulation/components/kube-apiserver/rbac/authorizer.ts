@@ -1,10 +1,11 @@
 import type { Subject } from 'kubernetes-types/rbac/v1.d.ts';
+import { ruleMatches } from '../../../apimachinery/policy-rule.ts';
 import { notFound } from '../../../apimachinery/status.ts';
 import type { UserInfo } from '../authentication.ts';
 import { type Attributes, type Authorizer, noOpinion, type AccessVerdict } from '../authorization.ts';
 import { type Grant, RBAC_GROUP, type RbacBooks } from './books.ts';
 import { Decisions } from './decisions.ts';
-import { ruleMatches, rulesAllow } from './rules.ts';
+import { rulesAllow } from './rules.ts';
 
 /** One user's cached grants and decisions. */
 interface Known {
