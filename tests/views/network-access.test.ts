@@ -2,13 +2,15 @@ import { afterAll, expect, test } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { accessFigure } from '../../src/app/views/network/draw-access.ts';
+import { routesFigure } from '../../src/app/views/network/draw-routes.ts';
+import { serviceFigure } from '../../src/app/views/network/draw-service.ts';
 import { unexposedFigure, unexposedSubject } from '../../src/app/views/network/draw-unexposed.ts';
 import { outcomeOf } from '../../src/app/views/network/requests.ts';
 import { networkTexts } from '../../src/app/views/network/text/index.ts';
 import { workers } from '../../src/protocol/index.ts';
 import { itemsOf, textsOf } from '../harness/drawing.ts';
 import { fitAndOpen } from '../harness/fit-and-open.ts';
-import { followNow } from '../harness/network-view.ts';
+import { followedFigure, followNow } from '../harness/network-view.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -48,6 +50,12 @@ test.for([
   expect(outcomeOf((await followNow(cluster)).request!).label).toBe(verdict === 'Allowed' ? 'Connected' : 'Blocked');
 });
 
+test('the grid has one column for DNS, and names a selector that matches no pod', () => {
+  const texts = textsOf(fitAndOpen(accessFigure(snapshotOf(store))!));
+  expect(texts.filter((text) => text === 'DNS:53')).toHaveLength(1);
+  expect(texts).toContain('No pod matches run=blog');
+});
+
 test('a workload without a Service is drawn instead of an unrelated Service', async () => {
   store.view.setState({ name: 'network', subject: 'deployment/cart' });
   const snapshot = snapshotOf(store);
@@ -56,6 +64,25 @@ test('a workload without a Service is drawn instead of an unrelated Service', as
   expect(itemsOf(drawing, 'pod')).toHaveLength(2);
   await cluster.kubectl('kubectl expose deployment cart --port=80');
   expect(unexposedSubject(snapshotOf(store))).toBeUndefined();
+});
+
+test('a step’s Service is drawn beside an Ingress that has no rule for it', async () => {
+  await cluster.kubectl('kubectl create ingress store --rule=/=cart:80');
+  const figure = routesFigure(store.world, 'ingresses/default/store', ['services/default/cart', 'services/default/db']);
+  expect(fitAndOpen(figure).sentences.filter((one) => one.includes('No rule'))).toEqual([
+    'Service db: No rule leads here.',
+  ]);
+});
+
+test('an endpoint that was removed during a step stays in the list, struck out', async () => {
+  const stepFromUs = snapshotOf(store).atUs;
+  const ip = await cluster.kubectl('kubectl get pod db -o jsonpath={.status.podIP}');
+  await cluster.kubectl('kubectl set selector service db run=other');
+  await cluster.wait(2);
+  const snapshot = { ...snapshotOf(store), stepFromUs, subjects: store.world.byResource.keys('endpointslices') };
+  const drawing = fitAndOpen(serviceFigure(snapshot, 'services/default/db'));
+  expect(itemsOf(drawing, 'pod').map(({ name }) => name)).toEqual(['db']);
+  expect(drawing.sentences).toContain(`EndpointSlice: No endpoints, ${ip} removed.`);
 });
 
 test('without a Service, the grid has the ports that policies name', async () => {
@@ -68,4 +95,16 @@ test('without a Service, the grid has the ports that policies name', async () =>
   expect(fitAndOpen(accessFigure(snapshotOf(store))!).sentences).toEqual(
     expect.arrayContaining(['shop → db:6379: Allowed.', 'cart → db:6379: Blocked (ingress).']),
   );
+});
+
+test('pods with one name are told apart by their namespaces', async () => {
+  await cluster.kubectl('kubectl create namespace b');
+  await cluster.wait(2);
+  await cluster.kubectl('kubectl run shop -n b --image=nginx:1.27');
+  await cluster.wait(20);
+  const ip = await cluster.kubectl('kubectl get pod shop -n b -o jsonpath={.status.podIP}');
+  store.view.setState({ subject: 'pod/b/shop' });
+  await cluster.run({ type: 'terminal', terminal: 'network', input: `kubectl exec shop -- nc -z ${ip} 80\n` });
+  const texts = textsOf(fitAndOpen(followedFigure(cluster, await followNow(cluster))));
+  expect(texts).toEqual(expect.arrayContaining(['default/shop', 'b/shop']));
 });

@@ -232,7 +232,7 @@ test('a step about EndpointSlices lists the endpoints instead of following a req
       .sort(),
   ).toEqual(ips.split(' ').sort());
   expect(listOf('empty').description).toBe('No endpoints.');
-  expect(textsOf(draw('shop')).join(' ')).not.toContain('kube-proxy');
+  expect(textsOf(draw('shop')).join(' ')).not.toMatch(/kube-proxy|Kernel/);
 });
 
 test('the users’ traffic is held steady until it fails on a stale rule', async () => {
@@ -258,6 +258,12 @@ test('the users’ traffic is held steady until it fails on a stale rule', async
   expect(tables.filter(({ description }) => description?.includes('stale')).map(({ name }) => name)).toEqual([
     'Rules on node-1',
   ]);
+  const textsFor = (...shown: string[]): string =>
+    textsOf(fitAndOpen(serviceFigure({ ...snapshotOf(store), shown }, 'services/default/shop'), rooms.desktop)).join(
+      '|',
+    );
+  expect(textsFor('rules')).toMatch(/kube-proxy is \w+\|Kernel.*kube-proxy\|writes rules\|Kernel/);
+  expect(textsFor('rules', 'hide/kube-proxy')).not.toMatch(/stale|missing|kube-proxy/);
 });
 
 test("only a client inside the cluster, or the terminal's tunnel, is said to reach a ClusterIP", async () => {

@@ -28,6 +28,8 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
   readonly shown?: readonly string[];
   readonly isSolved?: boolean | undefined;
   readonly sinceUs?: number | undefined;
+  /** When the events that a lesson's step is about began. */
+  readonly stepFromUs?: number | undefined;
   /** Whether something that an actor did belongs to an earlier step or slide. */
   readonly isFromEarlierStep?: (atUs: number, actor: string) => boolean;
 }
@@ -56,6 +58,7 @@ export function snapshotOf(store: Store): Snapshot {
     period,
     sinceUs,
     isSolved,
+    stepFromUs: highlight.stepFromUs,
     isFromEarlierStep: (us, actor) => isFromEarlierStep({ atUs: us, actor }, highlight, atUs),
   };
 }

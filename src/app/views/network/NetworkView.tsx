@@ -68,7 +68,7 @@ function overviewFigure(
 ): Figure | undefined {
   if (overview === POLICIES) return accessFigure(snapshot) ?? overviewFigure(snapshot, undefined, service, unexposed);
   if (unexposed && !overview) return unexposedFigure(snapshot, unexposed);
-  if (overview && overview !== MODES) return routesFigure(snapshot.world, overview);
+  if (overview && overview !== MODES) return routesFigure(snapshot.world, overview, snapshot.subjects);
   if (!service) return undefined;
   return overview ? modesFigure(snapshot.world, service) : serviceFigure(snapshot, service);
 }

@@ -81,10 +81,14 @@ function policyPorts(world: World, pod: ObjectRecord): Destination[] {
 
 /** Without any Service of the user's, the destinations are the pods that policies protect. */
 export function destinationsOf(world: World): Destination[] {
-  const served = servicePorts(world);
+  const clients = clientsOf(world);
+  // A Service's pods can differ in labels that no policy looks at, such as those of their zones.
+  const idOf = (to: Destination): string =>
+    JSON.stringify([to.service, to.port, to.protocol, clients.map((client) => blockedAt(world, client, to))]);
+  const served = [...new Map(servicePorts(world).map((to) => [idOf(to), to])).values()];
   return served.some(({ service }) => service !== DNS)
     ? served
-    : [...clientsOf(world).flatMap((pod) => policyPorts(world, pod)), ...served];
+    : [...clients.flatMap((pod) => policyPorts(world, pod)), ...served];
 }
 
 function isPeer(world: World, peer: NetworkPolicyPeer, policy: ObjectRecord, { object }: ObjectRecord): boolean {
@@ -97,6 +101,16 @@ function isPeer(world: World, peer: NetworkPolicyPeer, policy: ObjectRecord, { o
     ? selectorFromLabelSelector(namespaceSelector).matches(namespaceLabels)
     : namespace === policy.object.metadata.namespace;
   return isInNamespace && selectorFromLabelSelector(podSelector).matches(labels);
+}
+
+/** The first of a policy's pod selectors that matches no pod, which is usually a mistake. */
+export function unmatchedSelector(world: World, policy: ObjectRecord): NetworkPolicyPeer['podSelector'] {
+  const { podSelector, ingress = [], egress = [] } = policy.object['spec'];
+  const peers = ([...ingress, ...egress] as Rule[]).flatMap(({ from = [], to = from }) => to);
+  const pods = objectsOf(world, 'pods');
+  return [{ podSelector }, ...peers].find(
+    (peer) => peer.podSelector && !pods.some((pod) => isPeer(world, peer, policy, pod)),
+  )?.podSelector;
 }
 
 function isPort({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, to: Destination): boolean {

@@ -7,11 +7,12 @@ import { drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { objectsOf } from '../drawing/workloads.ts';
-import { blockedAt, clientsOf, destinationsOf, DNS, type Destination } from './access.ts';
+import { blockedAt, clientsOf, destinationsOf, DNS, unmatchedSelector, type Destination } from './access.ts';
 import { flow, tablePart } from './draw-service.ts';
+import type { Table } from './model.ts';
 import { MARGIN } from './place-path.ts';
 import { nameOf } from './requests.ts';
-import { policyTable } from './tables.ts';
+import { policyTable, selectorText } from './tables.ts';
 
 /** The subject that asks for this picture. */
 export const POLICIES = 'networkpolicy';
@@ -69,13 +70,23 @@ function drawGrid(
   return y;
 }
 
+/** A policy with the pods that it applies to, and a warning about a selector that matches none. */
+function tableOf({ world, topology }: Snapshot, policy: ObjectRecord): Table {
+  const t = translate('networkView');
+  const table = policyTable(policy, enforcesPolicies(topology));
+  const labels = selectorText(policy.object['spec'].podSelector ?? {}) || t('policy.allPods');
+  const unmatched = selectorText(unmatchedSelector(world, policy) ?? {});
+  const warning = table.warning ?? (unmatched ? t('policy.unmatched', { labels: unmatched }) : undefined);
+  return { ...table, rows: [{ text: t('policy.appliesTo', { labels }) }, ...table.rows], warning };
+}
+
 /** Undefined if there is nothing to connect, or the cluster is too large. */
 export function accessFigure(snapshot: Snapshot): Figure | undefined {
-  const { world, topology, largeCluster } = snapshot;
+  const { world, largeCluster } = snapshot;
   if (largeCluster.exists) return undefined;
   const [clients, destinations] = [clientsOf(world), destinationsOf(world)];
   if (clients.length === 0 || destinations.length === 0) return undefined;
-  const policies = objectsOf(world, 'networkpolicies').map((one) => policyTable(one, enforcesPolicies(topology)));
+  const policies = objectsOf(world, 'networkpolicies').map((one) => tableOf(snapshot, one));
   const draw = (sheet: Sheet, count: number, height: number, isComplete: boolean): Drawing => {
     const maxWidth = sheet.room.width - 2 * MARGIN;
     const title = translate('networkView')(

@@ -9,6 +9,7 @@ import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawTable, tableHeight, trimmed } from './draw-table.ts';
 import type { Row, Table } from './model.ts';
+import { Past } from './past.ts';
 import { MARGIN } from './place-path.ts';
 import { nameOf } from './requests.ts';
 
@@ -21,21 +22,39 @@ export const LINK = { stroke: 'wire', strokeWidth: 2, curve: 'y', arrow: true } 
 export const isAboutEndpoints = ({ subjects }: Snapshot): boolean =>
   subjects.some((key) => key.startsWith('endpointslices/'));
 
-function tableOf(endpoints: readonly Endpoint[]): Table {
+/** In a lesson, it marks the addresses that were added and removed during the step. */
+export function sliceTable(
+  { world, atUs, stepFromUs }: Snapshot,
+  service: string,
+  endpoints: readonly Endpoint[],
+): Table {
   const t = translate('networkView');
+  const past = stepFromUs !== undefined && stepFromUs < atUs ? new Past(world, stepFromUs, atUs) : undefined;
+  const before = past?.endpoints(service.replace('services/', ''));
+  const removed = (before ?? [])
+    .filter((old) => !endpoints.some(({ ip }) => ip === old))
+    .map((text): Row => ({ text, note: t('ways.removed'), isStruck: true }));
   const rows = endpoints.map(({ ip, pod, ready }): Row =>
-    ready ? { text: ip, note: shortPodName(nameOf(pod)) } : { text: ip, note: t('ways.notReady'), tone: 'bad' },
+    ready
+      ? { text: ip, note: shortPodName(nameOf(pod)), isMarked: before?.includes(ip) === false }
+      : { text: ip, note: t('ways.notReady'), tone: 'bad' },
   );
-  return {
-    kind: 'endpoints',
-    title: 'EndpointSlice',
-    rows: rows.length > 0 ? rows : [{ text: t('rules.noEndpoints'), tone: 'bad' }],
-  };
+  if (rows.length === 0) rows.push({ text: t('rules.noEndpoints'), tone: 'bad' });
+  return { kind: 'endpoints', title: 'EndpointSlice', rows: [...rows, ...removed] };
 }
 
+/** The pods that still exist although their addresses were removed from the list. */
+export const formerEndpoints = (world: World, slice: Table | undefined): Pick<Endpoint, 'pod' | 'ip' | 'ready'>[] =>
+  (slice?.rows ?? [])
+    .filter(({ isStruck }) => isStruck)
+    .flatMap(({ text: ip }) => {
+      const pod = world.byResource.keys('pods').find((key) => world.object(key)!.object['status']?.podIP === ip);
+      return pod ? { pod, ip, ready: false } : [];
+    });
+
 /** Draws at most `limit` rows of the list, `gap` under a box, and returns the list's box. */
-export function drawSlice(sheet: Sheet, endpoints: readonly Endpoint[], limit: number, above: Rect, gap: number): Rect {
-  const table = trimmed(tableOf(endpoints), limit);
+export function drawSlice(sheet: Sheet, slice: Table, limit: number, above: Rect, gap: number): Rect {
+  const table = trimmed(slice, limit);
   const [x, from] = [above.x + above.width / 2, above.y + above.height];
   const box = { x: x - TABLE_WIDTH / 2, y: from + gap, width: TABLE_WIDTH, height: tableHeight(table) };
   sheet.line(

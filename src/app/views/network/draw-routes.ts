@@ -1,6 +1,7 @@
 // An Ingress or an HTTPRoute as a document, with an arrow from each rule to its Service and that Service's pods.
 import { Signpost } from 'lucide-react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
 import { endpointsOf } from '../../stage/traffic/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
@@ -72,7 +73,7 @@ function drawPods(sheet: Sheet, world: World, service: string, layout: Layout, t
 function drawBackend(
   sheet: Sheet,
   world: World,
-  backend: Backend & { readonly isServed: boolean },
+  backend: Backend & { readonly isServed: boolean; readonly isUnrouted?: boolean },
   layout: Layout,
   y: number,
 ): void {
@@ -83,7 +84,8 @@ function drawBackend(
   const stroke = !works ? 'bad' : isServed ? 'accent' : 'edge-strong';
   const ends = [left, x].map((end) => ({ x: end, y: level }));
   const strokeWidth = percent === undefined ? 2 : 1 + percent / 40;
-  sheet.line(ends, { stroke, strokeWidth, arrow: true, dashed: !works || !isServed || percent === 0 });
+  if (!backend.isUnrouted)
+    sheet.line(ends, { stroke, strokeWidth, arrow: true, dashed: !works || !isServed || percent === 0 });
   if (percent !== undefined) sheet.text(`${percent}%`, { x: left + 4, y: level - 20, bold: true, ...SMALL });
   const box = { x, y, width: pill, height: PILL_HEIGHT };
   const name = `Service ${nameOf(service)}`;
@@ -154,7 +156,13 @@ function abridged(ruleSets: readonly RuleSet[], count: number): readonly RuleSet
   });
 }
 
-function drawRoutes(sheet: Sheet, world: World, key: string, routing: Routing, layout: Layout): Drawing {
+function drawRoutes(
+  sheet: Sheet,
+  world: World,
+  key: string,
+  routing: Routing & { readonly unrouted: readonly string[] },
+  layout: Layout,
+): Drawing {
   const { status, warning, listeners, ruleSets } = routing;
   const { hasHead, isNarrow } = layout;
   const maxWidth = sheet.room.width - 2 * MARGIN;
@@ -164,7 +172,7 @@ function drawRoutes(sheet: Sheet, world: World, key: string, routing: Routing, l
     sheet.say(text);
   };
   const hasStatus = hasHead || !status.isServed || ruleSets.length === 0;
-  if (!hasHead) sheet.omit('details', [!hasStatus, warning, listeners].filter(Boolean).length);
+  if (!hasHead) sheet.omit('details', [!hasStatus, warning, listeners, ...routing.unrouted].filter(Boolean).length);
   if (hasStatus)
     state(
       `${world.object(key)!.object.kind} ${nameOf(key)}: ${status.text}`,
@@ -181,13 +189,27 @@ function drawRoutes(sheet: Sheet, world: World, key: string, routing: Routing, l
     if (ruleSet.key !== key && status.isServed && !ruleSet.status.isServed) state(ruleSet.status.text, 'bad');
     y = drawRuleSet(sheet, world, ruleSet, layout, y) + GAP;
   }
+  for (const service of hasHead ? routing.unrouted : []) {
+    const [to, diagnosis] = [nameOf(service), translate('networkView')('route.unrouted')];
+    drawBackend(
+      sheet,
+      world,
+      { from: '', service, to, diagnosis, works: true, isServed: false, isUnrouted: true },
+      layout,
+      y,
+    );
+    sheet.say(`Service ${to}: ${diagnosis}.`);
+    y += heightOf(world, service, layout) + LINE + layout.gap;
+  }
   return sheet.finish();
 }
 
-/** The rules of the Ingress, Gateway or HTTPRoute with this key. */
-export function routesFigure(world: World, key: string): Figure {
+/** The rules of the Ingress, Gateway or HTTPRoute with this key, and the Services among `subjects` that have none. */
+export function routesFigure(world: World, key: string, subjects: readonly string[] = []): Figure {
   const routing = routingOf(world, key);
-  const most = routing.ruleSets.flatMap(({ backends }) => backends).length;
+  const routed = routing.ruleSets.flatMap(({ backends }) => backends.map(({ service }) => service));
+  const unrouted = subjects.filter((one) => one.startsWith('services/') && !routed.includes(one));
+  const most = routed.length;
   const level = (least: number, detail: Detail): Level => ({
     minWidth: detail.isNarrow ? 0 : 560,
     counts: { least, most },
@@ -196,7 +218,7 @@ export function routesFigure(world: World, key: string): Figure {
         const sheet = new Sheet(room);
         const ruleSets = abridged(routing.ruleSets, count);
         sheet.omit('rules', most - count);
-        return drawRoutes(sheet, world, key, { ...routing, ruleSets }, layoutOf(room, detail, air));
+        return drawRoutes(sheet, world, key, { ...routing, ruleSets, unrouted }, layoutOf(room, detail, air));
       }),
   });
   const levels = [false, true].flatMap((isNarrow) => [

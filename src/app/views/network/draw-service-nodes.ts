@@ -1,5 +1,6 @@
 // Each node's rules and pods for one Service.
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import type { Endpoint } from '../../stage/traffic/endpoints.ts';
@@ -9,6 +10,7 @@ import { drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { LINK } from './draw-endpoints.ts';
+import { CONTROL_LINE, drawProxy, hidesProxy, isAboutRules, PROXY_HEIGHT } from './draw-proxy.ts';
 import { drawFence, drawNodeFrame, inset } from './draw-station.ts';
 import { drawTable, tableHeight, trimmed } from './draw-table.ts';
 import type { Table } from './model.ts';
@@ -23,6 +25,8 @@ const [MIN_STACKED_WIDTH, MIN_WIDTH, MAX_WIDTH] = [160, 280, 400];
 export interface NodeFacts {
   readonly node: string;
   readonly rules: Table;
+  /** What the line from the Service stands for, if there is one. */
+  readonly link: 'requests' | 'watch' | undefined;
   readonly pods: readonly { readonly pod: ObjectRecord; readonly isFenced: boolean }[];
 }
 
@@ -32,10 +36,15 @@ export interface NodeDetail {
   readonly pods: number;
   /** Puts the pods under the rules instead of beside them. */
   readonly isStacked: boolean;
+  /** Draws the kube-proxy process above the rules. */
+  readonly hasProxy: boolean;
 }
 
 /** The width for a row of nodes that aren't stacked. */
 export const widthOfNodes = (count: number): number => count * (MIN_WIDTH + GAP) - GAP + 2 * MARGIN;
+
+const problemOf = (world: World, node: string): string | undefined =>
+  world.get('machines', node)?.powered === false ? translate('views')('noPower') : proxyWarning(world, node);
 
 export function nodesOf(
   snapshot: Snapshot,
@@ -46,6 +55,7 @@ export function nodesOf(
   const { world } = snapshot;
   const hasPods = (node: string): boolean => endpoints.some((one) => one.node === node);
   const workers = world.machinesByRole.keys('worker').filter((node) => world.object(`nodes/${node}`));
+  const isWatching = (node: string): boolean => !hidesProxy(snapshot) && !problemOf(world, node);
   const ready = endpoints.filter((one) => one.ready);
   return world.byResource
     .keys('nodes')
@@ -55,6 +65,7 @@ export function nodesOf(
     .map((node) => ({
       node,
       rules: nodeRules(snapshot, node, service, ready),
+      link: !isAboutRules(snapshot) ? 'requests' : isWatching(node) ? 'watch' : undefined,
       pods: endpoints
         .flatMap((one) => (one.node === node ? (world.object(one.pod) ?? []) : []))
         .map((pod) => ({ pod, isFenced: fences.some((policy) => selects(policy, pod)) })),
@@ -66,11 +77,13 @@ function drawContents(
   world: World,
   { node, rules, pods }: NodeFacts,
   box: Rect,
-  isStacked: boolean,
+  { isStacked, hasProxy }: NodeDetail,
 ): void {
   const width = isStacked ? box.width - 8 : Math.min(210, box.width - 116);
-  const table = { x: box.x + 4, y: box.y + NODE_HEADER_HEIGHT + PADDING, width, height: tableHeight(rules) };
+  const y = box.y + NODE_HEADER_HEIGHT + PADDING + (hasProxy ? PROXY_HEIGHT : 0);
+  const table = { x: box.x + 4, y, width, height: tableHeight(rules) };
   const [x, top] = isStacked ? [table.x, table.y + table.height + 4] : [table.x + width + 4, table.y];
+  if (hasProxy) drawProxy(sheet, node, problemOf(world, node), table);
   drawTable(sheet, rules, table);
   pods.forEach(({ pod, isFenced }, at) => {
     const place = { x, y: top + at * POD_PITCH, width: box.x + box.width - 4 - x, height: POD_PITCH - 4 };
@@ -91,7 +104,7 @@ export function drawNodes(
   service: Rect,
   detail: NodeDetail & Readonly<Record<'count' | 'gap', number>>,
 ): number {
-  const { count, gap, isStacked } = detail;
+  const { count, gap, isStacked, hasProxy } = detail;
   const room = sheet.room.width - 2 * MARGIN + GAP;
   const columns = Math.max(1, Math.min(count, Math.floor(room / ((isStacked ? MIN_STACKED_WIDTH : MIN_WIDTH) + GAP))));
   const width = Math.min(isStacked ? MIN_WIDTH : MAX_WIDTH, Math.floor(room / columns) - GAP);
@@ -101,9 +114,9 @@ export function drawNodes(
     (text) => sheet.widthOf(text, { bold: true, mono: true }) <= width - 30,
   );
   const kept = (nodes.length > columns ? nodes.toSorted((a, b) => rank(a) - rank(b)) : nodes).slice(0, count);
-  const shown = kept.map(({ node, rules, pods }) => ({
-    node,
-    rules: trimmed(rules, detail.rows),
+  const shown = kept.map(({ rules, pods, ...rest }) => ({
+    ...rest,
+    rules: trimmed(hasProxy ? { ...rules, warning: undefined } : rules, detail.rows),
     pods: pods.slice(0, detail.pods),
   }));
   const heightOf = ({ rules, pods: { length } }: NodeFacts): number =>
@@ -113,13 +126,14 @@ export function drawNodes(
   let y = service.y + service.height + gap;
   for (let first = 0; first < shown.length; first += columns) {
     const row = shown.slice(first, first + columns);
-    const height = NODE_HEADER_HEIGHT + Math.max(...row.map(heightOf)) + 2 * PADDING;
+    const height = NODE_HEADER_HEIGHT + Math.max(...row.map(heightOf)) + 2 * PADDING + (hasProxy ? PROXY_HEIGHT : 0);
     for (const [at, facts] of row.entries()) {
       const box = { x: left + at * (width + GAP), y, width, height };
       const from = { x: service.x + service.width / 2 + (at - (columns - 1) / 2) * 24, y: y - gap };
       drawNodeFrame(sheet, world, facts.node, labels.get(facts.node)!, box);
-      drawContents(sheet, world, facts, box, isStacked);
-      if (first === 0) sheet.line([from, { x: box.x + width / 2, y }], LINK);
+      drawContents(sheet, world, facts, box, detail);
+      const style = facts.link === 'watch' ? { ...LINK, ...CONTROL_LINE } : LINK;
+      if (first === 0 && facts.link) sheet.line([from, { x: box.x + width / 2, y }], style);
     }
     y += height + GAP;
   }

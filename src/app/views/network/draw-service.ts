@@ -8,7 +8,8 @@ import { splitObjectKey } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { drawEndpointPods, drawSlice, isAboutEndpoints, LINK } from './draw-endpoints.ts';
+import { drawEndpointPods, drawSlice, formerEndpoints, isAboutEndpoints, LINK, sliceTable } from './draw-endpoints.ts';
+import { hidesProxy, isAboutRules } from './draw-proxy.ts';
 import { drawNodes, nodesOf, widthOfNodes, type NodeDetail, type NodeFacts } from './draw-service-nodes.ts';
 import { drawStation, stationSize, type Size } from './draw-station.ts';
 import { drawTable, tableHeight, tableWidth, trimmed } from './draw-table.ts';
@@ -20,6 +21,7 @@ import { stretch } from './stretch.ts';
 import { policyTable, selectorText, selects } from './tables.ts';
 
 const GAP = 12;
+const PORT_CAPTION = 20;
 /** This many nodes or endpoints are worth more than the words around them. */
 const FEW = 3;
 
@@ -28,6 +30,7 @@ interface ServiceFacts {
   readonly key: string;
   /** Undefined in a large cluster. */
   readonly endpoints: readonly Endpoint[] | undefined;
+  readonly slice: Table | undefined;
   readonly policies: readonly Table[];
   readonly nodes: readonly NodeFacts[];
 }
@@ -39,6 +42,7 @@ interface Detail extends NodeDetail {
 }
 
 interface Part extends Size {
+  readonly kind?: Station['kind'];
   readonly draw: (box: Rect) => void;
 }
 
@@ -63,7 +67,7 @@ function waysIn(sheet: Sheet, { world }: Snapshot, key: string, limit: number): 
     const size = stationSize(sheet, one, 200);
     sheet.say(`${label}: ${address}.`);
     const draw = (box: Rect): void => drawStation(sheet, world, one, { ...box, ...size });
-    return { ...size, height: size.height + (kind === 'port' ? 20 : 0), draw };
+    return { ...size, kind, height: size.height + (kind === 'port' ? PORT_CAPTION : 0), draw };
   };
   const { type, clusterIP } = service.object['spec'] ?? {};
   const nodePorts = portsOf(service).flatMap(({ nodePort }) => nodePort ?? []);
@@ -164,23 +168,36 @@ function drawHead(
 ): Rect {
   const t = translate('networkView');
   const maxWidth = sheet.room.width - 2 * MARGIN;
+  const hasWays = !isAboutRules(snapshot);
   if (around === 'all') {
-    const title = sheet.text(t('ways.title', { name: nameOf(key) }), {
+    const topic = hasWays ? 'title' : hidesProxy(snapshot) ? 'rulesTitle' : 'proxyTitle';
+    const title = sheet.text(t(`ways.${topic}`, { name: nameOf(key) }), {
       x: MARGIN,
       y: 4,
       size: 15,
       bold: true,
       maxWidth,
     });
-    if (sheet.widthOf(t('ways.hint')) < maxWidth - title.width - 12)
+    if (hasWays && sheet.widthOf(t('ways.hint')) < maxWidth - title.width - 12)
       sheet.text(t('ways.hint'), { x: title.x + title.width + 10, y: 5, paint: 'ink-soft' });
   }
-  const parts = waysIn(sheet, snapshot, key, rows);
-  const ways = around === 'nothing' ? [] : drawWays(sheet, parts, around === 'all' ? 22 + gap / 2 : 1);
+  const parts = hasWays ? waysIn(sheet, snapshot, key, rows) : [];
+  const top = around === 'all' ? 22 + gap / 2 : 1;
+  const ways = around === 'nothing' || !hasWays ? [] : drawWays(sheet, parts, top);
   if (around === 'nothing') sheet.omit('details', parts.length);
   const service = servicePart(sheet, snapshot.world.object(key)!, key, endpoints);
-  const [pill] = flow(sheet, [service], ways[0] ? ways[0].y + ways[0].height + gap : 1, 0) as [Rect];
+  const [pill] = flow(sheet, [service], ways[0] ? ways[0].y + ways[0].height + gap : top, 0) as [Rect];
   ways.forEach(({ x, y, width, height }, at) => {
+    // A load balancer forwards to the node port beside it.
+    const port = parts[at]!.kind === 'balancer' && parts[at + 1]?.kind === 'port' && ways[at + 1];
+    if (port)
+      return sheet.line(
+        [
+          { x: x + width, y: y + height / 2 },
+          { x: port.x, y: port.y + (port.height - PORT_CAPTION) / 2 },
+        ],
+        { ...LINK, curve: 'x' },
+      );
     const to = { x: pill.x + pill.width / 2 + (at - (ways.length - 1) / 2) * 24, y: pill.y };
     sheet.line([{ x: x + width / 2, y: y + height }, to], LINK);
   });
@@ -200,11 +217,12 @@ function drawService(sheet: Sheet, facts: ServiceFacts, detail: Detail, count: n
   const [beside] = tables;
   if (beside && beside.width < pill.x - MARGIN - GAP && beside.height <= pill.height + GAP)
     tables.shift()!.draw({ ...beside, x: width - MARGIN - beside.width, y: pill.y });
-  const above = under === 'slice' ? drawSlice(sheet, endpoints, Math.max(2, count), pill, gap) : pill;
+  const above = facts.slice ? drawSlice(sheet, facts.slice, Math.max(2, count), pill, gap) : pill;
+  const pods = [...endpoints, ...formerEndpoints(world, facts.slice)];
   const bottom =
     under === 'nodes'
       ? drawNodes(sheet, world, nodes, pill, { ...detail, count, gap })
-      : drawEndpointPods(sheet, world, endpoints, above, { limit: Math.min(count, detail.pods), gap });
+      : drawEndpointPods(sheet, world, pods, above, { limit: Math.min(count, detail.pods), gap });
   if (under === 'pods') sheet.omit('nodes', nodes.length);
   if (around !== 'all') {
     sheet.omit('details', notes.length + tables.length);
@@ -230,7 +248,15 @@ function factsOf(snapshot: Snapshot, key: string): ServiceFacts {
   const isEnforced = enforcesPolicies(topology);
   const nodes =
     endpoints && !isAboutEndpoints(snapshot) ? nodesOf(snapshot, key, endpoints, isEnforced ? policies : []) : [];
-  return { snapshot, key, endpoints, nodes, policies: policies.map((policy) => policyTable(policy, isEnforced)) };
+  const slice = endpoints && isAboutEndpoints(snapshot) ? sliceTable(snapshot, key, endpoints) : undefined;
+  return {
+    snapshot,
+    key,
+    endpoints,
+    slice,
+    nodes,
+    policies: policies.map((policy) => policyTable(policy, isEnforced)),
+  };
 }
 
 /** First the lists get shorter, then the words go, then the ways in, until only the Service and its pods remain. */
@@ -239,11 +265,20 @@ export function serviceFigure(snapshot: Snapshot, key: string): Figure {
   const { nodes, endpoints } = facts;
   const under = !endpoints ? 'pods' : isAboutEndpoints(snapshot) ? 'slice' : 'nodes';
   const level = (least: number, changes: Partial<Detail>): Level => {
-    const detail: Detail = { around: 'all', under, rows: Infinity, pods: Infinity, isStacked: false, ...changes };
+    const hasProxy = isAboutRules(snapshot) && !hidesProxy(snapshot) && changes.around !== 'nothing';
+    const detail: Detail = {
+      around: 'all',
+      under,
+      hasProxy,
+      rows: Infinity,
+      pods: Infinity,
+      isStacked: false,
+      ...changes,
+    };
     const hasNodes = detail.under === 'nodes';
     return {
       minWidth: hasNodes && !detail.isStacked ? widthOfNodes(Math.min(FEW, nodes.length)) : 0,
-      counts: { least, most: hasNodes ? nodes.length : (endpoints?.length ?? 0) },
+      counts: { least, most: hasNodes ? nodes.length : ((facts.slice?.rows ?? endpoints)?.length ?? 0) },
       draw: (room, count) =>
         stretch(room.height, hasNodes ? room.height / 8 : 16, (air) =>
           drawService(new Sheet(room), facts, detail, count, 14 + air),
@@ -264,6 +299,7 @@ export function serviceFigure(snapshot: Snapshot, key: string): Figure {
   const levels =
     under === 'nodes'
       ? [
+          ...(isAboutRules(snapshot) ? [level(FEW, { isStacked: true })] : []),
           ...[false, true].flatMap(withNodes),
           ...[3, 2].map((rows) => level(1, { isStacked: true, rows, pods: 0, around: 'nothing' })),
           level(1, { around: 'nothing', under: 'pods' }),

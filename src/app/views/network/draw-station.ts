@@ -45,10 +45,13 @@ export const inset = ({ x, y, width, height }: Rect, by: number): Rect => ({
   height: height - 2 * by,
 });
 
+const podLabel = (pod: ObjectRecord, showsNamespace = false): string =>
+  (showsNamespace ? `${pod.object.metadata.namespace}/` : '') + nameParts(pod).workload;
+
 /** `podWidth` limits a pod, whose name is the part of a station that can be shortened. */
 export function stationSize(
   sheet: Sheet,
-  { kind, label, address, rules, fence, pod }: Station,
+  { kind, label, address, rules, fence, pod, showsNamespace }: Station,
   podWidth: number,
 ): Size {
   const [name, code] = [sheet.widthOf(label, { size: 12, bold: true }), sheet.widthOf(address, CODE)];
@@ -56,7 +59,7 @@ export function stationSize(
   if (kind === 'port') return { width: Math.max(60, name + 2), height: 28 };
   if (kind === 'balancer') return { width: Math.max(name, code) + 24, height: 48 };
   if (kind === 'users' || kind === 'terminal') return { width: Math.min(podWidth, Math.max(48, name + 4)), height: 52 };
-  const wanted = sheet.widthOf(pod ? nameParts(pod).workload : label, { bold: true }) + 34;
+  const wanted = sheet.widthOf(pod ? podLabel(pod, showsNamespace) : label, { bold: true }) + 34;
   const margin = fence ? 2 * FENCE : 0;
   return { width: Math.max(code + 16, Math.min(podWidth, wanted), 110) + margin, height: POD_HEIGHT + margin };
 }
@@ -71,10 +74,17 @@ export function drawNodeFrame(sheet: Sheet, world: World, node: string, label: s
 }
 
 /** Draws a pod that a request met, in the state that it has now. */
-export function drawMetPod(sheet: Sheet, world: World, pod: ObjectRecord, box: Rect, detail: string): void {
+export function drawMetPod(
+  sheet: Sheet,
+  world: World,
+  pod: ObjectRecord,
+  box: Rect,
+  detail: string,
+  label = podLabel(pod),
+): void {
   const now = world.object(keyOf(pod));
   const isThere = now?.object.metadata.uid === pod.object.metadata.uid;
-  drawPod(sheet, world, isThere ? now! : pod, box, { detail, ...(isThere ? {} : { state: 'gone' }) });
+  drawPod(sheet, world, isThere ? now! : pod, box, { label, detail, ...(isThere ? {} : { state: 'gone' }) });
 }
 
 /** Draws the outline of the NetworkPolicies that isolate a pod. */
@@ -96,7 +106,7 @@ export function drawStation(sheet: Sheet, world: World, station: Station, box: R
   if (rules) return drawTable(sheet, rules, box);
   if (fence) drawFence(sheet, box);
   const inner = fence ? inset(box, FENCE) : box;
-  if (pod) return drawMetPod(sheet, world, pod, inner, address);
+  if (pod) return drawMetPod(sheet, world, pod, inner, address, podLabel(pod, station.showsNamespace));
   const { x, y, width, height } = inner;
   const center = { x: x + width / 2, align: 'center', maxWidth: width } as const;
   const description = address || translate('networkView')('outside');

@@ -3,6 +3,7 @@ import type { FollowedRequest } from '../../../protocol/index.ts';
 import { parseTime, splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { isAboutEndpoints } from './draw-endpoints.ts';
+import { isAboutRules } from './draw-proxy.ts';
 import { hopsOf, ipOf, mainOf, outcomeOf, titleOf } from './requests.ts';
 
 export interface Following {
@@ -52,7 +53,12 @@ function candidates(recent: readonly FollowedRequest[], snapshot: Snapshot): Fol
   const { world, subjects } = snapshot;
   const keys = subjects.filter((key) => USABLE.test(key));
   // The picture of the Service lists its endpoints, or compares the rules of several nodes.
-  if (isAboutEndpoints(snapshot) || keys.filter((key) => key.endsWith('/kube-proxy')).length > 1) return [];
+  if (
+    isAboutEndpoints(snapshot) ||
+    isAboutRules(snapshot) ||
+    keys.filter((key) => key.endsWith('/kube-proxy')).length > 1
+  )
+    return [];
   const createdUs = (key: string): number => parseTime(world.object(key)?.object.metadata.creationTimestamp) || 0;
   const sinceUs = Math.max(0, ...keys.map(createdUs));
   const prefersUsers = subjects.some((key) => key.startsWith('users/'));

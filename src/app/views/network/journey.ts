@@ -8,7 +8,7 @@ import {
   type PacketRefusal,
 } from '../../../protocol/index.ts';
 import { formatSpan, formatVirtual, translate } from '../../i18n/index.ts';
-import { shortPodName } from '../../stage/pod-view.ts';
+import { nameParts, shortPodName } from '../../stage/pod-view.ts';
 import { nodeNameOf } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
@@ -75,7 +75,16 @@ class JourneyBuilder {
   }
 
   private add(station: Omit<Station, 'tables'>): Station {
-    this.stations.push({ ...station, tables: [] });
+    const own = station.pod;
+    const namesakes = this.stations.filter(
+      ({ pod }) =>
+        own &&
+        pod &&
+        nameParts(pod).workload === nameParts(own).workload &&
+        pod.object.metadata.namespace !== own.object.metadata.namespace,
+    );
+    for (const other of namesakes) other.showsNamespace = true;
+    this.stations.push({ ...station, showsNamespace: namesakes.length > 0, tables: [] });
     return this.stations.at(-1)!;
   }
 

@@ -53,6 +53,8 @@ export interface Station {
   readonly pod?: ObjectRecord | undefined;
   readonly rules?: Table;
   fence?: Fence;
+  /** Set if a pod in another namespace on the path would have the same name. */
+  showsNamespace?: boolean;
   /** What it consulted, which is drawn under it. */
   readonly tables: Table[];
 }

@@ -11,6 +11,7 @@ import type { Endpoint } from '../../stage/traffic/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { hidesProxy } from './draw-proxy.ts';
 import type { Row, Table } from './model.ts';
 import { nameOf } from './requests.ts';
 import { rulesTable } from './tables.ts';
@@ -51,14 +52,16 @@ export function nodeRules(snapshot: Snapshot, node: string, service: string, rea
   const { world } = snapshot;
   const rules = rulesOn(snapshot, node);
   const own = rules?.list.find((one) => `services/${one.service}` === service);
-  const warning = proxyWarning(world, node);
-  const about = rules && { title: 'kube-proxy', note: t('rules.total', { amount: rules.rules }) };
+  const isPlain = hidesProxy(snapshot);
+  const warning = isPlain ? undefined : proxyWarning(world, node);
+  const about = rules && { title: t('rules.kernel'), note: t('rules.total', { amount: rules.rules }) };
   if (!rules || !own || own.clusterIP === 'None') {
     const isUnlisted = rules && !own && rules.services > rules.list.length;
     const text = isUnlisted ? t('more', { count: rules.services }) : t('ways.noRules');
     return rulesTable(node, rules?.mode, { ...about, rows: [{ text }], warning });
   }
   const rows = own.addresses.toSorted().map((text): Row => {
+    if (isPlain) return { text };
     const endpoint = ready.find(({ ip }) => ip === text);
     if (!endpoint) return { text, note: t('rules.stale'), tone: 'bad', isStruck: true, isMarked: true };
     const pod = world.object(endpoint.pod);
@@ -68,7 +71,7 @@ export function nodeRules(snapshot: Snapshot, node: string, service: string, rea
   if (rules.mode === 'userspace' && warning)
     return rulesTable(node, rules.mode, { ...about, rows: [{ text: t('rules.broken'), tone: 'bad' }], warning });
   const omitted = own.endpoints - own.addresses.length;
-  const missing = omitted > 0 ? [] : ready.filter(({ ip }) => !own.addresses.includes(ip));
+  const missing = omitted > 0 || isPlain ? [] : ready.filter(({ ip }) => !own.addresses.includes(ip));
   if (rows.length === 0) rows.push({ text: t('rules.noEndpoints'), tone: 'bad' });
   rows.push(...missing.map(({ ip }): Row => ({ text: ip, note: t('rules.missing'), tone: 'bad' })));
   return rulesTable(node, rules.mode, {

@@ -38,7 +38,9 @@ export const networkView = {
     timeout: 'Timed out',
   },
   rules: {
-    title: 'kube-proxy rules',
+    title: 'Kernel rules',
+    kernel: 'Kernel',
+    proxy: 'kube-proxy on {{node}}',
     name: 'Rules on {{node}}',
     total: '{{amount}} rules',
     broken: 'Connections fail',
@@ -70,6 +72,7 @@ export const networkView = {
   dns: { title: 'DNS lookup', unknown: 'not found', silent: 'no answer', waiting: 'waiting' },
   route: {
     none: 'No rule for {{path}}',
+    unrouted: 'No rule leads here',
     redirect: 'no backend',
     attached_one: '{{count}} route',
     attached_other: '{{count}} routes',
@@ -97,6 +100,8 @@ export const networkView = {
     namespace: 'namespace {{labels}}',
     allowed: 'Allowed',
     blocked: 'Blocked',
+    appliesTo: 'Applies to {{labels}}',
+    unmatched: 'No pod matches {{labels}}',
     unenforced: 'Not enforced by this network plugin',
   },
   access: {
@@ -161,11 +166,14 @@ export const networkView = {
   },
   ways: {
     title: 'How requests reach the Service {{name}}',
+    proxyTitle: 'Each running kube-proxy watches the Service {{name}}',
+    rulesTitle: 'Each node’s rules for the Service {{name}}',
     hint: 'Send a request to follow it hop by hop.',
     inside: 'From pods, by name',
     insideByAddress: 'From pods, by address',
     ready: '{{ready}} of {{total}} endpoints ready',
     selector: 'Selects pods with',
+    removed: 'removed',
     notReady: 'not ready',
     headless: 'Headless',
     noRules: 'No rules',

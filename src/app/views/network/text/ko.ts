@@ -40,7 +40,9 @@ export const networkView: Translation<typeof english> = {
     timeout: '시간 초과',
   },
   rules: {
-    title: 'kube-proxy 규칙',
+    title: '커널 규칙',
+    kernel: '커널',
+    proxy: '{{node}}의 kube-proxy',
     name: '{{node}}의 규칙',
     total: '규칙 {{amount}}개',
     broken: '연결 실패',
@@ -72,6 +74,7 @@ export const networkView: Translation<typeof english> = {
   dns: { title: 'DNS 조회', unknown: '없음', silent: '응답 없음', waiting: '대기 중' },
   route: {
     none: '{{path}} 규칙 없음',
+    unrouted: '연결된 규칙 없음',
     redirect: '백엔드 없음',
     attached_one: '라우트 {{count}}개',
     attached_other: '라우트 {{count}}개',
@@ -98,6 +101,8 @@ export const networkView: Translation<typeof english> = {
     namespace: '네임스페이스 {{labels}}',
     allowed: '허용됨',
     blocked: '차단됨',
+    appliesTo: '적용 대상: {{labels}}',
+    unmatched: '일치하는 파드 없음: {{labels}}',
     unenforced: '네트워크 플러그인이 적용하지 않음',
   },
   access: {
@@ -162,11 +167,14 @@ export const networkView: Translation<typeof english> = {
   },
   ways: {
     title: '{{name}} 서비스로 들어오는 경로',
+    proxyTitle: '실행 중인 kube-proxy는 {{name}} 서비스를 워치합니다',
+    rulesTitle: '{{name}} 서비스의 노드별 규칙',
     hint: '요청을 보내면 경로를 한 단계씩 볼 수 있습니다.',
     inside: '내부 접속(이름)',
     insideByAddress: '내부 접속(IP)',
     ready: '엔드포인트 {{total}}개 중 {{ready}}개 Ready',
     selector: '파드 셀렉터',
+    removed: '제거됨',
     notReady: 'Ready 아님',
     headless: '헤드리스',
     noRules: '규칙 없음',
