@@ -76,11 +76,24 @@ test('files and pods that have no room are counted', async () => {
   expect(textsOf(drawing).filter((text) => /^([a-g]|note-1.txt)$/.test(text)).length + drawing.omitted.files!).toBe(8);
 });
 
+test('a step that names only a claim shows the StorageClass instead of the reclaim policy', () => {
+  const textsFor = (...shown: string[]) =>
+    textsOf(inEveryRoom(storageFigure(storageFacts({ ...snapshotOf(store), shown })!, world)));
+  expect(textsFor('pvc/data')).toContain('StorageClass: standard');
+  expect(textsFor('pvc/data', 'pv')).toContain('Reclaim policy: Delete');
+});
+
 test('deleting the claim deletes the disk', async () => {
   await kubectl('kubectl delete deploy/notes pvc/data --wait=false');
   await wait(40);
   expect(storage().sentences[0]).toBe('The PersistentVolume was deleted.');
   expect(textsOf(storage())).not.toContain('note-1.txt');
+  await apply(
+    '---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: other}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}',
+  );
+  expect(claim().claim?.name).toBe('other');
+  expect(storageFacts({ ...snapshotOf(store), shown: ['pvc/data'] })!.claim?.name).toBe('data');
+  await kubectl('kubectl delete pvc other');
 });
 
 test.for([

@@ -42,7 +42,10 @@ function drawDocument(sheet: Sheet, kind: string, stored: Stored | undefined, de
   const phase = object?.metadata.deletionTimestamp ? 'Terminating' : String(object?.['status']?.phase ?? 'Pending');
   const status = object ? phase : t(stored?.isDeleted ? 'deleted' : stored ? 'notFound' : 'none');
   const paint = status === 'Bound' ? 'ok' : object ? 'wait' : stored ? 'bad' : 'ink-soft';
-  const [name, description] = [`${kind} ${stored?.name ?? ''}`.trim(), `${status}. ${object ? detail : ''}`.trim()];
+  const [name, description] = [
+    `${kind} ${stored?.name ?? ''}`.trim(),
+    `${status}. ${stored?.record ? detail : ''}`.trim(),
+  ];
   sheet.thing({ ...box, name, description, ...(object && { target: objectTarget(stored!.key) }) }, () => {
     const at = { x: box.x + 9, maxWidth: box.width - 16 };
     sheet.shape('document', box, { ...(object && { fill: 'card' }), stroke: 'ink-soft', dashed: !object });
@@ -54,7 +57,7 @@ function drawDocument(sheet: Sheet, kind: string, stored: Stored | undefined, de
     sheet.text(kind, { ...at, y: box.y + 5, ...SOFT });
     sheet.text(stored?.name ?? '', { ...at, y: box.y + 21, bold: true });
     sheet.text(status, { ...at, y: box.y + 39, size: 12, bold: true, paint });
-    if (object) sheet.text(detail, { ...at, y: box.y + 55, ...SOFT });
+    if (stored?.record) sheet.text(detail, { ...at, y: box.y + 55, ...SOFT });
   });
   sheet.say(`${name}: ${description}`);
 }
@@ -99,7 +102,10 @@ function drawDocuments(sheet: Sheet, facts: StorageFacts, claim: Rect, volume: R
   const policy = String(facts.volume?.record?.object['spec']?.persistentVolumeReclaimPolicy ?? 'Retain');
   join(sheet, claim, volume, hasVolume(facts) && facts.claim?.isDeleted === false);
   drawDocument(sheet, 'PersistentVolumeClaim', facts.claim, request, claim);
-  drawDocument(sheet, 'PersistentVolume', facts.volume, translate('dataView')('reclaim', { policy }), volume);
+  const detail = facts.storageClass
+    ? `StorageClass: ${facts.storageClass}`
+    : translate('dataView')('reclaim', { policy });
+  drawDocument(sheet, 'PersistentVolume', facts.volume, detail, volume);
 }
 
 /** Draws the claim, the volume and the disk in a row, and returns the disk's box. */

@@ -1,6 +1,7 @@
 import { inspectionOf, type FileListing, type ObjectRecord } from '../../../protocol/index.ts';
+import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
 import { volume as claims } from '../../registry/attachments/volume.ts';
-import { nodeNameOf, splitObjectKey, type World } from '../../state/index.ts';
+import { nodeNameOf, refersTo, splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { createdUs } from '../drawing/records.ts';
 import { keyOf } from '../drawing/workloads.ts';
@@ -54,6 +55,8 @@ export interface StorageFacts {
   readonly zones: readonly string[];
   readonly pods: readonly PodFacts[];
   readonly cables: readonly Cable[];
+  /** Drawn instead of the reclaim policy in a step that is about a claim and not its volume. */
+  readonly storageClass: string | undefined;
   readonly isLarge: boolean;
 }
 
@@ -72,7 +75,10 @@ export function storageKeys(world: World): string[] {
 }
 
 /** Prefers a claim in trouble, and then the one whose pod was deleted last. */
-function subjectOf({ world, subjects, changed }: Snapshot, endings: readonly Ending[]): string | undefined {
+function subjectOf({ world, subjects, changed, shown = [] }: Snapshot, endings: readonly Ending[]): string | undefined {
+  // A step stays on its claim after that is deleted.
+  const deleted = endings.findLast(({ key }) => key.startsWith(CLAIM) && shown.some((name) => refersTo(name, key)));
+  if (deleted && !subjects.some((key) => key.startsWith(CLAIM))) return deleted.key;
   const keys = storageKeys(world);
   const usedBy = (pod: ObjectRecord): readonly string[] => claims.find(pod.object, world);
   const scores = new Map(endings.flatMap(({ before, atUs }) => usedBy(before).map((key) => [key, atUs] as const)));
@@ -180,6 +186,8 @@ export function storageFacts(snapshot: Snapshot): StorageFacts | undefined {
   const disk = inspectionOf(world.get('actors', 'outside/storage'), 'storage')?.list.find(
     (one) => one.handle === handle,
   );
+  const resources = (snapshot.shown ?? []).map((name) => resourceOfKind(name.split('/')[0]!));
+  const isAboutClaim = resources.includes('persistentvolumeclaims') && !resources.includes('persistentvolumes');
   return {
     key,
     claim,
@@ -188,6 +196,7 @@ export function storageFacts(snapshot: Snapshot): StorageFacts | undefined {
     zones: zonesOf(volume?.record),
     pods: claim ? podsOf(snapshot, key, endings) : [],
     cables: volume && !volume.isDeleted ? cablesOf(snapshot, volume.name, disk?.mountedOn ?? [], endings) : [],
+    storageClass: isAboutClaim ? volume?.record?.object['spec']?.storageClassName : undefined,
     isLarge: snapshot.largeCluster.exists,
   };
 }
