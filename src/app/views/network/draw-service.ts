@@ -292,7 +292,7 @@ export function serviceFigure(snapshot: Snapshot, key: string): Figure {
     level(FEW, { isStacked }),
     level(FEW, { isStacked, rows: 4, pods: 2 }),
     level(FEW, { isStacked, rows: 4, pods: 2, around: 'ways' }),
-    level(FEW, { isStacked, rows: 3, pods: isStacked ? 1 : 2, around: 'ways' }),
+    level(isAboutRules(snapshot) ? 2 : FEW, { isStacked, rows: 3, pods: isStacked ? 1 : 2, around: 'ways' }),
     ...(isAboutWays && isStacked ? [level(1, { rows: 2, around: 'ways', under: 'pods' })] : []),
     level(2, { isStacked, rows: 3, pods: isStacked ? 1 : 2, around: 'nothing' }),
   ];
