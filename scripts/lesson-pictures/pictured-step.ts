@@ -25,7 +25,7 @@ const STEPS: Readonly<Partial<Record<string, string>>> = {
   doors: 'retired',
   'network-policies': 'predict',
   settings: 'restart',
-  statefulsets: 'same',
+  statefulsets: 'delete',
   namespaces: 'refused',
   'node-dies': 'evicted',
   'line-cut': 'four',
