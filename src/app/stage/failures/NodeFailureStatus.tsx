@@ -8,7 +8,7 @@ interface NodeFailureStatusProps {
 }
 
 /** The actual state of a failed node, and the state that Kubernetes believes it is in. */
-export function NodeFailureStatus({ failure: { cause, isolated, believed, pods }, brief }: NodeFailureStatusProps) {
+export function NodeFailureStatus({ failure: { cause, isolated, believed, running }, brief }: NodeFailureStatusProps) {
   const { t } = useTexts('stage');
   const ready = believed === 'Ready';
   return (
@@ -22,7 +22,7 @@ export function NodeFailureStatus({ failure: { cause, isolated, believed, pods }
       <p role="group" aria-label={t('failure.believes')}>
         <span>{t('failure.believed')}</span>
         <b className={ready ? 'tone--ok' : 'tone--lost'}>
-          {ready && !brief ? t('failure.readyWithPods', { count: pods }) : t(ready ? 'ready' : 'notReady')}
+          {ready && !brief ? t('failure.readyWithPods', { count: running }) : t(ready ? 'ready' : 'notReady')}
         </b>
       </p>
     </div>

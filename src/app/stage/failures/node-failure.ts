@@ -24,6 +24,8 @@ export interface NodeFailure {
   readonly tolerationUs: number;
   /** The number of pods still bound to the node, without DaemonSet pods and static pods. */
   readonly pods: number;
+  /** How many of those the API lists as Running. */
+  readonly running: number;
   /** The node's status in the API. */
   readonly believed: 'Ready' | 'Unknown' | 'NotReady';
 }
@@ -87,6 +89,7 @@ export function nodeFailureOf(world: World, node: string, graceUs: number): Node
     graceUs,
     tolerationUs: Number.isFinite(tolerationUs) ? tolerationUs : DEFAULT_TOLERATION_US,
     pods: pods.length,
+    running: pods.filter(({ object }) => object['status']?.phase === 'Running').length,
     believed,
   } as const;
   // A controller manager counts from when it became the leader, however old the last heartbeat is.
