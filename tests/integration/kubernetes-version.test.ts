@@ -19,7 +19,7 @@ test('the presets, the demo shop and the stories run the latest version', () => 
 });
 
 test('every built-in lesson names the latest version, except the one that upgrades to it', () => {
-  const lessons = import.meta.glob<string>(['../../lessons/**/*.md', '!**/*.ko.md'], {
+  const lessons: Record<string, string> = import.meta.glob(['../../lessons/**/*.md', '!**/*.ko.md'], {
     query: '?raw',
     import: 'default',
     eager: true,
