@@ -2,24 +2,24 @@ import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { setPage } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
-import { findEntry, sourcesOf } from '../../lesson/page/index.ts';
 import { inFile, isError, Problems, replaceDrafts, reviewFiles, usePlay } from '../../lesson/page/editor/index.ts';
+import { builtInSource, seemsBuiltIn } from './built-in.ts';
 import type { Original } from './original.ts';
 
 /** Each student's name gives other generated names, so the lesson is played as someone's homework. */
 const STUDENT = 'Student';
 
-/** Whether the text is that of a built-in lesson, which is known to work. Undefined while that is being looked up. */
-function useIsBuiltIn({ files: { source }, lesson: { id } }: Original): boolean | undefined {
+/** Whether the text is built in, and so is known to work. Undefined while that is being looked up. */
+function useIsBuiltIn(original: Original): boolean | undefined {
   const [known, setKnown] = useState<{ readonly source: string; readonly isBuiltIn: boolean }>();
+  const { source } = original.files;
   useEffect(() => {
     let isCurrent = true;
-    const compare = (builtIn?: { readonly source: string }): void =>
-      void (isCurrent && setKnown({ source, isBuiltIn: builtIn?.source === source }));
-    if (findEntry(id)) sourcesOf(id).then(compare, () => compare());
+    const compare = (builtIn?: string): void => void (isCurrent && setKnown({ source, isBuiltIn: builtIn === source }));
+    if (seemsBuiltIn(original)) builtInSource(original).then(compare, () => compare());
     return () => void (isCurrent = false);
-  }, [source, id]);
-  return !findEntry(id) ? false : known?.source === source ? known.isBuiltIn : undefined;
+  }, [source, original]);
+  return !seemsBuiltIn(original) ? false : known?.source === source ? known.isBuiltIn : undefined;
 }
 
 /** Shows its children once the lesson has been played to its end, and otherwise says why it can't be handed out. */

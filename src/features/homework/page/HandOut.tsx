@@ -6,6 +6,7 @@ import { Button, Icon } from '../../../app/ui/index.ts';
 import { studentsCopy } from '../../lesson/logic/index.ts';
 import { lessonLink, linkedText } from '../../lesson/page/editor/index.ts';
 import { isOnlyHere, roomAddress } from '../../../app/ui/page-address.ts';
+import { choiceOf } from '../logic/exam-homework.ts';
 import { Checked } from './Checked.tsx';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
 import { original, type Original } from './original.ts';
@@ -31,6 +32,7 @@ function Steps({ files, lesson }: Original) {
   const { t } = useTexts('homework');
   const sent = useMemo(() => (lesson.graded ? studentsCopy(lesson, files) : files), [lesson, files]);
   const link = useMemo(() => roomAddress() + lessonLink(sent, '#homework='), [sent]);
+  const translated = lesson.translation?.language;
   const isLocal = isOnlyHere() || location.protocol === 'file:';
   return (
     <>
@@ -44,17 +46,22 @@ function Steps({ files, lesson }: Original) {
           <Icon name="download" />
           {t('handOut.download')}
         </Button>
+        {lesson.graded && translated && (
+          <Button onClick={() => void exportFile(`${lesson.id}.${translated}.md`, files.translation)}>
+            <Icon name="download" />
+            {t(`handOut.translation.${translated}`)}
+          </Button>
+        )}
       </div>
       <p>{t('handOut.grade')}</p>
-      <p className="homework__note">
-        {t(
-          !lesson.graded
-            ? 'handOut.solutions'
-            : lesson.graded.solutions && !lesson.graded.exam
-              ? 'handOut.noHidden'
-              : 'handOut.noAnswers',
-        )}
-      </p>
+      <p className="homework__note">{t(solutionsNote({ files, lesson }))}</p>
     </>
   );
+}
+
+function solutionsNote(chosen: Original) {
+  const { graded } = chosen.lesson;
+  if (!graded) return 'handOut.solutions';
+  if (choiceOf(chosen)) return 'tasks.public';
+  return graded.solutions && !graded.exam ? 'handOut.noHidden' : 'handOut.noAnswers';
 }

@@ -10,6 +10,7 @@ import { HandOut } from './HandOut.tsx';
 import { LessonChooser } from './LessonChooser.tsx';
 import { homeworkView } from './open.ts';
 import { Start } from './Start.tsx';
+import { TaskPicker } from './TaskPicker.tsx';
 import { useTeacherInput } from './useTeacherInput.ts';
 
 /** The dialogs of homework, for both the teacher and the student. */
@@ -18,6 +19,7 @@ export function HomeworkDialog(): ReactNode {
   if (shown.view === 'start' && shown.lesson.graded) return <GradedStart {...shown} />;
   if (shown.view === 'start') return <Start lesson={shown.lesson} files={shown.files} />;
   if (shown.view === 'handIn') return <HandIn {...shown} />;
+  if (shown.view === 'tasks') return <TaskPicker />;
   return <Teacher view={shown.view} />;
 }
 

@@ -3,6 +3,8 @@ import { useStore } from 'zustand';
 import { catalog, textIn } from '../../lesson/page/index.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { FileButton } from '../../../app/ui/FileButton.tsx';
+import { Button } from '../../../app/ui/index.ts';
+import { openHomework } from './open.ts';
 import { original } from './original.ts';
 import type { TeacherInput } from './useTeacherInput.ts';
 
@@ -11,7 +13,7 @@ const groups = [
   ['challenges', catalog.filter(({ chapter }) => chapter === 'challenges')],
 ] as const;
 
-/** Shows the lesson that is handed out and graded, and replaces it with a built-in one or a file. */
+/** Shows the lesson that is handed out and graded, and replaces it with a built-in one, exam tasks or a file. */
 export function LessonChooser({ input }: { readonly input: TeacherInput }) {
   const { t } = useTexts('homework');
   const language = useLanguage();
@@ -34,6 +36,7 @@ export function LessonChooser({ input }: { readonly input: TeacherInput }) {
           </optgroup>
         ))}
       </select>
+      <Button onClick={() => openHomework({ view: 'tasks' })}>{t('tasks.open')}</Button>
       <FileButton label={t('lesson.open')} accept=".md,image/*" onFiles={input.addFiles} />
     </div>
   );

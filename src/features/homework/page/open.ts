@@ -5,9 +5,10 @@ import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { setPage } from '../../../app/state/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/index.ts';
 
-/** What the homework dialog shows. The first two views are the teacher's tabs, and the others are the student's. */
+/** What the homework dialog shows. `start` and `handIn` are the student's views, and the others the teacher's. */
 type HomeworkView =
   | { readonly view: 'handOut' | 'grade' }
+  | { readonly view: 'tasks' }
   | { readonly view: 'start'; readonly lesson: LoadedLesson; readonly files: LessonFiles }
   | {
       readonly view: 'handIn';

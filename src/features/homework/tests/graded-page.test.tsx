@@ -77,3 +77,31 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
   await shows('Graded 3 of 4');
   expect(rowOf('older.json')).toMatch(/\|Unconfirmed\|\|.*Not graded: .*kubectl set removed.*was 0 and is now 1/);
 });
+
+test('exam tasks become homework, whose original is kept when the next one replaces it', async () => {
+  const app = await openApp();
+  await click('tab', 'Learn');
+  await press('Homework');
+  await press('Choose exam tasks');
+  expect(await find('button', 'Create homework')).toBeDisabled();
+  await fill('Title', 'Week 5');
+  fireEvent.click(screen.getByLabelText(/^Grant limited access with RBAC \d+ points$/));
+  await press('Create homework');
+  const { hash } = new URL(((await find('textbox', 'Homework link')) as HTMLInputElement).value);
+  await shows('The solutions to these tasks are public');
+  const source = await download('Download the original');
+  expect(await download('Download the Korean translation')).toContain('id: cka-rbac');
+
+  await press('Choose exam tasks');
+  await fill('Title', 'Week 6');
+  await press('Create homework');
+  expect(Object.values(localStorage)).toContain(source);
+
+  await app.reload(hash);
+  await shows('Homework: Week 5');
+  await fill('Your name', 'Ada');
+  await fill('Student ID', '007');
+  await press('Next');
+  await press('Start');
+  await shows('A release tool needs access to the cluster.');
+});

@@ -10,6 +10,7 @@ export { catalog, type CatalogEntry, course, findEntry } from './course/catalog.
 export { LECTURE, type LoadedLesson, loadedLesson, loadLesson, sourcesOf, textIn } from './course/load.ts';
 export { findOwnLesson, type OwnLesson } from './course/own-lessons.ts';
 export { linkedStepIndex, stepLinkName } from './course/step-links.ts';
+export { exams } from './exams/exams.ts';
 export { imageBlock } from './image-block.ts';
 export { ownLessonLinks } from './link.ts';
 export { performVisibly } from './perform.ts';

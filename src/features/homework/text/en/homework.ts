@@ -19,13 +19,38 @@ export const homework = {
     notReplaced:
       "{{file}} differs from the lesson above, so it wasn't used. If it is your original, select Open a lesson file.",
   },
+  tasks: {
+    open: 'Choose exam tasks',
+    title: 'Graded homework from exam tasks',
+    public:
+      "The solutions to these tasks are public: anyone can read them in the practice exams. Names and numbers vary between students, but a score doesn't prove that the work is their own.",
+    loading: 'Loading the tasks…',
+    failed: "The tasks couldn't be downloaded. Check your connection and reload the page.",
+    name: 'Title',
+    untitled: 'Kubernetes practice',
+    help: {
+      label: 'Help for students',
+      hints: 'Check button and hints',
+      check: 'Check button, no hints',
+      none: 'None, as in the exam',
+    },
+    limit: 'Time limit in minutes',
+    noLimit: 'No limit',
+    try: 'Try',
+    tryTask: 'Try in a new tab: {{title}}',
+    none: 'Choose at least one task.',
+    clear: 'Clear',
+    cancel: 'Cancel',
+    create: 'Create homework',
+  },
   handOut: {
     unsolvable: "This lesson can't be handed out, because students couldn't finish it. Fix these problems first.",
     unproven: "Kubeglass couldn't confirm that this lesson works as homework.",
     names: "It was played as a student's homework. Generated names, such as those of pods, differ for each student.",
     edit: 'Open in the editor',
     anyway: 'Hand out anyway',
-    choose: 'Choose a lesson or a challenge above, or drop your own lesson file here, to get a link for your students.',
+    choose:
+      'Choose a lesson or a challenge above, or drop your own lesson file here, to get a link for your students. For ready-made tasks with points, select Choose exam tasks.',
     send: '1. Send this link to your students. They enter their name, do the lesson and select Hand in.',
     sendGraded: '1. Send this link to your students. They enter their name and ID, do the tasks and select Finish.',
     link: 'Homework link',
@@ -33,6 +58,7 @@ export const homework = {
     long: 'This link is long. Post it on a course page, because mail and chat programs may cut it off.',
     keep: '2. Keep the original. You need this version of the lesson for grading.',
     download: 'Download the original',
+    translation: { en: 'Download the English translation', ko: 'Download the Korean translation' },
     grade: '3. When the hand-ins arrive, open Learn > Homework > Grade.',
     noAnswers:
       'The link leaves out the solutions, the correct choices and the hidden tests. Keep the original private.',
