@@ -17,6 +17,7 @@ import { kubectlModule, objectNotesModule } from './kubectl/lazy.ts';
 import { completionsModule, manifestAnswersModule, schemaAnswersModule } from './queries/lazy.ts';
 import { restoreModule } from './restore/lazy.ts';
 import { terminalsModule } from './terminal/lazy.ts';
+import { catalogName } from '../userland/images/contents.ts';
 
 export type { LazyModule };
 
@@ -48,7 +49,7 @@ export const modulesForCommand = (command: SimulationCommand): readonly LazyModu
   if (command.type === 'behavior')
     return [
       standInsModule,
-      ...(command.behaviors.every(({ image }) => image && isBasicImage(image)) ? [] : [imagesModule]),
+      ...(command.behaviors.every(({ image }) => image && isBasicImage(catalogName({ image }))) ? [] : [imagesModule]),
     ];
   const usesTerminals = 'terminal' in command || command.type === 'write-files';
   return [...(usesTerminals ? [terminalsModule] : []), ...(mayContainCopy(command) ? [copiesModule] : [])];

@@ -61,6 +61,10 @@ export interface ProgramLeniency {
   readonly ignoresBindAddresses?: boolean;
   /** Redirections, `tee`, `gzip` and databases ignore a full volume, and a copy of a file of zeros takes no space. */
   readonly ignoresWriteErrors?: boolean;
+  /** The last part of an image's name decides what it runs, so `acme/node` is Node.js and a distroless image has a shell. */
+  readonly guessesImageContents?: boolean;
+  /** Except in DNS debugging images, `nslookup` is BusyBox's, which doesn't search for a name that has a dot. */
+  readonly usesBusyboxNslookup?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */
   readonly ignoresCorefile?: boolean;
   /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */

@@ -21,7 +21,7 @@ export interface ProgramSpec {
   readonly containerPorts?: readonly number[];
   /** The working directory. Defaults to /. */
   readonly workingDir?: string;
-  /** True if the pod waits for it to exit: an init container, or a container whose restart policy isn't Always. */
+  /** True if it's expected to exit: in an init container, a Job, or a pod that runs once and shows no sign of serving. */
   readonly isTask?: boolean;
   readonly leniency?: ProgramLeniency;
 }

@@ -4,9 +4,12 @@ import type { Process } from '../engine/index.ts';
 import { imageOf, isBasicImage, type toolOf } from './images/find.ts';
 import { daemonsModule, imagesModule, programModules, toolsModule } from './lazy.ts';
 import { runInContainer } from './shell/container-shell.ts';
+import { catalogName } from './images/contents.ts';
 
 /** Loads what `runProgram` needs to describe and start a container. Interpreters load when a script is run. */
-export function* loadProgram({ image, command, args, hollow }: ProgramSpec): Process<void> {
+export function* loadProgram(spec: ProgramSpec): Process<void> {
+  const { command, args, hollow } = spec;
+  const image = catalogName(spec);
   // On hollow nodes, `listenerOf` steps through a program outside the engine, where nothing can be loaded.
   if (hollow) for (const module of programModules) yield* module.load();
   // The opening cluster runs CoreDNS, which needs nothing else.
@@ -20,7 +23,7 @@ export function* loadProgram({ image, command, args, hollow }: ProgramSpec): Pro
 /** Runs an additional command in a container, for `kubectl exec`, a probe or a lifecycle hook. */
 export function* execInContainer(command: readonly string[], io: ProgramIo, find?: typeof toolOf): ProgramMain {
   yield* loadTools();
-  const { shellNote } = imageOf(io.spec.image);
+  const { shellNote } = imageOf(catalogName(io.spec));
   if (shellNote !== undefined && /(^|\/)(ba)?sh$/.test(command[0])) io.print(shellNote);
   return yield* runInContainer(io, command, find);
 }

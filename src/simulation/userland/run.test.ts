@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Listener, ProgramIo, ProgramSpec } from '../contracts/programs.ts';
 import { identityOf } from '../linux/index.ts';
-import { repositoryOf } from './images/find.ts';
+import { repositoryOf } from './images/contents.ts';
 import { runProgram } from './run.ts';
 
 const spec = (

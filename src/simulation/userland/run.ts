@@ -1,12 +1,15 @@
-import type { ProgramDescription, ProgramIo, ProgramSpec } from '../contracts/programs.ts';
+import type { ProgramDescription, ProgramSpec } from '../contracts/programs.ts';
 import { hollowProgram, listenerOf, pretending } from './hollow.ts';
 import { accountsOf } from './images/accounts.ts';
 import { ENTRYPOINT, imageOf, toolOf } from './images/find.ts';
 import type { Appetite, Image } from './images/image.ts';
+import { toolsModule } from './lazy.ts';
 import { execInContainer } from './load-program.ts';
 import { commandFile } from './shell/command-file.ts';
 import { runInContainer } from './shell/container-shell.ts';
 import { baseName } from './shell/world.ts';
+import { catalogName } from './images/contents.ts';
+import { notFound } from '../contracts/exec-error.ts';
 
 const described = new Map<string, ProgramDescription>();
 const MAX_DESCRIBED = 2_000;
@@ -21,6 +24,7 @@ export function runProgram(spec: ProgramSpec): ProgramDescription {
   if (pretended) return pretended;
   const key = [
     spec.hollow ? 'hollow' : spec.leniency?.ignoresCgroups ? 'fixed' : 'real',
+    spec.leniency?.guessesImageContents ? 'guessed' : 'checked',
     spec.image,
     String(spec.command.length),
     ...spec.command,
@@ -37,17 +41,23 @@ export function runProgram(spec: ProgramSpec): ProgramDescription {
 /** The resource usage of a shell or a shell tool. */
 const small: Appetite = { memoryBytes: 1_048_576, cpuMillicores: 1 };
 
-function find({ image: name, command, args, hollow, leniency }: ProgramSpec): ProgramDescription {
+function find(spec: ProgramSpec): ProgramDescription {
+  const { command, args, hollow, leniency } = spec;
+  const name = catalogName(spec);
   const image = imageOf(name);
-  const byImage = command.length === 0;
+  const isStrict = !leniency?.guessesImageContents;
+  const byImage = command.length === 0 && !(isStrict && image.takesCommand && /^[^-]/.test(args[0] ?? ''));
   const rest = args.length > 0 || !byImage ? args : (image.cmd ?? []);
   const words = [...(byImage ? (image.entrypoint ?? []) : command), ...rest];
   const { files, env } = image;
-  const daemon = image.daemon?.isCalled?.(words) === false ? undefined : image.daemon;
+  const lacksCommand =
+    isStrict && !byImage && image.isBare && toolsModule.get().isSystemProgram(words[0]) && !toolOf(words[0], name);
+  const daemon = lacksCommand || image.daemon?.isCalled?.(words) === false ? undefined : image.daemon;
   const needs = image.needs && runsServer(image, words) ? image.needs : small;
   const fixed = typeof needs === 'function' ? needs(words) : needs;
   const appetite = hollow || leniency?.ignoresCgroups ? fixed : initialAppetite(image, words);
   const called = byImage && image.prepare ? [ENTRYPOINT, ...words] : words;
+  const isFound = (byImage && image.prepare) || (image.daemon && !lacksCommand);
   const mayBeScript = !byImage && !hollow && !daemon && (/\/|\.\w+$/.test(words[0]) || !toolOf(words[0], name));
   const brings = {
     files: new Map(Object.entries({ ...accountsOf(name), ...files })),
@@ -55,6 +65,7 @@ function find({ image: name, command, args, hollow, leniency }: ProgramSpec): Pr
   };
   if (hollow && needs !== small)
     return { ...pretending, ...appetite, ...brings, requestCpuUs: 0, pretends: (io) => listenerOf(io, called) };
+  const startError = isFound || toolOf(words[0], name) ? undefined : notFound(words[0]);
   return {
     main: (io) => runInContainer(io, called),
     ports: daemon?.ports ?? [],
@@ -65,8 +76,10 @@ function find({ image: name, command, args, hollow, leniency }: ProgramSpec): Pr
     readsFiles: !hollow && readsFiles(name, words, byImage),
     ...appetite,
     ...(daemon ? { daemon: daemon.name } : {}),
-    ...(byImage && image.prepare ? {} : startError(name, words[0])),
-    ...(mayBeScript ? { checkCommand: (io) => checkCommand(io, name, words[0]) } : {}),
+    ...(startError ? { startError } : {}),
+    ...(mayBeScript
+      ? { checkCommand: (io) => (commandFile(io, words[0]) === undefined ? startError : undefined) }
+      : {}),
     words,
     isUnknownImage: image.isUnknown,
     ...brings,
@@ -103,19 +116,3 @@ function runsServer({ entrypoint, cmd, otherwise, programs }: Image, words: read
 }
 
 const mentions = (text: string, name: string): boolean => text.split(/[\s;&|/()"']+/).includes(name);
-
-/** A command that is not in the image cannot be started. */
-function startError(image: string, word: string): Pick<ProgramDescription, 'startError'> {
-  if (imageOf(image).daemon || toolOf(word, image)) return {};
-  return { startError: notFound(word) };
-}
-
-/** Returns why runc can't start a command, given the container's files. */
-function checkCommand(io: ProgramIo, image: string, word: string): string | undefined {
-  return commandFile(io, word) === undefined ? startError(image, word).startError : undefined;
-}
-
-export const notFound = (word: string): string =>
-  word.includes('/')
-    ? `exec: "${word}": stat ${word}: no such file or directory`
-    : `exec: "${word}": executable file not found in $PATH`;

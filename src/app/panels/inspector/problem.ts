@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { conditionOf, isReady, keyOf, type World } from '../../state/index.ts';
+import { conditionOf, eventUidOf, isReady, keyOf, type World } from '../../state/index.ts';
 import { lineageOf } from './owner-levels.ts';
 
 interface ContainerState {
@@ -23,11 +23,11 @@ function containerProblem({ name, state, lastState }: ContainerStatus): string |
   return state?.waiting?.message && joined(name, state.waiting.message);
 }
 
-function latestWarning(world: World, { object: { metadata } }: ObjectRecord): string | undefined {
+function latestWarning(world: World, record: ObjectRecord): string | undefined {
   return world.byResource
     .keys('events')
     .map((key) => world.object(key)!.object)
-    .filter((event) => event['type'] === 'Warning' && event['involvedObject']?.uid === metadata.uid)
+    .filter((event) => event['type'] === 'Warning' && event['involvedObject']?.uid === eventUidOf(record))
     .sort((a, b) => Number(b.metadata.resourceVersion) - Number(a.metadata.resourceVersion))[0]?.['message'];
 }
 

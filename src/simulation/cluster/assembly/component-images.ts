@@ -1,5 +1,5 @@
 import type { RunProgram } from '../../contracts/programs.ts';
-import { notFound } from '../../userland/run.ts';
+import { notFound } from '../../contracts/exec-error.ts';
 import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import type { Leniency } from './revisions.ts';
 

@@ -140,6 +140,7 @@ export function nodePrograms(
         imageOverride,
         isAlreadyRunning: wasRunning,
         countsFailedCreations: leniency.countsFailedCreations,
+        endsStandaloneServers: leniency.endsStandaloneServers,
         mountsNfsLocally: leniency.mountsNfsLocally,
         findsNetwork: kubeadmComponents !== undefined,
       }),

@@ -236,6 +236,24 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     setup: 'kubectl run writer --image=busybox -- sleep 9999',
     ...succeeds(`kubectl exec writer -- sh -c 'echo hi > /dev/full'`),
   },
+  endsStandaloneServers: {
+    on: 'latest',
+    setup: 'kubectl run once --image=acme/once:1 --port=80 --restart=Never',
+    line: 'kubectl get pod once',
+    works: 'Completed',
+  },
+  guessesImageContents: {
+    on: 'latest',
+    setup: 'kubectl run namesake --image=acme/redis:7',
+    line: 'kubectl exec namesake -- redis-cli ping',
+    works: 'PONG',
+  },
+  usesBusyboxNslookup: {
+    on: 'latest',
+    setup: 'kubectl run resolver --image=acme/resolver:1',
+    line: 'kubectl exec resolver -- nslookup 2>&1',
+    works: 'BusyBox',
+  },
   hidesPlaceholders: {
     setup: 'kubectl run own --image=ghcr.io/acme/own:1',
     line: 'echo "[$(kubectl logs own)]"',

@@ -118,6 +118,13 @@ export const removedInRevision = {
   // Revision 6: bind addresses and full volumes. `ProgramLeniency` describes them.
   ignoresBindAddresses: 6,
   ignoresWriteErrors: 6,
+
+  // Revision 6: what an image contains.
+  /** An unknown program exits in any pod whose restart policy isn't Always, even if it has a port. */
+  endsStandaloneServers: 6,
+  // `ProgramLeniency` describes these.
+  guessesImageContents: 6,
+  usesBusyboxNslookup: 6,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */

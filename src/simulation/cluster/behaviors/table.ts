@@ -2,9 +2,11 @@ import type { Behavior } from '../../../protocol/behavior.ts';
 import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
 import { normalize, repositoryOf } from '../../components/containerd/image-name.ts';
 import type { ContainerRole, ImageOverride, ProgramExtension } from '../../contracts/image-overrides.ts';
+import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import { imageOf } from '../../userland/images/find.ts';
 import { extensionOf } from './extension.ts';
 import { standInProgram } from './stand-in-program.ts';
+import { catalogName } from '../../userland/images/contents.ts';
 
 interface Treatment {
   readonly override: ImageOverride | undefined;
@@ -24,14 +26,17 @@ export class StandInTable {
   /** The start-up time of each image that a `stand-in` command replaces, by its full name. */
   readonly startupSeconds: ReadonlyMap<string, number>;
   private readonly behaviors: ReadonlyMap<string, Behavior>;
+  private readonly leniency: ProgramLeniency;
   private readonly cache = new Map<string, Treatment>();
 
   constructor(
+    leniency: ProgramLeniency,
     startupSeconds: StandInTable['startupSeconds'] = new Map(),
     behaviors: StandInTable['behaviors'] = new Map(),
   ) {
     this.startupSeconds = startupSeconds;
     this.behaviors = behaviors;
+    this.leniency = leniency;
   }
 
   /** Without `seconds`, the stand-ins are turned off. */
@@ -41,7 +46,7 @@ export class StandInTable {
       if (seconds === undefined) next.delete(name);
       else next.set(name, seconds);
     }
-    return new StandInTable(next, this.behaviors);
+    return new StandInTable(this.leniency, next, this.behaviors);
   }
 
   /** Each behavior replaces or removes the one with the same `image` and `workload`. */
@@ -51,7 +56,7 @@ export class StandInTable {
       if (off) next.delete(keyOf(behavior));
       else next.set(keyOf(behavior), behavior);
     }
-    return new StandInTable(this.startupSeconds, next);
+    return new StandInTable(this.leniency, this.startupSeconds, next);
   }
 
   find(role: ContainerRole): Treatment {
@@ -67,7 +72,8 @@ export class StandInTable {
   private decide(role: ContainerRole): Treatment {
     const behavior = this.behaviorOf(role);
     const seconds = this.startupSeconds.get(normalize(role.image));
-    const isStandIn = seconds !== undefined || (behavior !== undefined && imageOf(role.image).isUnknown === true);
+    const name = catalogName({ image: role.image, leniency: this.leniency });
+    const isStandIn = seconds !== undefined || (behavior !== undefined && imageOf(name).isUnknown === true);
     const extension = behavior && extensionOf(behavior, role.workload ?? '', isStandIn);
     if (!isStandIn) return { override: undefined, extension };
     const program = standInProgram(behavior?.startupSeconds === undefined ? (seconds ?? 0) * 1_000_000 : 0, behavior);

@@ -1,7 +1,7 @@
 import type { ContainerStats, Image } from '../../contracts/cri.ts';
 import type { Process } from '../../engine/index.ts';
 import { sizeText } from '../../userland/etcd/table.ts';
-import { repositoryOf } from '../../userland/images/find.ts';
+import { repositoryOf } from '../../userland/images/contents.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { type CriClient, CrictlError } from './cri-client.ts';
 import { table } from './units.ts';

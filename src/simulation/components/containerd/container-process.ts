@@ -117,10 +117,11 @@ export function specOf(
   const own = command.length > 0 ? command : built.entrypoint;
   const rest = args.length > 0 || command.length > 0 ? args : built.cmd;
   const words = [...own, ...rest];
+  const keepsEntrypoint = own.length + built.cmd.length === 0 && !leniency?.guessesImageContents;
   return {
     image: built.base,
-    command: words.slice(0, 1),
-    args: words.slice(1),
+    command: keepsEntrypoint ? [] : words.slice(0, 1),
+    args: keepsEntrypoint ? args : words.slice(1),
     env: [...built.env.filter(({ name }) => !env.some((one) => one.name === name)), ...env],
     ...common,
   };

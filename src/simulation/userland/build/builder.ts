@@ -3,6 +3,8 @@ import type { FileAttributes } from '../../contracts/programs.ts';
 import type { ImageConfig, ImageManifest } from '../../contracts/registry.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import { type Process, RandomStream } from '../../engine/index.ts';
+import { notFound } from '../../contracts/exec-error.ts';
+import { isSystemProgram } from '../tools/base-programs.ts';
 import { normal } from '../shell/world.ts';
 import { copiedFiles } from './copy-step.ts';
 import { type Instruction, parseDockerfile, problemWith } from './dockerfile.ts';
@@ -10,8 +12,9 @@ import { runCost } from './run-cost.ts';
 import { runStep, writesFile } from './run-step.ts';
 import type { Layer } from './store.ts';
 import { dockerfileSupport } from './support.ts';
-import { fetchLayers, type Line, manifestOf } from './transfer.ts';
+import { configOf, fetchLayers, type Line, manifestOf } from './transfer.ts';
 import { assignmentsIn, expanded, type Variable } from './variables.ts';
+import { catalogName, isDistroless } from '../images/contents.ts';
 
 /** The inputs of an image build. */
 export interface BuildRequest {
@@ -41,6 +44,9 @@ interface Stage {
 
 const PATH: Variable = { name: 'PATH', value: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' };
 const MAKES_STEP = /^(FROM|RUN|COPY|ADD|WORKDIR)$/;
+/** Copying one of these gives a distroless image a shell. */
+const ADDS_SHELL = /(^|\/)(sh|bash|busybox)$|rootfs.*\.tar/;
+const WITH_SHELL = 'gcr.io/distroless/static:debug';
 const COPY_US = 60_000;
 const EXPORT_US = 250_000;
 
@@ -164,7 +170,15 @@ export class Builder {
     const cause = [text, ...stage.arguments.map(({ value }) => value)].join('\n');
     if (this.isLenient && (!writesFile(script) || (isJson && words[1] !== '-c')))
       return yield* this.layer(stage, title, cause, bytes, us);
-    const { code, output, hasChanged } = yield* this.runScript(stage, script);
+    const program = isJson ? (words[0] ?? '') : '/bin/sh';
+    const { code, output, hasChanged } =
+      isDistroless(this.baseOf(stage)) && isSystemProgram(program)
+        ? {
+            code: 1,
+            output: `runc run failed: unable to start container process: ${notFound(program)}`,
+            hasChanged: false,
+          }
+        : yield* this.runScript(stage, script);
     if (code === 0) {
       const files = hasChanged ? [...stage.config.files].flat() : [];
       return yield* this.layer(stage, title, [cause, ...files].join('\n'), bytes, us, output);
@@ -175,12 +189,17 @@ export class Builder {
     return problem;
   }
 
+  private baseOf({ config }: Stage): string {
+    return catalogName({ image: config.base, leniency: this.request.leniency });
+  }
+
   private *runScript(stage: Stage, script: string): ReturnType<typeof runStep> {
     const { folder, config, hasSkipped } = stage;
     const files = config.files as Map<string, string>;
     const owners = new Map<string, FileAttributes>(config.owners);
     const { leniency } = this.request;
-    const step = { script, folder, env: variablesOf(stage), base: config.base, files, owners, hasSkipped, leniency };
+    const base = this.baseOf(stage);
+    const step = { script, folder, env: variablesOf(stage), base, files, owners, hasSkipped, leniency };
     const result = yield* runStep(this.line.actor, step);
     stage.hasSkipped = result.hasSkipped;
     if (owners.size > 0) config.owners = owners;
@@ -206,13 +225,7 @@ export class Builder {
     if (typeof manifest === 'string') return `${image}: failed to resolve source metadata for ${whole}: ${manifest}`;
     const bytes = yield* fetchLayers(this.line, whole, manifest);
     if (typeof bytes === 'string') return bytes;
-    const base: ImageConfig = manifest.config ?? {
-      base: whole,
-      entrypoint: [],
-      cmd: [],
-      env: [],
-      files: new Map<string, string>(),
-    };
+    const base = configOf(manifest, whole);
     this.stages.push({
       name: as?.toUpperCase() === 'AS' ? name : '',
       layers: [...manifest.layers],
@@ -241,6 +254,7 @@ export class Builder {
     if (missing !== undefined && from === undefined)
       return `failed to compute cache key: failed to calculate checksum of ref: "${missing}": not found`;
     for (const [path, text] of copied) (stage.config.files as Map<string, string>).set(path, text);
+    if (isDistroless(this.baseOf(stage)) && words.some((word) => ADDS_SHELL.test(word))) stage.config.base = WITH_SHELL;
     let output = '';
     if (missing !== undefined) {
       output = `${notSimulatedNote(`${missing} in ${from}`, "it wasn't copied")}\n`;

@@ -7,7 +7,7 @@ import { optionsOf } from '../tools/options.ts';
 import { Builder } from './builder.ts';
 import { wholeName } from './store.ts';
 import { buildFlagSupport } from './support.ts';
-import { fetchLayers, type Line, manifestOf, push } from './transfer.ts';
+import { configOf, fetchLayers, type Line, manifestOf, push } from './transfer.ts';
 import type { Variable } from './variables.ts';
 
 /** The image build commands. They share one image store and differ only in naming and messages. */
@@ -219,7 +219,8 @@ const noSuchImage = (call: ToolCall, name: string): number => {
 function* tag(call: ToolCall, line: Line, [from = '', to = '']: readonly string[]): Process<number> {
   const manifest = line.store.images.get(storedName(call, line, from));
   if (!manifest || to === '') return noSuchImage(call, from);
-  line.store.make(newName(call, to), manifest);
+  const config = configOf(manifest, storedName(call, line, from));
+  line.store.make(newName(call, to), call.world.leniency?.guessesImageContents ? manifest : { ...manifest, config });
   return 0;
 }
 

@@ -1,4 +1,4 @@
-import type { ImageManifest, RegistryCall, RegistryError } from '../../contracts/registry.ts';
+import type { ImageConfig, ImageManifest, RegistryCall, RegistryError } from '../../contracts/registry.ts';
 import { type Actor, isNetworkFailure, type NetworkFailure, type Process } from '../../engine/index.ts';
 import type { ImageStore } from './store.ts';
 
@@ -39,6 +39,10 @@ export function* manifestOf(line: Line, image: string): Process<ImageManifest | 
   if (isNetworkFailure(found)) return `failed to do request: ${found.reason}`;
   return 'error' in found ? found.error : found;
 }
+
+/** A built image's configuration, or one that makes a copy of a pulled image run as the original does. */
+export const configOf = ({ config }: ImageManifest, name: string): ImageConfig =>
+  config ?? { base: name, entrypoint: [], cmd: [], env: [], files: new Map<string, string>() };
 
 /** Downloads the missing layers. Returns the number of bytes downloaded, or an error message. */
 export function* fetchLayers(line: Line, image: string, { layers }: ImageManifest): Process<number | string> {

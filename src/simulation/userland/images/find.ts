@@ -7,6 +7,7 @@ import type { Family, Image, ImageProgram, ProgramCall } from './image.ts';
 import { nginx } from './nginx.ts';
 import { pause } from './pause.ts';
 import { redis } from './redis.ts';
+import { isDistroless, repositoryOf } from './contents.ts';
 
 /**
  * The images that the default cluster runs, by the last part of their repository's name. The rest are in
@@ -24,7 +25,7 @@ export const isBasicImage = (name: string): boolean => basicFamilies.has(baseNam
 const made = new Map<string, Image>();
 const MOST = 500;
 
-/** Returns the image with this full name, including unlisted ones. Results are cached by name. */
+/** Returns the image with this `catalogName`, including unlisted ones. Results are cached by name. */
 export function imageOf(name: string): Image {
   let image = made.get(name);
   if (!image) {
@@ -33,7 +34,9 @@ export function imageOf(name: string): Image {
     const tag = name.slice(repository.length).split('@')[0].slice(1) || 'latest';
     const last = repository.slice(repository.lastIndexOf('/') + 1);
     const family = basicFamilies.get(last) ?? imagesModule.get().familyOf(last, repository);
-    made.set(name, (image = family(tag, repository)));
+    image = family(tag, repository);
+    if (isDistroless(name)) image = { ...image, isBare: true };
+    made.set(name, image);
   }
   return image;
 }
@@ -55,7 +58,8 @@ function* runEntrypoint(prepare: NonNullable<Image['prepare']>, call: ProgramCal
 
 /** Finds what a name or path runs in a container. Anything but the image's own programs needs `toolsModule`. */
 export function toolOf(path: string, image: string, isInstalled = false): ContainerTool | undefined {
-  const own = isInstalled ? undefined : ownProgram(imageOf(image), baseName(path));
+  const found = imageOf(image);
+  const own = isInstalled || found.isUnknown ? undefined : ownProgram(found, baseName(path));
   return own ? asTool(own) : toolsModule.get().findTool(path, image, isInstalled);
 }
 
@@ -95,11 +99,4 @@ function* become(call: ContainerCall, words: readonly string[]): ReturnType<Prog
   if (call.world.find(words[0])) return yield* call.call(words);
   call.err(`/usr/local/bin/docker-entrypoint.sh: line 11: exec: ${words[0]}: not found\n`);
   return 127;
-}
-
-/** `docker.io/library/nginx:1.25` → `docker.io/library/nginx`. */
-export function repositoryOf(image: string): string {
-  const name = image.split('@')[0];
-  const colon = name.lastIndexOf(':');
-  return colon > name.lastIndexOf('/') ? name.slice(0, colon) : name;
 }

@@ -37,6 +37,8 @@ export interface Appetite {
 export interface Image {
   /** The ENTRYPOINT, if it's a program. It's placed before the arguments. */
   readonly entrypoint?: readonly string[];
+  /** Arguments that don't start with an option are a command, which runs instead of the entrypoint. */
+  readonly takesCommand?: boolean;
   /**
    * The ENTRYPOINT, if it's a script that does setup and then execs its arguments. Returns the command to exec, or an
    * exit code if setup fails.

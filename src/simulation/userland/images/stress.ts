@@ -10,7 +10,7 @@ import { type Stress, stressOf } from './stress-options.ts';
 const units: Readonly<Record<string, number>> = { '': 1, K: 1024, M: 1_048_576, G: 1_073_741_824 };
 
 /** Uses the CPU and memory that its arguments specify, until it's stopped. */
-export function stress(): Image {
+export function stress(_tag: string, repository: string): Image {
   const run = (call: ProgramCall): ProgramMain => {
     const { hollow, leniency } = call.io.spec;
     if (!hollow && !leniency?.ignoresCgroups) return withOwnResources(call.io, (io) => runWorkers({ ...call, io }));
@@ -18,7 +18,12 @@ export function stress(): Image {
     if (rest.length > 0) call.out(`stress: info: [1] dispatching hogs: ${hogs(rest)}\n`);
     return serve(call, { startUpUs: 0, listener: { ports: [] }, end: { exitCode: 143, afterUs: 0 } });
   };
-  return { entrypoint: ['stress'], programs: { stress: run, 'stress-ng': run }, needs: appetiteOf };
+  return {
+    entrypoint: ['stress'],
+    takesCommand: repository.endsWith('polinux/stress'),
+    programs: { stress: run, 'stress-ng': run },
+    needs: appetiteOf,
+  };
 }
 
 /** The CPU time that it takes to touch the memory for the first time. */

@@ -6,6 +6,7 @@ import { saidBindings, saidPorts } from './said-ports.ts';
 import { mebibytes } from './serve.ts';
 import { web } from './web.ts';
 import { placeholderAnswer } from './placeholder.ts';
+import { unmarked } from './contents.ts';
 
 /** How long an unknown program takes when it runs as a task. */
 const WORK_US = 2_000_000;
@@ -18,7 +19,7 @@ const ADVICE =
  * ports, or on any port if it declares none, and respond with their name, version and pod.
  */
 export function unknown(tag: string, repository: string): Image {
-  const title = `${repository.slice(repository.lastIndexOf('/') + 1)} ${tag}`;
+  const title = `${unmarked(baseName(repository))} ${tag}`;
   return {
     isUnknown: true,
     entrypoint: ['/entrypoint'],

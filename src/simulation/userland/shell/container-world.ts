@@ -6,6 +6,7 @@ import { permitted } from './permissions.ts';
 import { withPrograms } from './program-files.ts';
 import type { Output } from './streams.ts';
 import { type Files, type Job, type ProcessLine, type World } from './world.ts';
+import { catalogName } from '../images/contents.ts';
 
 /**
  * The most text that a container's shells really store. Beyond it, reported memory grows until the container is
@@ -31,13 +32,15 @@ export class ContainerWorld implements World {
   private readonly io: ProgramIo;
   private readonly toolOf: ToolOf;
   private readonly out: Output;
+  private readonly image: string;
 
   constructor(io: ProgramIo, toolOf: ToolOf, out: Output) {
     this.io = io;
     this.toolOf = toolOf;
     this.out = out;
-    this.files = io.spec.leniency?.ignoresFileOwners ? io.files : withPrograms(permitted(io), io.spec.image);
-    this.isGnu = gnuImages.test(io.spec.image);
+    this.image = catalogName(io.spec);
+    this.files = io.spec.leniency?.ignoresFileOwners ? io.files : withPrograms(permitted(io), this.image);
+    this.isGnu = gnuImages.test(this.image);
   }
 
   get leniency(): World['leniency'] {
@@ -69,12 +72,12 @@ export class ContainerWorld implements World {
     const text = this.io.files.read(name.startsWith('/') ? name : `/usr/bin/${name}`);
     const isInstalled = text?.startsWith(BINARY) === true;
     if (name.startsWith('/') && text !== undefined && !isInstalled) return undefined;
-    const tool = this.toolOf(name, this.io.spec.image, isInstalled);
+    const tool = this.toolOf(name, this.image, isInstalled);
     return tool && ((call) => this.run(tool, call));
   }
 
   assumes(path: string): boolean {
-    const holdsAnything = this.toolOf(ANY, this.io.spec.image, false) !== undefined;
+    const holdsAnything = this.toolOf(ANY, this.image, false) !== undefined;
     return holdsAnything && this.files.read(path) === undefined && this.io.files.makeDirectory(path) === undefined;
   }
 
@@ -133,7 +136,7 @@ export class ContainerWorld implements World {
   }
 
   knowsAccounts(): boolean {
-    return systemOf(this.io.spec.image) !== undefined;
+    return systemOf(this.image) !== undefined;
   }
 
   firstOutput(path: string): Output | undefined {

@@ -1,6 +1,7 @@
 import { splitNames } from '../../contracts/support.ts';
 import { baseName } from '../shell/world.ts';
 import { systemOf } from './packages.ts';
+import { isDistroless } from '../images/contents.ts';
 
 /** Source: `busybox --list`, without most programs for hardware and for booting. */
 const BUSYBOX = `[ [[ add-shell addgroup adduser ar arch arp arping ash awk base32 base64 basename bc blkid blockdev brctl
@@ -39,8 +40,15 @@ const NETSHOOT = `ab bash calicoctl conntrack ctop curl dig ethtool file fortio 
   iperf iperf3 ipset iptables iptraf-ng ipvsadm jq ltrace mtr nft ngrep nmap nping openssl scapy socat ss ssh strace
   tcpdump tcptraceroute telnet termshark tshark vim websocat zsh`;
 
+/** Whether a command names a shell, or a tool that distributions provide. */
+export function isSystemProgram(path: string): boolean {
+  if (path.includes('/') && !/^\/((usr\/)?(local\/)?s?bin|busybox)\/[^/]+$/.test(path)) return false;
+  return splitNames(`${Object.values(bySystem).join(' ')} ${NETSHOOT} busybox nano ksh fish`).includes(baseName(path));
+}
+
 /** The programs of an image's distribution, simulated or not. Empty if the distribution isn't known. */
 export function baseProgramsOf(image: string): readonly string[] {
+  if (isDistroless(image)) return [];
   const [name] = baseName(image).split(/[:@]/);
   if (name === 'netshoot') return splitNames(`${bySystem.alpine} ${NETSHOOT}`);
   const system = name === 'curl' ? 'alpine' : systemOf(image);

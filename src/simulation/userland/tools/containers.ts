@@ -1,7 +1,7 @@
 import { kubeglassNote } from '../../contracts/support.ts';
 import { programOf } from '../images/find.ts';
 import { baseName } from '../shell/world.ts';
-import { baseProgramsOf } from './base-programs.ts';
+import { baseProgramsOf, isSystemProgram } from './base-programs.ts';
 import { type ContainerCall, type ContainerTool, instant } from './call.ts';
 import { withCheckedOptions } from './check-options.ts';
 import { chroot } from './chroot.ts';
@@ -29,6 +29,9 @@ import { netstat, route, ss } from './sockets.ts';
 import { telnet } from './telnet.ts';
 import { wget } from './wget.ts';
 import { whoami } from './whoami.ts';
+import { isDistroless, unmarked } from '../images/contents.ts';
+
+export { isSystemProgram };
 
 const ownId = instant((call: ContainerCall) => id(call, call.io.identity()));
 
@@ -107,12 +110,16 @@ const installed = (name: string): ContainerTool | undefined =>
 export function findTool(path: string, image: string, isInstalled: boolean): ContainerTool | undefined {
   const name = baseName(path);
   if (isInstalled) return installed(name);
-  if (path.includes('/') && !/^\/(usr\/)?(local\/)?s?bin\/[^/]+$/.test(path)) return programOf(image, name, undefined);
+  if (isDistroless(image) && isSystemProgram(path)) return undefined;
+  // The debug variants of distroless images keep their tools in /busybox.
+  const isDebugTool = path === `/busybox/${name}` && image.includes('debug');
+  if (path.includes('/') && !isDebugTool && !/^\/(usr\/)?(local\/)?s?bin\/[^/]+$/.test(path))
+    return programOf(image, name, undefined);
   const tool =
     containerTools.get(name) ??
     sharedTools.get(name) ??
     (hasPacketTools.test(image) || name === 'ip' ? packetTools.get(name) : undefined) ??
-    (hasBindTools(image) ? bindTools.get(name) : undefined) ??
+    (hasBindTools(unmarked(image)) ? bindTools.get(name) : undefined) ??
     managerOf(name, image);
   const found = programOf(image, name, isMissing(name, image) ? undefined : tool);
   if (found || !baseProgramsOf(image).includes(name)) return found;

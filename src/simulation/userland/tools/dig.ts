@@ -38,7 +38,7 @@ export function* dig({ words, out, io }: ContainerCall): ProgramMain {
   const { name, type, server, options } = questionOf(words, io);
   const beganUs = io.nowUs();
   const found = options.has('+search')
-    ? yield* search(io, server, type, name.replace(/\.$/, ''))
+    ? yield* search(io, server, type, words.includes(name) ? name : name.replace(/\.$/, ''))
     : yield* ask(io, server, `${type} ${name}`);
   if (typeof found === 'string') {
     out(`;; communications error to ${server}#53: ${found === 'refused' ? 'connection refused' : 'timed out'}\n`);

@@ -3,6 +3,7 @@ import type { ContainerCall } from './call.ts';
 import { bindNslookup } from './bind-nslookup.ts';
 import { oldNslookup } from './old-nslookup.ts';
 import { ask, settingsOf } from './resolver.ts';
+import { BINARY } from './packages.ts';
 
 const plain = (name: string): string => name.replace(/\.$/, '');
 
@@ -31,13 +32,16 @@ const isOldBusybox = (image: string): boolean => /(^|\/)(busybox:1\.(\d|1\d|2[0-
 const tellsOfNothing = (image: string): boolean =>
   /(^|\/)(busybox:1\.(29|30|31)|alpine:3\.(9|10|11))(\D|$)/.test(image);
 
-/** Runs the image's version of nslookup, from BIND or BusyBox. */
-export const nslookup = (call: ContainerCall): ProgramMain =>
-  hasBindTools(call.io.spec.image)
-    ? bindNslookup(call)
-    : isOldBusybox(call.io.spec.image)
-      ? oldNslookup(call)
-      : newNslookup(call);
+const hasBusybox = (image: string): boolean => /busybox|alpine|(^|\/)(curl|bash)(:|@|$)/.test(image);
+
+/** Runs BusyBox's nslookup in an image that's based on it, unless a package has installed BIND's. */
+export function nslookup(call: ContainerCall): ProgramMain {
+  const { image, leniency } = call.io.spec;
+  const isBind = !hasBusybox(image) || call.io.files.read('/usr/bin/nslookup') === BINARY;
+  if (hasBindTools(image) || (isBind && !leniency?.usesBusyboxNslookup)) return bindNslookup(call);
+  const isOld = isOldBusybox(image) || (image.includes('busyboxplus') && !leniency?.usesBusyboxNslookup);
+  return isOld ? oldNslookup(call) : newNslookup(call);
+}
 
 /**
  * `nslookup web`, `nslookup -type=srv NAME SERVER`. A name without a dot is tried in every search domain, and other

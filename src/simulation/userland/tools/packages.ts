@@ -10,7 +10,8 @@ const table = (): string => `
   ping | iputils-ping | - | iputils
   ps top free uptime pgrep pkill watch kill | procps | - | procps-ng
   dig host | dnsutils bind9-dnsutils bind9-host | bind-tools | bind-utils
-  nslookup | dnsutils bind9-dnsutils | - | bind-utils
+  host | host | bind-tools | bind-utils
+  nslookup | dnsutils bind9-dnsutils | - bind-tools | bind-utils
   nc | netcat-openbsd netcat-traditional netcat ncat | - | nc nmap-ncat
   telnet | telnet | busybox-extras | telnet
   ip | iproute2 | - | iproute

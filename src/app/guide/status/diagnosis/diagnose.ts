@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import type { Outage } from '../../../stage/failures/outage.ts';
-import { nodeNameOf, type Store } from '../../../state/index.ts';
+import { eventUidOf, nodeNameOf, type Store } from '../../../state/index.ts';
 import { isOwnPod } from '../../../state/objects.ts';
 import { keyOf, objectsOf } from '../../../views/drawing/workloads.ts';
 import type { StatusFacts } from '../facts.ts';
@@ -72,7 +72,7 @@ function clusterProblems(moment: Moment, { imageProblems = [], setup }: StatusFa
   const unknown = imageProblems.filter(({ cause }) => cause === 'unknown').map(({ image }) => image);
   const pods = objectsOf(world, 'pods')
     .filter(isOwnTrouble)
-    .map((pod) => podSigns(moment, pod, warnings.get(pod.object.metadata.uid!) ?? [], unknown));
+    .map((pod) => podSigns(moment, pod, warnings.get(eventUidOf(pod)) ?? [], unknown));
   return [...nodes, ...problemsOf(workloadCauses, workloadSigns(world, warnings)), ...problemsOf(podCauses, pods)];
 }
 

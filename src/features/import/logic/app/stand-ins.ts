@@ -2,7 +2,7 @@ import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { type Behavior, behavior as schema } from '../../../../protocol/behavior.ts';
 import { MAX_CALLS } from '../../../../protocol/stand-in.ts';
 import { isKind } from '../../../../simulation/cluster/commands/import-objects.ts';
-import { repositoryOf } from '../../../../simulation/userland/images/find.ts';
+import { repositoryOf } from '../../../../simulation/userland/images/contents.ts';
 import { containersOf, type Inventory } from '../objects.ts';
 import { DEFAULT_STARTUP_SECONDS, type GuessedCall } from '../types.ts';
 import { addressOf, guessCalls } from './calls.ts';

@@ -21,13 +21,13 @@ interface EventFields {
 
 /**
  * Prints an object's events, oldest first, at the end of its description. Some Node events use the name as the UID.
- * Source: kubectl describe, DescribeEvents.
+ * A static pod's events have the UID in its mirror pod's annotation. Source: kubectl describe, DescribeEvents.
  */
 export function* describeEvents(
   session: Session,
   object: KubeObject,
   lines: Lines,
-  uids: readonly string[] = [object.metadata.uid ?? ''],
+  uids: readonly string[] = [object.metadata.annotations?.['kubernetes.io/config.mirror'] ?? object.metadata.uid ?? ''],
 ): Process<void> {
   const { name, namespace = '' } = object.metadata;
   const found: KubeObject[] = [];

@@ -14,6 +14,7 @@ import type { NewerEnvVarSource } from '../../../kinds/core/pod/newer-fields.ts'
 import type { VolumeManager } from '../volumes/manager.ts';
 import { valueInFile } from './env-file.ts';
 import { roleOf } from './role.ts';
+import { isTask } from './task.ts';
 
 const NOTHING: readonly string[] = Object.freeze([]);
 const NO_ANNOTATIONS: Readonly<Record<string, string>> = Object.freeze({});
@@ -86,7 +87,7 @@ export class Environment {
       ...identityOf(pod, spec),
       ...lastWordsOf(spec),
       ...(spec.ports ? { ports: [...spec.ports.map(({ containerPort }) => containerPort), ...probePorts(spec)] } : {}),
-      ...(isTask(pod, spec) ? { isTask: true } : {}),
+      ...(isTask(pod, spec, this.context.options.endsStandaloneServers) ? { isTask: true } : {}),
       ...('targetContainerName' in spec && spec.targetContainerName
         ? { target: spec.targetContainerName as string }
         : {}),
@@ -214,12 +215,6 @@ function lastWordsOf({
   const orLog = policy === 'FallbackToLogsOnError';
   return orLog || path !== TERMINATION_LOG ? { lastWords: { path, orLog } } : {};
 }
-
-/** Whether the pod waits for the container to end. */
-const isTask = ({ spec }: PodObject, { name, restartPolicy }: ContainerSpec): boolean =>
-  spec!.initContainers?.some((container) => container.name === name)
-    ? restartPolicy !== 'Always'
-    : (restartPolicy ?? spec!.restartPolicy) !== 'Always';
 
 /** Returns the unset variables that a `subPathExpr` references. Unlike a command, a mount path requires them. */
 function unsetInMounts(

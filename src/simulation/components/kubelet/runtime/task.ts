@@ -1,0 +1,17 @@
+import type { Container } from 'kubernetes-types/core/v1.d.ts';
+import type { PodObject } from '../context.ts';
+
+const looksLikeServer = ({ ports = [], env = [], readinessProbe, livenessProbe, startupProbe }: Container): boolean =>
+  ports.length > 0 ||
+  env.some(({ name }) => name === 'PORT') ||
+  readinessProbe !== undefined ||
+  [livenessProbe, startupProbe].some((probe) => probe !== undefined && !probe.exec);
+
+/** Whether a container is expected to exit. That decides what a program does if it isn't simulated. */
+export function isTask({ metadata, spec }: PodObject, container: Container, endsStandaloneServers = false): boolean {
+  const { name, restartPolicy } = container;
+  if (spec!.initContainers?.some((one) => one.name === name)) return restartPolicy !== 'Always';
+  if ((restartPolicy ?? spec!.restartPolicy) === 'Always') return false;
+  const isInJob = metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true;
+  return endsStandaloneServers || isInJob || !looksLikeServer(container);
+}
