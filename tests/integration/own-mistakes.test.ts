@@ -45,8 +45,8 @@ function clusterWith(freeze: boolean) {
     return result!.stdout + result!.stderr;
   };
   run(30);
-  type('kubectl run wrong --image=acme/broken; kubectl run box --image=curlimages/curl -- sleep 3600');
-  type('kubectl run fallen --image=acme/broken --restart=Never --command -- fall');
+  type('kubectl run wrong --image=broken/broken; kubectl run box --image=curlimages/curl -- sleep 3600');
+  type('kubectl run fallen --image=broken/broken --restart=Never --command -- fall');
   return { cluster, run, type };
 }
 
