@@ -7,7 +7,7 @@ import { MAX_CALLS, MAX_STARTUP_SECONDS } from './stand-in.ts';
 const address = text(2_000).check(
   meets(
     (given) => /^\S*\$\([^()\s]+\)\S*$/.test(given) || parseCallAddress(given) !== undefined,
-    'choice',
+    'format',
     'http://cart, db:5432, $(CACHE_URL)',
   ),
 );

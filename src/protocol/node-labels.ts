@@ -14,8 +14,8 @@ export function badLabel({ labels = {}, taints = [] }: Pick<NodeSpec, 'labels' |
     ...taints.map(({ key, value = '' }, i) => ({ key, value, at: ['taints', i, 'key'], of: ['taints', i, 'value'] })),
   ];
   for (const { key, value, at, of } of pairs) {
-    if (!isKey(key)) return { at, code: 'choice', limit: 'disk, example.com/rack' } as const;
-    if (!isValue(value)) return { at: of, code: 'choice', limit: VALUES } as const;
+    if (!isKey(key)) return { at, code: 'format', limit: 'disk, example.com/rack' } as const;
+    if (!isValue(value)) return { at: of, code: 'format', limit: VALUES } as const;
   }
   return undefined;
 }

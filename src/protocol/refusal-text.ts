@@ -7,6 +7,7 @@ const problems: Readonly<Record<Refusal['code'], string>> = {
   number: 'must be a number',
   flag: 'must be true or false',
   choice: 'must be one of: LIMIT',
+  format: 'has the wrong format; expected something like: LIMIT',
   range: 'must be a whole number in LIMIT',
   between: 'must be a number in LIMIT',
   long: 'is longer than LIMIT',

@@ -81,11 +81,11 @@ test.each([
     'range',
     '1–5000',
   ],
-  [{ nodes: [{ name: 'a', cpu: 0 }] }, 'nodes[0].cpu', 'choice', '4, 500m, 8Gi'],
+  [{ nodes: [{ name: 'a', cpu: 0 }] }, 'nodes[0].cpu', 'format', '4, 500m, 8Gi'],
   [
     { nodes: [{ name: 'a', extended: { gpu: 1 } }] },
     'nodes[0].extended.gpu',
-    'choice',
+    'format',
     'nvidia.com/gpu, amd.com/gpu, example.com/fpga',
   ],
   [{ proxyMode: 'ebpf' }, 'proxyMode', 'choice', 'iptables, ipvs, nftables, userspace'],

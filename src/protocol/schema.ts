@@ -11,6 +11,7 @@ export interface Refusal {
     | 'number'
     | 'flag'
     | 'choice'
+    | 'format'
     | 'needs'
     | 'range'
     | 'between'
@@ -86,7 +87,7 @@ function refusalOf(issue: z.core.$ZodIssue, around: string): Refusal {
       return { field: pathOf(field, [issue.keys[0]!]), code: 'choice', limit: issue.message, isUnknownField: true };
     // The message of a `z.regex` check is an example.
     case 'invalid_format':
-      return { field, code: 'choice', limit: issue.message };
+      return { field, code: 'format', limit: issue.message };
     case 'invalid_key':
       return refusalOf(issue.issues[0]!, field);
     case 'invalid_union':
@@ -151,7 +152,7 @@ export const instantMs = whole(0, YEAR_MS);
 
 /** A string that matches a pattern. `example` is shown in the error. */
 export const form = (pattern: RegExp, example: string, longest = 256) =>
-  text(longest).check(meets((value) => pattern.test(value), 'choice', example));
+  text(longest).check(meets((value) => pattern.test(value), 'format', example));
 
 /** An RFC 1123 subdomain, as used for Kubernetes names. */
 export const subdomain = form(/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/, 'RFC 1123: a-z, 0-9, "-", "."', 253);

@@ -24,7 +24,7 @@ test('none is not the same as not said', () => {
 
 test.each([
   [{}, 'running list'],
-  [[{ ...web, name: 'Web' }], 'running[0].name choice RFC 1123: a-z, 0-9, "-"'],
+  [[{ ...web, name: 'Web' }], 'running[0].name format RFC 1123: a-z, 0-9, "-"'],
   [[web, web], 'running[1].name twice'],
   [[{ ...web, replicas: -1 }], `running[0].replicas range 0–${MAX_PODS}`],
   [
@@ -34,8 +34,8 @@ test.each([
     ],
     'running[1].replicas range 0–50000',
   ],
-  [[{ ...web, image: '' }], 'running[0].image choice nginx:1.27'],
-  [[{ ...web, cpu: 'much' }], 'running[0].cpu choice 4, 500m, 8Gi'],
+  [[{ ...web, image: '' }], 'running[0].image format nginx:1.27'],
+  [[{ ...web, cpu: 'much' }], 'running[0].cpu format 4, 500m, 8Gi'],
 ])('what is wrong is named: %j', (running, refusal) => {
   expect(refusalOf(running)).toBe(refusal);
 });

@@ -9,7 +9,7 @@ export const quantity = written(
   text(32).check(
     meets(
       (amount) => /^\d+(\.\d+)?(m|k|Ki|M|Mi|G|Gi|T|Ti|P|Pi|E|Ei)?$/.test(amount) && parseFloat(amount) > 0,
-      'choice',
+      'format',
       '4, 500m, 8Gi',
     ),
   ),
@@ -21,7 +21,7 @@ const workload = z.object({
   /** Created if it doesn't exist. Default: `default`. */
   namespace: z.optional(label(63)),
   replicas: whole(0, MAX_PODS),
-  image: text(512).check(meets((image) => image.trim() === image && image !== '', 'choice', 'nginx:1.27')),
+  image: text(512).check(meets((image) => image.trim() === image && image !== '', 'format', 'nginx:1.27')),
   /** Each Pod's requests. Default: none. */
   cpu: z.optional(quantity),
   memory: z.optional(quantity),

@@ -78,8 +78,14 @@ commands:
   });
 
   test.each([
-    ['nodes:\n  - name: a\n    labels: {rack: Rack 1}', 'world.yaml:3: nodes[0].labels.rack: must be one of: A-Z, a-z'],
-    ['nodes:\n  - name: a\n    labels: {"my rack": r1}', 'world.yaml:3: nodes[0].labels.my rack: must be one of: disk'],
+    [
+      'nodes:\n  - name: a\n    labels: {rack: Rack 1}',
+      'world.yaml:3: nodes[0].labels.rack: has the wrong format; expected something like: A-Z, a-z',
+    ],
+    [
+      'nodes:\n  - name: a\n    labels: {"my rack": r1}',
+      'world.yaml:3: nodes[0].labels.my rack: has the wrong format; expected something like: disk',
+    ],
     [
       'nodes:\n  - name: a\n    taints: [{key: k, value: 가, effect: NoSchedule}]',
       'world.yaml:3: nodes[0].taints[0].value',
@@ -88,8 +94,14 @@ commands:
     ['name: a\n---\nname: b', 'world.yaml:3: a scenario must be a single YAML document'],
     ['name: a\nnodes: [*x]', "world.yaml:2: unknown anchor 'x' referenced"],
     ['nodes: 0', 'world.yaml:1: nodes: must be a whole number in 1–5000'],
-    ['nodes:\n  - name: a\n  - name: B', 'world.yaml:3: nodes[1].name: must be one of: RFC 1123: a-z, 0-9, "-", "."'],
-    ['nodes:\n  - name: a\n    cpu: lots', 'world.yaml:3: nodes[0].cpu: must be one of: 4, 500m, 8Gi'],
+    [
+      'nodes:\n  - name: a\n  - name: B',
+      'world.yaml:3: nodes[1].name: has the wrong format; expected something like: RFC 1123: a-z, 0-9, "-", "."',
+    ],
+    [
+      'nodes:\n  - name: a\n    cpu: lots',
+      'world.yaml:3: nodes[0].cpu: has the wrong format; expected something like: 4, 500m, 8Gi',
+    ],
     ['name: x\nnods: 3', 'world.yaml:2: nods: must be one of: name, seed, region'],
     [
       'commands:\n  - {type: fault, fault: explode, target: a}',

@@ -170,6 +170,7 @@ export const notices = {
     text: 'must be text',
     number: 'must be a number',
     flag: 'must be true or false',
+    format: 'has the wrong format; expected something like: {{limit}}',
     choice: 'must be one of: {{limit}}',
     range: 'must be a whole number in {{limit}}',
     between: 'must be a number in {{limit}}',

@@ -89,8 +89,8 @@ describe('parseSessionFile', () => {
     ['commands.3.command.call', 0, 'session.commands[3].command.call', 'range'],
     ['commands.5.command.data', 5, 'session.commands[5].command.data', 'text'],
     ['topology.nodes.2.name', 'node-1', 'session.topology.nodes[2].name', 'twice'],
-    ['topology.nodes.2.name', 'Node 3', 'session.topology.nodes[2].name', 'choice'],
-    ['topology.nodes.2.cpu', 'many', 'session.topology.nodes[2].cpu', 'choice'],
+    ['topology.nodes.2.name', 'Node 3', 'session.topology.nodes[2].name', 'format'],
+    ['topology.nodes.2.cpu', 'many', 'session.topology.nodes[2].cpu', 'format'],
     ['topology.nodes', Array.from({ length: 5_001 }, () => ({})), 'session.topology.nodes', 'long'],
     ['topology.controlPlane', null, 'session.topology.controlPlane', 'object'],
   ])('refuses a wrong %s and names the field', (path, value, field, code) => {

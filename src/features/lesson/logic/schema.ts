@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { fault, faultTypes, traffic } from '../../../protocol/commands.ts';
-import { decimal, instant, only, text, whole, type Taken } from '../../../protocol/schema.ts';
+import { decimal, instant, meets, only, text, whole, type Taken } from '../../../protocol/schema.ts';
 import { stageView, story, target } from '../../../protocol/slide-file.ts';
 import { MAX_NAME, MAX_NOTES } from '../../../protocol/slide.ts';
 
@@ -159,9 +159,11 @@ const slider = only({
 export type Slider = Taken<typeof slider>;
 
 const meansNames = ['faults', 'traffic', 'api', 'ssh', 'etcdctl', ...faultTypes];
-const means = pattern(
-  new RegExp(`^(kubectl [a-z-]+|${meansNames.join('|')})$`),
-  `kubectl VERB, ${meansNames.join(', ')}`,
+const MEANS = new RegExp(`^(kubectl [a-z-]+|${meansNames.join('|')})$`);
+// The first check lists the choices in the error, and the second puts the pattern in the JSON Schema.
+const means = text().check(
+  meets((name) => MEANS.test(name), 'choice', `kubectl VERB, ${meansNames.join(', ')}`),
+  z.regex(MEANS),
 );
 /** What homework may use besides the defaults, and what it may not. */
 const meansFields = { allow: optional(many(means)), forbid: optional(many(means)) };

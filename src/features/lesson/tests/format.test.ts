@@ -38,7 +38,11 @@ test.each([
   ['{.status.readyReplicas}', '{.status.ready', /^check\[0\]\.jsonpath: is invalid: .*unclosed action/],
   ["'^nginx:'", "'(nginx'", /^keep\[0\]\.matches: is invalid/],
   ["  equals: '2'", "\tequals: '2'", /^YAML can't be indented with tabs/],
-  ['  answered: 100%', '  answered: all', /^check\[0\]\.answered: must be one of: 0% to 100%/],
+  [
+    '  answered: 100%',
+    '  answered: all',
+    /^check\[0\]\.answered: has the wrong format; expected something like: 0% to 100%/,
+  ],
   ['  for: 10s', '  ready: true', /^check\[0\]\.ready: can't be combined with `users`/],
   ['  nodes: 3', '  nodes: -3', /^scenario\.nodes: must be a whole number/],
   ['  dns: true', '  dnss: true', /^scenario\.dnss: unknown field/],

@@ -71,7 +71,9 @@ test("a task's files can be in directories, but not outside the home directory",
   const task = new TaskCluster(lessonFrom(withFile('app/base/a.txt')), REPAIR);
   expect(task.perform('cat ~/app/base/a.txt')?.stdout).toBe('text\n');
   for (const path of ['../a.txt', 'app/../../a.txt', '/etc/a.txt', 'app/'])
-    expect(() => lessonFrom(withFile(path))).toThrow('base/web.yaml');
+    expect(() => lessonFrom(withFile(path))).toThrow(
+      'has the wrong format; expected something like: web.yaml, base/web.yaml',
+    );
 });
 
 test('seeds pick every combination of the variables, and the same seed the same one', () => {

@@ -70,6 +70,6 @@ export function gradedProblems(grading: Grading, steps: readonly Step[], line: n
   if (problems.length === 0 && !steps.some(({ points }) => points))
     problems.push({ line, field: 'graded', reason: 'needs', detail: 'points' });
   if (grading.timeLimit !== undefined && !/^0*[1-9]\d*[sm]$/.test(grading.timeLimit))
-    problems.push({ line, field: 'graded.timeLimit', reason: 'noSource', detail: '90s, 45m' });
+    problems.push({ line, field: 'graded.timeLimit', reason: { code: 'format', limit: '90s, 45m' } });
   return problems;
 }
