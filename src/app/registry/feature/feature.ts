@@ -41,7 +41,9 @@ export interface Feature {
   /** Whether a link's session may be opened. If not, it tells the user why. */
   readonly admitsSession?: (session: SessionFile) => boolean | Promise<boolean>;
   /** Recognizes the feature's own sessions in the list of saved sessions. */
-  readonly describeSession?: LazyModule<(session: SessionFile, language: Language) => SessionDescription | undefined>;
+  readonly describeSession?: LazyModule<
+    (session: SessionFile, language: Language, savedTitle?: string) => SessionDescription | undefined
+  >;
   /**
    * Combines a stored text with a different one from a backup file, and returns the text to store. Returns undefined
    * if the key isn't the feature's, or if combining would lose any work of either text. Both are then kept.

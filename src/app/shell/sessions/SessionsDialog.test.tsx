@@ -27,6 +27,8 @@ test('sessions on the same kind of cluster can be told apart', async () => {
     await saved.save(session);
   }
   await saved.backUp(after(shop, 'get services'));
+  saved.leave(undefined, { kind: 'lesson', commands: 0, title: 'My own' });
+  await saved.save(after(shop, 'get jobs'));
   saved.leave();
   // The page downloads these together with the dialog.
   await Promise.all(contributions('describeSession').map((module) => module.load()));
@@ -34,6 +36,7 @@ test('sessions on the same kind of cluster can be told apart', async () => {
   const rowWith = async (text: string) => (await screen.findByText(text)).closest('li');
   expect(await rowWith('kubectl get nodes')).toHaveTextContent(/^A small shop.* 1 command /);
   expect(await rowWith('kubectl get pods')).toHaveTextContent(`Lesson: ${podDies.text.title}`);
+  expect(await rowWith('kubectl get jobs')).toHaveTextContent('Lesson: My own');
   expect(await rowWith('2 slides, starting with “<b>Welcome</b>”')).toHaveTextContent('0 commands');
   expect(await rowWith('kubectl get services')).toHaveTextContent('A small shop (backup)');
 });

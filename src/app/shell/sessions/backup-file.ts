@@ -15,7 +15,13 @@ const PREFERENCE_KEYS = ['kubeglass.settings', 'kubeglass.viKeys'] as const;
 const savedSession = z.object({
   name: z.string(),
   named: z.optional(z.boolean()),
-  origin: z.optional(z.object({ kind: z.enum(['lesson', 'story', 'custom', 'backup']), commands: z.number() })),
+  origin: z.optional(
+    z.object({
+      kind: z.enum(['lesson', 'story', 'custom', 'backup']),
+      commands: z.number(),
+      title: z.optional(z.string()),
+    }),
+  ),
   savedAtMs: z.number(),
   // Opening a session validates it. One from a newer version is restored for that version to open.
   session: z.record(z.string(), z.unknown()),

@@ -26,7 +26,7 @@ export function useSummary(entry: SavedSession): Summary {
   const described =
     session &&
     contributions('describeSession')
-      .map((module) => module.current()?.(session, language))
+      .map((module) => module.current()?.(session, language, entry.origin?.title))
       .find(Boolean);
   const name = entry.named ? entry.name : (described?.title ?? clusterName);
   const title = entry.origin?.kind === 'backup' ? t('backup', { name }) : name;

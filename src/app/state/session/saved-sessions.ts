@@ -25,6 +25,8 @@ export interface SavedSessions {
   restore(session: unknown, about: RestoredEntry): Promise<void>;
   /** Makes the open lesson's cluster the user's own, starting with the next save. */
   adopt(): void;
+  /** Records the open lesson's title, and that at least this many commands are its own, starting with the next save. */
+  label(title: string, commands: number): void;
   /** The id of the last session in this tab that was not a lesson's or a story's. */
   readonly own: string | undefined;
   /** Reads a session without validating or claiming it. */
@@ -233,6 +235,13 @@ export class SessionRepository implements SavedSessions {
 
   adopt(): void {
     this.known.set(this.present, { ...this.known.get(this.present), origin: undefined });
+  }
+
+  label(title: string, commands: number): void {
+    const entry = this.known.get(this.present);
+    if (entry?.origin?.kind !== 'lesson') return;
+    const origin = { ...entry.origin, title, commands: Math.max(commands, entry.origin.commands) };
+    this.known.set(this.present, { ...entry, origin });
   }
 
   async list(): Promise<readonly SavedSession[]> {

@@ -26,6 +26,8 @@ export interface Origin {
   readonly kind: 'lesson' | 'story' | 'custom' | 'backup';
   /** How many commands it started with. */
   readonly commands: number;
+  /** The lesson's title, in the language that it was opened in. */
+  readonly title?: string | undefined;
 }
 
 /** Whether the session belongs to a lesson or a story, which can be started again at any time. */

@@ -11,6 +11,8 @@ const SECOND_US = 1_000_000;
 const GAP_US = 1_000;
 /** A command that runs longer than this is interrupted. */
 export const COMMAND_TIMEOUT_US = 90 * SECOND_US;
+/** A setup may never end, such as a loop that sends requests. */
+const MAX_SETUP_WAIT_US = 10 * SECOND_US;
 /** A task must be complete this long after its solution, unless it has a `timeout`. */
 const DEFAULT_TASK_TIMEOUT = '2m';
 
@@ -59,11 +61,26 @@ export function* perform(target: ScriptTarget, action: Action, watch: () => void
   return false;
 }
 
+/** Whether a step still waits for these unfinished actions of its setup. One with its own timing doesn't. */
+export const waitsForSetup = (
+  { wait, message, countdown }: Step,
+  running: readonly Action[],
+  waitedUs: number,
+): boolean =>
+  wait.length === 0 &&
+  !message &&
+  !countdown &&
+  waitedUs < MAX_SETUP_WAIT_US &&
+  running.some((action) => typeof action === 'string' || 'apply' in action);
+
 /** Goes to the next step, and waits until it's reached or the lesson is stuck. */
 export function* goToNextStep(target: ScriptTarget, playthrough: Playthrough): Script<Approach> {
-  const setup = playthrough.leave(target.view.nowUs);
-  for (const action of setup) target.start(action, SETUP_TERMINAL);
+  const [step, leftUs] = [playthrough.lesson.steps[playthrough.index + 1]!, target.view.nowUs];
+  const setup = playthrough.leave(leftUs);
+  const hasEnded = setup.map((action) => target.start(action, SETUP_TERMINAL));
+  const running = (): Action[] => setup.filter((_, index) => !hasEnded[index]!());
   if (setup.length > 0) yield GAP_US;
+  yield* waitUntil(target, () => !waitsForSetup(step, running(), target.view.nowUs - leftUs), Infinity);
   let approach: Approach = { state: 'waiting' };
   yield* waitUntil(target, () => (approach = playthrough.approach(target.view)).state !== 'waiting', Infinity);
   return approach;

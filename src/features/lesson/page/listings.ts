@@ -47,7 +47,11 @@ export const lessonCourse: Course = {
   isChallenge: (session) => catalog.some(({ seed, chapter }) => seed === session.seed && chapter === 'challenges'),
 };
 
-export function describeLesson(session: SessionFile, language: Language): SessionDescription | undefined {
-  const lesson = catalog.find(({ seed }) => seed === session.seed);
-  return lesson && { title: translate('lesson', language)('session', { title: lesson.title[language] }) };
+export function describeLesson(
+  session: SessionFile,
+  language: Language,
+  savedTitle?: string,
+): SessionDescription | undefined {
+  const title = catalog.find(({ seed }) => seed === session.seed)?.title[language] ?? savedTitle;
+  return title === undefined ? undefined : { title: translate('lesson', language)('session', { title }) };
 }

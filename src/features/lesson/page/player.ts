@@ -1,6 +1,5 @@
 import { createStore } from 'zustand/vanilla';
 import { concealsAt } from '../logic/challenge.ts';
-import { SETUP_TERMINAL } from '../logic/format/session.ts';
 import { isGoal } from '../logic/goal.ts';
 import { isTask, type Step } from '../logic/lesson.ts';
 import { Playthrough, type Visit } from '../logic/playthrough.ts';
@@ -15,6 +14,7 @@ import { performQuietly } from './perform.ts';
 import { keepPlace, placeIn, type LessonPlace } from './place.ts';
 import { feedbackOf, identityOf, initialState, stepStart, taskStart, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
+import { labelSession, StepSetup } from './step-setup.ts';
 import type { Unfinished } from './stored-unfinished.ts';
 import { loadChecklists } from './task-tests/load.ts';
 import type { TaskTests } from './task-tests/task-tests.ts';
@@ -35,8 +35,7 @@ export class Player {
   private playthrough: Playthrough;
   /** How many commands the log had when it was last looked at. */
   private done = 0;
-  /** The lesson's own commands that aren't in the log yet. */
-  private pendingSetup = 0;
+  private readonly setup: StepSetup;
   /** The next step's setup has been performed. */
   private hasLeft = false;
   /** The learner's latest command in this step. */
@@ -50,6 +49,7 @@ export class Player {
   constructor(store: Store, lesson: LoadedLesson) {
     this.store = store;
     this.lesson = lesson;
+    this.setup = new StepSetup(store);
     this.speed = new LessonSpeed(store);
     this.playthrough = new Playthrough(lesson);
   }
@@ -134,6 +134,7 @@ export class Player {
     if (visits.length === 0) return 'none';
     this.playthrough = new Playthrough(this.lesson, visits);
     this.done = this.store.playback.getState().done;
+    labelSession(this.store, this.lesson);
     this.enter(place.answers);
     // The next step's setup may already have changed what the task checks.
     if (isTask(this.step!) && (visits.at(-1)!.leftUs ?? Infinity) <= nowUs) this.next();
@@ -142,7 +143,7 @@ export class Player {
 
   startOver(): void {
     this.playthrough = new Playthrough(this.lesson);
-    [this.hasLeft, this.pendingSetup, this.reopening] = [false, 0, undefined];
+    [this.hasLeft, this.setup.pending, this.reopening] = [false, 0, undefined];
     this.state.setState(initialState);
     this.store.start(this.lesson.session, 'lesson');
   }
@@ -180,10 +181,10 @@ export class Player {
     this.store.storyPlayer.over();
     this.store.toPresent();
     const setup = this.playthrough.leave(this.store.playback.getState().nowUs);
-    const actions = this.hasLeft ? [] : setup;
+    const isSetUp = this.hasLeft;
     this.hasLeft = true;
-    this.pendingSetup += actions.length;
-    for (const action of actions) void performQuietly(this.store, action, SETUP_TERMINAL);
+    if (this.playthrough.index < 0) labelSession(this.store, this.lesson);
+    if (!isSetUp) this.setup.start(setup);
     if (this.approach()) return;
     this.state.setState({ ...stepStart, waiting: 'watching' });
     this.speed.waitStarted(this.playthrough);
@@ -257,7 +258,7 @@ export class Player {
 
   private returnTo(index: number, nowUs: number): void {
     this.playthrough.rewindTo(index, nowUs);
-    [this.done, this.pendingSetup] = [this.store.playback.getState().done, 0];
+    [this.done, this.setup.pending] = [this.store.playback.getState().done, 0];
     const kept = new Set(this.lesson.steps.slice(0, index).map(({ id }) => id));
     this.enter(Object.fromEntries(Object.entries(this.state.getState().answers).filter(([id]) => kept.has(id))));
   }
@@ -322,9 +323,9 @@ export class Player {
 
   private noticeCommands({ done, nowUs }: PlaybackState): void {
     const added = done - this.done;
-    const own = Math.max(0, Math.min(added, this.pendingSetup));
+    const own = Math.max(0, Math.min(added, this.setup.pending));
     this.done = done;
-    this.pendingSetup -= own;
+    this.setup.pending -= own;
     if (added <= own) return;
     const changes = isChange({ method: wordsOf(this.store.session.file.commands.at(-1)!.command) });
     if (this.state.getState().watched) this.state.setState({ watched: undefined });
@@ -348,7 +349,7 @@ export class Player {
 
   /** Returns whether the wait is over, because the next step was reached or can't be. */
   private approach(): boolean {
-    if (this.pendingSetup > 0 || this.isAtLastCommand()) return false;
+    if (this.setup.delays(this.lesson.steps[this.playthrough.index + 1]!) || this.isAtLastCommand()) return false;
     const approach = this.playthrough.approach(viewOf(this.store));
     if (approach.state === 'reached') this.enter(this.state.getState().answers);
     if (approach.state !== 'stuck') return approach.state === 'reached';
