@@ -1,33 +1,25 @@
-import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { setPage } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { inFile, isError, Problems, replaceDrafts, reviewFiles, usePlay } from '../../lesson/page/editor/index.ts';
-import { builtInSource, seemsBuiltIn } from './built-in.ts';
 import type { Original } from './original.ts';
 
 /** Each student's name gives other generated names, so the lesson is played as someone's homework. */
 const STUDENT = 'Student';
 
-/** Whether the text is built in, and so is known to work. Undefined while that is being looked up. */
-function useIsBuiltIn(original: Original): boolean | undefined {
-  const [known, setKnown] = useState<{ readonly source: string; readonly isBuiltIn: boolean }>();
-  const { source } = original.files;
-  useEffect(() => {
-    let isCurrent = true;
-    const compare = (builtIn?: string): void => void (isCurrent && setKnown({ source, isBuiltIn: builtIn === source }));
-    if (seemsBuiltIn(original)) builtInSource(original).then(compare, () => compare());
-    return () => void (isCurrent = false);
-  }, [source, original]);
-  return !seemsBuiltIn(original) ? false : known?.source === source ? known.isBuiltIn : undefined;
+interface CheckedProps {
+  readonly original: Original;
+  /** A built-in text is known to work. Undefined while that is being looked up. */
+  readonly isBuiltIn: boolean | undefined;
+  readonly children: ReactNode;
 }
 
 /** Shows its children once the lesson has been played to its end, and otherwise says why it can't be handed out. */
-export function Checked({ original, children }: { readonly original: Original; readonly children: ReactNode }) {
+export function Checked({ original, isBuiltIn, children }: CheckedProps) {
   const { t } = useTexts('homework');
   const language = useLanguage();
   const { files, lesson } = original;
-  const isBuiltIn = useIsBuiltIn(original);
   const reviewed = useMemo(() => reviewFiles(files, { lesson, problems: [] }, language), [files, lesson, language]);
   const play = usePlay(isBuiltIn === false && !reviewed.some(isError) ? files.source : undefined, { student: STUDENT });
   const [forced, setForced] = useState<Original>();

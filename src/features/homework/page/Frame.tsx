@@ -8,14 +8,16 @@ import './homework.css';
 interface FrameProps {
   readonly title: string;
   readonly className?: string;
+  /** By default, what had the focus when this frame appeared. */
+  readonly opener?: Element | null;
   readonly onClose?: () => void;
   readonly children: ReactNode;
 }
 
 /** A homework dialog with its Close button. Closing returns the focus to what opened it. */
-export function Frame({ title, className = '', onClose, children }: FrameProps) {
+export function Frame({ title, className = '', opener: given, onClose, children }: FrameProps) {
   const { t } = useTexts('homework');
-  const [opener] = useState(document.activeElement);
+  const [opener] = useState(given ?? document.activeElement);
   const close = (): void => {
     setPage({ dialog: null });
     onClose?.();

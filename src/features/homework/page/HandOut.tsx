@@ -7,6 +7,7 @@ import { studentsCopy } from '../../lesson/logic/index.ts';
 import { lessonLink, linkedText } from '../../lesson/page/editor/index.ts';
 import { isOnlyHere, roomAddress } from '../../../app/ui/page-address.ts';
 import { choiceOf } from '../logic/exam-homework.ts';
+import { useIsBuiltIn } from './built-in.ts';
 import { Checked } from './Checked.tsx';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
 import { original, type Original } from './original.ts';
@@ -15,11 +16,12 @@ import { original, type Original } from './original.ts';
 export function HandOut() {
   const { t } = useTexts('homework');
   const chosen = useStore(original);
+  const isBuiltIn = useIsBuiltIn(chosen);
   return (
     <div className="homework__stack">
       {chosen ? (
-        <Checked original={chosen}>
-          <Steps {...chosen} />
+        <Checked original={chosen} isBuiltIn={isBuiltIn}>
+          <Steps {...chosen} isBuiltIn={isBuiltIn === true} />
         </Checked>
       ) : (
         <p>{t('handOut.choose')}</p>
@@ -28,26 +30,29 @@ export function HandOut() {
   );
 }
 
-function Steps({ files, lesson }: Original) {
+function Steps({ files, lesson, isBuiltIn }: Original & { readonly isBuiltIn: boolean }) {
   const { t } = useTexts('homework');
   const sent = useMemo(() => (lesson.graded ? studentsCopy(lesson, files) : files), [lesson, files]);
   const link = useMemo(() => roomAddress() + lessonLink(sent, '#homework='), [sent]);
   const translated = lesson.translation?.language;
+  // The Secrets in built-in text are made up and public, so only what the teacher wrote needs a warning.
+  const ownPart = (text: string): string => (isBuiltIn ? lesson.text.title : text);
+  const download = (name: string, text: string): void => void exportFile(name, text, [ownPart(text)]);
   const isLocal = isOnlyHere() || location.protocol === 'file:';
   return (
     <>
       <p>{t(lesson.graded ? 'handOut.sendGraded' : 'handOut.send')}</p>
-      <CopyLink link={link} content={linkedText(sent)} label={t('handOut.link')} primary />
+      <CopyLink link={link} content={ownPart(linkedText(sent))} label={t('handOut.link')} primary />
       {isLocal && <p className="homework__note">{t('handOut.onlyHere')}</p>}
       {link.length > LONG_LINK && <p className="homework__note">{t('handOut.long')}</p>}
       <p>{t('handOut.keep')}</p>
       <div className="homework__row">
-        <Button onClick={() => void exportFile(`${lesson.id}.md`, files.source)}>
+        <Button onClick={() => download(`${lesson.id}.md`, files.source)}>
           <Icon name="download" />
           {t('handOut.download')}
         </Button>
         {lesson.graded && translated && (
-          <Button onClick={() => void exportFile(`${lesson.id}.${translated}.md`, files.translation)}>
+          <Button onClick={() => download(`${lesson.id}.${translated}.md`, files.translation)}>
             <Icon name="download" />
             {t(`handOut.translation.${translated}`)}
           </Button>

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Tabs } from '../../../app/ui/index.ts';
@@ -16,19 +16,20 @@ import { useTeacherInput } from './useTeacherInput.ts';
 /** The dialogs of homework, for both the teacher and the student. */
 export function HomeworkDialog(): ReactNode {
   const shown = useStore(homeworkView);
+  const [opener] = useState(document.activeElement);
   if (shown.view === 'start' && shown.lesson.graded) return <GradedStart {...shown} />;
   if (shown.view === 'start') return <Start lesson={shown.lesson} files={shown.files} />;
   if (shown.view === 'handIn') return <HandIn {...shown} />;
-  if (shown.view === 'tasks') return <TaskPicker />;
-  return <Teacher view={shown.view} />;
+  if (shown.view === 'tasks') return <TaskPicker opener={opener} />;
+  return <Teacher opener={opener} view={shown.view} />;
 }
 
-function Teacher({ view }: { readonly view: 'handOut' | 'grade' }) {
+function Teacher({ view, opener }: { readonly view: 'handOut' | 'grade'; readonly opener: Element | null }) {
   const { t } = useTexts('homework');
   const input = useTeacherInput();
   const tabs = (['handOut', 'grade'] as const).map((id) => ({ id, label: t(`tabs.${id}`) }));
   return (
-    <Frame title={t('title')} className="homework--teacher">
+    <Frame title={t('title')} className="homework--teacher" opener={opener}>
       <LessonChooser input={input} />
       <p className="homework__error" role="alert">
         {input.error}

@@ -12,12 +12,12 @@ import { handOut } from './teacher.ts';
 import './task-picker.css';
 
 /** Makes graded homework of the practice exams' tasks. It starts with the current original's, if that has any. */
-export function TaskPicker() {
+export function TaskPicker({ opener }: { readonly opener: Element | null }) {
   const { t } = useTexts('homework');
   const [exams, setExams] = useState<readonly Original[] | 'failed'>();
   useEffect(() => void loadExams().then(setExams, () => setExams('failed')), []);
   return (
-    <Frame title={t('tasks.title')} className="homework--teacher task-picker">
+    <Frame title={t('tasks.title')} className="homework--teacher task-picker" opener={opener}>
       <p>{t('tasks.public')}</p>
       {exams === undefined && <p role="status">{t('tasks.loading')}</p>}
       {exams === 'failed' && (

@@ -1,3 +1,4 @@
+import { useEffect, useState } from 'react';
 import { exams, findEntry, loadLesson, sourcesOf } from '../../lesson/page/index.ts';
 import { choiceOf, examHomework } from '../logic/exam-homework.ts';
 import type { Original } from './original.ts';
@@ -11,10 +12,25 @@ async function loadExam(id: string): Promise<Original> {
 export const loadExams = (): Promise<Original[]> => Promise.all(exams.map(({ id }) => loadExam(id)));
 
 /** Whether the original says that it's a built-in lesson, or made of the exams' tasks. It may have been edited. */
-export const seemsBuiltIn = (original: Original): boolean => !!(findEntry(original.lesson.id) ?? choiceOf(original));
+const seemsBuiltIn = (original: Original): boolean => !!(findEntry(original.lesson.id) ?? choiceOf(original));
 
-/** The text that such an original has if it wasn't edited. Rejects if a download fails. */
-export async function builtInSource(original: Original): Promise<string | undefined> {
+async function isUnedited(original: Original): Promise<boolean> {
+  const { source, translation } = original.files;
   const choice = choiceOf(original);
-  return (choice ? examHomework(await loadExams(), choice) : await sourcesOf(original.lesson.id))?.source;
+  const builtIn = choice ? examHomework(await loadExams(), choice) : await sourcesOf(original.lesson.id);
+  return source === builtIn?.source && ['', builtIn.translation].includes(translation);
+}
+
+/** Whether all of the original's text, apart from its title, comes with Kubeglass. Undefined while that is looked up. */
+export function useIsBuiltIn(original: Original | undefined): boolean | undefined {
+  const [known, setKnown] = useState<{ readonly original: Original; readonly isBuiltIn: boolean }>();
+  const candidate = original && seemsBuiltIn(original) ? original : undefined;
+  useEffect(() => {
+    if (!candidate) return undefined;
+    let isCurrent = true;
+    const show = (isBuiltIn: boolean): void => void (isCurrent && setKnown({ original: candidate, isBuiltIn }));
+    isUnedited(candidate).then(show, () => show(false));
+    return () => void (isCurrent = false);
+  }, [candidate]);
+  return !candidate ? false : known?.original === candidate ? known.isBuiltIn : undefined;
 }

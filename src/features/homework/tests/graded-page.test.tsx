@@ -86,6 +86,8 @@ test('exam tasks become homework, whose original is kept when the next one repla
   expect(await find('button', 'Create homework')).toBeDisabled();
   await fill('Title', 'Week 5');
   fireEvent.click(screen.getByLabelText(/^Grant limited access with RBAC \d+ points$/));
+  // Its made-up Secret must not hide the link behind a warning.
+  fireEvent.click(screen.getByLabelText(/^Use a ConfigMap and a Secret/));
   await press('Create homework');
   const { hash } = new URL(((await find('textbox', 'Homework link')) as HTMLInputElement).value);
   await shows('The solutions to these tasks are public');
