@@ -199,7 +199,7 @@ const visible = [
     type: z.literal('write-files'),
     copiedFrom,
     as,
-    files: list(z.object({ path: text(1_000), text: manifest }), 1_000),
+    files: list(z.object({ path: text(1_000), text: manifest }), 5_000),
   }),
 ] as const;
 

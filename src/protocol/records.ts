@@ -104,6 +104,8 @@ type MachineRole = 'control-plane' | 'etcd' | 'worker' | 'outside';
 export interface MachineRecord {
   readonly name: string;
   readonly role: MachineRole;
+  /** Set for minikube's control plane machine, which is meant to run the user's pods. */
+  readonly isAlsoWorker?: boolean;
   readonly zone: string;
   readonly powered: boolean;
   /** The machine's container runtime. Default: containerd. */
@@ -111,6 +113,9 @@ export interface MachineRecord {
   /** The resources that a fault has filled up from outside Kubernetes. Absent if there are none. */
   readonly filled?: readonly ('disk' | 'memory')[];
 }
+
+export const isWorker = (machine: MachineRecord | undefined): boolean =>
+  machine?.role === 'worker' || machine?.isAlsoWorker === true;
 
 /** An active fault on the links between two network locations. */
 export interface LinkRecord {

@@ -38,7 +38,7 @@ export const node = z.object({
   /** Extended resources that a device plugin would report, in whole units: `{'nvidia.com/gpu': 4}`. */
   extended: z.optional(
     map(
-      z.string().check(meets(isExtended, 'choice', 'nvidia.com/gpu, amd.com/gpu, example.com/fpga')),
+      z.string().check(meets(isExtended, 'format', 'nvidia.com/gpu, amd.com/gpu, example.com/fpga')),
       whole(0, 1_000_000),
     ),
   ),
@@ -123,6 +123,11 @@ export const parts = z.object({
    * init`.
    */
   bare: z.optional(z.boolean()),
+  /**
+   * A cluster like that on a student's laptop. The first node also runs the control plane, as static pods, and node ports
+   * and load balancers answer on the terminal's `localhost`. It has DNS, and `minikube addons` installs the rest.
+   */
+  minikube: z.optional(z.boolean()),
   /** Hollow nodes pull images at once and start containers in milliseconds, as kubemark does. */
   hollow: z.optional(z.boolean()),
   /** CSI drivers and their disks, with the StorageClasses `standard` (the default one), `local` and `shared`. */
@@ -218,12 +223,17 @@ function outOfBounds({ autoscaler, cloud, nodes }: Topology) {
 const ofClusters = ['hollow', 'metrics', 'dns', 'cloud', 'autoscaler', 'ingress', 'gateway', 'running'] as const;
 
 function clusterOnBare(given: Topology) {
-  if (!given.bare) return undefined;
+  if (!given.bare && !given.minikube) return undefined;
+  if (given.bare && given.minikube) return { at: ['minikube'], code: 'choice', limit: 'false, or no bare' } as const;
+  if (given.minikube && (given.nodes.length < 1 || given.nodes.length > MAX_DETAILED_NODES))
+    return { at: ['nodes'], code: 'range', limit: `1–${MAX_DETAILED_NODES}` } as const;
   const { node, replicas = 1, etcdMembers = 1 } = given.controlPlane;
   // kubeadm needs a kubelet on the control plane machine, and creates only one control plane.
   const many = !node || replicas > 1 || etcdMembers > 1 ? 'controlPlane of another make' : undefined;
   const other = many ?? ofClusters.find((name) => given[name] !== undefined && given[name] !== false);
-  return other ? ({ at: ['bare'], code: 'choice', limit: `false, or no ${other}` } as const) : undefined;
+  return other
+    ? ({ at: [given.bare ? 'bare' : 'minikube'], code: 'choice', limit: `false, or no ${other}` } as const)
+    : undefined;
 }
 
 /** Rejects a setting that would be silently ignored. */

@@ -32,6 +32,14 @@ export type ControlPlaneReplicas = (typeof controlPlaneSizes)[number];
 export const controlPlaneMachines = ({ name, replicas = 1 }: ControlPlane): readonly string[] =>
   Array.from({ length: replicas }, (_, index) => (index === 0 ? name : `${name}-${index + 1}`));
 
+/** Whether kubeadm builds the cluster, so that its control plane runs as static pods. */
+export const usesKubeadm = (topology: Topology | null | undefined): boolean =>
+  topology?.bare === true || topology?.minikube === true;
+
+/** minikube's control plane is on its first node. */
+export const controlPlaneOf = ({ controlPlane, minikube, nodes }: Topology): ControlPlane =>
+  minikube ? { ...controlPlane, name: nodes[0]!.name } : controlPlane;
+
 /** An even number would not survive more failures than the odd one below it. */
 export const etcdSizes = [1, 3, 5] as const;
 export type EtcdMembers = (typeof etcdSizes)[number];
@@ -129,6 +137,14 @@ export const emptyCluster: Topology = onVersion(
   { ...defaultTopology, dns: 'control-plane', networkPlugin: 'policy' },
   LATEST_VERSION,
 );
+
+/** What courses for minikube or Docker Desktop expect: one node that runs everything. */
+export const minikubeCluster: Topology = {
+  ...workers({ count: 1, storage: true, name: 'minikube', kubernetesVersion: LATEST_VERSION }),
+  nodes: [{ ...defaultTopology.nodes[0]!, name: 'minikube' }],
+  minikube: true,
+  networkPlugin: 'policy',
+};
 
 /** Returns the nodes that match the first in all but name and zone. cluster-autoscaler adds and removes only these. */
 export function autoscaledNodes(nodes: readonly NodeSpec[]): readonly NodeSpec[] {

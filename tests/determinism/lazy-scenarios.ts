@@ -1,4 +1,11 @@
-import { defaultTopology, shop, type SimulationCommand, type Topology, workers } from '../../src/protocol/index.ts';
+import {
+  defaultTopology,
+  minikubeCluster,
+  shop,
+  type SimulationCommand,
+  type Topology,
+  workers,
+} from '../../src/protocol/index.ts';
 import { nginxDeployment } from '../harness/manifests.ts';
 import { type Scenario, scenarios } from './scenarios.ts';
 
@@ -200,6 +207,24 @@ spec:
     'an import',
     ['import'],
     [{ type: 'import', manifest: '[{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"a"}}]' }],
+  ),
+  scenario(
+    'minikube',
+    [
+      'terminal',
+      'kubeadm',
+      'kubectl',
+      'more kubectl commands',
+      'add-ons',
+      'component configuration',
+      'container images',
+      'container tools',
+      'field order',
+      'newer fields',
+      'shell',
+    ],
+    [type('minikube node add')],
+    minikubeCluster,
   ),
   scenario('hollow nodes', ['kubectl', ...everyProgram], [apply(nginxDeployment())], {
     ...workers({ count: 3 }),

@@ -11,6 +11,8 @@ export interface ReadOptions {
   readonly maxFiles: number;
   /** Files that this rejects are left out without being reported. */
   readonly accepts?: (path: string) => boolean;
+  /** The order in which files take up the room. Default: by path. */
+  readonly order?: <T extends { readonly path: string; readonly size: number }>(files: readonly T[]) => readonly T[];
   /** If the files don't all fit into `maxTotalBytes`, reads none of them and reports each as `full`. */
   readonly isAllOrNothing?: boolean;
   /** Default: `fileText`. If it throws, the file is reported as `unreadable`. */
@@ -43,9 +45,12 @@ export async function readFiles(sources: readonly FileSource[], options: ReadOpt
   if (!listed) return undefined;
   const read: ReadFiles = { files: [], skipped: listed.skipped };
   const accepted = listed.found.filter((one) => options.accepts?.(one.path) ?? true).sort(byPath);
-  const isRefused = options.isAllOrNothing && (await totalBytes(accepted)) > options.maxTotalBytes;
+  const sized = await Promise.all(
+    accepted.map(async (one) => ({ ...one, size: (await fileOf(one.source).catch(() => undefined))?.size ?? 0 })),
+  );
+  const isRefused = options.isAllOrNothing && sized.reduce((sum, { size }) => sum + size, 0) > options.maxTotalBytes;
   let roomBytes = isRefused ? -1 : options.maxTotalBytes;
-  for (const { path, source } of accepted) {
+  for (const { path, source } of options.order?.(sized) ?? sized) {
     options.signal?.throwIfAborted();
     try {
       const file = await fileOf(source);
@@ -61,6 +66,7 @@ export async function readFiles(sources: readonly FileSource[], options: ReadOpt
       read.skipped.push({ path, reason: 'unreadable' });
     }
   }
+  read.files.sort(byPath);
   read.skipped.sort(byPath);
   return read;
 }
@@ -73,11 +79,6 @@ const pathOf = (source: FileSource): string =>
 
 const fileOf = (source: FileSource): Promise<File> =>
   new Promise((done, fail) => ('fullPath' in source ? (source as FileSystemFileEntry).file(done, fail) : done(source)));
-
-async function totalBytes(found: readonly { readonly source: FileSource }[]): Promise<number> {
-  const files = await Promise.all(found.map(({ source }) => fileOf(source).catch(() => undefined)));
-  return files.reduce((sum, file) => sum + (file?.size ?? 0), 0);
-}
 
 async function listFiles(sources: readonly FileSource[], signal: AbortSignal | undefined) {
   const found: { readonly path: string; readonly source: FileSource }[] = [];

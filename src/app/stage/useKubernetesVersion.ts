@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { IMPLIED_VERSION } from '../../protocol/index.ts';
+import { controlPlaneOf, IMPLIED_VERSION } from '../../protocol/index.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { currentKubernetesVersion } from '../state/index.ts';
 
@@ -10,7 +10,7 @@ import { currentKubernetesVersion } from '../state/index.ts';
 export function useKubernetesVersion() {
   const { topology, world } = useAppStore();
   const initial = useStore(topology, (cluster) => `v${cluster?.kubernetesVersion ?? IMPLIED_VERSION}`);
-  const machine = useStore(topology, (cluster) => cluster?.controlPlane.name);
+  const machine = useStore(topology, (cluster) => cluster && controlPlaneOf(cluster).name);
   const exact = useStore(world.cell('actors', `${machine}/kube-apiserver`), (actor) => actor?.version);
   return { initial, exact, current: `v${currentKubernetesVersion({ topology, world })}` };
 }

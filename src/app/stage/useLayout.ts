@@ -44,8 +44,8 @@ export function useLayout(
   const input = useMemo((): LayoutInput | undefined => {
     if (controlPlane.controlPlanes.length === 0) return undefined;
     // A control plane machine that runs the user's pods gets a whole card, in place of its name bar.
-    const hasCard = runsPods && names.length < MAX_DETAILED_NODES;
-    const all = hasCard ? [first, ...names] : names;
+    const hasCard = names.includes(first) || (runsPods && names.length < MAX_DETAILED_NODES);
+    const all = hasCard ? [...new Set([first, ...names])] : names;
     const workers = all.map((name) => ({ name, zone: world.get('machines', name)?.zone ?? '' }));
     const machineCards = controlPlane.machineCards && !hasCard;
     return {

@@ -2,8 +2,8 @@ import { Cells, type Cell } from './cell.ts';
 
 const NONE: readonly string[] = Object.freeze([]);
 
-/** Returns the bucket that a record belongs in, or undefined for none. */
-export type BucketOf<R> = (record: R, key: string) => string | undefined;
+/** Returns the bucket or buckets that a record belongs in, or undefined for none. */
+export type BucketOf<R> = (record: R, key: string) => string | readonly string[] | undefined;
 
 /**
  * Groups keys into buckets, updated one record at a time. A bucket's sorted list is a new array only when its members
@@ -24,8 +24,10 @@ export class BucketIndex<R> {
     const from = before === null ? undefined : this.bucketOf(before, key);
     const to = after === null ? undefined : this.bucketOf(after, key);
     if (from === to) return;
-    if (from !== undefined) this.remove(from, key);
-    if (to !== undefined) this.add(to, key);
+    if (typeof from === 'string') this.remove(from, key);
+    else for (const bucket of from ?? NONE) this.remove(bucket, key);
+    if (typeof to === 'string') this.add(to, key);
+    else for (const bucket of to ?? NONE) this.add(bucket, key);
   }
 
   /** Ordered by key, bytewise; the same array until the bucket's members change. */

@@ -1,9 +1,9 @@
-import { inspectionOf, timingFields, type TimingName, type Topology } from '../../protocol/index.ts';
+import { inspectionOf, timingFields, type TimingName, type Topology, usesKubeadm } from '../../protocol/index.ts';
 import type { World } from './world.ts';
 
 /** A timing of the leading controller manager, in the unit of `timingFields`. With kubeadm, its flags can change it. */
 export function controllerTiming(world: World, topology: Topology | null, name: TimingName): number {
-  const managers = (topology?.bare ? world.machinesByRole.keys('control-plane') : []).flatMap(
+  const managers = (usesKubeadm(topology) ? world.machinesByRole.keys('control-plane') : []).flatMap(
     (machine) => world.get('actors', `${machine}/kube-controller-manager`) ?? [],
   );
   const leader = managers.find((one) => inspectionOf(one, 'kube-controller-manager')?.leader) ?? managers[0];

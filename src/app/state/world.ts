@@ -1,6 +1,7 @@
 import {
-  emptyTables,
   type ActorRecord,
+  emptyTables,
+  isWorker,
   type LinkRecord,
   type MachineRecord,
   type MutableTables,
@@ -17,6 +18,8 @@ import { History } from './history.ts';
 import { ChangeTimes } from './change-times.ts';
 import { controllerUid, isOwnPod, isReady, isRunning, nodeNameOf } from './objects.ts';
 import { outwardRecord } from './outward-record.ts';
+
+const BOTH_ROLES = ['control-plane', 'worker'];
 
 interface RecordOf {
   objects: ObjectRecord;
@@ -78,14 +81,14 @@ export class World {
   readonly byOwner = new BucketIndex<ObjectRecord>((record) => controllerUid(record));
   /** Object keys by resource, such as `deployments`. */
   readonly byResource = new BucketIndex<ObjectRecord>((record) => record.resource);
-  /** Machine names by role: `worker`, `control-plane`, `outside`. */
-  readonly machinesByRole = new BucketIndex<MachineRecord>((record) => record.role);
+  /** Machine names by role: `worker`, `control-plane`, `outside`. minikube's first node has two roles. */
+  readonly machinesByRole = new BucketIndex<MachineRecord>((record) =>
+    record.isAlsoWorker ? BOTH_ROLES : record.role,
+  );
   /** Names of machines without power, all in bucket `''`. */
   readonly poweredOff = new BucketIndex<MachineRecord>((record) => (record.powered ? undefined : ''));
   /** Names of workers by zone. */
-  readonly nodesByZone = new BucketIndex<MachineRecord>((record) =>
-    record.role === 'worker' ? record.zone : undefined,
-  );
+  readonly nodesByZone = new BucketIndex<MachineRecord>((record) => (isWorker(record) ? record.zone : undefined));
   /** Actor ids by machine. */
   readonly actorsByMachine = new BucketIndex<ActorRecord>((record) => record.machine);
   /** Keys of link faults, all in bucket `''`. */

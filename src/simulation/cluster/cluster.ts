@@ -138,8 +138,9 @@ export class Cluster {
    */
   join(node: NodeSpec): void {
     const host = this.assembly.join(node);
-    if (this.topology.bare) for (const follower of this.followers) follower.add(storeOf(host.actors[0]));
+    if (this.assembly.kubeadmComponents) for (const follower of this.followers) follower.add(storeOf(host.actors[0]));
     this.supervisor.join(host);
+    if (this.topology.minikube) terminalsModule.get().minikubeOf(this)!.join(host);
   }
 
   runUntil(untilUs: number, maxEvents?: number, stop?: () => boolean): boolean {
@@ -225,6 +226,7 @@ export class Cluster {
     const start = (): void => {
       this.restored = 1;
       this.supervisor.bootAll(assembly.hosts.values());
+      if (topology.minikube) engine.after(0, () => void terminalsModule.get().minikubeOf(this)!.start());
     };
     if (topology.running === undefined) return start();
     let restoring: Generator<number, void, void> | undefined;

@@ -41,6 +41,7 @@ export const modulesForTopology = (topology: Topology): readonly LazyModule[] =>
     ? [laterFieldsModule, ...(topology.running ? [laterSchemasModule] : [])]
     : []),
   ...modulesToRestore(topology),
+  ...(topology.minikube ? [terminalsModule] : []),
 ];
 
 export const modulesForCommand = (command: SimulationCommand): readonly LazyModule[] => {

@@ -29,6 +29,13 @@ export interface SandboxConfig {
   readonly podNamespace: string;
   readonly attempt: number;
   readonly hostNetwork: boolean;
+  /** The container ports that have a `hostPort`. */
+  readonly portMappings?: readonly {
+    readonly containerPort: number;
+    readonly hostPort?: number;
+    readonly hostIP?: string;
+    readonly protocol?: string;
+  }[];
   /** The RuntimeClass's handler. If absent, the runtime uses its default. */
   readonly runtimeHandler?: string;
   /** Defaults to the pod's name and the cluster DNS. */

@@ -65,6 +65,13 @@ export interface ProgramLeniency {
   readonly guessesImageContents?: boolean;
   /** Except in DNS debugging images, `nslookup` is BusyBox's, which doesn't search for a name that has a dot. */
   readonly usesBusyboxNslookup?: boolean;
+  /** Nothing answers on a pod's `hostPort`. */
+  readonly ignoresHostPorts?: boolean;
+  /**
+   * The terminal's machine has no kubeconfig file, `/etc`, `sudo`, `kustomize`, `kind`, `docker save` or `docker load`,
+   * and only a few minikube commands.
+   */
+  readonly lacksLabTools?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */
   readonly ignoresCorefile?: boolean;
   /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */

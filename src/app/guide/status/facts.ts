@@ -1,4 +1,4 @@
-import { podCodes } from '../../../protocol/index.ts';
+import { isWorker, podCodes } from '../../../protocol/index.ts';
 import { givenBefore, isReady, nodeNameOf, type MarkRecord, type TallyRecord } from '../../../protocol/index.ts';
 import type { BareStep } from '../../registry/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../registry/stand-ins/problems.ts';
@@ -34,7 +34,7 @@ export interface StatusFacts {
   readonly pods: { readonly ready: number; readonly total: number };
   /** How user requests have ended lately. `down` means that a Service answered none. */
   readonly users: 'none' | 'served' | 'failing' | 'down';
-  readonly outage?: (Outage & { readonly startUs?: number | undefined }) | undefined;
+  readonly outage?: (Outage & { readonly startUs?: number | undefined; readonly isOnWorker?: boolean }) | undefined;
   /** A control plane component that failed while another instance does its work. */
   readonly standby?: Outage | undefined;
   readonly recovery?: Recovery | undefined;
@@ -90,7 +90,11 @@ export function readFacts(store: Store, { failure, outage, ...watched }: Watched
     pods: countPods(store),
     ...standInFacts(store),
     users: usersOf(store, nowUs),
-    outage: outage && { ...outage, startUs },
+    outage: outage && {
+      ...outage,
+      startUs,
+      isOnWorker: isWorker(store.world.get('machines', outage.actor.split('/')[0]!)),
+    },
     // The ending stays until the user changes something else.
     recovery: change && change.atUs > endUs ? undefined : recovery,
     returned: change && returnedBy(store, change, nowUs),

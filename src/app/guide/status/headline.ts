@@ -70,11 +70,13 @@ function outageHeadline(outage: NonNullable<StatusFacts['outage']>, language: La
   const t = translate('status', language);
   const { component, other = '', waiting, next, few } = outage;
   const name = component === 'cloud' ? t('outage.cloud') : component;
+  const isOff = outage.state === 'off' && outage.isOnWorker;
   return {
     topic: 'outage',
     eyebrow: t('outage.eyebrow', { name }),
     title: waiting > 0 ? t('outage.pending', { count: waiting }) : t(`outage.title.${component}`),
-    text: few && next !== 'restart' ? t('outage.quorum', few) : t(`outage.text.${next}`, { name, other }),
+    text:
+      few && next !== 'restart' ? t('outage.quorum', few) : t(`outage.text.${isOff ? 'off' : next}`, { name, other }),
   };
 }
 

@@ -5,6 +5,7 @@ export const shell = {
     unnamed_other: '{{count}} workers',
     presets: {
       shop: 'A small shop',
+      minikube: 'minikube',
       bare: 'Bare machines',
       one: 'One node',
       three: 'Three workers',

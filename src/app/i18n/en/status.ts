@@ -248,6 +248,7 @@ export const status = {
       taking: 'The Lease has expired. The next instance that asks for it becomes the leader.',
       ends: "The leader's Lease is still valid, and there is no other instance to take over.",
       exit: "Running pods keep running, but a leader that can't renew its Lease has to exit.",
+      off: 'The same node runs the control plane and your pods, so its pods stopped too.',
       down: 'Running pods keep running without {{name}}.',
       spare: 'The instance on {{other}} is doing the work.',
     },

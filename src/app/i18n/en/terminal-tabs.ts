@@ -45,6 +45,7 @@ export const terminalTabs = {
     tls: "This port doesn't use TLS. Try http:// instead of https://.",
     redirects: 'The server keeps redirecting. Run curl -i with this address to see where.',
   },
+  openForwarded: 'Open {{address}} in the Browser tab',
   openService: 'Open in browser',
   viaBalancer: 'Uses the load balancer:',
   viaNodePort: 'Uses the node port:',

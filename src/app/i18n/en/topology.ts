@@ -8,6 +8,7 @@ export const topology = {
   beginHint: 'a preset …',
   current: 'Current cluster',
   presetHints: {
+    minikube: 'for courses written for a laptop',
     bare: 'set up a cluster yourself with kubeadm',
     one: 'a control plane and one worker node',
     three: 'one in each of three zones',

@@ -48,6 +48,7 @@ export const terminalTabs: Translation<typeof english> = {
     tls: '이 포트는 TLS를 사용하지 않습니다. https:// 대신 http://를 사용하세요.',
     redirects: '서버가 계속 리디렉션합니다. 이 주소로 curl -i를 실행해 대상을 확인하세요.',
   },
+  openForwarded: '브라우저 탭에서 {{address}} 열기',
   openService: '브라우저에서 열기',
   viaBalancer: '로드 밸런서 사용:',
   viaNodePort: '노드 포트 사용:',

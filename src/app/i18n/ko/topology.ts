@@ -10,6 +10,7 @@ export const topology: Translation<typeof english> = {
   beginHint: '프리셋 …',
   current: '현재 클러스터',
   presetHints: {
+    minikube: '노트북용으로 만든 강의 실습',
     bare: 'kubeadm으로 클러스터를 직접 만들기',
     one: '컨트롤 플레인과 워커 1개',
     three: '영역 3개에 워커 1개씩',

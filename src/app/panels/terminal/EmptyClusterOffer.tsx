@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { emptyCluster, freshSession, type OutputRecord, shop } from '../../../protocol/index.ts';
+import { emptyCluster, freshSession, minikubeCluster, type OutputRecord, shop } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { keep, kept, store } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
-import { looksLikeTutorial, needsNoFiles } from './tutorial-line.ts';
+import { looksLikeTutorial, needsNoFiles, startsLocalCluster } from './tutorial-line.ts';
 
 const KEY = 'kubeglass.empty-cluster-offer';
 /** After this many commands, the user has evidently decided to stay. */
@@ -23,7 +23,7 @@ export function EmptyClusterOffer({ records }: { readonly records: readonly Outp
   if (!isShown) return null;
   const start = (): void => {
     setOpen(false);
-    store().start(freshSession('1', emptyCluster));
+    store().start(freshSession('1', startsLocalCluster(line) ? minikubeCluster : emptyCluster));
     if (!needsNoFiles(line)) return;
     // The new cluster's terminal starts with an empty prompt, so the line has to wait for it.
     const stop = store().playback.subscribe(({ ready, topology }) => {

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
+import { balancerAddress } from '../../state/balancer-address.ts';
 import { namespaceFlag, isReady, splitObjectKey, store } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { forwardAndOpen, openInBrowser } from './browse.ts';
@@ -11,7 +12,7 @@ interface Service {
     readonly selector?: object;
     readonly ports?: readonly { readonly port: number; readonly nodePort?: number; readonly protocol?: string }[];
   };
-  readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string }[] } };
+  readonly status?: object;
 }
 
 /** The address of a Ready node, preferably a worker. */
@@ -31,7 +32,7 @@ export function OpenService({ objectKey }: { readonly objectKey: string }) {
   const { spec, status } = (useStore(store().world.cell('objects', objectKey))?.object ?? {}) as Service;
   const first = spec?.ports?.find(({ protocol = 'TCP' }) => protocol === 'TCP');
   if (!first) return null;
-  const balancer = status?.loadBalancer?.ingress?.[0]?.ip;
+  const balancer = balancerAddress(status);
   const node = first.nodePort && nodeAddress();
   const address = balancer ? `${balancer}:${first.port}` : node && `${node}:${first.nodePort}`;
   // kubectl can't forward to a Service that selects no pods.

@@ -8,6 +8,7 @@ import { PlayButton } from '../PlayButton.tsx';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
 import { VersionNotes } from '../versions/VersionNotes.tsx';
 import { EmptyClusterOffer } from './EmptyClusterOffer.tsx';
+import { ForwardOffer } from './ForwardOffer.tsx';
 import { Emulator } from './emulator.ts';
 import { FollowRequest, requestOf } from './FollowRequest.tsx';
 import { OpenEditor } from './OpenEditor.tsx';
@@ -86,6 +87,7 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
       {search !== undefined && <p className="terminal__search">{t('search', { what: search })}</p>}
       <div className="terminal__screen" ref={place} data-epoch={epoch} />
       {request !== undefined && request !== passed && !storyPlayer && <FollowRequest request={request} />}
+      {request === undefined && <ForwardOffer records={records} />}
       <VersionNotes manifests={manifests} />
       <TouchKeys emulator={emulator} />
       {offer && <Suggestions offer={offer} />}

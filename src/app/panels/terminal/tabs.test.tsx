@@ -4,6 +4,7 @@ import { openStore } from '../../../../tests/harness/component.ts';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { loadTexts } from '../../i18n/index.ts';
 import { createTranscript, takeOutput } from '../../state/transcripts.ts';
+import { forwardedAddress } from './ForwardOffer.tsx';
 import { addressesIn } from './address-links.ts';
 import { OpenService } from './OpenService.tsx';
 import { isHtml, pageDocument } from './page-document.ts';
@@ -86,4 +87,11 @@ test('only HTML is rendered, without its scripts and URLs', () => {
   );
   expect(page).not.toMatch(/x\.test|f\(\)/);
   expect(page).toMatch(/default-src 'none'.*\{color:red\}.*<p data-style="0">Hi<a>a<\/a>/);
+});
+
+test('a forwarded port is offered until the command ends or another one is typed', () => {
+  const started = [record('a', 'typed'), record('a', 'stdout', 'Forwarding from 127.0.0.1:9000 -> 8443\n')];
+  expect(forwardedAddress([...started, record('a', 'prompt')])).toBe('https://localhost:9000');
+  expect(forwardedAddress([...started, record('a', 'stdout', '^C\n')])).toBeUndefined();
+  expect(forwardedAddress([...started, record('a', 'typed')])).toBeUndefined();
 });

@@ -1,7 +1,15 @@
-import { LATEST_VERSION, type NodeSpec, onVersion, type Topology, workers } from '../../../protocol/index.ts';
+import {
+  LATEST_VERSION,
+  minikubeCluster,
+  type NodeSpec,
+  onVersion,
+  type Topology,
+  workers,
+} from '../../../protocol/index.ts';
 
 export const presetIds = [
   'bare',
+  'minikube',
   'one',
   'three',
   'zones',
@@ -28,6 +36,7 @@ const gpuNode = (index: number): NodeSpec => ({
 /** The preset names stored in session files. The page shows translations of them. */
 export const presetNames: Readonly<Record<PresetId, string>> = {
   bare: 'Bare machines',
+  minikube: 'minikube',
   one: 'One node',
   three: 'Three workers',
   zones: 'Three zones',
@@ -73,6 +82,8 @@ function machinesOf(id: PresetId): Topology {
   switch (id) {
     case 'bare':
       return { ...workers({ count: 2, name }), bare: true };
+    case 'minikube':
+      return minikubeCluster;
     case 'one':
       return workers({ count: 1, storage: true, metrics: true, dns: true, controlPlaneNode: false, name });
     case 'three':

@@ -5,9 +5,10 @@ import { translate } from '../../i18n/index.ts';
 import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../panels/read-files.ts';
 import { pageState, store } from '../../state/index.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
+import { labFilesFirst } from './copy-order.ts';
 
 /** In the units that the dialog shows. A session's log has room for about four full copies. */
-export const LIMITS = { fileMb: 1, totalMb: 4, files: 500 } as const;
+export const LIMITS = { fileMb: 1, totalMb: 4, files: 5_000 } as const;
 
 /** The paths of a copy, by what happened to them. `skipped` also has the reason, as text for the user. */
 export interface Report {
@@ -29,6 +30,7 @@ export type Copy =
 const isManifest = ({ path, text }: ReadFiles['files'][number]): boolean =>
   /\.(ya?ml|json)$/i.test(path) &&
   !/(^|\/)kustomization\.ya?ml$/.test(path) &&
+  !(/(^|\/)templates\//.test(path) && text.includes('{{')) &&
   /\bapiVersion"?:/.test(text) &&
   /\bkind"?:/.test(text);
 
@@ -57,6 +59,7 @@ async function copyFiles(sources: readonly FileSource[], signal: AbortSignal, sh
     maxFileBytes: LIMITS.fileMb * 1e6,
     maxTotalBytes: LIMITS.totalMb * 1e6,
     maxFiles: LIMITS.files,
+    order: labFilesFirst,
     signal,
     onProgress: (done) => show({ phase: 'reading', done }),
   });

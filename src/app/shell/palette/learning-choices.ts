@@ -8,7 +8,7 @@ import { contributions } from '../../registry/feature/index.ts';
 
 const presetKeywords: Partial<Record<PresetId | 'shop', readonly string[]>> = {
   bare: ['kubeadm'],
-  one: ['minikube'],
+  minikube: ['minikube', 'Docker Desktop'],
   three: ['node'],
   zones: ['zone'],
   ha: ['high availability', 'control plane', 'quorum'],

@@ -44,10 +44,11 @@ function processOutcome(id: string): Outcome | undefined {
 
 function machineOutcome({ fault, target }: FaultAction): Outcome | undefined {
   const { world } = store();
-  const { role } = world.get('machines', target)!;
+  const { role, isAlsoWorker } = world.get('machines', target)!;
   if (fault === 'fill-disk') return 'diskPressure';
   if (fault === 'fill-memory') return 'memoryPressure';
   if (role === 'etcd') return processOutcome(`${target}/etcd`);
+  if (isAlsoWorker) return undefined;
   if (role !== 'worker') return fault === 'power-off' ? processOutcome(`${target}/kube-apiserver`) : undefined;
   if (fault === 'cut') return 'noHeartbeat';
   return movable(world, target).length > 0 ? 'podsStop' : 'noPods';

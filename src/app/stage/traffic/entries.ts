@@ -1,6 +1,7 @@
 import { useCallback, useMemo } from 'react';
 import type { ObjectRecord, TrafficStreamInspection } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { balancerAddress } from '../../state/balancer-address.ts';
 import type { World } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { endpointsOf } from './endpoints.ts';
@@ -88,7 +89,7 @@ export function entriesOf(world: World): Entry[] {
     const { status } = world.object(key)!.object;
     // A controller copies its load balancer's address into the status, but only after a while.
     const [balancer] = [status, world.object(front ?? '')?.object['status']].flatMap(
-      (one): string[] => one?.loadBalancer?.ingress?.[0]?.ip ?? [],
+      (one) => balancerAddress(one) ?? [],
     );
     const address = String(balancer ?? status?.addresses?.[0]?.value ?? '');
     const works = kind === 'LoadBalancer' ? address !== '' : endpointsOf(world, front ?? '').some(({ ready }) => ready);

@@ -1,4 +1,4 @@
-import { nodeBits, type MachineRecord } from '../../../protocol/index.ts';
+import { isWorker, type MachineRecord, nodeBits } from '../../../protocol/index.ts';
 import { nodeView } from '../../stage/node-view.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
@@ -41,7 +41,7 @@ export function placesOf({ world, largeCluster }: Snapshot): Place[] {
   const off = world.poweredOff
     .keys('')
     .map((name) => world.get('machines', name)!)
-    .filter(({ role }) => role === 'worker');
+    .filter(isWorker);
   const seemsReady = ({ name }: MachineRecord): boolean =>
     largeCluster.exists
       ? largeCluster.nodeNow(largeCluster.indexOf(name) ?? 0).readiness === nodeBits.ready

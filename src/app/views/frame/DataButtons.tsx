@@ -1,5 +1,6 @@
 import { Database, FileCog, Tags } from 'lucide-react';
 import { useStore } from 'zustand';
+import { usesKubeadm } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isOwnConfig, type World } from '../../state/index.ts';
@@ -24,7 +25,7 @@ export function DataButtons() {
   const hasVolume = useStore(world.byResource.cell('persistentvolumes'), (keys) => keys.length > 0);
   const hasConfigMap = useStore(world.byResource.cell('configmaps'), (keys) => keys.some(isOwnConfig));
   const hasSecret = useStore(world.byResource.cell('secrets'), (keys) => keys.some(isOwnConfig));
-  const versions = useStore(playback, ({ topology }) => topology?.bare === true && hasVersionSkew(world));
+  const versions = useStore(playback, ({ topology }) => usesKubeadm(topology) && hasVersionSkew(world));
   const isUseful = { versions, storage: hasClaim || hasVolume, config: hasConfigMap || hasSecret };
   const buttons = (['storage', 'config', 'versions'] as const)
     .filter((name) => isUseful[name])

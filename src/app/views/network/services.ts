@@ -2,6 +2,7 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { endpointsOf } from '../../stage/traffic/endpoints.ts';
 import { entriesOf } from '../../stage/traffic/entries.ts';
+import { balancerAddress } from '../../state/balancer-address.ts';
 import { isReady, matches, splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { nodeAddress } from './past.ts';
@@ -19,7 +20,7 @@ export const portsOf = (service: ObjectRecord | undefined): readonly ServicePort
   (service?.object['spec']?.ports ?? []) as readonly ServicePort[];
 
 export const balancerOf = (service: ObjectRecord | undefined): string | undefined =>
-  service?.object['status']?.loadBalancer?.ingress?.[0]?.ip as string | undefined;
+  balancerAddress(service?.object['status']);
 
 export const hasDns = (world: World): boolean => world.object('services/kube-system/kube-dns') !== undefined;
 

@@ -1,4 +1,5 @@
 import { X } from 'lucide-react';
+import { usesKubeadm } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { clamp } from '../../stage/layout/geometry.ts';
 import { podView } from '../../stage/pod-view.ts';
@@ -103,7 +104,7 @@ function drawManifests(scene: Scene, manifests: readonly Manifest[], folder: Col
 function drawOthers(scene: Scene, { isEmpty, others }: Pods, column: Column, detail: Detail): number {
   const { sheet, snapshot, machine } = scene;
   if (!isEmpty && (detail === 'core' || detail === 'brief')) return drawPodGrid(scene, others, column);
-  if (!snapshot.topology?.bare && snapshot.world.get('machines', machine.name)?.role === 'control-plane') {
+  if (!usesKubeadm(snapshot.topology) && snapshot.world.get('machines', machine.name)?.role === 'control-plane') {
     const note = translate('nodeView')('preset');
     const y = drawPodGrid(scene, others, column);
     sheet.say(note);

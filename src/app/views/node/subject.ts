@@ -1,12 +1,14 @@
-import { nodeNameOf, type MarkRecord } from '../../../protocol/index.ts';
+import { isWorker, type MarkRecord, nodeNameOf } from '../../../protocol/index.ts';
 import { isLost, nodeView } from '../../stage/node-view.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 /** The machines that have a kubelet. A control plane machine may run without one. */
 export const nodeNames = ({ machinesByRole, tables }: World): string[] => [
-  ...machinesByRole.keys('control-plane').filter((name) => tables.actors.has(`${name}/kubelet`)),
-  ...machinesByRole.keys('worker'),
+  ...new Set([
+    ...machinesByRole.keys('control-plane').filter((name) => tables.actors.has(`${name}/kubelet`)),
+    ...machinesByRole.keys('worker'),
+  ]),
 ];
 
 /** The machine that a name such as `node-1`, `nodes/node-1` or `node-1/kubelet` stands for, even before it joins. */
@@ -19,7 +21,7 @@ export function machineNamed(world: World, name: string | undefined): string | u
 function urgencyOf({ world, topology }: Snapshot, name: string): number {
   const view = nodeView(world.object(`nodes/${name}`));
   if (isLost(world.get('machines', name), view) || view.pressures.length > 0) return Infinity;
-  const isIdle = !topology?.bare && world.get('machines', name)?.role !== 'worker';
+  const isIdle = !topology?.bare && !isWorker(world.get('machines', name));
   return isIdle ? -1 : world.podsByNode.keys(name).length;
 }
 

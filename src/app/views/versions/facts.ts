@@ -1,4 +1,4 @@
-import { IMPLIED_VERSION, type ObjectRecord } from '../../../protocol/index.ts';
+import { IMPLIED_VERSION, type ObjectRecord, usesKubeadm } from '../../../protocol/index.ts';
 import { nodeView } from '../../stage/node-view.ts';
 import type { World } from '../../state/index.ts';
 import { isOwnPod } from '../../state/objects.ts';
@@ -52,7 +52,7 @@ function versionOf(snapshot: Snapshot, machine: string, component: string): Vers
   const { world, topology } = snapshot;
   const actor = world.get('actors', `${machine}/${component}`);
   const common =
-    topology?.bare || component === 'etcd'
+    usesKubeadm(topology) || component === 'etcd'
       ? undefined
       : nodeView(world.object(world.byResource.keys('nodes')[0] ?? '')).kubeletVersion || initialMinor(snapshot);
   const now = actor?.version ?? common;
@@ -101,6 +101,6 @@ export function readVersions(snapshot: Snapshot): Versions {
   const workers = world.machinesByRole.keys('worker').slice(0, MAX_NODES);
   const names = largeCluster.exists
     ? workers
-    : [...machines, ...workers].filter((name) => world.object(`nodes/${name}`));
+    : [...new Set([...machines, ...workers])].filter((name) => world.object(`nodes/${name}`));
   return { controlPlanes, nodes: names.map((name) => nodeOf(snapshot, name, minors)) };
 }

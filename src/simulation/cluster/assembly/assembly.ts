@@ -1,5 +1,11 @@
 import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
-import { controlPlaneMachines, etcdMachines, type NodeSpec, type Topology } from '../../../protocol/topology.ts';
+import {
+  controlPlaneMachines,
+  etcdMachines,
+  type NodeSpec,
+  type Topology,
+  usesKubeadm,
+} from '../../../protocol/topology.ts';
 import { milliValue } from '../../apimachinery/quantity.ts';
 import { etcdProgram } from '../../components/etcd/program.ts';
 import { sealOnce } from '../../components/kube-apiserver/program.ts';
@@ -108,7 +114,7 @@ export function assemble(
   const visits = trafficOf(provider);
   const containers = containersOf(engine, topology, leniency);
   const add = addingTo(engine, hosts, actors, visits, containers.kubeadmComponents);
-  const balancer = topology.bare || (topology.controlPlane.replicas ?? 1) > 1 ? new LoadBalancer() : undefined;
+  const balancer = usesKubeadm(topology) || (topology.controlPlane.replicas ?? 1) > 1 ? new LoadBalancer() : undefined;
   const apiEndpoints = containers.kubeadmComponents && new ApiEndpoints(hosts, containers.kubeadmComponents, balancer!);
   const connect: Connect = (client) => (apiEndpoints ?? balancer)?.connect(client) ?? (() => apiservers[0]);
   // The controller manager doesn't allocate pod CIDRs to hollow nodes, so their runtimes get them from here.
@@ -131,7 +137,7 @@ export function assemble(
   };
   const machines = addControlPlane(add, context);
   const apiservers = machines.map((own) => own.find(({ component }) => component === 'kube-apiserver')!);
-  if (!topology.bare) balancer?.standBefore(apiservers);
+  if (!usesKubeadm(topology)) balancer?.standBefore(apiservers);
   const etcdMembers = [...(members ?? machines[0].slice(0, 1))];
   for (const [{ machine }] of machines) provider?.addMachine(machine, CONTROL_PLANE_SIZE);
   const addWorker = (node: NodeSpec): void => {
@@ -140,12 +146,12 @@ export function assemble(
     if (mayControl(topology)) apiservers.push(own[1]);
     provider?.addMachine(own[0].machine, node);
   };
-  topology.nodes.forEach(addWorker);
+  if (topology.minikube) visits.gates.push(apiservers[0].machine);
+  topology.nodes.slice(topology.minikube ? 1 : 0).forEach(addWorker);
   const join = (node: NodeSpec): Host => {
     addWorker(node);
-    const host = hosts.get(node.name)!;
-    host.machine.powered = false;
-    return host;
+    hosts.get(node.name)!.machine.powered = false;
+    return hosts.get(node.name)!;
   };
   return {
     hosts,
@@ -169,7 +175,8 @@ export function assemble(
 }
 
 /** Whether workers can join the control plane, which any bare machine in a small cluster can. */
-const mayControl = ({ bare, nodes }: Topology): boolean => bare === true && nodes.length <= MAX_DETAILED_NODES;
+const mayControl = (topology: Topology): boolean =>
+  usesKubeadm(topology) && topology.nodes.length <= MAX_DETAILED_NODES;
 
 /** Adds a worker. If it can join the control plane, the control plane's processes come first in its list. */
 function addWorkerTo(
@@ -230,7 +237,7 @@ function containersOf(
   leniency: Leniency,
 ): Pick<NodeDependencies, 'programs' | 'leniency' | 'kubeadmComponents' | 'standIns' | 'students'> {
   const programs = lenientPrograms(leniency);
-  const kubeadmComponents = topology.bare ? new KubeadmComponents() : undefined;
+  const kubeadmComponents = usesKubeadm(topology) ? new KubeadmComponents() : undefined;
   return {
     programs: kubeadmComponents ? withKubernetes(programs, kubeadmComponents, leniency) : programs,
     leniency,
@@ -264,7 +271,8 @@ function addOutside(
   provider: Provider | undefined,
 ) {
   const { createsEmptyDisks, servesUnlistedImages } = leniency;
-  const storage = (): Program => storageProgram({ server: connect(() => find('storage')!), createsEmptyDisks });
+  const storage = (): Program =>
+    storageProgram({ server: connect(() => find('storage')!), createsEmptyDisks, isMinikube: topology.minikube });
   const [registry, ...others] = add('outside', 'outside', 'outside', [
     [
       'registry',

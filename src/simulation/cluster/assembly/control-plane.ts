@@ -1,4 +1,5 @@
-import { controlPlaneMachines, type NodeSpec, type Topology } from '../../../protocol/topology.ts';
+import { controlPlaneMachines, controlPlaneOf, type NodeSpec, type Topology } from '../../../protocol/topology.ts';
+import { milliValue } from '../../apimachinery/quantity.ts';
 import type { ElectionTimings } from '../../client-go/index.ts';
 import { type EtcdOptions, etcdProgram } from '../../components/etcd/program.ts';
 import {
@@ -56,7 +57,7 @@ export const CONTROL_PLANE_SIZE = { cpu: '4', memory: '8Gi' } as const;
 export function addControlPlane(add: Add, context: ControlPlaneContext): readonly (readonly Actor[])[] {
   const zones = zonesOf(context.topology);
   const machines: (readonly Actor[])[] = [];
-  for (const [index, name] of controlPlaneMachines(context.topology.controlPlane).entries()) {
+  for (const [index, name] of controlPlaneMachines(controlPlaneOf(context.topology)).entries()) {
     const metricsServer = (): Actor => machines[0].find(({ component }) => component === 'metrics-server')!;
     machines.push(addMachine(add, context, name, zones[index % zones.length], index, metricsServer));
   }
@@ -81,11 +82,14 @@ function addMachine(
   const own = (): readonly Actor[] => actors;
   const programs = controlPlanePrograms(context, name, own, index, metricsServer);
   if (!topology.controlPlane.node) return (actors = add(name, zone, 'control-plane', programs));
-  const spec = nodeOf(topology, name, zone);
-  return (actors = add(name, zone, 'control-plane', [
-    ...programs,
-    ...nodePrograms(spec, topology, connect, dependencies, own),
-  ]));
+  const spec = topology.minikube ? topology.nodes[0] : nodeOf(topology, name, zone);
+  return (actors = add(
+    name,
+    zone,
+    'control-plane',
+    [...programs, ...nodePrograms(spec, topology, connect, dependencies, own)],
+    topology.minikube ? milliValue(spec.cpu) : undefined,
+  ));
 }
 
 /** Returns the control plane programs of one machine. `own` returns that machine's actors. */
@@ -217,7 +221,7 @@ const markOf = (cloud: boolean | undefined): Pick<NodeSpec, 'labels' | 'taints'>
 });
 
 /** A single API server uses the default address. If there are several, or more can join, each uses its machine's. */
-const addressOf = ({ controlPlane: { replicas = 1 }, bare }: Topology, machine: string) =>
-  replicas === 1 && !bare ? {} : { advertiseAddress: hostAddress(machine), isOneOfSeveral: true };
+const addressOf = ({ controlPlane: { replicas = 1 }, bare, minikube }: Topology, machine: string) =>
+  replicas === 1 && !bare && !minikube ? {} : { advertiseAddress: hostAddress(machine), isOneOfSeveral: true };
 
 const controlPlaneTaint = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' } as const;

@@ -254,6 +254,17 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: 'kubectl exec resolver -- nslookup 2>&1',
     works: 'BusyBox',
   },
+  ignoresHostPorts: {
+    on: 'latest',
+    setup: `kubectl run mapped --image=nginx --port=80 --dry-run=client -o json | jq '.spec.containers[0].ports[0].hostPort = 81' | kubectl create -f -`,
+    line: 'curl -s node-1:81; echo "exit $?"',
+    works: 'exit 7',
+  },
+  lacksLabTools: {
+    on: 'latest',
+    line: 'sudo true || kind version || kustomize version || minikube version || cat /etc/passwd || echo none',
+    works: 'none',
+  },
   hidesPlaceholders: {
     setup: 'kubectl run own --image=ghcr.io/acme/own:1',
     line: 'echo "[$(kubectl logs own)]"',

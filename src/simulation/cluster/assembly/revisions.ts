@@ -110,7 +110,10 @@ export const removedInRevision = {
   ignoresCertificateExpiry: 6,
 
   // Revision 6: arguments that were misread or ignored.
-  /** `kubectl apply --force` recreates nothing, and `logs` ignores `--since-time`, `--limit-bytes` and the tail of `-l`. */
+  /**
+   * `kubectl apply --force` recreates nothing, `config` ignores `--embed-certs`, and `logs` ignores `--since-time`,
+   * `--limit-bytes` and the tail of `-l`.
+   */
   dropsFlagValues: 6,
   /** See `ProgramLeniency`. */
   misreadsToolArguments: 6,
@@ -118,6 +121,10 @@ export const removedInRevision = {
   // Revision 6: bind addresses and full volumes. `ProgramLeniency` describes them.
   ignoresBindAddresses: 6,
   ignoresWriteErrors: 6,
+
+  // Revision 6: what courses assume. `ProgramLeniency` describes them.
+  ignoresHostPorts: 6,
+  lacksLabTools: 6,
 
   // Revision 6: what an image contains.
   /** An unknown program exits in any pod whose restart policy isn't Always, even if it has a port. */

@@ -13,7 +13,7 @@ export type AddOn = 'dns' | 'network-policy' | 'ingress' | 'ingress-with-cloud' 
 /** Returns a topology's add-ons in the order in which they are applied. */
 const addOnsOf = (topology: Topology): readonly AddOn[] => [
   ...(topology.dns ? (['dns'] as const) : []),
-  ...(enforcesPolicies(topology) ? (['network-policy'] as const) : []),
+  ...(enforcesPolicies(topology) && !topology.minikube ? (['network-policy'] as const) : []),
   ...(topology.ingress ? ([topology.cloud ? 'ingress-with-cloud' : 'ingress'] as const) : []),
   ...(topology.gateway ? (['gateway'] as const) : []),
 ];

@@ -27,12 +27,17 @@ const sudo: Tool = function* (call) {
   return yield* call.call(words[0].includes('=') ? ['env', ...words] : words);
 };
 
-/** The administration tools of a cluster machine. */
-export function nodeTools(cluster: ClusterControl, machine: Machine): readonly (readonly [string, Tool])[] {
-  const { kubeadmComponents, hosts } = cluster.assembly;
+/** Creates the files that only a machine's tools read, before the first of them runs. */
+export function prepareNodeFiles(cluster: ClusterControl, machine: Machine): void {
   const etcd = unitsOf(cluster, machine).find(({ component }) => component === 'etcd');
   if (etcd) exposeDataDirectory(cluster, etcd);
   addConfigurationFiles(machine, cluster.engine.release);
+}
+
+/** The administration tools of a cluster machine. */
+export function nodeTools(cluster: ClusterControl, machine: Machine): readonly (readonly [string, Tool])[] {
+  const { kubeadmComponents, hosts } = cluster.assembly;
+  prepareNodeFiles(cluster, machine);
   const hasEtcdctl = kubeadmComponents !== undefined || hosts.get(machine.name)?.role !== 'worker';
   return [
     ['sudo', sudo],

@@ -17,7 +17,7 @@ import { collectNotes } from '../kubectl/object-notes.ts';
 import { logComponents } from './component-logs.ts';
 import { deleteDataDirectory } from './etcd-data.ts';
 import { execInComponent } from './etcdctl.ts';
-import { nodeTools } from './index.ts';
+import { nodeTools, prepareNodeFiles } from './index.ts';
 import { findKubeconfig } from './kubeconfig.ts';
 import { kubeadmModule } from './lazy.ts';
 import { runOn } from './machine-process.ts';
@@ -51,7 +51,33 @@ export function machineTools(
   ];
 }
 
-function* kubeadm(cluster: ClusterControl, self: Actor, call: ToolCall): Process<number> {
+type KubeadmCall = Pick<ToolCall, 'words' | 'path' | 'out' | 'err' | 'input'>;
+
+/** Runs kubeadm on a machine without a terminal. */
+export function* silentKubeadm(
+  cluster: ClusterControl,
+  machine: Machine,
+  args: readonly string[],
+): Process<{ exitCode: number; stdout: string; stderr: string }> {
+  let [stdout, stderr] = ['', ''];
+  const call: KubeadmCall = {
+    words: ['kubeadm', ...args],
+    path: (name) => name,
+    out: (text) => void (stdout += text),
+    err: (text) => void (stderr += text),
+    input: {
+      isTerminal: false,
+      *line() {
+        return undefined;
+      },
+    },
+  };
+  prepareNodeFiles(cluster, machine);
+  const exitCode = yield* runOn(cluster.engine, machine, 'kubeadm', (self) => kubeadm(cluster, self, call));
+  return { exitCode, stdout, stderr };
+}
+
+function* kubeadm(cluster: ClusterControl, self: Actor, call: KubeadmCall): Process<number> {
   const { runKubeadm } = yield* kubeadmModule.load();
   const kubeadmComponents = cluster.assembly.kubeadmComponents!;
   logComponents(cluster, self.machine);
@@ -104,7 +130,7 @@ function* kubectl(
   return exitCode;
 }
 
-function contextOf(cluster: ClusterControl, self: Actor, call: ToolCall): KubeadmContext {
+function contextOf(cluster: ClusterControl, self: Actor, call: KubeadmCall): KubeadmContext {
   const { assembly, supervisor, engine } = cluster;
   const kubeadmComponents = assembly.kubeadmComponents!;
   const apiEndpoints = assembly.apiEndpoints!;

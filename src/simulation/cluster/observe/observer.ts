@@ -331,6 +331,7 @@ export class Observer {
       const record: MachineRecord = {
         name,
         role: host.role,
+        ...(this.cluster.topology.minikube && host.role === 'control-plane' && { isAlsoWorker: true }),
         zone,
         powered,
         ...runtimeField(host),

@@ -10,14 +10,11 @@ import { BROWSER, type OutputRecord } from '../../../protocol/records.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { packetLogOf } from '../../linux/index.ts';
 import {
-  builders,
   type Home,
   HOME,
   ImageStore,
-  imageTool,
   networkIo,
   networkTools,
-  newHome,
   NOT_EDITING,
   onlyThere,
   readAll,
@@ -44,11 +41,14 @@ import { Browser } from './browser.ts';
 import { etcdTools } from './etcd-tools.ts';
 import { Fetches } from './fetches.ts';
 import { commandLine, kubectlTerminal } from './kubectl-terminal.ts';
-import { minikubeTool } from './minikube.ts';
+import { initialFiles } from './initial-files.ts';
+import { workstationTools } from './workstation-tools.ts';
 import { teacherOnly } from './teacher-only.ts';
 import { machineNetwork, usersNetwork } from './users-network.ts';
 import { writeFiles } from './write-files.ts';
 import { requestNotes } from './request-notes.ts';
+
+export { minikubeOf } from '../minikube/lifecycle.ts';
 
 /** The maximum length of stdout, and of stderr, in a command's result. */
 const MAX_ANSWER = 1_000_000;
@@ -60,12 +60,10 @@ interface Callers {
   readonly kubectl: Actor;
   /** Opens a connection to an API server. */
   readonly connect: () => () => Actor;
-  readonly registry: Actor;
   readonly leniency: Assembly['leniency'];
   /** The repositories of the images that were built on the user's machine. */
   readonly ownImages: Set<string>;
   readonly hosts: Assembly['hosts'];
-  readonly visits: Assembly['visits'];
   readonly origins: Origins;
   /** Receives the terminals' output, in order. */
   readonly onOutput: (record: OutputRecord) => void;
@@ -87,7 +85,7 @@ export class Terminals {
   private readonly fetches = new Map<string, Fetches>();
   private files: Home | undefined;
   /** The images on the user's machine. */
-  private images: ImageStore | undefined;
+  private readonly images: ImageStore;
   /** The trace mark of the latest kubectl line. It's reused when a command such as `watch` repeats that line. */
   private marked:
     { readonly line: string; readonly typed: number; readonly span: number; readonly by: Terminal } | undefined;
@@ -101,6 +99,7 @@ export class Terminals {
   constructor(callers: Callers, student?: string) {
     this.callers = callers;
     this.student = student;
+    this.images = new ImageStore(callers.ownImages);
     if (student !== undefined) return;
     packetLogOf(callers.kubectl.engine).onAnswer = (request) =>
       ([...this.students.values()].find((theirs) => theirs.hasSent(request)) ?? this).offer(request);
@@ -158,13 +157,13 @@ export class Terminals {
   }
 
   get home(): Home {
-    return (this.files ??= newHome(this.callers.leniency.lacksSystemDirectories));
+    return (this.files ??= initialFiles(this.callers.cluster(), this.student));
   }
 
   private get browser(): Browser {
     return (this.openBrowser ??= new Browser(
       this.callers.kubectl,
-      networkIo(usersNetwork(this.callers, this.student), this.home),
+      networkIo(usersNetwork(this.callers.cluster(), this.student), this.home),
       (url, result) => this.show(BROWSER, 'visit', url, result && { result }),
     ));
   }
@@ -238,7 +237,7 @@ export class Terminals {
       leniency: this.callers.leniency,
       tools: (own) => [
         ...this.adminTools(id, own, download).map(([name, tool]) => [name, this.student ? teacherOnly : tool] as const),
-        ...this.networkTools(usersNetwork(this.callers, this.student), download),
+        ...this.networkTools(usersNetwork(this.callers.cluster(), this.student), download),
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
         ...(this.callers.cluster().assembly.kubeadmComponents ? [['kubeadm', onlyThere] as const] : []),
@@ -263,9 +262,8 @@ export class Terminals {
       (name: string, tool: Tool): Tool =>
       (call) => (this.show(id, 'tool', name), tool(call));
     return [
-      ...this.imageTools(),
+      ...workstationTools(this.callers.cluster(), this.images, (url) => this.browser.open(url)),
       ...etcdTools(this.callers.cluster()).map(([name, tool]) => [name, reported('etcdctl', tool)] as const),
-      ['minikube', this.minikubeTool()],
       ['ssh', reported('ssh', this.sshTool(own, download))],
       ['scp', scpTool((name) => own.shellOn(this.callers.hosts.get(name)!.machine, []).files)],
     ];
@@ -275,31 +273,6 @@ export class Terminals {
     return networkTools(this.callers.leniency.answersUrlsWithPlaceholder ? network : { ...network, download });
   }
 
-  private imageTools(): [string, Tool][] {
-    const { kubectl, registry, ownImages } = this.callers;
-    const tool = imageTool({
-      actor: kubectl,
-      registry: () => registry,
-      store: (this.images ??= new ImageStore(ownImages)),
-    });
-    return builders.map((name) => [name, tool]);
-  }
-
-  private minikubeTool(): Tool {
-    const { hosts, ownImages } = this.callers;
-    const images = (this.images ??= new ImageStore(ownImages));
-    return minikubeTool({ hosts, images, kubectl: (argv) => this.silentKubectl(argv), browser: this.browser });
-  }
-
-  private *silentKubectl(argv: readonly string[]): ReturnType<typeof runKubectl> {
-    const client = this.client();
-    try {
-      return yield* runKubectl({ client, ignoresApiServices: this.callers.leniency.ignoresApiServices }, argv);
-    } finally {
-      client.close();
-    }
-  }
-
   private sshTool(own: Terminal, download: Downloader): Tool {
     const { kubectl, hosts, cluster } = this.callers;
     const find = (name: string) => hosts.get(name);
@@ -307,12 +280,12 @@ export class Terminals {
       {
         engine: kubectl.engine,
         machine: (name) => (find(name)?.role === 'outside' ? undefined : find(name)?.machine),
-        request: usersNetwork(this.callers).request,
+        request: usersNetwork(this.callers.cluster()).request,
         files: (machine) => nodeDiskOf(cluster(), machine),
         system: (machine) => processTable(cluster(), machine),
         tools: (machine) => [
-          ...this.networkTools(machineNetwork(machine, usersNetwork(this.callers)), download),
-          ['nslookup', nslookupOn(machineNetwork(machine, usersNetwork(this.callers)))],
+          ...this.networkTools(machineNetwork(machine, usersNetwork(this.callers.cluster())), download),
+          ['nslookup', nslookupOn(machineNetwork(machine, usersNetwork(this.callers.cluster())))],
           ...machineTools(cluster(), machine, download, (call) => kubectlTerminal(call, own)),
         ],
       },

@@ -11,7 +11,8 @@ import {
   type Packet,
   runningKernel,
 } from '../../linux/index.ts';
-import type { Assembly } from '../assembly/assembly.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
+import { minikubeOf } from '../minikube/lifecycle.ts';
 import { throttle } from '../policies/student-throttle.ts';
 
 type Reply = PacketAnswer | { readonly outcome: 'timeout' };
@@ -20,10 +21,8 @@ type Reply = PacketAnswer | { readonly outcome: 'timeout' };
  * The network of the terminal's programs. They can reach the cluster's machines, the Internet, and cluster IPs through
  * a route to the nodes like that of `minikube tunnel`.
  */
-export function usersNetwork(
-  { kubectl, visits, hosts }: Pick<Assembly, 'kubectl' | 'visits' | 'hosts'>,
-  student?: string,
-) {
+export function usersNetwork(cluster: ClusterControl, student?: string) {
+  const { kubectl, visits, hosts } = cluster.assembly;
   const names = (): string =>
     [...hosts.values()]
       .filter(({ role }) => role !== 'outside')
@@ -32,12 +31,20 @@ export function usersNetwork(
   const request: ProgramIo['request'] = function* (ip, port, protocol, path, timeoutUs, secure, headers) {
     if (student) yield* throttle(kubectl.engine, student, 'request');
     const kernel = kernelOf(kubectl.engine, kubectl.machine);
-    const packet = { ip, port, protocol, path, ...(secure ? { secure } : {}), ...headers, trail: { hops: [] } };
-    const gate = isServiceIp(ip) ? visits.gates.find((machine) => runningKernel(machine)) : undefined;
+    const isLocal = ip.startsWith('127.') && kernel.host.daemons.has(port);
+    const to = (!isLocal && minikubeOf(cluster)?.loadBalancers.destination({ ip, port })) || { ip, port };
+    const packet = { ...to, protocol, path, ...(secure ? { secure } : {}), ...headers, trail: { hops: [] } };
+    const gate = isServiceIp(to.ip) ? visits.gates.find((machine) => runningKernel(machine)) : undefined;
     const sending = gate ? tunnel(kernel, gate, packet, timeoutUs) : kernel.routing.send('', packet, '', timeoutUs);
     return (yield* followed(kubectl.engine, { by: 'terminal' }, packet, sending)) as Reply;
   };
-  return { actor: kubectl, request, hosts: names, nameServer: GATEWAY };
+  return {
+    actor: kubectl,
+    request,
+    hosts: names,
+    nameServer: GATEWAY,
+    hasLocalhostDomain: !cluster.assembly.leniency.lacksLabTools,
+  };
 }
 
 /** The network of programs that run on one of the cluster's machines. */

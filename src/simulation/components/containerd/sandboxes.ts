@@ -57,6 +57,7 @@ export class Sandboxes {
     const failure = record.status.hostNetwork ? null : yield* this.detach(record);
     if (failure) return failure;
     runtime.kernel.namespaces.remove(id);
+    runtime.kernel.netfilter.flush(id);
     record.status = { ...record.status, state: 'SANDBOX_NOTREADY', ip: '' };
     runtime.self.touch();
     return null;
@@ -88,7 +89,23 @@ export class Sandboxes {
     if (isNetworkFailure(reply)) return { error: cniFailure(id, 'add', reply.reason) };
     if ('message' in reply) return { error: cniFailure(id, 'add', reply.message) };
     runtime.kernel.namespaces.setAddress(id, reply.ip);
+    if (!runtime.options.leniency?.ignoresHostPorts) this.mapPorts(id, reply.ip, config);
     return reply.ip;
+  }
+
+  /** Forwards the pod's host ports, as the portmap CNI plugin does. Differs: `iptables-save` doesn't list host ports. */
+  private mapPorts(id: string, ip: string, { portMappings }: SandboxConfig): void {
+    if (!portMappings) return;
+    this.runtime.kernel.netfilter.restore(id, {}, (flow) => {
+      const mapping = portMappings.find(
+        ({ hostPort, hostIP, protocol = 'TCP' }) =>
+          flow.local &&
+          hostPort === flow.port &&
+          protocol.toLowerCase() === flow.protocol &&
+          (!hostIP || hostIP === '0.0.0.0' || hostIP === flow.ip),
+      );
+      return mapping && { ip, port: mapping.containerPort };
+    });
   }
 
   private *detach(record: SandboxRecord): Process<CriError | null> {

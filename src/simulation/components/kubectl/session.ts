@@ -41,7 +41,7 @@ export interface KubectlContext {
   readonly leavesKubectlRunning?: boolean;
   /** All objects of a file are used, whatever `-l` selects. */
   readonly ignoresManifestSelector?: boolean;
-  /** `apply --force` and the limits of `logs` have no effect. */
+  /** `apply --force`, `--embed-certs` and the limits of `logs` have no effect. */
   readonly dropsFlagValues?: boolean;
   /** `cp` and `config` succeed on a full disk. */
   readonly ignoresWriteErrors?: boolean;

@@ -146,7 +146,7 @@ export class Admission {
 }
 
 /** Returns the host ports that a pod's containers use. */
-function hostPorts({ spec }: PodObject): readonly ContainerPort[] {
+export function hostPorts({ spec }: PodObject): readonly ContainerPort[] {
   return spec!.containers.flatMap(({ ports }) => ports?.filter(({ hostPort }) => (hostPort ?? 0) > 0) ?? []);
 }
 

@@ -89,3 +89,15 @@ export const drivers: readonly Driver[] = [diskDriver, localDriver, nfsDriver];
 
 export const driverOf = (name: string | undefined): Driver | undefined =>
   drivers.find((driver) => driver.name === name);
+
+export const MINIKUBE_PROVISIONER = 'k8s.io/minikube-hostpath';
+
+/**
+ * The provisioners of minikube, Docker Desktop and kind, and the drivers that behave like them on one node.
+ * Differs: in the `minikube` preset, provisioned volumes are CSI volumes instead of host paths.
+ */
+export const laptopDrivers: ReadonlyMap<string | undefined, Driver> = new Map([
+  [MINIKUBE_PROVISIONER, nfsDriver],
+  ['docker.io/hostpath', nfsDriver],
+  ['rancher.io/local-path', localDriver],
+]);

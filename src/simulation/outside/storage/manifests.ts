@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Resource } from '../../client-go/index.ts';
-import { type Driver, drivers } from './drivers.ts';
+import { type Driver, drivers, MINIKUBE_PROVISIONER, nfsDriver } from './drivers.ts';
 import { clusterRoleBindings, clusterRoles, csiDrivers, storageClasses } from './resources.ts';
 
 export const NAMESPACE = 'kube-system';
@@ -58,15 +58,17 @@ const storageClass = ({ name, className, isDefaultClass, bindingMode }: Driver):
   allowVolumeExpansion: true,
 });
 
+const minikubeClass: Driver = { ...nfsDriver, name: MINIKUBE_PROVISIONER, className: 'standard', isDefaultClass: true };
+
 /** The objects that installing the drivers creates, in order. */
-export const manifests: readonly (readonly [Resource, KubeObject])[] = [
+export const manifestsOf = (isMinikube = false): readonly (readonly [Resource, KubeObject])[] => [
   [clusterRoles as unknown as Resource, role as unknown as KubeObject],
   [clusterRoleBindings as unknown as Resource, binding as unknown as KubeObject],
   ...drivers.map((driver): [Resource, KubeObject] => [
     csiDrivers as unknown as Resource,
     csiDriver(driver) as unknown as KubeObject,
   ]),
-  ...drivers.map((driver): [Resource, KubeObject] => [
+  ...(isMinikube ? [minikubeClass] : drivers).map((driver): [Resource, KubeObject] => [
     storageClasses as unknown as Resource,
     storageClass(driver) as unknown as KubeObject,
   ]),

@@ -9,7 +9,7 @@ import { StorageContext } from './context.ts';
 import { Disks } from './disks.ts';
 import { driverOf, drivers } from './drivers.ts';
 import type { StorageInspection } from '../../../protocol/insides/storage.ts';
-import { manifests } from './manifests.ts';
+import { manifestsOf } from './manifests.ts';
 import { ExternalProvisioner } from './provisioner.ts';
 import { ExternalResizer } from './resizer.ts';
 
@@ -17,6 +17,8 @@ export interface StorageOptions {
   readonly server: () => Actor;
   /** Leaves `lost+found` off new ext4 disks. */
   readonly createsEmptyDisks?: boolean;
+  /** Has minikube's StorageClass instead of the usual three. */
+  readonly isMinikube?: boolean;
 }
 
 const MAX_LISTED = 64;
@@ -28,16 +30,20 @@ const MAX_LISTED = 64;
  * feature gates. Snapshots, CSIStorageCapacity and raw block devices aren't supported. A claim for any other
  * provisioner stays Pending, as if that provisioner weren't installed.
  */
-export function storageProgram({ server, createsEmptyDisks }: StorageOptions): Program {
+export function storageProgram({ server, createsEmptyDisks, isMinikube }: StorageOptions): Program {
   return function* (self: Actor): Process<void> {
     const disks = new Disks(self.machine, !createsEmptyDisks);
     self.inspect = (): InspectionOf<'storage'> => inspect(disks);
     self.serve('csi', function* (body) {
       return answer(disks, body as CsiNodeCall, self);
     });
-    yield* install(self, server, 'storage', manifests);
+    yield* install(self, server, 'storage', manifestsOf(isMinikube));
     const context = new StorageContext(self, server, disks);
-    const sidecars = [new ExternalProvisioner(context), new ExternalAttacher(context), new ExternalResizer(context)];
+    const sidecars = [
+      new ExternalProvisioner(context, isMinikube),
+      new ExternalAttacher(context),
+      new ExternalResizer(context),
+    ];
     context.informers.start();
     yield* context.informers.waitForSync();
     for (const sidecar of sidecars) sidecar.start();

@@ -6,7 +6,7 @@ import { isFailure, resources, type SharedInformer, type Workqueue } from '../..
 import { isCsiError } from '../../contracts/csi.ts';
 import type { Process } from '../../engine/index.ts';
 import type { StorageContext } from './context.ts';
-import { type Driver, driverOf } from './drivers.ts';
+import { type Driver, driverOf, laptopDrivers } from './drivers.ts';
 import { affinityOf, placeOf, SELECTED_NODE } from './placement.ts';
 import {
   type AttachmentObject,
@@ -35,8 +35,10 @@ export class ExternalProvisioner {
   private readonly attachments: SharedInformer<AttachmentObject>;
   private readonly nodes: SharedInformer<Typed<Node>>;
   private readonly context: StorageContext;
+  private readonly isMinikube: boolean;
 
-  constructor(context: StorageContext) {
+  constructor(context: StorageContext, isMinikube = false) {
+    this.isMinikube = isMinikube;
     this.context = context;
     const { informers } = context;
     this.claims = informers.informer(persistentVolumeClaims);
@@ -60,10 +62,11 @@ export class ExternalProvisioner {
 
   private *syncClaim(key: string): Process<string | void> {
     const claim = this.claims.store.get(key);
-    const driver = driverOf(claim?.metadata.annotations?.[PROVISIONER]);
+    const provisioner = claim?.metadata.annotations?.[PROVISIONER];
+    const driver = driverOf(provisioner) ?? (this.isMinikube ? laptopDrivers.get(provisioner) : undefined);
     if (!claim || !driver || claim.spec?.volumeName || claim.metadata.deletionTimestamp) return undefined;
     const storageClass = this.classes.get('', claim.spec?.storageClassName ?? '');
-    if (storageClass?.provisioner !== driver.name) return undefined;
+    if (!storageClass || storageClass.provisioner !== provisioner) return undefined;
     if (storageClass.volumeBindingMode === 'WaitForFirstConsumer' && !claim.metadata.annotations?.[SELECTED_NODE])
       return undefined;
     if (this.volumes.get('', volumeName(claim))) return undefined;

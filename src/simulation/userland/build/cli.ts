@@ -4,6 +4,8 @@ import type { Process } from '../../engine/index.ts';
 import { type Files, isDirectory } from '../shell/world.ts';
 import type { Tool, ToolCall } from '../tools/call.ts';
 import { optionsOf } from '../tools/options.ts';
+import { readAll } from '../shell/streams.ts';
+import { archiveOf, imagesInArchive, shortName } from './image-archive.ts';
 import { Builder } from './builder.ts';
 import { wholeName } from './store.ts';
 import { buildFlagSupport } from './support.ts';
@@ -21,6 +23,8 @@ const HELP = `Usage:  {} COMMAND
   pull NAME[:TAG]                                   Fetch an image from its registry
   tag SOURCE TARGET                                 Give an image another name
   rmi NAME[:TAG]                                    Take a name away
+  save -o FILE NAME[:TAG]...                        Write images to a tar archive
+  load -i FILE                                      Read images from a tar archive
 `;
 
 /** Maps Docker commands that users type out of habit to their kubectl equivalents. */
@@ -52,16 +56,30 @@ const inCluster: Readonly<Record<string, string>> = {
 
 type Command = (call: ToolCall, line: Line, args: readonly string[]) => Process<number>;
 
-const commands: Readonly<Record<string, Command>> = { build, bud: build, images, push: send, pull, tag, rmi };
+const commands: Readonly<Record<string, Command>> = {
+  build,
+  bud: build,
+  images,
+  push: send,
+  pull,
+  tag,
+  rmi,
+  save,
+  load,
+};
+
+const imageAliases = new Map(Object.entries({ rm: 'rmi', remove: 'rmi', list: 'images' }));
 
 /** Runs one of `builders`. */
 export function imageTool(line: Line): Tool {
   return function* (call) {
     const [program, ...rest] = call.words;
     const words = rest[0] === 'image' ? rest.slice(1) : rest[0] === 'buildx' ? rest.slice(1) : rest;
-    const [name = 'help', ...args] = words;
+    const [given = 'help', ...args] = words;
+    const isEarlier = call.world.leniency?.lacksLabTools;
+    const name = (rest[0] === 'image' && !isEarlier && imageAliases.get(given)) || given;
     const command = Object.hasOwn(commands, name) ? commands[name] : name === 'ls' ? images : undefined;
-    if (command) {
+    if (command && !(isEarlier && (command === save || command === load))) {
       const exitCode = yield* command(call, line, args);
       line.actor.inspect = (): InspectionOf<'kubectl'> => ({ images: [...line.store.images.keys()] });
       line.actor.touch();
@@ -169,7 +187,7 @@ function* images(call: ToolCall, { store }: Line): Process<number> {
   for (const [name, { digest, sizeBytes }] of store.images) {
     const colon = name.lastIndexOf(':');
     const repository = name.slice(0, colon);
-    const shown = isPodman(call) ? repository : repository.replace(/^docker\.io\/(library\/)?/, '');
+    const shown = isPodman(call) ? repository : shortName(repository);
     out(
       `${shown.padEnd(32)} ${name.slice(colon + 1).padEnd(12)} ${digest.slice(7, 19).padEnd(14)} ${(sizeBytes / 1_000_000).toFixed(1)}MB\n`,
     );
@@ -231,4 +249,42 @@ function* rmi(call: ToolCall, line: Line, names: readonly string[]): Process<num
     else code = noSuchImage(call, name);
   }
   return code;
+}
+
+function* save(call: ToolCall, line: Line, args: readonly string[]): Process<number> {
+  const { options, rest } = optionsOf(['save', ...args], 'o', ['output', 'format', 'platform']);
+  const path = options.get('o')?.replace(/^=/, '') ?? options.get('output');
+  if (rest.length === 0) return (call.err(`"${call.words[0]} save" requires at least 1 argument.\n`), 1);
+  if (path === undefined && call.toTerminal)
+    return (call.err('cowardly refusing to save to a terminal. Use the -o flag or redirect\n'), 1);
+  const names: string[] = [];
+  for (const name of rest) {
+    const stored = storedName(call, line, name);
+    // A repository without a tag stands for all of its tags.
+    const prefix = /:[^/]*$/.test(name) ? undefined : stored.replace(/latest$/, '');
+    const found = [...line.store.images.keys()].filter((one) => (prefix ? one.startsWith(prefix) : one === stored));
+    if (found.length === 0) return noSuchImage(call, name);
+    names.push(...found);
+  }
+  const archive = archiveOf(line.store, names);
+  if (path === undefined) return (call.out(archive), 0);
+  const problem = call.files.write(call.path(path), archive, false);
+  return problem === undefined ? 0 : (call.err(`failed to save image: open ${path}: ${problem.toLowerCase()}\n`), 1);
+}
+
+function* load(call: ToolCall, { store }: Line, args: readonly string[]): Process<number> {
+  const { options } = optionsOf(['load', ...args], 'i', ['input']);
+  const path = options.get('i')?.replace(/^=/, '') ?? options.get('input');
+  if (path === undefined && call.input.isTerminal)
+    return (call.err('requested load from stdin, but stdin is empty\n'), 1);
+  const archive = path === undefined ? yield* readAll(call.input) : call.files.read(call.path(path));
+  if (archive === undefined) return (call.err(`open ${path}: no such file or directory\n`), 1);
+  const loaded = imagesInArchive(store, archive);
+  if (!loaded)
+    return (call.err(`Error: ${path ?? 'the input'} isn't an archive that "save" wrote in this session\n`), 1);
+  for (const [name, manifest] of loaded) {
+    store.keep(name, manifest);
+    call.out(`Loaded image: ${isPodman(call) ? name : shortName(name)}\n`);
+  }
+  return 0;
 }

@@ -8,6 +8,8 @@ export class ImageStore {
   /** The build cache, keyed by the parent layer, the instruction and the files that it copied. */
   readonly cache = new Map<string, Layer>();
 
+  /** The images that were saved to an archive, by the path of their configuration in it. */
+  readonly saved = new Map<string, ImageManifest>();
   private readonly own: Set<string>;
 
   /** `own` collects the repositories that the user has built or tagged images for: `docker.io/acme/shop`. */

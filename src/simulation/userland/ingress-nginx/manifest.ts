@@ -196,3 +196,13 @@ const PUBLISH = '        - --publish-service=$(POD_NAMESPACE)/ingress-nginx-cont
  */
 export const ingressManifest = (hasBalancer: boolean): string =>
   hasBalancer ? manifest.replace(PROGRAM, () => PROGRAM + PUBLISH) : manifest;
+
+/** minikube's addon, whose controller listens on ports 80 and 443 of the first node, and leaves the node ports free. */
+export const minikubeIngressManifest = (): string =>
+  manifest
+    .replace('type: LoadBalancer', 'type: NodePort')
+    .replace('terminationGracePeriodSeconds: 300', 'terminationGracePeriodSeconds: 0')
+    .replaceAll(/ nodePort: \d+,/g, '')
+    .replaceAll(/containerPort: (\d+)/g, '$&, hostPort: $1')
+    .replace('  replicas: 1\n', '$&  strategy: {rollingUpdate: {maxUnavailable: 1}}\n')
+    .replace(/( +)kubernetes.io\/os: linux\n/, '$&$1minikube.k8s.io/primary: "true"\n');

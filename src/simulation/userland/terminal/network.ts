@@ -16,16 +16,18 @@ export interface NetworkOptions {
   readonly hosts: () => string;
   /** The DNS server for Internet names. */
   readonly nameServer: string;
+  readonly hasLocalhostDomain?: boolean;
   readonly download?: (url: string) => Process<Download>;
 }
 
 /** Creates the network access and name resolution for a machine with these files. */
 export function networkIo(
-  { actor, request, hosts, nameServer, download }: NetworkOptions,
+  { actor, request, hosts, nameServer, download, hasLocalhostDomain }: NetworkOptions,
   files: Parameters<Tool>[0]['files'],
 ): NetworkIo {
   return {
     request,
+    hasLocalhostDomain,
     download: download as NetworkIo['download'],
     nowUs: () => actor.engine.nowUs,
     why: (reason, params) => actor.why(reason, '', params),

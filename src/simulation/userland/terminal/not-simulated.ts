@@ -2,7 +2,9 @@ const PACKAGES = 'use the programs that `help` lists, or run an image that has t
 
 const alternatives: ReadonlyMap<string, string> = new Map([
   ['helm', 'run `helm template` on your computer and apply its output here, or use real helm with `kubeglass serve`'],
-  ['git', 'clone the repository on your computer and paste the files you need into `vi FILE`'],
+  ['git', 'download the repository to your computer, and drop its folder on this terminal'],
+  ['vagrant', 'choose the "Bare machines" preset under "Build a cluster", and log in with `ssh control-plane`'],
+  ...['k3d', 'k3s', 'microk8s'].map((name) => [name, 'choose the "minikube" preset under "Build a cluster"'] as const),
   ['yq', "select fields with kubectl's `-o jsonpath=...`, or change a file with `vi FILE`"],
   ['python3', 'use `jq` for JSON, or run Python in a pod: `kubectl run -i --rm py --image=python:3 -- python -c CODE`'],
   ['envsubst', 'let the shell expand the variables in a here-document, or replace them with `sed`'],

@@ -8,6 +8,7 @@ import { SyntaxProblem } from '../shell/syntax.ts';
 import type { Tool } from '../tools/call.ts';
 import { HOME, type Home } from './home.ts';
 import { MachineDisk } from './machine-place.ts';
+import { kustomize, sudo } from './lab-tools.ts';
 import { toolsOf } from './own-tools.ts';
 import { type TerminalPlace, type TerminalFiles, TerminalWorld } from './terminal-world.ts';
 
@@ -117,7 +118,8 @@ export class Terminal {
     this.leniency = leniency;
     this.listener = listener;
     this.home = home;
-    this.own = new Map([...toolsOf(this), ...tools(this)]);
+    const labTools = leniency?.lacksLabTools ? [] : Object.entries({ sudo, kustomize });
+    this.own = new Map([...toolsOf(this), ...labTools, ...tools(this)]);
     this.shell = this.freshShell();
   }
 

@@ -1,7 +1,7 @@
 import type { World } from '../shell/world.ts';
 
 type Table = 'passwd' | 'group';
-/** The user's own machine has no account files. */
+/** For a machine without account files. */
 const OWN_ID = '1000';
 
 /** Returns the rows of /etc/passwd or /etc/group, each starting with a name, a password and an ID. */

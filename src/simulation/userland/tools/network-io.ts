@@ -7,6 +7,8 @@ export interface NetworkIo extends Pick<ProgramIo, 'request' | 'nowUs' | 'why' |
   readonly files: Pick<ProgramFiles, 'read' | 'write'>;
   /** Gets a file from the real Internet. Containers don't have this. */
   readonly download?: (url: string) => Generator<ProgramWait, Download, unknown>;
+  /** Names under `localhost`, and the public domains that tutorials use in its place, resolve to 127.0.0.1. */
+  readonly hasLocalhostDomain?: boolean | undefined;
   readonly spec: { readonly image: string };
 }
 

@@ -65,6 +65,7 @@ export function* resolve(
     .map((line) => line.trim().split(/\s+/))
     .find(([ip, ...names]) => ADDRESS.test(ip) && names.includes(name));
   if (known) return known[0];
+  if (io.hasLocalhostDomain && /\.localhost$|(^|\.)localdev\.me$|(^|\.)localtest\.me$/.test(name)) return '127.0.0.1';
   const settings = settingsOf(io);
   const untilUs = io.nowUs() + limitUs;
   let names = candidates(name, settings);

@@ -1,4 +1,4 @@
-import type { ActorState } from '../../../../protocol/index.ts';
+import { type ActorState, isWorker } from '../../../../protocol/index.ts';
 import { movable, nodeFailureOf, type NodeFailure } from '../../../stage/failures/node-failure.ts';
 import { conditionOf, isReady, parseTime, pressuresOf } from '../../../state/index.ts';
 import { createdUs } from '../../../views/drawing/records.ts';
@@ -81,7 +81,7 @@ export function troubledNodes(moment: Moment): NodeSigns[] {
   const { world } = moment;
   const names = objectsOf(world, 'nodes').map(({ object }) => object.metadata.name!);
   const found = new Map(names.map((name) => [name, nodeSigns(moment, name)]));
-  const workers = names.filter((name) => world.get('machines', name)?.role === 'worker');
+  const workers = names.filter((name) => isWorker(world.get('machines', name)));
   const zoneOf = (name: string) => world.get('machines', name)!.zone;
   const grouped = (name: string, signs: NodeSigns): NodeSigns => {
     if (!signs.failure || !workers.includes(name)) return signs;

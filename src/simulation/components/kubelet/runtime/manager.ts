@@ -1,4 +1,5 @@
 import type { Container as ContainerSpec } from 'kubernetes-types/core/v1.d.ts';
+import { hostPorts } from '../admission.ts';
 import { type Container, isCriError, type Sandbox } from '../../../contracts/cri.ts';
 import type { Process } from '../../../engine/index.ts';
 import { podCeiling } from '../../../kinds/core/pod/requests.ts';
@@ -117,12 +118,14 @@ export class RuntimeManager {
     }
     const names = podNames(pod, this.context.options);
     const { memoryBytes } = podCeiling(pod.spec!);
+    const portMappings = hostPorts(pod);
     const config = {
       podUid: uid!,
       podName: name!,
       podNamespace: namespace!,
       attempt,
       hostNetwork: pod.spec!.hostNetwork === true,
+      ...(portMappings.length > 0 && { portMappings }),
       ...(handler === '' ? {} : { runtimeHandler: handler }),
       ...(memoryBytes ? { memoryLimitBytes: memoryBytes } : {}),
       ...(names && { names }),

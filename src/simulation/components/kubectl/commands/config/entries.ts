@@ -3,7 +3,9 @@ import { bool, text } from '../../arguments/flags.ts';
 import type { Flags } from '../../arguments/parse.ts';
 import type { Command } from '../../command.ts';
 import { fail, usage } from '../../errors.ts';
-import { type Kubeconfig, pathOf, readKubeconfig, writeKubeconfig } from './kubeconfig.ts';
+import { base64 } from '../../base64.ts';
+import type { Session } from '../../session.ts';
+import { FILE_FIELD, type Kubeconfig, pathOf, readKubeconfig, writeKubeconfig } from './kubeconfig.ts';
 
 type Kind = 'cluster' | 'user';
 interface Entry {
@@ -44,16 +46,26 @@ const setter = (name: string, kind: Kind, fields: readonly string[], switches: r
     if (args.length !== 1) usage(`Unexpected args: [${args.join(' ')}]`, path);
     if (flags.text('token') !== '' && (flags.text('username') !== '' || flags.text('password') !== ''))
       fail('you cannot specify more than one authentication method at the same time: --token, --username/--password');
-    const authority = flags.text('certificate-authority');
-    if (flags.bool('embed-certs') && authority !== '' && session.context.readFile?.(authority) === undefined)
-      fail(`could not stat certificate-authority file ${authority}: stat ${authority}: no such file or directory`);
     const config = readKubeconfig(session.context);
     const old = listed(config, kind).find((one) => one.name === args[0]) as Readonly<Record<Kind, object>> | undefined;
-    const body = {
+    const body: Record<string, unknown> = {
       ...old?.[kind],
       ...given(flags, fields),
       ...Object.fromEntries(switches.filter((field) => flags.bool(field)).map((field) => [field, true])),
     };
+    const files = fields.filter((field) => FILE_FIELD.test(field) && flags.text(field) !== '');
+    if (session.context.dropsFlagValues) {
+      if (kind === 'cluster' && flags.bool('embed-certs'))
+        for (const field of files) readEmbedded(session, flags, field);
+    } else {
+      if (flags.bool('embed-certs') && files.length === 0)
+        fail(`you must specify a --${fields.filter((field) => FILE_FIELD.test(field)).join(' or --')} to embed`);
+      delete body['embed-certs'];
+      for (const field of files) {
+        delete body[flags.bool('embed-certs') ? field : `${field}-data`];
+        if (flags.bool('embed-certs')) body[`${field}-data`] = base64(readEmbedded(session, flags, field));
+      }
+    }
     writeKubeconfig(
       session,
       withList(config, kind, [
@@ -64,6 +76,13 @@ const setter = (name: string, kind: Kind, fields: readonly string[], switches: r
     session.line(`${kind === 'cluster' ? 'Cluster' : 'User'} "${args[0]}" set.`);
   },
 });
+
+function readEmbedded({ context }: Session, flags: Flags, field: string): string {
+  const path = flags.text(field);
+  return (
+    context.readFile?.(path) ?? fail(`could not stat ${field} file ${path}: stat ${path}: no such file or directory`)
+  );
+}
 
 const given = (flags: Flags, fields: readonly string[]): object =>
   Object.fromEntries(fields.filter((field) => flags.changed(field)).map((field) => [field, flags.text(field)]));

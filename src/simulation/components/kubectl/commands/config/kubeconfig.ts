@@ -29,6 +29,9 @@ export interface Kubeconfig {
   readonly 'current-context': string;
 }
 
+/** The fields that name a file. Each has a `-data` field that holds the file's contents instead. */
+export const FILE_FIELD = /^(certificate-authority|client-certificate|client-key)$/;
+
 const CURRENT = 'kubernetes-admin@kubernetes';
 
 /** The kubeconfig that kubeadm writes on the control plane. */
@@ -79,6 +82,9 @@ const ofUser = (name: string): Kubeconfig => ({
   contexts: [{ name: `${name}@kubernetes`, context: { cluster: 'kubernetes', user: name, namespace: name } }],
   'current-context': `${name}@kubernetes`,
 });
+
+/** The administrator's kubeconfig, or that of a `defaultUser`. */
+export const initialKubeconfig = (user?: string): Kubeconfig => (user ? ofUser(user) : initial);
 
 const withNamespace = (config: Kubeconfig, namespace: string): Kubeconfig => ({
   ...config,

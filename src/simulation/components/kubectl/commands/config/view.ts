@@ -8,7 +8,7 @@ import { jsonInOrder } from '../../printers/json.ts';
 import { printerFor } from '../../printers/printer.ts';
 import { toYaml } from '../../../../../yaml/index.ts';
 import type { KubectlContext } from '../../session.ts';
-import { contextNamed, type Kubeconfig, pathOf, readKubeconfig } from './kubeconfig.ts';
+import { contextNamed, FILE_FIELD, type Kubeconfig, pathOf, readKubeconfig } from './kubeconfig.ts';
 
 /** Source: kubectl cmd/config/view.go. */
 export const view: Command = {
@@ -54,7 +54,7 @@ function embedded<T>(
   fields: Readonly<Record<string, T | string>>,
 ): Record<string, T | string> {
   const entries = Object.entries(fields).map(([key, value]) => {
-    if (!/^(certificate-authority|client-certificate|client-key)$/.test(key)) return [key, value];
+    if (!FILE_FIELD.test(key)) return [key, value];
     const path = String(value);
     const text = context.readFile?.(pathOf(context).replace(/[^/]*$/, '') + path) ?? context.readFile?.(path);
     return [`${key}-data`, base64(text ?? fail(`open ${path}: no such file or directory`))];

@@ -1,0 +1,102 @@
+import { compareStrings } from '../../apimachinery/equality.ts';
+import { storeOf } from '../../components/containerd/store.ts';
+import type { ImageManifest } from '../../contracts/registry.ts';
+import type { Process } from '../../engine/index.ts';
+import { imagesInArchive } from '../../userland/build/image-archive.ts';
+import { wholeName } from '../../userland/build/store.ts';
+import type { Tool } from '../../userland/terminal/index.ts';
+import { fail, flagValue, type Invocation, type Workstation } from './command.ts';
+import { copyImage, mainNode, nodesOf } from './nodes.ts';
+
+const ACTIVE = 'MINIKUBE_ACTIVE_DOCKERD';
+
+/** The images that a name or the path of a `docker save` archive stands for. */
+function imagesNamed(
+  { call, docker: { store } }: Invocation,
+  name: string,
+): ReadonlyMap<string, ImageManifest> | undefined {
+  const manifest = store.images.get(store.resolve(name));
+  return manifest
+    ? new Map([[wholeName(name), manifest]])
+    : imagesInArchive(store, call.files.read(call.path(name)) ?? '');
+}
+
+/** Copies images from the terminal's machine to every node, or to those in `--nodes`, without a registry. */
+export function* loadImages(invocation: Invocation, names: readonly string[]): Process<number> {
+  const { call, cluster, options } = invocation;
+  const chosen = flagValue(options, 'nodes')?.split(',');
+  const machines = nodesOf(cluster).flatMap(({ machine }) => (chosen?.includes(machine.name) === false ? [] : machine));
+  const unknown = chosen?.find((name) => !machines.some((machine) => machine.name === name));
+  if (unknown !== undefined) return fail(call, `unknown node: "${unknown}"`);
+  const off = machines.find(({ powered }) => !powered);
+  if (off) return fail(call, `${off.name} is powered off. Power it on, and try again.`);
+  if (names.length === 0) return fail(call, 'name the image to load.');
+  for (const name of names) {
+    const images = imagesNamed(invocation, name);
+    if (!images) return fail(call, `the image '${name}' was not found. Run docker build or docker pull first.`);
+    for (const [whole, manifest] of images) for (const machine of machines) copyImage(machine, whole, manifest);
+  }
+  return 0;
+}
+
+/** `minikube image`, and the older `minikube cache`. */
+export function* image(invocation: Invocation): Process<number> {
+  const { call, cluster, options } = invocation;
+  const [verb, ...names] = invocation.args;
+  const stores = nodesOf(cluster).map(({ machine }) => storeOf(machine));
+  switch (verb) {
+    case 'load':
+      return yield* loadImages(invocation, names);
+    case 'add':
+    case 'pull':
+      for (const name of names) if ((yield* call.call(['docker', 'pull', name], { out: () => {} })) !== 0) return 1;
+      return yield* loadImages(invocation, names);
+    case 'build': {
+      const [tag, file] = [flagValue(options, 't', 'tag'), flagValue(options, 'f', 'file')];
+      if (tag === undefined) return fail(call, 'name the image with -t NAME.');
+      const exitCode = yield* call.call([
+        'docker',
+        'build',
+        '-t',
+        tag,
+        ...(file ? ['-f', `${names[0]}/${file}`] : []),
+        ...names,
+      ]);
+      return exitCode === 0 ? yield* loadImages(invocation, [tag]) : exitCode;
+    }
+    case 'ls':
+    case 'list':
+      for (const name of [...new Set(stores.flatMap(({ images }) => [...images.keys()]))].sort(compareStrings))
+        call.out(`${name}\n`);
+      return 0;
+    case 'rm':
+    case 'remove':
+      for (const store of stores) for (const name of names) store.removeImage(wholeName(name));
+      return 0;
+    default:
+      return fail(call, 'only "image load", "build", "pull", "ls" and "rm" are simulated.');
+  }
+}
+
+export function* dockerEnv({ call, options }: Invocation): Process<number> {
+  if (options.has('u') || options.has('unset')) return (call.out(`unset ${ACTIVE};\n`), 0);
+  call.out(
+    `export ${ACTIVE}="minikube"\n\n# To build images for minikube's node, run:\n# eval $(minikube -p minikube docker-env)\n`,
+  );
+  return 0;
+}
+
+/**
+ * After `eval $(minikube docker-env)`, the images that `tool` builds, tags, pulls or loads are on the node too.
+ * Differs: with `minikube docker-env`, `docker images` still lists the terminal's images instead of the node's.
+ */
+export const withDockerEnv = (tool: Tool, { cluster, docker: { store } }: Workstation): Tool =>
+  function* (call) {
+    if (!call.variables.get(ACTIVE)) return yield* tool(call);
+    const before = new Map(store.images);
+    const exitCode = yield* tool(call);
+    const nodes = cluster.topology.minikube ? [mainNode(cluster)!] : nodesOf(cluster);
+    for (const [name, manifest] of store.images)
+      if (before.get(name) !== manifest) for (const { machine } of nodes) copyImage(machine, name, manifest);
+    return exitCode;
+  };
