@@ -45,7 +45,7 @@ test("the recipe for a class's lab gives a link with the cluster, the files and 
   await page.getByRole('button', { name: 'Open the terminal' }).click();
   await page.getByRole('button', { name: 'Share', exact: true }).first().click();
   const link = page.locator('.share-link');
-  await expect.poll(() => link.inputValue(), { timeout: 30_000 }).toContain('#z=');
+  await expect.poll(() => link.inputValue(), { timeout: 30_000 }).toContain('#s=');
 
   const { page: student } = await kubeglass.open({}, new URL(await link.inputValue()).hash);
   await isReady(student);

@@ -31,7 +31,7 @@ export function answerQuestion(run: RunningSession, question: Question, student?
     case 'session':
       return { about: 'session', session: run.signed() };
     case 'secrets':
-      return { about: 'secrets', names: [...run.observer.secrets] };
+      return { about: 'secrets', names: [...run.observer.usersSecrets] };
     case 'arrival':
       return { about: 'arrival', ...run.arrival() };
     case 'completions':

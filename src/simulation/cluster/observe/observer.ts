@@ -28,6 +28,7 @@ import {
 import type { Definition } from '../../kinds/apiextensions/version.ts';
 import { diskOf, runningKernel } from '../../linux/index.ts';
 import type { Host } from '../assembly/assembly.ts';
+import { isGenerated } from '../assembly/generated-secrets.ts';
 import { runtimeOf } from '../assembly/node-programs.ts';
 import { Changes } from './backlog.ts';
 import { bookmarkFor } from './bookmarks.ts';
@@ -72,6 +73,8 @@ export class Observer {
   readonly highlights = new Highlights();
   /** `namespace/name` of every Secret that was stored in this run, including those deleted since. */
   readonly secrets = new Set<string>();
+  /** Those of `secrets` that ever had a value from the user. */
+  readonly usersSecrets = new Set<string>();
   private readonly cluster: ObservedCluster;
   private readonly relevance: Relevance;
   private readonly keys = new Keys();
@@ -216,9 +219,13 @@ export class Observer {
   private onCommit(event: EtcdEvent, span: number, nowUs: number): void {
     const found = this.keys.fromEtcd(event.kv.key);
     if (!found) return;
-    if (found.resource === 'secrets') this.secrets.add(found.key.slice('secrets/'.length));
     this.writing = span;
     const object = event.type === 'put' ? (event.kv.value as KubeObject) : null;
+    if (found.resource === 'secrets') {
+      const name = found.key.slice('secrets/'.length);
+      this.secrets.add(name);
+      if (object && !isGenerated(this.cluster, object)) this.usersSecrets.add(name);
+    }
     if (!object) this.readings.forget(found.key);
     else if (found.resource === 'events') this.highlights.onEvent(object, nowUs);
     this.waits.onCommit(found.key, object ?? undefined, nowUs);

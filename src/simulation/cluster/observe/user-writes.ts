@@ -10,7 +10,7 @@ function isUserWrite({ trace }: Engine, commit: SpanId): boolean {
   for (let steps = 0; span && steps < MAX_CAUSES; steps++, span = trace.get(span.cause)) {
     if (!isMessage(span)) continue;
     if (span.kind === 'watch' || span.kind === 'heartbeat') return false;
-    if (span.kind === 'request' && span.to.endsWith('/kube-apiserver')) return span.from.startsWith('users/');
+    if (span.kind === 'request' && span.to.endsWith('/kube-apiserver')) return /^users\/(?!minikube)/.test(span.from);
   }
   return false;
 }
