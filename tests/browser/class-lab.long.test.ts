@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { emptyFolder } from './installed.ts';
 import { Kubeglass } from './page.ts';
-import { advanceTo, command, isReady, state } from './steps.ts';
+import { advanceTo, command, isLoaded, isReady, state } from './steps.ts';
 
 const scenario = /## Run your own labs[^]*?```yaml\n([^]*?) *```/.exec(readFileSync('docs/TEACHING.md', 'utf8'))![1]!;
 
@@ -48,7 +48,7 @@ test("the recipe for a class's lab gives a link with the cluster, the files and 
   await expect.poll(() => link.inputValue(), { timeout: 30_000 }).toContain('#s=');
 
   const { page: student } = await kubeglass.open({}, new URL(await link.inputValue()).hash);
-  await isReady(student);
+  await isLoaded(student);
   await student.getByRole('tab', { name: 'Terminal' }).click();
   await student.locator('.xterm').click();
   await student.keyboard.type(
