@@ -46,7 +46,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'simulation/apimachinery',
     mayImport: ['simulation/apimachinery/duration', 'simulation/loading', versions],
-    packages: [...types, 're2js'],
+    packages: [...types, 're2js', 'fflate'],
   },
   { room: 'simulation/contracts', mayImport: [], typesOnly: [versions], packages: types },
   { room: 'simulation/linux', mayImport: ['simulation/engine'], typesOnly: shown, packages: [] },
@@ -63,6 +63,12 @@ export const importTable: readonly Room[] = [
     packages: [],
   },
   { room: 'simulation/components/kubectl', mayImport: world, typesOnly: shown, packages: [...types, 'yargs-parser'] },
+  // Like the real one, Helm is built on kubectl's libraries.
+  {
+    room: 'simulation/components/helm',
+    mayImport: [...world, 'simulation/components/kubectl'],
+    packages: [...types, '@noble/hashes', 'fflate', 'semver'],
+  },
   { room: 'simulation/components/*', mayImport: world, typesOnly: shown, packages: types },
   { room: 'simulation/outside/*', mayImport: world, typesOnly: shown, packages: types },
   {

@@ -15,6 +15,8 @@ export interface ReadOptions {
   readonly order?: <T extends { readonly path: string; readonly size: number }>(files: readonly T[]) => readonly T[];
   /** If the files don't all fit into `maxTotalBytes`, reads none of them and reports each as `full`. */
   readonly isAllOrNothing?: boolean;
+  /** Reads `.tgz` files, such as packaged charts, with one character per byte. */
+  readonly keepsArchives?: boolean;
   /** Default: `fileText`. If it throws, the file is reported as `unreadable`. */
   readonly readText?: (file: File) => Promise<FileText>;
   readonly signal?: AbortSignal;
@@ -56,8 +58,9 @@ export async function readFiles(sources: readonly FileSource[], options: ReadOpt
       const file = await fileOf(source);
       const isFull = file.size > roomBytes || read.files.length >= options.maxFiles;
       const reason = file.size > options.maxFileBytes ? 'large' : isFull ? 'full' : undefined;
-      const content = reason ? undefined : await (options.readText ?? fileText)(file);
-      if (content && 'text' in content && !content.text.includes('\0')) {
+      const isArchive = options.keepsArchives === true && path.endsWith('.tgz');
+      const content = reason ? undefined : await (isArchive ? fileBytes : (options.readText ?? fileText))(file);
+      if (content && 'text' in content && (isArchive || !content.text.includes('\0'))) {
         roomBytes -= file.size;
         read.files.push({ path, text: content.text });
         options.onProgress?.(read.files.length);
@@ -70,6 +73,10 @@ export async function readFiles(sources: readonly FileSource[], options: ReadOpt
   read.skipped.sort(byPath);
   return read;
 }
+
+const fileBytes = async (file: File): Promise<FileText> => ({
+  text: Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''),
+});
 
 const byPath = (a: { readonly path: string }, b: { readonly path: string }): number => (a.path < b.path ? -1 : 1);
 

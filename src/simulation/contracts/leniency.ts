@@ -68,8 +68,8 @@ export interface ProgramLeniency {
   /** Nothing answers on a pod's `hostPort`. */
   readonly ignoresHostPorts?: boolean;
   /**
-   * The terminal's machine has no kubeconfig file, `/etc`, `sudo`, `kustomize`, `kind`, `docker save` or `docker load`,
-   * and only a few minikube commands.
+   * The terminal's machine has no kubeconfig file, `/etc`, `sudo`, `kustomize`, `kind`, `helm`, `docker save` or
+   * `docker load`, and only a few minikube commands.
    */
   readonly lacksLabTools?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */

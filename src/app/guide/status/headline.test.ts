@@ -98,14 +98,9 @@ const cases: readonly (readonly [name: string, facts: Partial<StatusFacts>, titl
     /^$/,
   ],
   ['a manifest', { news: mark('command', 'kubectl apply -f -') }, 'You applied a manifest.', /^$/],
-  ['a typed command', { news: mark('command', 'kubectl get pods') }, 'You ran a kubectl command.', /^$/],
+  ['a typed command', { news: mark('command', 'kubectl get pods') }, 'You ran a command.', /^$/],
   ['a deletion', { news: mark('command', 'kubectl delete pod web -n shop') }, 'You asked to delete web.', /^$/],
-  [
-    'a dry run',
-    { news: mark('command', 'kubectl delete pod web --dry-run=client') },
-    'You ran a kubectl command.',
-    /^$/,
-  ],
+  ['a dry run', { news: mark('command', 'kubectl delete pod web --dry-run=client') }, 'You ran a command.', /^$/],
   [
     'a routine reason',
     { news: mark('why', 'nodelifecycle.untainted', 'nodes/node-5') },

@@ -60,7 +60,7 @@ export const status = {
     drain: 'You asked to drain {{name}}.',
     cordon: 'You asked to keep new pods off {{name}}.',
     uncordon: 'You asked to allow new pods on {{name}}.',
-    other: 'You ran a kubectl command.',
+    other: 'You ran a command.',
   },
   news: {
     created: 'A controller created a pod.',

@@ -32,7 +32,7 @@ export const homeFiles = {
   intro:
     "Choose a folder or files, or drop them here. They're copied to the home directory (~), and nothing is applied.",
   limits:
-    'Limits: text files only, {{fileMb}} MB per file, and {{files}} files or {{totalMb}} MB at a time. Manifests, charts and scripts are copied first. Copied files become part of the session, so shared links include them.',
+    'Limits: text and .tgz files only, {{fileMb}} MB per file, and {{files}} files or {{totalMb}} MB at a time. Manifests, charts and scripts are copied first. Copied files become part of the session, so shared links include them.',
   chooseFolder: 'Choose a folder',
   chooseFiles: 'Choose files',
   reading: 'Reading files… ({{done}} done)',

@@ -8,7 +8,7 @@ export const shell: Translation<typeof english> = {
     unnamed_other: '워커 {{count}}개',
     presets: {
       shop: '작은 쇼핑몰',
-      minikube: 'minikube',
+      minikube: 'minikube 환경',
       bare: '빈 머신',
       one: '노드 하나',
       three: '워커 3개',

@@ -62,7 +62,7 @@ export const status: Translation<typeof english> = {
     drain: '{{name}} 드레인을 요청했습니다.',
     cordon: '{{name}}에 새 파드를 배정하지 않도록 요청했습니다.',
     uncordon: '{{name}}에 새 파드 배정을 허용하도록 요청했습니다.',
-    other: 'kubectl 명령을 실행했습니다.',
+    other: '명령을 실행했습니다.',
   },
   news: {
     created: '컨트롤러가 파드를 생성했습니다.',

@@ -33,7 +33,7 @@ export const homeFiles: Translation<typeof english.homeFiles> = {
   title: '터미널로 파일 복사',
   intro: '폴더나 파일을 선택하거나 여기에 끌어다 놓으세요. 홈 디렉터리(~)에 복사만 하고 적용하지는 않습니다.',
   limits:
-    '텍스트 파일만 복사하며, 파일당 {{fileMb}}MB, 한 번에 {{files}}개 또는 {{totalMb}}MB까지 가능합니다. 매니페스트, 차트, 스크립트를 먼저 복사합니다. 복사한 파일은 세션에 저장되므로 공유 링크에도 포함됩니다.',
+    '텍스트 파일과 .tgz 파일만 복사하며, 파일당 {{fileMb}}MB, 한 번에 {{files}}개 또는 {{totalMb}}MB까지 가능합니다. 매니페스트, 차트, 스크립트를 먼저 복사합니다. 복사한 파일은 세션에 저장되므로 공유 링크에도 포함됩니다.',
   chooseFolder: '폴더 선택',
   chooseFiles: '파일 선택',
   reading: '파일을 읽는 중… ({{done}}개 완료)',

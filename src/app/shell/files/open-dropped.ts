@@ -11,7 +11,7 @@ const refuse = (message: string): void => store().tell({ tone: 'error', key: 're
 export async function openDropped(sources: readonly FileSource[]): Promise<void> {
   if (sources.length > 1) return openFiles(sources);
   const name = sources[0]?.name ?? '';
-  if (/\.gz$/i.test(name)) return openSources(sources);
+  if (/\.t?gz$/i.test(name)) return openSources(sources);
   const dropped = await readDropped(sources);
   if ('refusal' in dropped) {
     if (dropped.refusal === 'tooLarge') return openSources(sources);

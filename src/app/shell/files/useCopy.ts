@@ -59,6 +59,7 @@ async function copyFiles(sources: readonly FileSource[], signal: AbortSignal, sh
     maxFileBytes: LIMITS.fileMb * 1e6,
     maxTotalBytes: LIMITS.totalMb * 1e6,
     maxFiles: LIMITS.files,
+    keepsArchives: true,
     order: labFilesFirst,
     signal,
     onProgress: (done) => show({ phase: 'reading', done }),

@@ -129,7 +129,10 @@ export function refusalLines(refusal: ImportRefusal): string[] {
     ];
   }
   if (refusal.code === 'helm-chart')
-    return ['this is a Helm chart; render it first: helm template CHART | kubeglass drill -'];
+    return [
+      'this Helm chart gave no objects; try: helm template CHART | kubeglass drill -',
+      ...problemLines(refusal.problems),
+    ];
   if (refusal.code === 'empty') return ['no Kubernetes objects could be read', ...problemLines(refusal.problems)];
   return [
     'this is a kubeconfig, and Kubeglass never connects to a cluster; export the objects instead:',

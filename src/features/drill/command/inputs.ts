@@ -26,7 +26,15 @@ function walk(folder: string): string[] {
 function filesIn(folder: string): string[] {
   const paths = walk(folder);
   const hasKustomization = paths.some((path) => KUSTOMIZATION.test(path));
-  return paths.filter((path) => MANIFEST.test(path) || (hasKustomization && statSync(path).size <= MAX_OTHER_BYTES));
+  const charts = paths
+    .filter((path) => basename(path) === 'Chart.yaml')
+    .map((path) => path.slice(0, -'Chart.yaml'.length));
+  return paths.filter(
+    (path) =>
+      MANIFEST.test(path) ||
+      charts.some((chart) => path.startsWith(chart)) ||
+      (hasKustomization && statSync(path).size <= MAX_OTHER_BYTES),
+  );
 }
 
 async function readBytes(stream: Readable, maxBytes: number): Promise<Buffer> {
@@ -84,9 +92,10 @@ export async function readInputs(words: readonly string[], onlyOverlay = false):
   );
   for (const path of withBases(given.flat())) {
     const stream = path === '-' ? process.stdin : createReadStream(path);
-    const bytes = unzip(path, await readBytes(stream, leftBytes));
+    const [raw, isChart] = [await readBytes(stream, leftBytes), path.endsWith('.tgz')];
+    const bytes = isChart ? raw : unzip(path, raw);
     if ((leftBytes -= bytes.length) < 0) throw new Error(TOO_LARGE);
-    const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
+    const text = isChart ? bytes.toString('latin1') : new TextDecoder(encodingOf(bytes)).decode(bytes);
     files.push({ path: path === '-' ? 'stdin' : path, text, isChosen: chosen.has(path) });
   }
   return files;

@@ -33,9 +33,15 @@ const ALIKE: readonly (readonly FaultType[])[] = [
 /** Each rewind to the first step moves its start back by 1 µs. */
 const START_SLACK_US = 1_000;
 const NOT_FAULTS = /^(traffic|stand-in|behavior|api|ssh|etcdctl|kubectl .*)$/;
+const HELM_VERBS: Readonly<Record<string, RegExp>> = {
+  'kubectl apply': /\s(install|upgrade|rollback)\s/,
+  'kubectl delete': /\s(uninstall|un|del|delete)\s/,
+};
 
 /** The means of a kubectl command line. A word after a flag may be the flag's value or the verb, so both count. */
 function meansOfKubectl(line: string): string[] {
+  // Helm mustn't be a way around a forbidden verb.
+  if (/^\S*helm\s/.test(line)) return Object.keys(HELM_VERBS).filter((means) => HELM_VERBS[means]!.test(line));
   const words = line
     .replace(/["'\\]/g, '')
     .replace(/^\s*\S*kubectl\s/, '')

@@ -1,3 +1,4 @@
+import { renderChart } from './charts.ts';
 import type { ImportFile, ImportOptions, ImportProblem, ImportSummary } from './types.ts';
 import { kustomize } from '../../../simulation/components/kubectl/manifest/kustomize/build.ts';
 import { kustomizationNames } from '../../../simulation/components/kubectl/manifest/kustomize/load.ts';
@@ -28,15 +29,18 @@ const isBelow = (path: string, folder: string): boolean => folder === '.' || nor
 
 /**
  * Picks the manifests among files. A kustomization is built and replaces all files that weren't asked for. A Helm
- * chart's folder is skipped, because its templates aren't YAML until Helm renders them.
+ * chart's folder or archive is rendered.
  */
 export function manifestsIn(
   given: readonly ImportFile[],
   options: ImportOptions,
   problems: ImportProblem[],
 ): Manifests {
-  const charts = given.filter(({ path }) => baseName(path) === 'Chart.yaml');
-  const files = given.filter(({ path }) => !charts.some((chart) => isBelow(path, folderOf(chart.path))));
+  const roots = given.filter(({ path }) => baseName(path) === 'Chart.yaml');
+  const isOutside = (file: ImportFile): boolean =>
+    !roots.some((root) => root !== file && isBelow(file.path, folderOf(root.path)));
+  const charts = [...roots, ...given.filter(({ path }) => path.endsWith('.tgz'))].filter(isOutside);
+  const files = given.filter((file) => isOutside(file) && !charts.includes(file));
   const definitions = files.filter(({ path }) => kustomizationNames.includes(baseName(path)));
   const folders = definitions.map(({ path }) => folderOf(path));
   const included = new Set(definitions.flatMap(includedPaths));
@@ -52,14 +56,29 @@ export function manifestsIn(
   const folder = kustomizations.find((one) => one === options.kustomization) ?? kustomizations[0];
   const isWanted = ({ isChosen = false }: ImportFile): boolean =>
     folder === undefined || isChosen || options.otherFiles === true;
-  for (const { path } of charts.filter(isWanted))
-    problems.push({ path, message: 'This is a Helm chart. Run `helm template` on it and import the output.' });
+  const rendered = charts
+    .filter(isWanted)
+    .flatMap(({ path, text }) =>
+      renderChart(path, path.endsWith('.tgz') ? text : filesIn(given, folderOf(path)), problems),
+    );
   const otherFiles = loose
     .filter(({ text }) => folder !== undefined && /\bkind"?:/.test(text))
     .map((file) => ({ path: file.path, isImported: isWanted(file) }));
   const built = folder === undefined ? [] : build(files, folder, problems);
-  return { files: [...loose.filter(isWanted), ...built], kustomizations, otherFiles, hasChart: charts.length > 0 };
+  return {
+    files: [...loose.filter(isWanted), ...built, ...rendered],
+    kustomizations,
+    otherFiles,
+    hasChart: charts.length > 0,
+  };
 }
+
+const filesIn = (files: readonly ImportFile[], folder: string): ReadonlyMap<string, string> =>
+  new Map(
+    files
+      .filter(({ path }) => isBelow(path, folder))
+      .map(({ path, text }) => [normalize(path).slice(folder === '.' ? 0 : folder.length + 1), text]),
+  );
 
 function fieldsOf(text: string): Kustomization {
   const read = tryYaml(text);

@@ -6,7 +6,7 @@ const CUT_OFF = 'This list is cut off. Save the dump again.';
 export function hintFor(text: string): string | undefined {
   if (/^(NAME|NAMESPACE) {2,}[A-Z]/m.test(text)) return "This is kubectl's table output. Add `-o yaml` to the command.";
   if (/\{\{-? *(\.Values|\.Release|include|if )/.test(text))
-    return 'This is a Helm template. Run `helm template` on its chart and import the output.';
+    return 'This is a Helm template. Import its whole chart, or the output of `helm template`.';
   if (/^services:/m.test(text) && /^ +(image|build):/m.test(text))
     return 'This is a Docker Compose file. Kubeglass imports only Kubernetes manifests.';
   // kubectl prints a list's kind after its items.

@@ -203,7 +203,7 @@ export interface ImportResult extends AppOutcome {
 
 /**
  * Why nothing can be imported. `limit` is the exceeded entry of `IMPORT_LIMITS`. `empty`: no Kubernetes object was
- * found. `helm-chart`: the files are a chart that must be rendered first. `kubeconfig`: the only file has credentials.
+ * found. `helm-chart`: the files are a chart that couldn't be rendered. `kubeconfig`: the only file has credentials.
  */
 export type ImportRefusal =
   | { readonly code: 'too-large'; readonly limit: keyof typeof IMPORT_LIMITS }

@@ -8,7 +8,7 @@ import type { Failure } from './useTrial.ts';
 /** Says why nothing can be imported, and what to do instead. */
 export function Refusal({ failure, skipped }: { readonly failure: Failure; readonly skipped: readonly Skipped[] }) {
   const { t } = useTexts('importing');
-  const problems = failure.code === 'empty' ? failure.problems : [];
+  const problems = failure.code === 'empty' || failure.code === 'helm-chart' ? failure.problems : [];
   const files = failure.code === 'empty' ? skipped : [];
   return (
     <>

@@ -29,8 +29,8 @@ const isOverLimit = ({ skipped }: ReadFiles): boolean =>
   skipped.some(({ reason }) => reason === 'large' || reason === 'full');
 
 /**
- * Reads the manifests among files and folders, and the files that their kustomizations mention. Resolves to the exceeded
- * limit if there is too much, and rejects only if `signal` aborts.
+ * Reads the manifests among files and folders, their charts, and the files that their kustomizations mention.
+ * Resolves to the exceeded limit if there is too much, and rejects only if `signal` aborts.
  */
 export async function readInput(
   sources: readonly FileSource[],
@@ -43,6 +43,7 @@ export async function readInput(
       maxTotalBytes: MAX_BYTES,
       maxFiles: MAX_ENTRIES,
       isAllOrNothing: true,
+      keepsArchives: true,
       accepts,
       signal,
       readText: async (file) => fileText(/\.gz$/i.test(file.name) ? await gunzip(file, budget) : file),
@@ -52,14 +53,19 @@ export async function readInput(
   if (budget.bytes < 0 || isOverLimit(first)) return 'characters';
   const kustomizations = first.files.filter(({ path }) => KUSTOMIZATION_NAME.test(path));
   const mentioned = new Set(kustomizations.flatMap(({ text }) => text.split(/[\s"'=/,[\]{}]+/)));
-  const isMentioned = (path: string): boolean => mentioned.has(path.split('/').at(-1)!);
-  const second = mentioned.size > 0 ? await read((path) => !isCandidate(path) && isMentioned(path)) : undefined;
+  const charts = first.files
+    .filter(({ path }) => CHART_NAME.test(path))
+    .map(({ path }) => path.replace(CHART_NAME, '$1'));
+  const isMentioned = (path: string): boolean =>
+    mentioned.has(path.split('/').at(-1)!) || charts.some((chart) => path.startsWith(chart));
+  const second =
+    mentioned.size + charts.length > 0 ? await read((path) => !isCandidate(path) && isMentioned(path)) : undefined;
   if (second && isOverLimit(second)) return 'characters';
   const isWanted = ({ path, text }: ImportFile): boolean =>
     first.files.length === 1 ||
     KUSTOMIZATION_NAME.test(path) ||
-    CHART_NAME.test(path) ||
     isMentioned(path) ||
+    path.endsWith('.tgz') ||
     OBJECT_FIELD.test(text);
   const others = first.files.filter((file) => !isWanted(file));
   return {

@@ -262,8 +262,12 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
   },
   lacksLabTools: {
     on: 'latest',
-    line: 'sudo true || kind version || kustomize version || minikube version || cat /etc/passwd || echo none',
+    line: 'sudo true || kind version || helm version || kustomize version || minikube version || cat /etc/passwd || echo none',
     works: 'none',
+  },
+  misreadsTemplates: {
+    line: `kubectl get ns default -o go-template='{{if true}}{{$n := len .none}}{{end}}{{printf "n=%s" $n}}'`,
+    works: 'n=0',
   },
   hidesPlaceholders: {
     setup: 'kubectl run own --image=ghcr.io/acme/own:1',

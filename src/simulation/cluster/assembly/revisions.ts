@@ -125,6 +125,8 @@ export const removedInRevision = {
   // Revision 6: what courses assume. `ProgramLeniency` describes them.
   ignoresHostPorts: 6,
   lacksLabTools: 6,
+  /** In `kubectl -o go-template`, variables share one scope, and functions accept any types. */
+  misreadsTemplates: 6,
 
   // Revision 6: what an image contains.
   /** An unknown program exits in any pod whose restart policy isn't Always, even if it has a port. */

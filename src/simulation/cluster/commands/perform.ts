@@ -109,6 +109,7 @@ function spawnKubectl(cluster: CommandTarget, command: KubectlLike, onResult: Re
     ignoresCertificateExpiry,
     ignoresManifestSelector,
     dropsFlagValues,
+    misreadsTemplates,
   } = leniency;
   const context = {
     client,
@@ -118,6 +119,7 @@ function spawnKubectl(cluster: CommandTarget, command: KubectlLike, onResult: Re
     ignoresCertificateExpiry,
     ignoresManifestSelector,
     dropsFlagValues,
+    misreadsTemplates,
   };
   kubectl.spawn(run(context, argv, stdin, onResult));
 }

@@ -9,6 +9,7 @@ type Leniency = Readonly<
     | 'leavesKubectlRunning'
     | 'ignoresManifestSelector'
     | 'dropsFlagValues'
+    | 'misreadsTemplates'
     | 'ignoresWriteErrors',
     boolean
   >
@@ -23,6 +24,7 @@ export type KubectlLeniency = Partial<Pick<Leniency, 'ignoresApiServices'>> &
     | 'leavesKubectlRunning'
     | 'ignoresManifestSelector'
     | 'dropsFlagValues'
+    | 'misreadsTemplates'
     | 'ignoresWriteErrors'
   >;
 
@@ -34,6 +36,7 @@ export const kubectlLeniency = (leniency: Leniency): KubectlLeniency => ({
   skipsKustomizeFields: leniency.skipsKustomizeFields,
   leavesKubectlRunning: leniency.leavesKubectlRunning,
   ignoresManifestSelector: leniency.ignoresManifestSelector,
+  misreadsTemplates: leniency.misreadsTemplates,
   dropsFlagValues: leniency.dropsFlagValues,
   ignoresWriteErrors: leniency.ignoresWriteErrors,
 });

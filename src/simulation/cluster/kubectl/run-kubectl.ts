@@ -3,13 +3,13 @@ import type { Process } from '../../engine/index.ts';
 import { throttle } from '../policies/student-throttle.ts';
 import { kubectlModule } from './lazy.ts';
 
-interface Caller extends KubectlContext {
+export interface Caller extends KubectlContext {
   /** The student in a served class who runs kubectl, or whose pod does. */
   readonly student?: string | undefined;
   readonly ignoresApiServices?: boolean;
 }
 
-const studentRestrictions = (student: string): Partial<KubectlContext> => ({
+export const studentRestrictions = (student: string): Partial<KubectlContext> => ({
   defaultUser: student,
   // Anyone who knows the seed can derive a token.
   tokenRefusal: "students can't use tokens in a class. To act as your ServiceAccount, use --as.",

@@ -26,7 +26,7 @@ const hasJoined = (machine: Machine): boolean => machineFiles(machine).has('etc/
  * runs as static pods. Differs: minikube's API server listens on port 6443 instead of 8443, its storage provisioner has
  * no pod, and `minikube delete` keeps the nodes' images and files.
  */
-export class Minikube {
+class Minikube {
   readonly loadBalancers: LoadBalancers;
   private readonly cluster: ClusterControl;
   private readonly actor: Actor;

@@ -40,6 +40,7 @@ import { collectNotes } from '../kubectl/object-notes.ts';
 import { Browser } from './browser.ts';
 import { etcdTools } from './etcd-tools.ts';
 import { Fetches } from './fetches.ts';
+import { helmTool } from './helm-tool.ts';
 import { commandLine, kubectlTerminal } from './kubectl-terminal.ts';
 import { initialFiles } from './initial-files.ts';
 import { workstationTools } from './workstation-tools.ts';
@@ -241,7 +242,9 @@ export class Terminals {
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
         ...(this.callers.cluster().assembly.kubeadmComponents ? [['kubeadm', onlyThere] as const] : []),
-        ['kubectl', (call) => this.kubectl(call, own, download)],
+        ...(this.callers.leniency.lacksLabTools ? ['kubectl'] : ['kubectl', 'helm']).map(
+          (name) => [name, (call: ToolCall) => this.runClient(call, own, download, name === 'helm')] as const,
+        ),
       ],
       listener: {
         stdout: print('stdout'),
@@ -319,10 +322,11 @@ export class Terminals {
     });
   }
 
-  /** Runs kubectl as a shell command. */
-  private *kubectl(call: ToolCall, own: Terminal, download: Downloader): Process<number> {
+  /** Runs kubectl or Helm as a shell command. */
+  private *runClient(call: ToolCall, own: Terminal, download: Downloader, isHelm: boolean): Process<number> {
     const found = findKubeconfig(call, this.callers.cluster().assembly, `${HOME}/.kube/config`);
-    if ('error' in found) return (call.err(`${found.error}\n`), 1);
+    const error = 'error' in found ? found.error : undefined;
+    if (error !== undefined && !isHelm) return (call.err(`${error}\n`), 1);
     const { engine } = this.callers.kubectl;
     const task = engine.task;
     const before = engine.span;
@@ -344,8 +348,10 @@ export class Terminals {
       ...kubectlTerminal(call, own),
     };
     try {
-      const stdin = readsInput(argv, call.input.isTerminal) ? yield* readAll(call.input) : undefined;
-      const { exitCode } = yield* runKubectl(context, argv, stdin);
+      const stdin = !isHelm && readsInput(argv, call.input.isTerminal) ? yield* readAll(call.input) : undefined;
+      const exitCode = isHelm
+        ? yield* helmTool(call, context, error)
+        : (yield* runKubectl(context, argv, stdin)).exitCode;
       for (const note of notes) call.err(`${note}\n`);
       return exitCode;
     } finally {

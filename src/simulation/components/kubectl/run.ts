@@ -40,17 +40,7 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
       ],
       path,
     );
-    checkEntries(context, command, line);
-    const credential = credentialOf(line, configuredCredential(context, command, line));
-    if (context.tokenRefusal && credential?.token !== undefined && !command.offline) fail(context.tokenRefusal);
-    const inChosenContext = inContext(context, command, line.flags.text('context'));
-    const timeoutUs = requestTimeoutUs(line);
-    session = new Session(
-      { ...inChosenContext, requestTimeoutUs: context.ignoresSettings ? undefined : timeoutUs },
-      credential,
-      line.flags.changed('namespace') ? line.flags.text('namespace') : undefined,
-      stdin,
-    );
+    session = sessionFor(context, command, line, stdin);
     session.err(line.flags.complaints());
     session.cause = causeOf(path, line);
     if (line.flags.bool('help')) yield* printHelp(session, command, path);
@@ -68,6 +58,24 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
     return resultOf(session, error.exitCode);
   }
 }
+
+function sessionFor(context: KubectlContext, command: Command, line: ParsedLine, stdin?: string): Session {
+  checkEntries(context, command, line);
+  const credential = credentialOf(line, configuredCredential(context, command, line));
+  if (context.tokenRefusal && credential?.token !== undefined && !command.offline) fail(context.tokenRefusal);
+  const inChosenContext = inContext(context, command, line.flags.text('context'));
+  const timeoutUs = requestTimeoutUs(line);
+  return new Session(
+    { ...inChosenContext, requestTimeoutUs: context.ignoresSettings ? undefined : timeoutUs },
+    credential,
+    line.flags.changed('namespace') ? line.flags.text('namespace') : undefined,
+    stdin,
+  );
+}
+
+/** Connects another program as kubectl would with these global flags. Throws KubectlError. */
+export const openSession = (context: KubectlContext, flags: readonly string[]): Session =>
+  sessionFor(context, { name: '' }, parseArguments(flags, globalFlags, 'kubectl'));
 
 /** Reports an exception as a kubectl panic, so that a bug in kubectl doesn't crash the simulation. */
 function panicked(session: Session, error: unknown): KubectlResult {

@@ -43,6 +43,8 @@ export interface KubectlContext {
   readonly ignoresManifestSelector?: boolean;
   /** `apply --force`, `--embed-certs` and the limits of `logs` have no effect. */
   readonly dropsFlagValues?: boolean;
+  /** A Go template's variables share one scope, and its functions accept any types. */
+  readonly misreadsTemplates?: boolean;
   /** `cp` and `config` succeed on a full disk. */
   readonly ignoresWriteErrors?: boolean;
   /** What `kubectl version` reports for the server. Default: kubectl's own release. */

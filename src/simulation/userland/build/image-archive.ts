@@ -1,6 +1,6 @@
+import { gunzipText } from '../../apimachinery/gzip.ts';
 import type { ImageManifest } from '../../contracts/registry.ts';
 import { packArchive, unpackArchive } from '../../linux/archive.ts';
-import { GZIP_HEADER } from '../tools/gzip.ts';
 import { type ImageStore, wholeName } from './store.ts';
 
 const blobPath = (digest: string): string => `blobs/${digest.replace(':', '/')}`;
@@ -32,7 +32,7 @@ export const shortName = (name: string): string => name.replace(/^docker\.io\/(l
 /** The images in an archive, by full name. Undefined if `archiveOf` didn't write it. */
 export function imagesInArchive(store: ImageStore, archive: string): ReadonlyMap<string, ImageManifest> | undefined {
   const index =
-    unpackArchive(archive.replace(GZIP_HEADER, ''))?.find(({ path }) => path === 'manifest.json')?.content ?? '';
+    unpackArchive(gunzipText(archive) ?? archive)?.find(({ path }) => path === 'manifest.json')?.content ?? '';
   const images = new Map<string, ImageManifest>();
   for (const [, config, name] of index.matchAll(/"Config":"([^"]+)","RepoTags":\["([^"]+)"/g)) {
     const manifest = store.saved.get(config);

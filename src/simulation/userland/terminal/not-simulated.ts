@@ -1,7 +1,7 @@
 const PACKAGES = 'use the programs that `help` lists, or run an image that has the one you need with `kubectl run`';
 
 const alternatives: ReadonlyMap<string, string> = new Map([
-  ['helm', 'run `helm template` on your computer and apply its output here, or use real helm with `kubeglass serve`'],
+  ['helm', 'run it outside `ssh`, or start a new session if this one is from before Kubeglass had it'],
   ['git', 'download the repository to your computer, and drop its folder on this terminal'],
   ['vagrant', 'choose the "Bare machines" preset under "Build a cluster", and log in with `ssh control-plane`'],
   ...['k3d', 'k3s', 'microk8s'].map((name) => [name, 'choose the "minikube" preset under "Build a cluster"'] as const),

@@ -1,11 +1,10 @@
+import { gunzipText, GZIP_HEADER } from '../../apimachinery/gzip.ts';
 import type { Process } from '../../engine/index.ts';
 import { readAll } from '../shell/streams.ts';
 import { baseName } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 import { writeFile } from '../write-file.ts';
-
-export const GZIP_HEADER = '\x1f\x8b\x08';
 
 /**
  * `gzip FILE`, `gunzip FILE.gz`, `zcat`, and as parts of a pipe.
@@ -18,7 +17,8 @@ export function* gzip(call: ToolCall): Process<number> {
   const opens = name !== 'gzip' || options.has('d');
   const turn = (text: string, of: string): string | undefined => {
     if (!opens) return GZIP_HEADER + text;
-    if (text.startsWith(GZIP_HEADER)) return text.slice(GZIP_HEADER.length);
+    const plain = gunzipText(text);
+    if (plain !== undefined) return plain;
     err(`${name}: ${of}: not in gzip format\n`);
     return undefined;
   };

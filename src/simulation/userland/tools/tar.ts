@@ -1,9 +1,9 @@
+import { gunzipText, GZIP_HEADER } from '../../apimachinery/gzip.ts';
 import type { Process } from '../../engine/index.ts';
 import { type ArchiveMember, packArchive, unpackArchive } from '../../linux/index.ts';
 import { readAll } from '../shell/streams.ts';
 import { baseName, type Files, isDirectory, paddingOf, normal, parentOf } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
-import { GZIP_HEADER } from './gzip.ts';
 import { optionsOf } from './options.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
 
@@ -121,7 +121,7 @@ function* read(call: ToolCall, request: TarRequest): Process<number> {
   if (text === undefined) return fail(call, `can't open '${file}': No such file or directory`);
   const isCompressed = text.startsWith(GZIP_HEADER);
   if (options.has('z') && !isCompressed) return fail(call, 'invalid magic');
-  const members = text === '' ? undefined : unpackArchive(isCompressed ? text.slice(GZIP_HEADER.length) : text);
+  const members = text === '' ? undefined : unpackArchive(gunzipText(text) ?? text);
   if (members === undefined) return fail(call, 'short read');
   const isBelow = ({ path }: ArchiveMember, wanted: string): boolean =>
     `/${path}/`.startsWith(normal(wanted, '/').replace(/\/?$/, '/'));

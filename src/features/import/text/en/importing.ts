@@ -8,7 +8,7 @@ export const importing = {
   chooseOther: 'Choose other files',
   paste: 'Or paste YAML here',
   continue: 'Continue',
-  helm: 'To import a Helm chart, render it to a file first:',
+  helm: 'A Helm chart gets its default values. For others, render it to a file first:',
   dump: 'To copy a running cluster, save a dump of its nodes and workloads:',
   copy: 'Copy the command',
   copied: 'Copied',
@@ -154,7 +154,7 @@ export const importing = {
   },
   refusals: {
     empty: 'No Kubernetes objects were found. Each object needs apiVersion, kind and metadata.name.',
-    'helm-chart': "This is a Helm chart, and Kubeglass can't render its templates.",
+    'helm-chart': 'This is a Helm chart, and rendering it with its default values gave no objects.',
     kubeconfig:
       "This is a kubeconfig. Kubeglass never uses credentials or connects to a cluster, so it wasn't imported.",
     crashed: 'The import stopped unexpectedly. Nothing was changed.',

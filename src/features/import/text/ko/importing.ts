@@ -10,7 +10,7 @@ export const importing: Translation<typeof english> = {
   chooseOther: '다른 파일 선택',
   paste: '또는 여기에 YAML을 붙여 넣으세요',
   continue: '계속',
-  helm: 'Helm 차트는 먼저 파일로 렌더링하세요.',
+  helm: 'Helm 차트에는 기본값을 사용합니다. 다른 값을 쓰려면 먼저 파일로 렌더링하세요.',
   dump: '실행 중인 클러스터를 복사하려면 노드와 워크로드의 덤프를 저장하세요.',
   copy: '명령 복사',
   copied: '복사됨',
@@ -156,7 +156,7 @@ export const importing: Translation<typeof english> = {
   },
   refusals: {
     empty: '쿠버네티스 오브젝트를 찾지 못했습니다. 오브젝트마다 apiVersion, kind, metadata.name이 있어야 합니다.',
-    'helm-chart': 'Helm 차트입니다. Kubeglass는 차트의 템플릿을 렌더링하지 못합니다.',
+    'helm-chart': 'Helm 차트입니다. 기본값으로 렌더링했지만 오브젝트를 얻지 못했습니다.',
     kubeconfig:
       'kubeconfig 파일입니다. Kubeglass는 자격 증명을 쓰거나 클러스터에 접속하지 않으므로 가져오지 않았습니다.',
     crashed: '가져오기가 예기치 않게 중단되었습니다. 바뀐 것은 없습니다.',

@@ -8,8 +8,6 @@ import { lineOf, problemOf, type YamlBlock } from './yaml-block.ts';
 /** By default, a lesson starts this long after its scenario's last command, so that the command has taken effect. */
 const SETTLING_US = 20_000_000;
 
-export { SETUP_TERMINAL };
-
 /** What to type to write a file to the home directory, or to a directory below it. */
 export function fileInput(path: string, text: string): string {
   const makeDirectory = path.includes('/') ? `mkdir -p ${path.slice(0, path.lastIndexOf('/'))} && ` : '';

@@ -37,7 +37,8 @@ export function* findCustom(session: Session, matches: (mapping: Mapping) => boo
   return known ?? (yield* discover(session)).find(matches);
 }
 
-function* discover(session: Session): Process<readonly Mapping[]> {
+/** Asks the server for its custom resources, and refreshes the cache. */
+export function* discover(session: Session): Process<readonly Mapping[]> {
   const { code, body } = yield* session.fetch('/apis', AGGREGATED_DISCOVERY);
   const mappings =
     code === 200

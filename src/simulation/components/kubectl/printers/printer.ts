@@ -1,3 +1,5 @@
+import { textOf } from '../../../apimachinery/go-template/format.ts';
+import { fromObject } from '../../../apimachinery/go-template/values.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { fail } from '../errors.ts';
 import { JsonPathError, printTemplate, valuesAt } from '../jsonpath/evaluate.ts';
@@ -7,7 +9,6 @@ import { parseApiVersion } from '../../../apimachinery/group.ts';
 import type { Flags } from '../arguments/parse.ts';
 import { goJsonIndented } from './json.ts';
 import { toYaml } from '../../../../yaml/index.ts';
-import { goPlain } from './go-plain.ts';
 import { goTemplateOf } from './go-template.ts';
 import type { Session } from '../session.ts';
 import { toKyaml } from './kyaml.ts';
@@ -54,8 +55,10 @@ function makePrinter(session: Session, flags: Flags, forGet: boolean): Printer |
   const read = (path: string, what: string): string =>
     session.context.readFile?.(path) ?? fail(`error reading ${what} ${path}, open ${path}: no such file or directory`);
   if ((format === '' && template === '') || (forGet && format === 'wide')) return undefined;
+  const goTemplate = (text: string): Printer =>
+    goTemplateOf(text, flags.text('allow-missing-template-keys') !== 'false', session.context.misreadsTemplates);
   const bare = managed(flags.bool('show-managed-fields'));
-  if (format === '' && template !== '') return goTemplateOf(template);
+  if (format === '' && template !== '') return goTemplate(template);
   const [, name, argument] = /^([^=]*)=?([\s\S]*)$/.exec(format) ?? [];
   const hasKyaml = session.release.has('KYAML');
   if (name === 'kyaml' && hasKyaml) return (object) => toKyaml(bare(object));
@@ -77,10 +80,10 @@ function makePrinter(session: Session, flags: Flags, forGet: boolean): Printer |
       return (object) => `${goJsonIndented(parseAndCollect(argument || template, object))}\n`;
     case 'go-template':
     case 'template':
-      return goTemplateOf(needed(argument || template));
+      return goTemplate(needed(argument || template));
     case 'go-template-file':
     case 'templatefile':
-      return goTemplateOf(read(needed(argument || template), '--template'));
+      return goTemplate(read(needed(argument || template), '--template'));
     case 'custom-columns-file':
       if (forGet)
         return columnsOfFile(
@@ -194,3 +197,6 @@ function customCell(path: string, item: KubeObject): string {
   const values = valuesAt(path, item);
   return values.length === 0 ? '<none>' : values.map((value) => goPlain(value)).join(',');
 }
+
+/** Go's %v of decoded JSON: `map[a:b]`, `[x y]`. */
+const goPlain = (value: unknown): string => textOf(fromObject(value));

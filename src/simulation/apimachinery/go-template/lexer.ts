@@ -1,0 +1,106 @@
+import { type Source, syntaxError } from './error.ts';
+
+export interface Token {
+  /** `text` is outside actions. Each action's tokens end with `close`. */
+  readonly kind: 'text' | 'close' | 'string' | 'number' | 'field' | 'variable' | 'word' | 'mark' | 'end';
+  readonly text: string;
+  readonly at: number;
+}
+
+const patterns: readonly (readonly [Token['kind'] | 'space', RegExp])[] = [
+  ['close', /[ \t\r\n]+-\}\}[ \t\r\n]*|\}\}/y],
+  ['space', /[ \t\r\n]+/y],
+  ['string', /"(?:[^"\\\n]|\\.)*"|`[^`]*`|'(?:[^'\\\n]|\\.)*'/y],
+  ['number', /[+-]?\.?\d(?:[eE][+-]|[\w.])*/y],
+  ['field', /\.[\p{L}\p{N}_]*/uy],
+  ['variable', /\$[\p{L}\p{N}_]*/uy],
+  ['word', /[\p{L}_][\p{L}\p{N}_]*/uy],
+  ['mark', /:=|[^]/y],
+];
+const unterminated: Readonly<Record<string, string>> = {
+  '"': 'quoted string',
+  '`': 'raw quoted string',
+  "'": 'character constant',
+};
+
+function tokenAt(source: Source, at: number): { readonly kind: Token['kind'] | 'space'; readonly text: string } {
+  for (const [kind, pattern] of patterns) {
+    pattern.lastIndex = at;
+    const text = pattern.exec(source.text)?.[0];
+    if (text === undefined) continue;
+    if (kind === 'mark' && text in unterminated) throw syntaxError(source, at, `unterminated ${unterminated[text]}`);
+    const after = source.text.slice(at + text.length, at + text.length + 2);
+    if ((kind === 'field' || kind === 'variable' || kind === 'word') && !/^([\s.,|:()]|\}\}|$)/.test(after))
+      throw syntaxError(
+        source,
+        at,
+        `bad character U+${after.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')} '${after[0]}'`,
+      );
+    return { kind, text };
+  }
+  throw syntaxError(source, at, 'unclosed action');
+}
+
+function endOfComment(source: Source, at: number): number {
+  const end = source.text.indexOf('*/', at + 2);
+  if (end < 0) throw syntaxError(source, at, 'unclosed comment');
+  const { kind, text } = tokenAt(source, end + 2);
+  if (kind !== 'close') throw syntaxError(source, at, 'comment ends before closing delimiter');
+  return end + 2 + text.length;
+}
+
+/** Splits a template into tokens, without comments and the white space that `{{-` and `-}}` trim. */
+export function tokensOf(source: Source): Token[] {
+  const tokens: Token[] = [];
+  for (let at = 0; ;) {
+    const open = source.text.indexOf('{{', at);
+    const trims = open >= 0 && /^-\s/.test(source.text.slice(open + 2, open + 4));
+    const before = source.text.slice(at, open < 0 ? undefined : open);
+    tokens.push({ kind: 'text', text: trims ? before.trimEnd() : before, at });
+    if (open < 0) return [...tokens, { kind: 'end', text: '', at: source.text.length }];
+    at = open + (trims ? 4 : 2);
+    if (source.text.startsWith('/*', at)) at = endOfComment(source, at);
+    else
+      while (tokens.at(-1)!.kind !== 'close') {
+        const { kind, text } = tokenAt(source, at);
+        if (kind !== 'space') tokens.push({ kind, text, at });
+        at += text.length;
+      }
+  }
+}
+
+const escapes: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+  '\\': '\\',
+  '"': '"',
+  "'": "'",
+};
+
+/** The value of a string or number token. */
+export function constantOf(source: Source, { kind, text, at }: Token): string | bigint | number {
+  if (kind === 'number') {
+    const digits = text.replace(/^[+-]|_/g, '');
+    if (/^(0[0-7]*|[1-9]\d*|0x[\da-f]+|0o[0-7]+|0b[01]+)$/i.test(digits))
+      return BigInt.asIntN(64, BigInt(digits.replace(/^0(?=\d)/, '0o')) * (text.startsWith('-') ? -1n : 1n));
+    if (Number.isNaN(Number(text))) throw syntaxError(source, at, `bad number syntax: "${text}"`);
+    return Number(text);
+  }
+  if (text.startsWith('`')) return text.slice(1, -1).replaceAll('\r', '');
+  const value = text
+    .slice(1, -1)
+    .replace(/\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U000[\da-fA-F]{5}|[0-7]{3}|.)/g, (_, code: string) => {
+      if (code.length > 1)
+        return String.fromCodePoint(/^\d/.test(code) ? parseInt(code, 8) : parseInt(code.slice(1), 16));
+      if (code in escapes) return escapes[code];
+      throw syntaxError(source, at, 'invalid syntax');
+    });
+  if (text.startsWith('"')) return value;
+  if ([...value].length !== 1) throw syntaxError(source, at, `malformed character constant: ${text}`);
+  return BigInt(value.codePointAt(0)!);
+}

@@ -1,0 +1,64 @@
+import { splitDocuments } from '../../../../yaml/index.ts';
+import type { Dict } from '../../../apimachinery/go-template/values.ts';
+import type { Process } from '../../../engine/index.ts';
+import { type Flag, strings, text, texts } from '../../kubectl/arguments/flags.ts';
+import { remoteChart } from '../chart/catalog.ts';
+import { type Chart, filesInArchive, loadChart, readMap } from '../chart/chart.ts';
+import { applySet, setFlags } from '../chart/set-values.ts';
+import { overlay } from '../chart/values.ts';
+import type { Helm, HelmContext } from '../command.ts';
+import { fail } from '../error.ts';
+import { downloadFlags, urlOf } from './repositories.ts';
+
+export const chartFlags: readonly Flag[] = [text('version'), text('repo'), ...downloadFlags];
+export const valueFlags: readonly Flag[] = [strings('values', 'f'), ...setFlags.map((name) => texts(name))];
+
+function filesIn(context: HelmContext, folder: string, prefix = ''): [string, string][] {
+  return (context.listFiles(`${folder}/${prefix}`) ?? []).flatMap((name) => {
+    const content = context.readFile(`${folder}/${prefix}${name}`);
+    return content === undefined ? filesIn(context, folder, `${prefix}${name}/`) : [[prefix + name, content]];
+  });
+}
+
+/** The chart in a folder or an archive. */
+export function localChart({ context }: Helm, path: string): Chart {
+  const archive = context.readFile(path);
+  if (archive !== undefined) return loadChart(filesInArchive(archive, path));
+  return context.listFiles(path) ? loadChart(new Map(filesIn(context, path))) : fail(`path "${path}" not found`);
+}
+
+/** A built-in chart, named as `REPO/CHART`, by its URL, or with `--repo`. */
+export function namedChart(helm: Helm, reference: string): Chart {
+  const [version, repository] = [helm.flags.text('version'), helm.flags.text('repo')];
+  if (repository !== '') return remoteChart(repository, reference, version);
+  const slash = reference.lastIndexOf('/');
+  if (slash < 0) fail(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`);
+  const place = reference.slice(0, slash);
+  const [name, tag = version] = reference
+    .slice(slash + 1)
+    .replace(/-(\d[\w.]*)\.tgz$/, ':$1')
+    .split(':');
+  return remoteChart(place.includes('://') ? place : urlOf(helm, place), name, tag);
+}
+
+export function findChart(helm: Helm, reference: string): Chart {
+  const { context, flags } = helm;
+  const isLocal =
+    /^[./]/.test(reference) || (context.listFiles(reference) ?? context.readFile(reference)) !== undefined;
+  return isLocal && flags.text('repo') === '' ? localChart(helm, reference) : namedChart(helm, reference);
+}
+
+/** The values of `-f` and `--set`. A later one wins. */
+export function* givenValues({ context, flags }: Helm): Process<Dict> {
+  const read = (path: string): string => context.readFile(path) ?? fail(`open ${path}: no such file or directory`);
+  let values: Dict = {};
+  for (const path of flags.list('values')) {
+    const download = /^https?:\/\//.test(path) && context.download ? yield* context.download(path) : undefined;
+    if (download && 'error' in download) fail(`failed to fetch ${path}: ${download.error}`);
+    const content = download?.text ?? (path === '-' ? yield* context.readInput() : read(path));
+    for (const document of splitDocuments(content))
+      values = overlay(values, readMap('\n'.repeat(document.firstLine - 1) + document.text, `failed to parse ${path}`));
+  }
+  for (const flag of setFlags) for (const line of flags.list(flag)) values = applySet(values, flag, line, read);
+  return values;
+}

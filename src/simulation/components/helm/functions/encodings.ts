@@ -1,0 +1,73 @@
+import { sha1 } from '@noble/hashes/legacy.js';
+import { sha256, sha512 } from '@noble/hashes/sha2.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { strToU8 } from 'fflate';
+import { toYaml, tryYaml } from '../../../../yaml/index.ts';
+import {
+  copyOf,
+  fn,
+  type Functions,
+  isDict,
+  kindOf,
+  refuse,
+  toPlain,
+  type Value,
+} from '../../../apimachinery/go-template/values.ts';
+import { base64, fromBase64 } from '../../kubectl/base64.ts';
+import { goJson, goJsonIndented } from '../../kubectl/printers/json.ts';
+
+type Parsed = { readonly value: unknown } | { readonly error: { readonly message: string } };
+
+export function tryJson(text: string): Parsed {
+  try {
+    return { value: JSON.parse(text) };
+  } catch {
+    return { error: { message: 'invalid JSON' } };
+  }
+}
+
+/** Helm returns the error in place of the data. */
+const reader = (parse: (text: string) => Parsed, isList: boolean) =>
+  fn('s', (text) => {
+    const parsed = parse(text);
+    const value = 'value' in parsed ? ((parsed.value as Value) ?? (isList ? [] : {})) : undefined;
+    if (isList ? Array.isArray(value) : isDict(value)) return copyOf(value);
+    const message =
+      'error' in parsed ? parsed.error.message : `cannot unmarshal ${kindOf(value)} into a ${isList ? 'list' : 'map'}`;
+    return isList ? [message] : { Error: message };
+  });
+
+export const yamlOf = (value: Value): string => toYaml(toPlain(value)).replace(/\n$/, '');
+const digest = (hash: (bytes: Uint8Array) => Uint8Array) => fn('s', (text) => bytesToHex(hash(strToU8(text))));
+
+export const encodingFunctions: Functions = {
+  toYaml: fn('d', yamlOf),
+  toYamlPretty: fn('d', yamlOf),
+  toJson: fn('d', goJson),
+  toPrettyJson: fn('d', (value) => goJsonIndented(value, '  ')),
+  toRawJson: fn('d', (value) =>
+    goJson(value).replace(/\\(?:u00(3c|3e|26)|.)/g, (all, code?: string) =>
+      code ? String.fromCharCode(parseInt(code, 16)) : all,
+    ),
+  ),
+  fromYaml: reader(tryYaml, false),
+  fromYamlArray: reader(tryYaml, true),
+  fromJson: reader(tryJson, false),
+  fromJsonArray: reader(tryJson, true),
+  mustFromJson: fn('s', (text) => {
+    const parsed = tryJson(text);
+    return 'value' in parsed ? (parsed.value as Value) : refuse(parsed.error.message);
+  }),
+  b64enc: fn('s', base64),
+  b64dec: fn('s', (text) => {
+    const at = text.search(/[^A-Za-z\d+/=\r\n]/);
+    return at < 0 ? fromBase64(text) : `illegal base64 data at input byte ${at}`;
+  }),
+  sha1sum: digest(sha1),
+  sha256sum: digest(sha256),
+  sha512sum: digest(sha512),
+  adler32sum: fn('s', (text) => {
+    const [low, high] = strToU8(text).reduce(([a, b], byte) => [(a + byte) % 65_521, (a + b + byte) % 65_521], [1, 0]);
+    return String(high * 65_536 + low);
+  }),
+};
