@@ -10,8 +10,8 @@ import { HeadlessCluster } from '../../src/session/index.ts';
 const COMMAND_LIMIT_US = 60_000_000;
 
 /** Replays a session to its playhead and runs it on to `toMs` of virtual time, without a host or a page. */
-export function openRun(session: SessionFile, toMs = session.playheadUs / 1000) {
-  const cluster = new HeadlessCluster(session);
+export function openRun(session: SessionFile, toMs = session.playheadUs / 1000, observe = false) {
+  const cluster = new HeadlessCluster(session, { observe });
   cluster.advanceTo(toMs * 1000);
   /** Runs a command to its end. Throws if that takes more than a minute of virtual time. */
   const answer = (command: SimulationCommand): CommandResult => {
@@ -25,10 +25,10 @@ export function openRun(session: SessionFile, toMs = session.playheadUs / 1000) 
 }
 
 /** Starts a scenario on the latest version. `run` returns a line's standard output, followed by its errors. */
-export function openTerminal(settings: object) {
+export function openTerminal(settings: object, observe = false) {
   const scenario = parseScenario({ kubernetesVersion: LATEST_VERSION, ...settings });
   if (!scenario.ok) throw new Error(JSON.stringify(scenario));
-  const { cluster, answer } = openRun(scenario.value, 30_000);
+  const { cluster, answer } = openRun(scenario.value, 30_000, observe);
   const run = (line: string): string => {
     const { stdout, stderr } = answer({ type: 'terminal', terminal: 'test', input: `${line}\n` });
     return stdout + stderr;

@@ -1,9 +1,11 @@
 import { execFile } from 'node:child_process';
+import { on, once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { WebSocket } from 'ws';
 import { kubeconfigFor } from '../../src/hosts/node/kubeconfig.ts';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { type RunningServer, startServer } from '../../src/hosts/node/server.ts';
@@ -45,6 +47,22 @@ const greeting = async (): Promise<string> =>
   (await get('/api/v1/namespaces/default/configmaps/demo-config')).data.GREETING;
 const wait = ['--wait', '--timeout', '15m'];
 
+/** Types a line into the terminal of the served page, and returns the reply as JSON. */
+async function type(line: string): Promise<string> {
+  const socket = new WebSocket(`${server.url.replace('http', 'ws')}/kubeglass/v1/viewer`);
+  const messages = on(socket, 'message');
+  await once(socket, 'open');
+  socket.send(
+    JSON.stringify({ type: 'command', id: 1, command: { type: 'terminal', terminal: 'page', input: `${line}\n` } }),
+  );
+  for (;;) {
+    const text = String((await messages.next()).value[0]);
+    const message = JSON.parse(text);
+    if (message.type === 'frame') socket.send(JSON.stringify({ type: 'ack', seq: message.seq }));
+    if (message.id === 1) return (socket.close(), text);
+  }
+}
+
 describe.skipIf(binary === undefined)('helm', () => {
   test('installs, upgrades, rolls back and uninstalls a chart', async () => {
     expect(await helm('install', 'demo', chart, ...wait)).toContain('STATUS: deployed');
@@ -64,5 +82,13 @@ describe.skipIf(binary === undefined)('helm', () => {
     expect(await helm('uninstall', 'demo', ...wait)).toContain('release "demo" uninstalled');
     expect((await get('/apis/apps/v1/namespaces/default/deployments')).items).toEqual([]);
     expect((await get('/api/v1/namespaces/default/secrets')).items).toEqual([]);
+  });
+
+  test('shares its releases with the Helm in the terminal', async () => {
+    await type('helm create web; helm install web web --set replicaCount=2');
+    expect(await helm('list')).toMatch(/^web\s+default\s+1\s.*deployed\s+web-0.1.0/m);
+    expect(await helm('get', 'values', 'web')).toContain('replicaCount: 2');
+    await helm('rollback', 'web', '1');
+    expect(await type('helm history web')).toContain('Rollback to 1');
   });
 });

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sixNodes } from '../../../../tests/harness/dumps.ts';
+import { starterChart } from '../../../simulation/components/helm/built-in/starter.ts';
 import { IMPORT_LIMITS, type ImportFile, type ImportOptions, type ObjectName } from './types.ts';
 import { topology } from '../../../protocol/topology-file.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
@@ -65,6 +66,14 @@ describe('reading', () => {
   ])('too many %s are refused', (limit, text) =>
     expect(planImport([file(text)])).toEqual({ code: 'too-large', limit }),
   );
+
+  test('a chart is rendered with its default values, and an error names its line', () => {
+    const files = Object.entries(starterChart('web')).map(([path, text]) => file(text, `repo/web/${path}`));
+    expect(plan(files).get('Deployment', 'web').spec.template.spec.containers[0].image).toBe('nginx:1.16.0');
+    expect(planImport([...files, file('\n{{ shout }}', 'repo/web/templates/a.yaml')])).toMatchObject({
+      problems: [{ message: expect.stringContaining('web/templates/a.yaml:2') }],
+    });
+  });
 
   test('a folder with overlays builds the chosen one, and skips its other files', () => {
     const overlay = (name: string) =>

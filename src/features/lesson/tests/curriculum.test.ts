@@ -1,10 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessonFrom } from '../../../../tests/harness/lessons.ts';
+import { totalOf } from '../logic/graded/attempt.ts';
 import { tasksOf } from '../logic/graded/tasks.ts';
 import { findEntry } from '../page/course/catalog.ts';
+import { type LoadedLesson } from '../page/course/load.ts';
 import { curricula, lessonsFor, limited } from '../page/exams/curricula.ts';
 import { exams } from '../page/exams/exams.ts';
+import { examOf, pointsOf } from '../page/graded/attempt-tasks.ts';
+import { type Attempt } from '../page/graded/stored-attempt.ts';
 import { curriculum as texts } from '../text/en/curriculum.ts';
 
 test('each exam has a curriculum, and its lessons, competencies and limits are all in use', () => {
@@ -26,6 +30,18 @@ describe.each(exams)('$id', ({ id, name }) => {
   test('has the domains of its curriculum, which add up to 100%', () => {
     expect(Object.keys(lesson.graded!.domains!)).toEqual(Object.keys(curricula[name]!));
     expect(domains.reduce((sum, { percent }) => sum + percent, 0)).toBe(100);
+  });
+
+  test('weights its domains like the curriculum, with the Helm task and in an attempt from before it', () => {
+    const loaded = { ...lesson, key: id } as LoadedLesson;
+    const [earlier, current] = [undefined, pointsOf(loaded)].map((points) =>
+      examOf(loaded, { lesson: id, points } as Attempt),
+    );
+    expect(tasksOf(earlier!).map(({ step }) => step.id)).toEqual(steps.slice(0, 17).map((step) => step.id));
+    expect(tasksOf(current!).at(-1)!.step.competencies).toEqual(['helm']);
+    for (const exam of [earlier!, current!])
+      for (const [domain, { percent }] of Object.entries(curricula[name]!))
+        expect(totalOf(exam, () => 0, domain).possible).toBe(percent);
   });
 
   test('has only tasks that the curriculum page lists, and that name existing lessons', () => {

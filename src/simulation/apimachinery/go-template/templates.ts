@@ -1,3 +1,4 @@
+import { LimitError } from '../limit-error.ts';
 import { builtins } from './builtins.ts';
 import type { Source } from './error.ts';
 import { Budget, type Environment, Execution, type TemplateOptions } from './execution.ts';
@@ -45,6 +46,9 @@ export class Templates {
     this.environment = { ...outer, templates: new Map(outer.templates) };
     try {
       return new Execution(this.environment, this.add(source), data).run();
+    } catch (error) {
+      // This source has no file, so its caller reports a limit.
+      throw error instanceof Error && error.cause instanceof LimitError ? error.cause : error;
     } finally {
       this.environment = outer;
     }

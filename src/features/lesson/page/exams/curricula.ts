@@ -89,7 +89,7 @@ export const lessonsFor: Readonly<Record<Competency, readonly string[]>> = {
   'deployment-strategies': [],
   'extension-interfaces': ['container-runtime', 'kubeadm'],
   'gateway-api': ['doors'],
-  helm: [],
+  helm: ['helm'],
   'high-availability': ['high-availability'],
   images: ['container-runtime'],
   infrastructure: [],

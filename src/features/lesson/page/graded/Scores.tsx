@@ -3,7 +3,9 @@ import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button, Glyph, Icon, IconButton } from '../../../../app/ui/index.ts';
 import { entryOf, totalOf } from '../../logic/graded/attempt.ts';
+import { tasksOf } from '../../logic/graded/tasks.ts';
 import type { AttemptController } from './attempt-controller.ts';
+import { examOf } from './attempt-tasks.ts';
 import { resumeAttempt } from './open.ts';
 import { type Attempt, finishedAttempts, latestKey, storedAttempt } from './stored-attempt.ts';
 
@@ -54,10 +56,12 @@ export function Scores({ run }: { readonly run: AttemptController }) {
   );
 }
 
-function Score({ run, attempt: { scores } }: { readonly run: AttemptController; readonly attempt: Attempt }) {
+function Score({ run, attempt }: { readonly run: AttemptController; readonly attempt: Attempt }) {
   const { t } = useTexts('graded');
-  if (run.tasks.some(({ step }) => !entryOf(scores, step.id))) return <td colSpan={2}>{t('scores.pending')}</td>;
-  const { points, possible, percent } = totalOf(run.lesson, (id) => entryOf(scores, id)?.points);
+  const [{ scores }, exam] = [attempt, examOf(run.original, attempt)];
+  const tasks = attempt.practiced === undefined ? tasksOf(exam) : run.tasks;
+  if (tasks.some(({ step }) => !entryOf(scores, step.id))) return <td colSpan={2}>{t('scores.pending')}</td>;
+  const { points, possible, percent } = totalOf(exam, (id) => entryOf(scores, id)?.points);
   const { passPercent } = run.lesson.graded!;
   const tone = percent >= (passPercent ?? 0) ? 'ok' : 'bad';
   return (

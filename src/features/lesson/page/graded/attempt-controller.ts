@@ -8,13 +8,16 @@ import { type GradedTask, tasksOf } from '../../logic/graded/tasks.ts';
 import { lessonFor } from '../../logic/student.ts';
 import { durationUs } from '../../logic/values.ts';
 import type { LoadedLesson } from '../course/load.ts';
+import { examOf } from './attempt-tasks.ts';
 import { type Attempt, findAttempt, storedAttempt, supersedes } from './stored-attempt.ts';
 import { TaskJobs } from './task-jobs.ts';
 
 /** An open attempt: its rules, its saving and its scoring. `TaskSession` connects it to the cluster on the page. */
 export class AttemptController {
   readonly key: string;
-  /** With the attempt's own seed. */
+  /** The lesson as a new attempt would get it. */
+  readonly original: LoadedLesson;
+  /** With the attempt's own seed and tasks. */
   readonly lesson: LoadedLesson;
   readonly tasks: readonly GradedTask[];
   readonly attempt: StoreApi<Attempt>;
@@ -31,11 +34,12 @@ export class AttemptController {
   private readonly warning = new StorageWarning((notice) => store().tell(notice));
 
   constructor(key: string, original: LoadedLesson, attempt: Attempt) {
-    const own = lessonFor(original, attempt.seedName);
+    const own = lessonFor(examOf(original, attempt), attempt.seedName);
     const revision = Math.min(own.session.revision, attempt.simulationRevision);
     this.key = key;
+    this.original = original;
     this.lesson = { ...own, session: { ...own.session, revision } };
-    this.tasks = tasksOf(original).filter(({ step }) => (attempt.practiced ?? step.id) === step.id);
+    this.tasks = tasksOf(own).filter(({ step }) => (attempt.practiced ?? step.id) === step.id);
     this.attempt = createStore<Attempt>()(() => attempt);
     this.jobs = new TaskJobs(this.lesson);
     this.stored = storedAttempt(key);

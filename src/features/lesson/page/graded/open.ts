@@ -8,6 +8,7 @@ import { isExam, loadLesson, sourcesOf, type LoadedLesson } from '../course/load
 import { readFiles } from '../editor/reading.ts';
 import { openCurriculum } from '../exams/open-curriculum.ts';
 import { AttemptController } from './attempt-controller.ts';
+import { pointsOf } from './attempt-tasks.ts';
 import { shownRun } from './shown.ts';
 import { type Attempt, findAttempt, keepAsEarlier, latestKey } from './stored-attempt.ts';
 import { leaveTaskCluster } from './task-session.ts';
@@ -27,10 +28,11 @@ async function lessonOf({ lesson: source }: Subject): Promise<LoadedLesson | und
 }
 
 /** Each attempt gets other names and values, except in homework. Practice needs no introduction. */
-const newAttempt = ({ lesson, student, practiced }: Subject, { session }: LoadedLesson): Attempt => ({
+const newAttempt = ({ lesson, student, practiced }: Subject, loaded: LoadedLesson): Attempt => ({
   ...{ lesson, student, practiced },
   seedName: student?.name ?? Math.random().toString(36).slice(2),
-  simulationRevision: session.revision,
+  simulationRevision: loaded.session.revision,
+  points: pointsOf(loaded),
   startedAtMs: practiced === undefined ? undefined : Date.now(),
   ...{ seconds: 0, taskSeconds: {}, work: {}, answers: {}, hints: {}, flagged: [], scores: {}, changes: 0 },
 });
@@ -129,7 +131,7 @@ export function startOver(run: AttemptController): void {
     });
   };
   run.record();
-  replace(newAttempt(run.now, run.lesson));
+  replace(newAttempt(run.now, run.original));
   beforeReplacing(run.now, {
     isWork: () => !isFinished && run.tasks.some((task) => run.isTouched(task)),
     keep: (old) => tell(translate('graded')('startedOver'), { action: { label: 'undo', run: () => replace(old) } }),

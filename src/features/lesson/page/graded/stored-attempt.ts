@@ -20,6 +20,8 @@ export interface Attempt {
   readonly seedName: string;
   /** The revision of the simulation's rules that the work is done under. */
   readonly simulationRevision: number;
+  /** The tasks that it began with, and their points. Attempts from earlier versions don't have it. */
+  readonly points?: Readonly<Record<string, number>> | undefined;
   /** Real times, in ms since 1970. */
   readonly startedAtMs?: number | undefined;
   readonly finishedAtMs?: number | undefined;

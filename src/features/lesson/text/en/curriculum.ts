@@ -60,7 +60,7 @@ export const curriculum = {
     autoscaling: 'Scaling on custom or external metrics.',
     'custom-resources': "Running an operator. You can install its CRDs, but its container doesn't act on them.",
     'extension-interfaces': 'Running real plugins. Kubeglass has simulated ones.',
-    helm: 'The terminal has no `helm`. Use your own Helm with `kubeglass serve`.',
+    helm: 'Downloading charts. Kubeglass has substitutes for six public ones.',
     images: "Running your own code. A build skips programs that aren't simulated, such as `npm`.",
     infrastructure: 'Setting up real machines, with their operating system and firewall.',
     kustomize: 'Helm charts in a kustomization.',

@@ -62,7 +62,7 @@ export const curriculum: Translation<typeof english> = {
     autoscaling: '커스텀 메트릭이나 외부 메트릭으로는 스케일링할 수 없습니다.',
     'custom-resources': '오퍼레이터의 CRD는 설치할 수 있지만, 오퍼레이터 컨테이너는 동작하지 않습니다.',
     'extension-interfaces': '실제 플러그인은 실행할 수 없습니다. Kubeglass의 플러그인은 시뮬레이션입니다.',
-    helm: '터미널에 `helm`이 없습니다. 내 컴퓨터의 Helm을 `kubeglass serve`에 연결해 연습하세요.',
+    helm: '차트를 내려받을 수 없습니다. 공개 차트 6개는 대체 차트로 제공합니다.',
     images: '직접 작성한 코드는 실행되지 않습니다. `npm`처럼 시뮬레이션하지 않는 프로그램은 빌드에서 건너뜁니다.',
     infrastructure: '실제 머신의 운영체제와 방화벽 설정은 다루지 않습니다.',
     kustomize: 'kustomization에 Helm 차트를 넣을 수 없습니다.',

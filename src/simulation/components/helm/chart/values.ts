@@ -17,14 +17,14 @@ export function overlay(base: Dict, over: Dict): Dict {
   return merged;
 }
 
-/** Like `overlay`, but a null removes the default. The nulls under `subcharts` are kept for their own defaults. */
+/** Like `overlay`, but a null removes the default. Given values of `subcharts` keep their nulls, for their defaults. */
 export function withDefaults(defaults: Dict, given: Dict, subcharts: readonly string[] = []): Dict {
   const merged = copyDict(given);
   for (const [key, fallback] of Object.entries(defaults)) {
     const value = entry(given, key);
     if (value === null) delete merged[key];
     else if (isDict(fallback) && (value === undefined || isDict(value)))
-      put(merged, key, (subcharts.includes(key) ? overlay : withDefaults)(fallback, value ?? {}));
+      put(merged, key, (value && subcharts.includes(key) ? overlay : withDefaults)(fallback, value ?? {}));
     else if (value === undefined && fallback !== null) put(merged, key, copyOf(fallback));
   }
   return merged;
