@@ -226,7 +226,7 @@ spec:
     [type('minikube node add')],
     minikubeCluster,
   ),
-  scenario('Helm', ['terminal', 'Helm'], [type('helm create web; helm install web web')]),
+  scenario('Helm', ['terminal', 'shell', 'Helm'], [type('helm create web; helm install web web')]),
   scenario('hollow nodes', ['kubectl', ...everyProgram], [apply(nginxDeployment())], {
     ...workers({ count: 3 }),
     hollow: true,

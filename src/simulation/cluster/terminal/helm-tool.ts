@@ -1,7 +1,7 @@
 import type { Process } from '../../engine/index.ts';
 import { readAll, type ToolCall } from '../../userland/terminal/index.ts';
 import { markGenerated } from '../assembly/generated-secrets.ts';
-import { kubectlIo } from '../kubectl/kubectl-io.ts';
+import type { kubectlIo } from '../kubectl/kubectl-io.ts';
 import { type Caller, studentRestrictions } from '../kubectl/run-kubectl.ts';
 import { throttle } from '../policies/student-throttle.ts';
 import { helmModule } from './lazy.ts';

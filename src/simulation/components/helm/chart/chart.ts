@@ -85,7 +85,7 @@ function metadataOf(files: ChartFiles): Metadata {
 }
 
 /** The files whose paths start with `prefix`, without it. */
-export const filesBelow = (files: ChartFiles, prefix: string): ChartFiles =>
+const filesBelow = (files: ChartFiles, prefix: string): ChartFiles =>
   new Map([...files].flatMap(([path, text]) => (path.startsWith(prefix) ? [[path.slice(prefix.length), text]] : [])));
 
 /** Reads a chart and its subcharts. Throws HelmError. Source: helm.sh/docs/topics/charts. */

@@ -22,7 +22,7 @@ export function meets(text: string, constraint: string): boolean | undefined {
   const version = parseVersion(text);
   const groups = constraint
     .split('||')
-    .map((group) => group.replace(/(\S{1,99}) - /g, '>=$1 <=').match(/[<>=!~^]{0,2} {0,9}[^\s,]+/g) ?? []);
+    .map((group) => group.replace(/(\S{1,99}) - /g, '>=$1 <=').match(/(?:[<>=!~^]{1,2} {0,9})?[^\s,]+/g) ?? []);
   const rangeOf = (term: string): string =>
     term
       .trim()
