@@ -32,3 +32,7 @@ test.each<SimulationCommand>([
   { type: 'fault', fault: 'power-off', target: 'node-1' },
   api('list', 'secrets'),
 ])('%j contains no Secret', (command) => expect(mayContainSecret(command)).toBe(false));
+
+test('a packaged chart may contain a Secret', () => {
+  expect(mayContainSecret({ type: 'write-files', files: [{ path: 'web.tgz', text: '\x1f\x8b' }] })).toBe(true);
+});

@@ -15,6 +15,9 @@ const READ_VERBS: readonly string[] = ['get', 'list', 'watch', 'delete', 'delete
  * rejected manifests, and files that were written but not applied.
  */
 export function mayContainSecret(command: SimulationCommand): boolean {
+  // A packaged chart is compressed, so it can't be searched.
+  if (command.type === 'write-files' && command.files.some(({ path, text }) => path.endsWith('.tgz') && text !== ''))
+    return true;
   if (command.type !== 'api') return textsOf(command).some((text) => SECRET_TEXT.test(text));
   const { request } = command;
   if (!('verb' in request) || READ_VERBS.includes(request.verb)) return false;

@@ -185,7 +185,8 @@ function Alternative({ sources, trial }: { readonly sources: readonly FileSource
       {label}
     </button>
   );
-  if (sources.length > 1 || sources.some(isFolder)) return offer(t('copyInstead'), () => copyToHome(sources));
+  if (sources.length > 1 || sources.some((one) => isFolder(one) || one.name.endsWith('.tgz')))
+    return offer(t('copyInstead'), () => copyToHome(sources));
   const file = input?.files[0];
   if (!file || failure || file.text.length > MAX_COMMAND_LENGTH || needsImport(file.text)) return null;
   return offer(t('applyInstead'), () => (setPage({ dialog: null }), void applyFile(file.path, file.text)));

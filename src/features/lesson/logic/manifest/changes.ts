@@ -55,7 +55,9 @@ export function changedObjects(changes: readonly (Change | WireChange)[]): Chang
   for (const change of changes) {
     if (!change.isByUser || change.table !== 'objects' || !('before' in change)) continue;
     const [from, to] = [objectOf(change.before), objectOf(change.after)];
-    const { kind, metadata } = (to ?? from)!;
+    const { kind, metadata, type } = (to ?? from)!;
+    // Helm's record of a release is compressed, and the release's objects show the change.
+    if (type === 'helm.sh/release.v1') continue;
     const { before, after } = objects.get(change.key) ?? { before: fieldsOf(from), after: fieldsOf(from) };
     objects.set(change.key, {
       name: `${kind} ${metadata.name}`,
