@@ -8,6 +8,7 @@ import { studentsCopy } from '../logic/graded/students-copy.ts';
 import { TaskCluster } from '../logic/graded/task-cluster.ts';
 import { tasksOf } from '../logic/graded/tasks.ts';
 import { lessonFor } from '../logic/student.ts';
+import { firstEditions } from '../page/graded/attempt-tasks.ts';
 
 const example = readFileSync(new URL('graded-example.md', import.meta.url), 'utf8');
 const examOf = (name: string) => lessonFrom(readFileSync(`lessons/exam-${name}.md`, 'utf8'));
@@ -22,8 +23,14 @@ test('every exam task names a view, and every troubleshooting task has a diagnos
   }
 });
 
-test('the exams have the revisions of their released versions, which hand-ins name', () => {
-  expect([cka.revision, ckad.revision]).toEqual(['1txjtfz', 'bmwy6']);
+test("the exams' first editions have the revisions of their released versions, which hand-ins name", () => {
+  const revisions = Object.entries(firstEditions).map(([exam, points]) => {
+    const source = readFileSync(`lessons/${exam}.md`, 'utf8')
+      .replace(/^## .*Helm[^]*/m, '')
+      .replace(/^id: (\S+)\npoints: \d+/gm, (_, id: string) => `id: ${id}\npoints: ${points[id]}`);
+    return lessonFrom(source).revision;
+  });
+  expect(revisions).toEqual(['1txjtfz', 'bmwy6']);
 });
 
 test.each(['Ada', 'Quinn'])("a diagnosis shows the fault in %s's own variant", (name) => {

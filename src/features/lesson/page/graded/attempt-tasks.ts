@@ -6,7 +6,7 @@ import type { Attempt } from './stored-attempt.ts';
 type Points = Readonly<Record<string, number>>;
 
 /** The exams of the attempts that don't record their `points`. */
-const firstEditions: Readonly<Record<string, Points>> = {
+export const firstEditions: Readonly<Record<string, Points>> = {
   'exam-cka': {
     rbac: 5,
     'node-not-ready': 8,
