@@ -17,6 +17,8 @@ export interface Direction {
   readonly cues: readonly Cue[];
   /** The speed while no command is taking effect. Without it, the clock races until the next direction. */
   readonly restSpeed?: number;
+  /** A frame ends at this virtual time, so that the page doesn't miss a deadline. */
+  readonly deadlineUs?: number | undefined;
   /** Races even if the user chose a speed. That speed applies again afterward. */
   readonly skips?: boolean;
 }

@@ -102,7 +102,9 @@ function playDirected(run: RunningSession, pace: Pace, elapsedMs: number, timeIs
   const { cluster, observer } = run;
   const restSpeed = pace.director.restSpeed(cluster, isCalm(run));
   const { runUs, stopsAtTraffic } = pace.planDirected(elapsedMs, restSpeed);
-  const [targetUs, { beats }, { interesting }] = [cluster.nowUs + runUs, pace.emphasis, observer];
+  const { deadlineUs = 0 } = pace.director.direction ?? {};
+  const targetUs = Math.min(cluster.nowUs + runUs, deadlineUs > cluster.nowUs ? deadlineUs : Infinity);
+  const [{ beats }, { interesting }] = [pace.emphasis, observer];
   const hasBeat = (): boolean => restSpeed === undefined && pace.emphasis.beats !== beats;
   const isActive = (): boolean => stopsAtTraffic && observer.interesting !== interesting;
   runUntil(run, targetUs, () => hasBeat() || isActive(), timeIsUp);

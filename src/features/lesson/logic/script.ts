@@ -12,7 +12,7 @@ const GAP_US = 1_000;
 /** A command that runs longer than this is interrupted. */
 export const COMMAND_TIMEOUT_US = 90 * SECOND_US;
 /** A setup may never end, such as a loop that sends requests. */
-const MAX_SETUP_WAIT_US = 10 * SECOND_US;
+export const MAX_SETUP_WAIT_US = 10 * SECOND_US;
 /** A task must be complete this long after its solution, unless it has a `timeout`. */
 const DEFAULT_TASK_TIMEOUT = '2m';
 

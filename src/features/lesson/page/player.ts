@@ -187,7 +187,7 @@ export class Player {
     if (!isSetUp) this.setup.start(setup);
     if (this.approach()) return;
     this.state.setState({ ...stepStart, waiting: 'watching' });
-    this.speed.waitStarted(this.playthrough);
+    this.speed.waitStarted(this.playthrough, this.setup.deadlineUs);
   }
 
   /** Runs through the rest of a wait quickly. */

@@ -24,8 +24,8 @@ export class LessonSpeed {
     else this.play();
   }
 
-  waitStarted(playthrough: Playthrough): void {
-    this.direct(directionToNext(playthrough));
+  waitStarted(playthrough: Playthrough, deadlineUs?: number): void {
+    this.direct({ ...directionToNext(playthrough), deadlineUs });
     this.play();
   }
 

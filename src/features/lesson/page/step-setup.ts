@@ -2,7 +2,7 @@ import type { Store } from '../../../app/state/index.ts';
 import { SETUP_TERMINAL } from '../logic/actions.ts';
 import type { Step } from '../logic/lesson.ts';
 import type { Action } from '../logic/schema.ts';
-import { waitsForSetup } from '../logic/script.ts';
+import { MAX_SETUP_WAIT_US, waitsForSetup } from '../logic/script.ts';
 import { type LoadedLesson, textIn } from './course/load.ts';
 import { performQuietly } from './perform.ts';
 
@@ -24,6 +24,11 @@ export class StepSetup {
     this.startUs = this.store.playback.getState().nowUs;
     for (const action of actions)
       void performQuietly(this.store, action, SETUP_TERMINAL).then(() => running.splice(running.indexOf(action), 1));
+  }
+
+  /** When a step stops waiting for a setup that is still running. */
+  get deadlineUs(): number | undefined {
+    return this.running.length > 0 ? this.startUs + MAX_SETUP_WAIT_US : undefined;
   }
 
   /** Whether it's too early to show the step. */

@@ -41,6 +41,7 @@ test.each([
   expect(Math.floor(waited(learner.playthrough))).toBe(seconds);
   // The page looks once per frame, and how far a racing frame goes depends on real time.
   expect(waited(player)).toBeGreaterThanOrEqual(seconds);
+  expect(Math.floor(waited(player))).toBeLessThanOrEqual(10);
 });
 
 test("the first step's setup isn't work to keep, but the learner's first command is", async () => {
