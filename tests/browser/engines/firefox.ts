@@ -15,7 +15,8 @@ export const firefox: Engine = {
   start: async () => {
     const profile = mkdtempSync(join(tmpdir(), 'kubeglass-firefox-'));
     const words = ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port=0', 'about:blank'];
-    const browser = begin(command()!, words, { MOZ_REMOTE_SETTINGS_DEVTOOLS: '1' });
+    // As root, Firefox exits if $HOME belongs to another user, as it does in a GitHub Actions container.
+    const browser = begin(command()!, words, { HOME: profile, MOZ_REMOTE_SETTINGS_DEVTOOLS: '1' });
     const address = await says(browser, browser.stderr!, /BiDi listening on (ws:\S+)/);
     const line = await Line.open(`${address}/session`);
     await line.ask('session.new', { capabilities: {} });
