@@ -5,6 +5,7 @@ import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { build, defineConfig, type InlineConfig, type Plugin, type Rolldown } from 'vite';
+import { defineBuild } from './scripts/fresh-build.mjs';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { isLessonPageFile } from './scripts/lesson-pages/pages.ts';
 import { lessonPages } from './scripts/lesson-pages/plugin.ts';
@@ -197,6 +198,7 @@ export default defineConfig({
   base: './',
   // Vite's own servers answer an unknown path with 404, as a static host does, instead of with the app.
   appType: 'mpa',
+  define: defineBuild(),
   plugins: [
     react(),
     lessonCatalog,

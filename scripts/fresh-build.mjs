@@ -57,6 +57,22 @@ export function fingerprint(folder = root, env = process.env) {
   );
 }
 
+/** The import rules keep these out of the server and the worker. */
+export const PAGE_ONLY = /^src[\\/](app|features[\\/][^\\/]+[\\/](page|tests))[\\/]/;
+
+/**
+ * Vite's `define` for the build ID that sessions and hand-ins record. It hashes the code that replays and grades them,
+ * so the site and the package agree on any system, and a change to the docs or the interface keeps it.
+ * @returns {{ KUBEGLASS_BUILD: string }}
+ */
+export function defineBuild(folder = root) {
+  const hash = createHash('sha256');
+  const files = filesUnder(folder, 'src').filter((file) => /\.(ts|json)$/.test(file) && !PAGE_ONLY.test(file));
+  for (const file of files.map((path) => path.replaceAll('\\', '/')).sort())
+    hash.update(`${file}\0${readFileSync(join(folder, file), 'utf8').replaceAll('\r\n', '\n')}\0`);
+  return { KUBEGLASS_BUILD: JSON.stringify(hash.digest('hex').slice(0, 8)) };
+}
+
 /** A hash of the files' names and contents. */
 export function hashFiles(folder, files, salt = '') {
   const hash = createHash('sha256').update(`${salt}\0`);

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { fingerprint } from './fresh-build.mjs';
+import { defineBuild, fingerprint } from './fresh-build.mjs';
 
 function checkout() {
   const folder = mkdtempSync(join(tmpdir(), 'kubeglass-fresh-'));
@@ -32,4 +32,20 @@ test.each([
 test("changing the site's address makes the build stale", () => {
   const { folder } = checkout();
   expect(fingerprint(folder, { KUBEGLASS_SITE_URL: 'https://school.example/' })).not.toBe(fingerprint(folder, {}));
+});
+
+test.each([
+  ['src/simulation/engine/network.ts', 'after\n', true],
+  ['src/features/homework/logic/grade.ts', 'after\n', true],
+  ['src/simulation/engine/network.ts', 'before\r\n', false],
+  ['src/simulation/engine/network.test.ts', 'after\n', false],
+  ['src/app/theme.ts', 'after\n', false],
+  // The release workflow edits this file for the package, but not for the site.
+  ['package.json', 'after\n', false],
+])('changing %s to %j changes the build ID: %s', (path, text, changes) => {
+  const { folder, write } = checkout();
+  write(path, 'before\n');
+  const before = defineBuild(folder).KUBEGLASS_BUILD;
+  write(path, text);
+  expect(defineBuild(folder).KUBEGLASS_BUILD !== before).toBe(changes);
 });

@@ -2,19 +2,17 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ensureBuilt, filesUnder, hashFiles } from './fresh-build.mjs';
+import { ensureBuilt, filesUnder, hashFiles, PAGE_ONLY } from './fresh-build.mjs';
 import { bundle } from './run-ts.mjs';
 import { ensureReady, root } from './setup.mjs';
 
 const inputs = ['package.json', 'package-lock.json', 'scripts/run-ts.mjs', 'tsconfig', 'src'];
-/** The import rules keep these out of the server. */
-const unused = /^src[\\/](app|features[\\/][^\\/]+[\\/](page|tests))[\\/]/;
 /** A running command may still load parts of an older bundle, such as when it starts a thread. */
 const KEEP_MS = 3_600_000;
 
 /** A hash of everything that the server's bundle depends on. */
 export function serverFingerprint(folder = root) {
-  const files = inputs.flatMap((path) => filesUnder(folder, path)).filter((file) => !unused.test(file));
+  const files = inputs.flatMap((path) => filesUnder(folder, path)).filter((file) => !PAGE_ONLY.test(file));
   return hashFiles(folder, files);
 }
 

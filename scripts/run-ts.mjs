@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { defineBuild } from './fresh-build.mjs';
 import { ensureReady, root } from './setup.mjs';
 
 const ownFolder = join(root, 'node_modules', '.cache', 'kubeglass', 'run', String(process.pid));
@@ -23,6 +24,7 @@ export async function bundle(entry, { outDir = ownFolder, plugins = [], others =
     logLevel: 'error',
     publicDir: false,
     plugins,
+    define: defineBuild(),
     // Node 20 runs what is written here as it stands; packages other than Node's own are bundled too.
     ssr: { noExternal: true },
     build: {

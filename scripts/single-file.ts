@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Plugin, type PluginOption, type Rolldown } from 'vite';
 import { styleNonce } from '../src/app/ui/style-nonce.ts';
+import { defineBuild } from './fresh-build.mjs';
 
 const root = join(import.meta.dirname, '..');
 
@@ -45,6 +46,7 @@ async function bundle({ plugins, treeshake }: Options): Promise<{ script: string
     logLevel: 'warn',
     publicDir: false,
     plugins: [inlineWorkers, ...plugins],
+    define: defineBuild(),
     worker: { format: 'iife', rolldownOptions: { treeshake, output } },
     build: {
       write: false,

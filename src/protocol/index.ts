@@ -14,7 +14,7 @@ export {
   type TrafficCommand,
 } from './commands.ts';
 export * from './diff.ts';
-export { thisEngine } from './engine.ts';
+export { fullVersion, thisEngine } from './engine.ts';
 export {
   Excess,
   excess,

@@ -12,7 +12,7 @@ export const future = z.object({ toUs: instant, commands: log });
 /** An abandoned branch of a session: its whole log, and how far it had run. */
 export type SavedBranch = Taken<typeof future>;
 
-const engine = z.object({ name: text(), version: text() });
+const engine = z.object({ name: text(), version: text(), build: z.optional(text(40)) });
 /** The program that created a session, such as `kubeglass` `0.1.0`. */
 export type Engine = Taken<typeof engine>;
 

@@ -1,4 +1,4 @@
-import type { HangReport } from '../../protocol/index.ts';
+import { fullVersion, type HangReport } from '../../protocol/index.ts';
 import { offerUpdate } from './update-offer.ts';
 import type { Session, SessionNotice } from './session/index.ts';
 import type { Notice } from './notices.ts';
@@ -20,7 +20,7 @@ export function notifySessionEvent(notice: SessionNotice, store: Store): void {
     }
     case 'astray': {
       const { atUs: us, engine, divergence } = notice;
-      const maker = engine ? ` (${engine.name} ${engine.version})` : '';
+      const maker = engine ? ` (${engine.name} ${fullVersion(engine)})` : '';
       return tell({ tone: 'info', key: 'astray', params: { us, maker }, divergence, stays: true });
     }
     case 'earlier-rules':

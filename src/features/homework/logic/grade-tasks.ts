@@ -1,5 +1,4 @@
 import { type ChangedExit, firstChangedExit } from '../../../protocol/differences.ts';
-import { thisEngine } from '../../../protocol/engine.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import {
   durationUs,
@@ -15,7 +14,7 @@ import {
   type Values,
 } from '../../lesson/logic/index.ts';
 import { TaskCluster } from '../../lesson/logic/headless.ts';
-import { type HandIn, isFromOtherVersion } from './hand-in.ts';
+import { type HandIn, isFromOtherVersion, versionNote } from './hand-in.ts';
 import { firstViolation } from './means.ts';
 import type { Grade, Note, Score } from './result.ts';
 
@@ -95,7 +94,7 @@ export function gradeTasks(lesson: Lesson, handIn: HandIn): Grade {
       ({ means }, step) => means !== undefined && { reason: 'taskNotAllowed' as const, step, detail: means },
     ),
     isLate(lesson, work, handIn.seconds) && { reason: 'late' },
-    handIn.engine !== thisEngine.version && { reason: 'otherVersion', detail: handIn.engine },
+    versionNote(handIn),
   ];
   return {
     scores: Object.fromEntries(results.map(({ step, score }) => [step.id, score])),

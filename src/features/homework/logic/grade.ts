@@ -1,10 +1,9 @@
 import { isScored, isTask, type Lesson, SETUP_TERMINAL, type Step } from '../../lesson/logic/index.ts';
 import { gradeTasks } from './grade-tasks.ts';
-import { type HandIn, isFromOtherVersion, lessonOf } from './hand-in.ts';
+import { type HandIn, isFromOtherVersion, lessonOf, versionNote } from './hand-in.ts';
 import { firstViolation, ownCommands, passedSteps, type Violation } from './means.ts';
 import type { Grade, HandInProblem, Note, Row, Score } from './result.ts';
 import { firstChangedExit } from '../../../protocol/differences.ts';
-import { thisEngine } from '../../../protocol/engine.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import { Replay } from './replay.ts';
 
@@ -83,7 +82,7 @@ function replayed(lesson: Lesson, handIn: HandIn, isPatient: boolean): Replayed 
       !replay.notes.some(({ reason }) => reason === 'setupChanged') && { reason: 'setupChanged', step: forgery.step },
     ...replay.notes.map((note) => (changedExit && isMismatch(note) ? { ...note, changedExit } : note)),
     visits.length > 0 && visits[0]!.fingerprint !== handIn.fingerprint && { reason: 'otherCluster' },
-    handIn.engine !== thisEngine.version && { reason: 'otherVersion', detail: handIn.engine },
+    versionNote(handIn),
   ];
   // Copies are found by the recorded times, which a patient replay changes.
   const own = new Set(

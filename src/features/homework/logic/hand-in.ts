@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
-import { thisEngine } from '../../../protocol/engine.ts';
+import { otherVersion, thisEngine } from '../../../protocol/engine.ts';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import { packText, unpackText } from '../../../protocol/packed-text.ts';
 import { CURRENT_REVISION, LAST_UNRECORDED_REVISION } from '../../../protocol/revision.ts';
 import { instant, list, meets, take, text, whole, type Taken } from '../../../protocol/schema.ts';
 import { commandLog, revision as simulationRevision } from '../../../protocol/slide-file.ts';
 import { cleanName, type Lesson, lessonFor, MAX_NAME_LENGTH, type Visit } from '../../lesson/logic/index.ts';
-import type { HandInProblem } from './result.ts';
+import type { HandInProblem, Note } from './result.ts';
 
 // docs/FORMATS.md describes each field.
 
@@ -41,6 +41,7 @@ const handIn = z.object({
   seed: text(),
   fingerprint: text(),
   engine: text(40),
+  build: z.optional(text(40)),
   simulationRevision: z._default(simulationRevision, LAST_UNRECORDED_REVISION),
   seconds: whole(0, 1_000_000_000),
   answers: countByStep,
@@ -81,9 +82,15 @@ export const revisionFor = (
   { simulationRevision = 0 }: Pick<Work, 'simulationRevision'>,
 ): number => Math.min(revision, Math.max(simulationRevision, LAST_UNRECORDED_REVISION));
 
+/** The note for a hand-in from another version or build of Kubeglass. */
+export function versionNote({ engine, build }: HandIn): Note | false {
+  const detail = otherVersion({ version: engine, build });
+  return detail !== undefined && { reason: 'otherVersion', detail };
+}
+
 /** Whether the work was done in another simulation than this one, so that honest work may replay differently. */
 export const isFromOtherVersion = (value: HandIn): boolean =>
-  value.simulationRevision !== CURRENT_REVISION || value.engine !== thisEngine.version;
+  value.simulationRevision !== CURRENT_REVISION || versionNote(value) !== false;
 
 /** The original lesson with the cluster that a hand-in was made in. */
 export function lessonOf(original: Lesson, value: HandIn): Lesson {
@@ -103,6 +110,7 @@ export function handInOf({ id, revision, session }: Lesson, work: Work): HandIn 
     seed: session.seed,
     fingerprint: visits[0]?.fingerprint ?? '',
     engine: thisEngine.version,
+    build: thisEngine.build,
     simulationRevision: revisionFor(session, work),
     seconds: Math.round(seconds),
     answers,

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { lessonFrom } from '../../../../tests/harness/lessons.ts';
+import { thisEngine } from '../../../protocol/engine.ts';
 import '../../../session/preload.ts';
 import { studentsCopy } from '../../lesson/logic/graded/students-copy.ts';
 import { TaskCluster } from '../../lesson/logic/graded/task-cluster.ts';
@@ -165,4 +166,14 @@ test('recorded exit codes never change the points', () => {
   expect(outcome(endedWith(7, honest))).toEqual([4, 'otherVersion']);
   const forbidden = handIn('Bo', '1', ['kubectl label service web a=b']);
   expect(outcome(endedWith(7, forbidden))).toEqual([1, 'taskNotAllowed', 'otherVersion']);
+});
+
+test('work from another build of the same version is left ungraded if it replays differently', () => {
+  Object.assign(thisEngine, { build: 'here' });
+  onTestFinished(() => void Reflect.deleteProperty(thisEngine, 'build'));
+  expect(handIn('Bo', '1', []).build).toBe('here');
+  expect(totalIn(original, endedWith(0, failing, { build: 'here' }))?.points).toBe(1);
+  const row = endedWith(0, failing, { build: 'there' });
+  expect(totalIn(original, row)).toBeUndefined();
+  expect(row.grade!.notes).toContainEqual({ reason: 'otherVersion', detail: `${thisEngine.version}+there` });
 });

@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { thisEngine } from '../../../protocol/engine.ts';
+import { otherVersion, thisEngine } from '../../../protocol/engine.ts';
 import type { Identity } from '../auth/certificates.ts';
 import type { ServeOptions } from '../options.ts';
 import type { PluginStorage } from '../plugin.ts';
@@ -168,11 +168,11 @@ export class DataDirectory implements PluginStorage {
   }
 
   private warnings(settings: Settings, authority: Identity | undefined): readonly string[] {
-    const version = this.saved.session?.engine?.version ?? thisEngine.version;
+    const version = otherVersion(this.saved.session?.engine ?? thisEngine);
     const isRenewed = authority && this.authority && authority.certificate !== this.authority.certificate;
     return [
       ...(this.file.tornBytes > 0 ? ['removed an incomplete last record, which no client had a response to'] : []),
-      ...(version === thisEngine.version ? [] : [`Kubeglass ${version} saved this session; it may replay differently`]),
+      ...(version === undefined ? [] : [`Kubeglass ${version} saved this session; it may replay differently`]),
       ...(isRenewed ? ["the certificates have expired and were replaced, so existing kubeconfigs won't work"] : []),
       ...(this.settings ? accessWarnings(this.settings, settings) : []),
     ];
