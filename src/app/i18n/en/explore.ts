@@ -23,6 +23,4 @@ export const explore = {
   nothingFits: 'No objects match these filters.',
   left_one: "One more item isn't shown. Narrow the filters to see it.",
   left_other: "{{count}} more items aren't shown. Narrow the filters to see them.",
-  open: 'Explore the objects',
-  close: 'Back to the stage',
 };

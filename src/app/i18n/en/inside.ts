@@ -1,6 +1,5 @@
 /** The inside views of components. Names of plugins, controllers, probes and states are Kubernetes' own and stay. */
 export const inside = {
-  live: 'This view always shows the current state, even when you rewind.',
   scheduler: {
     queue: 'Queue',
     active: 'Active',

@@ -15,12 +15,10 @@ export const panels = {
     gone: "This object doesn't exist at the selected time.",
     goneHint: 'Drag the timeline to a time when it existed.',
     close: 'Close the inspector',
-    owner: 'Owned by',
     open: 'Inspect {{name}}',
     none: 'none',
     yes: 'yes',
     no: 'no',
-    ago: '{{time}} ago',
   },
   explain: {
     talksTo: 'Talks to',

@@ -291,7 +291,6 @@ export const stage = {
     picked: '{{count}} nodes selected',
     clear: 'Clear selection',
     dragHint: 'Selected. To power off, drag it out or press P',
-    waiting: '{{count}} unscheduled',
     more: '+ {{count}} more',
     pods: { ready: 'ready', starting: 'starting', failing: 'failing', ending: 'terminated' },
     lost: 'no heartbeat',

@@ -75,7 +75,6 @@ export const timeline = {
     spec: 'spec',
     pods: 'pods',
   },
-  now: 'now',
   keys: { space: 'Space' },
   ways: {
     title: 'The same shop, three ways',

@@ -25,6 +25,4 @@ export const explore: Translation<typeof english> = {
   nothingFits: '필터와 일치하는 오브젝트가 없습니다.',
   left_one: '항목 1개가 표시되지 않았습니다. 필터를 좁혀 보세요.',
   left_other: '항목 {{count}}개가 표시되지 않았습니다. 필터를 좁혀 보세요.',
-  open: '오브젝트 탐색',
-  close: '스테이지로 돌아가기',
 };

@@ -2,7 +2,6 @@ import type { inside as english } from '../en/inside.ts';
 import type { Translation } from '../translation.ts';
 
 export const inside: Translation<typeof english> = {
-  live: '과거 시점을 보고 있어도 이 화면은 항상 현재 상태를 표시합니다.',
   scheduler: {
     queue: '큐',
     active: '활성',

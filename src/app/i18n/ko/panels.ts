@@ -18,12 +18,10 @@ export const panels: Translation<typeof english> = {
     gone: '선택한 시점에는 이 오브젝트가 없습니다.',
     goneHint: '오브젝트가 있던 시점으로 타임라인을 드래그하세요.',
     close: '인스펙터 닫기',
-    owner: '소유자',
     open: '{{name}} 살펴보기',
     none: '없음',
     yes: '예',
     no: '아니요',
-    ago: '{{time}} 전',
   },
   explain: {
     talksTo: '통신 대상',

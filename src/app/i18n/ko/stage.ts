@@ -305,7 +305,6 @@ export const stage: Translation<typeof english> = {
     picked: '노드 {{count}}개 선택됨',
     clear: '선택 해제',
     dragHint: '선택됨. 밖으로 드래그하거나 P 키를 누르면 전원이 꺼집니다',
-    waiting: '스케줄 안 됨 {{count}}개',
     more: '외 {{count}}개',
     pods: { ready: 'Ready', starting: '시작 중', failing: '실패', ending: '종료' },
     lost: '하트비트 없음',

@@ -78,7 +78,6 @@ export const timeline: Translation<typeof english> = {
     spec: '스펙',
     pods: '파드',
   },
-  now: '지금',
   keys: { space: 'Space' },
   ways: {
     title: '같은 쇼핑몰, 세 가지 배포 방식',
