@@ -15,8 +15,6 @@ export interface NodeView {
   readonly pressures: readonly string[];
   /** The resources that are available to pods. */
   readonly allocatable: Amounts;
-  /** All resources, including those used by the machine's own processes. */
-  readonly capacity: Amounts;
 }
 
 const nothing: Amounts = { cpuMillicores: 0, memoryBytes: 0 };
@@ -29,7 +27,6 @@ const joining: NodeView = {
   taints: [],
   pressures: [],
   allocatable: nothing,
-  capacity: nothing,
 };
 const known = new WeakMap<ObjectRecord, NodeView>();
 
@@ -53,7 +50,6 @@ function makeView(record: ObjectRecord): NodeView {
     taints: taintsByKey(object['spec']?.taints ?? []),
     pressures: pressuresOf(record),
     allocatable: node?.allocatable ?? nothing,
-    capacity: node?.capacity ?? nothing,
   };
 }
 

@@ -13,7 +13,6 @@ export interface PodView {
   readonly tone: Tone;
   readonly ready: boolean;
   readonly restarts: number;
-  readonly containers: readonly { readonly name: string }[];
   /** The image of its first container. */
   readonly image: ShortImage;
   /** Whether any of its containers is a stand-in. */
@@ -46,7 +45,6 @@ function makeView(record: ObjectRecord): PodView {
     restarts: pod?.restarts ?? 0,
     isStandIn: runsStandIn(record),
     evictedAtUs: pod?.evictedAtUs,
-    containers: object['spec']?.containers ?? [],
     image: shortImage(object['spec']?.containers?.[0]?.image ?? ''),
   };
 }

@@ -57,11 +57,6 @@ export class BucketIndex<R> {
     this.cells.tell(changed);
   }
 
-  clear(): void {
-    for (const bucket of this.members.keys()) this.touch(bucket);
-    this.members.clear();
-  }
-
   private add(bucket: string, key: string): void {
     const members = this.members.get(bucket);
     if (members) members.add(key);

@@ -208,7 +208,7 @@ describe('what is forgotten', () => {
     const history = new History(emptyTables(), () => {}, most);
     for (let atUs = 1; atUs <= 5_000; atUs++) {
       history.append([lease(atUs)]);
-      history.toEnd();
+      history.seek(Infinity);
       expect(history.length).toBeLessThanOrEqual(101);
     }
     expect(history.length).toBeGreaterThan(80);
@@ -220,11 +220,11 @@ describe('what is forgotten', () => {
   test('nothing goes while somebody looks back', () => {
     const history = new History(emptyTables(), () => {}, most);
     history.append([lease(1)]);
-    history.toEnd();
+    history.seek(Infinity);
     for (let atUs = 2; atUs <= 500; atUs++) history.append([lease(atUs)]);
     history.seek(1);
     expect(history.earliestUs).toBe(0);
-    history.toEnd();
+    history.seek(Infinity);
     expect(history.earliestUs).toBeGreaterThan(0);
   });
 

@@ -104,10 +104,6 @@ export class History {
     if (this.bytes > this.mostBytes) this.forgetTenth();
   }
 
-  toEnd(): void {
-    this.seek(Infinity);
-  }
-
   /** Seeks to `us` and drops all later changes. */
   truncate(us: number): void {
     this.seek(us);

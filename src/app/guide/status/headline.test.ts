@@ -36,7 +36,7 @@ const replacing: Partial<Recovery> = {
   tolerationUs: 300 * S,
   createdUs: 360 * S,
   scheduledUs: 360 * S,
-  replacements: [{ name: 'shop-m3x8q', node: 'node-3', ready: false }],
+  replacements: [{ name: 'shop-m3x8q', node: 'node-3' }],
 };
 const recovered: Partial<Recovery> = { ...replacing, stage: 'settled', readyUs: 362 * S };
 const scheduler = {
@@ -61,7 +61,7 @@ const NOT_REPLACED = "node-2 is NotReady, but its pods aren't replaced yet.";
 const REPLACED = 'Kubernetes replaced the pods from node-2 in 5 minutes 52 seconds.';
 const drained = failure({ stage: 'settled', remaining: 0, failedRequests: 0 });
 const retry = { atUs: 0, failed: 204, failedPreparing: 0, pending: false };
-const unplaced = { ...replacing, replacements: [{ name: 'a', node: '', ready: false }] };
+const unplaced = { ...replacing, replacements: [{ name: 'a', node: '' }] };
 
 const cases: readonly (readonly [name: string, facts: Partial<StatusFacts>, title: string, text: RegExp])[] = [
   [

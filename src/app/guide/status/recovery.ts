@@ -27,7 +27,7 @@ export interface Recovery {
   readonly tolerationUs?: number | undefined;
   /** Lost pods that nothing replaces: those without a controller, and those of a StatefulSet. */
   readonly unreplaced: readonly { readonly name: string; readonly isStateful: boolean }[];
-  readonly replacements: readonly { readonly name: string; readonly node: string; readonly ready: boolean }[];
+  readonly replacements: readonly { readonly name: string; readonly node: string }[];
   /** The scheduler has tried, and found no node for any of the replacements. */
   readonly isUnschedulable?: boolean;
   readonly createdUs?: number | undefined;
@@ -153,7 +153,6 @@ function outcomeOf(
     replacements: replacements.map((pod) => ({
       name: pod.object.metadata.name!,
       node: nodeNameOf(pod),
-      ready: isReady(pod),
     })),
     isUnschedulable:
       replacements.length > 0 && replacements.every((pod) => conditionOf(pod, 'PodScheduled')?.status === 'False'),

@@ -14,10 +14,8 @@ type Step =
   | 'waits-for-volume'
   | 'refreshed-volume';
 
-/** What a node's kubelet is doing, in a few words, and the key of the pod it is about. Undefined while it is idle. */
-export function useKubeletText(
-  node: string,
-): { readonly text: string; readonly bad: boolean; readonly pod: string } | undefined {
+/** What a node's kubelet is doing, in a few words. Undefined while it is idle. */
+export function useKubeletText(node: string): { readonly text: string; readonly bad: boolean } | undefined {
   const { t } = useTexts('mechanism');
   const mark = useDecision('kubelet', node);
   const running = useStore(
@@ -25,14 +23,14 @@ export function useKubeletText(
     (actor) => actor?.state === 'running',
   );
   if (!mark || !running) return undefined;
-  const { method, params, about: pod } = mark;
+  const { method, params } = mark;
   const step = method.slice('kubelet.'.length);
   if (step === 'probe')
-    return { text: t('kubelet.probe', { probe: String(params['probe']).toLowerCase() }), bad: true, pod };
+    return { text: t('kubelet.probe', { probe: String(params['probe']).toLowerCase() }), bad: true };
   const restarted = step === 'started-container' && Number(params['restart']) > 0;
   const text = t(`kubelet.${restarted ? 'restarted' : (step as Step)}`, {
     seconds: Number(params['seconds']),
     restart: Number(params['restart']),
   });
-  return { text, bad: restarted || /back-off|evicted/.test(step), pod };
+  return { text, bad: restarted || /back-off|evicted/.test(step) };
 }

@@ -22,9 +22,7 @@ export interface NodeFailure {
   /** The configured node monitor grace period, and the shortest `tolerationSeconds` of the node's pods. */
   readonly graceUs: number;
   readonly tolerationUs: number;
-  /** The number of pods still bound to the node, without DaemonSet pods and static pods. */
-  readonly pods: number;
-  /** How many of those the API lists as Running. */
+  /** How many of the node's pods the API lists as Running, without DaemonSet pods and static pods. */
   readonly running: number;
   /** The node's status in the API. */
   readonly believed: 'Ready' | 'Unknown' | 'NotReady';
@@ -88,7 +86,6 @@ export function nodeFailureOf(world: World, node: string, graceUs: number): Node
     ...(isIsolated(world, node) && { isolated: true }),
     graceUs,
     tolerationUs: Number.isFinite(tolerationUs) ? tolerationUs : DEFAULT_TOLERATION_US,
-    pods: pods.length,
     running: pods.filter(({ object }) => object['status']?.phase === 'Running').length,
     believed,
   } as const;

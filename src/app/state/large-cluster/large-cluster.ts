@@ -20,7 +20,6 @@ export interface NodeNow extends FleetNode {
   readonly readiness: number;
   readonly cordoned: boolean;
   readonly off: boolean;
-  readonly pressed: boolean;
   /** The fraction of the node's capacity that its pods request, in [0, 1]. */
   readonly cpu: number;
   readonly memory: number;
@@ -125,7 +124,6 @@ export class LargeCluster {
       readiness: state & nodeBits.readiness,
       cordoned: (state & nodeBits.cordoned) !== 0,
       off: (state & nodeBits.off) !== 0,
-      pressed: (state & nodeBits.pressure) !== 0,
       cpu: cpu === 0 ? 0 : cpuMillicores[index]! / cpu,
       memory: memory === 0 ? 0 : memoryBytes[index]! / 1_048_576 / memory,
       pods: podsOn[index]!,

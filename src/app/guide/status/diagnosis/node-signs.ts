@@ -10,7 +10,6 @@ import { SECOND_US, type Moment, type Signs } from './signs.ts';
 export interface NodeSigns extends Signs {
   readonly failure: NodeFailure | undefined;
   readonly runtime: ActorState;
-  readonly isProxyDown: boolean;
   /** Whether its runtime has exited and is about to be restarted. */
   readonly isRestarting: boolean;
   readonly pressures: readonly string[];
@@ -54,7 +53,6 @@ function nodeSigns({ world, marks, atUs }: Moment, node: string): NodeSigns | un
     sinceUs: faults.length > 0 ? Math.max(...faults) : parseTime(condition?.lastTransitionTime),
     failure,
     runtime,
-    isProxyDown: hasNoProxy,
     isRestarting: world.get('actors', `${node}/${runtimeName}`)?.restart !== undefined,
     pressures,
     shortages,
