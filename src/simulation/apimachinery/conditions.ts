@@ -29,13 +29,6 @@ export function setCondition<C extends AnyCondition>(conditions: readonly C[] | 
   return sameFields(old, next) ? list : list.with(at, next);
 }
 
-/** Removes the condition of that type. Returns the same array if there isn't one. */
-export function removeCondition<C extends AnyCondition>(conditions: readonly C[], type: string): readonly C[] {
-  return conditions.some((condition) => condition.type === type)
-    ? conditions.filter((condition) => condition.type !== type)
-    : conditions;
-}
-
 function sameFields(a: object, b: object): boolean {
   const before = new Map(Object.entries(a).filter(([, value]) => value !== undefined));
   const after = Object.entries(b).filter(([, value]) => value !== undefined);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { removeCondition, setCondition } from './conditions.ts';
+import { setCondition } from './conditions.ts';
 import type { AnyCondition } from './conditions.ts';
 import { canonicalJson, deepEqual, deepFreeze } from './equality.ts';
 import { fnv1a32, safeEncodeString } from './hash.ts';
@@ -72,7 +72,5 @@ describe('conditions', () => {
     expect(setCondition(list, { ...ready, lastTransitionTime: 't2' })).toBe(list);
     expect(setCondition(list, { type: 'X', status: 'True' })).toHaveLength(2);
     expect(setCondition(undefined, ready)).toEqual([ready]);
-    expect(removeCondition(list, 'X')).toBe(list);
-    expect(removeCondition(list, 'Ready')).toEqual([]);
   });
 });

@@ -53,11 +53,6 @@ describe('Status', () => {
       415,
       'the body of the request was in an unknown format - accepted media types include: a/b, c/d',
     ],
-    [
-      status.serverTimeout('', 'pods', 'list', 2),
-      500,
-      'The list operation against pods could not be completed at this time, please try again.',
-    ],
     [status.internalError('boom'), 500, 'Internal error occurred: boom'],
     [
       status.unknownPath('get', 'metrics.k8s.io', 'pods'),
@@ -77,9 +72,8 @@ describe('Status', () => {
     expect(status.isNotFound(status.notFound('', 'pods', 'x'))).toBe(true);
     expect(status.isConflict(status.notFound('', 'pods', 'x'))).toBe(false);
     expect(status.isGone(status.expired('too old'))).toBe(true);
-    expect(status.isExpired(status.gone('gone'))).toBe(false);
-    expect(status.hasStatusCause(status.tooManyDisruptions('Cannot evict', 'needs 1', 0), 'DisruptionBudget')).toBe(
-      true,
-    );
+    expect(status.tooManyDisruptions('Cannot evict', 'needs 1', 0).details?.causes).toMatchObject([
+      { reason: 'DisruptionBudget' },
+    ]);
   });
 });

@@ -202,14 +202,6 @@ export function timeout(message: string, retryAfterSeconds = 0): Status {
   return failure(504, 'Timeout', `Timeout: ${message}`, retryAfter(retryAfterSeconds));
 }
 
-export function serverTimeout(group: string, resource: string, operation: string, retryAfterSeconds: number): Status {
-  const message = `The ${operation} operation against ${qualified(group, resource)} could not be completed at this time, please try again.`;
-  return failure(500, 'ServerTimeout', message, {
-    ...target(group, resource, operation),
-    ...retryAfter(retryAfterSeconds),
-  });
-}
-
 export function serviceUnavailable(message: string): Status {
   return failure(503, 'ServiceUnavailable', message);
 }
@@ -269,12 +261,3 @@ export const isConflict = (reply: unknown): reply is Failed<'Conflict'> => reaso
 export const isInvalid = (reply: unknown): reply is Failed<'Invalid'> => reasonOf(reply) === 'Invalid';
 export const isGone = (reply: unknown): reply is Status & { readonly code: 410 } =>
   isStatusFailure(reply) && reply.code === 410;
-export const isExpired = (reply: unknown): reply is Failed<'Expired'> => reasonOf(reply) === 'Expired';
-
-/**
- * Whether a failure has a cause with this reason, such as a create in a terminating namespace. Source: apimachinery,
- * HasStatusCause(NamespaceTerminatingCause).
- */
-export function hasStatusCause(reply: unknown, reason: string): boolean {
-  return isStatusFailure(reply) && (reply.details?.causes?.some((cause) => cause.reason === reason) ?? false);
-}

@@ -193,12 +193,3 @@ function podOf(index: number, { labels, spec }: Template): Typed<Pod> {
   };
   return { apiVersion: 'v1', kind: 'Pod', metadata, spec: { ...spec! } };
 }
-
-/** Returns the scheduler results that `npm run bench` prints. */
-export function benchScheduling(): Throughput[] {
-  const rows: Throughput[] = [];
-  for (const workload of ['plain', 'affinity', 'anti-affinity', 'spread'] as const) {
-    rows.push(schedulingThroughput(100, 10_000, workload), schedulingThroughput(5_000, 10_000, workload));
-  }
-  return rows;
-}
