@@ -1,5 +1,6 @@
 import { renderChart } from './charts.ts';
 import type { ImportFile, ImportOptions, ImportProblem, ImportSummary } from './types.ts';
+import { cleanPath } from '../../../simulation/apimachinery/clean-path.ts';
 import { kustomize } from '../../../simulation/components/kubectl/manifest/kustomize/build.ts';
 import { kustomizationNames } from '../../../simulation/components/kubectl/manifest/kustomize/load.ts';
 import type { Kustomization } from '../../../simulation/components/kubectl/manifest/kustomize/plan.ts';
@@ -14,14 +15,7 @@ export interface Manifests {
 }
 
 /** Resolves `.` and `..`. The top folder is `.`. */
-function normalize(path: string): string {
-  const steps: string[] = [];
-  for (const step of path.split(/[\\/]/)) {
-    if (step === '..' && steps.length > 0 && steps.at(-1) !== '..') steps.pop();
-    else if (step !== '.' && step !== '') steps.push(step);
-  }
-  return steps.join('/') || '.';
-}
+const normalize = (path: string): string => cleanPath(`./${path.replaceAll('\\', '/')}`);
 
 const baseName = (path: string): string => normalize(path).split('/').at(-1)!;
 const folderOf = (path: string): string => normalize(`${path}/..`);

@@ -1,4 +1,5 @@
-import { bytesOf, sprint, sprintf, textOf } from './format.ts';
+import { byteString } from '../utf8.ts';
+import { sprint, sprintf, textOf } from './format.ts';
 import { entry, fn, type Functions, isDict, isTrue, kindOf, refuse, typeOf, type Value } from './values.ts';
 
 function checkComparable(a: Value, b: Value): void {
@@ -26,12 +27,12 @@ function itemOf(value: Value, key: Value, position: number): Value {
   if (typeof value !== 'string' && !Array.isArray(value)) refuse(`can't index item of type ${typeOf(value)}`);
   if (typeof key !== 'bigint') refuse(`cannot index slice/array with type ${typeOf(key)}`);
   if (key < 0 || key >= value.length) refuse(`index out of range: ${key}`);
-  return typeof value === 'string' ? BigInt(bytesOf(value).charCodeAt(Number(key))) : value[Number(key)];
+  return typeof value === 'string' ? BigInt(byteString(value).charCodeAt(Number(key))) : value[Number(key)];
 }
 
 function lengthOf(value: Value): number {
   if (value === null) refuse('len of nil pointer');
-  if (typeof value === 'string') return bytesOf(value).length;
+  if (typeof value === 'string') return byteString(value).length;
   if (Array.isArray(value)) return value.length;
   return isDict(value) ? Object.keys(value).length : refuse(`len of type ${typeOf(value)}`);
 }
@@ -79,6 +80,6 @@ export const builtins: Functions = {
       .replace(/[<>&=\0-\x1f]/g, (rune) => `\\u${hex(rune, 4)}`),
   ),
   urlquery: fn('d*', (...values) =>
-    bytesOf(sprint(...values)).replace(/[^\w.~-]/g, (byte) => (byte === ' ' ? '+' : `%${hex(byte, 2)}`)),
+    byteString(sprint(...values)).replace(/[^\w.~-]/g, (byte) => (byte === ' ' ? '+' : `%${hex(byte, 2)}`)),
   ),
 };

@@ -1,16 +1,9 @@
+import { byteString } from '../utf8.ts';
 import { quote } from '../go-format.ts';
 import { checkLength, isDict, methodOf, sortedKeys, typeOf, type Value } from './values.ts';
 
 const exponential = (value: number, digits?: number): string =>
   value.toExponential(digits).replace(/(?<=e[+-])\d$/, '0$&');
-
-/** One character for each UTF-8 byte, which is what Go's strings count. */
-export const bytesOf = (text: string): string =>
-  text.replace(/[^\0-\x7f]+/g, (run) =>
-    encodeURIComponent(run.replace(/\p{Cs}/gu, '?')).replace(/%(..)/g, (_, hex: string) =>
-      String.fromCharCode(parseInt(hex, 16)),
-    ),
-  );
 
 /** Formats a map or a list as Go does, with `scalar` for everything in it. */
 function nested(value: Value, scalar: (value: Value) => string): string {
@@ -48,7 +41,8 @@ function formatted(verb: string, value: Value, precision: number | undefined): s
   if (verb === 'X') return formatted('x', value, precision)?.toUpperCase();
   if (verb === 'v' || (verb === 't' && typeof value === 'boolean')) return scalarText(value);
   if (typeof value === 'string') {
-    if (verb === 'x') return bytesOf(value).replace(/[^]/g, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));
+    if (verb === 'x')
+      return byteString(value).replace(/[^]/g, (byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'));
     return verb === 's' ? value.slice(0, precision) : verb === 'q' ? quote(value.slice(0, precision)) : undefined;
   }
   if (typeof value === 'bigint') {

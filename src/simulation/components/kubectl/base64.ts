@@ -1,3 +1,5 @@
+import { encodeBase64Bytes } from '../../kinds/base64.ts';
+
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
 /** Encodes text as UTF-8. A lone surrogate in U+DC80…U+DCFF represents one raw byte, as found in binary files. */
@@ -13,17 +15,7 @@ export function utf8Bytes(text: string): number[] {
 }
 
 /** Base64 of a text's UTF-8 bytes. */
-export function base64(text: string): string {
-  const bytes = utf8Bytes(text);
-  let out = '';
-  for (let i = 0; i < bytes.length; i += 3) {
-    const [a, b, c] = [bytes[i], bytes[i + 1], bytes[i + 2]];
-    out += ALPHABET[a >> 2] + ALPHABET[((a & 3) << 4) | ((b ?? 0) >> 4)];
-    out +=
-      b === undefined ? '==' : ALPHABET[((b & 15) << 2) | ((c ?? 0) >> 6)] + (c === undefined ? '=' : ALPHABET[c & 63]);
-  }
-  return out;
-}
+export const base64 = (text: string): string => encodeBase64Bytes(utf8Bytes(text));
 
 /** Decodes base64 to text. Bytes that aren't valid UTF-8 are returned individually. */
 export function fromBase64(encoded: string): string {

@@ -3,6 +3,7 @@ import { forbidden, invalid, path, tooLong } from '../../apimachinery/field.ts';
 import type { FieldError } from '../../apimachinery/field.ts';
 import { deepEqual } from '../../apimachinery/equality.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
+import { utf8Length } from '../../apimachinery/utf8.ts';
 import { ageOf } from '../age.ts';
 import { ageColumn, column, nameColumn } from '../columns.ts';
 import { base64Bytes } from '../base64.ts';
@@ -63,15 +64,4 @@ function validateImmutable(map: Typed<ConfigMap>, old: Typed<ConfigMap>): FieldE
   if (!deepEqual(map.data, old.data)) errors.push(forbidden(path('data'), detail));
   if (!deepEqual(map.binaryData, old.binaryData)) errors.push(forbidden(path('binaryData'), detail));
   return errors;
-}
-
-function utf8Length(text: string): number {
-  let bytes = text.length;
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i);
-    // Each half of a surrogate pair accounts for two of the pair's four bytes.
-    if (code > 0x7ff) bytes += code >= 0xd800 && code < 0xe000 ? 1 : 2;
-    else if (code > 0x7f) bytes += 1;
-  }
-  return bytes;
 }

@@ -1,3 +1,4 @@
+import { cleanPath } from '../../apimachinery/clean-path.ts';
 import type { ProgramWait } from '../../contracts/program-account.ts';
 import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type { FileAccess, FileAttributes, ProgramInput, ProgramSpace } from '../../contracts/programs.ts';
@@ -104,14 +105,8 @@ export interface World {
 }
 
 /** Resolves a path relative to `folder` into a normalized absolute path. */
-export function normal(path: string, folder: string): string {
-  const steps: string[] = [];
-  for (const step of (path.startsWith('/') ? path : `${folder}/${path}`).split('/')) {
-    if (step === '..') steps.pop();
-    else if (step !== '' && step !== '.') steps.push(step);
-  }
-  return `/${steps.join('/')}`;
-}
+export const normal = (path: string, folder: string): string =>
+  cleanPath(path.startsWith('/') ? path : `/${folder}/${path}`);
 
 export const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf('/')));
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);

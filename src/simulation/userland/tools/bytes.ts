@@ -1,3 +1,5 @@
+import { byteString } from '../../apimachinery/utf8.ts';
+
 /** Size units as file tools parse and print them. */
 export const KIB = 1_024;
 const MIB = KIB * KIB;
@@ -34,12 +36,7 @@ export const humanBinary = (bytes: number): string => scaled(bytes, Math.floor)?
  * Converts text to one character per UTF-8 byte. Differs: binary data is stored as Latin-1, so `wc -c`, `head -c`,
  * `tail -c` and `cut -b` count a character such as `é` as one byte in text that has only Latin-1 characters.
  */
-export const toBytes = (text: string): string =>
-  /[\u0100-\uffff]/.test(text)
-    ? encodeURIComponent(text.replace(/\p{Cs}/gu, '?')).replace(/%(..)/g, (_, hex: string) =>
-        String.fromCharCode(parseInt(hex, 16)),
-      )
-    : text;
+export const toBytes = (text: string): string => (/[\u0100-\uffff]/.test(text) ? byteString(text) : text);
 
 /** Applies `select` to the bytes of a text. A character that it cuts in two leaves the result as bytes. */
 export function selectBytes(text: string, select: (bytes: string) => string): string {

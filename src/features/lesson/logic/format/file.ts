@@ -1,3 +1,4 @@
+import { utf8Length } from '../../../../simulation/apimachinery/utf8.ts';
 import { bytesOf, MAX_FILE_BYTES, MAX_IMAGE_BYTES, splitImages, type Images } from './images.ts';
 import { MAX_LESSON_BYTES, type Problem } from './problems.ts';
 import { loadBlock, type YamlBlock } from './yaml-block.ts';
@@ -12,9 +13,6 @@ export interface LessonFile {
 }
 
 export const tooLarge: Problem = { line: 1, field: '', reason: 'tooLarge', detail: `${MAX_LESSON_BYTES / 1_024} KB` };
-
-const utf8Length = (text: string): number =>
-  text.length + (text.match(/[^\0-\x7f]/g)?.length ?? 0) + (text.match(/[\u0800-\ud7ff\ue000-\uffff]/g)?.length ?? 0);
 
 /** Splits a file into its front matter, its body and its images. Accepts a byte order mark and any line endings. */
 export function splitFile(source: string, problems: Problem[]): LessonFile | undefined {

@@ -1,3 +1,4 @@
+import { cleanPath } from '../../../apimachinery/clean-path.ts';
 import { quote } from '../../../apimachinery/go-format.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
 import { checkLength, fn, type Functions, refuse, type Value } from '../../../apimachinery/go-template/values.ts';
@@ -38,16 +39,6 @@ function wrap(width: number, lineBreak: string, text: string): string {
     else lines.push(word);
   }
   return join(lines, lineBreak);
-}
-
-/** Go's path.Clean. */
-function clean(path: string): string {
-  const [steps, isAbsolute] = [[] as string[], path.startsWith('/')];
-  for (const step of path.split('/')) {
-    if (step === '..' && (isAbsolute || (steps.at(-1) ?? '..') !== '..')) steps.pop();
-    else if (step !== '' && step !== '.') steps.push(step);
-  }
-  return (isAbsolute ? '/' : '') + steps.join('/') || '.';
 }
 
 export const baseName = (path: string): string => path.split('/').findLast(Boolean) ?? (path === '' ? '.' : '/');
@@ -137,9 +128,9 @@ export const stringFunctions: Functions = {
   }),
 
   base: fn('s', baseName),
-  dir: fn('s', (path) => clean(path.slice(0, path.lastIndexOf('/') + 1))),
+  dir: fn('s', (path) => cleanPath(path.slice(0, path.lastIndexOf('/') + 1))),
   ext: fn('s', (path) => /\.[^./]*$/.exec(path)?.[0] ?? ''),
-  clean: fn('s', clean),
+  clean: fn('s', cleanPath),
   isAbs: fn('s', (path) => path.startsWith('/')),
   urlParse: fn('s', (url) => {
     const parts = /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?/i.exec(
