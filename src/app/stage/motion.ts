@@ -34,7 +34,6 @@ export function useMotion<E extends Element, State>(
     const now = playback.getState();
     if (!motion || !element.current || now.scrubbing || (isPast(now) && before === undefined) || isStill()) return;
     const [keyframes, duration] = motions[motion];
-    // Not framer-motion: it interrupts an animation with `commitStyles`, which throws on an element that is hidden.
     running.current?.cancel();
     running.current = element.current.animate(keyframes, { duration: duration * 1_000, easing: 'ease-out' });
   }, [state, motionFor, playback]);

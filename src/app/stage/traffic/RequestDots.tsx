@@ -1,4 +1,3 @@
-import { animate } from 'framer-motion/dom/mini';
 import { useContext, useEffect, useRef } from 'react';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isStill } from '../../state/index.ts';
@@ -8,8 +7,9 @@ import type { RequestPath } from './request-paths.ts';
 
 /** One dot starts this often, in real time, however many requests there are. */
 const INTERVAL_MS = 280;
-/** The time for one direction, in seconds. */
-const TRAVEL_S = 0.8;
+/** The time for one direction. */
+const TRAVEL_MS = 800;
+const FADE_MS = 500;
 /** Slower than this, single packets can be followed on the wires instead. */
 const MIN_SPEED = 0.2;
 
@@ -63,11 +63,11 @@ async function send(layer: HTMLElement, path: RequestPath, color: string | undef
   const travel = (route: typeof points) => {
     const { lengths } = routeThrough(route);
     const transform = route.map(({ x, y }) => `translate(${x}px, ${y}px)`);
-    const times = lengths.map((length) => length / Math.max(1, lengths.at(-1)!));
-    return animate(dot, { transform }, { times, duration: TRAVEL_S, ease: 'linear' });
+    const offset = lengths.map((length) => length / Math.max(1, lengths.at(-1)!));
+    return dot.animate({ transform, offset }, { duration: TRAVEL_MS, fill: 'forwards' }).finished;
   };
   await travel(points);
   dot.style.background = dot.style.borderColor = color ?? 'var(--bad-fill)';
-  await (color ? travel(points.toReversed()) : animate(dot, { opacity: [1, 0] }, { duration: 0.5 }));
+  await (color ? travel(points.toReversed()) : dot.animate({ opacity: [1, 0] }, FADE_MS).finished);
   dot.remove();
 }

@@ -1,7 +1,6 @@
-import { animate } from 'framer-motion/dom/mini';
 import { podPlaces, type PodPlace } from './pod-places.ts';
 
-const GLIDE_SECONDS = 0.45;
+const GLIDE_MS = 450;
 /** How long the pods wait in their old places for the next view to load and draw its own. */
 const WAIT_MS = 700;
 
@@ -36,9 +35,12 @@ export async function glidePods(stage: HTMLElement, from: ReadonlyMap<string, Po
   for (const { key, copy } of copies) {
     const place = to.get(key);
     if (place) {
-      animate(copy, { ...place.box, opacity: [1, 1, 0.4] }, { duration: GLIDE_SECONDS, ease: 'easeInOut' });
-      place.element.animate({ opacity: [0, 0, 0, 1] }, GLIDE_SECONDS * 1_000);
+      copy.animate(
+        { ...place.box, opacity: [1, 1, 0.4] },
+        { duration: GLIDE_MS, easing: 'ease-in-out', fill: 'forwards' },
+      );
+      place.element.animate({ opacity: [0, 0, 0, 1] }, GLIDE_MS);
     } else copy.remove();
   }
-  setTimeout(() => layer.remove(), GLIDE_SECONDS * 1_000);
+  setTimeout(() => layer.remove(), GLIDE_MS);
 }

@@ -1,6 +1,6 @@
 import type { ProgramMain } from '../../contracts/programs.ts';
+import { toolsModule } from '../lazy.ts';
 import type { Image, ProgramCall } from './image.ts';
-import { redisCli } from './redis-cli.ts';
 import { RedisData } from './redis-data.ts';
 import { followed } from './redis-follower.ts';
 import { redisSettings } from './redis-settings.ts';
@@ -46,6 +46,10 @@ export function redis(tag: string, repository = 'redis'): Image {
     needs: { memoryBytes: mebibytes(8), cpuMillicores: 2, requestCpuUs: 20 },
     env: { REDIS_VERSION: version },
   };
+}
+
+function* redisCli(call: ProgramCall): ProgramMain {
+  return yield* (yield* toolsModule.load()).redisCli(call);
 }
 
 /** `role` is C before the server starts serving, and M as a master. */

@@ -138,3 +138,5 @@ export function programsAt(directory: string, image: string): readonly string[] 
   if (names.length === 0) return names;
   return [...names, ...[...containerTools.keys(), ...sharedTools.keys()].filter((name) => isExtra(name, image))];
 }
+
+export { redisCli } from '../images/redis-cli.ts';
