@@ -60,26 +60,13 @@ function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html
   return `<template id="words-${language}">${links.join('')}</template>`;
 }
 
-/** Computes the demo shop's first frame in another process, while the page is being bundled. */
-function firstFrame(): Plugin {
-  let computed: Promise<{ stdout: string }>;
-  return {
-    name: 'kubeglass:first-frame',
-    apply: 'build',
-    buildStart() {
-      const words = ['scripts/run-ts.mjs', 'scripts/first-frame/main.ts'];
-      computed = promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname, maxBuffer: Infinity });
-    },
-    async buildEnd() {
-      this.emitFile({ type: 'asset', name: 'first-frame.json', source: (await computed).stdout });
-    },
-  };
+/** Adds the first picture to the built index.html. It runs in another process, because it replaces global names. */
+async function drawFirstPicture(): Promise<void> {
+  const words = ['--import', '@oxc-node/core/register', 'scripts/first-picture/main.ts', join(dist, 'index.html')];
+  await promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname });
 }
 
-/**
- * Inserts `src/first-script.ts` as an async script before the page's own scripts, and passes it the URLs of the
- * worker and the first frame. That file explains why.
- */
+/** Inserts `src/first-script.ts` before the page's own scripts, and passes it the worker's URL. That file explains why. */
 const simulationFirst: Plugin = {
   name: 'kubeglass:simulation-first',
   apply: 'build',
@@ -94,8 +81,7 @@ const simulationFirst: Plugin = {
       if (!filename.endsWith('index.html')) return html;
       const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
       const named = (name: string) => Object.keys(bundle).find((file) => file.startsWith(`assets/${name}-`));
-      const urls = `data-worker="./${named('worker')}" data-frame="./${named('first-frame')}"`;
-      const first = `<script async src="./${named('first-script')}" ${urls}></script>`;
+      const first = `<script src="./${named('first-script')}" data-worker="./${named('worker')}"></script>`;
       const lines = [wordsOf('en', chunks, html), wordsOf('ko', chunks, html), first, '$&'];
       return html.replace('<script type="module"', lines.join('\n    '));
     },
@@ -163,6 +149,7 @@ const scripts: Plugin = {
   name: 'kubeglass:scripts',
   apply: 'build',
   async closeBundle() {
+    await drawFirstPicture();
     // The static lesson pages are for search engines and link previews, so the app doesn't keep them for offline use.
     const appFiles = builtFiles(dist).filter(({ url }) => !isLessonPageFile(url));
     const define = { BUILT_FILES: JSON.stringify(appFiles) };
@@ -182,6 +169,8 @@ const scripts: Plugin = {
  * have the files that list a feature's exports, so importing one name doesn't load the others.
  */
 const treeshake = {
+  // Radix names each of its functions with this call, which would keep the unused ones.
+  manualPureFunctions: ['__name'],
   moduleSideEffects: [
     { test: /\/src\/protocol\//, sideEffects: false },
     { test: /\/src\/features\/\w+\/(logic|page)\/(\w+\/)?index\.ts$/, sideEffects: false },
@@ -204,7 +193,6 @@ export default defineConfig({
     lessonCatalog,
     lessonPages(),
     policyMeta,
-    firstFrame(),
     simulationFirst,
     compileHints,
     pageChunks,

@@ -33,9 +33,12 @@ async function visit(browser, address, slower, then) {
   try {
     const page = await context.newPage();
     await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: slower });
-    await page.addInitScript(`globalThis.shopAt = (${shownAt})('.react-flow__node:not([style*="hidden"]) .pod')`);
+    await page.addInitScript(`globalThis.liveAt = (${shownAt})('#root .pod')`);
     await page.goto(address);
-    return await then(page, await page.evaluate(() => globalThis.shopAt));
+    await page.evaluate(() => globalThis.liveAt);
+    // The picture is in the HTML, so it's the first thing painted.
+    const paintedAt = () => performance.getEntriesByName('first-contentful-paint')[0].startTime;
+    return await then(page, await page.evaluate(paintedAt));
   } finally {
     await context.close();
   }

@@ -15,7 +15,7 @@ const inputs = [
   'vite.config.ts',
   'scripts/licences-plugin.mjs',
   'scripts/lesson-pages',
-  'scripts/first-frame',
+  'scripts/first-picture',
   'scripts/lesson-pictures',
   'scripts/lesson-catalog-plugin.ts',
   'scripts/shared-chunks.json',

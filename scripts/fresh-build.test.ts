@@ -36,7 +36,7 @@ test("changing the site's address makes the build stale", () => {
 
 test.each([
   ['src/simulation/engine/network.ts', 'after\n', true],
-  ['src/features/homework/logic/grade.ts', 'after\n', true],
+  ['src/session/jobs/job.ts', 'after\n', true],
   ['src/simulation/engine/network.ts', 'before\r\n', false],
   ['src/simulation/engine/network.test.ts', 'after\n', false],
   ['src/app/theme.ts', 'after\n', false],

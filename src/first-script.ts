@@ -1,44 +1,66 @@
-// The built page runs this first, as a separate classic script (see vite.config.ts). The simulation is on the critical
-// path to the first render, and a worker can start only while the main thread is idle, which it isn't once the page's
-// code has loaded. This file may import only types.
+// The built page runs this before it paints anything, as a separate classic script (see vite.config.ts). It chooses the
+// first picture's language and theme, or hides it. It also starts the worker, which can start only while the main
+// thread is idle, and it isn't once the page's code has loaded. Keep its imports tiny.
+import { kept, storedKeys } from './app/state/local-storage.ts';
+import { preferredLanguage } from './app/state/preferred-language.ts';
+import { systemTheme } from './app/theme.ts';
 import type { WorkerName } from './protocol/index.ts';
 
-/**
- * Where `simulation-worker.ts` finds the worker started here. It sets the field to null, because on a slow connection
- * this script may run too late.
- */
+/** Where `simulation-worker.ts` finds the worker started here. */
 export interface Begun {
-  kubeglassWorker?: Worker | null;
-  /** The JSON of the demo shop's first frame, which the build computed. Empty if its download failed. */
-  kubeglassFrame?: Promise<string>;
+  kubeglassWorker?: Worker | undefined;
 }
 
-const { worker: address, frame } = document.currentScript?.dataset ?? {};
+const html = document.documentElement;
+const query = new URLSearchParams(location.search);
+const address = document.currentScript!.dataset['worker']!;
 /** A served page shows a cluster that runs on the server. A link specifies its own session. */
 const isServed = document.querySelector('meta[name="kubeglass-served"]') !== null;
 const isLinked = /^#(s|z|start|lesson|story|storm|open)=/.test(location.hash);
+const isFile = location.protocol === 'file:';
+
+/** The value that the link or else the user's settings choose, if it's one of `values`. */
+function chosen(parameter: string, setting: string, values: readonly string[]): string | undefined {
+  const stored = new RegExp(`"${setting}":"(\\w+)"`).exec(kept('kubeglass.settings') ?? '')?.[1];
+  return [query.get(parameter) ?? '', stored ?? ''].find((value) => values.includes(value));
+}
+
+/** Whether the page will open as the picture shows it. After an earlier visit, it continues a saved session. */
+const isPictured = (): boolean =>
+  !isFile &&
+  !isServed &&
+  location.hash === '' &&
+  !['embed', 'view', 'join'].some((name) => query.has(name)) &&
+  !storedKeys().some((key) => key.startsWith('kubeglass.'));
+
+/** Explains why the picture doesn't respond yet, and marks a clicked button for `useTakeover`. */
+function answerPress({ type, target }: Event): void {
+  if (!(target instanceof Element) || !target.closest('#first-picture')) return;
+  html.dataset['picture'] = 'pressed';
+  document.querySelector('[data-clicked]')?.removeAttribute('data-clicked');
+  if (type === 'click') target.closest('button')?.setAttribute('data-clicked', '');
+}
 
 /** Browsers load no modules from file://, so the page would stay blank. */
 function explainFileAddress(): void {
   document.getElementById('root')!.replaceChildren(document.querySelector<HTMLTemplateElement>('#from-file')!.content);
 }
 
-if (location.protocol === 'file:') {
-  if (document.readyState === 'loading') addEventListener('DOMContentLoaded', explainFileAddress);
-  else explainFileAddress();
-} else if (address && (window as Begun).kubeglassWorker !== null && (isLinked || !isServed)) {
+function startWorker(): void {
   // Pass the hint as the worker's name, because a message would have to wait for the main thread.
   const worker = new Worker(address, { type: 'module', name: isLinked ? '' : ('first visit' satisfies WorkerName) });
   // Nothing handles errors yet. The next worker will fail too and report the error.
-  worker.onerror = () => void ((window as Begun).kubeglassWorker = null);
+  worker.onerror = () => void ((window as Begun).kubeglassWorker = undefined);
   (window as Begun).kubeglassWorker = worker;
-  if (frame && !isLinked)
-    (window as Begun).kubeglassFrame = fetch(frame)
-      .then((response) => response.text())
-      .catch(() => '');
 }
 
-// Preload the translations that a first visit is likely to need.
-const language = navigator.language.startsWith('ko') ? 'ko' : 'en';
-const words = document.querySelector<HTMLTemplateElement>(`#words-${language}`);
-if (words) document.head.append(words.content);
+html.lang = chosen('lang', 'language', ['en', 'ko']) ?? preferredLanguage(navigator.languages);
+html.dataset['theme'] = chosen('theme', 'theme', ['light', 'dark']) ?? systemTheme();
+html.dataset['picture'] = isPictured() ? 'shown' : 'hidden';
+for (const type of ['pointerdown', 'click']) addEventListener(type, answerPress);
+
+if (isFile) addEventListener('DOMContentLoaded', explainFileAddress);
+else if (isLinked || !isServed) startWorker();
+
+// Preload the translations.
+document.head.append(document.querySelector<HTMLTemplateElement>(`#words-${html.lang}`)!.content);

@@ -4,7 +4,7 @@ import './app/ui/base.css';
 import './app/ui/controls.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { loadFirstFrame, prefetch, simulationWorker } from './simulation-worker.ts';
+import { prefetch, simulationWorker } from './simulation-worker.ts';
 import { App } from './app/App.tsx';
 import { changeLanguage } from './app/i18n/index.ts';
 import { afterFrame, beforeFrame, nextFrame } from './app/ui/frames.ts';
@@ -17,7 +17,6 @@ import {
   inStep,
   memorySessions,
   socketPort,
-  withFirstFrame,
   withWatchdog,
   workerPort,
   type Connect,
@@ -58,7 +57,7 @@ const embed = embedIn(location.search);
 const feed = createServerFeed();
 const toServer: Connect = (listener) => socketPort(viewerAddress(served!), listener);
 const store = createAppStore({
-  connect: inStep(withFirstFrame(connect, shop, loadFirstFrame), moments),
+  connect: inStep(connect, moments),
   connectUnseen: connect,
   ...(served ? { attach: inStep(withServerFeed(toServer, feed), moments), feed } : {}),
   // An embedded stage belongs to the page around it, not to the reader's own sessions.
@@ -76,6 +75,8 @@ const store = createAppStore({
   languages: navigator.languages,
   wishes: { ...embedSettings(embed), ...linkOptionsIn(location.search) },
 });
+// The next visit continues a saved session, so `first-script.ts` must not show the demo shop's picture.
+if (!embed) keep('kubeglass.visited', '');
 showLinkedView(store);
 const { theme, motion, language } = store.settings.getState();
 applyTheme(theme, motion);

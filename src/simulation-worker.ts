@@ -1,5 +1,4 @@
 import type { Begun } from './first-script.ts';
-import { unpackFirstFrame, type FirstFrame, type PackedFirstFrame } from './protocol/first-frame.ts';
 import type { Foresight } from './protocol/index.ts';
 
 /** How long an unused prefetched session is kept in its worker. */
@@ -8,9 +7,8 @@ const PATIENCE_MS = 60_000;
 const open = (): Worker => new Worker(new URL('./hosts/worker/worker.ts', import.meta.url), { type: 'module' });
 
 /** A worker that was started ahead of time. */
-let next = (window as Begun).kubeglassWorker ?? undefined;
+let next = (window as Begun).kubeglassWorker;
 let patience: ReturnType<typeof setTimeout> | undefined;
-(window as Begun).kubeglassWorker = null;
 if (next) next.onerror = forget;
 
 /** Starts a session that is likely to be opened next in a spare worker. Replaces any earlier prefetched session. */
@@ -34,9 +32,4 @@ export function simulationWorker(): Worker {
   next = undefined;
   clearTimeout(patience);
   return worker;
-}
-
-/** The demo shop's first frame. Rejects if `first-script.ts` didn't download it, as in development. */
-export async function loadFirstFrame(): Promise<FirstFrame> {
-  return unpackFirstFrame(JSON.parse((await (window as Begun).kubeglassFrame) ?? '') as PackedFirstFrame);
 }

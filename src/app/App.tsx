@@ -7,6 +7,7 @@ import { applyTheme } from './theme.ts';
 import { AboveDialogsContext } from './ui/above-dialogs.ts';
 import { ErrorBoundary } from './ui/index.ts';
 import { lazy } from './ui/lazy.tsx';
+import { useTakeover } from './useTakeover.ts';
 
 const StorageWarnings = lazy(() => import('./shell/Notices.tsx').then((module) => module.StorageWarnings), {
   skipsText: true,
@@ -16,6 +17,7 @@ export function App() {
   const { theme, language, motion } = useStore(store().settings);
   useEffect(() => applyTheme(theme, motion), [theme, motion]);
   useEffect(() => void changeLanguage(language), [language]);
+  useTakeover();
   const hasWarnings = useStore(store().notices, ({ notices }) => notices.some(({ unsaved }) => unsaved));
   return (
     <ErrorBoundary part="page" onRetry={() => setPage({ dialog: null })}>

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import { preferredLanguage } from './preferred-language.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
 export type Language = 'en' | 'ko';
@@ -101,10 +102,9 @@ export function createSettings(
   languages: readonly string[] = [],
   wishes: Partial<Settings> = {},
 ) {
-  const preferred = languages.find((language) => /^(ko|en)\b/.test(language))?.slice(0, 2);
   const unstored: { -readonly [Name in keyof Settings]?: Settings[Name] } = { ...wishes };
   const store = createStore<SettingsState>()((set, get) => ({
-    ...sanitised(stored(storage), preferred === 'ko' ? 'ko' : 'en'),
+    ...sanitised(stored(storage), preferredLanguage(languages)),
     ...wishes,
     change: (changes) => set(changes),
     override: (name, value) => {

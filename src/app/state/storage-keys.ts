@@ -52,6 +52,7 @@ export type StateKey =
   | 'kubeglass.probe'
   | 'kubeglass.lessons.unreadable'
   | 'kubeglass.lent-slides'
+  | 'kubeglass.visited'
   | 'kubeglass.voter'
   | 'kubeglass.empty-cluster-offer'
   | 'kubeglass.eviction-notice';

@@ -70,6 +70,7 @@ export const shell = {
   buildCluster: 'Build a cluster …',
   sessions: 'Sessions …',
   seed: 'seed {{seed}}',
+  starting: 'Starting the simulation…',
   preparing: 'Preparing the cluster',
   replaying: 'Replaying',
   cancel: 'Cancel',

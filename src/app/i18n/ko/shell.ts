@@ -73,6 +73,7 @@ export const shell: Translation<typeof english> = {
   buildCluster: '클러스터 만들기 …',
   sessions: '세션 …',
   seed: '시드 {{seed}}',
+  starting: '시뮬레이션을 시작하는 중…',
   preparing: '클러스터를 준비하는 중',
   replaying: '재생하는 중',
   cancel: '취소',

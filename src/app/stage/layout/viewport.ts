@@ -17,7 +17,8 @@ export interface Viewport {
 /** Sizes up to which the stage is drawn at zoom 1. A larger stage is magnified, more so for a projector. */
 const NATURAL = { width: 1060, height: 790 };
 /** A few nodes need less room, so a laptop draws them with 14 px text. */
-const NATURAL_FOR_FEW = { width: 790, height: 496 };
+export const NATURAL_FOR_FEW = { width: 790, height: 496 };
+export const MAX_ZOOM_FOR_FEW = 2;
 /** One node under a folded control plane. */
 const CLOSE_UP = { width: 540, height: 330 };
 const PRESENTED = { width: 720, height: 560 };
@@ -58,7 +59,7 @@ export function viewportOf(
   const base = isCloseUp ? CLOSE_UP : minText ? PRESENTED : hasFewNodes ? NATURAL_FOR_FEW : NATURAL;
   const zoom = Math.max(
     leastZoom(minText),
-    Math.min(width / base.width, height / base.height, minText ? 3 : hasFewNodes ? 2 : 1.5),
+    Math.min(width / base.width, height / base.height, minText ? 3 : hasFewNodes ? MAX_ZOOM_FOR_FEW : 1.5),
   );
   const margin = width < 560 ? 6 : 10;
   const toolbar = height < 170 ? 0 : width < 560 && !hasButtons ? STRIP.text : STRIP.buttons;

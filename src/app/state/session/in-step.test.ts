@@ -54,3 +54,20 @@ test('nothing passes a wire that was closed', () => {
   end();
   expect([heard, posted]).toEqual([[], []]);
 });
+
+test.each([
+  [['play'], false],
+  [['play', 'pause'], true],
+  [[], true],
+] as const)('after %j, the first frame is paused: %s', (commands, paused) => {
+  const heard: HostMessage[] = [];
+  let host!: HostListener;
+  const port = inStep((listener) => ((host = listener), { post() {}, close() {} }), {
+    beforeFrame() {},
+    afterFrame() {},
+  })({ message: (message) => void heard.push(message), failed() {} });
+  host.message({ type: 'reset' } as HostMessage);
+  for (const type of commands) port.post({ type: 'clock', command: { type } });
+  host.message({ type: 'frame', clock: { paused: true } } as HostMessage);
+  expect(heard[1]).toEqual({ type: 'frame', clock: { paused } });
+});

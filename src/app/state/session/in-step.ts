@@ -7,6 +7,10 @@ interface Moments {
   readonly afterFrame: (callback: () => void) => void;
 }
 
+/** A host sends its first frame before it gets the page's request to play. The paused controls would flash. */
+const asPlaying = (message: HostMessage): HostMessage =>
+  message.type === 'frame' ? { ...message, clock: { ...message.clock, paused: false } } : message;
+
 /**
  * Wraps a connection so that a host's frame is delivered at the start of a browser frame. The page then does all the
  * work for a frame at once, and not while the previous one is being displayed. Order is preserved, because any later
@@ -16,6 +20,7 @@ export function inStep(connect: Connect, { beforeFrame, afterFrame }: Moments): 
   return (listener) => {
     let held: HostMessage | undefined;
     let isFirst = true;
+    let isAskedToPlay = false;
     const release = (): void => {
       const frame = held;
       held = undefined;
@@ -28,7 +33,8 @@ export function inStep(connect: Connect, { beforeFrame, afterFrame }: Moments): 
         if (isClosed) return;
         const waits = message.type === 'frame' && !isFirst;
         if (message.type === 'frame' || message.type === 'reset') isFirst = message.type === 'reset';
-        if (!waits) return listener.message(message);
+        if (message.type === 'reset') isAskedToPlay = false;
+        if (!waits) return listener.message(isAskedToPlay ? asPlaying(message) : message);
         held = message;
         beforeFrame(release);
       },
@@ -38,9 +44,12 @@ export function inStep(connect: Connect, { beforeFrame, afterFrame }: Moments): 
       },
     });
     return {
-      // Delay the ack, because waking the host during a frame may take CPU time from rendering.
-      post: (message) =>
-        message.type === 'ack' ? afterFrame(() => isClosed || port.post(message)) : port.post(message),
+      post: (message) => {
+        if (message.type === 'clock') isAskedToPlay = message.command.type === 'play';
+        // Delay the ack, because waking the host during a frame may take CPU time from rendering.
+        if (message.type === 'ack') afterFrame(() => isClosed || port.post(message));
+        else port.post(message);
+      },
       close: () => {
         [held, isClosed] = [undefined, true];
         port.close();

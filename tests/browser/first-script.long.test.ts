@@ -30,12 +30,9 @@ test("the shop is begun before the page's own code is there, in the one worker t
   expect(complaints).toEqual([]);
 });
 
-test('where the first script comes last, the page does without it, and no second worker is begun', async () => {
-  const { page, complaints, arrive } = await without(/\/first-script-[\w-]+\.js$/);
+test('if the first script fails to load, the page starts its own worker and removes the picture', async () => {
+  const { page } = await kubeglass.open({ before: (it) => it.route(/\/first-script-/, (route) => route.abort()) });
   await isReady(page);
-  arrive();
-  await page.waitForLoadState('load');
-  expect(await page.evaluate(() => Reflect.get(window, 'kubeglassWorker') as unknown)).toBeNull();
   expect(page.workers()).toHaveLength(1);
-  expect(complaints).toEqual([]);
+  expect(await page.locator('#first-picture').count()).toBe(0);
 });

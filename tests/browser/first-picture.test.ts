@@ -1,0 +1,97 @@
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { Kubeglass, type View } from './page.ts';
+import { isReady } from './steps.ts';
+
+let kubeglass: Kubeglass;
+beforeAll(async () => {
+  kubeglass = await Kubeglass.launch();
+});
+afterAll(() => kubeglass.close());
+
+/** Opens a first visit without the page's own code, which `start` then runs. */
+async function openPicture(view: Partial<View> = {}, link = '') {
+  const before = (page: Page) =>
+    page.route(/\/index-[\w-]+\.js$/, (route) => route.fulfill({ contentType: 'text/javascript' }));
+  const { page, complaints } = await kubeglass.open({ first: true, before, ...view }, link);
+  const picture = page.locator('#first-picture');
+  const start = async () => {
+    await page.evaluate('void import(document.querySelector("script[type=module]").src + "?start")');
+    await picture.waitFor({ state: 'detached' });
+  };
+  return { page, picture, complaints, start };
+}
+
+const edgesIn = (page: Page, root: string) =>
+  page
+    .locator(`${root} :is(.card, .api-server, .node-card, .pod, .service, .guide button):visible`)
+    .evaluateAll((all) =>
+      all.map((one) => one.getBoundingClientRect()).flatMap(({ x, y, right, bottom }) => [x, y, right, bottom]),
+    );
+
+test.each([
+  [1366, 650, 'en', 'light'],
+  [1440, 900, 'ko', 'dark'],
+  [1024, 700, 'en', 'dark'],
+  [820, 1100, 'en', 'light'],
+  [390, 664, 'ko', 'light'],
+] as const)('at %i×%i (%s, %s), nothing jumps when the page takes over', async (width, height, language, theme) => {
+  const { page, complaints, start } = await openPicture({
+    size: { width, height },
+    language,
+    theme,
+    reducedMotion: true,
+  });
+  const look = () =>
+    page.locator('.guide:visible').evaluate((guide: HTMLElement) => [guide.innerText, getComputedStyle(guide).color]);
+  const [drawn, looked] = [await edgesIn(page, '#first-picture'), await look()];
+  await start();
+  const live = await edgesIn(page, '#root');
+  expect([drawn.length, live.length]).toEqual([4 * 19, 4 * 19]);
+  expect(Math.max(...live.map((edge, index) => Math.abs(edge - drawn[index]!)))).toBeLessThan(3);
+  expect(await look()).toEqual(looked);
+  expect(complaints).toEqual([]);
+});
+
+test('without JavaScript, the shop is drawn in the system theme, with a link to the lessons', async () => {
+  const context = await kubeglass.browser.newContext({ javaScriptEnabled: false, colorScheme: 'dark' });
+  onTestFinished(() => context.close());
+  const page = await context.newPage();
+  await page.goto(kubeglass.address);
+  expect(await page.locator('.pod:visible').count()).toBe(5);
+  expect(await page.evaluate(() => getComputedStyle(document.body).colorScheme)).toBe('dark');
+  await page.locator('a[href="./lessons/"]').click();
+  await page.waitForURL(/lessons/);
+});
+
+test.each([
+  ['#lesson=pod-dies', false],
+  ['#terminal', false],
+  ['?embed=1', false],
+  ['?view=network', false],
+  ['?utm_source=news', true],
+])('the link %s shows the picture: %s', async (link, isShown) => {
+  expect(await (await openPicture({}, link)).picture.isVisible()).toBe(isShown);
+});
+
+test("a link's language and theme apply, an early click takes effect, and the next visit has no picture", async () => {
+  const { page, picture, start } = await openPicture({}, '?lang=ko&theme=dark');
+  expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
+  await picture.locator('.guide .button--primary:visible').click();
+  expect(await picture.getByRole('status').innerText()).toBe('시뮬레이션을 시작하는 중…');
+  await start();
+  await isReady(page);
+  await page
+    .getByRole('group', { name: /^node-2 \(/ })
+    .first()
+    .waitFor();
+  await page.reload();
+  expect(await picture.isVisible()).toBe(false);
+});
+
+test("the picture doesn't cover the error of a worker that can't load", async () => {
+  const before = (page: Page) => page.context().route(/\/worker-/, (route) => route.abort());
+  const { page } = await kubeglass.open({ first: true, before }, '');
+  await page.getByRole('alert').first().waitFor();
+  expect(await page.locator('#first-picture').count()).toBe(0);
+});
