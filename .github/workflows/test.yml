@@ -33,6 +33,10 @@ jobs:
       - uses: azure/setup-kubectl@v5
         with:
           version: v1.32.3
+      # Rendered charts are compared with Helm 4. The version that is installed last is the server's client.
+      - uses: azure/setup-helm@v5
+        with:
+          version: v4.2.0
       - uses: azure/setup-helm@v5
         with:
           version: v3.17.3

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 
 /** Helm 3.17 is built with the client libraries of Kubernetes v1.32. */
 const DEFAULT_VERSION = '3.17';
@@ -17,6 +17,9 @@ const runs = (program: string, env: NodeJS.ProcessEnv, version = ''): boolean =>
  */
 export function findHelm(env = process.env, wanted?: string): { helm?: string; problem?: string } {
   if (runs('helm', env, wanted && `v${wanted}.`)) return { helm: 'helm' };
+  const onPath = (env.PATH ?? '').split(delimiter).map((folder) => join(folder, 'helm'));
+  const shadowed = wanted && onPath.find((program) => runs(program, env, `v${wanted}.`));
+  if (shadowed) return { helm: shadowed };
   const version = wanted ?? DEFAULT_VERSION;
   const prefix = join(env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'kubeglass', `conda-helm-${version}`);
   const helm = join(prefix, 'bin', 'helm');

@@ -32,3 +32,10 @@ test('Helm comes from the PATH, and a failed installation is reported with its c
   expect(findHelm(environmentWith({}))).toEqual({ problem: expect.stringContaining('ENOENT') });
   expect(findHelm(environmentWith({ micromamba: 'echo offline >&2; exit 1' })).problem).toContain('(offline)');
 });
+
+test('a wanted version of Helm is found behind another one on the PATH', () => {
+  const [first, second] = ['3.17.3', '4.2.0'].map((version) => environmentWith({ helm: `echo v${version}` }));
+  expect(findHelm({ ...first, PATH: `${first!.PATH}:${second!.PATH}` }, '4.2')).toEqual({
+    helm: `${second!.PATH}/helm`,
+  });
+});
