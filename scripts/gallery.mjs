@@ -114,7 +114,7 @@ async function open(address, { commands, atSeconds, view = 'cluster', theme = 'l
 }
 
 async function still(address, scene) {
-  const page = await open(address, scene);
+  const page = await (scene.play ? visit(browser, address, scene) : open(address, scene));
   await page.waitForTimeout(1_000);
   await page.screenshot({ path: join(folder, `${scene.name}.png`) });
   await page.context().close();
@@ -155,11 +155,12 @@ ensureReady();
 ensureBuilt();
 mkdirSync(folder, { recursive: true });
 const server = await serveFolder(dist, { basePath: '/' });
+const { visit, visits } = await import('./gallery-visits.ts');
 const { executablePath, args } = await findBrowser();
 const browser = await chromium.launch({ executablePath, args });
 try {
   const wanted = process.argv.slice(2);
-  for (const scene of scenes)
+  for (const scene of [...visits, ...scenes])
     if (wanted.length === 0 || wanted.includes(scene.name)) await still(`http://127.0.0.1:${server.port}/`, scene);
   if (wanted.length === 0 || wanted.includes('node-off-the-rack')) await animation(`http://127.0.0.1:${server.port}/`);
 } finally {
