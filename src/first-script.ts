@@ -33,12 +33,19 @@ const isPictured = (): boolean =>
   !['embed', 'view', 'join'].some((name) => query.has(name)) &&
   !storedKeys().some((key) => key.startsWith('kubeglass.'));
 
-/** Explains why the picture doesn't respond yet, and marks a clicked button for `useTakeover`. */
-function answerPress({ type, target }: Event): void {
+/** A node that is dragged this far down is powered off, in CSS pixels. */
+const DRAG_DISTANCE = 60;
+
+/** Explains why the picture doesn't respond yet, and marks the last clicked button or dragged node for `useTakeover`. */
+function answerPress({ target, clientY }: PointerEvent): void {
   if (!(target instanceof Element) || !target.closest('#first-picture')) return;
   html.dataset['picture'] = 'pressed';
-  document.querySelector('[data-clicked]')?.removeAttribute('data-clicked');
-  if (type === 'click') target.closest('button')?.setAttribute('data-clicked', '');
+  const release = (end: PointerEvent): void => {
+    const used = target.closest(end.clientY - clientY > DRAG_DISTANCE ? '.node-card' : 'button');
+    if (used) document.querySelector('[data-used]')?.removeAttribute('data-used');
+    used?.setAttribute('data-used', '');
+  };
+  document.getElementById('first-picture')!.onpointerup = release;
 }
 
 /** Browsers load no modules from file://, so the page would stay blank. */
@@ -57,7 +64,7 @@ function startWorker(): void {
 html.lang = chosen('lang', 'language', ['en', 'ko']) ?? preferredLanguage(navigator.languages);
 html.dataset['theme'] = chosen('theme', 'theme', ['light', 'dark']) ?? systemTheme();
 html.dataset['picture'] = isPictured() ? 'shown' : 'hidden';
-for (const type of ['pointerdown', 'click']) addEventListener(type, answerPress);
+addEventListener('pointerdown', answerPress);
 
 if (isFile) addEventListener('DOMContentLoaded', explainFileAddress);
 else if (isLinked || !isServed) startWorker();

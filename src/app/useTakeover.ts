@@ -1,5 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
+import { runFault } from './registry/faults/index.ts';
 import { isStill, store } from './state/index.ts';
 
 /** The buttons that the first screen asks the user to click. */
@@ -25,24 +26,27 @@ function prepareGlide(picture: Element, selector: string): () => void {
 function removePicture(): void {
   const picture = document.getElementById('first-picture');
   if (!picture) return;
-  const label = picture.querySelector<HTMLElement>('[data-clicked]')?.innerText;
+  const label = picture.querySelector<HTMLElement>('button[data-used]')?.innerText;
+  const node = picture.querySelector('[data-used] .node-card__name')?.textContent;
   const glides = isStill() ? [] : STEPPED.map((selector) => prepareGlide(picture, selector));
   picture.remove();
   document.getElementById('first-picture-style')?.remove();
   requestAnimationFrame(() => {
     for (const glide of glides) glide();
+    if (!store().playback.getState().ready) return;
+    if (node) runFault({ fault: 'power-off', target: node });
     if (label)
       [...document.querySelectorAll<HTMLElement>(OFFERED)].find(({ innerText }) => innerText === label)?.click();
   });
 }
 
 /**
- * Removes the static picture in index.html once the page has a cluster or a notice to show. If the user clicked one of
- * its buttons meanwhile, this clicks the real one.
+ * Removes the static picture in index.html once the page has a cluster or a notice to show. A click or a drag on the
+ * picture then takes effect.
  */
 export function useTakeover(): void {
   const isReady = useStore(store().playback, ({ ready }) => ready);
-  const hasNotice = useStore(store().notices, ({ notices }) => notices.length > 0);
+  const hasNotice = useStore(store().notices, ({ notices }) => notices.some(({ key }) => key !== 'download-slow'));
   useLayoutEffect(() => {
     const isUnwanted = (document.documentElement.dataset['picture'] ?? 'hidden') === 'hidden';
     if (isReady || hasNotice || isUnwanted) removePicture();
