@@ -10,6 +10,10 @@ export const failedIn = ({ failedRequests }: Recovery, { retry }: StatusFacts): 
 
 export const isPoweredOff = ({ cause }: Recovery): boolean => cause === 'off' || cause === 'shutdown';
 
+/** Whether a node without pods lost only a request that was sent just before its power failed. */
+const lostOneInTransit = ({ cause, evicted, failedRequests, failingUs = Infinity, startUs }: Recovery): boolean =>
+  cause === 'off' && evicted === 0 && failedRequests === 1 && failingUs <= startUs;
+
 /** What came of a node's failure, the most important sentence first. */
 export function endingSentences(recovery: Recovery, facts: StatusFacts, language: Language): string[] {
   const t = translate('status', language);
@@ -23,6 +27,7 @@ export function endingSentences(recovery: Recovery, facts: StatusFacts, language
     readyUs === undefined
       ? t('ending.nothingToReplace', { node })
       : t('ending.recovered', { node, duration: formatDuration(secondsSince(readyUs, startUs) * 1_000_000, language) }),
+    lostOneInTransit(recovery) && t('ending.inTransit'),
     requests !== false && retry && t('ending.lastTime', { count: retry.failed }),
   );
 }

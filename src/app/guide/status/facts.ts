@@ -6,7 +6,7 @@ import { runsStandIn } from '../../registry/stand-ins/containers.ts';
 import { movable, type NodeFailure } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
 import { failingShare, RECENT_US, sumOf } from '../../stage/traffic/request-outcomes.ts';
-import { isPast, isWorthSkipping, parseTime, viewUs, type Store, isChange } from '../../state/index.ts';
+import { isPast, isWorthSkipping, keyOf, parseTime, viewUs, type Store, isChange } from '../../state/index.ts';
 import { isLost, readRecovery, type Recovery } from './recovery.ts';
 import { lastRetry } from './retry.ts';
 
@@ -39,7 +39,7 @@ export interface StatusFacts {
   readonly standby?: Outage | undefined;
   readonly recovery?: Recovery | undefined;
   /** A node that the user just powered on, and that is Ready. */
-  readonly returned?: { readonly node: string; readonly pods: number } | undefined;
+  readonly returned?: { readonly node: string; readonly pods: number; readonly hasNewPods?: boolean } | undefined;
   /** The latest command, fault or decision, if it is recent. */
   readonly news?: MarkRecord | undefined;
   readonly commandFailed?: boolean;
@@ -168,10 +168,16 @@ function usersOf({ tallies }: Store, nowUs: number): StatusFacts['users'] {
   return last.some(isDown) ? 'down' : 'failing';
 }
 
-function returnedBy({ world }: Store, { method, about, atUs }: MarkRecord, nowUs: number): StatusFacts['returned'] {
+function returnedBy(
+  { world, marks }: Store,
+  { method, about, atUs }: MarkRecord,
+  nowUs: number,
+): StatusFacts['returned'] {
   const node = method === 'power-on' && atUs > nowUs - RETURNED_US && world.object(`nodes/${about}`);
   if (!node || !isReady(node) || world.get('machines', about)?.role !== 'worker') return undefined;
-  return { node: about, pods: movable(world, about).filter((pod) => !isLost(pod)).length };
+  const pods = movable(world, about).filter((pod) => !isLost(pod));
+  const isBinding = (mark: MarkRecord): boolean => mark.method.startsWith('kube-scheduler.bound') && mark.atUs > atUs;
+  return { node: about, pods: pods.length, hasNewPods: pods.some((pod) => marks.about(keyOf(pod)).some(isBinding)) };
 }
 
 function waitOf(store: Store, outage: Outage | undefined, recovery: Recovery | undefined): Wait | undefined {

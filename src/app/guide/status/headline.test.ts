@@ -140,6 +140,12 @@ const cases: readonly (readonly [name: string, facts: Partial<StatusFacts>, titl
     /^Kubernetes replaced/,
   ],
   ['a drained node', drained, 'No requests failed.', /^node-2 is NotReady, and has no pods left to replace\.$/],
+  [
+    'a request in transit',
+    { recovery: { ...drained.recovery!, failedRequests: 1, failingUs: drained.recovery!.startUs - 5_000 } },
+    '1 request failed.',
+    /passing through/,
+  ],
   ['a successful attempt', { ...drained, retry }, 'You did it: no requests failed.', /Last time, 204 failed\.$/],
   [
     'an attempt that lost requests early',

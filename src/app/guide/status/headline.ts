@@ -43,7 +43,10 @@ export function headlineOf(facts: StatusFacts, language: Language): Headline {
     return { topic: 'retry', eyebrow, title: t('retry.title'), text: t('retry.text', { count: retry.failed }) };
   if (facts.invitesPull) return { topic: 'retry', eyebrow, title: t('pull.title'), text: t('pull.text') };
   if (returned) {
-    const text = returned.pods > 0 ? t('returned.kept', { count: returned.pods }) : t('returned.empty');
+    const text =
+      returned.pods > 0
+        ? t(returned.hasNewPods ? 'returned.scheduled' : 'returned.kept', { count: returned.pods })
+        : t('returned.empty');
     return { topic: 'news', eyebrow, title: t('returned.title', returned), text };
   }
   // The kubelet's reasons would blame the app for what may be a limit of the simulation.

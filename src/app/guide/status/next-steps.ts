@@ -17,12 +17,21 @@ const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller
 const actorOf = (name: string): string => `${name === 'kubelet' ? DEMO_NODE : 'control-plane'}/${name}`;
 const stoppable = () => COMPONENTS.filter((name) => store().world.get('actors', actorOf(name)));
 
+/** When the first of the nodes that are still off lost power, so that another try starts with all of them. */
+function firstFailureUs(startUs: number): number {
+  const acts = store().marks.actsUntil(startUs);
+  const offUs = (node: string): number =>
+    acts.findLast(({ method, about }) => method === 'power-off' && about === node)?.atUs ?? startUs;
+  return Math.min(startUs, ...store().world.poweredOff.keys('').map(offUs));
+}
+
 /** What the user can do after a node's failure. */
 export function endingBlocks(recovery: Recovery, facts: StatusFacts, compare: () => void, language: Language): Block[] {
   const t = translate('status', language);
   const { node, startUs, unreplaced } = recovery;
   const failed = failedIn(recovery, facts) ?? 0;
-  const goBack = (goal: 'zero' | 'pull') => () => void retryFrom(facts.retry?.atUs ?? startUs, failed, goal);
+  const goBack = (goal: 'zero' | 'pull') => () =>
+    void retryFrom(facts.retry?.atUs ?? firstFailureUs(startUs), failed, goal);
   const offers = compact<Action>(
     failed > 0 && { label: t('ending.retry'), primary: true, run: goBack('zero') },
     stoppable().length > 0 && { label: t('ending.pull'), run: goBack('pull') },

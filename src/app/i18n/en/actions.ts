@@ -1,5 +1,6 @@
 /** The everyday changes in menus and the palette. */
 export const actions = {
+  drains: 'Evicts its pods, and keeps new ones away',
   title: 'Actions',
   load: 'Load',
   label: {

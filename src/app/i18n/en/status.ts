@@ -189,6 +189,7 @@ export const status = {
     bare: 'No controller manages {{names}}. To have pods replaced automatically, create them with a Deployment.',
     stateful:
       "A StatefulSet never runs two pods with the same name, and {{node}} can't confirm that {{names}} stopped. Bring the node back or, if you're sure that it's off, mark it out of service.",
+    inTransit: 'Users enter through every node, and one request was passing through this one. That was bad luck.',
     solved: 'You did it: no requests failed.',
     noneFailed: 'No requests failed.',
     failed_one: '{{count}} request failed.',
@@ -207,11 +208,11 @@ export const status = {
     text_other: 'The cluster is back to how it was before the failure. Last time, {{count}} requests failed.',
     reminder: "When you're ready, power off a node. Your goal is zero failed requests.",
     showHint: 'Hint',
-    hint: 'Requests failed because the node still had a pod. Right-click or long-press the node, and look for a way to evict its pods first.',
+    hint: 'Requests fail if the node still has a pod. Right-click or long-press the node, and look for a way to evict its pods first.',
   },
   pull: {
     title: 'What else can the cluster lose?',
-    text: "You can also drag out etcd, the API server, the scheduler or the controller manager. A node's menu has its kubelet.",
+    text: "You can also drag out etcd, the API server, the scheduler or the controller manager. A node's menu can stop its kubelet.",
     kubelet: 'Stop a kubelet',
     etcd: 'Stop etcd',
     'kube-apiserver': 'Stop the API server',
@@ -220,6 +221,7 @@ export const status = {
   },
   returned: {
     title: '{{node}} is Ready again.',
+    scheduled: 'The scheduler has assigned new pods to it.',
     kept_one: "Its pod wasn't evicted, so it stays on this node.",
     kept_other: "Its {{count}} pods weren't evicted, so they stay on this node.",
     empty: "It has no pods. Kubernetes doesn't move running pods, but it can schedule new ones here.",

@@ -2,6 +2,7 @@ import type { actions as english } from '../en/actions.ts';
 import type { Translation } from '../translation.ts';
 
 export const actions: Translation<typeof english> = {
+  drains: '파드를 축출하고 새 파드의 배치를 막습니다',
   title: '작업',
   load: '부하',
   label: {

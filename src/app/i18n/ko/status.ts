@@ -189,6 +189,7 @@ export const status: Translation<typeof english> = {
     bare: '{{names}}을(를) 관리하는 컨트롤러가 없습니다. 파드가 자동으로 대체되게 하려면 디플로이먼트로 만드세요.',
     stateful:
       '스테이트풀셋은 이름이 같은 파드를 동시에 실행하지 않는데, {{node}}이(가) {{names}}의 종료를 확인해 주지 못합니다. 노드를 복구하거나, 꺼진 것이 확실하면 out-of-service 테인트를 추가하세요.',
+    inTransit: '사용자 요청은 모든 노드로 들어오는데, 하필 요청 하나가 이 노드를 지나던 중이었습니다.',
     solved: '성공! 실패한 요청이 없습니다.',
     noneFailed: '실패한 요청은 없습니다.',
     failed_one: '요청 {{count}}건이 실패했습니다.',
@@ -207,7 +208,7 @@ export const status: Translation<typeof english> = {
     text_other: '클러스터를 장애 전으로 되돌렸습니다. 지난번에는 요청 {{count}}건이 실패했습니다.',
     reminder: '준비가 되면 노드의 전원을 끄세요. 목표는 요청 실패 0건입니다.',
     showHint: '힌트',
-    hint: '노드에 파드가 남아 있어서 요청이 실패했습니다. 노드를 오른쪽 클릭하거나 길게 눌러 파드를 먼저 축출할 방법을 찾아보세요.',
+    hint: '노드에 파드가 남아 있으면 요청이 실패합니다. 노드를 오른쪽 클릭하거나 길게 눌러 파드를 먼저 축출할 방법을 찾아보세요.',
   },
   pull: {
     title: '다른 것이 멈추면 어떻게 될까요?',
@@ -220,6 +221,7 @@ export const status: Translation<typeof english> = {
   },
   returned: {
     title: '{{node}}이(가) 다시 Ready 상태입니다.',
+    scheduled: '스케줄러가 이 노드에 새 파드를 할당했습니다.',
     kept_one: '파드 {{count}}개는 축출되지 않았으므로 이 노드에 그대로 남습니다.',
     kept_other: '파드 {{count}}개는 축출되지 않았으므로 이 노드에 그대로 남습니다.',
     empty: '이 노드에는 파드가 없습니다. 실행 중인 파드는 옮겨지지 않지만, 새 파드는 여기에 배정될 수 있습니다.',

@@ -65,12 +65,12 @@ const LASTING = /^(kubelet\.|kube-scheduler\.failed|tainteviction\.scheduled|att
 export const isOutdated = (mark: MarkRecord, highlight: HighlightState, nowUs: number): boolean =>
   !LASTING.test(mark.method) && isFromEarlierStep(mark, highlight, nowUs);
 
-/** The decision that a controller's request to create a pod carries out. It's recorded only with the response. */
-export function decisionBehind({ method, from, sentUs }: MessageRecord, marks: Marks): MarkRecord | undefined {
-  if (method !== 'create pods') return undefined;
-  return marks
-    .between(sentUs, sentUs + SECOND_US)
-    .find((mark) => mark.actor === from && mark.method.endsWith('.created-pod'));
+/** The decision that a request to create or bind a pod carries out. It's recorded only with the response. */
+export function decisionBehind({ method, from, about, sentUs }: MessageRecord, marks: Marks): MarkRecord | undefined {
+  const find = (isIt: (mark: MarkRecord) => boolean): MarkRecord | undefined =>
+    marks.between(sentUs, sentUs + SECOND_US).find((mark) => mark.actor === from && isIt(mark));
+  if (method === 'create pods/binding') return find((mark) => mark.about === about && SCHEDULER.test(mark.method));
+  return method === 'create pods' ? find((mark) => mark.method.endsWith('.created-pod')) : undefined;
 }
 
 /** Whether what a decision says about the present or the future is still so. One about the past always is. */
@@ -96,8 +96,8 @@ export function holds({ method, about, params, atUs }: MarkRecord, world: World,
 }
 
 /**
- * Finds the latest decisions about the user's own objects at `nowUs`. The scheduler's current decision about `subject`,
- * which is the key of the object that a story follows, comes before its later ones. With `awaitsAnswer`, decisions that
+ * Finds the latest decisions about the user's own objects at `nowUs`. `subject` is the key of the object that a story
+ * follows. If it's a pod, the scheduler's decisions about others are left out. With `awaitsAnswer`, decisions that
  * announce a later action are left out.
  */
 export function activityAt(marks: Marks, nowUs: number, subject = '', awaitsAnswer = false): Activity {
@@ -114,7 +114,7 @@ export function activityAt(marks: Marks, nowUs: number, subject = '', awaitsAnsw
     const current = isCurrent(mark, nowUs);
     if (CONTROLLER.has(method) && (current || atUs >= actedUs)) controller ??= mark;
     else if (SCHEDULER.test(method) && (current || atUs >= actedUs)) {
-      if (!scheduler || (current && about === subject && scheduler.about !== subject)) scheduler = mark;
+      if (about === subject || !subject.startsWith('pods/')) scheduler ??= mark;
     } else if (REFUSAL.test(method) && current && atUs >= lastActUs) {
       // The cluster's setup acts as an administrator, and can find that an object already exists.
       if (mark.params['isExpected'] || (lastActUs === 0 && mark.params['reason'] === 'AlreadyExists')) return false;

@@ -29,7 +29,9 @@ function activityOf(store: Store, state: PlaybackState, awaitsAnswer: boolean): 
 export function useDecision(of: 'controller' | 'scheduler' | 'refusal' | 'kubelet', node = ''): MarkRecord | undefined {
   const store = useAppStore();
   const awaitsAnswer = useStore(store.highlight, (state) => state.awaitsAnswer === true);
-  const message = useStore(store.storyPlayer.state, ({ scene }) => (of === 'controller' ? scene?.message : undefined));
+  const message = useStore(store.storyPlayer.state, ({ scene }) =>
+    scene?.message?.from.includes(`/kube-${of}`) ? scene.message : undefined,
+  );
   const read = useCallback(
     (state: PlaybackState) => {
       const sent = message && decisionBehind(message, store.marks);

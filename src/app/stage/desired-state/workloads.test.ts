@@ -188,6 +188,7 @@ test("the scheduler's card shows the decision about a story's pod, although othe
   const [first, last] = [bound[0]!, bound[2]!];
   expect(activityAt(store.marks, last.atUs).scheduler).toBe(last);
   expect(activityAt(store.marks, last.atUs, first.about).scheduler).toBe(first);
+  expect(activityAt(store.marks, first.atUs, last.about).scheduler).toBeUndefined();
 });
 
 test('a refused eviction is shown until a retry succeeds', async () => {

@@ -36,6 +36,7 @@ export function menuItems(target: Target, t: Translate<'stage'>): readonly MenuI
 /** The items that change a target, in sections that each start with a separator. */
 export function actionItems(target: Target, t: Translate<'stage'>): readonly MenuItem[] {
   const changes = changeItems(target.key, translate('actions'));
+  const isNode = target.key.startsWith('nodes/');
   const added = contributions('targetItems').flatMap((itemsOf) => itemsOf(target));
   return [
     ...section(
@@ -43,8 +44,10 @@ export function actionItems(target: Target, t: Translate<'stage'>): readonly Men
       changes.filter(({ danger }) => !danger),
     ),
     ...section('features', added),
+    // A node's faults are many, and would push Drain out of sight.
+    ...section('maintenance', isNode ? kubectlItems(target, t) : []),
     ...section('faults', faultMenuItems(target)),
-    ...section('kubectl', [...kubectlItems(target, t), ...changes.filter(({ danger }) => danger)]),
+    ...section('kubectl', [...(isNode ? [] : kubectlItems(target, t)), ...changes.filter(({ danger }) => danger)]),
     ...section('daemons', daemonItems(machineOf(target))),
   ];
 }
@@ -75,6 +78,7 @@ function kubectlItems(target: Target, t: Translate<'stage'>): readonly MenuItem[
       {
         id: 'drain',
         label: t('menu.drain'),
+        description: translate('actions')('drains'),
         onSelect: () => kubectl(drainLine(node)),
       },
     ];

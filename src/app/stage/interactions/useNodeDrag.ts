@@ -89,7 +89,14 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
       const [x, y, zoom] = transform;
       const rim = card.width! * zoom < width / 2 ? TRAY_RIM : TRAY_HINT_HEIGHT;
       const sight = { x: -x / zoom, y: -y / zoom, width: width / zoom, height: (height - rim) / zoom };
-      const position = movedBy(card.position, from, at, zoom);
+      // On a phone, a swipe up is an attempt to scroll.
+      const isSwipe = card.data['isRow'] === true && !isOff && at.clientY < from.clientY;
+      const position = movedBy(
+        card.position,
+        from,
+        isSwipe ? { clientX: at.clientX, clientY: from.clientY } : at,
+        zoom,
+      );
       return { id: card.id, position, sight, zoom, isOff, overTray: isInTray(at, card.id, position) };
     };
     const release = (at: Spot): void => {

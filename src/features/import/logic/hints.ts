@@ -8,7 +8,7 @@ export function hintFor(text: string): string | undefined {
   if (/\{\{-? *(\.Values|\.Release|include|if )/.test(text))
     return 'This is a Helm template. Import its whole chart, or the output of `helm template`.';
   if (/^services:/m.test(text) && /^ +(image|build):/m.test(text))
-    return 'This is a Docker Compose file. Kubeglass imports only Kubernetes manifests.';
+    return 'This is a Docker Compose file. Kubeglass imports only Kubernetes manifests. To convert it, run kompose convert.';
   // kubectl prints a list's kind after its items.
   return /^ {0,4}"?items"?:/m.test(text) && !/^ {0,4}"?kind"?: "?\w*List\b/m.test(text) ? CUT_OFF : undefined;
 }

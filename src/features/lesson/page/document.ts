@@ -37,13 +37,21 @@ function chosenAt(player: Player, index: number, language: Language) {
   return chosen && { choice: text.plain(chosen.text), why, correct: step.choices![answer]!.correct === true };
 }
 
+/** After a prediction whose answer is several steps away, silence would be taken for agreement. */
+function pendingPrediction(player: Player, index: number, language: Language): Block[] {
+  const { steps } = player.lesson;
+  const revealed = steps[index - 1]?.predict ? steps.findIndex(({ reveal }) => reveal === steps[index - 1]!.id) : -1;
+  if (revealed - index < 3 || !chosenAt(player, index - 1, language)) return [];
+  return [{ kind: 'note', text: translate('lesson', language)('predictedLater', { step: revealed + 1 }) }];
+}
+
 /** Whether the prediction that this step reveals was right. The step's own text explains a correct one. */
 function revelation(player: Player, index: number, language: Language): Block[] {
   const t = translate('lesson', language);
   const { steps } = player.lesson;
   const predicted = steps.findIndex(({ id }) => id === steps[index]!.reveal);
   const chosen = predicted < 0 ? undefined : chosenAt(player, predicted, language);
-  if (!chosen) return [];
+  if (!chosen) return pendingPrediction(player, index, language);
   const { correct, choice, why } = chosen;
   return compact<Block>(
     { kind: 'verdict', correct, text: correct ? t('predictedRight') : t('predictedWrong', { choice }) },

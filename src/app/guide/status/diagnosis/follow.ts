@@ -2,6 +2,7 @@ import { isDragging } from '../../../stage/interactions/drag.ts';
 import { neededSubject } from '../../../stage/subjects/subject.ts';
 import { pageState, setPage, store } from '../../../state/index.ts';
 import { isImported } from '../imported.ts';
+import { lastChange } from '../facts.ts';
 import type { Explanation } from './explain.ts';
 
 /** A view that was chosen this recently, in real time, is left alone. */
@@ -21,6 +22,16 @@ export function isShown({ view }: Explanation): boolean {
   const { name, subject } = store().view.getState();
   const isAboutIt = view.subject === undefined || view.subject === subject;
   return pageState.getState().mode === 'stage' && name === view.name && isAboutIt;
+}
+
+/** A node's pods and rules need up to this long to work again after it's powered on, in virtual time. */
+const RETURNING_US = 120_000_000;
+
+/** Whether the user is watching a node come back, or has scaled to zero with controls that they need again. */
+function isExpected(nowUs: number): boolean {
+  const change = lastChange(store(), nowUs);
+  if (change?.method === 'power-on') return nowUs - change.atUs < RETURNING_US;
+  return /^kubectl scale \S+\/.* --replicas=0\b/.test(change?.method ?? '');
 }
 
 /** Opens the view of the leading problem, once, unless the user wants the stage for something else. */
@@ -60,7 +71,7 @@ export class Follower {
     const isArranged = mode !== 'stage' || presenting || options.embedded || marks.isJustImported(nowUs);
     // The Cluster view already draws the selector or the label that the user has changed.
     const isDrawn = view.getState().name === 'cluster' && neededSubject({ world, marks, nowUs })?.name === 'selectors';
-    if (isChosen || isArranged || isDrawn || !settings.getState().opensViews) return;
+    if (isChosen || isArranged || isDrawn || isExpected(nowUs) || !settings.getState().opensViews) return;
     view.setState(lead.view);
     this.opened = { id: lead.id, state: view.getState() };
   }

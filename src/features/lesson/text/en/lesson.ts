@@ -41,6 +41,7 @@ export const lesson = {
   sleep: 'Wait for {{duration}}.',
   traffic: 'Send {{rate}} requests per second to {{name}}',
   past: 'The stage shows the past, as it was at this step. Next takes you back toward step {{step}}.',
+  predictedLater: 'Step {{step}} checks your prediction.',
   predictedRight: 'Your prediction was correct.',
   predictedWrong: 'Not quite. You predicted: {{choice}}',
   stuck: {
