@@ -66,6 +66,8 @@ async function drawFirstPicture(): Promise<void> {
   await promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname });
 }
 
+const MODULES = /<script type="module".*?<\/script>|<link rel="modulepreload".*?>/g;
+
 /** Inserts `src/first-script.ts` before the page's own scripts, and passes it the worker's URL. That file explains why. */
 const simulationFirst: Plugin = {
   name: 'kubeglass:simulation-first',
@@ -83,7 +85,12 @@ const simulationFirst: Plugin = {
       const named = (name: string) => Object.keys(bundle).find((file) => file.startsWith(`assets/${name}-`));
       const first = `<script src="./${named('first-script')}" data-worker="./${named('worker')}"></script>`;
       const lines = [wordsOf('en', chunks, html), wordsOf('ko', chunks, html), first, '$&'];
-      return html.replace('<script type="module"', lines.join('\n    '));
+      // The first picture needs only the style sheets, so the modules yield the network and the CPU to them.
+      const modules = html.match(MODULES)!.join('').replaceAll(' crossorigin', ' fetchpriority="low"$&');
+      return html
+        .replace(MODULES, '')
+        .replace('<link rel="stylesheet"', lines.join('\n    '))
+        .replace('</body>', `${modules}$&`);
     },
   },
 };

@@ -85,7 +85,7 @@ async function drawScreens(markup: Markup): Promise<string> {
   await waitFor(`[aria-label="${ko.language}"]`);
   let html = '';
   for (const [screen, english, axes] of drawn)
-    html += `<div data-screen="${screen.name}" aria-hidden="true">${markup.write(english, await draw(screen), axes)}</div>`;
+    html += `<div data-screen="${screen.name}" aria-hidden="true">${markup.write(english, await draw(screen), axes)}</div><i id="after-${screen.name}"></i>`;
   return html;
 }
 
@@ -110,10 +110,14 @@ await waitFor('.pull-hint');
 const markup = new Markup();
 const status = `<div class="progress" role="status">${markup.write(en.starting, ko.starting, [])}</div>`;
 const picture = `<div id="first-picture">${await drawScreens(markup)}${status}</div>`;
-const style = `<style nonce="${styleNonce}" id="first-picture-style">${pictureStyles()}${markup.css}</style>`;
+const style = `<style nonce="${styleNonce}">${pictureStyles()}${markup.css}</style>`;
+// Otherwise, the browser lays out and paints half a picture while it's still parsing the rest.
+const links = screens.map(
+  ({ name, media }) => `<link rel="expect" href="#after-${name}" blocking="render" media="${media}">`,
+);
 writeFileSync(
   path,
-  page.replace('</head>', (end) => style + end).replace('<noscript>', (next) => picture + next),
+  page.replace('</head>', (end) => links.join('') + style + end).replace('<noscript>', (next) => picture + next),
 );
 // The page's timers never end.
 process.exit(0);

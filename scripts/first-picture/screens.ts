@@ -20,6 +20,7 @@ export interface Screen {
 
 const { phone, narrow, medium, short } = breakpoints;
 
+/** The most common come first, because a browser paints its own as soon as it has parsed that far. */
 export const screens: readonly Screen[] = [
   {
     name: 'laptop',
@@ -29,6 +30,15 @@ export const screens: readonly Screen[] = [
     widths: [790, 1390, 60],
     heights: [416, 704, 16],
     fits: '(aspect-ratio < 2.8)',
+  },
+  {
+    name: 'phone',
+    media: phone,
+    window: { width: 390, height: 700 },
+    stage: { width: 390, height: 432 },
+    widths: [345, 510, 15],
+    heights: [360, 624, 12],
+    fits: '(345px <= width <= 510px) and (height >= 360px)',
   },
   {
     name: 'small-window',
@@ -47,14 +57,5 @@ export const screens: readonly Screen[] = [
     widths: [600, 900, 60],
     heights: [400, 592, 16],
     fits: '(height >= 400px)',
-  },
-  {
-    name: 'phone',
-    media: phone,
-    window: { width: 390, height: 700 },
-    stage: { width: 390, height: 432 },
-    widths: [345, 510, 15],
-    heights: [360, 624, 12],
-    fits: '(345px <= width <= 510px) and (height >= 360px)',
   },
 ];

@@ -30,7 +30,6 @@ function removePicture(): void {
   const node = picture.querySelector('[data-used] .node-card__name')?.textContent;
   const glides = isStill() ? [] : STEPPED.map((selector) => prepareGlide(picture, selector));
   picture.remove();
-  document.getElementById('first-picture-style')?.remove();
   requestAnimationFrame(() => {
     for (const glide of glides) glide();
     if (!store().playback.getState().ready) return;

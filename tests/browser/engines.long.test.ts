@@ -154,6 +154,25 @@ describe.each([chromium, firefox, webkit])('$name', (engine) => {
     600_000,
   );
 
+  test.skipIf(!engine.isThere())('the static picture has its nodes where the page draws them', async () => {
+    const tab = await engine.start();
+    onTestFinished(() => tab.close());
+    await tab.open(address);
+    await isReady(tab);
+    const [live, drawn] = await tab.evaluate(async () => {
+      // The page has removed its picture by now.
+      const source = new DOMParser().parseFromString(await (await fetch('./')).text(), 'text/html');
+      const picture = document.body.appendChild(source.getElementById('first-picture')!);
+      return [document.getElementById('root')!, picture].map((page) =>
+        [...page.querySelectorAll('.react-flow__node-worker')]
+          .map((node) => node.getBoundingClientRect())
+          .flatMap(({ x, y, right, bottom }) => (right > 0 ? [x, y, right, bottom] : [])),
+      );
+    });
+    expect(drawn).toHaveLength(12);
+    expect(Math.max(...live!.map((edge, index) => Math.abs(edge - drawn![index]!)))).toBeLessThan(3);
+  });
+
   test.skipIf(!engine.isThere())(
     'the opening, a story, a lesson, a deck and the storm run in the guide',
     async () => {

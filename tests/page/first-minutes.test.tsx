@@ -36,16 +36,21 @@ test('after two nodes failed, another try starts with both', async () => {
 });
 
 test.each([{ type: 'pause' }, { type: 'speed', speed: 0.001 }] as const)(
-  'the last of several clicks on + wins after $type',
+  'the second of two clicks on + wins after $type',
   async (clock) => {
     const { app } = await openShop();
-    await app.command(clock);
-    await app.wait(200);
-    for (let count = 0; count < 5; count++) await click('button', 'Scale shop up');
-    await app.command({ type: 'speed', speed: 1 });
-    await app.command({ type: 'play' });
-    await app.wait(2_000);
-    expect(store().world.object('deployments/default/shop')!.object['spec'].replicas).toBe(8);
+    // Which of two overlapping commands arrives first depends on the network's random latency.
+    for (let replicas = 5; replicas < 16; replicas += 2) {
+      await app.command(clock);
+      await app.wait(200);
+      const button = await find('button', 'Scale shop up');
+      fireEvent.click(button);
+      fireEvent.click(button);
+      await app.command({ type: 'speed', speed: 1 });
+      await app.command({ type: 'play' });
+      await app.wait(1_000);
+      expect(store().world.object('deployments/default/shop')!.object['spec'].replicas).toBe(replicas);
+    }
   },
 );
 

@@ -121,7 +121,9 @@ export async function changeLanguage(language: Language): Promise<void> {
   requested = language;
   await load(language, [...bundlesOf('initial'), ...needed]);
   if (requested !== language) return;
-  if (typeof document !== 'undefined') document.documentElement.lang = language;
+  // Setting it restyles the whole page, even to the same value.
+  if (typeof document !== 'undefined' && document.documentElement.lang !== language)
+    document.documentElement.lang = language;
   if (i18next.language === language) return;
   await i18next.changeLanguage(language);
   for (const listener of listeners) listener();
