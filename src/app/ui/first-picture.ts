@@ -3,7 +3,7 @@ const PATIENCE_MS = 2_500;
 
 let passed = Promise.resolve();
 
-/** Resolves after the cluster is first drawn, to defer other work. Resolves immediately if none is expected. */
+/** Resolves after the live cluster is first drawn, to defer other work. Resolves immediately if none is expected. */
 export const afterFirstPicture = (): Promise<void> => passed;
 
 /** Call this before the first render. Call the returned function when the cluster is on screen. */
