@@ -57,7 +57,7 @@ const embed = embedIn(location.search);
 const feed = createServerFeed();
 const toServer: Connect = (listener) => socketPort(viewerAddress(served!), listener);
 const store = createAppStore({
-  connect: inStep(connect, moments),
+  connect: inStep(connect, moments, shop),
   connectUnseen: connect,
   ...(served ? { attach: inStep(withServerFeed(toServer, feed), moments), feed } : {}),
   // An embedded stage belongs to the page around it, not to the reader's own sessions.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { HostMessage, ViewerMessage } from '../../../protocol/index.ts';
+import { shop, type HostMessage, type ViewerMessage } from '../../../protocol/index.ts';
 import type { HostListener } from './host-port.ts';
 import { inStep } from './in-step.ts';
 
@@ -59,13 +59,18 @@ test.each([
   [['play'], false],
   [['play', 'pause'], true],
   [[], true],
-] as const)('after %j, the first frame is paused: %s', (commands, paused) => {
+] as const)('after %j, the pictured first frame is paused: %s', (commands, paused) => {
   const heard: HostMessage[] = [];
   let host!: HostListener;
-  const port = inStep((listener) => ((host = listener), { post() {}, close() {} }), {
-    beforeFrame() {},
-    afterFrame() {},
-  })({ message: (message) => void heard.push(message), failed() {} });
+  const port = inStep(
+    (listener) => ((host = listener), { post() {}, close() {} }),
+    {
+      beforeFrame() {},
+      afterFrame() {},
+    },
+    shop,
+  )({ message: (message) => void heard.push(message), failed() {} });
+  port.post({ type: 'start', session: shop });
   host.message({ type: 'reset' } as HostMessage);
   for (const type of commands) port.post({ type: 'clock', command: { type } });
   host.message({ type: 'frame', clock: { paused: true } } as HostMessage);

@@ -1,4 +1,4 @@
-import type { HostMessage } from '../../../protocol/index.ts';
+import type { HostMessage, SessionFile } from '../../../protocol/index.ts';
 import type { Connect } from './host-port.ts';
 
 /** Each calls back once: at the start of the browser's next frame, or after the current frame is done. */
@@ -14,13 +14,14 @@ const asPlaying = (message: HostMessage): HostMessage =>
 /**
  * Wraps a connection so that a host's frame is delivered at the start of a browser frame. The page then does all the
  * work for a frame at once, and not while the previous one is being displayed. Order is preserved, because any later
- * message flushes the held frame. The first frame after a reset is never held.
+ * message flushes the held frame. The first frame after a reset is never held. `pictured` is the session of the
+ * static picture, which already shows a running clock.
  */
-export function inStep(connect: Connect, { beforeFrame, afterFrame }: Moments): Connect {
+export function inStep(connect: Connect, { beforeFrame, afterFrame }: Moments, pictured?: SessionFile): Connect {
   return (listener) => {
     let held: HostMessage | undefined;
     let isFirst = true;
-    let isAskedToPlay = false;
+    let [isPictured, isAskedToPlay] = [false, false];
     const release = (): void => {
       const frame = held;
       held = undefined;
@@ -34,7 +35,7 @@ export function inStep(connect: Connect, { beforeFrame, afterFrame }: Moments): 
         const waits = message.type === 'frame' && !isFirst;
         if (message.type === 'frame' || message.type === 'reset') isFirst = message.type === 'reset';
         if (message.type === 'reset') isAskedToPlay = false;
-        if (!waits) return listener.message(isAskedToPlay ? asPlaying(message) : message);
+        if (!waits) return listener.message(isPictured && isAskedToPlay ? asPlaying(message) : message);
         held = message;
         beforeFrame(release);
       },
@@ -45,6 +46,7 @@ export function inStep(connect: Connect, { beforeFrame, afterFrame }: Moments): 
     });
     return {
       post: (message) => {
+        if (message.type === 'start') isPictured = message.session === pictured;
         if (message.type === 'clock') isAskedToPlay = message.command.type === 'play';
         // Delay the ack, because waking the host during a frame may take CPU time from rendering.
         if (message.type === 'ack') afterFrame(() => isClosed || port.post(message));

@@ -7,8 +7,8 @@ import type { Playthrough } from '../logic/playthrough.ts';
 /** Directs the worker's clock as the player reports what happens. It never changes the tempo that the user chose. */
 export class LessonSpeed {
   private readonly store: Store;
-  /** The page learns of a pause only with the next frame. */
-  private hasPaused = false;
+  /** The page learns of a pause only with the next frame. Opening a lesson's link pauses too. */
+  private hasPaused = true;
 
   constructor(store: Store) {
     this.store = store;

@@ -18,7 +18,11 @@ beforeEach(() => {
     removeItem: (key: string) => void kept.delete(key),
   });
 });
-afterEach(() => vi.unstubAllGlobals());
+afterEach(async () => {
+  // A closed tab's player saves its place once more when its checklists have loaded. The next test must not find that.
+  await vi.dynamicImportSettled();
+  vi.unstubAllGlobals();
+});
 
 const at = (player: Player, step: number) => (): boolean => player.state.getState().at === step;
 const isThere =
