@@ -160,10 +160,6 @@ export function unsupportedMediaType(accepted: readonly string[]): Status {
   return failure(415, 'UnsupportedMediaType', message);
 }
 
-export function gone(message: string): Status {
-  return failure(410, 'Gone', message);
-}
-
 /** The requested resourceVersion has been compacted, so the client must list again. */
 export function expired(message: string): Status {
   return failure(410, 'Expired', message);
