@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import type { Checked, SessionFile } from '../../src/protocol/index.ts';
 
 /** Reads the samples that a release produced. `released` returns a sample's path. */
-export function samplesOf(commit: '67de7cb' | '3823ad8' | 'f19bb757' | '7c079287' | 'bce8a69d') {
+export function samplesOf(commit: '67de7cb' | '3823ad8' | 'f19bb757' | '7c079287' | 'bce8a69d' | '664ef999') {
   const released = (name: string): string => join(import.meta.dirname, commit, name);
   const textOf = (name: string): string => readFileSync(released(name), 'utf8');
   return { released, textOf, jsonOf: <T = unknown>(name: string): T => JSON.parse(textOf(name)) as T };

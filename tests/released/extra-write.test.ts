@@ -59,6 +59,7 @@ test.each<[Release, string]>([
   ['f19bb757', 'data/journal'],
   ['7c079287', 'backup.json'],
   ['bce8a69d', 'backup.json'],
+  ['664ef999', 'backup.json'],
 ])('%s/%s keeps its pod template hashes, and ends the same after an extra write', (release, file) => {
   const sessions = sessionsIn(release, file);
   const outcomes = sessions.map(outcomeOf);

@@ -13,7 +13,7 @@ function stepsOf(commit: Parameters<typeof samplesOf>[0]): Map<string, string[]>
 }
 
 /** Where releases gave a number to different steps, the first in this list keeps it. Add a new release at the end. */
-const releases = [stepsOf('7c079287'), stepsOf('f19bb757'), stepsOf('bce8a69d')];
+const releases = [stepsOf('7c079287'), stepsOf('f19bb757'), stepsOf('bce8a69d'), stepsOf('664ef999')];
 const keys = [...new Set(releases.flatMap((release) => [...release.keys()]))];
 const releasedIds = (key: string): string[] => [...new Set(releases.flatMap((release) => release.get(key) ?? []))];
 
