@@ -26,6 +26,7 @@ export const emptyTables = (): MutableTables => ({
   machines: new Map(),
   links: new Map(),
   readings: new Map(),
+  actions: new Map(),
 });
 
 /** Applies a change and returns it with the previous record. */

@@ -1,3 +1,4 @@
+export type * from './actions.ts';
 export { bisect, indexAfter } from './bisect.ts';
 export { cellText, type Copies, copiesOf } from './cells.ts';
 export type { Checked, Refusal } from './schema.ts';

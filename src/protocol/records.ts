@@ -1,3 +1,4 @@
+import type { ActionRecord } from './actions.ts';
 import type { Timings } from './timings.ts';
 import type { HostRecord } from './insides/kubelet.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
@@ -132,10 +133,11 @@ export interface Tables {
   readonly machines: ReadonlyMap<string, MachineRecord>;
   readonly links: ReadonlyMap<string, LinkRecord>;
   readonly readings: ReadonlyMap<string, Reading>;
+  readonly actions: ReadonlyMap<string, ActionRecord>;
 }
 
 export type TableName = keyof Tables;
-export type TableRecord = ObjectRecord | ActorRecord | MachineRecord | LinkRecord | Reading;
+export type TableRecord = ObjectRecord | ActorRecord | MachineRecord | LinkRecord | Reading | ActionRecord;
 
 export type MessageKind = 'request' | 'response' | 'watch' | 'heartbeat' | 'raft' | 'cri' | 'packet';
 export type MessageFate = 'flying' | 'delivered' | 'held' | 'lost';

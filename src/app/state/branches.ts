@@ -257,7 +257,7 @@ export class Branches {
     const counts = new Array<number>(GHOST_BUCKETS).fill(0);
     const widthUs = Math.max(1, (toUs - fromUs) / GHOST_BUCKETS);
     for (const { atUs, table, key } of this.store.world.between(fromUs, toUs))
-      if (table !== 'actors' && table !== 'readings' && !QUIET.test(key))
+      if (!/^(actors|readings|actions)$/.test(table) && !QUIET.test(key))
         counts[Math.min(GHOST_BUCKETS - 1, Math.floor((atUs - fromUs) / widthUs))]!++;
     return counts;
   }

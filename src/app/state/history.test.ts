@@ -11,10 +11,12 @@ import { History } from './history.ts';
 import { bytesOf } from './weight.ts';
 import { World } from './world.ts';
 
-const tables: readonly TableName[] = ['objects', 'actors', 'machines', 'links', 'readings'];
+const tables: readonly TableName[] = ['objects', 'actors', 'machines', 'links', 'readings', 'actions'];
 
 function recordFor(table: TableName, key: string, value: number): TableRecord {
   switch (table) {
+    case 'actions':
+      return { id: value, atUs: 0, kind: 'change', subjects: [key], count: 1, params: {}, steps: [], isShared: false };
     case 'objects':
       return pod(key, `node-${value % 3}`, value);
     case 'actors':

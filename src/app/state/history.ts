@@ -20,6 +20,7 @@ const nothingYet = (): Outcome => ({
   machines: new Map(),
   links: new Map(),
   readings: new Map(),
+  actions: new Map(),
 });
 
 /** Above this size, as estimated by `bytesOf`, the oldest tenth of the history is dropped and can't be rewound to. */

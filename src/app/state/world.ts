@@ -1,4 +1,5 @@
 import {
+  type ActionRecord,
   type ActorRecord,
   emptyTables,
   isWorker,
@@ -27,6 +28,7 @@ interface RecordOf {
   machines: MachineRecord;
   links: LinkRecord;
   readings: Reading;
+  actions: ActionRecord;
 }
 
 const MANY: ReadonlySet<string> = new Set(['pods', 'nodes', 'leases', 'endpointslices', 'events', 'csinodes']);
@@ -112,7 +114,7 @@ export class World {
     const { tables } = this.history;
     const before = this.outward ?? tables;
     this.outward = isOn ? { ...emptyTables(), objects: tables.objects } : undefined;
-    for (const table of ['actors', 'machines', 'links', 'readings'] as const)
+    for (const table of ['actors', 'machines', 'links', 'readings', 'actions'] as const)
       for (const [key, record] of tables[table]) this.show(table, key, before[table].get(key) ?? null, record);
     this.tell();
   }
@@ -245,6 +247,7 @@ export class World {
       machines: of(this.machinesByRole, this.poweredOff, this.nodesByZone),
       links: of(this.linkFaults),
       readings: [],
+      actions: [],
     };
   }
 

@@ -1,4 +1,4 @@
-import type { SimulationCommand } from '../../protocol/commands.ts';
+import type { FaultType, SimulationCommand } from '../../protocol/commands.ts';
 import type { OutputRecord } from '../../protocol/records.ts';
 import { CURRENT_REVISION } from '../../protocol/revision.ts';
 import type { Naming } from '../../protocol/session-file.ts';
@@ -58,6 +58,8 @@ export class Cluster {
   readonly origins: Origins;
   /** Called after a fault, so that the observer reads the machines' power and the links again. */
   onFault: (() => void) | undefined;
+  /** Called before a command on a node, such as `systemctl stop`, has the effect of a fault. */
+  onNodeCommand: ((fault: FaultType, target: string) => void) | undefined;
   /** Receives the terminals' output, in order. */
   onOutput: ((record: OutputRecord) => void) | undefined;
   private openTerminals: Terminals | undefined;

@@ -3,6 +3,7 @@ import { type Divergence, firstChangedExit } from '../../protocol/differences.ts
 import { CURRENT_REVISION } from '../../protocol/revision.ts';
 import type { Arrival, LoggedCommand, Naming, SessionFile } from '../../protocol/session-file.ts';
 import { SETTLED_US } from '../../protocol/fresh-session.ts';
+import { givenBefore } from '../../protocol/shop.ts';
 import { thisEngine } from '../../protocol/engine.ts';
 import { SimulationCrash } from '../engine/index.ts';
 import type { ApiSink } from './commands/api-calls.ts';
@@ -133,8 +134,11 @@ export class RunningSession {
     const entry: LoggedCommand = { atUs: cluster.nowUs, command };
     // Events that were already due must not be attributed to this command.
     cluster.runUntil(entry.atUs);
-    this.ownObserver?.onCommand(this.log.length);
     const index = this.log.push(entry) - 1;
+    this.ownObserver?.onCommand(index, {
+      isSetup: index < givenBefore({ commands: this.log, topology: cluster.topology }),
+      isExperiment: 'experiment' in command,
+    });
     if (command.type === 'api')
       cluster.calls.onWriteStatus(command, (code) => this.recordExit(index, code > 0 && code < 400 ? 0 : 1));
     if (command.type === 'terminal' && command.close) this.closing = index;

@@ -35,7 +35,7 @@ export type Passage = Observation & { readonly more: boolean };
 
 const KEPT_CHANGES = 50_000;
 const MAX_CHANGES = 4_000;
-const tables: readonly TableName[] = ['machines', 'links', 'actors', 'objects', 'readings'];
+const tables: readonly TableName[] = ['machines', 'links', 'actors', 'objects', 'readings', 'actions'];
 
 /**
  * The history of a run, which each viewer reads at its own speed. A viewer that joins late starts with a snapshot of

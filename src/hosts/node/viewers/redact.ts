@@ -1,4 +1,5 @@
 import type {
+  ActionRecord,
   ActorRecord,
   Answer,
   Bookmark,
@@ -148,6 +149,11 @@ function redactActor(record: ActorRecord): ActorRecord {
 
 function redactChange(change: WireChange): WireChange {
   if (change.table === 'actors' && change.after) return { ...change, after: redactActor(change.after as ActorRecord) };
+  if (change.table === 'actions' && change.after) {
+    const action = change.after as ActionRecord;
+    const steps = action.steps.map((step) => ({ ...step, messages: step.messages.map(redactSpan) }));
+    return { ...change, after: { ...action, steps } };
+  }
   if (change.table === 'readings' && change.after) {
     const { lastLogLine: _, ...after } = change.after as ContainerReading;
     return { ...change, after };

@@ -1,4 +1,5 @@
 // The parts of `Cluster` that other folders use. They take these interfaces, so none of them imports the class.
+import type { FaultType } from '../../../protocol/commands.ts';
 import type { NodeSpec, Topology } from '../../../protocol/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Actor, Engine } from '../../engine/index.ts';
@@ -28,6 +29,8 @@ export interface MachineControl extends AssembledCluster {
   readonly supervisor: Supervisor;
   /** Call this after changing a machine's power, a process or a link, so that the observer reads them again. */
   readonly onFault: (() => void) | undefined;
+  /** Call this before a command on a node has the effect of a fault, and `onFault` after it. */
+  readonly onNodeCommand: ((fault: FaultType, target: string) => void) | undefined;
   /** Adds a worker and powers it on. */
   join(node: NodeSpec): void;
   /** Returns the actor with this ID, or the only actor with this component name. */

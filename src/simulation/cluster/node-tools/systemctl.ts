@@ -126,9 +126,11 @@ function change(cluster: ClusterControl, actor: Actor, verb: string, call: ToolC
   }
   if (/^(re)?start$/.test(verb) && actor.component === 'containerd' && call.files.read(CONTAINERD_FILE) !== undefined)
     call.err(`${notSimulatedNote(CONTAINERD_FILE, 'containerd starts with its default settings')}\n`);
-  if (verb === 'restart') cluster.supervisor.restart(actor);
-  else if (verb === 'start' || (verb === 'enable' && isNow)) cluster.supervisor.start(actor);
-  else if (verb === 'stop' || (verb === 'disable' && isNow)) cluster.supervisor.stop(actor);
+  const effect = isNow && verb === 'enable' ? 'start' : isNow && verb === 'disable' ? 'stop' : verb;
+  if (effect === 'restart' || effect === 'start' || effect === 'stop') {
+    cluster.onNodeCommand?.(effect, actor.id);
+    cluster.supervisor[effect](actor);
+  }
   cluster.onFault?.();
 }
 
@@ -144,9 +146,16 @@ export function shutDown(cluster: ClusterControl, machine: Machine, verb: 'reboo
     if (isDone || assembly.hosts.get(machine.name) !== host) return;
     isDone = true;
     for (const unit of unitsOf(cluster, machine)) supervisor[disabledUnits(machine).has(unit) ? 'stop' : 'start'](unit);
-    if (verb === 'reboot') supervisor.powerOn(host);
+    if (verb === 'reboot') {
+      cluster.onNodeCommand?.('power-on', machine.name);
+      supervisor.powerOn(host);
+    }
     cluster.onFault?.();
   };
-  engine.after(SHUTDOWN_DELAY_US, () => supervisor.shutdown(host, whenOff));
+  engine.after(SHUTDOWN_DELAY_US, () => {
+    cluster.onNodeCommand?.('shutdown', machine.name);
+    supervisor.shutdown(host, whenOff);
+    cluster.onFault?.();
+  });
   return 0;
 }

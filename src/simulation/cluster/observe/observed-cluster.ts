@@ -1,3 +1,4 @@
+import type { FaultType } from '../../../protocol/commands.ts';
 import type { OutputRecord } from '../../../protocol/records.ts';
 import type { CommitListener, MvccStore } from '../../components/etcd/index.ts';
 import type { AssembledCluster, ObjectReader } from '../assembly/cluster-parts.ts';
@@ -9,6 +10,7 @@ export interface ObservedCluster extends AssembledCluster, ObjectReader {
   readonly store: MvccStore;
   readonly supervisor: Pick<Supervisor, 'restartOf'>;
   onFault: (() => void) | undefined;
+  onNodeCommand: ((fault: FaultType, target: string) => void) | undefined;
   onOutput: ((record: OutputRecord) => void) | undefined;
   onCommit(listener: CommitListener): () => void;
 }

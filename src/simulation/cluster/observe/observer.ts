@@ -5,7 +5,6 @@ import type {
   FleetBlock,
   Frame,
   DetailKeys,
-  MachineRecord,
   MarkRecord,
   ObjectRecord,
   OutputRecord,
@@ -26,12 +25,11 @@ import {
   type Span,
 } from '../../engine/index.ts';
 import type { Definition } from '../../kinds/apiextensions/version.ts';
-import { diskOf, runningKernel } from '../../linux/index.ts';
-import type { Host } from '../assembly/assembly.ts';
 import { isGenerated } from '../assembly/generated-secrets.ts';
-import { runtimeOf } from '../assembly/node-programs.ts';
+import { ActionRecorder, type CommandTraits } from './actions/recorder.ts';
 import { Changes } from './backlog.ts';
 import { bookmarkFor } from './bookmarks.ts';
+import { FaultReader } from './fault-reader.ts';
 import { Highlights } from './highlights.ts';
 import { actorRecordOf } from './actor-record.ts';
 import { Keys } from './keys.ts';
@@ -80,6 +78,7 @@ export class Observer {
   private readonly keys = new Keys();
   private readonly changes = new Changes();
   private readonly messages: MessageBuffer;
+  private readonly actions: ActionRecorder;
   private readonly readings = new Readings(
     (key) => this.cluster.object(key),
     (key, reading) => this.change(this.cluster.nowUs, 'readings', key, reading, 0),
@@ -89,8 +88,7 @@ export class Observer {
   private output: OutputRecord[] = [];
   private tallies: TallyRecord[] = [];
   private readonly touched = new Set<Actor>();
-  private readonly machines = new Map<string, string>();
-  private readonly links = new Map<string, string>();
+  private readonly faults: FaultReader;
   private readonly states = new Map<Actor, ActorState>();
   /** Set only for a large cluster. */
   private readonly largeCluster: LargeClusterObserver | undefined;
@@ -101,9 +99,13 @@ export class Observer {
   constructor(cluster: ObservedCluster) {
     this.cluster = cluster;
     this.relevance = new Relevance(cluster.engine);
+    this.faults = new FaultReader(cluster);
     this.messages = new MessageBuffer(this.relevance, (actor) => this.largeCluster?.placeOf(actor) ?? actor);
     this.waits = new Waits();
     this.waits.useGracePeriod(cluster.topology.timings?.nodeMonitorGracePeriodMs);
+    this.actions = new ActionRecorder(cluster, this.waits, (id, record) =>
+      this.change(cluster.nowUs, 'actions', String(id), record, 0),
+    );
     if (isFleet(cluster.topology))
       this.largeCluster = new LargeClusterObserver(cluster, this.keys, (key, object) =>
         this.change(cluster.nowUs, 'objects', key, object && this.recordOf(key, object), this.writing),
@@ -111,11 +113,16 @@ export class Observer {
     cluster.engine.trace.onSpan = (span) => {
       this.readings.loads.sample(cluster.nowUs);
       this.onSpan(span);
+      this.actions.onSpan(span);
     };
     cluster.engine.onTouch = (actor) => this.onTouch(actor);
     cluster.engine.onReport = (actor, read) =>
       this.largeCluster?.sends(actor) !== false && this.readings.receive(read(), cluster.nowUs);
-    cluster.onFault = () => this.readFaults();
+    cluster.onNodeCommand = (fault, target) => this.actions.beforeFault(fault, target);
+    cluster.onFault = () => {
+      this.readFaults();
+      this.actions.afterFault();
+    };
     cluster.onOutput = (record) => this.onOutput(record);
     cluster.assembly.visits.onSecond = (tally) => this.onTally(tally);
     for (const actor of cluster.assembly.actors.values()) this.touch(actor);
@@ -144,7 +151,8 @@ export class Observer {
   }
 
   /** Call this before executing the command at `index` in the log. */
-  onCommand(index: number): void {
+  onCommand(index: number, traits: CommandTraits = {}): void {
+    this.actions.onCommand(traits);
     this.relevance.onCommand(index);
     this.highlights.onCommand();
     this.noteInterest();
@@ -194,6 +202,7 @@ export class Observer {
     this.cluster.engine.onTouch = undefined;
     this.cluster.engine.onReport = undefined;
     this.cluster.onFault = undefined;
+    this.cluster.onNodeCommand = undefined;
     this.cluster.onOutput = undefined;
     this.cluster.assembly.visits.onSecond = undefined;
   }
@@ -206,6 +215,7 @@ export class Observer {
   /** A start, exit or freeze is recorded at once. Other changes to a process are only sampled. */
   private onTouch(actor: Actor): void {
     if (measuring.has(actor.component)) return this.readActor(actor);
+    this.actions.onProcess(actor);
     this.touch(actor);
     if (this.states.get(actor) === actor.state || !this.touched.has(actor)) return;
     this.states.set(actor, actor.state);
@@ -230,6 +240,7 @@ export class Observer {
     else if (found.resource === 'events') this.highlights.onEvent(object, nowUs);
     this.waits.onCommit(found.key, object ?? undefined, nowUs);
     this.pendingWork.onCommit(found.resource, found.key, object, event.kv.version === 1, nowUs);
+    this.actions.onCommit({ ...found, object, before: (event.previous?.value ?? null) as KubeObject | null, span });
     if (this.largeCluster) return this.largeCluster.onWrite(found.key, found.resource, object);
     const after = object && this.recordOf(found.key, object);
     const change = { atUs: nowUs, table: 'objects', key: found.key, after, span } as const;
@@ -300,6 +311,7 @@ export class Observer {
 
   private onTally(tally: TallyRecord): void {
     this.highlights.onTally(tally);
+    this.actions.onTally(tally);
     this.tallies.push(tally);
     if (this.tallies.length >= 2 * MAX_TALLIES) this.tallies = this.tallies.slice(-MAX_TALLIES);
   }
@@ -325,34 +337,23 @@ export class Observer {
   }
 
   private readFaults(): void {
-    const { nowUs, assembly, engine } = this.cluster;
-    for (const name of this.machines.keys()) if (!assembly.hosts.has(name)) this.forget(name);
-    for (const [name, host] of assembly.hosts) {
-      const { powered, zone } = host.machine;
-      const filled = this.filledOf(host);
-      const text = `${host.role} ${powered} ${filled.join()}`;
-      if (this.machines.get(name) === text) continue;
-      this.machines.set(name, text);
-      for (const actor of host.actors) if (actor.component === 'kubelet') this.touch(actor);
-      if (host.role !== 'outside') this.largeCluster?.onPower(name, zone, powered);
-      const record: MachineRecord = {
-        name,
-        role: host.role,
-        ...(this.cluster.topology.minikube && host.role === 'control-plane' && { isAlsoWorker: true }),
-        zone,
-        powered,
-        ...runtimeField(host),
-        ...(filled.length > 0 ? { filled } : {}),
-      };
+    const { nowUs, engine } = this.cluster;
+    for (const [name, record] of this.faults.machines()) {
+      if (!record) {
+        this.forget(name);
+        continue;
+      }
+      for (const actor of this.cluster.assembly.hosts.get(name)!.actors)
+        if (actor.component === 'kubelet') this.touch(actor);
+      if (record.role !== 'outside') this.largeCluster?.onPower(name, record.zone, record.powered);
       this.change(nowUs, 'machines', name, record, engine.span);
     }
-    this.readLinks();
+    for (const [key, record] of this.faults.links()) this.change(nowUs, 'links', key, record, engine.span);
   }
 
   /** Removes a deleted machine and its processes from the page. */
   private forget(name: string): void {
     const { nowUs, engine } = this.cluster;
-    this.machines.delete(name);
     for (const actor of [...this.states.keys()].filter(({ machine }) => machine.name === name)) {
       this.states.delete(actor);
       this.touched.delete(actor);
@@ -361,38 +362,9 @@ export class Observer {
     this.change(nowUs, 'machines', name, null, engine.span);
   }
 
-  private filledOf({ machine, role }: Host): ('disk' | 'memory')[] {
-    const filled: ('disk' | 'memory')[] = [];
-    if (role === 'outside') return filled;
-    if (diskOf(machine).ballastBytes > 0) filled.push('disk');
-    if ((runningKernel(machine)?.ballastBytes ?? 0) > 0) filled.push('memory');
-    return filled;
-  }
-
-  private readLinks(): void {
-    const { nowUs, engine } = this.cluster;
-    const gone = new Set(this.links.keys());
-    for (const { a, b, cut, extraUs } of engine.network.linkFaults) {
-      const key = `${a}|${b}|${cut ? 'cut' : 'slow'}`;
-      gone.delete(key);
-      const text = String(extraUs);
-      if (this.links.get(key) === text) continue;
-      this.links.set(key, text);
-      this.change(nowUs, 'links', key, { a, b, cut, extraUs }, engine.span);
-    }
-    for (const key of gone) {
-      this.links.delete(key);
-      this.change(nowUs, 'links', key, null, engine.span);
-    }
-  }
-
   private change(atUs: number, table: WireChange['table'], key: string, after: TableRecord | null, span: number): void {
+    if (table === 'readings') this.actions.onReading(key, after as Reading | null);
     if (table === 'readings' && after) this.highlights.onReading(after as Reading, atUs);
     this.changes.add({ atUs, table, key, after, span });
   }
-}
-
-function runtimeField(host: Host): Pick<MachineRecord, 'runtime'> {
-  const component = runtimeOf(host)?.component;
-  return component === 'crio' || component === 'dockerd' ? { runtime: component } : {};
 }

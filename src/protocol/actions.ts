@@ -1,0 +1,199 @@
+import type { MessageRecord } from './records.ts';
+
+/** What an action is, judged by its effect. `change` is any other write to the API, and `fault` any other fault. */
+export type ActionKind =
+  | 'scale'
+  | 'delete-pod'
+  | 'create'
+  | 'expose'
+  | 'rollout'
+  | 'rollback'
+  | 'delete'
+  | 'autoscale'
+  | 'cordon'
+  | 'drain'
+  | 'remove-node'
+  | 'import'
+  | 'change'
+  | 'add-node'
+  | 'node-failure'
+  | 'node-repair'
+  | 'stop'
+  | 'start'
+  | 'load'
+  | 'fault';
+
+export type StepKind =
+  /** The action itself: a write to the API, a fault, or a new rate of requests. */
+  | 'stored'
+  | 'fault'
+  | 'traffic'
+  /** A Deployment's ReplicaSet was created or resized. */
+  | 'replicaset'
+  /** A pod's life. `stuck`: its image can't be pulled, or its container keeps exiting. */
+  | 'created'
+  | 'scheduled'
+  | 'started'
+  | 'ready'
+  | 'stuck'
+  | 'finished'
+  | 'deleted'
+  | 'evicted'
+  | 'stopped'
+  | 'removed'
+  /** Pods were added to a Service's endpoints or taken out, kube-proxy followed, or a load balancer got an address. */
+  | 'listed'
+  | 'unlisted'
+  | 'rules'
+  | 'balancer'
+  /** A node's life. `reported`: the first heartbeat after a repair. */
+  | 'registered'
+  | 'reported'
+  | 'node-ready'
+  | 'not-ready'
+  | 'tainted'
+  | 'untainted'
+  | 'node-deleted'
+  | 'collected'
+  | 'machine-deleted'
+  /** A process's life. `candidate`: it found another holder in its Lease. `serving`: the first write that was stored after it. */
+  | 'booted'
+  | 'candidate'
+  | 'lease-expired'
+  | 'lost-lease'
+  | 'leader'
+  | 'serving'
+  /** The effects of load. */
+  | 'spread'
+  | 'busy'
+  | 'queued'
+  | 'timed-out'
+  | 'measured'
+  | 'rescaled'
+  | 'caught-up';
+
+export type ActionParams = Readonly<Record<string, string | number | boolean>>;
+
+/** One thing that an actor did because of an action. Equal steps are one step, with a `count`. */
+export interface ActionStep {
+  readonly kind: StepKind;
+  /** Actor IDs, in the order in which they first did it. */
+  readonly actors: readonly string[];
+  /** When it first happened, in virtual µs. */
+  readonly atUs: number;
+  /** The keys of the first few of the `count` objects that it was done to. */
+  readonly objects: readonly string[];
+  readonly count: number;
+  /** The keys of other objects that it involves, such as a pod's node or Service. */
+  readonly related: readonly string[];
+  readonly params: ActionParams;
+  /** Copies of the messages that led to its first occurrence, oldest first. */
+  readonly messages: readonly MessageRecord[];
+}
+
+export type WaitKind =
+  | 'controller'
+  | 'schedule'
+  | 'start'
+  | 'ready'
+  | 'finish'
+  | 'stop'
+  | 'endpoints'
+  | 'balancer'
+  | 'budget'
+  | 'collect'
+  | 'shutdown'
+  | 'notice'
+  | 'evict'
+  | 'boot'
+  | 'report'
+  | 'untaint'
+  | 'lease'
+  | 'serving'
+  | 'repair'
+  | 'requests'
+  | 'measure'
+  | 'overload'
+  | 'metrics'
+  | 'stabilization';
+
+/**
+ * Why a step can't happen: a component or the pod's `node` is down, the pod fits nowhere, its image can't be pulled,
+ * its container keeps exiting or can't be created, or the API server refuses to create it.
+ */
+export type ActionObstacle =
+  | 'kube-apiserver'
+  | 'etcd'
+  | 'kube-scheduler'
+  | 'kube-controller-manager'
+  | 'node'
+  | 'unschedulable'
+  | 'image'
+  | 'crash'
+  | 'config'
+  | 'refused';
+
+/** The step that an open action needs next. */
+export interface ActionWait {
+  readonly kind: WaitKind;
+  /** The keys of the first few of the `count` objects that wait. */
+  readonly objects: readonly string[];
+  readonly count: number;
+  readonly obstacle?: ActionObstacle;
+  /** When a timer ends the wait, in virtual µs. */
+  readonly dueUs?: number;
+}
+
+export interface ActionResult {
+  /**
+   * - `done`: its objects settled.
+   * - `failed`: Kubernetes or kubectl gave up, or the new pods were deleted before they were Ready.
+   * - `repaired`: the fault ended first.
+   * - `superseded`: a later action took over its objects.
+   * - `dropped`: too many later actions are open to follow this one too.
+   */
+  readonly outcome: 'done' | 'failed' | 'repaired' | 'superseded' | 'dropped';
+  /** When the last thing that belongs to it happened, in virtual µs. */
+  readonly atUs: number;
+  /** The Ready pods of its workloads, or the pods on its nodes. */
+  readonly pods: number;
+  /** The pods that were created for it and became Ready. */
+  readonly newPods: number;
+  /** The lost pods that nothing replaces: those without a controller, and a StatefulSet's on a silent node. */
+  readonly unreplaced: readonly { readonly key: string; readonly isStateful: boolean }[];
+}
+
+/** The users' requests that ended between an action and the closing of its record. */
+export interface ActionRequests {
+  readonly answered: number;
+  readonly failed: number;
+  /** When the first failed request was sent, and when the last failure was counted, in virtual µs. */
+  readonly firstFailedUs?: number;
+  readonly lastFailedUs?: number;
+  /** Whether another action's fault or overload lasted into that time. */
+  readonly isShared: boolean;
+}
+
+/**
+ * What one command or fault caused. A command that changed nothing has no record. `result` is set once and ends the
+ * steps. The record closes when the requests that were under way have ended too, and then never changes.
+ */
+export interface ActionRecord {
+  /** Counts up from 1. It's also the key in the `actions` table. */
+  readonly id: number;
+  readonly atUs: number;
+  readonly kind: ActionKind;
+  /** The keys of the first few of its `count` objects, or actor IDs. The first is the main one. */
+  readonly subjects: readonly string[];
+  readonly count: number;
+  readonly params: ActionParams;
+  /** In the order in which they first happened. */
+  readonly steps: readonly ActionStep[];
+  /** Whether steps were left out because another action could have caused them too. */
+  readonly isShared: boolean;
+  readonly wait?: ActionWait;
+  readonly result?: ActionResult;
+  readonly closedUs?: number;
+  /** Set on closing, if there were any. */
+  readonly requests?: ActionRequests;
+}

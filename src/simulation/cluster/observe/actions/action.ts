@@ -1,0 +1,147 @@
+import type {
+  ActionKind,
+  ActionParams,
+  ActionRecord,
+  ActionRequests,
+  ActionResult,
+  ActionStep,
+  ActionWait,
+  MessageRecord,
+  StepKind,
+} from '../../../../protocol/index.ts';
+import type { Actor, SpanId } from '../../../engine/index.ts';
+import { isUser } from '../user-writes.ts';
+
+/** A record names this many objects or actors in one list, and counts the rest. */
+export const MAX_NAMED = 12;
+
+/** One occurrence of a step. */
+export interface Effect {
+  readonly kind: StepKind;
+  readonly actor: string;
+  readonly object?: string;
+  readonly related?: string;
+  readonly params?: ActionParams;
+  /** The span whose causes are the step's messages. */
+  readonly span?: SpanId;
+}
+
+const including = (list: readonly string[], item: string | undefined): readonly string[] =>
+  item === undefined || list.length >= MAX_NAMED || list.includes(item) ? list : [...list, item];
+
+/** Steps are equal if the same kind of actor does the same thing. */
+const groupOf = ({ kind, actor, params = {} }: Effect): string =>
+  [kind, isUser(actor), params['controller'], params['verb']].join();
+
+/** An action whose record isn't closed yet, with the objects that it follows. */
+export class Action {
+  kind: ActionKind;
+  params: ActionParams;
+  subjects: readonly string[] = [];
+  isShared = false;
+  wait: ActionWait | undefined;
+  result: ActionResult | undefined;
+  requests: ActionRequests = { answered: 0, failed: 0, isShared: false };
+  /** The mark of the latest command that belongs to it. */
+  command: SpanId = 0;
+  /** When it last had an effect. It doesn't settle before `holdUntilUs`, because more may follow. */
+  lastUs: number;
+  holdUntilUs = 0;
+  /** When it last did something that can make a request time out. */
+  riskUs = -Infinity;
+  /** Until when it expects a kube-proxy to update its rules. */
+  rulesDueUs = 0;
+  /** When the user last changed its load, or its autoscaler last rescaled. */
+  changedUs: number;
+  /** Whether it has changed since it was last sent. */
+  isDirty = true;
+  readonly workloads = new Set<string>();
+  /**
+   * The pods that it waits to become Ready, each with the time from which a container's start counts. It's 0
+   * for a pod that was created for it, and 1 for an older pod whose containers kept running.
+   */
+  readonly newPods = new Map<string, number>();
+  /** The pods that it removed, until they are gone. */
+  readonly lostPods = new Set<string>();
+  /** Whether one of its new pods ended before it was Ready. */
+  hasLostNewPod = false;
+  wasOverloaded = false;
+  readonly unreplaced = new Map<string, boolean>();
+  /** The Ready pods and the new Services that the EndpointSlice controller has yet to see. */
+  readonly unlisted = new Set<string>();
+  /** The pods that kubectl has asked to evict, each with the time of its last attempt. */
+  readonly evictions = new Map<string, number>();
+  readonly services = new Set<string>();
+  /** The names of the nodes on which it explains what happens. */
+  readonly nodes = new Set<string>();
+  readonly processes = new Set<Actor>();
+  readonly id: number;
+  readonly atUs: number;
+  private readonly allSubjects = new Set<string>();
+  private readonly steps = new Map<string, { step: ActionStep; readonly seen: Set<string> }>();
+
+  constructor(id: number, atUs: number, kind: ActionKind, params: ActionParams) {
+    this.id = id;
+    this.atUs = this.lastUs = this.changedUs = atUs;
+    this.kind = kind;
+    this.params = params;
+  }
+
+  /** With `isMain`, it becomes the first subject. */
+  addSubject(key: string, isMain = false): void {
+    this.allSubjects.add(key);
+    this.subjects = isMain
+      ? [key, ...this.subjects.filter((other) => other !== key)].slice(0, MAX_NAMED)
+      : including(this.subjects, key);
+    this.isDirty = true;
+  }
+
+  /** The first step of a kind. */
+  step(kind: StepKind): ActionStep | undefined {
+    for (const { step } of this.steps.values()) if (step.kind === kind) return step;
+    return undefined;
+  }
+
+  /** Adds a step, or counts it with an equal one. `messages` is called only for a new step. */
+  add(effect: Effect, nowUs: number, messages: () => readonly MessageRecord[]): void {
+    const { kind, actor, object, related, params = {} } = effect;
+    const group = groupOf(effect);
+    const known = this.steps.get(group) ?? {
+      step: { kind, actors: [], atUs: nowUs, objects: [], count: 0, related: [], params, messages: messages() },
+      seen: new Set<string>(),
+    };
+    const { step, seen } = known;
+    const isNew = object !== undefined && !seen.has(object);
+    const actors = including(step.actors, actor);
+    const others = including(step.related, related);
+    if (!isNew && actors === step.actors && others === step.related) return;
+    if (isNew) seen.add(object);
+    known.step = { ...step, actors, objects: including(step.objects, object), count: seen.size, related: others };
+    this.steps.set(group, known);
+    this.lastUs = nowUs;
+    this.isDirty = true;
+  }
+
+  /** Replaces the values of the steps of a kind, or removes those steps. */
+  amend(kind: StepKind, params: ActionParams | undefined): void {
+    for (const [group, known] of this.steps) {
+      if (known.step.kind !== kind) continue;
+      if (params) known.step = { ...known.step, params };
+      else this.steps.delete(group);
+      this.isDirty = true;
+    }
+  }
+
+  /** The record as of now. `closedUs` closes it. */
+  record(closedUs?: number): ActionRecord {
+    const { id, atUs, kind, subjects, params, isShared, wait, result, requests } = this;
+    const steps = [...this.steps.values()].map(({ step }) => step);
+    const hasRequests = closedUs !== undefined && requests.answered + requests.failed > 0;
+    return {
+      ...{ id, atUs, kind, subjects, count: this.allSubjects.size, params, steps, isShared },
+      ...(result ? { result } : wait && { wait }),
+      ...(closedUs !== undefined && { closedUs }),
+      ...(hasRequests && { requests }),
+    };
+  }
+}

@@ -1,0 +1,40 @@
+// Counts the users' requests during each action.
+import type { TallyRecord } from '../../../../protocol/index.ts';
+import type { Action } from './action.ts';
+import type { Ledger } from './ledger.ts';
+
+/** A request counts as failed ten seconds after it was sent, and requests are counted once a second. */
+const TIMEOUT_US = 11_000_000;
+/** After this long without a failure, the failures have ended. */
+const QUIET_US = 2_000_000;
+
+const isHarmful = ({ kind, wasOverloaded }: Action): boolean => /^(node-failure|stop)$/.test(kind) || wasOverloaded;
+
+export function countRequests(ledger: Ledger, { atUs, answered, failed, example }: TallyRecord): void {
+  ledger.talliedUs = atUs;
+  for (const action of ledger.unclosed) {
+    const before = action.requests;
+    const hasOtherCause = (): boolean =>
+      ledger.open((other) => other !== action && isHarmful(other)).length > 0 ||
+      // Requests that were failing before the action aren't its effect.
+      example.askedUs < action.atUs - QUIET_US / 2;
+    action.requests = {
+      ...before,
+      answered: before.answered + answered,
+      failed: before.failed + failed,
+      ...(failed > 0 && {
+        firstFailedUs: before.firstFailedUs ?? example.askedUs,
+        lastFailedUs: atUs,
+        isShared: before.isShared || hasOtherCause(),
+      }),
+    };
+  }
+}
+
+/** When the requests that the action can have affected have ended, in virtual µs. */
+export function requestsEndUs({ talliedUs }: Ledger, { atUs, result, requests, riskUs, lastUs }: Action): number {
+  if (result?.outcome === 'superseded' || result?.outcome === 'dropped') return 0;
+  const { lastFailedUs = -Infinity } = requests;
+  if (talliedUs < atUs - QUIET_US) return 0;
+  return Math.max(riskUs + TIMEOUT_US, Math.min(lastFailedUs + QUIET_US, lastUs + TIMEOUT_US));
+}
