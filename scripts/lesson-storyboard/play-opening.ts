@@ -1,3 +1,5 @@
+import { account as englishAccount } from '../../src/app/i18n/en/account.ts';
+import { account as koreanAccount } from '../../src/app/i18n/ko/account.ts';
 import { status as english } from '../../src/app/i18n/en/status.ts';
 import { status as korean } from '../../src/app/i18n/ko/status.ts';
 import { isReady, state } from '../../tests/browser/steps.ts';
@@ -15,7 +17,8 @@ const patternOf = (text: string): RegExp =>
 /** Powers off a node on the first screen, captures each stage of the recovery, and powers the node on again. */
 export async function playOpening(board: Storyboard, language: View['language']): Promise<void> {
   const { page } = board;
-  const { opening, recovery, ending, returned, skip } = { en: english, ko: korean }[language];
+  const { opening, ending, skip } = { en: english, ko: korean }[language];
+  const { wait, result } = { en: englishAccount, ko: koreanAccount }[language];
   const press = (label: string) =>
     page
       .locator('.guide__document')
@@ -29,16 +32,16 @@ export async function playOpening(board: Storyboard, language: View['language'])
   await board.capture('Power off');
   await waitForGuide(page, 'the clock to run', async () => (await state(page)).nowMs > faultAtMs + UNNOTICED_MS);
   await board.capture('Requests fail', 0);
-  const tolerating = await reach(recovery.tolerating.title);
+  const tolerating = await reach(wait.evict.title);
   await board.capture('NotReady');
   await waitForGuide(page, 'the toleration', ({ next, title }) => next === skip || title !== tolerating.title);
   await board.capture('Toleration', 0);
   await pressIfShown(page, skip);
   await waitForGuide(page, 'the eviction', ({ title }) => title !== tolerating.title);
   await board.capture('Eviction');
-  await reach(ending.failed_other);
+  await reach(result.failed_other);
   await board.capture('Recovered');
   await press(ending.powerOn);
-  await reach(returned.title);
+  await reach(result.returned);
   await board.capture('Power on');
 }

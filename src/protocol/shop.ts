@@ -164,5 +164,8 @@ export const shopOf = ({ commands, topology }: Pick<SessionFile, 'commands' | 't
 export function givenBefore({ commands, topology }: Pick<SessionFile, 'commands' | 'topology'>): number {
   const { storm } = topology;
   if (storm) return commands.filter(({ atUs }) => atUs < storm.fromUs - PREPARATION_US).length;
-  return Math.min(shopOf({ commands, topology })?.commands.length ?? 0, commands.length);
+  const setup = shopOf({ commands, topology })?.commands ?? [];
+  // The user may have rewound into the setup, and gone on from there.
+  const differs = setup.findIndex(({ atUs }, index) => commands[index]?.atUs !== atUs);
+  return differs < 0 ? setup.length : differs;
 }

@@ -309,10 +309,10 @@ test.each(cases.map((row, index) => [row[0], index, row] as const))('names %s (c
     expect(`${lead?.cause}: ${lead?.title} ${lead?.text}`).toMatch(new RegExp(`^${cause}: `));
     expect(`${lead!.title} ${lead!.text}`).toMatch(says);
     expect(headline.topic).toMatch(
-      lead!.hasTimeline
-        ? /outage|recovery/
+      lead!.isOutage || lead!.isNodeFailure
+        ? /outage|action/
         : lead!.isQuiet
-          ? /problem|news/
+          ? /problem|action/
           : cause === 'overload'
             ? /load/
             : /problem/,

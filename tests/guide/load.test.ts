@@ -13,8 +13,9 @@ async function openWith(rate: number) {
     const said = [];
     for (let passed = 0; passed < seconds; passed += step) {
       await cluster.wait(step);
-      const { headline, blocks } = await statusOf(store);
-      expect(headline.topic, JSON.stringify(headline)).toBe('load');
+      const { headline, blocks, status } = await statusOf(store);
+      const subject = headline.topic === 'action' ? status.action!.kind : headline.topic;
+      expect(subject, JSON.stringify(headline)).toMatch(/^(load|autoscale)$/);
       said.push(JSON.stringify([headline, blocks]));
     }
     return said.join();
@@ -35,7 +36,7 @@ test("a batch of requests isn't a queue", async () => {
 
 test('an overload is slow, then times out, and leaves no queue behind', async () => {
   const { follow, loads, summary, send, kubectl } = await openWith(400);
-  expect(await follow(8)).toMatch(/You raised the load.*Three pods can't keep up.*Scale to 6 replicas/);
+  expect(await follow(8)).toMatch(/The load rose to 400.*Three pods can't keep up.*Scale to 6 replicas/);
   expect(summary()).toMatch(/^slow: /);
   await follow(30);
   expect(summary()).toMatch(/^1 in [56] times out$/);
@@ -43,9 +44,9 @@ test('an overload is slow, then times out, and leaves no queue behind', async ()
   await kubectl('scale deployment/shop --replicas=6');
   const recovery = await follow(30, 1);
   expect(recovery).not.toContain("Six pods can't");
-  expect(recovery).toMatch(/Six pods keep up now.*requests timed out/);
+  expect(recovery).toMatch(/shop caught up after.*6 Ready pods.*requests failed/);
   await send(0);
-  expect(await follow(10)).toContain('You stopped the requests');
+  expect(await follow(10)).toContain('The requests to shop stopped');
   expect(loads()).toEqual([]);
 });
 

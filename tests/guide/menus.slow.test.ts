@@ -122,7 +122,7 @@ test.each([2])(
       const isStuck = [...world.ownPods.keys(''), ...world.pendingPods.keys('')].some(
         (key) => !isReady(world.object(key)!),
       );
-      if (isFailing) expect(headline.topic, said).toMatch(/problem|recovery/);
+      if (isFailing) expect(headline.topic, said).toMatch(/problem|action/);
       if (isFailing || isStuck || facts.outage) expect(headline.title, said).not.toMatch(/^All \d+ pods are Ready/);
       expect(
         problems.map(({ cause }) => cause),

@@ -72,7 +72,8 @@ export function useFold(workloads: number, height: number, drawn?: string): read
   const step = useStore(lesson, (state) => state.step);
   const seed = useStore(playback, (state) => state.seed);
   const isPlayed = usePlayedCards() !== undefined;
-  const isNamed = shown.some(needsCards);
+  const isInStep = useStore(highlight, (state) => state.step?.some(needsCards) === true);
+  const isNamed = isInStep || shown.some(needsCards);
   const isSubject = isPlayed || isSelected || isTold || isBeingBuilt || isBroken || isNamed;
   const situation = `${seed} ${step} ${height < LOW_STAGE} ${isSubject} ${drawn} ${shown.join()}`;
   const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));

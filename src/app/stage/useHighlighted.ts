@@ -14,21 +14,22 @@ export function useHighlighted(all: Node[]): { readonly highlighting: boolean; r
   const { storyPlayer, highlight } = useAppStore();
   const scene = useStore(storyPlayer.state, (state) => state.scene);
   const shown = useStore(highlight, (state) => state.shown);
+  const step = useStore(highlight, (state) => state.step);
   const keys = useContext(InvolvedContext);
   const isHidden = useHidden();
   const nodes = useMemo(() => {
-    if (!scene && shown.length === 0) return all;
+    if (!scene && shown.length === 0 && !step?.length) return all;
     return all.map((node) => {
       const key = targetKeyOf(node);
       // Pods without a node are drawn on the scheduler's card.
       if (isHidden(node.type === 'pending' ? 'control-plane/kube-scheduler' : (key ?? '')))
         return { ...node, hidden: true };
       if (key === undefined) return node;
-      if (shown.some((name) => refersTo(name, key)))
+      if (step?.includes(key) || shown.some((name) => refersTo(name, key)))
         return SELF_OUTLINED.test(node.type!) ? node : { ...node, className: 'is-named' };
       return !scene || scene.subjects.includes(key) || keys.includes(key) ? node : { ...node, className: 'is-faded' };
     });
-  }, [all, scene, shown, keys, isHidden]);
+  }, [all, scene, shown, step, keys, isHidden]);
   return { highlighting: scene !== null, nodes };
 }
 

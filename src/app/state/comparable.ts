@@ -1,6 +1,6 @@
-import { copiesOf, inspectionOf, type MarkRecord, type TrafficStreamInspection } from '../../protocol/index.ts';
+import { copiesOf, inspectionOf, type TrafficStreamInspection } from '../../protocol/index.ts';
+import { actionsOf } from './actions.ts';
 import { matches } from './label-selector.ts';
-import { isChange } from './marks.ts';
 import { viewUs } from './playback.ts';
 import type { Store } from './store.ts';
 import type { World } from './world.ts';
@@ -68,13 +68,17 @@ export interface ComparedFailure {
 
 /** The failure to compare at the time that is shown, or the reason why the three runs wouldn't be comparable. */
 export function comparedFailure(store: Store): ComparedFailure | Incomparable {
-  const { world, marks, tallies, playback, largeCluster } = store;
+  const { world, tallies, playback, largeCluster } = store;
   const nowUs = viewUs(playback.getState());
   if (playback.getState().topology?.storm) return 'storm';
   if (largeCluster.exists) return 'largeCluster';
   if (world.byResource.count('horizontalpodautoscalers') > 0) return 'autoscaling';
   const workers = world.machinesByRole.keys('worker');
-  const acts = marks.actsUntil(nowUs).filter(isChange);
+  const acts = actionsOf(world).map(({ atUs, params }) => ({
+    atUs,
+    method: params['fault'],
+    about: String(params['targets']),
+  }));
   const failure = acts.find(({ method, about }) => method === 'power-off' && workers.includes(about));
   const isOtherOff = world.poweredOff.keys('').some((name) => name !== failure?.about);
   const isProcessDown = [...world.tables.actors.values()].some(
@@ -90,7 +94,8 @@ export function comparedFailure(store: Store): ComparedFailure | Incomparable {
   const machine = failure?.about ?? serving[Math.floor(serving.length / 2)];
   if (machine === undefined) return 'noTraffic';
   if (!serving.includes(machine)) return 'idleNode';
-  const isModeled = ({ method, about }: MarkRecord): boolean => about === machine && /^power-(on|off)$/.test(method);
+  const isModeled = ({ method, about }: (typeof acts)[number]): boolean =>
+    about === machine && /^power-(on|off)$/.test(String(method));
   if (failure && !acts.slice(acts.indexOf(failure)).every(isModeled)) return 'changed';
   if (isOverloaded(store, machine, startUs, nowUs)) return 'overloaded';
   return { machine, atUs: failure?.atUs };

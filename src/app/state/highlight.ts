@@ -7,6 +7,8 @@ export interface HighlightState {
   readonly hovered: string | null;
   /** What the guide's step is about, as kubectl names it: `configmap/greeting`, or `configmap` for all of them. */
   readonly shown: readonly string[];
+  /** The actor IDs and object keys of the step that the user has selected in "What happened". */
+  readonly step?: readonly string[];
   /** What happened before this time doesn't count for the guide's step, so the History view starts here. */
   readonly sinceUs?: number | undefined;
   /** When a lesson had repaired its cluster. The users' chart leaves out the failures before that. */
@@ -62,8 +64,8 @@ export function refersTo(reference: string, key: string): boolean {
 }
 
 /** Whether the guide's step or the pointer highlights an object. */
-export const isHighlighted = ({ hovered, shown }: HighlightState, key: string): boolean =>
-  hovered === key || shown.some((reference) => refersTo(reference, key));
+export const isHighlighted = ({ hovered, shown, step }: HighlightState, key: string): boolean =>
+  hovered === key || step?.includes(key) || shown.some((reference) => refersTo(reference, key));
 
 /**
  * Whether something that an actor did belongs to an earlier step or slide, so that the stage leaves it out. A step that

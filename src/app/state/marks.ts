@@ -11,10 +11,13 @@ const isAct = ({ kind, params }: MarkRecord): boolean =>
   (kind === 'command' && !params['withImport']) || kind === 'fault';
 
 const READ_ONLY =
-  /^(k|kubectl) (get|describe|logs|top|events|explain|version|api-resources|auth (can-i|whoami)|rollout (status|history))\b|^(cat|ls|clear|Enter)\b[^>]*$/;
+  /^(k|kubectl) ((-n|--namespace|--context)[ =]\S+ |-A )*(get|describe|logs|top|events|explain|version|api-resources|auth (can-i|whoami)|rollout (status|history))\b|^(cat|ls|clear|Enter)\b[^>]*$/;
 
-/** Whether a command or fault did more than read. `method` is its text. */
-export const isChange = ({ method }: Pick<MarkRecord, 'method'>): boolean => !READ_ONLY.test(method);
+/**
+ * Whether a command line can do more than read. It's for decisions that can't wait until the command has run. What a
+ * command did is in its action's record: see `actions.ts`.
+ */
+export const mayChange = (line: string): boolean => !READ_ONLY.test(line);
 
 /** Reasons that are recorded for every pod and would drown out the others. */
 const QUIET = /^(kube-proxy|endpointslice)\.|^kubelet\.unconfigured$/;
@@ -78,11 +81,6 @@ export class Marks {
   /** The last command or fault at or before `us`. */
   lastAct(us: number): MarkRecord | undefined {
     return this.acts.findLast(({ atUs }) => atUs <= us);
-  }
-
-  /** Whether nothing has been done to the cluster since it was imported, as of `us`. */
-  isJustImported(us: number): boolean {
-    return this.acts.findLast((act) => act.atUs <= us && isChange(act))?.method === 'import';
   }
 
   /** The commands and faults at or before `us`, oldest first. */

@@ -50,3 +50,7 @@ export function controllerOf(
 }
 
 export const controllerUid = (record: ObjectRecord): string | undefined => controllerOf(record)?.uid;
+
+/** Whether the pod was deleted or has terminated. */
+export const isLost = ({ object }: ObjectRecord): boolean =>
+  object.metadata.deletionTimestamp !== undefined || ['Failed', 'Succeeded'].includes(object['status']?.phase);

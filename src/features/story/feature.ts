@@ -4,7 +4,6 @@ import type { Feature } from '../../app/registry/feature/feature.ts';
 import { learnLink } from '../../app/shell/rail/learn-link.ts';
 import { store } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
-import { commandStoryOffer } from './page/command-story.ts';
 import { podStoryAction } from './page/pod-story.ts';
 import { useStoryPrefetch } from './page/useStoryPrefetch.ts';
 import { OpenStory } from './page/view.ts';
@@ -22,7 +21,6 @@ export const storyFeature: Feature = {
     learnPanel: { id: 'stories', View: lazy(() => import('./page/Stories.tsx').then((module) => module.Stories)) },
     inspector: { View: lazy(() => import('./page/TellStory.tsx').then((module) => module.TellStory)) },
   },
-  statusBlocks: commandStoryOffer,
   menus: {
     status: () => [podStoryAction()],
     ending: ({ evicted, node }) => [

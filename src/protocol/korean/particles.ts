@@ -15,7 +15,7 @@ const DIGITS: readonly number[] = [21, RIEUL, 0, 16, 0, 0, 1, RIEUL, RIEUL, 0];
 export function withParticles(text: string): string {
   if (!text.includes('(')) return text;
   return text.replace(
-    /([^\s"'()]+)(["')]*)(을\(를\)|이\(가\)|은\(는\)|과\(와\)|\(으\)로)/g,
+    /([^\s"'()`*]+)(["')`*]*)(을\(를\)|이\(가\)|은\(는\)|과\(와\)|\(으\)로)/g,
     (_, word: string, closing: string, both: string) => {
       const final = finalOf(word);
       const [after, plain] = PARTICLES[both]!;

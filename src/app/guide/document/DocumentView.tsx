@@ -37,7 +37,7 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
     block.kind === 'question' ? (
       <QuestionForm key={step.id} question={block} selected={selected} onSelect={select} />
     ) : (
-      <BlockView key={`${block.kind} ${index}`} block={block} />
+      <BlockView key={(block.kind === 'figure' && block.id) || `${block.kind} ${index}`} block={block} />
     );
   const [spoken, controls] = splitAtControls(step.blocks);
   const isCaption = source === 'status' || source === 'storm';

@@ -84,7 +84,8 @@ export type Block =
     }
   /** An `optional` menu is left out when another panel takes most of the column. */
   | { readonly kind: 'menu'; readonly label: string; readonly actions: readonly Action[]; readonly optional?: boolean }
-  | { readonly kind: 'figure'; readonly content: ReactNode }
+  /** A figure with an `id` keeps its state when the blocks before it change. */
+  | { readonly kind: 'figure'; readonly content: ReactNode; readonly id?: string }
   | Question
   | Verdict;
 

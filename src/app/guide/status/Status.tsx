@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { runFault, targetLabel } from '../../registry/faults/index.ts';
@@ -7,15 +8,15 @@ import { CLUSTER_VIEW } from '../../state/stage-view.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
+import { otherActionsBlock, stepBlocks } from './account/blocks.tsx';
+import { chooseStatus, type ChosenStatus, type Picked } from './choose.ts';
 import type { StatusFacts, Wait } from './facts.ts';
 import { droppedPodHint } from './dropped-pod-hint.ts';
-import { headlineOf, type Headline } from './headline.ts';
-import { endingBlocks, retryBlocks } from './next-steps.ts';
+import { describeDecision } from './news.ts';
+import { endingBlocks, endingOf, resultBlocks, retryBlocks } from './next-steps.ts';
 import { lastRetry } from './retry.ts';
-import { timelineOf } from './timeline.ts';
 import { useDiagnosis } from './useDiagnosis.ts';
 import { useFacts } from './useFacts.ts';
-import { useReadable } from './useReadable.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
 import { arrange } from '../../registry/feature/arrange.ts';
 import { contributions, menuActions } from '../../registry/feature/index.ts';
@@ -32,63 +33,125 @@ export interface StatusProps {
   readonly onComparePlatforms: () => void;
 }
 
+interface Showing extends StatusProps {
+  readonly status: ChosenStatus;
+  readonly facts: StatusFacts;
+  readonly language: Language;
+  readonly picked: Picked;
+  readonly pick: (picked: Picked) => void;
+}
+
 /** What is happening in the cluster and what to do next, when no other source is open. */
 export function Status(props: StatusProps) {
   const language = useLanguage();
-  const t = translate('status', language);
   const facts = useFacts(props.exploring);
   const isLocked = useLocked();
-  const view = useStore(store().view, ({ name }) => name);
-  const { diagnosis, headline } = useHeadline(facts, language);
-  const { topic, eyebrow, title, text } = headline;
-  const { recovery, wait } = facts;
-  const ending = topic === 'recovery' && recovery?.stage === 'settled' && !facts.isPast ? recovery : undefined;
-  const showsHint = useStore(lastRetry, (retry) => retry?.showsHint === true);
-  const isFailure = topic === 'recovery' || topic === 'outage';
-  // The menu leads to panels that a presentation or an embedded page doesn't show.
-  const hasPanels = !props.presenting && !store().options.embedded;
-  const isDiagnosed = topic === 'problem' || topic === 'load';
-  const hasMenu = hasPanels && topic !== 'loading' && topic !== 'problem' && !diagnosis?.isUrgent;
-  const standIns = isFailure ? [] : standInBlocks(facts, language);
-  const offers = isDiagnosed && hasPanels ? diagnosis!.blocks : [];
-  const blocks = compact<Block>(
-    ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
-    droppedPodHint(facts, language),
-    ...promptOf(headline, facts, view === 'cluster', language),
-    ...(ending ? endingBlocks(ending, facts, props.onComparePlatforms, language) : []),
-    ...(isFailure || facts.isPast ? [] : retryBlocks(facts, showsHint, language)),
-    ...(diagnosis?.comesFirst ? [...offers, ...standIns] : [...standIns, ...offers]),
-    view !== 'cluster' && !props.exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
-    ...(hasPanels && topic !== 'loading' && !isFailure
-      ? contributions('statusBlocks').flatMap((blocksOf) => blocksOf())
-      : []),
-    ...(isDiagnosed ? [] : timelineOf(facts, language)),
-    ...(!isDiagnosed && hasPanels ? (diagnosis?.blocks ?? []) : []),
-    !isFailure && hasMenu && menuOf(language),
-    !isFailure && wait && { kind: 'note', text: waitText(wait, facts.nowUs, language) },
-  );
+  const [picked, pick] = usePicked(facts);
+  const status = chooseStatus(facts, language, useDiagnosis(facts, language), picked);
+  const { topic, eyebrow, title, action } = status;
+  useStore(store().view, ({ name }) => name);
+  useStore(lastRetry, (retry) => retry?.showsHint);
+  const ending = topic === 'action' && !facts.isPast ? endingOf(action) : undefined;
+  const id = action ? `${action.id} ${action.result !== undefined}` : isImported() ? 'imported' : 'status';
   const document: GuideDocument = {
     source: 'status',
-    label: t('label'),
+    label: translate('status', language)('label'),
     eyebrow,
-    step: { id: isFailure ? `${eyebrow} ${recovery?.stage}` : isImported() ? 'imported' : 'status', title, blocks },
+    notice: facts.isPast && topic !== 'past' ? translate('account', language)('past') : undefined,
+    step: {
+      id,
+      title,
+      blocks: topic === 'loading' ? [] : blocksOf({ ...props, status, facts, language, picked, pick }),
+    },
     aside: topic === 'loading' || facts.isPast ? undefined : repairAction(language),
-    next: ending
-      ? menuActions('ending', ending).find(({ isNext }) => isNext)
-      : skipAction(isLocked ? undefined : wait, language),
+    next:
+      skipAction(isLocked ? undefined : facts.wait, language) ??
+      (ending && menuActions('ending', ending).find(({ isNext }) => isNext)),
   };
   return <DocumentView document={document} />;
 }
 
-/** While the clock is paused, the user decides how long a headline stays. */
-function useHeadline(facts: StatusFacts, language: Language) {
-  const diagnosis = useDiagnosis(facts, language);
-  const headline = diagnosis?.headline ?? headlineOf(facts, language);
-  const { seed, branch, clock } = store().playback.getState();
-  const { failedUs } = store().transcript.getState();
-  const action = [seed, branch, store().marks.lastAct(facts.nowUs)?.id, failedUs, facts.exploring, language].join();
-  const isDecision = headline.topic === 'news' && facts.news?.kind === 'why';
-  return useReadable({ diagnosis, headline, isDecision }, clock.paused ? undefined : action);
+/** The earlier action or other problem that the user has selected. A new action ends that. */
+function usePicked({ actions }: StatusFacts): readonly [Picked, (picked: Picked) => void] {
+  const latest = `${actions.at(-1)?.id} ${actions.at(-1)?.atUs}`;
+  const [choice, setChoice] = useState({ latest, picked: {} });
+  if (choice.latest !== latest) setChoice({ latest, picked: {} });
+  return [choice.latest === latest ? choice.picked : {}, (picked) => setChoice({ latest, picked })];
+}
+
+function blocksOf(showing: Showing): Block[] {
+  const { status, facts, language, picked, pick, presenting, exploring } = showing;
+  const { topic, text, action, problem, load } = status;
+  const view = store().view.getState().name;
+  // The offers lead to panels that a presentation or an embedded page doesn't show.
+  const hasPanels = !presenting && !store().options.embedded;
+  const isFailure = topic === 'outage' || (topic === 'action' && action?.kind === 'node-failure');
+  const isBusy = isFailure || topic === 'problem' || load?.isStrained === true || (action && !action.result);
+  const others = { facts, language, onSelect: (id: number) => pick({ action: id }) };
+  const offers = (hasPanels && problem?.offers) || [];
+  const standIns = isFailure ? [] : standInBlocks(facts, language);
+  // If the problem is the action's own, only its first command comes before the steps.
+  const split = status.isOwnProblem ? offers.findIndex(({ kind }) => kind === 'command') + 1 : offers.length;
+  const leading = topic === 'problem' ? offers.slice(0, split) : [];
+  const back = { label: translate('account', language)('latest'), run: () => pick({}) };
+  return compact<Block>(
+    ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
+    droppedPodHint(facts, language),
+    ...noticesOf(status, facts, language),
+    ...promptOf(status, facts, view === 'cluster', language),
+    ...loadBlocks(status, hasPanels),
+    ...(problem?.comesFirst ? [...leading, ...standIns] : [...standIns, ...leading]),
+    otherActionsBlock('open', status.open, others),
+    ...(action ? stepBlocks(action, facts, language, status.eyebrow) : []),
+    ...afterResult(showing),
+    picked.action !== undefined && { kind: 'actions', isMinor: true, actions: [back] },
+    ...(isFailure || facts.isPast ? [] : retryBlocks(facts, language)),
+    ...offers.slice(leading.length),
+    hasPanels && problemsMenu(showing),
+    view !== 'cluster' && !exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
+    !isFailure && !action?.wait && facts.wait && { kind: 'note', text: waitText(facts.wait, facts.nowUs, language) },
+    ...(hasPanels && !isFailure ? contributions('statusBlocks').flatMap((blocks) => blocks()) : []),
+    otherActionsBlock('earlier', status.earlier, others),
+    hasPanels && !isBusy && menuOf(language),
+  );
+}
+
+function afterResult({ status: { action, topic }, facts, language, onComparePlatforms }: Showing): Block[] {
+  if (!action?.result || facts.isPast) return [];
+  const isEnding = topic === 'action' && endingOf(action);
+  return isEnding ? endingBlocks(action, facts, onComparePlatforms, language) : resultBlocks(action, facts, language);
+}
+
+/** What has happened beside the headline's subject. It doesn't replace an action's result. */
+function noticesOf({ topic }: ChosenStatus, { commandFailed, news, isPast }: StatusFacts, language: Language): Block[] {
+  if (topic === 'news' || topic === 'past' || topic === 'opening') return [];
+  const t = translate('status', language);
+  const failure = `${t('commandFailed.title')} ${t('commandFailed.text')}`;
+  return compact<Block>(
+    commandFailed === true && !isPast && { kind: 'note', text: failure },
+    topic === 'action' && news && { kind: 'note', text: describeDecision(news, language).text },
+  );
+}
+
+/** An overload is named even if the headline is about something else. */
+function loadBlocks({ topic, load }: ChosenStatus, hasPanels: boolean): Block[] {
+  if (!load) return [];
+  const isBeside = topic !== 'load' && load.isStrained;
+  return compact<Block>(
+    isBeside && { kind: 'feedback', tone: 'warn', text: `**${load.title}** ${load.text}` },
+    ...(hasPanels ? load.blocks : []),
+  );
+}
+
+const MAX_PROBLEMS = 3;
+
+/** Lists the problems that the headline isn't about. */
+function problemsMenu({ status: { otherProblems: all }, language, pick }: Showing): Block | false {
+  const actions = all
+    .filter(({ summary }, index) => all.findIndex((other) => other.summary === summary) === index)
+    .slice(0, MAX_PROBLEMS)
+    .map(({ id, summary, show }) => ({ label: summary, run: () => (pick({ problem: id }), show()) }));
+  return actions.length > 0 && { kind: 'menu', label: translate('diagnosis', language)('others'), actions };
 }
 
 function standInBlocks({ imageProblems = [], hasStandIns, isPast }: StatusFacts, language: Language): Block[] {
@@ -123,7 +186,7 @@ function repairAction(language: Language): Action | undefined {
 }
 
 /** The one thing that the user is asked to do, if there is one. */
-function promptOf({ topic }: Headline, { setup }: StatusFacts, canDrag: boolean, language: Language): Block[] {
+function promptOf({ topic }: ChosenStatus, { setup }: StatusFacts, canDrag: boolean, language: Language): Block[] {
   const t = translate('status', language);
   const command = (line: string): Block => ({ kind: 'command', line, run: () => store().offerLine(line, true) });
   const values = { node: DEMO_NODE };

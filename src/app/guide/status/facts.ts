@@ -1,20 +1,25 @@
-import { isWorker, podCodes } from '../../../protocol/index.ts';
-import { givenBefore, isReady, nodeNameOf, type MarkRecord, type TallyRecord } from '../../../protocol/index.ts';
+import { givenBefore, isWorker, nodeNameOf, podCodes } from '../../../protocol/index.ts';
+import type { ActionRecord, MarkRecord, TallyRecord } from '../../../protocol/index.ts';
 import type { BareStep } from '../../registry/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../registry/stand-ins/problems.ts';
 import { runsStandIn } from '../../registry/stand-ins/containers.ts';
-import { movable, type NodeFailure } from '../../stage/failures/node-failure.ts';
+import { nodeFailureOf } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
+import { readOutages } from '../../stage/failures/useOutage.ts';
 import { failingShare, RECENT_US, sumOf } from '../../stage/traffic/request-outcomes.ts';
-import { isPast, isWorthSkipping, keyOf, parseTime, viewUs, type Store, isChange } from '../../state/index.ts';
-import { isLost, readRecovery, type Recovery } from './recovery.ts';
+import { actionsOf, isJustImported } from '../../state/actions.ts';
+import { currentNamespace, isPast, isWorthSkipping, parseTime, viewUs, type Store } from '../../state/index.ts';
+import { controllerTiming } from '../../state/timings.ts';
+import { mayBeChallenge } from './challenge.ts';
+import { forClass } from './class-facts.ts';
+import { isActionStep, isDecision } from './news.ts';
 import { lastRetry } from './retry.ts';
 
 /** When a wait ends in virtual µs, its kind, and the key of the object that it is about. */
 export type Wait = readonly [number, string, string];
 
 /** An attempt to power off a node without failing a request. */
-interface Attempt {
+export interface Attempt {
   readonly atUs: number;
   /** The failed requests of the previous attempt. */
   readonly failed: number;
@@ -22,6 +27,16 @@ interface Attempt {
   readonly failedPreparing: number;
   /** The user hasn't acted yet. */
   readonly pending: boolean;
+  /** The ID of the node failure that ended it. */
+  readonly action: number | undefined;
+}
+
+/** A failed node that is still Ready in the API. It's marked NotReady from `dueUs`, at a check every `periodUs`. */
+interface SilentNode {
+  readonly node: string;
+  readonly dueUs: number;
+  readonly graceUs: number;
+  readonly periodUs: number;
 }
 
 /** Everything that the status may talk about, at the moment that is shown. */
@@ -37,11 +52,12 @@ export interface StatusFacts {
   readonly outage?: (Outage & { readonly startUs?: number | undefined; readonly isOnWorker?: boolean }) | undefined;
   /** A control plane component that failed while another instance does its work. */
   readonly standby?: Outage | undefined;
-  readonly recovery?: Recovery | undefined;
-  /** A node that the user just powered on, and that is Ready. */
-  readonly returned?: { readonly node: string; readonly pods: number; readonly hasNewPods?: boolean } | undefined;
-  /** The latest command, fault or decision, if it is recent. */
+  /** What the user and the storm have done, oldest first. */
+  readonly actions: readonly ActionRecord[];
+  readonly silentNodes?: readonly SilentNode[];
+  /** The latest decision that belongs to no action, if it is recent. */
   readonly news?: MarkRecord | undefined;
+  /** A command in the terminal has just failed. */
   readonly commandFailed?: boolean;
   /** The next step in building a cluster with kubeadm. */
   readonly setup?: BareStep | undefined;
@@ -51,40 +67,35 @@ export interface StatusFacts {
   /** The failing images for which a stand-in can be offered. */
   readonly imageProblems?: readonly ImageProblem[];
   readonly hasStandIns?: boolean;
-  /** The pods that replace those of a failed node aren't listed by name. */
-  readonly hidesPodNames?: boolean;
+  /** Other people have chosen some of the objects' names. */
+  readonly hidesNames?: boolean;
   /** A wait that can be skipped. */
   readonly wait?: Wait | undefined;
 }
 
-type Watched = Pick<StatusFacts, 'exploring' | 'standby' | 'news' | 'setup'> & {
-  readonly outage?: Outage | undefined;
-  readonly failure?: NodeFailure | undefined;
-};
-
-/** How long a node that was powered on stays the subject. */
-const RETURNED_US = 40_000_000;
+/** Older events aren't shown in the status. */
+const NEWS_US = 20_000_000;
 /** Shorter waits are over before anyone has read about them. */
 const MIN_WAIT_US = 5_000_000;
 /** A pod that takes longer than this to start is stuck, and not worth watching. */
 const POD_START_US = 30_000_000;
 
-/** Completes the facts that hooks are watching with the rest of the cluster's state. */
-export function readFacts(store: Store, { failure, outage, ...watched }: Watched): StatusFacts {
-  const { world, marks, playback, session, transcript } = store;
+/** The facts at the time being viewed. `given` has those that only the page knows. */
+export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | 'setup'> = {}): StatusFacts {
+  const { world, marks, playback, session, transcript, branches } = store;
   const state = playback.getState();
   const nowUs = viewUs(state);
-  const change = lastChange(store, nowUs);
-  const { commands } = session.file;
-  // The throttled failure may be from the cluster that was just replaced.
-  const recovery = failure && world.object(`nodes/${failure.node}`) && readRecovery(store, failure, nowUs);
-  const endUs = recovery?.stage === 'settled' ? (recovery.readyUs ?? recovery.notReadyUs!) + 1_000_000 : Infinity;
+  const { file } = session;
+  const actions = mayBeChallenge(file) ? [] : actionsOf(world).filter(({ atUs }) => atUs >= branches.ownFromUs);
+  const { outage, standby } = readOutages(store);
   const fault = (about: string) => marks.about(about).findLast(({ kind, atUs }) => kind === 'fault' && atUs <= nowUs);
-  const startUs = outage && fault(outage.state === 'off' ? outage.actor.split('/')[0]! : outage.actor)?.atUs;
-  const isDemo = commands.length > 0 && commands.length === givenBefore(session.file) && !state.topology?.storm;
-  return {
-    ...watched,
-    cluster: isDemo ? 'demo' : state.ready ? 'other' : 'loading',
+  const [machine = ''] = outage?.actor.split('/') ?? [];
+  const isDemo = givenBefore(file) > 0 && !state.topology?.storm && (isPast(state) ? state.done : actions.length) === 0;
+  const { failedUs } = transcript.getState();
+  const silentNodes = silentNodesOf(store, actions);
+  const facts: StatusFacts = {
+    ...given,
+    cluster: isDemo && !world.isConcealed ? 'demo' : state.ready ? 'other' : 'loading',
     nowUs,
     isPast: isPast(state),
     pods: countPods(store),
@@ -92,36 +103,58 @@ export function readFacts(store: Store, { failure, outage, ...watched }: Watched
     users: usersOf(store, nowUs),
     outage: outage && {
       ...outage,
-      startUs,
-      isOnWorker: isWorker(store.world.get('machines', outage.actor.split('/')[0]!)),
+      startUs: fault(outage.state === 'off' ? machine : outage.actor)?.atUs,
+      isOnWorker: isWorker(world.get('machines', machine)),
     },
-    // The ending stays until the user changes something else.
-    recovery: change && change.atUs > endUs ? undefined : recovery,
-    returned: change && returnedBy(store, change, nowUs),
-    commandFailed: watched.news?.kind === 'command' && transcript.getState().failedUs >= watched.news.atUs,
-    ...retryFacts(store, change, recovery, nowUs),
-    wait: isPast(state) ? undefined : waitOf(store, outage, recovery),
+    standby,
+    actions,
+    silentNodes,
+    news: newsOf(store, actions, nowUs),
+    commandFailed: failedUs > nowUs - NEWS_US && failedUs >= (marks.lastAct(nowUs)?.atUs ?? Infinity),
+    ...retryFacts(store, actions, nowUs),
+    wait: isPast(state) ? undefined : waitOf(store, outage, actions, silentNodes),
   };
+  return store.isInClass ? forClass(facts, currentNamespace()) : facts;
+}
+
+function newsOf({ marks }: Store, actions: readonly ActionRecord[], nowUs: number): MarkRecord | undefined {
+  const mark = marks.lastBefore(nowUs, isDecision);
+  if (!mark || mark.atUs <= Math.max(nowUs - NEWS_US, actions.at(-1)?.atUs ?? 0)) return undefined;
+  const wasOpen = ({ result, kind }: ActionRecord): boolean =>
+    kind !== 'import' && (!result || result.atUs >= mark.atUs - 1_000_000);
+  return isActionStep(mark) && actions.some(wasOpen) ? undefined : mark;
+}
+
+function silentNodesOf({ world, topology }: Store, actions: readonly ActionRecord[]): SilentNode[] {
+  const timingUs = (name: 'nodeMonitorGracePeriodMs' | 'nodeMonitorPeriodMs'): number =>
+    controllerTiming(world, topology.getState(), name) * 1_000;
+  return actions
+    .flatMap(({ wait }) => (wait?.kind === 'notice' && !wait.obstacle ? wait.objects : []))
+    .flatMap((key) => {
+      const failure = nodeFailureOf(world, key.slice('nodes/'.length), timingUs('nodeMonitorGracePeriodMs'));
+      if (failure?.recoveryPhase !== 'silent' || failure.untilUs === undefined) return [];
+      const { node, untilUs: dueUs, graceUs } = failure;
+      return { node, dueUs, graceUs, periodUs: timingUs('nodeMonitorPeriodMs') };
+    })
+    .sort((a, b) => a.dueUs - b.dueUs);
 }
 
 function retryFacts(
-  { playback, marks, tallies }: Store,
-  change: MarkRecord | undefined,
-  recovery: Recovery | undefined,
+  { playback, tallies }: Store,
+  actions: readonly ActionRecord[],
   nowUs: number,
 ): Pick<StatusFacts, 'retry' | 'invitesPull'> {
   const retry = lastRetry.getState();
   if (retry?.seed !== playback.getState().seed || nowUs < retry.atUs - 1) return {};
   const { goal, atUs, failed } = retry;
-  const pending = !change || change.atUs < atUs - 1;
+  const since = actions.filter((action) => action.atUs >= atUs - 1);
+  const pending = since.length === 0;
   if (goal === 'pull') return { invitesPull: pending };
   // The attempt ends with its first failure.
-  const fault = marks
-    .actsUntil(nowUs)
-    .find((act) => act.atUs >= atUs - 1 && act.kind === 'fault' && act.method !== 'add-node');
-  if (fault?.atUs !== recovery?.startUs) return {};
+  const fault = since.find(({ kind, params }) => params['fault'] !== undefined && kind !== 'add-node');
+  if (fault && fault.kind !== 'node-failure') return {};
   const [, failedPreparing] = sumOf(tallies.between(atUs, fault?.atUs ?? atUs));
-  return { retry: { atUs, failed, failedPreparing, pending } };
+  return { retry: { atUs, failed, failedPreparing, pending, action: fault?.id } };
 }
 
 /** The user's pods that run or are pending. A large cluster sends only their states, and doesn't tell system pods apart. */
@@ -151,13 +184,6 @@ function standInFacts(store: Store): Pick<StatusFacts, 'imageProblems' | 'hasSta
   };
 }
 
-/** The last command or fault that did more than read. */
-export function lastChange({ marks }: Pick<Store, 'marks'>, nowUs: number): MarkRecord | undefined {
-  let mark = marks.lastAct(nowUs);
-  while (mark && !isChange(mark)) mark = marks.lastAct(mark.atUs - 1);
-  return mark;
-}
-
 /** Agrees with what the stage says about the users. */
 function usersOf({ tallies }: Store, nowUs: number): StatusFacts['users'] {
   const recent = tallies.between(nowUs - RECENT_US, nowUs);
@@ -168,27 +194,22 @@ function usersOf({ tallies }: Store, nowUs: number): StatusFacts['users'] {
   return last.some(isDown) ? 'down' : 'failing';
 }
 
-function returnedBy(
-  { world, marks }: Store,
-  { method, about, atUs }: MarkRecord,
-  nowUs: number,
-): StatusFacts['returned'] {
-  const node = method === 'power-on' && atUs > nowUs - RETURNED_US && world.object(`nodes/${about}`);
-  if (!node || !isReady(node) || world.get('machines', about)?.role !== 'worker') return undefined;
-  const pods = movable(world, about).filter((pod) => !isLost(pod));
-  const isBinding = (mark: MarkRecord): boolean => mark.method.startsWith('kube-scheduler.bound') && mark.atUs > atUs;
-  return { node: about, pods: pods.length, hasNewPods: pods.some((pod) => marks.about(keyOf(pod)).some(isBinding)) };
-}
-
-function waitOf(store: Store, outage: Outage | undefined, recovery: Recovery | undefined): Wait | undefined {
+function waitOf(
+  store: Store,
+  outage: Outage | undefined,
+  actions: readonly ActionRecord[],
+  [silent]: readonly SilentNode[],
+): Wait | undefined {
   const { nowUs, upcoming } = store.playback.getState();
   const ifLong = (wait: Wait | undefined) => (isWorthSkipping(nowUs, wait?.[0]) ? wait : undefined);
   if (outage) return ifLong([outage.untilUs ?? 0, outage.next, outage.component]);
   if (isPodStarting(store, nowUs)) return undefined;
-  if (recovery?.stage === 'unnoticed') return ifLong([recovery.dueUs ?? 0, 'silence', `nodes/${recovery.node}`]);
-  if (recovery)
-    return recovery.stage === 'tolerating' ? ifLong(upcoming.find(([, kind]) => kind === 'eviction')) : undefined;
-  if (store.marks.isJustImported(nowUs)) return undefined;
+  // Skipping any other wait would skip the node's return.
+  if (actions.some(({ kind, result }) => kind === 'node-repair' && !result)) return undefined;
+  if (silent) return ifLong([silent.dueUs, 'silence', `nodes/${silent.node}`]);
+  if (actions.some(({ kind, result }) => kind === 'node-failure' && !result))
+    return ifLong(upcoming.find(([, kind]) => kind === 'eviction'));
+  if (isJustImported(store.world, nowUs)) return undefined;
   return upcoming[0] && upcoming[0][0] - nowUs >= MIN_WAIT_US ? upcoming[0] : undefined;
 }
 

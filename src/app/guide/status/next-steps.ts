@@ -1,14 +1,17 @@
+import type { ActionRecord } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../i18n/index.ts';
 import { runFault } from '../../registry/faults/index.ts';
 import { arrange } from '../../registry/feature/arrange.ts';
-import type { MenuAction } from '../../registry/feature/feature.ts';
+import type { Ending, MenuAction } from '../../registry/feature/feature.ts';
 import { menuActions } from '../../registry/feature/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
 import { canComparePlatforms, store } from '../../state/index.ts';
 import { compact, type Action, type Block } from '../document/model.ts';
-import { failedIn, isPoweredOff } from './ending.ts';
+import { nameOf, stepOf } from './account/names.ts';
+import { newNames } from './account/results.ts';
+import { tryNext } from './account/try-next.ts';
+import { voiceFor } from './choose.ts';
 import type { StatusFacts } from './facts.ts';
-import type { Recovery } from './recovery.ts';
 import { lastRetry, retryFrom } from './retry.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
 
@@ -25,42 +28,78 @@ function firstFailureUs(startUs: number): number {
   return Math.min(startUs, ...store().world.poweredOff.keys('').map(offUs));
 }
 
+const watchAgain = ({ atUs }: ActionRecord, language: Language): Action => ({
+  label: translate('account', language)('replay'),
+  run: () => watchFrom(atUs),
+});
+
+/** What the user can do after any result. */
+export function resultBlocks(action: ActionRecord, { actions }: StatusFacts, language: Language): Block[] {
+  const t = translate('account', language);
+  const { session, branches, playback, isInClass } = store();
+  const isLatest = action === actions.at(-1);
+  const canUndo = isLatest && !session.isServed && playback.getState().done > 0 && !action.params['isStorm'];
+  const next = isLatest && !isInClass && tryNext(action, language);
+  const undo = { label: t('undo'), run: () => void branches.undo() };
+  return compact<Block>(
+    { kind: 'actions', actions: compact(watchAgain(action, language), canUndo && undo) },
+    !!next && { kind: 'menu', label: t('next.label'), actions: [next] },
+  );
+}
+
+/** The ending of a node's failure, if the action is one that has run its course. */
+export function endingOf(action: ActionRecord | undefined): Ending | undefined {
+  if (action?.kind !== 'node-failure' || action.result?.outcome !== 'done') return undefined;
+  return { node: nameOf(action.subjects[0]), evicted: stepOf(action, 'evicted')?.count ?? 0 };
+}
+
 /** What the user can do after a node's failure. */
-export function endingBlocks(recovery: Recovery, facts: StatusFacts, compare: () => void, language: Language): Block[] {
+export function endingBlocks(
+  action: ActionRecord,
+  facts: StatusFacts,
+  compare: () => void,
+  language: Language,
+): Block[] {
   const t = translate('status', language);
-  const { node, startUs, unreplaced } = recovery;
-  const failed = failedIn(recovery, facts) ?? 0;
+  const ending = endingOf(action)!;
+  const { unreplaced } = action.result!;
+  const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
+  const failed = (action.requests?.failed ?? 0) + (attempt?.failedPreparing ?? 0);
   const goBack = (goal: 'zero' | 'pull') => () =>
-    void retryFrom(facts.retry?.atUs ?? firstFailureUs(startUs), failed, goal);
+    void retryFrom(attempt?.atUs ?? firstFailureUs(action.atUs), failed, goal);
   const offers = compact<Action>(
     failed > 0 && { label: t('ending.retry'), primary: true, run: goBack('zero') },
     stoppable().length > 0 && { label: t('ending.pull'), run: goBack('pull') },
   );
-  const added = menuActions('ending', recovery).filter(({ isNext }) => !isNext);
-  const replay = { label: t('ending.replay'), run: () => watchFrom(startUs) };
+  const moved = newNames(action, voiceFor(action, facts, language));
+  const added = menuActions('ending', ending).filter(({ isNext }) => !isNext);
+  const replay = watchAgain(action, language);
   const more = arrange<MenuAction>(
     canComparePlatforms(store()) ? [{ id: 'compare', label: t('ending.compare'), run: compare }] : [],
     added.filter(({ isVisible }) => !isVisible),
   );
-  const line = `kubectl taint node ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`;
+  const line = `kubectl taint node ${ending.node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`;
   // On a node that still runs, the taint could give a StatefulSet two pods with the same identity.
-  const canTaint = isPoweredOff(recovery) && unreplaced.some(({ isStateful }) => isStateful);
+  const canTaint =
+    store().world.get('machines', ending.node)?.powered === false && unreplaced.some(({ isStateful }) => isStateful);
   return compact<Block>(
     canTaint && { kind: 'command', line, run: () => store().offerLine(line, true) },
     offers.length > 0 && unreplaced.length === 0 && !store().session.isServed && { kind: 'actions', actions: offers },
     { kind: 'actions', isMinor: true, actions: [replay, ...added.filter(({ isVisible }) => isVisible)], more },
+    !!moved && { kind: 'note', text: moved },
   );
 }
 
 /** The controls for what the user chose after a node's failure. */
-export function retryBlocks({ retry, invitesPull }: StatusFacts, showsHint: boolean, language: Language): Block[] {
+export function retryBlocks({ retry, invitesPull }: StatusFacts, language: Language): Block[] {
   const t = translate('status', language);
   const stop = (name: (typeof COMPONENTS)[number]): Action => ({
     label: t(`pull.${name}`),
     run: () => runFault({ fault: 'stop', target: actorOf(name) }),
   });
   if (invitesPull) return [{ kind: 'actions', actions: stoppable().map(stop) }];
-  if (!retry) return [];
+  if (!retry || retry.action !== undefined) return [];
+  const showsHint = lastRetry.getState()?.showsHint === true;
   const run = (): void => lastRetry.setState({ showsHint: !showsHint });
   return compact<Block>(
     showsHint && { kind: 'hint', text: t('retry.hint') },

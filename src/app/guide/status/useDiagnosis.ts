@@ -8,7 +8,7 @@ import type { Diagnosis, Diagnoser } from './diagnosis/diagnoser.ts';
 import { diagnosisTexts } from './diagnosis/text/index.ts';
 import type { StatusFacts } from './facts.ts';
 import { loadStatusTexts } from './load/text/index.ts';
-import { hasTrouble } from './trouble.ts';
+import { needsDiagnosis } from './needs-diagnosis.ts';
 
 const code = lazyModule(() => import('./diagnosis/diagnoser.ts'), {
   needs: [diagnosisTexts, loadStatusTexts, contributedCode('course')],
@@ -19,7 +19,7 @@ export function useDiagnosis(facts: StatusFacts, language: Language): Diagnosis 
   const [diagnosis, setDiagnosis] = useState<Diagnosis>();
   const [diagnoser, setDiagnoser] = useState<Diagnoser>();
   const viewChangedMs = useRef(-Infinity);
-  const isWanted = useMemo(() => hasTrouble(store(), facts), [facts]);
+  const isWanted = useMemo(() => needsDiagnosis(store(), facts), [facts]);
   useEffect(() => {
     const note = (): void => void (viewChangedMs.current = performance.now());
     // A link may have named the view.

@@ -1,7 +1,6 @@
 import type { ComponentType } from 'react';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { Block } from '../../guide/document/model.ts';
-import type { Recovery } from '../../guide/status/recovery.ts';
 import type { StatusProps } from '../../guide/status/Status.tsx';
 import type { Language, PageTexts } from '../../i18n/index.ts';
 import type { Choice } from '../../shell/palette/choice.ts';
@@ -138,6 +137,12 @@ export interface MenuAction extends Placed {
   readonly prefetch?: () => void;
 }
 
+/** A node that has failed, and how many pods were evicted from it. */
+export interface Ending {
+  readonly node: string;
+  readonly evicted: number;
+}
+
 type Actions<Extra = unknown> = readonly ((MenuAction & Extra) | false)[];
 
 /** Each function is called whenever its menu renders. Only `learn` may read the page's lazy text. */
@@ -148,7 +153,7 @@ export interface Menus {
   /** The list at the end of the status. */
   readonly status?: () => Actions;
   /** What the status offers after a node's failure. `isNext` is the main button, and `isVisible` avoids the menu. */
-  readonly ending?: (recovery: Recovery) => Actions<{ readonly isNext?: boolean; readonly isVisible?: boolean }>;
+  readonly ending?: (ending: Ending) => Actions<{ readonly isNext?: boolean; readonly isVisible?: boolean }>;
   /** The buttons at the top of the Learn panel. */
   readonly learn?: () => Actions<{ readonly opensDialog?: boolean }>;
 }

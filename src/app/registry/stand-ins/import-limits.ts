@@ -1,3 +1,4 @@
+import { isJustImported } from '../../state/actions.ts';
 import { type ImportLimit, limitBehind, type Symptom } from '../../../protocol/import-limit.ts';
 import { parseTime, type Store, viewUs } from '../../state/index.ts';
 import { type ContainerStatus, specOf } from './containers.ts';
@@ -7,8 +8,8 @@ const STUCK_US = 60_000_000;
 const RECENT_US = 5_000_000;
 
 /** Whether requests fail although every pod is Ready and the user has changed nothing. */
-const requestsFail = ({ world, marks, tallies }: Store, nowUs: number): boolean =>
-  marks.isJustImported(nowUs) &&
+const requestsFail = ({ world, tallies }: Store, nowUs: number): boolean =>
+  isJustImported(world, nowUs) &&
   world.readyPods.count('') === world.ownPods.count('') + world.pendingPods.count('') &&
   tallies.between(nowUs - RECENT_US, nowUs).some(({ failed }) => failed > 0);
 

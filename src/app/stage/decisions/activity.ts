@@ -100,14 +100,20 @@ export function holds({ method, about, params, atUs }: MarkRecord, world: World,
  * follows. If it's a pod, the scheduler's decisions about others are left out. With `awaitsAnswer`, decisions that
  * announce a later action are left out.
  */
-export function activityAt(marks: Marks, nowUs: number, subject = '', awaitsAnswer = false): Activity {
+export function activityAt(
+  marks: Marks,
+  nowUs: number,
+  subject = '',
+  awaitsAnswer = false,
+  isJustImported = false,
+): Activity {
   let [controller, scheduler, refusal]: (MarkRecord | undefined)[] = [];
   const kubelets = new Map<string, MarkRecord>();
   const seen = new Set<string>();
   // A decision from before the user's last action is no longer shown once it isn't current.
   // Neither is one that only set up an import.
   const lastActUs = marks.lastAct(nowUs)?.atUs ?? 0;
-  const actedUs = marks.isJustImported(nowUs) ? Infinity : lastActUs;
+  const actedUs = isJustImported ? Infinity : lastActUs;
   const visit = (mark: MarkRecord): boolean => {
     const { kind, method, about, actor, atUs } = mark;
     if (kind !== 'why' || BACKGROUND.test(about) || (awaitsAnswer && ANNOUNCEMENT.test(method))) return false;

@@ -2,6 +2,7 @@ import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { isJustImported } from '../../state/actions.ts';
 import { refersTo, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
@@ -20,7 +21,7 @@ function activityOf(store: Store, state: PlaybackState, awaitsAnswer: boolean): 
   const moment = `${subject} ${awaitsAnswer} ${state.seed} ${state.branch} ${lastMark?.id} ${Math.floor(nowUs / EXPIRY_STEP_US)}`;
   const known = cache.get(store);
   if (known?.moment === moment) return known.activity;
-  const activity = activityAt(store.marks, nowUs, subject, awaitsAnswer);
+  const activity = activityAt(store.marks, nowUs, subject, awaitsAnswer, isJustImported(store.world, nowUs));
   cache.set(store, { moment, activity });
   return activity;
 }

@@ -2,6 +2,7 @@ import { createContext, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Amounts, MarkRecord, SchedulingDecision } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { isJustImported } from '../../state/actions.ts';
 import { detailsOf, isReady, nodeNameOf, type Store } from '../../state/index.ts';
 import { useDecision, useIsCurrent } from './useActivity.ts';
 import { verdictsOf, type Verdict } from './verdicts.ts';
@@ -36,7 +37,7 @@ export function useVerdicts(): Verdicts | undefined {
   const pending = pod !== undefined && !nodeNameOf(pod);
   const isSelected = useStore(store.selection, ({ selected }) => selected?.key === latest?.about);
   // A pod that was imported as Pending would mark every node as failing for as long as it waits.
-  const isNews = latest !== undefined && (isSelected || !store.marks.isJustImported(latest.atUs));
+  const isNews = latest !== undefined && (isSelected || !isJustImported(store.world, latest.atUs));
   const wanted =
     isNews &&
     pod &&

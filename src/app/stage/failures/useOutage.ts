@@ -41,19 +41,20 @@ const stopsApi = (outage: Outage): boolean => /^(etcd|kube-apiserver)$/.test(out
 /** The outage of the API server or etcd, which no other component can work without. */
 export const useApiOutage = (): Outage | undefined => useFound(stopsApi);
 
-/** An outage of a control plane instance whose work another instance is doing. */
-export const useSpare = (): Outage | undefined => useFound(isSpare);
-
 /**
  * The most serious problem, which the page reports. A control plane outage comes first, because it also blocks node
  * recovery. A node failure comes next, and then an outage of a cloud component.
  */
 export const useGravest = (): Gravest => gravestOf(useFound(isMissed), useFirstNodeFailure());
 
-/** The same as `useGravest`, read once. */
-export function readGravest(store: Store): Gravest {
+/** The outage that `useGravest` reports, and one of an instance whose work another instance is doing. */
+export function readOutages(store: Store): {
+  readonly outage: Outage | undefined;
+  readonly standby: Outage | undefined;
+} {
   const state = store.playback.getState();
-  return gravestOf(outages(store, state).find(isMissed), firstFailure(store, state));
+  const all = outages(store, state);
+  return { outage: gravestOf(all.find(isMissed), firstFailure(store, state)).outage, standby: all.find(isSpare) };
 }
 
 interface Gravest {

@@ -109,7 +109,10 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
 /** The class of a pod that the guide's step names or visits, or that fades because the step is about something else. */
 function useGuideClass(podKey: string): string {
   const { storyPlayer, highlight } = useAppStore();
-  const named = useStore(highlight, ({ shown }) => shown.some((name) => refersTo(name, podKey)));
+  const named = useStore(
+    highlight,
+    ({ shown, step }) => step?.includes(podKey) || shown.some((name) => refersTo(name, podKey)),
+  );
   const involved = useContext(InvolvedContext).includes(podKey);
   return useStore(storyPlayer.state, ({ scene }) => {
     if (scene?.atPod === podKey) return 'pod--visited';

@@ -4,7 +4,8 @@ import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
 import { refersTo } from '../../state/highlight.ts';
 import { controllerOf, splitObjectKey, type World } from '../../state/index.ts';
 import { matches, type Selector } from '../../state/label-selector.ts';
-import { isChange, type Marks } from '../../state/marks.ts';
+import { isJustImported, lastAction } from '../../state/actions.ts';
+import type { Marks } from '../../state/marks.ts';
 
 /** Only one of these layers is drawn at a time. Settings store these names. */
 export const subjectNames = ['selectors', 'budget', 'operator'] as const;
@@ -92,9 +93,9 @@ export function namedSubject(shown: readonly string[], world: World): Subject | 
 
 /** The subject that explains what is happening in free play, if there is one. */
 export function neededSubject(moment: Moment): Subject | undefined {
-  const { world, marks, nowUs } = moment;
-  if (marks.isJustImported(nowUs)) return undefined;
-  const actedUs = Math.max(nowUs - CHANGE_US, marks.actsUntil(nowUs).findLast(isChange)?.atUs ?? Infinity);
+  const { world, nowUs } = moment;
+  if (isJustImported(world, nowUs)) return undefined;
+  const actedUs = Math.max(nowUs - CHANGE_US, lastAction(world, nowUs)?.atUs ?? Infinity);
   const writes = world.userWrites.filter(({ atUs }) => atUs >= actedUs && atUs <= nowUs);
   const found = [
     { name: 'budget', keys: blockingBudgets(moment, writes) },

@@ -1,12 +1,12 @@
 import type { TallyRecord } from '../../../protocol/index.ts';
-import { isChange, type Store } from '../../state/index.ts';
+import { lastAction } from '../../state/actions.ts';
+import type { Store } from '../../state/index.ts';
 import { marksOf, type Mark } from './request-outcomes.ts';
 
-/** The requests since a node was powered off. Empty once the user has changed anything else. */
-export function sincePowerOff({ marks, tallies }: Store, nowUs: number): readonly TallyRecord[] {
-  const changes = marks.actsUntil(nowUs).filter(isChange);
-  const first = changes[changes.findLastIndex(({ method }) => method !== 'power-off') + 1];
-  return first ? tallies.between(first.atUs, nowUs) : [];
+/** The requests that the guide counts for a node's loss of power. Empty once the user has changed anything else. */
+export function sincePowerOff({ world, tallies }: Store, nowUs: number): readonly TallyRecord[] {
+  const { params, atUs = 0, closedUs = nowUs } = lastAction(world, nowUs) ?? {};
+  return params?.['fault'] === 'power-off' ? tallies.between(atUs, Math.min(nowUs, closedUs)) : [];
 }
 
 /** Keeps the last failures of `outage` in the left third of the chart, instead of letting them scroll out. */

@@ -117,7 +117,7 @@ const SMALL_POD = 24;
 
 function Pod({ item, origin }: Placed<PodItem>) {
   const { key, state } = item;
-  const isLinked = useStore(useAppStore().highlight, ({ hovered }) => hovered === key);
+  const isLinked = useStore(useAppStore().highlight, ({ hovered, step }) => hovered === key || step?.includes(key));
   const className = classNames(
     `drawn-pod drawn-pod--${state}`,
     item.width <= SMALL_POD && 'drawn-pod--small',

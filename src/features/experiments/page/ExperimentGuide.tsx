@@ -1,10 +1,13 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import type { ActionRecord } from '../../../protocol/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { compact, paragraphs, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
 import { droppedPodHint } from '../../../app/guide/status/dropped-pod-hint.ts';
 import type { StatusFacts } from '../../../app/guide/status/facts.ts';
-import { headlineOf } from '../../../app/guide/status/headline.ts';
+import { stepBlocks } from '../../../app/guide/status/account/blocks.tsx';
+import { wordsOfAction } from '../../../app/guide/status/choose.ts';
+import { outageWords } from '../../../app/guide/status/outage-words.ts';
 import { useFacts } from '../../../app/guide/status/useFacts.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
 import { showGuide } from '../../../app/shell/column/panes.ts';
@@ -42,13 +45,25 @@ function useTempo(running: Running | undefined): void {
   }, [session, lesson, branch, restSpeed]);
 }
 
-/** What the cluster is doing by itself about a silent node or a lost leader. It gives no experiment's answer away. */
-function reactionOf(facts: StatusFacts, language: Language): string | undefined {
-  const { outage, standby, recovery } = facts;
-  const { title, text } = headlineOf(facts, language);
-  if (outage) return outage.next === 'lease' ? text : undefined;
-  if (recovery?.cause === 'kubelet') return `**${title}** ${text}`;
+/** What the cluster is doing by itself about a lost leader. It gives no experiment's answer away. */
+function reactionOf({ outage, standby }: StatusFacts, language: Language): string | undefined {
+  if (outage) return outage.next === 'lease' ? outageWords(outage, language).text : undefined;
   return standby && translate('status', language)('outage.standby', { name: standby.component });
+}
+
+/** The steps of what the user has done since stopping a component, and those of the stops themselves. */
+function actionBlocks(facts: StatusFacts, language: Language): { readonly own: Block[]; readonly stops: Block[] } {
+  const actions = facts.actions.filter(({ params }) => !params['isExperiment']);
+  const stops = actions.filter(({ params, result }) => params['fault'] === 'stop' && !result);
+  const since = actions.filter((action) => action.id > (stops[0]?.id ?? Infinity) && !stops.includes(action));
+  const own = since.filter((action) => !action.result || action === since.at(-1)).reverse();
+  const blocksOf = (action: ActionRecord): Block[] => {
+    const { title, text } = wordsOfAction(action, facts, language);
+    const isEvident = action.wait?.kind === 'repair' || action.wait?.obstacle !== undefined;
+    const words = compact(`**${title.replaceAll('`', '')}**`, text).join(' ');
+    return [...stepBlocks(action, facts, language), ...paragraphs(isEvident ? undefined : words)];
+  };
+  return { own: own.flatMap(blocksOf), stops: stops.reverse().flatMap(blocksOf) };
 }
 
 /** The guide while components are stopped: experiments that show what the cluster can do without them. */
@@ -83,6 +98,8 @@ export function ExperimentGuide() {
     </div>
   );
   const note = runner.needsSample('users') ? 'sample' : Object.keys(results).length < 2 && 'intro';
+  const { own, stops } = actionBlocks(facts, language);
+  const names = [...new Set(jobs.map(componentOf))].join(', ');
   const document: GuideDocument = {
     source: 'status',
     label: t('label'),
@@ -91,14 +108,19 @@ export function ExperimentGuide() {
       id: 'experiments',
       title: t('title'),
       blocks: compact<Block>(
-        { kind: 'figure', content: list },
         droppedPodHint(facts, language),
+        ...own,
+        { kind: 'figure', content: list, id: 'experiments' },
         ...paragraphs(reactionOf(facts, language)),
         note && { kind: 'note', text: t(note) },
+        ...stops,
       ),
     },
     leave: { label: t('close'), run: () => question.setState({ closedIn: situation }) },
-    aside: canWork && jobs.length > 0 ? { label: t('takeOver'), run: () => void switchRoles(jobs, true) } : undefined,
+    aside:
+      canWork && jobs.length > 0
+        ? { label: t('takeOver', { names }), run: () => void switchRoles(jobs, true) }
+        : undefined,
     next: { label: t('putBack', { count: ids.length }), run: () => strikeAll('start', ids) },
   };
   return <DocumentView document={document} />;

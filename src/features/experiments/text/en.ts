@@ -16,7 +16,7 @@ export const experiments = {
   unknown: 'No result yet',
   waiting: 'Waiting for up to {{seconds}} s',
   close: "Show the cluster's status",
-  takeOver: 'Do its job yourself',
+  takeOver: 'Take over from {{names}}',
   putBack_one: 'Put it back',
   putBack_other: 'Put all back',
   names: {

@@ -19,7 +19,7 @@ export const experiments: Translation<typeof english> = {
   unknown: '결과 없음',
   waiting: '최대 {{seconds}}초 대기 중',
   close: '클러스터 상태 보기',
-  takeOver: '직접 대신하기',
+  takeOver: '{{names}} 직접 대신하기',
   putBack_one: '다시 시작',
   putBack_other: '다시 시작',
   names: {

@@ -8,7 +8,7 @@ import { ImportedValues } from '../../../app/export/imported-values.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { importedSession } from '../tests/imported-session.ts';
 import { useVerdicts } from '../../../app/stage/decisions/useVerdicts.ts';
-import { readGravest } from '../../../app/stage/failures/useOutage.ts';
+import { isJustImported } from '../../../app/state/actions.ts';
 import { readFacts } from '../../../app/guide/status/facts.ts';
 import { importTexts } from '../text/index.ts';
 import { GuideWarnings } from './GuideWarnings.tsx';
@@ -33,16 +33,16 @@ test("a pod that was imported as Pending offers no wait, and marks the nodes onl
   const attempts = (): number => store.marks.about('pods/default/huge').length;
   const before = attempts();
   while (attempts() === before) await wait(10);
-  expect(readFacts(store, readGravest(store)).wait).toBeUndefined();
+  expect(readFacts(store).wait).toBeUndefined();
   const verdicts = renderHook(useVerdicts).result;
   await wait(1);
   expect(verdicts.current).toBeUndefined();
   act(() => store.selection.getState().select({ kind: 'object', key: 'pods/default/huge' }));
   await waitFor(() => expect(verdicts.current?.byNode.size).toBe(3));
   await kubectl('get pods');
-  expect(store.marks.isJustImported(nowUs())).toBe(true);
+  expect(isJustImported(store.world, nowUs())).toBe(true);
   await kubectl('cordon node-1');
-  expect(store.marks.isJustImported(nowUs())).toBe(false);
+  expect(isJustImported(store.world, nowUs())).toBe(false);
 });
 
 const appSession = (manifest: string): SessionFile => importedSession(manifest, { runsApp: true });
@@ -52,12 +52,12 @@ async function openApp(session: SessionFile) {
   const { store } = tab;
   store.start(session);
   await tab.until(() => store.playback.getState().nowUs >= session.playheadUs);
-  return { ...tab, facts: readFacts(store, readGravest(store)) };
+  return { ...tab, facts: readFacts(store) };
 }
 
 test("an app's users are part of its import, and its own bug gets no offer of a stand-in", async () => {
   const { store, facts, until } = await openApp(appSession(threeTier('database')));
-  expect(store.marks.isJustImported(facts.nowUs)).toBe(true);
+  expect(isJustImported(store.world, facts.nowUs)).toBe(true);
   expect(facts.imageProblems).toEqual([]);
   void store.branches.undo();
   await until(() => store.notices.getState().notices.length > 0);

@@ -35,19 +35,20 @@ const press = async (name: string): Promise<void> => userEvent.click(await scree
 test('the ending of the opening reports this run and leads to the first lesson', async () => {
   const { region } = await afterFault('power-off', 420 * S);
   expect(screen.getByRole('status', { name: 'Caption' })).toHaveTextContent(
-    /^\d+ requests failed\.Kubernetes replaced the pods from node-2 in 5 minutes \d+ seconds\.$/,
+    /^\d+ requests failed\.All in the first \d+ seconds\. Kubernetes replaced the pods from node-2 in 5 minutes \d+ seconds\.$/,
   );
   expect(
     within(region)
       .getAllByRole('listitem')
       .map((item) => item.textContent),
   ).toEqual([
-    expect.stringMatching(/^0:00node-2 loses power/),
-    expect.stringMatching(/^0:\d\dThe node controller marks it NotReady/),
-    expect.stringMatching(/^0:\d\dIt taints the node/),
-    expect.stringMatching(/^5:\d\dAfter 5 minutes, its pod's toleration expires/),
-    expect.stringMatching(/^5:\d\dThe ReplicaSet controller creates a new pod\. The scheduler picks node-[13]\.$/),
-    expect.stringMatching(/^5:\d\dThe new pod is Ready\.$/),
+    expect.stringMatching(/^1node-2 loses power/),
+    expect.stringMatching(/^2After \d+ seconds, the node controller marks node-2 NotReady/),
+    expect.stringMatching(/^3The EndpointSlice controller takes shop-\w+ out of Service shop/),
+    expect.stringMatching(/^4After 5 minutes \d+ seconds, the taint eviction controller evicts .* toleration/),
+    expect.stringMatching(/^5The ReplicaSet controller creates shop-\w+\.$/),
+    expect.stringMatching(/^6The scheduler picks node-[13]\.$/),
+    expect.stringMatching(/^7The kubelet on node-[13] starts shop-\w+\.$/),
   ]);
   await press('Start the first lesson');
   expect(await screen.findByRole('region', { name: 'Lesson' })).toHaveTextContent(course[0]!.title.en);

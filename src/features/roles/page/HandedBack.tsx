@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { paragraphs, type GuideDocument } from '../../../app/guide/document/model.ts';
-import { formatElapsed } from '../../../app/guide/status/timeline.ts';
+import { formatElapsed } from '../../../app/guide/document/elapsed.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { actionLabel } from '../../../app/registry/faults/index.ts';
 import { store } from '../../../app/state/index.ts';

@@ -1,6 +1,6 @@
 import { useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import { formatElapsed } from '../../../app/guide/status/timeline.ts';
+import { formatElapsed } from '../../../app/guide/document/elapsed.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { failedIn, periodOf } from '../../lesson/logic/index.ts';

@@ -3,9 +3,6 @@ import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
 import { packText } from '../../../protocol/packed-text.ts';
-import { readRecovery } from '../../../app/guide/status/recovery.ts';
-import { timelineOf } from '../../../app/guide/status/timeline.ts';
-import { nodeFailureOf } from '../../../app/stage/failures/node-failure.ts';
 import { store } from '../../../app/state/index.ts';
 import { nodeNameOf } from '../../../protocol/index.ts';
 import { inputsOf } from '../logic/inputs.ts';
@@ -62,8 +59,8 @@ test('an eviction right after marking a node uses the pods as the marking left t
   await screen.findByText('You evicted web.');
   await app.user.click(screen.getByRole('button', { name: 'Hand back' }));
   await app.user.click(await screen.findByRole('button', { name: 'Done' }));
-  const recovery = readRecovery(store(), nodeFailureOf(store().world, node, 50e6)!, store().playback.getState().nowUs);
-  expect(JSON.stringify(timelineOf({ recovery } as never, 'en'))).toMatch(/You mark it `NotReady`.*You remove a pod/);
+  await app.user.click(await screen.findByRole('button', { name: new RegExp(`^${node} lost power`) }));
+  expect(await screen.findByRole('list', { name: 'What happened' })).toHaveTextContent(`ou mark ${node} NotReady`);
 });
 
 test('a timed round starts paused, and later steps say and draw what happened in it', async () => {

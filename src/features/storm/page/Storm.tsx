@@ -8,9 +8,9 @@ import { store } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { paragraphs, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
 import type { StatusFacts } from '../../../app/guide/status/facts.ts';
-import { headlineOf } from '../../../app/guide/status/headline.ts';
+import { chooseStatus } from '../../../app/guide/status/choose.ts';
 import { Status, type StatusProps } from '../../../app/guide/status/Status.tsx';
-import { timelineOf } from '../../../app/guide/status/timeline.ts';
+import { stepBlocks } from '../../../app/guide/status/account/blocks.tsx';
 import { useFacts } from '../../../app/guide/status/useFacts.ts';
 import { Preparation } from './Preparation.tsx';
 import { shopImages } from './record.ts';
@@ -35,6 +35,8 @@ function replaceAutoTempo(): (() => void) | undefined {
   };
 }
 const MINUTE_US = 60_000_000;
+/** How long a result stays during the storm. */
+const RESULT_US = 30_000_000;
 
 /** The storm of the day in the guide: the preparation, the storm itself and the result. */
 export function Storm(props: StatusProps) {
@@ -112,14 +114,15 @@ function situationOf(facts: StatusFacts, language: Language) {
   const { world, playback } = store();
   const [start, end] =
     playback.getState().topology?.storm?.events.filter(({ command }) => command.type === 'traffic') ?? [];
-  const isUrgent = facts.outage !== undefined || facts.recovery?.stage === 'unnoticed';
+  const isUrgent = facts.outage !== undefined || facts.actions.some(({ wait }) => wait?.kind === 'notice');
   if (start?.command.type === 'traffic' && end && start.atUs <= facts.nowUs && facts.nowUs < end.atUs && !isUrgent) {
     const { streams = [] } = inspectionOf(world.get('actors', 'users/traffic'), 'traffic') ?? {};
     const isSlow = streams.some(({ last }) => last.lost > 0 || last.slowestUs > 1_000_000);
     const text = isSlow ? t('spike.overloaded') : facts.users === 'served' ? t('spike.served') : t('spike.failing');
     return { title: t('spike.title', { rate: start.command.requestsPerSecond }), text };
   }
-  const { topic, title, text } = headlineOf(facts, language);
-  if (topic === 'summary') return { title: t('quiet.title'), text: t('quiet.text') };
-  return { title, text, timeline: timelineOf(facts, language) };
+  const { topic, title, text, action } = chooseStatus(facts, language);
+  const isOver = topic === 'action' && (action?.result?.atUs ?? Infinity) < facts.nowUs - RESULT_US;
+  if (topic === 'summary' || isOver) return { title: t('quiet.title'), text: t('quiet.text') };
+  return { title, text, timeline: action ? stepBlocks(action, facts, language) : [] };
 }

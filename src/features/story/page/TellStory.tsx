@@ -3,7 +3,6 @@ import type { MarkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { store, type Target } from '../../../app/state/index.ts';
 import { Button, whenNear } from '../../../app/ui/index.ts';
-import { startsRollout } from './command-story.ts';
 
 /**
  * Picks the story for an object: pod creation, a request to a Service, node failure, a node joining from a cloud, or a
@@ -14,7 +13,11 @@ function storyOf(key: string, marks: readonly MarkRecord[]): string {
   if (key.startsWith('services/')) return 'request';
   if (marks.some(({ method }) => method === 'nodelifecycle.unknown')) return 'loss';
   if (marks.some(({ method }) => method === 'cloud-controller-manager.node-initialized')) return 'arrival';
-  return marks.some(startsRollout) ? 'rollout' : '';
+  return marks.some(
+    ({ method, params }) => method === 'deployment.created-replicaset' && Number(params['revision']) > 1,
+  )
+    ? 'rollout'
+    : '';
 }
 
 /** A button that plays the object's story step by step on the stage. */

@@ -140,11 +140,16 @@ function rankOf({ requests, cause, isQuiet, signs }: Problem): number {
   return isQuiet ? 4 : requests || cause.id === 'unhealthyNodes' ? 3 : 2;
 }
 
-/** Orders problems by rank, and then whatever started last. Of several failed nodes, the status tells of one. */
-function ranked(problems: readonly Problem[], { recovery }: StatusFacts): Problem[] {
+/** The keys of the nodes whose failure or return is one of the actions, the latest last. */
+const failedNodesOf = ({ actions }: StatusFacts): string[] =>
+  actions.flatMap(({ kind, subjects }) => (kind === 'node-failure' || kind === 'node-repair' ? subjects : []));
+
+/** Orders problems by rank, and then whatever started last. Of several failed nodes, that is the last action's. */
+function ranked(problems: readonly Problem[], facts: StatusFacts): Problem[] {
+  const latest = failedNodesOf(facts).at(-1) ?? '';
   const failed = problems.filter(({ signs }) => signs.values['phase'] !== undefined);
   const sinceUs = ({ keys, signs }: Problem): number =>
-    keys.includes(`nodes/${recovery?.node}`) ? Math.max(...failed.map((one) => one.signs.sinceUs)) + 1 : signs.sinceUs;
+    keys.includes(latest) ? Math.max(...failed.map((one) => one.signs.sinceUs)) + 1 : signs.sinceUs;
   // A failed node still matters after its pods were evicted, if their replacements have nowhere to go.
   const isBlocking = problems.some(({ cause }) => cause.id === 'unhealthyNodes');
   return problems

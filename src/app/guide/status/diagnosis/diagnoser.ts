@@ -1,83 +1,51 @@
-// Says why requests fail or pods are in trouble. It loads with its text when `hasTrouble` first finds something.
-import { translate, type Language } from '../../../i18n/index.ts';
-import { currentNamespace, isChange, store } from '../../../state/index.ts';
+// Says why requests fail or pods are in trouble. It loads with its text when `needsDiagnosis` first finds something.
+import type { Language } from '../../../i18n/index.ts';
+import { currentNamespace, store } from '../../../state/index.ts';
 import { hasQueues } from '../../../state/traffic.ts';
 import type { Block } from '../../document/model.ts';
+import { mayBeChallenge } from '../challenge.ts';
 import { isOthers } from '../class-facts.ts';
 import type { StatusFacts } from '../facts.ts';
-import { headlineOf, type Headline } from '../headline.ts';
-import { isOverloadEffect, loadStatus } from '../load/load-status.ts';
+import { isOverloadEffect, loadStatus, type LoadStatus } from '../load/load-status.ts';
 import { diagnose, type Problem } from './diagnose.ts';
 import { explain, type Explanation } from './explain.ts';
-import { Follower } from './follow.ts';
-import { courses, offersOf, othersOf } from './offers.tsx';
+import { Follower, showView } from './follow.ts';
+import { offersOf } from './offers.tsx';
 
-/** What the diagnosis adds to the status. */
+/** A problem, with what the status needs to rank it and to show it. */
+export interface KnownProblem extends Explanation {
+  readonly isOverloadEffect: boolean;
+  /** Its commands, its view and its lesson. */
+  readonly offers: readonly Block[];
+  /** Whether a stand-in wouldn't fix it. Its offers then come before that of a stand-in. */
+  readonly comesFirst: boolean;
+  /** Opens its view. */
+  readonly show: () => void;
+}
+
+/** What is wrong at one time: the problems, the most important first, and how the pods cope with their load. */
 export interface Diagnosis {
-  /** Replaces the status's own headline. */
-  readonly headline?: Headline | undefined;
-  readonly blocks: readonly Block[];
-  /** Whether the headline is about something that a stand-in wouldn't fix. The blocks then come before that offer. */
-  readonly comesFirst?: boolean;
-  /** Whether to leave out the menu of other things to do. */
-  readonly isUrgent?: boolean;
+  readonly problems: readonly KnownProblem[];
+  readonly load?: LoadStatus | undefined;
 }
 
 /** Everything in a problem that its explanation can mention. */
 const namesIn = ({ signs: { key, values, detail }, requests, because }: Problem): string =>
   JSON.stringify([key, values, detail, requests, because && namesIn(because)]);
 
-/** A challenge's cluster stays open after its lesson is closed, and finding the cause is the challenge. */
-const isChallengeOpen = (): boolean => courses().some(({ isChallenge }) => isChallenge(store().session.file));
-
-/** The problems at the time of the facts, the most important first. */
-export async function explanationsOf(facts: StatusFacts, language: Language): Promise<Explanation[]> {
-  if (isChallengeOpen()) return [];
-  return (await diagnose(store(), facts))
+export async function diagnosisOf(facts: StatusFacts, language: Language): Promise<Diagnosis> {
+  if (mayBeChallenge(store().session.file)) return { problems: [] };
+  const problems = (await diagnose(store(), facts))
     .filter((problem) => !store().isInClass || !isOthers(namesIn(problem), currentNamespace()))
-    .map((problem) => explain(problem, { store: store(), facts, language }));
-}
-
-/** Whether the status has something to say that matters more than a problem that harms nothing right now. */
-function hasNews(facts: StatusFacts, language: Language): boolean {
-  const { topic } = headlineOf(facts, language);
-  if (topic !== 'news') return topic !== 'summary' && topic !== 'past';
-  const { news, returned } = facts;
-  // What the kubelet does about a crash is part of that problem, and a read may be the command that was offered.
-  return !!returned || (news !== undefined && isChange(news) && !/^kubelet\.|^crash-container/.test(news.method));
-}
-
-/** Puts the leading problem, or the `chosen` one, in the headline, and lists the others. */
-export function diagnosisOf(
-  all: readonly Explanation[],
-  facts: StatusFacts,
-  language: Language,
-  chosen: { readonly id?: string | undefined; readonly choose: (id: string) => void },
-): Diagnosis | undefined {
-  const picked = all.find(({ id }) => id === chosen.id);
-  const load = !picked && !isChallengeOpen() && loadStatus(all, facts, language);
-  if (load) {
-    const rest = all.filter((problem) => !isOverloadEffect(problem));
-    return { ...load, blocks: [...load.blocks, ...othersOf(rest, chosen.choose, language)], comesFirst: true };
-  }
-  const first = picked ?? all[0];
-  if (!first) return undefined;
-  const isFailing = facts.users === 'failing' || facts.users === 'down';
-  const yields = !picked && first.isQuiet && !isFailing && hasNews(facts, language);
-  const lead = yields ? all.find(({ hasTimeline }) => hasTimeline) : first;
-  const others = othersOf(
-    all.filter((other) => other !== lead),
-    chosen.choose,
-    language,
-  );
-  if (!lead) return { blocks: others };
-  const eyebrow = translate('diagnosis', language)(facts.isPast ? 'eyebrowPast' : 'eyebrow');
-  return {
-    headline: lead.hasTimeline ? undefined : { topic: 'problem', eyebrow, title: lead.title, text: lead.text },
-    blocks: offersOf(lead, others, facts, language),
-    comesFirst:
-      !lead.hasTimeline && !lead.isOwnLimit && (lead.cause !== 'image' || !!lead.undo) && lead.cause !== 'unknownImage',
-  };
+    .map((problem) => explain(problem, { store: store(), facts, language }))
+    .map((one) => ({
+      ...one,
+      isOverloadEffect: isOverloadEffect(one),
+      offers: offersOf(one, facts, language),
+      comesFirst: !one.isOwnLimit && (one.cause !== 'image' || !!one.undo) && one.cause !== 'unknownImage',
+      show: () => showView(one),
+    }));
+  return { problems, load: loadStatus(problems, facts, language) };
 }
 
 /** Keeps a diagnosis up to date. It runs one at a time, because each may have to wait for the host. */
@@ -86,8 +54,6 @@ export class Diagnoser {
   private readonly follower: Follower;
   private wanted: readonly [StatusFacts, Language] | undefined;
   private isRunning = false;
-  /** The problem that the user picked, until another one takes the lead. */
-  private chosen: { readonly id: string; readonly over: string | undefined } | undefined;
 
   constructor(show: Diagnoser['show'], viewChangedMs: () => number) {
     this.show = show;
@@ -106,21 +72,11 @@ export class Diagnoser {
     const { wanted } = this;
     if (this.isRunning || !wanted) return;
     this.isRunning = true;
-    const all = await explanationsOf(...wanted).finally(() => (this.isRunning = false));
+    const diagnosis = await diagnosisOf(...wanted).finally(() => (this.isRunning = false));
     if (!this.wanted) return;
-    if (this.chosen?.over !== all[0]?.id) this.chosen = undefined;
-    const publish = (): Diagnosis | undefined => {
-      const diagnosis = diagnosisOf(all, ...wanted, { id: this.chosen?.id, choose });
-      this.show(diagnosis);
-      return diagnosis;
-    };
-    const choose = (id: string): void => {
-      this.chosen = { id, over: all[0]?.id };
-      publish();
-    };
+    this.show(diagnosis);
     // The Cluster view already shows an overload, and has the slider.
-    const isAboutLoad = publish()?.headline?.topic === 'load' || hasQueues(store().world);
-    this.follower.follow(isAboutLoad ? [] : all);
+    this.follower.follow(diagnosis.load?.isStrained || hasQueues(store().world) ? [] : diagnosis.problems);
     if (this.wanted !== wanted) await this.run();
   }
 }

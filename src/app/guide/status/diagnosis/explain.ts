@@ -7,7 +7,7 @@ import { namespaceFlag, type Store } from '../../../state/index.ts';
 import { nameOf } from '../../../views/network/requests.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
-import { headlineOf } from '../headline.ts';
+import { outageWords } from '../outage-words.ts';
 import { outageCauses, type CauseId } from './causes.ts';
 import type { Problem } from './diagnose.ts';
 import { lastLogLineOf, type PodSigns } from './pod-signs.ts';
@@ -43,8 +43,13 @@ export interface Explanation {
   readonly isQuiet: boolean;
   /** Whether a real cluster may not have it. The offer of a stand-in then says why. */
   readonly isOwnLimit?: boolean;
-  /** Whether it is the outage or the node failure whose steps the status already tells. */
-  readonly hasTimeline: boolean;
+  /** Whether it's about one node that has failed or isn't Ready, which an action's steps may tell already. */
+  readonly isNodeFailure: boolean;
+  readonly isOutage: boolean;
+  /** The objects that it's about, with their workload. */
+  readonly keys: readonly string[];
+  readonly sinceUs: number;
+  readonly failsRequests: boolean;
 }
 
 interface Context {
@@ -103,7 +108,7 @@ function wordsOf(problem: Problem, context: Context): Words {
   const { cause, signs, keys } = problem;
   const { facts, language } = context;
   if (outageCauses.some(({ id }) => id === cause.id)) {
-    const { title, text = '' } = headlineOf(facts, language);
+    const { title, text = '' } = outageWords(facts.outage!, language);
     return { title, text };
   }
   const count = keys.length;
@@ -201,11 +206,11 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
     ([, one]) => signs.values[one!],
   );
   const detail = SAID.test(cause.id) ? undefined : signs.detail?.trim();
-  const { outage, recovery, nowUs } = context.facts;
+  const { outage, nowUs } = context.facts;
   const { world } = context.store;
   const rollout = stuckRolloutOf(world, root);
-  const isFailedNode =
-    signs.values['phase'] !== undefined && root.keys.length === 1 && signs.key === `nodes/${recovery?.node}`;
+  const isNodeFailure = root.keys.length === 1 && (signs.values['phase'] !== undefined || cause.id === 'nodeNotReady');
+  const isOutage = !because && cause.id === outage?.component;
   const explanation: Explanation = {
     id: root.id,
     cause: cause.id,
@@ -221,10 +226,14 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
     view: { name: cause.view, subject: subjectOf(root) },
     lesson: rollout?.resource === 'deployments' && cause.id === 'image' ? 'deployment' : cause.lesson,
     isQuiet: problem.isQuiet,
-    hasTimeline: isFailedNode || (!because && cause.id === outage?.component),
+    isNodeFailure,
+    isOutage,
+    keys: [...root.keys, signs.group, problem.signs.key],
+    sinceUs: signs.sinceUs,
+    failsRequests: problem.requests !== undefined,
   };
   const chain = chainOf(problem, world, nowUs, context.language);
-  if (!chain || explanation.hasTimeline) return explanation;
+  if (!chain || isNodeFailure || isOutage) return explanation;
   // The title already says that the Service has no working pod.
   const why =
     reason && problem.cause.id === 'noEndpoints' && !rollout ? `${reason.title} ${reason.text}` : explanation.text;

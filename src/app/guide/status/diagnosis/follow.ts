@@ -1,8 +1,8 @@
 import { isDragging } from '../../../stage/interactions/drag.ts';
 import { neededSubject } from '../../../stage/subjects/subject.ts';
 import { pageState, setPage, store } from '../../../state/index.ts';
+import { isJustImported, lastAction } from '../../../state/actions.ts';
 import { isImported } from '../imported.ts';
-import { lastChange } from '../facts.ts';
 import type { Explanation } from './explain.ts';
 
 /** A view that was chosen this recently, in real time, is left alone. */
@@ -29,9 +29,9 @@ const RETURNING_US = 120_000_000;
 
 /** Whether the user is watching a node come back, or has scaled to zero with controls that they need again. */
 function isExpected(nowUs: number): boolean {
-  const change = lastChange(store(), nowUs);
-  if (change?.method === 'power-on') return nowUs - change.atUs < RETURNING_US;
-  return /^kubectl scale \S+\/.* --replicas=0\b/.test(change?.method ?? '');
+  const { kind, params = {}, atUs = 0 } = lastAction(store().world) ?? {};
+  if (params['fault'] === 'power-on') return nowUs - atUs < RETURNING_US;
+  return kind === 'scale' && params['to'] === 0;
 }
 
 /** Opens the view of the leading problem, once, unless the user wants the stage for something else. */
@@ -68,7 +68,7 @@ export class Follower {
     const { mode, presenting } = pageState.getState();
     // The App view of an imported app shows both a failure and its repair.
     const isChosen = (!isOurs && ageMs < CHOSEN_MS) || (view.getState().name === 'app' && isImported());
-    const isArranged = mode !== 'stage' || presenting || options.embedded || marks.isJustImported(nowUs);
+    const isArranged = mode !== 'stage' || presenting || options.embedded || isJustImported(world, nowUs);
     // The Cluster view already draws the selector or the label that the user has changed.
     const isDrawn = view.getState().name === 'cluster' && neededSubject({ world, marks, nowUs })?.name === 'selectors';
     if (isChosen || isArranged || isDrawn || isExpected(nowUs) || !settings.getState().opensViews) return;

@@ -3,7 +3,7 @@ import { movable, nodeFailureOf, type NodeFailure } from '../../../stage/failure
 import { conditionOf, isReady, parseTime, pressuresOf } from '../../../state/index.ts';
 import { createdUs } from '../../../views/drawing/records.ts';
 import { objectsOf } from '../../../views/drawing/workloads.ts';
-import { isLost } from '../recovery.ts';
+import { isLost } from '../../../state/objects.ts';
 import { isProxyDown } from './request-signs.ts';
 import { SECOND_US, type Moment, type Signs } from './signs.ts';
 

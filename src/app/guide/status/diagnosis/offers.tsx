@@ -1,17 +1,15 @@
 import { useStore } from 'zustand';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
-import { contributions } from '../../../registry/feature/index.ts';
 import { store } from '../../../state/index.ts';
 import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
 import { compact, type Action, type Block } from '../../document/model.ts';
+import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';
 import type { Explanation } from './explain.ts';
 import { isShown, showView } from './follow.ts';
 import { namespaceFlag, splitObjectKey } from '../../../state/index.ts';
 import './diagnosis.css';
-
-export const courses = () => contributions('course').flatMap((course) => course.current() ?? []);
 
 function OpensViews() {
   const { t } = useTexts('diagnosis');
@@ -43,13 +41,8 @@ function editAction(key: string, language: Language): Action {
   };
 }
 
-/** The commands, the view and the lesson for a problem, and then the `others`. */
-export function offersOf(
-  explanation: Explanation,
-  others: readonly Block[],
-  { isPast }: StatusFacts,
-  language: Language,
-): Block[] {
+/** The commands, the view and the lesson for a problem. */
+export function offersOf(explanation: Explanation, { isPast }: StatusFacts, language: Language): Block[] {
   const views = translate('views', language);
   const { detail, logLine, command, undo, edit, guesser, view, keepsStage } = explanation;
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
@@ -78,18 +71,6 @@ export function offersOf(
     ...compact(undo, command).map(offer),
     actions.length > 0 && { kind: 'actions', actions },
     !!detail && { kind: 'figure', content: <p className="guide__note diagnosis__detail">{detail}</p> },
-    ...others,
     view.name !== 'cluster' && !keepsStage && { kind: 'figure', content: <OpensViews /> },
   );
-}
-
-const MAX_OTHERS = 3;
-
-/** Lists the problems that the headline isn't about. */
-export function othersOf(others: readonly Explanation[], choose: (id: string) => void, language: Language): Block[] {
-  const actions = others
-    .filter(({ summary }, index) => others.findIndex((other) => other.summary === summary) === index)
-    .slice(0, MAX_OTHERS)
-    .map((other) => ({ label: other.summary, run: () => (choose(other.id), showView(other)) }));
-  return actions.length > 0 ? [{ kind: 'menu', label: translate('diagnosis', language)('others'), actions }] : [];
 }

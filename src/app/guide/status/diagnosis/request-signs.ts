@@ -13,8 +13,8 @@ import { recordingOf } from '../../../views/drawing/recording.ts';
 import { keyOf, objectsOf, selects } from '../../../views/drawing/workloads.ts';
 import { askedName, ipOf, isResolved, mainOf, nameOf, onwardOf, portOf } from '../../../views/network/requests.ts';
 import { portsOf } from '../../../views/network/services.ts';
-import { lastChange } from '../facts.ts';
-import { isLost } from '../recovery.ts';
+import { lastAction } from '../../../state/actions.ts';
+import { isLost } from '../../../state/objects.ts';
 import { readingOf } from './pod-signs.ts';
 import { SECOND_US, type Moment, type Signs } from './signs.ts';
 import { calledService } from '../../../state/calls.ts';
@@ -184,7 +184,7 @@ const policiesIn = (world: World, namespace: string, policies: readonly string[]
     .filter((policy) => policies.length === 0 || policies.includes(policy));
 
 /** Compares where a request stopped with the cluster as it is now. */
-export function requestSigns({ world, marks, atUs }: Moment, stop: Stop, isApiDown: boolean): RequestSigns {
+export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boolean): RequestSigns {
   const key = `services/${stop.service}`;
   const { namespace, name } = splitObjectKey(key);
   const service = world.object(key);
@@ -231,8 +231,7 @@ export function requestSigns({ world, marks, atUs }: Moment, stop: Stop, isApiDo
     isTargetCut: isCut(world, (a, b) => [node, stop.entered].includes(a) && ['*', node, stop.entered].includes(b)),
     isTargetHung: target !== undefined && readings.some(({ hangs, exit }) => hangs && !exit),
     isTargetDown: target !== undefined && !isUp,
-    isOutdated:
-      Math.max(lastChange({ marks }, atUs)?.atUs ?? 0, ...readings.map((one) => one.startedAtUs)) > stop.askedUs,
+    isOutdated: Math.max(lastAction(world, atUs)?.atUs ?? 0, ...readings.map((one) => one.startedAtUs)) > stop.askedUs,
     isBlocked: stop.blocked !== undefined && existing.length > 0,
     values: {
       name: stop.service && name,

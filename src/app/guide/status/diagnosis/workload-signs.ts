@@ -1,7 +1,7 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { conditionOf, splitObjectKey, type World } from '../../../state/index.ts';
 import { lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
-import { isLost } from '../recovery.ts';
+import { isLost } from '../../../state/objects.ts';
 import { namesOf, type Signs, type Warning } from './signs.ts';
 
 function desiredOf({ resource, object: { spec, status } }: ObjectRecord): number {

@@ -3,7 +3,7 @@ import type { LoadReading, ObjectRecord, TallyRecord, TrafficStreamInspection } 
 import { endpointsOf } from '../../../stage/traffic/endpoints.ts';
 import { entriesOf, rulesFor } from '../../../stage/traffic/entries.ts';
 import { countOf, LATELY_US, responseTimesOf, type ResponseTimes } from '../../../stage/traffic/response-times.ts';
-import { conditionOf, isChange, isReady, parseTime, type Store, type World } from '../../../state/index.ts';
+import { conditionOf, isReady, parseTime, type Store, type World } from '../../../state/index.ts';
 import { latestStream, loadKeyOf, loadOf, rateChanges } from '../../../state/traffic.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
 import { keyOf, lineageOf, objectsOf, scaledBy } from '../../../views/drawing/workloads.ts';
@@ -16,8 +16,6 @@ export interface LoadFacts extends ResponseTimes {
    */
   readonly state: 'measuring' | 'overloaded' | 'sharing' | 'draining' | 'cured' | 'coping' | 'stopped';
   readonly rate: number;
-  /** What the user's last gesture did to the rate, unless they have since turned to something else. */
-  readonly change: 'raised' | 'lowered' | undefined;
   readonly workload: ObjectRecord;
   /** Whether it has the name of the users' Service, so that it needn't be named. */
   readonly isEvident: boolean;
@@ -37,8 +35,6 @@ const AFTERMATH_US = 14_000_000;
 const TREND_US = 5_000_000;
 /** The first whole second at a new rate ends within this time. */
 const MEASURING_US = 2_000_000;
-/** The commands with which a user responds to load. */
-const RESPONSE = /^(traffic|add-node)|\b(scale|autoscale|hpa|resources|metrics-server)\b/;
 
 const rootOf = (world: World, pod: ObjectRecord): string => lineageOf(world, pod).at(-1)!;
 
@@ -79,7 +75,7 @@ function gesturesOf(store: Store, stream: TrafficStreamInspection, nowUs: number
 
 /** Undefined if no workload serves users. */
 export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
-  const { world, tallies, marks } = store;
+  const { world, tallies } = store;
   const stream = latestStream(store, inspectionOf(world.get('actors', 'users/traffic'), 'traffic')?.streams ?? []);
   const workload = stream && workloadOf(world, stream);
   if (!workload) return undefined;
@@ -95,9 +91,6 @@ export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
   const since = until(nowUs, calm?.atUs ?? 0);
   const times = responseTimesOf(until(nowUs));
   const { waiting, earlier, emptiedUs } = queuesOf(world, pods, nowUs);
-  const isFollowed = marks
-    .actsUntil(nowUs)
-    .every((act) => act.atUs <= endUs || !isChange(act) || RESPONSE.test(act.method));
   const stateOf = (): LoadFacts['state'] => {
     // Queues also shrink while overloaded pods fail their probes and get no requests, which cures nothing.
     const isShedding = pods.some((pod) => !isReady(pod) && loadOf(world, keyOf(pod)));
@@ -116,7 +109,6 @@ export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
     ...times,
     state: stateOf(),
     rate,
-    change: !isFollowed || rate === rateBefore ? undefined : rate > rateBefore ? 'raised' : 'lowered',
     workload,
     isEvident: key.endsWith(`/${stream.service}`),
     autoscaler: objectsOf(world, 'horizontalpodautoscalers').find((one) => scaledBy(one) === key),

@@ -6,11 +6,21 @@ import { autoscale } from '../../../stage/interactions/changes/autoscale.ts';
 import { conditionOf, keyOf, namespaceFlag, store } from '../../../state/index.ts';
 import { compact, paragraphs, type Action, type Block } from '../../document/model.ts';
 import type { Explanation } from '../diagnosis/explain.ts';
-import { courses } from '../diagnosis/offers.tsx';
+import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';
-import type { Headline } from '../headline.ts';
 import { readLoad, type LoadFacts } from './load-facts.ts';
 import { effectText, scalingText, titleOf } from './load-sentences.ts';
+
+/** How the pods cope with the users' requests right now. */
+export interface LoadStatus {
+  readonly eyebrow: string;
+  readonly title: string;
+  readonly text: string;
+  /** Whether requests wait, or did until a moment ago. */
+  readonly isStrained: boolean;
+  /** What the autoscaler does, and what the user can do. */
+  readonly blocks: readonly Block[];
+}
 
 /** The problems that an overload causes. */
 export const isOverloadEffect = ({ cause }: Explanation): boolean =>
@@ -69,22 +79,26 @@ export function loadStatus(
   problems: readonly Explanation[],
   facts: StatusFacts,
   language: Language,
-): { readonly headline: Headline; readonly blocks: readonly Block[]; readonly isUrgent: boolean } | undefined {
+): LoadStatus | undefined {
   const { world, largeCluster, playback } = store();
   const { nowUs, users, isPast } = facts;
-  if (facts.outage || facts.recovery || facts.commandFailed || facts.retry) return undefined;
+  if (facts.outage || facts.retry?.pending) return undefined;
   if (largeCluster.exists || world.isConcealed || playback.getState().isLocked) return undefined;
   const load = readLoad(store(), nowUs);
   if (!load) return undefined;
   const isStrained = load.waiting > 0 || load.state === 'draining';
   const isExplained = (problem: Explanation): boolean =>
-    problem.isQuiet || problem.cause === 'resources' || (isStrained && isOverloadEffect(problem));
+    problem.isQuiet ||
+    (isStrained && problem.isNodeFailure) ||
+    problem.cause === 'resources' ||
+    (isStrained && isOverloadEffect(problem));
   if (!problems.every(isExplained)) return undefined;
-  if (!isStrained && (!load.change || load.isSlow || users === 'failing' || users === 'down')) return undefined;
-  const eyebrow = translate('load', language)(`eyebrow.${isPast ? 'past' : (load.change ?? 'other')}`);
+  if (!isStrained && (load.isSlow || users === 'failing' || users === 'down')) return undefined;
   return {
-    isUrgent: isStrained || load.state === 'measuring',
-    headline: { topic: 'load', eyebrow, title: titleOf(load, language), text: effectText(load, language) },
+    eyebrow: translate('load', language)(`eyebrow.${isPast ? 'past' : 'other'}`),
+    title: titleOf(load, language),
+    text: effectText(load, language),
+    isStrained,
     blocks: [...paragraphs(scalingText(load, world, nowUs, language)), ...(isPast ? [] : offersOf(load, language))],
   };
 }

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { Block } from '../../../../app/guide/document/model.ts';
-import { formatElapsed } from '../../../../app/guide/status/timeline.ts';
+import { formatElapsed } from '../../../../app/guide/document/elapsed.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { store, viewUs } from '../../../../app/state/index.ts';
 import { failedIn } from '../../logic/request-counts.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState, type SyntheticEvent } from 'react';
 import { exportFile } from '../../../../app/export/exports.ts';
-import { lastChange } from '../../../../app/guide/status/facts.ts';
+import { lastAction } from '../../../../app/state/actions.ts';
 import { formatVirtual, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { pageState, store, viewUs, wordsOf, type StoryRef } from '../../../../app/state/index.ts';
 import type { ViewName } from '../../../../protocol/views.ts';
@@ -16,7 +16,7 @@ const FILE_NAME = 'kubeglass.gif';
 function initialFields(): Record<RangeError['field'], string> {
   const state = store().playback.getState();
   const history = { fromUs: state.earliestUs, toUs: viewUs(state) };
-  const { fromUs, toUs } = defaultRange(history, lastChange(store(), history.toUs)?.atUs);
+  const { fromUs, toUs } = defaultRange(history, lastAction(store().world)?.atUs);
   return { from: formatVirtual(fromUs), to: formatVirtual(toUs) };
 }
 

@@ -1,6 +1,5 @@
 /** Where the first screen offers a story. */
 export const storyMenu = {
   pod: 'How a pod is created, in nine steps',
-  lastChange: 'Your last change',
   steps: 'Watch it step by step',
 } as const;

@@ -3,6 +3,5 @@ import type { storyMenu as english } from '../en/initial.ts';
 
 export const storyMenu: Translation<typeof english> = {
   pod: '파드가 생성되는 9단계 보기',
-  lastChange: '마지막 변경',
   steps: '단계별로 보기',
 };

@@ -113,6 +113,8 @@ function follow(ledger: Ledger, action: Action, nodes: readonly string[], proces
   if (isBreak) return;
   for (const stop of ledger.open((one) => one.kind === 'stop' && processes.some((own) => one.processes.has(own))))
     endOutage(ledger, stop, processes);
+  const pods = all.flatMap((node) => ledger.objects.movableOn(node)).length;
+  action.params = { ...action.params, pods };
   for (const node of all) {
     const kubelet = ledger.cluster.assembly.actors.get(`${node}/kubelet`);
     if (kubelet && !isUp(kubelet)) action.processes.add(kubelet);

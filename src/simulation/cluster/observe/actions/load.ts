@@ -92,18 +92,22 @@ export function onLoadTally(ledger: Ledger, { service, atUs, timedOut, targets =
 const queuedPodsOf = ({ loads, objects }: Ledger, { workloads }: Action): string[] =>
   [...loads].flatMap(([pod, { waiting }]) => (waiting > 0 && workloads.has(objects.workloadOf(pod) ?? pod) ? pod : []));
 
+const podsOf = ({ objects }: Ledger, { workloads }: Action): string[] =>
+  [...workloads].flatMap((workload) => [...objects.byWorkload.get(workload)]);
+
 function autoscalerWait(ledger: Ledger, action: Action): ActionWait | undefined {
   const autoscaler = ledger.objects.autoscalerOf(action.workloads);
   if (!autoscaler) return undefined;
   const reading = ledger.calculations.get(autoscaler);
-  const lagUs = action.kind === 'load' ? METRICS_LAG_US : 0;
   const obstacle = ledger.components.obstacleOf('kube-controller-manager');
-  // The new pods of an autoscaler that has already acted have no metrics yet, which needn't hold up the result.
-  if (action.step('rescaled') && Number(action.step('rescaled')!.params['to']) === reading?.replicas && !obstacle)
+  const rescaled = action.step('rescaled')?.params;
+  if (rescaled && Number(rescaled['to']) < Number(rescaled['from']) && rescaled['to'] === reading?.replicas)
     return undefined;
+  // After scaling up it may do so again, once the new pods have metrics.
+  const lagUs = action.kind === 'load' || rescaled ? METRICS_LAG_US : 0;
   if (!reading || reading.atUs <= action.atUs || ledger.nowUs < action.changedUs + lagUs)
     return waitFor('metrics', [autoscaler], obstacle);
-  if (reading.window) return waitFor('stabilization', [autoscaler], obstacle, reading.window.toUs);
+  if (reading.window && !rescaled) return waitFor('stabilization', [autoscaler], obstacle, reading.window.toUs);
   return reading.replicas === reading.current ? undefined : waitFor('metrics', [autoscaler], obstacle);
 }
 
@@ -113,29 +117,28 @@ export function loadWait(ledger: Ledger, action: Action): ActionWait | undefined
   const queued = queuedPodsOf(ledger, action);
   if (queued.length > 0) {
     action.wasOverloaded = true;
+    action.amend('caught-up', undefined);
     action.riskUs = ledger.queuedUs = ledger.nowUs;
     return waitFor('overload', queued);
   }
   if (action.kind === 'load' && !action.step('rescaled') && ledger.nowUs < action.changedUs + MEASURING_US)
     return waitFor('measure', []);
   if (action.wasOverloaded && ledger.nowUs < ledger.queuedUs + CALM_US) return waitFor('measure', []);
+  if (action.wasOverloaded && !action.step('caught-up'))
+    for (const pod of podsOf(ledger, action))
+      action.add({ kind: 'caught-up', actor: pod, object: pod }, Math.max(action.lastUs, ledger.queuedUs), () => []);
   return autoscalerWait(ledger, action);
 }
 
-/** Adds the last step of a change of load, which is known only when the load has been steady for a while. */
+const percentOf = ({ millicores, basisMillicores }: LoadReading): number =>
+  Math.round((100 * millicores) / basisMillicores);
+
+/** Adds the last step of a load that the pods cope with, which is known only when it has been steady for a while. */
 export function endLoad(ledger: Ledger, action: Action): void {
-  if (!followsLoad(action)) return;
-  const { objects, loads } = ledger;
-  const pods = [...action.workloads].flatMap((workload) => [...objects.byWorkload.get(workload)]);
-  const percentOf = ({ millicores, basisMillicores }: LoadReading): number =>
-    Math.round((100 * millicores) / basisMillicores);
-  const [busiest] = pods.flatMap((pod) => loads.get(pod) ?? []).sort((a, b) => percentOf(b) - percentOf(a));
-  if (action.wasOverloaded)
-    for (const pod of pods)
-      action.add({ kind: 'caught-up', actor: pod, object: pod }, Math.max(action.lastUs, ledger.queuedUs), () => []);
-  else if (action.kind === 'load' && action.params['to'] !== 0 && action.step('spread') && !action.step('rescaled')) {
-    if ((action.requests.lastFailedUs ?? 0) > ledger.nowUs - CALM_US) return;
-    const params: ActionParams = busiest ? { percent: percentOf(busiest), basis: busiest.basis } : {};
-    for (const pod of pods) ledger.credit([action], { kind: 'busy', actor: pod, object: pod, params });
-  }
+  const isFailing = (action.requests.lastFailedUs ?? -Infinity) > ledger.nowUs - CALM_US;
+  if (!action.step('spread') || action.step('rescaled') || action.wasOverloaded || isFailing) return;
+  const pods = podsOf(ledger, action);
+  const [busiest] = pods.flatMap((pod) => ledger.loads.get(pod) ?? []).sort((a, b) => percentOf(b) - percentOf(a));
+  const params: ActionParams = busiest ? { percent: percentOf(busiest), basis: busiest.basis } : {};
+  for (const pod of pods) ledger.credit([action], { kind: 'busy', actor: pod, object: pod, params });
 }

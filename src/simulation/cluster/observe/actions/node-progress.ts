@@ -17,8 +17,12 @@ const FIRST_READ_US = 100_000;
 const keysOf = (nodes: readonly string[]): string[] => nodes.map((node) => `nodes/${node}`);
 
 /** The pods that are going to be evicted from the action's nodes. With `isCertain`, only those with a timer. */
-function evictionWait(ledger: Ledger, { nodes }: Action, isCertain: boolean): ActionWait | undefined {
-  const dueOf = (pod: string): number => ledger.waits.evictionOf(pod) ?? Infinity;
+function evictionWait(ledger: Ledger, { nodes, wait }: Action, isCertain: boolean): ActionWait | undefined {
+  // A timer ends a few requests before its pod is deleted.
+  const endedUs =
+    wait?.kind === 'evict' && ledger.nowUs - (wait.dueUs ?? -Infinity) < 1_000_000 ? wait.dueUs : undefined;
+  const dueOf = (pod: string): number =>
+    ledger.waits.evictionOf(pod) ?? (endedUs !== undefined && endedUs <= ledger.nowUs ? endedUs : Infinity);
   const all = [...nodes].flatMap((node) => ledger.objects.movableOn(node));
   const pods = isCertain ? all.filter((pod) => dueOf(pod) < Infinity) : all;
   if (pods.length === 0) return undefined;
@@ -56,7 +60,9 @@ function repairWait(ledger: Ledger, action: Action): ActionWait | undefined {
   const { objects, components, cluster } = ledger;
   const nodes = [...action.nodes].filter((node) => cluster.assembly.hosts.has(node));
   const booting = nodes.filter((node) => !isUp(cluster.assembly.actors.get(`${node}/kubelet`)));
-  if (booting.length > 0) return waitFor('boot', keysOf(booting));
+  const kubelet = cluster.assembly.actors.get(`${booting[0]}/kubelet`);
+  if (booting.length > 0)
+    return waitFor('boot', keysOf(booting), undefined, kubelet && cluster.supervisor.restartOf(kubelet)?.atUs);
   const hasReported = action.kind !== 'node-repair' || (action.step('reported')?.count ?? 0) >= nodes.length;
   const silent = keysOf(nodes).filter((key) => !hasReported || !isTrue(objects.get(key), 'Ready'));
   const isCut = nodes.some((node) => components.isCutOff(node));

@@ -165,7 +165,11 @@ export class ActionRecorder {
       if (!params) return;
       const action = ledger.begin('fault', { ...params, standIn: method, targets: about });
       ledger.credit([action], { kind: 'fault', actor });
-    } else this.remember(id, (this.latest = params && { mark: id, params, isImport: method === 'import' }));
+    } else
+      this.remember(
+        id,
+        (this.latest = params && { mark: id, params: withTool(params, method), isImport: method === 'import' }),
+      );
     this.check(true);
   }
 
@@ -205,6 +209,9 @@ export class ActionRecorder {
   }
 }
 
+const withTool = (params: ActionParams, line: string): ActionParams =>
+  line.startsWith('helm ') ? { ...params, tool: 'Helm' } : params;
+
 function reviewOwners({ claims }: Ledger, { object, before }: Commit, workload: string | undefined): void {
   const owner = ownerOf((object ?? before)!);
   if (owner) claims.review(owner, !before);
@@ -219,7 +226,9 @@ function outcomeOf(action: Action, hasGivenUp: boolean): ActionResult['outcome']
 /** Finds what the action waits for, and gives it a result if there is nothing. */
 function settle(ledger: Ledger, action: Action): void {
   const isOwn = /^(create|rollout|rollback)$/.test(action.kind) && ledger.nowUs > action.holdUntilUs;
-  const hasGivenUp = isOwn && [...action.workloads].some((key) => hasFailed(ledger.objects.get(key)));
+  const failed = isOwn ? [...action.workloads].map((key) => ledger.objects.get(key)).find(hasFailed) : undefined;
+  const hasGivenUp = failed !== undefined;
+  if (failed) action.params = { ...action.params, gaveUp: failed.kind };
   const needs = hasGivenUp
     ? undefined
     : (nodeWaitBeforePods(ledger, action) ??

@@ -27,6 +27,8 @@ export function onEndpointSlice(ledger: Ledger, { object, before, actor, span }:
   const [was, is] = [readyPodsOf(before), readyPodsOf(object)];
   const credit = (kind: 'listed' | 'unlisted', pod: string | undefined, own: readonly Action[]): void => {
     const causes = own.length > 0 ? own : ofService;
+    // A new Service's first pod can come later than its first, empty slice.
+    for (const action of causes) if (pod && action.step(kind)?.count === 0) action.amend(kind, undefined);
     ledger.credit(causes, { kind, actor, ...(pod && { object: pod }), related: service, span });
     for (const action of causes) {
       action.rulesDueUs = ledger.nowUs + SYNC_US;

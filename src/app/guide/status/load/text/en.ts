@@ -1,8 +1,6 @@
 /** What the guide says about load. `numbers` has the words from one to nine that start a title. */
 export const load = {
   eyebrow: {
-    raised: 'You raised the load',
-    lowered: 'You lowered the load',
     other: 'Heavy load',
     past: 'The load at the time being viewed',
   },

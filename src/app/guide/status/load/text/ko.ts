@@ -3,8 +3,6 @@ import type { load as english } from './en.ts';
 
 export const load: Translation<typeof english> = {
   eyebrow: {
-    raised: '부하를 높였습니다',
-    lowered: '부하를 낮췄습니다',
     other: '높은 부하',
     past: '보고 있는 시점의 부하',
   },

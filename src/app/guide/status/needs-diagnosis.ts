@@ -14,19 +14,16 @@ const STARTING_US = 8_000_000;
  * It's a quick test that errs toward yes, so that the diagnosis is downloaded and run
  * only when it may have something to say.
  */
-export function hasTrouble({ world, marks, session, activity, playback }: Store, facts: StatusFacts): boolean {
-  const { nowUs, users, recovery } = facts;
+export function needsDiagnosis({ world, marks, session, activity, playback }: Store, facts: StatusFacts): boolean {
+  const { nowUs, users, actions, outage } = facts;
   if (activity.current.kind !== 'sandbox' || playback.getState().topology?.storm) return false;
-  // The opening is one node's loss of power, and the recovery steps tell all of it.
+  // The opening is one node's loss of power, and its steps tell all of it.
   const given = givenBefore(session.file);
-  const [first, second] = session.file.commands.slice(given);
-  if (
-    given > 0 &&
-    !session.isServed &&
-    !second &&
-    (!first || (first.command as { fault?: string }).fault === 'power-off')
-  )
-    if (!facts.outage) return false;
+  const isOpening =
+    actions.length === 0
+      ? session.file.commands.length === given
+      : actions.length === 1 && actions[0]!.params['fault'] === 'power-off' && actions[0]!.count === 1;
+  if (given > 0 && !session.isServed && isOpening && !outage) return false;
   const isSuspect = (record: ObjectRecord): boolean => {
     const { type, involvedObject, metadata, status } = record.object;
     if (record.resource === 'events') return type === 'Warning' && involvedObject?.kind !== 'Node';
@@ -38,13 +35,13 @@ export function hasTrouble({ world, marks, session, activity, playback }: Store,
   return (
     users === 'failing' ||
     users === 'down' ||
-    !!(facts.outage ?? recovery) ||
+    outage !== undefined ||
     !!facts.commandFailed ||
     marks.lastBefore(nowUs, ({ method }) => /^(dns|network-policy)\./.test(method)) !== undefined ||
     troubledServices(world, world.byResource.keys('services')).length > 0 ||
     workloadCalls(world, nowUs).some(isFailingCall) ||
     marks.actsUntil(nowUs).some(({ kind }) => kind === 'fault') ||
-    session.file.commands.slice(given).some(({ command }) => command.type === 'traffic') ||
+    actions.some(({ kind, params }) => kind === 'load' || kind === 'autoscale' || params['fault'] !== undefined) ||
     hasQueues(world) ||
     ['events', 'pods'].some((resource) => world.byResource.keys(resource).some((key) => isSuspect(world.object(key)!)))
   );

@@ -1,0 +1,72 @@
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { useTexts } from '../../../i18n/index.ts';
+import { store } from '../../../state/index.ts';
+import { Text } from '../../document/Text.tsx';
+import type { ListedStep } from './steps.ts';
+import './account.css';
+
+interface StepsProps {
+  readonly steps: readonly ListedStep[];
+  /** Names the action, where the headline is about something else. */
+  readonly heading?: string | undefined;
+  /** Whether more steps may follow. The latest one is then kept in view. */
+  readonly isGrowing: boolean;
+}
+
+/** The numbered list "What happened". Selecting a step highlights its actor and objects on the stage. */
+export function Steps({ steps, heading, isGrowing }: StepsProps) {
+  const { t } = useTexts('account');
+  const prefix = useId();
+  const [selected, setSelected] = useState<string>();
+  const keys = steps.find(({ id }) => id === selected)?.keys.join();
+  useEffect(() => {
+    if (keys === undefined) return undefined;
+    const { highlight } = store();
+    highlight.setState({ step: keys.split(',') });
+    return () => highlight.setState({ step: [] });
+  }, [keys]);
+  const list = useFollow(isGrowing ? steps.length : 0);
+  const current = isGrowing ? steps.findLast(({ state }) => state !== 'next')?.id : undefined;
+  return (
+    <div className="account">
+      <p className="account__heading" data-optional={heading === undefined || undefined}>
+        {heading ?? t('label')}
+      </p>
+      <ol ref={list} className="account__steps" aria-label={t('label')}>
+        {steps.map(({ id, text, state }, index) => (
+          // The button is the keyboard's way to select. The text can't be inside it, because it has buttons of its own.
+          <li
+            key={id}
+            data-state={state}
+            aria-current={id === current ? 'step' : undefined}
+            onClick={({ target }) => {
+              if (!(target as Element).closest('.account__text button')) setSelected(id === selected ? undefined : id);
+            }}
+          >
+            <button type="button" aria-pressed={id === selected} aria-labelledby={`${prefix}-${index}`}>
+              {index + 1}
+            </button>
+            <span id={`${prefix}-${index}`} className="account__text">
+              <Text text={text} />
+            </span>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+/** Scrolls the guide just enough to show a step that was added, unless the user has scrolled it themselves. */
+function useFollow(count: number) {
+  const list = useRef<HTMLOListElement>(null);
+  const scrolledTo = useRef(0);
+  useLayoutEffect(() => {
+    const [last, body] = [list.current?.lastElementChild, list.current?.closest('.guide__body')];
+    if (!last || !body || Math.abs(body.scrollTop - scrolledTo.current) > 1) return;
+    const hidden = last.getBoundingClientRect().bottom - body.getBoundingClientRect().bottom;
+    // The first steps come with the headline, and the result is at the top again.
+    body.scrollTop = count > 2 ? body.scrollTop + Math.max(0, hidden + 4) : 0;
+    scrolledTo.current = body.scrollTop;
+  }, [count]);
+  return list;
+}

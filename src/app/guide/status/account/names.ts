@@ -1,0 +1,104 @@
+// How an action, its objects and its times are named.
+import type { ActionRecord, ActionStep, StepKind } from '../../../../protocol/index.ts';
+import { formatDuration, formatNumber, translate, type Language } from '../../../i18n/index.ts';
+import { describeFault } from '../../../registry/faults/index.ts';
+import { processName } from '../../../stage/failures/stopped.ts';
+import { shortPodName } from '../../../stage/pod-view.ts';
+
+/** What the wording of an action depends on, apart from its record. */
+export interface Voice {
+  readonly language: Language;
+  /** Objects are counted instead of named, because students chose some of the names. */
+  readonly hidesNames?: boolean | undefined;
+}
+
+/** The keys are built from a record's kinds, so their type can't be checked. `tests/guide/accounts.test.ts` does that. */
+export const say = ({ language }: Voice, key: string, values: object = {}): string =>
+  translate('account', language)(key as 'label', { ...values });
+
+/** Like `say`, for a sentence that may start with the action's subject. Several subjects take a singular verb this way. */
+export function sayOf(
+  { count, params }: ActionRecord,
+  voice: Voice,
+  key: string,
+  values: { readonly name: string },
+): string {
+  const text = say(voice, key, values);
+  const needsSingular =
+    count > 1 &&
+    (params['fault'] !== undefined || params['objectKind'] === 'Node') &&
+    voice.language === 'en' &&
+    text.startsWith(values.name);
+  return needsSingular ? say(voice, 'each') + text.slice(values.name.length) : text;
+}
+
+/** The sentence about a fault that was applied to its targets. */
+export const faultSentenceOf = ({ params }: ActionRecord, { language }: Voice): string =>
+  describeFault(String(params['fault']), String(params['targets']), language);
+
+export const nameOf = (key = ''): string => key.slice(key.lastIndexOf('/') + 1);
+
+export const stepOf = ({ steps }: ActionRecord, kind: StepKind): ActionStep | undefined =>
+  steps.find((step) => step.kind === kind);
+
+/** A span of virtual time in words. A short one has tenths of a second. */
+export function timeInWords(us: number, voice: Voice): string {
+  if (us < 50_000) return say(voice, 'instant');
+  if (us >= 9_950_000) return formatDuration(us, voice.language);
+  const seconds = Math.round(us / 100_000) / 10;
+  return seconds.toLocaleString(voice.language, { style: 'unit', unit: 'second', unitDisplay: 'long' });
+}
+
+/** One pod's name as code, or the number of pods. */
+export function podsIn({ objects, count }: Pick<ActionStep, 'objects' | 'count'>, voice: Voice): string {
+  const isNamed = count === 1 && !voice.hidesNames;
+  return isNamed ? `\`${shortPodName(nameOf(objects[0]))}\`` : say(voice, 'pods', { count });
+}
+
+const listIn = (names: readonly string[], { language }: Voice): string =>
+  language === 'ko' ? names.join(', ') : new Intl.ListFormat(language).format(names);
+
+/** Up to two nodes by name, or else their number. */
+export function nodesIn(keys: readonly string[], voice: Voice): string {
+  const names = keys.filter((key) => key.startsWith('nodes/')).map(nameOf);
+  return names.length > 2 ? say(voice, 'nodes', { count: names.length }) : listIn(names.sort(), voice);
+}
+
+export const processesIn = (ids: readonly string[], voice: Voice): string => listIn(ids.map(processName), voice);
+
+export function serviceIn(keys: readonly string[], voice: Voice): string {
+  if (keys.length > 1) return say(voice, 'services');
+  return voice.hidesNames ? say(voice, 'aService') : say(voice, 'service', { name: nameOf(keys[0]) });
+}
+
+export const controllerIn = (kind: unknown, voice: Voice): string =>
+  say(voice, `controller.${String(kind)}`, { defaultValue: say(voice, 'controller.other', { kind }) });
+
+/** The name of what an action is about. */
+export function subjectOf({ kind, subjects, count, params }: ActionRecord, voice: Voice): string {
+  const [first = ''] = subjects;
+  const isProcess = (kind === 'stop' || kind === 'start') && !first.startsWith('nodes/');
+  const name = isProcess ? processName(first) : first.startsWith('pods/') ? shortPodName(nameOf(first)) : nameOf(first);
+  if (count === 1) return name;
+  if (params['fault'] === undefined || count > 2) return say(voice, 'more', { name, count: count - 1 });
+  return isProcess ? processesIn(subjects, voice) : nodesIn(subjects, voice);
+}
+
+/** What a fault was done to. That of a node may have hit only its kubelet. */
+export function faultTargetOf(action: ActionRecord, voice: Voice): string {
+  const actors = stepOf(action, 'fault')?.actors ?? [];
+  const isKubelet = actors.length === 1 && actors[0]!.endsWith('/kubelet');
+  return isKubelet ? processesIn(actors, voice) : subjectOf(action, voice);
+}
+
+/** What was done, as a label. Undefined for a fault that has no more to say than its headline. */
+export function actionName(action: ActionRecord, voice: Voice): string | undefined {
+  const { kind, params } = action;
+  const { fault, verb, from, to, objectKind } = params;
+  if (kind === 'fault') return undefined;
+  if (fault !== undefined && action.count > 1) return faultSentenceOf(action, voice).slice(0, -1);
+  if (fault !== undefined) return say(voice, `name.${fault}`, { name: faultTargetOf(action, voice) });
+  const context = kind === 'load' ? (Number(to) > Number(from) ? 'up' : 'down') : verb;
+  const values = { name: subjectOf(action, voice), to, rate: formatNumber(Number(to)), kind: objectKind, context };
+  return say(voice, `name.${kind}`, values);
+}

@@ -1,0 +1,189 @@
+// An action's result in words. They come from its record alone and are in the past tense, so they stay true.
+import type { ActionRecord, ActionResult, StepKind, StormFault } from '../../../../protocol/index.ts';
+import { formatNumber, translate } from '../../../i18n/index.ts';
+import { faultTargetName } from '../../../registry/faults/index.ts';
+import { describeStandIn } from '../../../registry/stand-ins/describe.ts';
+import { compact } from '../../document/model.ts';
+import type { Attempt } from '../facts.ts';
+import {
+  faultSentenceOf,
+  faultTargetOf,
+  podsIn,
+  say,
+  sayOf,
+  stepOf,
+  subjectOf,
+  timeInWords,
+  type Voice,
+} from './names.ts';
+
+/** The first sentence is the headline. */
+type Sentences = readonly (string | false | undefined)[];
+
+interface Telling {
+  readonly action: ActionRecord;
+  readonly result: ActionResult;
+  readonly voice: Voice;
+  /** The text `result.KEY`, with the action's name and duration. */
+  readonly t: (key: string, values?: object) => string;
+  /** The time of a step, for a sentence about that step. */
+  readonly timeOf: (kind: StepKind) => { readonly time: string };
+}
+
+/** Failures that end this long before the result are worth a sentence. */
+const EARLY_US = 30_000_000;
+
+function unreplacedSentences({ result, voice, t }: Telling): Sentences {
+  const about = (isStateful: boolean) => {
+    const objects = result.unreplaced.filter((pod) => pod.isStateful === isStateful).map(({ key }) => key);
+    return (
+      objects.length > 0 &&
+      t(isStateful ? 'stateful' : 'bare', { pods: podsIn({ objects, count: objects.length }, voice) })
+    );
+  };
+  return [about(false), about(true)];
+}
+
+/** Says that the replacements are new pods, if a ReplicaSet created them. */
+export function newNames(action: ActionRecord, voice: Voice): string | false {
+  const created = stepOf(action, 'created');
+  const isRenamed = created?.params['controller'] === 'ReplicaSet' && created.count === action.result?.newPods;
+  return isRenamed && say(voice, 'result.newName', { count: created.count, pods: podsIn(created, voice) });
+}
+
+/** What became of the pods that the action created or deleted. */
+function podSentences({ action, result, voice, t }: Telling): Sentences {
+  const count = result.newPods;
+  if (stepOf(action, 'finished')) return [t('finished')];
+  if (count > 0) return [t(stepOf(action, 'listed')?.count === count ? 'serving' : 'ready', { count })];
+  const gone = stepOf(action, 'deleted') ?? (action.kind === 'delete-pod' ? stepOf(action, 'stored') : undefined);
+  if (gone) return [t('gone', { count: gone.count, pods: podsIn(gone, voice) })];
+  return [t(action.kind === 'delete' || action.params['verb'] === 'deleted' ? 'deleted' : 'stored')];
+}
+
+function failureSentences(telling: Telling, attempt: Attempt | undefined): Sentences {
+  const { action, result, voice, t } = telling;
+  const { requests, params, atUs } = action;
+  const failed = requests?.failed;
+  const counted = failed !== undefined && (failed > 0 ? t('failed', { count: failed }) : t('noneFailed'));
+  const overlap = requests?.isShared && t('overlap');
+  if (result.unreplaced.length > 0) {
+    const lost = { objects: result.unreplaced.map(({ key }) => key), count: result.unreplaced.length };
+    const title = t('unreplaced', { count: lost.count, pods: podsIn(lost, voice) });
+    return [title, ...unreplacedSentences(telling), counted, overlap];
+  }
+  const isOff = /^(power-off|shutdown)$/.test(String(params['fault'])) && result.outcome === 'done';
+  const isSolved = attempt && failed === 0 && attempt.failedPreparing === 0 && isOff;
+  const { firstFailedUs = Infinity, lastFailedUs = Infinity } = requests ?? {};
+  const repairedUs = Number(params['repairedUs']) - atUs;
+  return [
+    isSolved ? t('solved') : counted,
+    overlap,
+    lastFailedUs < result.atUs - EARLY_US && t('early', { time: timeInWords(lastFailedUs - atUs, voice) }),
+    result.outcome === 'repaired' && t('repaired', { time: timeInWords(repairedUs, voice) }),
+    result.newPods > 0 ? t('recovered') : result.outcome === 'done' && t('nothingToReplace'),
+    result.outcome === 'failed' && t('lostPods'),
+    isOff && failed === 1 && result.newPods === 0 && firstFailedUs <= atUs && t('inTransit'),
+    attempt && attempt.failedPreparing > 0 && t('preparing', { count: attempt.failedPreparing }),
+    attempt && counted && t('lastTime', { count: attempt.failed }),
+  ];
+}
+
+function nodeSentences(telling: Telling): Sentences {
+  const { action, result, voice, t, timeOf } = telling;
+  const count = result.pods;
+  const { zone } = action.params;
+  switch (action.kind) {
+    case 'cordon':
+      return [t('cordoned'), t('cordonText')];
+    case 'drain':
+      if (count > 0) return [t('notDrained'), t('left', { count })];
+      return [t('drained'), newNames(action, voice), ...unreplacedSentences(telling), t('drainText')];
+    case 'remove-node':
+      return [t('removed'), newNames(action, voice), ...unreplacedSentences(telling)];
+    case 'add-node':
+      return [
+        t('joined', timeOf('node-ready')),
+        t(count > 0 ? 'scheduled' : 'empty'),
+        zone !== undefined && t('zone', { zone }),
+      ];
+    default: {
+      const kept = Number(action.params['pods']);
+      const pods = kept > 0 ? t('kept', { count: kept }) : t(count > 0 ? 'scheduled' : 'empty');
+      return [
+        stepOf(action, 'node-ready') ? t('returned', timeOf('node-ready')) : t('reported', timeOf('reported')),
+        pods,
+      ];
+    }
+  }
+}
+
+function processSentences({ action, result, voice, t }: Telling): Sentences {
+  const name = faultTargetOf(action, voice);
+  if (action.kind === 'start') return [t(action.steps.length > 1 ? 'working' : 'running', { name })];
+  if (result.outcome === 'repaired') return [t('wasDown', { name })];
+  const [leader] = stepOf(action, 'leader')?.actors ?? [];
+  return [leader ? t('tookOver', { other: leader.split('/')[0] }) : t('standby')];
+}
+
+function loadSentences({ action, result, t, timeOf }: Telling): Sentences {
+  const [count, rate] = [result.pods, formatNumber(Number(action.params['to']))];
+  const rescaled = stepOf(action, 'rescaled');
+  const scaling = rescaled && t('rescaled', rescaled.params);
+  if (action.params['to'] === 0) return [t('noLoad'), scaling];
+  if (stepOf(action, 'caught-up')) return [t('caughtUp', timeOf('caught-up')), scaling ?? t('podsThen', { count })];
+  if (scaling) return [scaling];
+  if (action.kind === 'autoscale') return [t('unscaled')];
+  return [stepOf(action, 'busy') && count > 0 ? t('handled', { count, rate }) : t('got', { rate })];
+}
+
+/** The one sentence about a fault that the record doesn't follow. */
+function faultSentence(action: ActionRecord, voice: Voice): string {
+  const [{ params }, { language }] = [action, voice];
+  const [fault, targets] = [String(params['fault']), String(params['targets'])];
+  const standIn = describeStandIn(String(params['standIn']), targets, language);
+  if (standIn !== undefined || !params['isStorm']) return standIn ?? faultSentenceOf(action, voice);
+  const what = faultTargetName(fault, targets, language);
+  return translate('status', language)(`storm.${fault as StormFault}`, { what });
+}
+
+function ownSentences(telling: Telling): Sentences {
+  const { action, result, voice, t } = telling;
+  const { kind, params } = action;
+  if (kind === 'fault') return [faultSentence(action, voice)];
+  if (result.outcome === 'superseded') return [t('superseded')];
+  if (result.outcome === 'dropped') return [t('dropped'), t('droppedText')];
+  if (params['isBrief']) return [kind === 'load' ? loadSentences(telling)[0] : t('stored'), say(voice, 'brief')];
+  if (/^(cordon|drain|remove-node|add-node|node-repair)$/.test(kind)) return nodeSentences(telling);
+  if (kind === 'stop' || kind === 'start') return processSentences(telling);
+  if (kind === 'load' || kind === 'autoscale') return loadSentences(telling);
+  if (result.outcome === 'failed') {
+    if (params['gaveUp'] === 'Job') return [t('jobFailed')];
+    return params['gaveUp'] ? [t('deadline'), kind !== 'create' && t('noRollback')] : [t('lostPods')];
+  }
+  if (kind === 'rollout' || kind === 'rollback')
+    return [t(kind), kind === 'rollback' && result.newPods === 0 && result.pods > 0 && t('oldPodsKept')];
+  if (kind === 'delete-pod' && result.newPods > 0)
+    return [t('replaced', { count: result.newPods }), newNames(action, voice)];
+  const found = kind === 'expose' && stepOf(action, 'listed');
+  if (found) return [found.count > 0 ? t('found', { count: found.count }) : t('foundNone')];
+  if (params['verb'] === 'uncordoned') return [t('uncordoned')];
+  return [...podSentences(telling), ...unreplacedSentences(telling)];
+}
+
+/** The sentences of an action's result, the headline first. `attempt` is the user's try to lose no requests in it. */
+export function resultSentences(action: ActionRecord, result: ActionResult, voice: Voice, attempt?: Attempt): string[] {
+  const about = { name: subjectOf(action, voice), time: timeInWords(result.atUs - action.atUs, voice) };
+  const t = (key: string, values: object = {}): string =>
+    sayOf(action, voice, `result.${key}`, { ...about, ...values });
+  const timeOf = (kind: StepKind) => ({
+    time: timeInWords((stepOf(action, kind) ?? result).atUs - action.atUs, voice),
+  });
+  const telling = { action, result, voice, t, timeOf };
+  const isFollowed = result.outcome !== 'superseded' && result.outcome !== 'dropped';
+  if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
+  const { failed = 0, isShared = false } = action.requests ?? {};
+  // Those that end an overload or a failure count what is left of it, which would look like their own harm.
+  const isOwn = !isShared || stepOf(action, 'caught-up') !== undefined;
+  return compact(...ownSentences(telling), failed > 0 && isOwn && t('meanwhile', { count: failed }));
+}

@@ -1,0 +1,173 @@
+// The numbered steps of an action, in words.
+import type { ActionKind, ActionRecord, ActionStep, StepKind } from '../../../../protocol/index.ts';
+import type { AutoscalerReading } from '../../../../protocol/index.ts';
+import { formatDuration } from '../../../i18n/index.ts';
+import { amountsOf } from '../../../stage/decisions/autoscaling.ts';
+import { controllerIn, faultSentenceOf, faultTargetOf, nodesIn, podsIn, processesIn, say, serviceIn } from './names.ts';
+import { stepOf, subjectOf, timeInWords, type Voice } from './names.ts';
+
+/** An item of the list "What happened". */
+export interface ListedStep {
+  /** Stays the same while the list grows. */
+  readonly id: string;
+  readonly text: string;
+  /** `next` is about to happen, and `blocked` can't. */
+  readonly state: 'done' | 'next' | 'blocked';
+  /** The actor IDs and object keys to highlight. */
+  readonly keys: readonly string[];
+}
+
+export const MAX_STEPS = 7;
+/** A step that follows the one before it more closely doesn't get a time of its own. */
+const GAP_US = 500_000;
+
+/** The steps that each kind of action leaves out, so that its list stays short and no item has to disappear later. */
+const OMITTED: Partial<Record<ActionKind, readonly StepKind[]>> = {
+  'delete-pod': ['unlisted'],
+  rollout: ['unlisted', 'stopped', 'removed'],
+  rollback: ['unlisted', 'stopped'],
+  drain: ['unlisted'],
+  'remove-node': ['unlisted', 'stopped', 'listed', 'removed'],
+  'node-failure': ['tainted', 'listed', 'removed'],
+  'node-repair': ['unlisted'],
+  load: ['replicaset', 'measured', 'scheduled', 'listed', 'unlisted', 'removed', 'ready'],
+  autoscale: ['replicaset', 'listed', 'unlisted', 'removed', 'ready'],
+};
+/** If a list is still too long, these go first. */
+const LEAST: readonly StepKind[] = [
+  'rules',
+  'ready',
+  'removed',
+  'collected',
+  'spread',
+  'reported',
+  'stopped',
+  'listed',
+  'unlisted',
+  'started',
+];
+
+function isListed(action: ActionRecord, { kind, count }: ActionStep): boolean {
+  if (OMITTED[action.kind]?.includes(kind)) return false;
+  const has = (other: StepKind): boolean => stepOf(action, other) !== undefined;
+  const isAboutService = action.kind === 'expose' || action.kind === 'change' || action.kind === 'start';
+  if (kind === 'rules') return isAboutService || (action.kind === 'create' && !has('created'));
+  if (kind === 'listed') return count > 0 || action.kind === 'expose';
+  // Being added to a Service implies being Ready.
+  if (kind === 'ready')
+    return !stepOf(action, 'listed')?.count && !has('finished') && action.wait?.kind !== 'endpoints';
+  if (kind === 'removed') return !has('stopped') || !has('unlisted') ? !has('created') : false;
+  return true;
+}
+
+/** The record's steps that the list shows, at most `room` of them. */
+function listedSteps(action: ActionRecord, room = MAX_STEPS): ActionStep[] {
+  let steps = action.steps.filter((step) => isListed(action, step));
+  for (const kind of LEAST) if (steps.length > room) steps = steps.filter((step) => step.kind !== kind);
+  return steps.length > room ? [steps[0]!, ...steps.slice(1 - room)] : steps;
+}
+
+const isByUser = ({ actors }: ActionStep): boolean => actors[0]!.startsWith('users/');
+
+function storedText(action: ActionRecord, step: ActionStep, voice: Voice): string {
+  const { kind, params, count } = action;
+  const name = subjectOf(action, voice);
+  const objects = count === 1 ? `${params['objectKind']} ${name}` : say(voice, 'objects', { count });
+  const tool = params['tool'] ?? 'kubectl';
+  if (kind === 'scale') return say(voice, 'stored.scale', { tool, count: params['to'] });
+  if (/^(cordon|drain|remove-node)$/.test(kind)) return say(voice, 'stored.cordon', { tool, name });
+  const isAlone = count === 1 || /^(create|delete|delete-pod|rollout)$/.test(kind);
+  const context = /^\d/.test(String(params['ip'])) ? 'ip' : params['image'] && kind === 'rollout' ? 'image' : undefined;
+  const key = isAlone && kind !== 'import' ? kind : 'change';
+  return say(voice, `stored.${key}`, { ...params, tool, objects, pods: podsIn(step, voice), context });
+}
+
+/** The key of a step's text, and the values that only it has. */
+function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readonly [string, object?] {
+  const { kind, params, actors, objects, related, count } = step;
+  const isKubelet = actors[0]!.endsWith('/kubelet');
+  const kubelets = { count: actors.length };
+  switch (kind) {
+    case 'traffic':
+      return [kind, { count: action.params['to'], service: serviceIn(objects, voice) }];
+    case 'replicaset':
+      return [`${kind}_${params['verb']}`];
+    case 'scheduled':
+      return [isByUser(step) ? 'bound' : kind, { nodes: nodesIn(related, voice) }];
+    case 'stuck':
+      return [String(params['verb']), kubelets];
+    case 'started':
+    case 'ready':
+    case 'finished':
+    case 'stopped':
+      return [kind, kubelets];
+    case 'removed':
+      return isKubelet ? [kind, kubelets] : ['deleted'];
+    case 'deleted':
+      return [action.kind === 'rollout' && !voice.hidesNames ? 'retired' : kind];
+    case 'evicted':
+      return [isByUser(step) ? 'drained' : kind, { context: stepOf(action, 'tainted') && 'tolerated' }];
+    case 'listed':
+      return [count === 0 ? 'listed_none' : kind];
+    case 'not-ready':
+      return [kind, { context: isKubelet ? 'kubelet' : isByUser(step) ? 'user' : undefined }];
+    case 'node-deleted':
+      return [kind, { context: isByUser(step) ? undefined : 'cloud' }];
+    case 'tainted':
+      return [kind, { time: formatDuration(Number(params['seconds']) * 1_000_000, voice.language) }];
+    case 'busy':
+      return params['basis'] ? [kind, { basis: say(voice, `basis.${params['basis']}`) }] : ['idle'];
+    case 'queued':
+      return [`queued_${params['isThrottled'] ? 'limit' : 'node'}`, { pods: say(voice, 'pods', { count }) }];
+    case 'measured':
+      return [kind, amountsOf(params as unknown as AutoscalerReading)];
+    case 'rescaled':
+      return [kind, { context: params['isRepeated'] ? 'repeated' : undefined }];
+    default:
+      return [kind];
+  }
+}
+
+function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
+  const { kind, params, actors, objects, related, count } = step;
+  if (kind === 'stored') return storedText(action, step, voice);
+  if (kind === 'fault' && action.count > 1) return faultSentenceOf(action, voice);
+  if (kind === 'fault') {
+    const context = action.kind === 'node-failure' ? 'node' : undefined;
+    return say(voice, `fault.${action.params['fault']}`, { name: faultTargetOf(action, voice), context });
+  }
+  const [key, values] = variantOf(action, step, voice);
+  return say(voice, `step.${key}`, {
+    ...params,
+    count,
+    pods: podsIn(step, voice),
+    nodes: nodesIn(objects, voice),
+    names: processesIn(actors, voice),
+    service: serviceIn(related, voice),
+    controller: controllerIn(params['controller'], voice),
+    kubelet: say(voice, 'kubelet', { count: actors.length, node: actors[0]!.split('/')[0] }),
+    ...values,
+  });
+}
+
+/** The words that have a capital only at the start of a sentence. */
+const ORDINARY = /^(\*\*)?(The|A|You|Users|Requests)\b/;
+
+/** The list's items for the steps that have happened. `room` is how many it may have. */
+export function doneSteps(action: ActionRecord, voice: Voice, room = MAX_STEPS): ListedStep[] {
+  let shownUs = action.atUs;
+  return listedSteps(action, room).map((step) => {
+    const { kind, params, actors, objects, related, messages, atUs } = step;
+    const text = textOf(action, step, voice);
+    const hasTime = atUs - shownUs >= Math.max(GAP_US, (atUs - action.atUs) / 50);
+    if (hasTime) shownUs = atUs;
+    const time = timeInWords(atUs - action.atUs, voice);
+    const stores = kind === 'stored' || kind === 'serving' ? messages.map(({ to }) => to) : [];
+    return {
+      id: [kind, actors[0], params['controller'], params['verb']].join(),
+      text: hasTime ? say(voice, 'after', { time, step: text.replace(ORDINARY, (word) => word.toLowerCase()) }) : text,
+      state: 'done',
+      keys: [...actors, ...stores, ...objects, ...related],
+    };
+  });
+}

@@ -1,0 +1,123 @@
+// What an open action waits for, in words.
+import type { ActionRecord, ActionWait } from '../../../../protocol/index.ts';
+import { formatDuration, formatNumber, translate } from '../../../i18n/index.ts';
+import { compact } from '../../document/model.ts';
+import type { StatusFacts } from '../facts.ts';
+import {
+  controllerIn,
+  faultTargetOf,
+  podsIn,
+  say,
+  sayOf,
+  stepOf,
+  subjectOf,
+  timeInWords,
+  type Voice,
+} from './names.ts';
+import { doneSteps, MAX_STEPS, type ListedStep } from './steps.ts';
+
+export interface Words {
+  readonly title: string;
+  readonly text?: string | undefined;
+}
+
+const KINDS: Readonly<Record<string, string>> = {
+  deployments: 'Deployment',
+  replicasets: 'ReplicaSet',
+  statefulsets: 'StatefulSet',
+  daemonsets: 'DaemonSet',
+  jobs: 'Job',
+};
+/** The waits for a pod's next step. They come back with each further pod. */
+const OF_PODS = /^(controller|schedule|start|ready|stop|endpoints)$/;
+
+function valuesOf(action: ActionRecord, wait: ActionWait, voice: Voice) {
+  const owner = action.kind === 'delete' ? 'GarbageCollector' : KINDS[wait.objects[0]?.split('/')[0] ?? ''];
+  return {
+    name: /^(boot|repair)$/.test(wait.kind) ? faultTargetOf(action, voice) : subjectOf(action, voice),
+    pods: podsIn(wait, voice),
+    count: wait.count,
+    rate: formatNumber(Number(action.params['to'])),
+    controller: controllerIn(owner, voice),
+  };
+}
+
+/** When the node controller can first mark one of the action's nodes NotReady. */
+function noticeOf({ wait }: ActionRecord, { silentNodes = [] }: StatusFacts) {
+  return silentNodes.find(({ node }) => wait?.objects.includes(`nodes/${node}`));
+}
+
+function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
+  const duration = (us: number): string => formatDuration(us, voice.language);
+  const traffic = facts.users !== 'none' && translate('status', voice.language)(`users.${facts.users}`);
+  if (wait.kind === 'shutdown') return say(voice, 'wait.stopping');
+  if (action.kind !== 'node-failure' || wait.kind === 'requests') return '';
+  if (wait.kind === 'evict') {
+    const seconds = stepOf(action, 'tainted')?.params['seconds'];
+    const time = seconds === undefined ? {} : { time: duration(Number(seconds) * 1_000_000), context: 'time' };
+    return compact(traffic, say(voice, 'wait.toleration', time)).join(' ');
+  }
+  const notice = wait.kind === 'notice' && noticeOf(action, facts);
+  if (!notice) return wait.kind === 'notice' ? '' : traffic || '';
+  const beforeUs = Math.round((action.atUs + notice.graceUs - notice.dueUs) / 1_000_000) * 1_000_000;
+  return compact(
+    facts.users !== 'served' && traffic,
+    say(voice, 'wait.grace', { grace: duration(notice.graceUs) }),
+    beforeUs > 0 && say(voice, 'wait.lastBeat', { before: duration(beforeUs) }),
+    beforeUs < 0 && say(voice, 'wait.countsAgain'),
+  ).join(' ');
+}
+
+/** The headline of an action that has no result yet. Undefined in the moments when it waits for nothing in particular. */
+export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice): Words | undefined {
+  const { wait, kind } = action;
+  if (!wait) return undefined;
+  const values = valuesOf(action, wait, voice);
+  if (wait.obstacle) return { title: say(voice, `blocked.title.${wait.obstacle}`, values) };
+  const text = explanationOf(action, wait, facts, voice);
+  // These go through the same steps for each pod, faster than a headline can be read.
+  if (OF_PODS.test(wait.kind) && kind.startsWith('roll')) return { title: say(voice, 'wait.rollout', values) };
+  const lost =
+    kind === 'node-failure' && OF_PODS.test(wait.kind) && (stepOf(action, 'evicted') ?? stepOf(action, 'stopped'));
+  if (lost) return { title: say(voice, 'wait.replacing', { count: lost.count }), text };
+  const context = wait.kind === 'evict' && kind !== 'node-failure' ? 'tainted' : undefined;
+  const worded = { ...values, context };
+  const isSettling = wait.kind === 'measure' && (kind !== 'load' || stepOf(action, 'queued'));
+  return { title: sayOf(action, voice, `wait.${isSettling ? 'requests' : wait.kind}.title`, worded), text };
+}
+
+function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
+  const { kind, obstacle, dueUs, objects } = wait;
+  const values = valuesOf(action, wait, voice);
+  const after = (us: number): string => timeInWords(us - action.atUs, voice);
+  if (obstacle) {
+    const what = say(voice, `blocked.${kind}`, { ...values, defaultValue: say(voice, 'blocked.other') });
+    return `${what} ${say(voice, `blocked.${obstacle}`)}`;
+  }
+  const notice = kind === 'notice' && noticeOf(action, facts);
+  if (notice)
+    return say(voice, 'wait.noticeAt', { time: after(notice.dueUs), period: timeInWords(notice.periodUs, voice) });
+  if (dueUs !== undefined && (kind === 'evict' || kind === 'boot'))
+    return say(voice, `wait.${kind}At`, { ...values, time: after(dueUs) });
+  const isCatchingUp = kind === 'overload' ? stepOf(action, 'started') : kind === 'measure' && stepOf(action, 'queued');
+  if (isCatchingUp) return say(voice, 'wait.shrinking');
+  return say(voice, `wait.${kind}.step`, { ...values, context: objects[0]?.startsWith('nodes/') ? 'node' : undefined });
+}
+
+/** The step that ends each wait. */
+const AWAITED = { controller: 'created', schedule: 'scheduled', start: 'started', ready: 'listed' } as const;
+
+/** The items of "What happened": the steps so far, and the one that is awaited. */
+export function stepsOf(action: ActionRecord, facts: StatusFacts, voice: Voice): ListedStep[] {
+  const { wait } = action;
+  if (action.kind === 'fault') return [];
+  const done = doneSteps(action, voice);
+  if (!wait) return done;
+  const isBlocked = wait.obstacle !== undefined || /^(budget|repair)$/.test(wait.kind);
+  const awaited = AWAITED[wait.kind as keyof typeof AWAITED] as (typeof AWAITED)[keyof typeof AWAITED] | undefined;
+  const isRepeated = awaited !== undefined && stepOf(action, awaited) !== undefined;
+  if (!isBlocked && (isRepeated || done.length === MAX_STEPS)) return done;
+  const text = waitText(action, wait, facts, voice);
+  const next = { id: 'wait', text, state: isBlocked ? 'blocked' : 'next', keys: wait.objects } as const;
+  return [...doneSteps(action, voice, MAX_STEPS - 1), next];
+}

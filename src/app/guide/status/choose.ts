@@ -1,0 +1,204 @@
+// Decides what the status says. The page, the storm, clips and tests all ask `chooseStatus`.
+import type { ActionRecord } from '../../../protocol/index.ts';
+import { formatVirtual, translate, type Language } from '../../i18n/index.ts';
+import { actionName, stepOf, type Voice } from './account/names.ts';
+import { resultSentences } from './account/results.ts';
+import { waitWords, type Words } from './account/waits.ts';
+import type { Diagnosis, KnownProblem } from './diagnosis/diagnoser.ts';
+import type { StatusFacts } from './facts.ts';
+import type { LoadStatus } from './load/load-status.ts';
+import { describeDecision } from './news.ts';
+import { outageWords } from './outage-words.ts';
+
+export interface Headline extends Words {
+  readonly topic:
+    'loading' | 'past' | 'outage' | 'action' | 'retry' | 'opening' | 'news' | 'setup' | 'summary' | 'problem' | 'load';
+  readonly eyebrow: string;
+}
+
+export interface ChosenStatus extends Headline {
+  /** The action whose steps are listed. */
+  readonly action: ActionRecord | undefined;
+  /** The other actions, the latest first: those that are in progress, and those that have a result. */
+  readonly open: readonly ActionRecord[];
+  readonly earlier: readonly ActionRecord[];
+  /** The problem whose commands and views are offered, and the problems that are only listed. */
+  readonly problem: KnownProblem | undefined;
+  /** Whether that problem is about the listed action's objects. */
+  readonly isOwnProblem: boolean;
+  readonly otherProblems: readonly KnownProblem[];
+  /** How the pods cope with the load. If the topic is another one, it's mentioned below the headline. */
+  readonly load: LoadStatus | undefined;
+}
+
+/** What the user has selected instead of the status's own choice. */
+export interface Picked {
+  readonly action?: number;
+  readonly problem?: string;
+}
+
+const isAboutLoad = (action: ActionRecord | undefined): boolean => /^(load|autoscale)$/.test(action?.kind ?? '');
+const isAboutNode = ({ kind }: ActionRecord): boolean => /^(node-failure|node-repair|add-node)$/.test(kind);
+const isAboutProcess = ({ kind }: ActionRecord): boolean => kind === 'stop' || kind === 'start';
+
+/** When something last happened because of an action. */
+const lastUsOf = ({ steps, result, atUs }: ActionRecord): number =>
+  Math.max(result?.atUs ?? atUs, steps.at(-1)?.atUs ?? 0);
+
+/** The latest action while it's in progress. After its result, an earlier one takes the lead if it goes on. */
+function leadOf(actions: readonly ActionRecord[]): ActionRecord | undefined {
+  const latest = actions.at(-1);
+  if (!latest?.result) return latest;
+  const goesOn = actions.filter(
+    (one) => lastUsOf(one) > lastUsOf(latest) && !/^(superseded|dropped)$/.test(one.result?.outcome ?? ''),
+  );
+  return goesOn.at(-1) ?? latest;
+}
+
+/** In a class, an action on a node affects the pods of every student. */
+export const voiceFor = (
+  { subjects, params }: ActionRecord,
+  { hidesNames }: StatusFacts,
+  language: Language,
+): Voice => ({
+  language,
+  hidesNames: hidesNames && (params['fault'] !== undefined || subjects[0]?.startsWith('nodes/')),
+});
+
+/** An action's result, or else what it waits for. */
+export function wordsOfAction(action: ActionRecord, facts: StatusFacts, language: Language): Words {
+  const voice = voiceFor(action, facts, language);
+  if (!action.result) return waitWords(action, facts, voice) ?? { title: translate('account', language)('working') };
+  const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
+  const [title = '', ...rest] = resultSentences(action, action.result, voice, attempt);
+  return { title, text: rest.join(' ') };
+}
+
+/** Whether a problem is about the action's own objects. */
+function concerns({ keys }: KnownProblem, action: ActionRecord): boolean {
+  const { subjects, wait } = action;
+  const nodes = isAboutProcess(action) ? subjects.map((process) => `nodes/${process.split('/')[0]}`) : [];
+  const own = [...subjects, ...nodes, ...(wait?.objects ?? []), ...(stepOf(action, 'created')?.objects ?? [])];
+  return keys.some((key) => own.includes(key));
+}
+
+/** Whether a problem says more than the action's own headline would. */
+function outranks(problem: KnownProblem, action: ActionRecord | undefined, facts: StatusFacts): boolean {
+  const isFailing = facts.users === 'failing' || facts.users === 'down';
+  if (!action) return !problem.isQuiet || isFailing || !(facts.news ?? facts.setup ?? facts.outage);
+  const isOwn = concerns(problem, action);
+  if (problem.isQuiet) return isOwn && action.kind === 'fault';
+  if (isOwn || (action.result && problem.sinceUs > action.atUs)) return true;
+  // Failing requests wait only for a change that is making progress.
+  const isProgressing = !action.result && !action.wait?.obstacle && action.params['objectKind'] !== undefined;
+  return problem.failsRequests && !isProgressing;
+}
+
+function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyebrow'> {
+  const t = translate('status', language);
+  const { cluster, news, setup, pods, users } = facts;
+  if (facts.isPast) {
+    const time = formatVirtual(facts.nowUs).slice(0, 8);
+    return { topic: 'past', title: t('past.title', { time }), text: t('past.text') };
+  }
+  if (facts.commandFailed && cluster !== 'demo')
+    return { topic: 'news', title: t('commandFailed.title'), text: t('commandFailed.text') };
+  if (news && cluster !== 'demo') return { topic: 'news', ...describeDecision(news, language) };
+  if (setup) {
+    const values = { node: setup.node };
+    return {
+      topic: 'setup',
+      title: t(`setup.${setup.step}.title`, values),
+      text: t(`setup.${setup.step}.text`, values),
+    };
+  }
+  const summary = (title: string, text: string) => ({ topic: 'summary', title, text }) as const;
+  if (users === 'failing' || users === 'down') return { topic: 'news', title: t(`users.${users}`) };
+  if (facts.exploring && pods.total > 0) return summary(t('explore.title'), t('explore.text'));
+  if (cluster === 'demo') return { topic: 'opening', title: t('opening.title'), text: t('opening.text') };
+  if (pods.total === 0) return summary(t('empty.title'), t('empty.text'));
+  if (pods.ready >= pods.total) return summary(t('allReady.title', { count: pods.total }), t('allReady.text'));
+  return summary(t('someReady.title', { ready: pods.ready, count: pods.total }), t('someReady.text'));
+}
+
+/** Whether the outage is the headline: it's what the action did, or no action tells of it and none is in progress. */
+function isOutageLeading({ actions }: StatusFacts, action: ActionRecord | undefined): boolean {
+  if (action && !action.result) return isAboutProcess(action);
+  return !actions.some((one) => !one.result && isAboutProcess(one));
+}
+
+interface Candidates {
+  readonly action: ActionRecord | undefined;
+  readonly problem: KnownProblem | undefined;
+  readonly load: LoadStatus | undefined;
+  readonly picked: Picked;
+}
+
+function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candidates, language: Language): Headline {
+  const t = translate('status', language);
+  const eyebrow = t('eyebrow');
+  const name = (action && actionName(action, { language })) ?? eyebrow;
+  const own = action && ({ topic: 'action', eyebrow: name, ...wordsOfAction(action, facts, language) } as const);
+  if (facts.cluster === 'loading') return { topic: 'loading', eyebrow, title: '' };
+  if (own && picked.action === action.id) return own;
+  const isLoadLeading =
+    action?.kind === 'scale' || !action || (isAboutLoad(action) && (load?.isStrained || !action.result));
+  if (load && isLoadLeading && !picked.problem)
+    return { topic: 'load', eyebrow: action ? name : load.eyebrow, title: load.title, text: load.text };
+  if (problem) {
+    const cause = translate('diagnosis', language)(facts.isPast ? 'eyebrowPast' : 'eyebrow');
+    const isOwn = action && action.kind !== 'fault' && concerns(problem, action);
+    return { topic: 'problem', eyebrow: isOwn ? name : cause, title: problem.title, text: problem.text };
+  }
+  if (facts.outage && isOutageLeading(facts, action)) {
+    const words = outageWords(facts.outage, language);
+    return { topic: 'outage', ...words, ...(action && !action.result && { eyebrow: name }) };
+  }
+  if (facts.retry?.pending && !facts.isPast)
+    return { topic: 'retry', eyebrow, title: t('retry.title'), text: t('retry.text', { count: facts.retry.failed }) };
+  if (facts.invitesPull && !facts.isPast)
+    return { topic: 'retry', eyebrow, title: t('pull.title'), text: t('pull.text') };
+  // The kubelet's reasons would blame the app for what may be a limit of the simulation.
+  if (facts.imageProblems?.some(({ cause }) => cause === 'unknown') && (!action || /^(create|roll)/.test(action.kind)))
+    return { topic: 'news', eyebrow: name, title: t('standIn.cannotRun') };
+  return own ?? { eyebrow, ...summaryOf(facts, language) };
+}
+
+/** Chooses the most important thing to say, and what goes with it. It says only what the records and facts support. */
+export function chooseStatus(
+  facts: StatusFacts,
+  language: Language,
+  diagnosis: Diagnosis = { problems: [] },
+  picked: Picked = {},
+): ChosenStatus {
+  const { actions } = facts;
+  const chosen = actions.find(({ id }) => id === picked.action);
+  const isWaiting = facts.retry?.pending === true || facts.invitesPull === true || facts.setup !== undefined;
+  const lead = chosen ?? (isWaiting ? undefined : leadOf(actions));
+  const action = lead?.kind === 'import' || (facts.exploring && lead?.result && !chosen) ? undefined : lead;
+  const isCure = action?.kind === 'scale' && actions.some(({ wait }) => wait?.kind === 'measure');
+  const load = diagnosis.load?.isStrained || isAboutLoad(action) || isCure ? diagnosis.load : undefined;
+  const problems = diagnosis.problems.filter((one) => !(load && one.isOverloadEffect));
+  const listed = actions.filter((one) => one === action || !one.result);
+  const isTold = (one: KnownProblem): boolean =>
+    one.isOutage || (one.isNodeFailure && listed.some((other) => isAboutNode(other) && concerns(one, other)));
+  const problem = chosen
+    ? undefined
+    : (problems.find(({ id }) => id === picked.problem) ??
+      problems.find((one) => !isTold(one) && outranks(one, action, facts)));
+  const headline = headlineOf(facts, { action, problem, load, picked }, language);
+  const told = action && !action.result ? problems.find((one) => isTold(one) && concerns(one, action)) : undefined;
+  const offered =
+    headline.topic === 'problem' ? problem : headline.topic === 'outage' ? problems.find((one) => one.isOutage) : told;
+  const others = actions.filter((one) => one !== action && one.kind !== 'import').reverse();
+  return {
+    ...headline,
+    action,
+    open: others.filter(({ result }) => !result),
+    earlier: others.filter(({ result }) => result),
+    problem: offered,
+    isOwnProblem: !!action && !!offered && action.kind !== 'fault' && concerns(offered, action),
+    otherProblems: problems.filter((one) => one !== offered && !isTold(one)),
+    load,
+  };
+}

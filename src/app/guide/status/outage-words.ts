@@ -1,0 +1,21 @@
+import { translate, type Language } from '../../i18n/index.ts';
+import type { Words } from './account/waits.ts';
+import type { StatusFacts } from './facts.ts';
+
+/** What a control plane outage means right now. */
+export function outageWords(
+  outage: NonNullable<StatusFacts['outage']>,
+  language: Language,
+): Words & { eyebrow: string } {
+  const t = translate('status', language);
+  const { component, other = '', waiting, next, few } = outage;
+  const name = component === 'cloud' ? t('outage.cloud') : component;
+  const isOff = outage.state === 'off' && outage.isOnWorker;
+  const pending = waiting > 0 && translate('account', language)('blocked.title.kube-scheduler', { count: waiting });
+  return {
+    eyebrow: t('outage.eyebrow', { name }),
+    title: pending || t(`outage.title.${component}`),
+    text:
+      few && next !== 'restart' ? t('outage.quorum', few) : t(`outage.text.${isOff ? 'off' : next}`, { name, other }),
+  };
+}

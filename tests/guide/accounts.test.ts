@@ -1,0 +1,270 @@
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { actionsOf } from '../../src/app/state/actions.ts';
+import type { FaultType, SimulationCommand } from '../../src/protocol/index.ts';
+import { openShop, statusOf } from '../harness/status.ts';
+
+/** A kubectl line, any other command, or seconds to wait. */
+type Move = string | SimulationCommand | number;
+
+const fault = (type: FaultType, target: string | string[]): Move => ({ type: 'fault', fault: type, target });
+const load = (requestsPerSecond: number): Move => ({ type: 'traffic', service: 'shop', requestsPerSecond });
+const typed = (line: string): Move => ({ type: 'terminal', terminal: 'page', input: `${line}\n` });
+const apply = (...objects: object[]): Move => ({
+  type: 'apply',
+  manifest: objects.map((object) => JSON.stringify(object)).join('\n---\n'),
+});
+const workload = (kind: string, name: string, replicas: number) => ({
+  apiVersion: 'apps/v1',
+  kind,
+  metadata: { name },
+  spec: {
+    replicas,
+    selector: { matchLabels: { app: name } },
+    template: { metadata: { labels: { app: name } }, spec: { containers: [{ name, image: 'nginx:1.27' }] } },
+  },
+});
+const service = {
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name: 'web' },
+  spec: { selector: { app: 'web' }, ports: [{ port: 80 }] },
+};
+const POD = 'shop-66d4c6d7b5-rkxfb';
+
+async function open() {
+  const cluster = await openShop();
+  onTestFinished(() => cluster.close());
+  const { store } = cluster;
+  /** Makes the moves, and returns what the guide says then. Its Korean is checked too. */
+  const play = async (...moves: Move[]) => {
+    for (const move of moves) {
+      if (typeof move === 'number') await cluster.wait(move);
+      else await cluster.run(typeof move === 'string' ? { type: 'kubectl', line: move } : move);
+    }
+    const [english, korean] = [await statusOf(store), await statusOf(store, 'ko')];
+    const texts = JSON.stringify([english.headline, english.steps, korean.headline, korean.steps]);
+    expect(texts).not.toMatch(/\{\{|undefined|NaN|\([가를는와으]\)|\b(step|stored|wait|result|blocked|name)\.\w/);
+    expect(korean.steps.filter((step) => /[가-힣]/.test(step))).toHaveLength(english.steps.length);
+    const { eyebrow, title, text } = english.headline;
+    return {
+      ...english,
+      said: [eyebrow, title, ...(text ? [text] : []), ...english.steps.map((step, at) => `${at + 1}. ${step}`)].join(
+        '\n',
+      ),
+    };
+  };
+  return { ...cluster, play };
+}
+
+describe('each kind of action has its steps and its result', () => {
+  const cases: Readonly<Record<string, readonly Move[]>> = {
+    'scaling up': ['scale deployment shop --replicas=4', 5],
+    'scaling down in the terminal': [typed('k -n default scale deploy/shop --replicas 2'), 15],
+    'deleting a pod': [`delete pod ${POD}`, 15],
+    'deleting a pod without a controller': ['run web --image=nginx:1.27', 5, 'delete pod web', 15],
+    'a manifest with a Service and a Deployment': [apply(service, workload('Deployment', 'web', 2)), 10],
+    'a StatefulSet': [apply(workload('StatefulSet', 'db', 2)), 10],
+    'a Job': ['create job once --image=busybox -- sleep 3', 10],
+    'a new Service': ['expose deployment shop --name=web --port=80', 3],
+    'a good release': ['set image deployment/shop shop=nginx:1.28', 40],
+    'a bad release': ['set image deployment/shop shop=nginx:oops', 20],
+    'a rollback': ['set image deployment/shop shop=nginx:oops', 20, 'rollout undo deployment/shop', 15],
+    'adding a node': [fault('add-node', 'node-4'), 10],
+    'draining a node': ['drain node-2 --ignore-daemonsets', 15],
+    'removing a node': [
+      'drain node-2 --ignore-daemonsets',
+      'delete node node-2',
+      fault('delete-machine', 'node-2'),
+      15,
+    ],
+    'powering a node off': [fault('power-off', 'node-2'), 370],
+    'powering a zone off': [fault('power-off', ['node-2', 'node-3']), 70],
+    'powering a node on': [fault('power-off', 'node-2'), 70, fault('power-on', 'node-2'), 20],
+    'stopping a kubelet over ssh': [typed('ssh node-2 sudo systemctl stop kubelet'), 70],
+    'stopping etcd': [fault('stop', 'etcd'), 20],
+    'restarting the scheduler': [fault('restart', 'kube-scheduler'), 20],
+    'a load that the pods handle': [load(100), 1, load(280), 10],
+    'an overload that scaling cures': [load(580), 15, 'scale deployment shop --replicas=7', 40],
+    'an autoscaler': [load(580), 10, 'autoscale deployment shop --min=3 --max=10 --cpu-percent=70', 200],
+  };
+  test.each(Object.entries(cases))('%s', async (_, moves) => {
+    const { said, steps } = await (await open()).play(...moves);
+    expect(steps.length).toBeGreaterThanOrEqual(3);
+    expect(steps.length).toBeLessThanOrEqual(7);
+    expect(said).toMatchSnapshot();
+  });
+
+  test('anything else gets a plain account', async () => {
+    const { play } = await open();
+    expect((await play('create configmap greeting', 1)).said).toMatch(
+      /^You created ConfigMap greeting\nThe change was stored\.\n1\. kubectl sends the change/,
+    );
+    expect((await play(fault('slow', 'node-1'), 1)).headline.title).toBe('Added latency to a network link of node-1.');
+  });
+});
+
+describe('a step that cannot happen', () => {
+  test('waits for the scheduler, and continues after the repair', async () => {
+    const { play } = await open();
+    const stopped = await play(fault('stop', 'kube-scheduler'), 'scale deployment shop --replicas=4', 30);
+    expect(stopped.steps.slice(2)).toEqual([
+      'The ReplicaSet controller creates shop-rn8wm.',
+      'Nothing picks a node for shop-rn8wm. This waits for an active scheduler.',
+    ]);
+    const repaired = await play(fault('start', 'kube-scheduler'), 25);
+    expect(repaired.headline).toMatchObject({
+      eyebrow: 'You scaled shop to 4',
+      title: 'The new pod was serving after 46 seconds.',
+    });
+    expect(repaired.steps[3]).toBe('After 45 seconds, the scheduler picks node-2.');
+  });
+
+  test.each<[string, Move[], RegExp]>([
+    [
+      'the controller manager',
+      [fault('stop', 'kube-controller-manager'), `delete pod ${POD}`, 3],
+      /^Nothing creates.*controller manager\.$/,
+    ],
+    ['room', ['scale deployment shop --replicas=20', 10], /^Nothing picks a node for 4 pods.*a node that fits\.$/],
+    [
+      'a dead node',
+      [fault('power-off', 'node-2'), 60, `delete pod ${POD} --wait=false`, 10],
+      /^Nothing confirms the end of shop-rkxfb/,
+    ],
+    [
+      'a budget',
+      [
+        'create pdb shop --selector=app=shop --min-available=3',
+        3,
+        { type: 'terminal', terminal: 'page', input: 'kubectl drain node-2 --ignore-daemonsets &\n' },
+        8,
+      ],
+      /refuses to evict shop-rkxfb, because of a PodDisruptionBudget/,
+    ],
+  ])('waits for %s', async (_, moves, last) => {
+    expect((await (await open()).play(...moves)).steps.at(-1)).toMatch(last);
+  });
+});
+
+describe('a record', () => {
+  test('is made only by a command that changes something', async () => {
+    const { play, store } = await open();
+    const { said } = await play('scale deployment shop --replicas=4', 5);
+    const idle = [
+      '-n default get pods',
+      'scale deployment shop --replicas=4',
+      'delete pod nothing',
+      'run x --image=x --dry-run=server',
+    ];
+    expect((await play(...idle, typed('ls'), fault('power-on', 'node-1'), load(12), 5)).said).toBe(said);
+    expect(actionsOf(store.world)).toHaveLength(1);
+  });
+
+  test('keeps its result when its pods are deleted later', async () => {
+    const { play, store } = await open();
+    const { said, status } = await play(fault('power-off', 'node-2'), 400);
+    const later = await play('delete pods -l app=shop --wait=false', 60);
+    expect(later.status.earlier).toEqual([status.action]);
+    const { headline } = await statusOf(store, 'en', { action: status.action!.id });
+    expect(said).toContain(`${headline.title}\n${headline.text}`);
+  });
+
+  test('has copies of the messages of its steps', async () => {
+    const { status } = await (await open()).play('scale deployment shop --replicas=4', 5);
+    const created = status.action!.steps.find(({ kind }) => kind === 'created')!;
+    expect(created.messages.map(({ method, to }) => `${method} → ${to.split('/')[1]}`)).toEqual([
+      'etcd watch → kube-apiserver',
+      'MODIFIED replicasets → kube-controller-manager',
+      'create pods → kube-apiserver',
+      'etcd Txn → etcd',
+    ]);
+  });
+
+  test('is the same live, rewound and reloaded, and never changes once it is closed', async () => {
+    const { play, store, until } = await open();
+    const moves = [
+      fault('power-off', 'node-2'),
+      'scale deployment shop --replicas=5',
+      load(500),
+      'set image deployment/shop shop=nginx:1.28',
+      fault('power-on', 'node-2'),
+    ];
+    const live = new Map<number, unknown>();
+    for (const move of moves.flatMap((one) => [one, 0.004, 0.5, 7, 25])) {
+      await play(move);
+      // More can happen in the last instant, if a command follows.
+      if (typeof move === 'number' && move !== 25) live.set(store.playback.getState().nowUs, actionsOf(store.world));
+    }
+    const closed = new Set<string>();
+    for (const { table, key, after } of store.world.between(0, Infinity)) {
+      if (table !== 'actions') continue;
+      expect(closed).not.toContain(key);
+      if ('closedUs' in after!) closed.add(key);
+    }
+    expect(closed.size).toBeGreaterThan(2);
+    const expectSame = (): void => {
+      for (const [atUs, records] of live) {
+        store.seek(atUs);
+        expect(actionsOf(store.world)).toEqual(records);
+      }
+    };
+    expectSame();
+    store.toPresent();
+    const { nowUs } = store.playback.getState();
+    const first = actionsOf(store.world)[0];
+    store.start({ ...store.session.file, playheadUs: nowUs });
+    await until(
+      () => store.playback.getState().nowUs >= nowUs && ![undefined, first].includes(actionsOf(store.world)[0]),
+    );
+    expectSame();
+  });
+});
+
+describe('several things at once', () => {
+  test('a scale-up during a node failure has its own pod, and hides nothing', async () => {
+    const { play } = await open();
+    const scaled = await play(fault('power-off', 'node-2'), 70, 'scale deployment shop --replicas=4', 5);
+    expect(scaled.steps).toContain('The ReplicaSet controller creates shop-rn8wm.');
+    expect(scaled.status.open).toMatchObject([{ kind: 'node-failure', wait: { kind: 'evict' } }]);
+    const ended = await play(300);
+    expect(ended.headline.eyebrow).toBe('node-2 lost power');
+    expect(ended.steps).toContain('The ReplicaSet controller creates shop-tc2q7.');
+    expect(ended.status.earlier).toMatchObject([{ kind: 'scale', result: { newPods: 1 } }]);
+  });
+
+  test('an overload during a node failure is named, with its cure', async () => {
+    const { play } = await open();
+    const { headline, status, blocks } = await play(
+      load(580),
+      'scale deployment shop --replicas=6',
+      30,
+      fault('power-off', 'node-2'),
+      80,
+    );
+    expect(headline.title).toBe("node-2 is NotReady, but its pods aren't replaced yet.");
+    expect(status.load).toMatchObject({ isStrained: true, title: "Four pods can't keep up." });
+    expect(JSON.stringify(blocks.filter(({ kind }) => kind === 'actions'))).toContain('Add an autoscaler');
+  });
+
+  test('pods that two actions could explain belong to neither', async () => {
+    const { play, store } = await open();
+    await play(
+      fault('stop', 'kube-controller-manager'),
+      `delete pod ${POD}`,
+      'delete pod shop-66d4c6d7b5-twj92',
+      fault('start', 'kube-controller-manager'),
+      40,
+    );
+    const deletions = actionsOf(store.world).filter(({ kind }) => kind === 'delete-pod');
+    expect(deletions).toMatchObject([{ isShared: true, result: { outcome: 'done' } }, { isShared: true }]);
+    expect(deletions.flatMap(({ steps }) => steps.map(({ kind }) => kind))).not.toContain('created');
+  });
+
+  test('a second click on a replica button takes over from the first', async () => {
+    const { headline, status } = await (
+      await open()
+    ).play('scale deployment shop --replicas=4', 'scale deployment shop --replicas=5', 5);
+    expect(headline.title).toMatch(/^2 new pods were serving/);
+    expect(status.earlier).toMatchObject([{ params: { to: 4 }, result: { outcome: 'superseded' } }]);
+  });
+});
