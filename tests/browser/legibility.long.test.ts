@@ -114,7 +114,7 @@ test('at each size and in each language, the guide shows the status, and beside 
       expect(await guide.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), message).toBe(0);
       if (size !== phone)
         await expect
-          .poll(() => isWithin(page.locator('.guide__timeline [aria-current]'), guide), { message })
+          .poll(() => isWithin(page.locator('.account__steps [aria-current]'), guide), { message })
           .toBe(true);
     }
 });

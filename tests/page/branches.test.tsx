@@ -16,7 +16,7 @@ test('skip a wait, undo the fault, compare the two futures and redo', async () =
   await app.command({ type: 'fault', fault: 'power-off', target: 'node-1' });
   await app.advanceTo(faultMs + 70_000);
   // Until the guide catches up, its button skips the earlier wait for NotReady.
-  await shows(/the toleration will expire/);
+  await shows(/will be evicted \(deleted\)/);
   await press(/Skip the wait/);
   await screen.findByText(/^Skipped .*web-/);
   expect((await app.state()).nowMs).toBeGreaterThan(faultMs + 340_000);
@@ -60,7 +60,7 @@ test('on a phone, the futures of a large cluster are shown one at a time, with t
   const app = await openApp({ hash, size: phone });
   await region('Legend');
   await app.advanceTo(100_000);
-  await press(/^Undo/);
+  await press('Undo');
   await shows('Undone.');
   await app.advanceTo(95_000);
   await press('Bookmarks and futures');

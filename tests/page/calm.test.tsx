@@ -28,7 +28,7 @@ test('controls appear when they are useful, and the opening ends with its offers
   expect(labels).toEqual([
     'Get it to zero',
     'Pull out something else',
-    'Replay',
+    'Watch again',
     'Share this run',
     'More',
     'Power on node-2',

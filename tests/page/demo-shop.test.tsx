@@ -102,12 +102,11 @@ test('the status follows a node that comes back, and no skip is offered that wou
   await shows("node-2 is NotReady, but its pods aren't replaced yet.");
   expect(skipButton()).toBeInTheDocument();
   await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
-  await shows("node-2 has power but hasn't reported yet.");
+  await shows("node-2 isn't up yet.");
   expect(skipButton()).toBeNull();
   await app.advanceTo(150_000);
-  await shows(/evicted, so (it stays|they stay) on this node/);
-  await app.advanceTo(170_000);
-  await screen.findAllByText(/^All \d+ pods are Ready/);
+  await shows(/evicted, so it stayed on this node/);
+  expect(await find('group', 'Earlier results')).toHaveTextContent(/node-2 lost power: \d+ requests failed\./);
 });
 
 test('no skip is offered while a pod is starting', async () => {

@@ -16,7 +16,7 @@ test('the load slider shows its effect while paused, stays at 0, and undoes a ge
     /600m limit, \d+ requests are waiting/,
   );
   await waitFor(() => expect(store().playback.getState().sliding).toBe(false));
-  await press(/^Undo/);
+  await press('Undo');
   await waitFor(() => expect(slider).toHaveAttribute('aria-valuenow', '12'));
   slider.focus();
   await app.user.keyboard('{Home}');

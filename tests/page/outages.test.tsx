@@ -42,7 +42,7 @@ test("another of three schedulers takes over when the leader's Lease expires, an
   await press("Show the cluster's status");
   await captionShows(/Lease is still valid. When it expires, control-plane\S* can take over/);
   await press('Skip the wait');
-  await captionShows(/The kube-scheduler on control-plane\S* is now the leader/);
+  await captionShows(/^control-plane\S* took over after \d+ seconds/);
 });
 
 test('the caption explains why a pod fits on no node, and offers the view that shows it', async () => {
@@ -107,7 +107,7 @@ test('after a recovery the user can try again, and the ending compares the two r
   await captionShows(`Last time, ${failed} failed.`);
   await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
   await app.advanceBy(15_000);
-  await captionShows('node-2 is Ready again.');
+  await captionShows('node-2 was Ready again');
 });
 
 test('after a recovery the user can stop a component of the healthy cluster', async () => {

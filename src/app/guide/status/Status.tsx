@@ -109,7 +109,9 @@ function blocksOf(showing: Showing): Block[] {
     ...offers.slice(leading.length),
     hasPanels && problemsMenu(showing),
     view !== 'cluster' && !exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
-    !isFailure && !action?.wait && facts.wait && { kind: 'note', text: waitText(facts.wait, facts.nowUs, language) },
+    !isFailure &&
+      action?.wait?.kind !== 'evict' &&
+      facts.wait && { kind: 'note', text: waitText(facts.wait, facts.nowUs, language) },
     ...(hasPanels && !isFailure ? contributions('statusBlocks').flatMap((blocks) => blocks()) : []),
     otherActionsBlock('earlier', status.earlier, others),
     hasPanels && !isBusy && menuOf(language),

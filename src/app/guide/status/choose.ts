@@ -87,6 +87,7 @@ function outranks(problem: KnownProblem, action: ActionRecord | undefined, facts
   const isFailing = facts.users === 'failing' || facts.users === 'down';
   if (!action) return !problem.isQuiet || isFailing || !(facts.news ?? facts.setup ?? facts.outage);
   const isOwn = concerns(problem, action);
+  if (facts.outage && isFailing && problem.failsRequests) return true;
   if (problem.isQuiet) return isOwn && action.kind === 'fault';
   if (isOwn || (action.result && problem.sinceUs > action.atUs)) return true;
   // Failing requests wait only for a change that is making progress.
@@ -122,9 +123,12 @@ function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyeb
 }
 
 /** Whether the outage is the headline: it's what the action did, or no action tells of it and none is in progress. */
-function isOutageLeading({ actions }: StatusFacts, action: ActionRecord | undefined): boolean {
-  if (action && !action.result) return isAboutProcess(action);
-  return !actions.some((one) => !one.result && isAboutProcess(one));
+function isOutageLeading({ actions, outage }: StatusFacts, action: ActionRecord | undefined): boolean {
+  const isCause = (one: ActionRecord): boolean =>
+    !one.result &&
+    isAboutProcess(one) &&
+    one.subjects.some((subject) => subject.startsWith('nodes/') || subject.endsWith(`/${outage?.component}`));
+  return action && !action.result ? isCause(action) : !actions.some(isCause);
 }
 
 interface Candidates {
@@ -152,7 +156,9 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
   }
   if (facts.outage && isOutageLeading(facts, action)) {
     const words = outageWords(facts.outage, language);
-    return { topic: 'outage', ...words, ...(action && !action.result && { eyebrow: name }) };
+    // A component that is back only has to become the leader again.
+    const title = own && action.kind === 'start' && action.wait?.kind === 'lease' ? own.title : words.title;
+    return { topic: 'outage', ...words, title, ...(action && !action.result && { eyebrow: name }) };
   }
   if (facts.retry?.pending && !facts.isPast)
     return { topic: 'retry', eyebrow, title: t('retry.title'), text: t('retry.text', { count: facts.retry.failed }) };
@@ -179,9 +185,11 @@ export function chooseStatus(
   const isCure = action?.kind === 'scale' && actions.some(({ wait }) => wait?.kind === 'measure');
   const load = diagnosis.load?.isStrained || isAboutLoad(action) || isCure ? diagnosis.load : undefined;
   const problems = diagnosis.problems.filter((one) => !(load && one.isOverloadEffect));
-  const listed = actions.filter((one) => one === action || !one.result);
+  // An outage is the headline before any open action but the listed one, and mustn't hide why requests fail.
+  const tellersOf = ({ failsRequests }: KnownProblem): readonly ActionRecord[] =>
+    actions.filter((one) => one === action || (!one.result && !(facts.outage && failsRequests)));
   const isTold = (one: KnownProblem): boolean =>
-    one.isOutage || (one.isNodeFailure && listed.some((other) => isAboutNode(other) && concerns(one, other)));
+    one.isOutage || (one.isNodeFailure && tellersOf(one).some((other) => isAboutNode(other) && concerns(one, other)));
   const problem = chosen
     ? undefined
     : (problems.find(({ id }) => id === picked.problem) ??

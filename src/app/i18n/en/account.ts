@@ -16,7 +16,7 @@ export const account = {
   services: 'the Services',
   aService: 'the Service',
   replay: 'Watch again',
-  undo: 'Undo',
+  undo: 'Undo this',
   open: 'Still in progress',
   earlier: 'Earlier results',
   showAll: 'Show all {{count}}',

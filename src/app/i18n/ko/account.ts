@@ -15,7 +15,7 @@ export const account: Translation<typeof english> = {
   services: '여러 서비스',
   aService: '서비스',
   replay: '다시 보기',
-  undo: '실행 취소',
+  undo: '이 작업 취소',
   open: '아직 진행 중',
   earlier: '이전 결과',
   showAll: '{{count}}개 모두 보기',

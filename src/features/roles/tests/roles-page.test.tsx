@@ -59,6 +59,7 @@ test('an eviction right after marking a node uses the pods as the marking left t
   await screen.findByText('You evicted web.');
   await app.user.click(screen.getByRole('button', { name: 'Hand back' }));
   await app.user.click(await screen.findByRole('button', { name: 'Done' }));
+  await app.user.click(await screen.findByRole('button', { name: /^Show all/ }));
   await app.user.click(await screen.findByRole('button', { name: new RegExp(`^${node} lost power`) }));
   expect(await screen.findByRole('list', { name: 'What happened' })).toHaveTextContent(`ou mark ${node} NotReady`);
 });
