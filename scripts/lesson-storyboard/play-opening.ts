@@ -1,5 +1,7 @@
 import { account as englishAccount } from '../../src/app/i18n/en/account.ts';
 import { account as koreanAccount } from '../../src/app/i18n/ko/account.ts';
+import { results as englishResults } from '../../src/app/i18n/en/results.ts';
+import { results as koreanResults } from '../../src/app/i18n/ko/results.ts';
 import { status as english } from '../../src/app/i18n/en/status.ts';
 import { status as korean } from '../../src/app/i18n/ko/status.ts';
 import { isReady, state } from '../../tests/browser/steps.ts';
@@ -18,7 +20,8 @@ const patternOf = (text: string): RegExp =>
 export async function playOpening(board: Storyboard, language: View['language']): Promise<void> {
   const { page } = board;
   const { opening, ending, skip } = { en: english, ko: korean }[language];
-  const { wait, result } = { en: englishAccount, ko: koreanAccount }[language];
+  const { wait } = { en: englishAccount, ko: koreanAccount }[language];
+  const result = { en: englishResults, ko: koreanResults }[language];
   const press = (label: string) =>
     page
       .locator('.guide__document')

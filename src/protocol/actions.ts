@@ -79,8 +79,9 @@ export interface ActionStep {
   readonly kind: StepKind;
   /** Actor IDs, in the order in which they first did it. */
   readonly actors: readonly string[];
-  /** When it first happened, in virtual µs. */
+  /** When it first and last happened, in virtual µs. */
   readonly atUs: number;
+  readonly untilUs: number;
   /** The keys of the first few of the `count` objects that it was done to. */
   readonly objects: readonly string[];
   readonly count: number;

@@ -109,7 +109,7 @@ describe('a step that cannot happen', () => {
     const stopped = await play(fault('stop', 'kube-scheduler'), 'scale deployment shop --replicas=4', 30);
     expect(stopped.steps.slice(2)).toEqual([
       'The ReplicaSet controller creates shop-rn8wm.',
-      'Nothing picks a node for shop-rn8wm. This waits for an active scheduler.',
+      'Nothing picks a node for shop-rn8wm until a scheduler is active.',
     ]);
     const repaired = await play(fault('start', 'kube-scheduler'), 25);
     expect(repaired.headline).toMatchObject({
@@ -123,9 +123,9 @@ describe('a step that cannot happen', () => {
     [
       'the controller manager',
       [fault('stop', 'kube-controller-manager'), `delete pod ${POD}`, 3],
-      /^Nothing creates.*controller manager\.$/,
+      /^Nothing creates.*controller manager is active\.$/,
     ],
-    ['room', ['scale deployment shop --replicas=20', 10], /^Nothing picks a node for 4 pods.*a node that fits\.$/],
+    ['room', ['scale deployment shop --replicas=20', 10], /^Nothing picks a node for 4 pods.*a node fits\.$/],
     [
       'a dead node',
       [fault('power-off', 'node-2'), 60, `delete pod ${POD} --wait=false`, 10],
@@ -260,11 +260,61 @@ describe('several things at once', () => {
     expect(deletions.flatMap(({ steps }) => steps.map(({ kind }) => kind))).not.toContain('created');
   });
 
-  test('a second click on a replica button takes over from the first', async () => {
-    const { headline, status } = await (
-      await open()
-    ).play('scale deployment shop --replicas=4', 'scale deployment shop --replicas=5', 5);
-    expect(headline.title).toMatch(/^2 new pods were serving/);
-    expect(status.earlier).toMatchObject([{ params: { to: 4 }, result: { outcome: 'superseded' } }]);
+  test('quick clicks on a replica button each have their own pod, and the last one keeps the lead', async () => {
+    const { play } = await open();
+    const { headline, status } = await play(
+      'scale deployment shop --replicas=4',
+      'scale deployment shop --replicas=5',
+      5,
+    );
+    expect(headline.eyebrow).toBe('You scaled shop to 5');
+    expect([status.action, ...status.earlier]).toMatchObject([{ result: { newPods: 1 } }, { result: { newPods: 1 } }]);
+    const reversed = await play('scale deployment shop --replicas=6', 'scale deployment shop --replicas=3', 15);
+    expect(reversed.status.earlier[0]).toMatchObject({ params: { to: 6 }, result: { outcome: 'superseded' } });
   });
+
+  test('scaling during a stuck rollout has its own steps', async () => {
+    const { play } = await open();
+    const { steps } = await play(
+      'set image deployment/shop shop=nginx:oops',
+      10,
+      'scale deployment shop --replicas=1',
+      15,
+    );
+    expect(steps.join(' ')).toMatch(/Deployment controller scales .* down.*ReplicaSet controller deletes/);
+  });
+
+  test('a drain is done when its node is empty, even if a replacement comes back to it', async () => {
+    const { play } = await open();
+    await play('cordon node-1 node-3', 1, 'drain node-2 --ignore-daemonsets', 30);
+    expect((await play('uncordon node-2', 15)).headline.title).toBe('node-2 was drained after 0.4 seconds.');
+  });
+
+  test("a deleted workload isn't gone while a silent node has one of its pods", async () => {
+    const { play } = await open();
+    const { status } = await play(fault('stop', 'node-1/kubelet'), 'delete deployment cart', 10);
+    expect(status.action).toMatchObject({ kind: 'delete', wait: { kind: 'stop', obstacle: 'node', count: 1 } });
+  });
+
+  test("an autoscaler's later decision stays beside the result that it overrides", async () => {
+    const { play } = await open();
+    await play('autoscale deployment shop --min=3 --max=6 --cpu-percent=70', 60);
+    const { facts } = await play('scale deployment shop --replicas=2', 60);
+    expect(facts.news).toMatchObject({ method: 'horizontalpodautoscaler.rescaled', params: { from: 2, to: 3 } });
+  });
+});
+
+test('a container that keeps exiting stays the obstacle between its restarts', async () => {
+  const { play, store } = await open();
+  await play('run once --image=busybox', 20);
+  for (let seconds = 0; seconds < 60; seconds += 3) {
+    await play(3);
+    expect(actionsOf(store.world)[0]!.wait?.obstacle).toBe('crash');
+  }
+});
+
+test('Korean names one kubelet as one', async () => {
+  const { play, store } = await open();
+  await play('scale deployment shop --replicas=4', 5);
+  expect((await statusOf(store, 'ko')).steps[4]).toBe('0.5초 뒤, node-2의 kubelet이 shop-rn8wm을 시작합니다.');
 });

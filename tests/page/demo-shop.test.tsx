@@ -105,7 +105,7 @@ test('the status follows a node that comes back, and no skip is offered that wou
   await shows("node-2 isn't up yet.");
   expect(skipButton()).toBeNull();
   await app.advanceTo(150_000);
-  await shows(/evicted, so it stayed on this node/);
+  await shows(/evicted, so it stayed where it was/);
   expect(await find('group', 'Earlier results')).toHaveTextContent(/node-2 lost power: \d+ requests failed\./);
 });
 

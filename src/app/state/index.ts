@@ -31,7 +31,7 @@ export { parseTime } from './parse-time.ts';
 export { detailsOf } from './details.ts';
 export { fieldChanges, type FieldChange } from './field-changes.ts';
 export { canComparePlatforms } from './comparable.ts';
-export { mayChange, isNews, type Marks } from './marks.ts';
+export { mayWrite, isNews, type Marks } from './marks.ts';
 export type { Messages } from '../../protocol/index.ts';
 export { isPageTerminal, isTerminalBusy, TERMINAL, type TranscriptState } from './transcripts.ts';
 export { usersIn, wordsOf } from './command-words.ts';

@@ -1,5 +1,5 @@
 import type { LoggedCommand } from '../../protocol/index.ts';
-import { mayChange } from './marks.ts';
+import { mayWrite } from './marks.ts';
 import type { Store } from './store.ts';
 
 /** A younger command may not have reached etcd yet. */
@@ -28,8 +28,7 @@ const wasNotFound = ({ transcript }: Store, atUs: number, line: string): boolean
 
 /** Whether a command only read, was rejected or left its objects as they were. False if that isn't known. */
 export function hadNoEffect(store: Store, { atUs, command }: LoggedCommand): boolean {
-  const isIdle = (line: string): boolean =>
-    !mayChange(line) || (API_ONLY.test(line) && wroteNothing(store, atUs, line));
+  const isIdle = (line: string): boolean => !mayWrite(line) || (API_ONLY.test(line) && wroteNothing(store, atUs, line));
   if (command.type === 'apply' || command.type === 'delete-manifest') return wroteNothing(store, atUs);
   if (command.type === 'kubectl') return isIdle(command.line.replace(/^(kubectl )?/, 'kubectl '));
   if (command.type !== 'terminal' || command.close) return false;

@@ -93,20 +93,25 @@ function blocksOf(showing: Showing): Block[] {
   // If the problem is the action's own, only its first command comes before the steps.
   const split = status.isOwnProblem ? offers.findIndex(({ kind }) => kind === 'command') + 1 : offers.length;
   const leading = topic === 'problem' ? offers.slice(0, split) : [];
+  const isStandInLater = topic === 'problem' ? problem?.comesFirst : topic === 'action';
+  const hint = action === facts.actions.at(-1) && droppedPodHint(facts, language);
+  const isHintEnough = hint && topic === 'action' && !!action?.result?.newPods && !action.requests?.failed;
   const back = { label: translate('account', language)('latest'), run: () => pick({}) };
   return compact<Block>(
-    ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
-    droppedPodHint(facts, language),
+    // The hint says all that a deleted pod's result would.
+    ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : isHintEnough ? undefined : text),
+    hint,
     ...noticesOf(status, facts, language),
     ...promptOf(status, facts, view === 'cluster', language),
     ...loadBlocks(status, hasPanels),
-    ...(problem?.comesFirst ? [...leading, ...standIns] : [...standIns, ...leading]),
+    ...(isStandInLater ? leading : [...standIns, ...leading]),
     otherActionsBlock('open', status.open, others),
     ...(action ? stepBlocks(action, facts, language, status.eyebrow) : []),
     ...afterResult(showing),
     picked.action !== undefined && { kind: 'actions', isMinor: true, actions: [back] },
     ...(isFailure || facts.isPast ? [] : retryBlocks(facts, language)),
     ...offers.slice(leading.length),
+    ...(isStandInLater ? standIns : []),
     hasPanels && problemsMenu(showing),
     view !== 'cluster' && !exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
     !isFailure &&
@@ -125,13 +130,16 @@ function afterResult({ status: { action, topic }, facts, language, onComparePlat
 }
 
 /** What has happened beside the headline's subject. It doesn't replace an action's result. */
-function noticesOf({ topic }: ChosenStatus, { commandFailed, news, isPast }: StatusFacts, language: Language): Block[] {
-  if (topic === 'news' || topic === 'past' || topic === 'opening') return [];
+function noticesOf(
+  { topic, action }: ChosenStatus,
+  { commandFailed, news, isPast }: StatusFacts,
+  language: Language,
+): Block[] {
+  if ((topic === 'news' && !action) || topic === 'past' || topic === 'opening') return [];
   const t = translate('status', language);
-  const failure = `${t('commandFailed.title')} ${t('commandFailed.text')}`;
   return compact<Block>(
-    commandFailed === true && !isPast && { kind: 'note', text: failure },
-    topic === 'action' && news && { kind: 'note', text: describeDecision(news, language).text },
+    commandFailed === true && !isPast && { kind: 'note', text: t('commandFailed.note') },
+    action && topic !== 'load' && news && { kind: 'note', text: t('since', describeDecision(news, language)) },
   );
 }
 

@@ -41,6 +41,10 @@ const isAboutLoad = (action: ActionRecord | undefined): boolean => /^(load|autos
 const isAboutNode = ({ kind }: ActionRecord): boolean => /^(node-failure|node-repair|add-node)$/.test(kind);
 const isAboutProcess = ({ kind }: ActionRecord): boolean => kind === 'stop' || kind === 'start';
 
+/** Whether it's a load that a slider only passed through on its way to the `next`. */
+const isPassedValue = (action: ActionRecord, next: ActionRecord | undefined): boolean =>
+  action.kind === 'load' && next?.kind === 'load' && !stepOf(action, 'timed-out') && !stepOf(action, 'rescaled');
+
 /** When something last happened because of an action. */
 const lastUsOf = ({ steps, result, atUs }: ActionRecord): number =>
   Math.max(result?.atUs ?? atUs, steps.at(-1)?.atUs ?? 0);
@@ -50,7 +54,10 @@ function leadOf(actions: readonly ActionRecord[]): ActionRecord | undefined {
   const latest = actions.at(-1);
   if (!latest?.result) return latest;
   const goesOn = actions.filter(
-    (one) => lastUsOf(one) > lastUsOf(latest) && !/^(superseded|dropped)$/.test(one.result?.outcome ?? ''),
+    (one) =>
+      lastUsOf(one) > lastUsOf(latest) &&
+      (one.kind !== latest.kind || one.subjects[0] !== latest.subjects[0]) &&
+      !/^(superseded|dropped)$/.test(one.result?.outcome ?? ''),
   );
   return goesOn.at(-1) ?? latest;
 }
@@ -144,10 +151,13 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
   const name = (action && actionName(action, { language })) ?? eyebrow;
   const own = action && ({ topic: 'action', eyebrow: name, ...wordsOfAction(action, facts, language) } as const);
   if (facts.cluster === 'loading') return { topic: 'loading', eyebrow, title: '' };
-  if (own && picked.action === action.id) return own;
+  if (own && picked.action === action.id && !problem) return own;
+  const isMeasuring = action?.wait?.kind === 'measure' && action.kind === 'load' && !stepOf(action, 'queued');
   const isLoadLeading =
-    action?.kind === 'scale' || !action || (isAboutLoad(action) && (load?.isStrained || !action.result));
-  if (load && isLoadLeading && !picked.problem)
+    action?.kind === 'scale' ||
+    !action ||
+    (isAboutLoad(action) && (load?.isStrained || (!action.result && !isMeasuring)));
+  if (load && isLoadLeading && !picked.problem && picked.action === undefined)
     return { topic: 'load', eyebrow: action ? name : load.eyebrow, title: load.title, text: load.text };
   if (problem) {
     const cause = translate('diagnosis', language)(facts.isPast ? 'eyebrowPast' : 'eyebrow');
@@ -190,8 +200,10 @@ export function chooseStatus(
     actions.filter((one) => one === action || (!one.result && !(facts.outage && failsRequests)));
   const isTold = (one: KnownProblem): boolean =>
     one.isOutage || (one.isNodeFailure && tellersOf(one).some((other) => isAboutNode(other) && concerns(one, other)));
+  const isObstacleOf = (one: KnownProblem, other: ActionRecord): boolean =>
+    other.wait?.obstacle !== undefined && !isTold(one) && concerns(one, other);
   const problem = chosen
-    ? undefined
+    ? problems.find((one) => isObstacleOf(one, chosen))
     : (problems.find(({ id }) => id === picked.problem) ??
       problems.find((one) => !isTold(one) && outranks(one, action, facts)));
   const headline = headlineOf(facts, { action, problem, load, picked }, language);
@@ -203,10 +215,12 @@ export function chooseStatus(
     ...headline,
     action,
     open: others.filter(({ result }) => !result),
-    earlier: others.filter(({ result }) => result),
+    earlier: others.filter((one) => one.result && !isPassedValue(one, actions[actions.indexOf(one) + 1])),
     problem: offered,
     isOwnProblem: !!action && !!offered && action.kind !== 'fault' && concerns(offered, action),
-    otherProblems: problems.filter((one) => one !== offered && !isTold(one)),
+    otherProblems: problems.filter(
+      (one) => one !== offered && !isTold(one) && !others.some((other) => isObstacleOf(one, other)),
+    ),
     load,
   };
 }

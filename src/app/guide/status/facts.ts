@@ -1,4 +1,4 @@
-import { givenBefore, isWorker, nodeNameOf, podCodes } from '../../../protocol/index.ts';
+import { givenBefore, isWorker, nodeNameOf, podCodes, shop } from '../../../protocol/index.ts';
 import type { ActionRecord, MarkRecord, TallyRecord } from '../../../protocol/index.ts';
 import type { BareStep } from '../../registry/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../registry/stand-ins/problems.ts';
@@ -12,7 +12,7 @@ import { currentNamespace, isPast, isWorthSkipping, parseTime, viewUs, type Stor
 import { controllerTiming } from '../../state/timings.ts';
 import { mayBeChallenge } from './challenge.ts';
 import { forClass } from './class-facts.ts';
-import { isActionStep, isDecision } from './news.ts';
+import { isDecision, isStepOf } from './news.ts';
 import { lastRetry } from './retry.ts';
 
 /** When a wait ends in virtual µs, its kind, and the key of the object that it is about. */
@@ -90,12 +90,12 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   const { outage, standby } = readOutages(store);
   const fault = (about: string) => marks.about(about).findLast(({ kind, atUs }) => kind === 'fault' && atUs <= nowUs);
   const [machine = ''] = outage?.actor.split('/') ?? [];
-  const isDemo = givenBefore(file) > 0 && !state.topology?.storm && (isPast(state) ? state.done : actions.length) === 0;
+  const isDemo = actions.length === 0 && isUntouched(store);
   const { failedUs } = transcript.getState();
   const silentNodes = silentNodesOf(store, actions);
   const facts: StatusFacts = {
     ...given,
-    cluster: isDemo && !world.isConcealed ? 'demo' : state.ready ? 'other' : 'loading',
+    cluster: isDemo ? 'demo' : state.ready ? 'other' : 'loading',
     nowUs,
     isPast: isPast(state),
     pods: countPods(store),
@@ -109,7 +109,12 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     standby,
     actions,
     silentNodes,
-    news: newsOf(store, actions, nowUs),
+    news: newsOf(
+      store,
+      actions,
+      nowUs,
+      !given.setup && !given.exploring && actions.some(({ kind }) => kind !== 'import'),
+    ),
     commandFailed: failedUs > nowUs - NEWS_US && failedUs >= (marks.lastAct(nowUs)?.atUs ?? Infinity),
     ...retryFacts(store, actions, nowUs),
     wait: isPast(state) ? undefined : waitOf(store, outage, actions, silentNodes),
@@ -117,12 +122,25 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   return store.isInClass ? forClass(facts, currentNamespace()) : facts;
 }
 
-function newsOf({ marks }: Store, actions: readonly ActionRecord[], nowUs: number): MarkRecord | undefined {
+/** Whether it's the demo shop, and every command that the user has given so far is known to have changed nothing. */
+function isUntouched({ session: { file }, playback, world }: Store): boolean {
+  const state = playback.getState();
+  const given = givenBefore(file);
+  if (given === 0 || state.topology?.storm) return false;
+  const hasRunAll = state.ready && !isPast(state) && state.nowUs >= file.commands.at(-1)!.atUs;
+  return file.commands.length === given || (hasRunAll && !world.isConcealed && file.seed === shop.seed);
+}
+
+/** With `stays`, a decision is kept until the next action, because it may have changed that action's outcome. */
+function newsOf(
+  { marks }: Store,
+  actions: readonly ActionRecord[],
+  nowUs: number,
+  stays: boolean,
+): MarkRecord | undefined {
   const mark = marks.lastBefore(nowUs, isDecision);
-  if (!mark || mark.atUs <= Math.max(nowUs - NEWS_US, actions.at(-1)?.atUs ?? 0)) return undefined;
-  const wasOpen = ({ result, kind }: ActionRecord): boolean =>
-    kind !== 'import' && (!result || result.atUs >= mark.atUs - 1_000_000);
-  return isActionStep(mark) && actions.some(wasOpen) ? undefined : mark;
+  if (!mark || mark.atUs <= Math.max(stays ? 0 : nowUs - NEWS_US, actions.at(-1)?.atUs ?? 0)) return undefined;
+  return actions.some((action) => isStepOf(action, mark)) ? undefined : mark;
 }
 
 function silentNodesOf({ world, topology }: Store, actions: readonly ActionRecord[]): SilentNode[] {

@@ -1,4 +1,4 @@
-import type { MarkRecord } from '../../../protocol/index.ts';
+import type { ActionRecord, MarkRecord, StepKind } from '../../../protocol/index.ts';
 import { translate, whyText, type Language } from '../../i18n/index.ts';
 import type { status } from '../../i18n/en/status.ts';
 
@@ -31,9 +31,25 @@ const keyOf = ({ kind, method }: MarkRecord) =>
 
 export const isDecision = (mark: MarkRecord): boolean => keyOf(mark) !== undefined;
 
-/** Whether an action's steps can have the decision. */
-export const isActionStep = (mark: MarkRecord): boolean =>
-  /^(joined|rescaled|finished|leader)$/.test(keyOf(mark) ?? '') || mark.method === 'tainteviction.evicted';
+const STEPS: Readonly<Record<string, StepKind>> = {
+  joined: 'registered',
+  rescaled: 'rescaled',
+  finished: 'finished',
+  leader: 'leader',
+  evicted: 'evicted',
+};
+/** A component gives its reason within this time of its write. */
+const REASON_US = 2_000_000;
+
+/** Whether the action's steps already tell the decision. */
+export function isStepOf({ kind: action, steps, result }: ActionRecord, mark: MarkRecord): boolean {
+  // A kubelet also registers its node after a restart.
+  const step = action === 'node-repair' && keyOf(mark) === 'joined' ? 'reported' : STEPS[keyOf(mark) ?? ''];
+  return steps.some(
+    ({ kind, atUs }) =>
+      kind === step && mark.atUs > atUs - REASON_US && mark.atUs < (result?.atUs ?? Infinity) + REASON_US,
+  );
+}
 
 /** A headline for a mark that passes `isDecision`, and its full reason. */
 export function describeDecision(mark: MarkRecord, language: Language): { title: string; text: string } {

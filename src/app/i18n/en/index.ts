@@ -6,6 +6,7 @@ export { faults } from './faults.ts';
 export { mechanism } from './mechanism.ts';
 export { notices } from './notices.ts';
 export { palette } from './palette.ts';
+export { results } from './results.ts';
 export { shell } from './shell.ts';
 export { stage } from './stage.ts';
 export { status } from './status.ts';

@@ -50,7 +50,12 @@ export const status = {
   },
   cannotMove:
     "**Pods can't move between nodes**, so your drag asked to delete {{name}}. A replacement is a new pod, and the scheduler picks its node.",
-  commandFailed: { title: 'The command failed.', text: 'The terminal shows the error.' },
+  commandFailed: {
+    title: 'The command failed.',
+    text: 'The terminal shows the error.',
+    note: 'Your last command in the terminal failed.',
+  },
+  since: '**Since then:** {{text}}',
   news: {
     joined: '{{machine}} joined the cluster.',
     evicted: '{{name}} is being evicted.',

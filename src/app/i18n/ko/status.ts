@@ -52,7 +52,12 @@ export const status: Translation<typeof english> = {
   },
   cannotMove:
     '**파드는 다른 노드로 옮길 수 없어서** {{name}}의 삭제를 요청했습니다. 대체 파드는 새 파드이며, 그 노드는 스케줄러가 고릅니다.',
-  commandFailed: { title: '명령이 실패했습니다.', text: '터미널에서 오류를 확인하세요.' },
+  commandFailed: {
+    title: '명령이 실패했습니다.',
+    text: '터미널에서 오류를 확인하세요.',
+    note: '터미널에서 마지막으로 실행한 명령이 실패했습니다.',
+  },
+  since: '**그 뒤:** {{text}}',
   news: {
     joined: '{{machine}}이(가) 클러스터에 조인했습니다.',
     evicted: '{{name}}이(가) 축출됩니다.',

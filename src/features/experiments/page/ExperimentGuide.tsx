@@ -99,13 +99,13 @@ export function ExperimentGuide() {
   );
   const note = runner.needsSample('users') ? 'sample' : Object.keys(results).length < 2 && 'intro';
   const { own, stops } = actionBlocks(facts, language);
-  const names = [...new Set(jobs.map(componentOf))].join(', ');
+  const [job, ...otherJobs] = new Set(jobs.map(componentOf));
   const document: GuideDocument = {
     source: 'status',
     label: t('label'),
     eyebrow: t('stopped', { names: ids.map(processName).join(', '), count: ids.length }),
     step: {
-      id: 'experiments',
+      id: `experiments ${facts.actions.findLast(({ params }) => !params['isExperiment'])?.id}`,
       title: t('title'),
       blocks: compact<Block>(
         droppedPodHint(facts, language),
@@ -118,8 +118,11 @@ export function ExperimentGuide() {
     },
     leave: { label: t('close'), run: () => question.setState({ closedIn: situation }) },
     aside:
-      canWork && jobs.length > 0
-        ? { label: t('takeOver', { names }), run: () => void switchRoles(jobs, true) }
+      canWork && job
+        ? {
+            label: t(`takeOver.${otherJobs.length > 0 ? 'both' : (job as 'kube-scheduler')}`),
+            run: () => void switchRoles(jobs, true),
+          }
         : undefined,
     next: { label: t('putBack', { count: ids.length }), run: () => strikeAll('start', ids) },
   };

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand';
-import { mayChange, isPast, wordsOf, type Store } from '../../../app/state/index.ts';
+import { mayWrite, isPast, wordsOf, type Store } from '../../../app/state/index.ts';
 import type { CommandResult, LoggedCommand, SavedBranch } from '../../../protocol/index.ts';
 import { experimentOf, SAMPLE, without, withSample } from '../logic/log.ts';
 import { experiments, type ExperimentId, type Result, type Trial } from './experiments.ts';
@@ -107,7 +107,7 @@ export class Runner {
     const { store } = this;
     const { id, trial, startUs } = running;
     const [{ branch }, logged] = [store.playback.getState(), store.session.file.commands.length];
-    const isUsers = (entry: LoggedCommand): boolean => !experimentOf(entry) && mayChange(wordsOf(entry.command));
+    const isUsers = (entry: LoggedCommand): boolean => !experimentOf(entry) && mayWrite(wordsOf(entry.command));
     let output: CommandResult | undefined;
     this.cancel();
     this.state.setState({ running });

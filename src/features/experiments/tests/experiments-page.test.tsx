@@ -17,7 +17,7 @@ test('a stopped scheduler gets experiments, which can be closed, reopened and le
   expect(await find('group', 'What still works?')).toHaveTextContent(
     /shop-\w{5} was created, but nothing picked its node/,
   );
-  await press('Take over from kube-scheduler');
+  await press('Be the scheduler');
   await screen.findByRole('button', { name: 'Bind to node-1' });
 });
 

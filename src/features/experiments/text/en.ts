@@ -16,7 +16,11 @@ export const experiments = {
   unknown: 'No result yet',
   waiting: 'Waiting for up to {{seconds}} s',
   close: "Show the cluster's status",
-  takeOver: 'Take over from {{names}}',
+  takeOver: {
+    'kube-scheduler': 'Be the scheduler',
+    'kube-controller-manager': 'Be the controller manager',
+    both: 'Do both jobs yourself',
+  },
   putBack_one: 'Put it back',
   putBack_other: 'Put all back',
   names: {

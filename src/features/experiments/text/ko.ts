@@ -19,7 +19,11 @@ export const experiments: Translation<typeof english> = {
   unknown: '결과 없음',
   waiting: '최대 {{seconds}}초 대기 중',
   close: '클러스터 상태 보기',
-  takeOver: '{{names}} 직접 대신하기',
+  takeOver: {
+    'kube-scheduler': '스케줄러 대신하기',
+    'kube-controller-manager': '컨트롤러 매니저 대신하기',
+    both: '둘 다 대신하기',
+  },
   putBack_one: '다시 시작',
   putBack_other: '다시 시작',
   names: {

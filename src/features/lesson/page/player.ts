@@ -6,14 +6,7 @@ import { Playthrough, type Visit } from '../logic/playthrough.ts';
 import type { Action } from '../logic/schema.ts';
 import { fillAll } from '../logic/values.ts';
 import type { LoadedLesson } from './course/load.ts';
-import {
-  mayChange,
-  isPast,
-  isTerminalBusy,
-  wordsOf,
-  type PlaybackState,
-  type Store,
-} from '../../../app/state/index.ts';
+import { mayWrite, isPast, isTerminalBusy, wordsOf, type PlaybackState, type Store } from '../../../app/state/index.ts';
 import { isClusterReady, isOvertaken, isUntouched } from './cluster-start.ts';
 import { viewOf } from './cluster-view.ts';
 import { takeLinkedGoal } from './linked-goal.ts';
@@ -334,7 +327,7 @@ export class Player {
     this.done = done;
     this.setup.pending -= own;
     if (added <= own) return;
-    const changes = mayChange(wordsOf(this.store.session.file.commands.at(-1)!.command));
+    const changes = mayWrite(wordsOf(this.store.session.file.commands.at(-1)!.command));
     if (this.state.getState().watched) this.state.setState({ watched: undefined });
     this.action = { atUs: nowUs, changes };
     if (changes) {

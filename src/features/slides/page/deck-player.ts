@@ -6,7 +6,7 @@ import { wordsOf } from '../../../app/state/command-words.ts';
 import { Change, isMotionReduced } from './change.ts';
 import { advance, canRunOn, goToCluster, hasSameStart, replayUpTo, runOn, unlessCanceled } from './deck-clusters.ts';
 import type { SlidePlayer } from '../../../app/state/deck.ts';
-import { mayChange } from '../../../app/state/marks.ts';
+import { mayWrite } from '../../../app/state/marks.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
 import { isPast, viewUs, type PlaybackState } from '../../../app/state/playback.ts';
 import type { InspectorTab } from '../../../app/state/selection.ts';
@@ -249,7 +249,7 @@ class DeckPlayer implements SlidePlayer {
     const slide = deck.slides[at];
     if (!shown || deck.isMoving || session.isServed || (slide?.tempo ?? slide?.story) !== undefined) return;
     const given = session.file.commands.slice(this.prepared);
-    if (given.length > 0 && !given.some(({ command }) => mayChange(wordsOf(command))))
+    if (given.length > 0 && !given.some(({ command }) => mayWrite(wordsOf(command))))
       this.store.clock({ type: 'pause' });
   }
 

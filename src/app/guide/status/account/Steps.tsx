@@ -1,4 +1,4 @@
-import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useId, useState } from 'react';
 import { useTexts } from '../../../i18n/index.ts';
 import { store } from '../../../state/index.ts';
 import { Text } from '../../document/Text.tsx';
@@ -9,7 +9,7 @@ interface StepsProps {
   readonly steps: readonly ListedStep[];
   /** Names the action, where the headline is about something else. */
   readonly heading?: string | undefined;
-  /** Whether more steps may follow. The latest one is then kept in view. */
+  /** Whether more steps may follow. The latest one is then marked. */
   readonly isGrowing: boolean;
 }
 
@@ -25,14 +25,13 @@ export function Steps({ steps, heading, isGrowing }: StepsProps) {
     highlight.setState({ step: keys.split(',') });
     return () => highlight.setState({ step: [] });
   }, [keys]);
-  const list = useFollow(isGrowing ? steps.length : 0);
   const current = isGrowing ? steps.findLast(({ state }) => state !== 'next')?.id : undefined;
   return (
     <div className="account">
       <p className="account__heading" data-optional={heading === undefined || undefined}>
         {heading ?? t('label')}
       </p>
-      <ol ref={list} className="account__steps" aria-label={t('label')}>
+      <ol className="account__steps" aria-label={t('label')}>
         {steps.map(({ id, text, state }, index) => (
           // The button is the keyboard's way to select. The text can't be inside it, because it has buttons of its own.
           <li
@@ -54,19 +53,4 @@ export function Steps({ steps, heading, isGrowing }: StepsProps) {
       </ol>
     </div>
   );
-}
-
-/** Scrolls the guide just enough to show a step that was added, unless the user has scrolled it themselves. */
-function useFollow(count: number) {
-  const list = useRef<HTMLOListElement>(null);
-  const scrolledTo = useRef(0);
-  useLayoutEffect(() => {
-    const [last, body] = [list.current?.lastElementChild, list.current?.closest('.guide__body')];
-    if (!last || !body || Math.abs(body.scrollTop - scrolledTo.current) > 1) return;
-    const hidden = last.getBoundingClientRect().bottom - body.getBoundingClientRect().bottom;
-    // The first steps come with the headline, and the result is at the top again.
-    body.scrollTop = count > 2 ? body.scrollTop + Math.max(0, hidden + 4) : 0;
-    scrolledTo.current = body.scrollTop;
-  }, [count]);
-  return list;
 }

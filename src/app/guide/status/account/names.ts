@@ -16,21 +16,9 @@ export interface Voice {
 export const say = ({ language }: Voice, key: string, values: object = {}): string =>
   translate('account', language)(key as 'label', { ...values });
 
-/** Like `say`, for a sentence that may start with the action's subject. Several subjects take a singular verb this way. */
-export function sayOf(
-  { count, params }: ActionRecord,
-  voice: Voice,
-  key: string,
-  values: { readonly name: string },
-): string {
-  const text = say(voice, key, values);
-  const needsSingular =
-    count > 1 &&
-    (params['fault'] !== undefined || params['objectKind'] === 'Node') &&
-    voice.language === 'en' &&
-    text.startsWith(values.name);
-  return needsSingular ? say(voice, 'each') + text.slice(values.name.length) : text;
-}
+/** Like `say`, for a sentence whose verb has to agree with the action's subjects. */
+export const sayOf = ({ count }: ActionRecord, voice: Voice, key: string, values: object): string =>
+  say(voice, key, { ...(count > 1 && { context: 'many' }), ...values });
 
 /** The sentence about a fault that was applied to its targets. */
 export const faultSentenceOf = ({ params }: ActionRecord, { language }: Voice): string =>
@@ -75,12 +63,13 @@ export const controllerIn = (kind: unknown, voice: Voice): string =>
   say(voice, `controller.${String(kind)}`, { defaultValue: say(voice, 'controller.other', { kind }) });
 
 /** The name of what an action is about. */
-export function subjectOf({ kind, subjects, count, params }: ActionRecord, voice: Voice): string {
+export function subjectOf({ kind, subjects, count }: ActionRecord, voice: Voice): string {
   const [first = ''] = subjects;
   const isProcess = (kind === 'stop' || kind === 'start') && !first.startsWith('nodes/');
   const name = isProcess ? processName(first) : first.startsWith('pods/') ? shortPodName(nameOf(first)) : nameOf(first);
   if (count === 1) return name;
-  if (params['fault'] === undefined || count > 2) return say(voice, 'more', { name, count: count - 1 });
+  if (count > 2 || (!isProcess && !subjects.every((key) => key.startsWith('nodes/'))))
+    return say(voice, 'more', { name, count: count - 1 });
   return isProcess ? processesIn(subjects, voice) : nodesIn(subjects, voice);
 }
 

@@ -24,7 +24,7 @@ interface Telling {
   readonly action: ActionRecord;
   readonly result: ActionResult;
   readonly voice: Voice;
-  /** The text `result.KEY`, with the action's name and duration. */
+  /** A text of the `results` namespace, with the action's name and duration. */
   readonly t: (key: string, values?: object) => string;
   /** The time of a step, for a sentence about that step. */
   readonly timeOf: (kind: StepKind) => { readonly time: string };
@@ -48,7 +48,7 @@ function unreplacedSentences({ result, voice, t }: Telling): Sentences {
 export function newNames(action: ActionRecord, voice: Voice): string | false {
   const created = stepOf(action, 'created');
   const isRenamed = created?.params['controller'] === 'ReplicaSet' && created.count === action.result?.newPods;
-  return isRenamed && say(voice, 'result.newName', { count: created.count, pods: podsIn(created, voice) });
+  return isRenamed && say(voice, 'results:newName', { count: created.count, pods: podsIn(created, voice) });
 }
 
 /** What became of the pods that the action created or deleted. */
@@ -59,6 +59,12 @@ function podSentences({ action, result, voice, t }: Telling): Sentences {
   const gone = stepOf(action, 'deleted') ?? (action.kind === 'delete-pod' ? stepOf(action, 'stored') : undefined);
   if (gone) return [t('gone', { count: gone.count, pods: podsIn(gone, voice) })];
   return [t(action.kind === 'delete' || action.params['verb'] === 'deleted' ? 'deleted' : 'stored')];
+}
+
+function rolloutSentences({ action, result, t }: Telling): Sentences {
+  const hasRounds = (stepOf(action, 'created')?.untilUs ?? 0) > (stepOf(action, 'ready')?.atUs ?? Infinity);
+  const isKept = action.kind === 'rollback' && !stepOf(action, 'created') && !action.isShared && result.pods > 0;
+  return [t(action.kind), hasRounds && t('rounds'), isKept && t('oldPodsKept')];
 }
 
 function failureSentences(telling: Telling, attempt: Attempt | undefined): Sentences {
@@ -92,13 +98,20 @@ function failureSentences(telling: Telling, attempt: Attempt | undefined): Sente
 function nodeSentences(telling: Telling): Sentences {
   const { action, result, voice, t, timeOf } = telling;
   const count = result.pods;
-  const { zone } = action.params;
+  const { zone, refused } = action.params;
+  const removed = stepOf(action, 'removed') ?? stepOf(action, 'evicted');
   switch (action.kind) {
     case 'cordon':
       return [t('cordoned'), t('cordonText')];
     case 'drain':
-      if (count > 0) return [t('notDrained'), t('left', { count })];
-      return [t('drained'), newNames(action, voice), ...unreplacedSentences(telling), t('drainText')];
+      if (refused) return [t('notDrained'), t('left', { count: refused })];
+      if (!removed) return [t('cordoned'), t('cordonText')];
+      return [
+        t('drained', { time: timeInWords(removed.untilUs - action.atUs, voice) }),
+        newNames(action, voice),
+        ...unreplacedSentences(telling),
+        t('drainText'),
+      ];
     case 'remove-node':
       return [t('removed'), newNames(action, voice), ...unreplacedSentences(telling)];
     case 'add-node':
@@ -161,8 +174,7 @@ function ownSentences(telling: Telling): Sentences {
     if (params['gaveUp'] === 'Job') return [t('jobFailed')];
     return params['gaveUp'] ? [t('deadline'), kind !== 'create' && t('noRollback')] : [t('lostPods')];
   }
-  if (kind === 'rollout' || kind === 'rollback')
-    return [t(kind), kind === 'rollback' && result.newPods === 0 && result.pods > 0 && t('oldPodsKept')];
+  if (kind === 'rollout' || kind === 'rollback') return rolloutSentences(telling);
   if (kind === 'delete-pod' && result.newPods > 0)
     return [t('replaced', { count: result.newPods }), newNames(action, voice)];
   const found = kind === 'expose' && stepOf(action, 'listed');
@@ -175,7 +187,7 @@ function ownSentences(telling: Telling): Sentences {
 export function resultSentences(action: ActionRecord, result: ActionResult, voice: Voice, attempt?: Attempt): string[] {
   const about = { name: subjectOf(action, voice), time: timeInWords(result.atUs - action.atUs, voice) };
   const t = (key: string, values: object = {}): string =>
-    sayOf(action, voice, `result.${key}`, { ...about, ...values });
+    sayOf(action, voice, `results:${key}`, { ...about, ...values });
   const timeOf = (kind: StepKind) => ({
     time: timeInWords((stepOf(action, kind) ?? result).atUs - action.atUs, voice),
   });

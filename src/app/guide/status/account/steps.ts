@@ -20,6 +20,8 @@ export interface ListedStep {
 export const MAX_STEPS = 7;
 /** A step that follows the one before it more closely doesn't get a time of its own. */
 const GAP_US = 500_000;
+/** Equal steps that are further apart didn't happen together. */
+const REPEATED_US = 2_000_000;
 
 /** The steps that each kind of action leaves out, so that its list stays short and no item has to disappear later. */
 const OMITTED: Partial<Record<ActionKind, readonly StepKind[]>> = {
@@ -82,6 +84,9 @@ function storedText(action: ActionRecord, step: ActionStep, voice: Voice): strin
   return say(voice, `stored.${key}`, { ...params, tool, objects, pods: podsIn(step, voice), context });
 }
 
+const replicaSetIn = ({ kind }: ActionRecord, { params }: ActionStep): string =>
+  kind.startsWith('roll') ? (params['verb'] === 'down' ? 'old' : 'wanted') : 'only';
+
 /** The key of a step's text, and the values that only it has. */
 function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readonly [string, object?] {
   const { kind, params, actors, objects, related, count } = step;
@@ -91,7 +96,7 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
     case 'traffic':
       return [kind, { count: action.params['to'], service: serviceIn(objects, voice) }];
     case 'replicaset':
-      return [`${kind}_${params['verb']}`];
+      return [`${kind}_${params['verb']}`, { which: say(voice, `replicaSet.${replicaSetIn(action, step)}`) }];
     case 'scheduled':
       return [isByUser(step) ? 'bound' : kind, { nodes: nodesIn(related, voice) }];
     case 'stuck':
@@ -102,9 +107,11 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
     case 'stopped':
       return [kind, kubelets];
     case 'removed':
-      return isKubelet ? [kind, kubelets] : ['deleted'];
+      return isKubelet ? [kind, kubelets] : ['purged'];
     case 'deleted':
       return [action.kind === 'rollout' && !voice.hidesNames ? 'retired' : kind];
+    case 'rules':
+      return [count > 1 ? 'rules_many' : kind];
     case 'evicted':
       return [isByUser(step) ? 'drained' : kind, { context: stepOf(action, 'tainted') && 'tolerated' }];
     case 'listed':
@@ -145,7 +152,7 @@ function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
     names: processesIn(actors, voice),
     service: serviceIn(related, voice),
     controller: controllerIn(params['controller'], voice),
-    kubelet: say(voice, 'kubelet', { count: actors.length, node: actors[0]!.split('/')[0] }),
+    kubelet: say(voice, actors.length > 1 ? 'kubelets' : 'kubelet', { node: actors[0]!.split('/')[0] }),
     ...values,
   });
 }
@@ -157,7 +164,8 @@ const ORDINARY = /^(\*\*)?(The|A|You|Users|Requests)\b/;
 export function doneSteps(action: ActionRecord, voice: Voice, room = MAX_STEPS): ListedStep[] {
   let shownUs = action.atUs;
   return listedSteps(action, room).map((step) => {
-    const { kind, params, actors, objects, related, messages, atUs } = step;
+    const { kind, params, actors, objects, related, messages, atUs, untilUs } = step;
+    const context = untilUs - atUs > REPEATED_US ? 'repeated' : undefined;
     const text = textOf(action, step, voice);
     const hasTime = atUs - shownUs >= Math.max(GAP_US, (atUs - action.atUs) / 50);
     if (hasTime) shownUs = atUs;
@@ -165,7 +173,9 @@ export function doneSteps(action: ActionRecord, voice: Voice, room = MAX_STEPS):
     const stores = kind === 'stored' || kind === 'serving' ? messages.map(({ to }) => to) : [];
     return {
       id: [kind, actors[0], params['controller'], params['verb']].join(),
-      text: hasTime ? say(voice, 'after', { time, step: text.replace(ORDINARY, (word) => word.toLowerCase()) }) : text,
+      text: hasTime
+        ? say(voice, 'after', { time, context, step: text.replace(ORDINARY, (word) => word.toLowerCase()) })
+        : text,
       state: 'done',
       keys: [...actors, ...stores, ...objects, ...related],
     };

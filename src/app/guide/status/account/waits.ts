@@ -81,9 +81,10 @@ export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice
     kind === 'node-failure' && OF_PODS.test(wait.kind) && (stepOf(action, 'evicted') ?? stepOf(action, 'stopped'));
   if (lost) return { title: say(voice, 'wait.replacing', { count: lost.count }), text };
   const context = wait.kind === 'evict' && kind !== 'node-failure' ? 'tainted' : undefined;
-  const worded = { ...values, context };
-  const isSettling = wait.kind === 'measure' && (kind !== 'load' || stepOf(action, 'queued'));
-  return { title: sayOf(action, voice, `wait.${isSettling ? 'requests' : wait.kind}.title`, worded), text };
+  const worded = { ...values, ...(context && { context }) };
+  if (wait.kind === 'measure' && (kind !== 'load' || stepOf(action, 'queued')))
+    return { title: say(voice, 'wait.calming') };
+  return { title: sayOf(action, voice, `wait.${wait.kind}.title`, worded), text };
 }
 
 function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
@@ -91,16 +92,16 @@ function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, vo
   const values = valuesOf(action, wait, voice);
   const after = (us: number): string => timeInWords(us - action.atUs, voice);
   if (obstacle) {
-    const what = say(voice, `blocked.${kind}`, { ...values, defaultValue: say(voice, 'blocked.other') });
-    return `${what} ${say(voice, `blocked.${obstacle}`)}`;
+    const until = say(voice, `blocked.until.${obstacle}`);
+    return say(voice, `blocked.${kind}`, { ...values, until, defaultValue: say(voice, 'blocked.other', { until }) });
   }
   const notice = kind === 'notice' && noticeOf(action, facts);
   if (notice)
     return say(voice, 'wait.noticeAt', { time: after(notice.dueUs), period: timeInWords(notice.periodUs, voice) });
   if (dueUs !== undefined && (kind === 'evict' || kind === 'boot'))
     return say(voice, `wait.${kind}At`, { ...values, time: after(dueUs) });
-  const isCatchingUp = kind === 'overload' ? stepOf(action, 'started') : kind === 'measure' && stepOf(action, 'queued');
-  if (isCatchingUp) return say(voice, 'wait.shrinking');
+  const isCatchingUp = kind === 'measure' && (action.kind !== 'load' || stepOf(action, 'queued'));
+  if (isCatchingUp) return say(voice, 'wait.staysEmpty');
   return say(voice, `wait.${kind}.step`, { ...values, context: objects[0]?.startsWith('nodes/') ? 'node' : undefined });
 }
 

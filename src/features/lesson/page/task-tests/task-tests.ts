@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { SessionFile, SimulationCommand } from '../../../../protocol/index.ts';
 import { JobRunner } from '../../../../session/jobs/runner.ts';
-import { mayChange, isTerminalBusy, wordsOf, type Store } from '../../../../app/state/index.ts';
+import { mayWrite, isTerminalBusy, wordsOf, type Store } from '../../../../app/state/index.ts';
 import { TEST_DELAY_US, type Judgment, type Playthrough } from '../../logic/playthrough.ts';
 import { untilSuccess } from '../../logic/task-tests/measurement.ts';
 import type { TestReply, TestRequest, TestResult } from '../../logic/task-tests/result.ts';
@@ -15,8 +15,8 @@ const MAX_COPIES = 6;
 const TIME_LIMIT_MS = 60_000;
 
 /** A line that starts by reading can go on to write, as in `kubectl get … | kubectl apply -f -`. */
-const mayWrite = (command: SimulationCommand): boolean =>
-  mayChange(wordsOf(command)) || (command.type === 'terminal' && /[;&\n]|\|.*\bk(ubectl)? /.test(command.input.trim()));
+const mayChange = (command: SimulationCommand): boolean =>
+  mayWrite(wordsOf(command)) || (command.type === 'terminal' && /[;&\n]|\|.*\bk(ubectl)? /.test(command.input.trim()));
 
 /** The session that reproduces the learner's cluster at a time, without what they keep beside it. */
 function copyOf({ session }: Store, playheadUs: number): SessionFile {
@@ -147,7 +147,7 @@ export class TaskTests {
   private hasChanged(): boolean {
     const { commands } = this.store.session.file;
     const { logged = commands.length, isChanging } = this;
-    const isNew = commands.length < logged || commands.slice(logged).some(({ command }) => mayWrite(command));
+    const isNew = commands.length < logged || commands.slice(logged).some(({ command }) => mayChange(command));
     this.logged = commands.length;
     this.isChanging = (isNew || isChanging) && isTerminalBusy(this.store.transcript.getState());
     return isNew || (isChanging && !this.isChanging);

@@ -107,7 +107,17 @@ export class Action {
     const { kind, actor, object, related, params = {} } = effect;
     const group = groupOf(effect);
     const known = this.steps.get(group) ?? {
-      step: { kind, actors: [], atUs: nowUs, objects: [], count: 0, related: [], params, messages: messages() },
+      step: {
+        kind,
+        actors: [],
+        atUs: nowUs,
+        untilUs: nowUs,
+        objects: [],
+        count: 0,
+        related: [],
+        params,
+        messages: messages(),
+      },
       seen: new Set<string>(),
     };
     const { step, seen } = known;
@@ -116,7 +126,14 @@ export class Action {
     const others = including(step.related, related);
     if (!isNew && actors === step.actors && others === step.related) return;
     if (isNew) seen.add(object);
-    known.step = { ...step, actors, objects: including(step.objects, object), count: seen.size, related: others };
+    known.step = {
+      ...step,
+      actors,
+      untilUs: nowUs,
+      objects: including(step.objects, object),
+      count: seen.size,
+      related: others,
+    };
     this.steps.set(group, known);
     this.lastUs = nowUs;
     this.isDirty = true;

@@ -52,7 +52,10 @@ export class Claims {
   /** Everything that could explain why the owner created or deleted something. */
   explain(owner: string, direction: 'up' | 'down'): (Action | undefined)[] {
     const claims = (this.byOwner.get(owner) ?? []).filter((one) => [direction, 'rollout'].includes(one.direction));
-    return [...new Set(claims.map(({ action }) => action))];
+    // A Deployment whose replicas have changed only scales its ReplicaSets, before it goes on with a rollout.
+    const isUnderWay = (one: Claim): boolean => one.direction === 'rollout' && !!one.action?.step('replicaset');
+    const scaling = claims.filter((one) => !isUnderWay(one));
+    return [...new Set((scaling.length > 0 ? scaling : claims).map(({ action }) => action))];
   }
 
   /** The owners that still have work to do for an action. */

@@ -150,25 +150,22 @@ export function takeOverLoad(ledger: Ledger, action: Action, workloads: readonly
 }
 
 function followWorkload(ledger: Ledger, action: Action, { key, object, before }: Commit, kind: ActionKind): void {
+  const { claims } = ledger;
   action.workloads.add(key);
-  const isEarlier = (other: Action): boolean =>
-    other !== action &&
-    OF_WORKLOAD.test(other.kind) &&
-    other.workloads.has(key) &&
-    // Scaling doesn't end a rollout, and an action with other workloads still has those.
-    (kind !== 'scale' || !other.kind.startsWith('roll')) &&
-    other.workloads.size === 1;
-  const earlier = ledger.open(isEarlier);
-  for (const other of earlier) ledger.finish(other, 'superseded');
   const wanted: number | undefined = object?.spec.replicas;
   const isUp = kind === 'create' || wanted! > before?.spec.replicas;
+  // More replicas don't end a rollout, or an action whose own pods exist and only have to start.
+  const goesOn = (other: Action): boolean =>
+    kind === 'scale' &&
+    (other.kind.startsWith('roll') || (isUp && other.newPods.size > 0 && claims.ownersOf(other).length === 0));
+  const isEarlier = (other: Action): boolean =>
+    other !== action && OF_WORKLOAD.test(other.kind) && other.workloads.has(key) && other.workloads.size === 1;
+  const replaced = ledger.open((other) => isEarlier(other) && !goesOn(other));
+  for (const other of replaced) ledger.finish(other, 'superseded');
   const isRollout = kind.startsWith('roll') || (kind === 'create' && wanted === undefined);
-  ledger.claims.add(key, isRollout ? 'rollout' : isUp ? 'up' : 'down', [action]);
-  if (kind !== 'scale') return;
-  // The new number also counts on the pods that are still starting.
-  for (const pod of earlier.flatMap(({ newPods }) => [...newPods.keys()]))
-    if (isActive(ledger.objects.get(pod))) action.newPods.set(pod, 0);
-  if (earlier.length > 0) ledger.claims.add(key, isUp ? 'down' : 'up', [action]);
+  claims.add(key, isRollout ? 'rollout' : isUp ? 'up' : 'down', [action]);
+  // If the controller hasn't seen the earlier number, it may have to go the other way.
+  if (kind === 'scale' && replaced.length > 0) claims.add(key, isUp ? 'down' : 'up', [action]);
 }
 
 /** Notes kubectl's request to evict a pod from a cordoned node, which a PodDisruptionBudget may refuse. */

@@ -139,6 +139,6 @@ export function endLoad(ledger: Ledger, action: Action): void {
   if (!action.step('spread') || action.step('rescaled') || action.wasOverloaded || isFailing) return;
   const pods = podsOf(ledger, action);
   const [busiest] = pods.flatMap((pod) => ledger.loads.get(pod) ?? []).sort((a, b) => percentOf(b) - percentOf(a));
-  const params: ActionParams = busiest ? { percent: percentOf(busiest), basis: busiest.basis } : {};
+  const params: ActionParams = busiest ? { percent: 5 * Math.round(percentOf(busiest) / 5), basis: busiest.basis } : {};
   for (const pod of pods) ledger.credit([action], { kind: 'busy', actor: pod, object: pod, params });
 }

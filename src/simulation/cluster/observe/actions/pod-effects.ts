@@ -28,8 +28,9 @@ export function troubleOf(pod: KubeObject): ActionObstacle | undefined {
     if (reason.includes('Image')) return 'image';
     if (reason.endsWith('Error')) return 'config';
     // After a reboot, the exit code of every container is unknown.
-    const hasExited = restartCount > 0 && !/Unknown/.test(lastState?.terminated?.reason ?? '');
-    if (reason === 'CrashLoopBackOff' || (!ready && hasExited && state?.terminated?.exitCode !== 0)) return 'crash';
+    if (ready || /Unknown/.test((state?.terminated ?? lastState?.terminated)?.reason ?? '')) continue;
+    const isRestarted = pod.spec.restartPolicy === 'Always' || state?.terminated?.exitCode !== 0;
+    if (isRestarted && (restartCount > 0 || reason === 'CrashLoopBackOff' || state?.terminated)) return 'crash';
   }
   return undefined;
 }
@@ -105,7 +106,8 @@ function onLost(ledger: Ledger, commit: Commit, author: Action | undefined): voi
   const isFinished =
     object?.status?.phase === 'Succeeded' && !object.metadata.deletionTimestamp && !object.status.reason;
   if (isFinished) return ledger.credit(followersOf(ledger, key), { kind: 'finished', actor, object: key, span });
-  const isEviction = author?.evictions.delete(key);
+  const isEviction = author?.evictions.has(key);
+  for (const action of ledger.open()) action.evictions.delete(key);
   const { causes, effect } = author
     ? { causes: [author], effect: isEviction ? ({ kind: 'evicted', actor } as const) : undefined }
     : removerOf(ledger, commit);

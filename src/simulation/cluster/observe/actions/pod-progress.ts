@@ -61,7 +61,9 @@ function stopWait({ objects, components }: Ledger, { kind, lostPods }: Action): 
   const isSilent = (pod: string): boolean => components.isSilent(String(objects.get(pod)?.spec?.nodeName));
   const stopping = [...lostPods].filter((pod) => !isSilent(pod));
   if (stopping.length > 0) return waitFor('stop', stopping, components.apiObstacle);
-  return lostPods.size > 0 && /^(delete-pod|drain)$/.test(kind) ? waitFor('stop', [...lostPods], 'node') : undefined;
+  return lostPods.size > 0 && /^(delete-pod|delete|scale|drain)$/.test(kind)
+    ? waitFor('stop', [...lostPods], 'node')
+    : undefined;
 }
 
 function budgetWait({ nowUs, components }: Ledger, { evictions }: Action): ActionWait | undefined {

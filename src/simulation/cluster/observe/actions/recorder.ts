@@ -242,5 +242,6 @@ function settle(ledger: Ledger, action: Action): void {
   if (!deepEqual(wait, action.wait)) [action.wait, action.isDirty] = [wait, true];
   if (isHeld || isCounting) return;
   endLoad(ledger, action);
+  if (action.evictions.size > 0) action.params = { ...action.params, refused: action.evictions.size };
   ledger.finish(action, outcomeOf(action, hasGivenUp));
 }
