@@ -13,7 +13,7 @@ export function permits(who: Identity, { uid, gid, mode }: FileOwner, access: ke
 }
 
 /** Whether a process may change a file's mode or owner. Source: Linux fs/attr.c, setattr_prepare. */
-export function mayWrite(who: Identity, file: FileOwner, { uid, gid, mode }: Partial<FileOwner>): boolean {
+export function mayChange(who: Identity, file: FileOwner, { uid, gid, mode }: Partial<FileOwner>): boolean {
   const isOwner = who.uid === file.uid;
   if (mode !== undefined) return isOwner || who.capabilities.has('FOWNER');
   const keepsUser = uid === undefined || uid === file.uid;

@@ -28,7 +28,7 @@ export {
   WatchedDirectory,
   watchedDirectory,
 } from './watched-directory.ts';
-export { defaultOwner, mayWrite, permits, SETGID, STICKY } from './file-access.ts';
+export { defaultOwner, mayChange, permits, SETGID, STICKY } from './file-access.ts';
 export { identityOf } from './identity.ts';
 export { processStatus } from './process-status.ts';
 export { machineId } from './machine-id.ts';

@@ -1,5 +1,5 @@
 import type { FileAccess } from '../../contracts/programs.ts';
-import { type FileOwner, FileTree, mayWrite, permits, STICKY } from '../../linux/index.ts';
+import { type FileOwner, FileTree, mayChange, permits, STICKY } from '../../linux/index.ts';
 import { ContainerFiles, parent, READ_ONLY } from './files.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
 
@@ -80,7 +80,7 @@ export class GuardedFiles extends ContainerFiles {
     if (!this.isLenient) {
       const owner = this.knownOwner(real);
       if (readOnly) return READ_ONLY;
-      if (owner && !mayWrite(this.identity(), owner, change)) return NOT_PERMITTED;
+      if (owner && !mayChange(this.identity(), owner, change)) return NOT_PERMITTED;
     }
     if (files instanceof FileTree) files.own(rest, { ...this.ownerOf(real), ...change });
     return undefined;
@@ -112,7 +112,7 @@ export class GuardedFiles extends ContainerFiles {
     const directory = this.knownOwner(parent(path));
     if (!directory) return true;
     const owners = [directory, this.knownOwner(path) ?? directory];
-    const isOwner = owners.some((owner) => mayWrite(this.identity(), owner, { mode: 0 }));
+    const isOwner = owners.some((owner) => mayChange(this.identity(), owner, { mode: 0 }));
     return this.denial(parent(path), 'w') === undefined && (isOwner || (directory.mode & STICKY) === 0);
   }
 

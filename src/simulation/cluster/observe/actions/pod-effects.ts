@@ -42,7 +42,9 @@ export function onPod(ledger: Ledger, commit: Commit, author: Action | undefined
   else if (object && isActive(object)) onProgress(ledger, commit);
   else if (isActive(before)) onLost(ledger, commit, author);
   if (before && !object) onRemoved(ledger, commit, author);
-  if (!object) for (const action of ledger.open()) action.lostPods.delete(key);
+  if (object) return;
+  for (const { lostPods, newPods, unlisted } of ledger.open())
+    for (const pods of [lostPods, newPods, unlisted]) pods.delete(key);
 }
 
 function onCreated(ledger: Ledger, { key, object, actor, span }: Commit, author: Action | undefined): void {
