@@ -1,6 +1,8 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { actionsOf } from '../../src/app/state/actions.ts';
 import type { FaultType, SimulationCommand } from '../../src/protocol/index.ts';
+import { minikubeCluster } from '../../src/protocol/topology.ts';
+import { startCluster } from '../harness/random-cluster.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 
 /** A kubectl line, any other command, or seconds to wait. */
@@ -317,4 +319,13 @@ test('Korean names one kubelet as one', async () => {
   const { play, store } = await open();
   await play('scale deployment shop --replicas=4', 5);
   expect((await statusOf(store, 'ko')).steps[4]).toBe('0.5초 뒤, node-2의 kubelet이 shop-rn8wm을 시작합니다.');
+});
+
+test('a frozen component that its kubelet restarts counts as repaired, and not as replaced by a standby', async () => {
+  const { store, run, wait, close } = await startCluster(minikubeCluster);
+  onTestFinished(close);
+  await wait(60);
+  await run({ type: 'fault', fault: 'freeze', target: 'minikube/kube-apiserver' });
+  await wait(330);
+  expect((await statusOf(store)).headline.title).toMatch(/^kube-apiserver \(minikube\) was down for/);
 });

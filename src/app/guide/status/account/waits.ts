@@ -6,6 +6,7 @@ import type { StatusFacts } from '../facts.ts';
 import {
   controllerIn,
   faultTargetOf,
+  nodesIn,
   podsIn,
   say,
   sayOf,
@@ -31,10 +32,15 @@ const KINDS: Readonly<Record<string, string>> = {
 /** The waits for a pod's next step. They come back with each further pod. */
 const OF_PODS = /^(controller|schedule|start|ready|stop|endpoints)$/;
 
+function nameIn(action: ActionRecord, { kind, objects }: ActionWait, voice: Voice): string {
+  if (kind === 'report' || kind === 'untaint') return nodesIn(objects, voice);
+  return kind === 'boot' || kind === 'repair' ? faultTargetOf(action, voice) : subjectOf(action, voice);
+}
+
 function valuesOf(action: ActionRecord, wait: ActionWait, voice: Voice) {
   const owner = action.kind === 'delete' ? 'GarbageCollector' : KINDS[wait.objects[0]?.split('/')[0] ?? ''];
   return {
-    name: /^(boot|repair)$/.test(wait.kind) ? faultTargetOf(action, voice) : subjectOf(action, voice),
+    name: nameIn(action, wait, voice),
     pods: podsIn(wait, voice),
     count: wait.count,
     rate: formatNumber(Number(action.params['to'])),

@@ -96,7 +96,9 @@ export const isDraining = (action: Action, node: string): boolean =>
 /** The open action that a write continues: that of the same command, or the drain of the same node. */
 function continued(ledger: Ledger, { key }: Commit, kind: ActionKind, mark: SpanId): Action | undefined {
   const isSame = (action: Action): boolean =>
-    action.command === mark || action.evictions.has(key) || (kind === 'remove-node' && isDraining(action, nameOf(key)));
+    action.command === mark ||
+    (kind === 'drain' && action.evictions.has(key)) ||
+    (kind === 'remove-node' && isDraining(action, nameOf(key)));
   return ledger.open(isSame).at(-1);
 }
 
@@ -112,8 +114,12 @@ export function onUserWrite(ledger: Ledger, commit: Commit, command: Command): A
   if (isMain) [action.kind, action.params] = [kind, kind === 'drain' ? action.params : params];
   action.command = command.mark;
   action.holdUntilUs = ledger.nowUs + (kind === 'remove-node' ? MACHINE_US : NEXT_WRITE_US);
-  // An eviction is a step of the drain, and not another subject.
-  if (kind === 'drain') return action;
+  // A drain's pods are its steps, and not more subjects. With `--disable-eviction`, it deletes them.
+  if (commit.resource === 'pods' && isDraining(action, String(commit.before?.spec.nodeName))) {
+    if (isDeletion(commit) && isActive(commit.before)) action.evictions.set(key, ledger.nowUs);
+    if (action.kind === 'cordon') action.kind = 'drain';
+    return action;
+  }
   action.addSubject(key, isMain);
   ledger.credit([action], { kind: kind === 'remove-node' ? 'node-deleted' : 'stored', actor, object: key, span });
   if (!ledger.isLarge && kind !== 'import') follow(ledger, action, commit, kind);

@@ -83,6 +83,11 @@ function leaderWait({ components }: Ledger, wanted: readonly Elected[]): ActionW
 function outageWait(ledger: Ledger, action: Action): ActionWait | undefined {
   const { components, nowUs } = ledger;
   const down = [...action.processes].filter((process) => !isUp(process) || action.params['fault'] === 'shutdown');
+  // A frozen static pod is restarted when its liveness probe fails.
+  if (down.length === 0) {
+    [action.lastUs, action.params] = [nowUs, { ...action.params, repairedUs: nowUs }];
+    return undefined;
+  }
   const missed = down.filter(({ component }) => !components.hasStandby(component, action.processes));
   for (const { id, component } of down)
     if (
