@@ -41,9 +41,10 @@ export type StepKind =
   | 'evicted'
   | 'stopped'
   | 'removed'
-  /** Pods were added to a Service's endpoints or taken out, kube-proxy followed, or a load balancer got an address. */
+  /** Pods were added to a Service's endpoints or taken out, their ports changed, kube-proxy followed, or a load balancer got an address. */
   | 'listed'
   | 'unlisted'
+  | 'relisted'
   | 'rules'
   | 'balancer'
   /** A node's life. `reported`: the first heartbeat after a repair. */
@@ -156,6 +157,8 @@ export interface ActionResult {
   readonly outcome: 'done' | 'failed' | 'repaired' | 'superseded' | 'dropped';
   /** When the last thing that belongs to it happened, in virtual µs. */
   readonly atUs: number;
+  /** What it still waited for, if it was superseded or dropped. */
+  readonly wait?: ActionWait;
   /** The Ready pods of its workloads, or the pods on its nodes. */
   readonly pods: number;
   /** The pods that were created for it and became Ready. */

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { actionsOf } from '../../src/app/state/actions.ts';
 import type { FaultType, SimulationCommand } from '../../src/protocol/index.ts';
-import { minikubeCluster } from '../../src/protocol/topology.ts';
+import { minikubeCluster, workers } from '../../src/protocol/topology.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 
@@ -125,7 +125,7 @@ describe('a step that cannot happen', () => {
     [
       'the controller manager',
       [fault('stop', 'kube-controller-manager'), `delete pod ${POD}`, 3],
-      /^Nothing creates.*controller manager is active\.$/,
+      /^No controller can.*controller manager is active\.$/,
     ],
     ['room', ['scale deployment shop --replicas=20', 10], /^Nothing picks a node for 4 pods.*a node fits\.$/],
     [
@@ -230,7 +230,7 @@ describe('several things at once', () => {
     expect(scaled.status.open).toMatchObject([{ kind: 'node-failure', wait: { kind: 'evict' } }]);
     const ended = await play(300);
     expect(ended.headline.eyebrow).toBe('node-2 lost power');
-    expect(ended.steps).toContain('The ReplicaSet controller creates shop-tc2q7.');
+    expect(ended.steps).toContain('The ReplicaSet controller creates a new pod, shop-tc2q7.');
     expect(ended.status.earlier).toMatchObject([{ kind: 'scale', result: { newPods: 1 } }]);
   });
 
@@ -328,4 +328,31 @@ test('a frozen component that its kubelet restarts counts as repaired, and not a
   await run({ type: 'fault', fault: 'freeze', target: 'minikube/kube-apiserver' });
   await wait(330);
   expect((await statusOf(store)).headline.title).toMatch(/^kube-apiserver \(minikube\) was down for/);
+});
+
+test("a failing Job's retries are its own steps", async () => {
+  const { status, steps } = await (await open()).play('create job bad --image=busybox -- false', 700);
+  expect(status).toMatchObject({ title: expect.stringMatching(/^The Job failed/), action: { isShared: false } });
+  expect(steps[1]).toBe('The Job controller creates 7 pods.');
+});
+
+test('without the controller manager, requests to a deleted pod are blamed on it', async () => {
+  const { headline } = await (await open()).play(fault('stop', 'kube-controller-manager'), `delete pod ${POD}`, 20);
+  expect(headline.text).toContain('stays an endpoint until the control plane works again');
+});
+
+test('failing requests are shown with the action that came last, not with a rollout that goes on', async () => {
+  const { play } = await open();
+  const { status } = await play('set image deployment/shop shop=nginx:1.28', 'scale deployment cart --replicas=0', 8);
+  expect(status).toMatchObject({ topic: 'problem', action: { kind: 'scale' }, open: [{ kind: 'rollout' }] });
+});
+
+test('a zone with a control plane node fails like its worker nodes', async () => {
+  const { store, run, wait, kubectl, close } = await startCluster(workers({ count: 3, replicas: 3 }));
+  onTestFinished(close);
+  await kubectl('create deployment web --image=nginx:1.27 --replicas=3');
+  await wait(30);
+  await run({ type: 'fault', fault: 'power-off', target: ['node-3', 'control-plane-3'] });
+  await wait(400);
+  expect((await statusOf(store)).steps.join(' ')).toMatch(/marks node-3 NotReady.*evicts.*creates a new pod, web-/);
 });

@@ -1,7 +1,8 @@
 // Decides what the status says. The page, the storm, clips and tests all ask `chooseStatus`.
 import type { ActionRecord } from '../../../protocol/index.ts';
 import { formatVirtual, translate, type Language } from '../../i18n/index.ts';
-import { actionName, stepOf, type Voice } from './account/names.ts';
+import { leadingAction } from '../../state/actions.ts';
+import { actionName, nameOf, stepOf, type Voice } from './account/names.ts';
 import { resultSentences } from './account/results.ts';
 import { waitWords, type Words } from './account/waits.ts';
 import type { Diagnosis, KnownProblem } from './diagnosis/diagnoser.ts';
@@ -44,23 +45,6 @@ const isAboutProcess = ({ kind }: ActionRecord): boolean => kind === 'stop' || k
 /** Whether it's a load that a slider only passed through on its way to the `next`. */
 const isPassedValue = (action: ActionRecord, next: ActionRecord | undefined): boolean =>
   action.kind === 'load' && next?.kind === 'load' && !stepOf(action, 'timed-out') && !stepOf(action, 'rescaled');
-
-/** When something last happened because of an action. */
-const lastUsOf = ({ steps, result, atUs }: ActionRecord): number =>
-  Math.max(result?.atUs ?? atUs, steps.at(-1)?.atUs ?? 0);
-
-/** The latest action while it's in progress. After its result, an earlier one takes the lead if it goes on. */
-function leadOf(actions: readonly ActionRecord[]): ActionRecord | undefined {
-  const latest = actions.at(-1);
-  if (!latest?.result) return latest;
-  const goesOn = actions.filter(
-    (one) =>
-      lastUsOf(one) > lastUsOf(latest) &&
-      (one.kind !== latest.kind || one.subjects[0] !== latest.subjects[0]) &&
-      !/^(superseded|dropped)$/.test(one.result?.outcome ?? ''),
-  );
-  return goesOn.at(-1) ?? latest;
-}
 
 /** In a class, an action on a node affects the pods of every student. */
 export const voiceFor = (
@@ -133,8 +117,12 @@ function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyeb
 function isOutageLeading({ actions, outage }: StatusFacts, action: ActionRecord | undefined): boolean {
   const isCause = (one: ActionRecord): boolean =>
     !one.result &&
-    isAboutProcess(one) &&
-    one.subjects.some((subject) => subject.startsWith('nodes/') || subject.endsWith(`/${outage?.component}`));
+    one.params['fault'] !== undefined &&
+    one.subjects.some((subject) =>
+      subject.startsWith('nodes/')
+        ? isAboutProcess(one) || outage?.actor.startsWith(`${nameOf(subject)}/`)
+        : subject.endsWith(`/${outage?.component}`),
+    );
   return action && !action.result ? isCause(action) : !actions.some(isCause);
 }
 
@@ -190,7 +178,11 @@ export function chooseStatus(
   const { actions } = facts;
   const chosen = actions.find(({ id }) => id === picked.action);
   const isWaiting = facts.retry?.pending === true || facts.invitesPull === true || facts.setup !== undefined;
-  const lead = chosen ?? (isWaiting ? undefined : leadOf(actions));
+  // Failing requests that no node explains most likely come from the last thing that the user did.
+  const isBroken = diagnosis.problems.some(
+    (one) => one.failsRequests && !one.isQuiet && !one.isNodeFailure && !one.isOverloadEffect,
+  );
+  const lead = chosen ?? (isWaiting ? undefined : isBroken ? actions.at(-1) : leadingAction(actions));
   const action = lead?.kind === 'import' || (facts.exploring && lead?.result && !chosen) ? undefined : lead;
   const isCure = action?.kind === 'scale' && actions.some(({ wait }) => wait?.kind === 'measure');
   const load = diagnosis.load?.isStrained || isAboutLoad(action) || isCure ? diagnosis.load : undefined;
@@ -219,7 +211,11 @@ export function chooseStatus(
     problem: offered,
     isOwnProblem: !!action && !!offered && action.kind !== 'fault' && concerns(offered, action),
     otherProblems: problems.filter(
-      (one) => one !== offered && !isTold(one) && !others.some((other) => isObstacleOf(one, other)),
+      (one) =>
+        one !== offered &&
+        !isTold(one) &&
+        !(one.isQuiet && action && concerns(one, action)) &&
+        !others.some((other) => isObstacleOf(one, other)),
     ),
     load,
   };

@@ -140,6 +140,7 @@ function newsOf(
 ): MarkRecord | undefined {
   const mark = marks.lastBefore(nowUs, isDecision);
   if (!mark || mark.atUs <= Math.max(stays ? 0 : nowUs - NEWS_US, actions.at(-1)?.atUs ?? 0)) return undefined;
+  if (stays && mark.method === 'job.finished') return undefined;
   return actions.some((action) => isStepOf(action, mark)) ? undefined : mark;
 }
 

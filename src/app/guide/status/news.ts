@@ -34,7 +34,6 @@ export const isDecision = (mark: MarkRecord): boolean => keyOf(mark) !== undefin
 const STEPS: Readonly<Record<string, StepKind>> = {
   joined: 'registered',
   rescaled: 'rescaled',
-  finished: 'finished',
   leader: 'leader',
   evicted: 'evicted',
 };

@@ -1,11 +1,11 @@
 import type { TallyRecord } from '../../../protocol/index.ts';
-import { lastAction } from '../../state/actions.ts';
+import { actionsOf, leadingAction } from '../../state/actions.ts';
 import type { Store } from '../../state/index.ts';
 import { marksOf, type Mark } from './request-outcomes.ts';
 
-/** The requests that the guide counts for a node's loss of power. Empty once the user has changed anything else. */
+/** The requests that the guide counts for a node's loss of power. Empty while it tells of another action. */
 export function sincePowerOff({ world, tallies }: Store, nowUs: number): readonly TallyRecord[] {
-  const { params, atUs = 0, closedUs = nowUs } = lastAction(world, nowUs) ?? {};
+  const { params, atUs = 0, closedUs = nowUs } = leadingAction(actionsOf(world)) ?? {};
   return params?.['fault'] === 'power-off' ? tallies.between(atUs, Math.min(nowUs, closedUs)) : [];
 }
 

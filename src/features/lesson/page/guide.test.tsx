@@ -46,7 +46,7 @@ test('the ending of the opening reports this run and leads to the first lesson',
     expect.stringMatching(/^2After \d+ seconds, the node controller marks node-2 NotReady/),
     expect.stringMatching(/^3The EndpointSlice controller takes shop-\w+ out of Service shop/),
     expect.stringMatching(/^4After 5 minutes \d+ seconds, the taint eviction controller evicts .* toleration/),
-    expect.stringMatching(/^5The ReplicaSet controller creates shop-\w+\.$/),
+    expect.stringMatching(/^5The ReplicaSet controller creates a new pod, shop-\w+\.$/),
     expect.stringMatching(/^6The scheduler picks node-[13]\.$/),
     expect.stringMatching(/^7The kubelet on node-[13] starts shop-\w+\.$/),
   ]);

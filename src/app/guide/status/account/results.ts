@@ -71,12 +71,12 @@ function failureSentences(telling: Telling, attempt: Attempt | undefined): Sente
   const { action, result, voice, t } = telling;
   const { requests, params, atUs } = action;
   const failed = requests?.failed;
-  const counted = failed !== undefined && (failed > 0 ? t('failed', { count: failed }) : t('noneFailed'));
-  const overlap = requests?.isShared && t('overlap');
+  const context = requests?.isShared ? 'shared' : undefined;
+  const counted = failed !== undefined && (failed > 0 ? t('failed', { count: failed, context }) : t('noneFailed'));
   if (result.unreplaced.length > 0) {
     const lost = { objects: result.unreplaced.map(({ key }) => key), count: result.unreplaced.length };
     const title = t('unreplaced', { count: lost.count, pods: podsIn(lost, voice) });
-    return [title, ...unreplacedSentences(telling), counted, overlap];
+    return [title, ...unreplacedSentences(telling), counted];
   }
   const isOff = /^(power-off|shutdown)$/.test(String(params['fault'])) && result.outcome === 'done';
   const isSolved = attempt && failed === 0 && attempt.failedPreparing === 0 && isOff;
@@ -84,7 +84,6 @@ function failureSentences(telling: Telling, attempt: Attempt | undefined): Sente
   const repairedUs = Number(params['repairedUs']) - atUs;
   return [
     isSolved ? t('solved') : counted,
-    overlap,
     lastFailedUs < result.atUs - EARLY_US && t('early', { time: timeInWords(lastFailedUs - atUs, voice) }),
     result.outcome === 'repaired' && t('repaired', { time: timeInWords(repairedUs, voice) }),
     result.newPods > 0 ? t('recovered') : result.outcome === 'done' && t('nothingToReplace'),
@@ -164,7 +163,8 @@ function ownSentences(telling: Telling): Sentences {
   const { action, result, voice, t } = telling;
   const { kind, params } = action;
   if (kind === 'fault') return [faultSentence(action, voice)];
-  if (result.outcome === 'superseded') return [t('superseded')];
+  if (result.outcome === 'superseded')
+    return [t('superseded', { context: result.wait?.obstacle ? 'stuck' : result.wait?.kind })];
   if (result.outcome === 'dropped') return [t('dropped'), t('droppedText')];
   if (params['isBrief']) return [kind === 'load' ? loadSentences(telling)[0] : t('stored'), say(voice, 'brief')];
   if (/^(cordon|drain|remove-node|add-node|node-repair)$/.test(kind)) return nodeSentences(telling);
@@ -195,7 +195,6 @@ export function resultSentences(action: ActionRecord, result: ActionResult, voic
   const isFollowed = result.outcome !== 'superseded' && result.outcome !== 'dropped';
   if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
   const { failed = 0, isShared = false } = action.requests ?? {};
-  // Those that end an overload or a failure count what is left of it, which would look like their own harm.
-  const isOwn = !isShared || stepOf(action, 'caught-up') !== undefined;
-  return compact(...ownSentences(telling), failed > 0 && isOwn && t('meanwhile', { count: failed }));
+  const context = isShared && !stepOf(action, 'caught-up') ? 'shared' : undefined;
+  return compact(...ownSentences(telling), failed > 0 && t('meanwhile', { count: failed, context }));
 }

@@ -97,6 +97,11 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
       return [kind, { count: action.params['to'], service: serviceIn(objects, voice) }];
     case 'replicaset':
       return [`${kind}_${params['verb']}`, { which: say(voice, `replicaSet.${replicaSetIn(action, step)}`) }];
+    case 'created':
+      return [
+        kind,
+        { context: action.kind === 'node-failure' && count === 1 && !voice.hidesNames ? 'new' : undefined },
+      ];
     case 'scheduled':
       return [isByUser(step) ? 'bound' : kind, { nodes: nodesIn(related, voice) }];
     case 'stuck':

@@ -65,7 +65,7 @@ const textOf = (language: Language, key: string, values: object = {}): string =>
   translate('diagnosis', language)(key as 'others', { ...values });
 
 /** Which variant of a cause's text applies. */
-function variantOf(problem: Problem, { imageProblems, isPast }: StatusFacts): string | undefined {
+function variantOf(problem: Problem, { imageProblems, isPast, outage }: StatusFacts): string | undefined {
   const { cause, signs } = problem;
   const { values } = signs;
   const { stop } = signs as Partial<RequestSigns>;
@@ -76,6 +76,7 @@ function variantOf(problem: Problem, { imageProblems, isPast }: StatusFacts): st
     throttled: (signs as PodSigns).cpu?.isStarting && 'starting',
     overload: values['cpuLimit'] !== undefined && 'limited',
     notListening: values['starting'] !== undefined && (values['cpuLimit'] === undefined ? 'starting' : 'limited'),
+    podStopped: /^(etcd|kube-(apiserver|controller-manager))$/.test(outage?.component ?? '') && 'outage',
     hung: values['probe'],
     oomKilled: values['limit'] === undefined && 'node',
     crashed: (signs as PodSigns).restarts === 0 && 'now',

@@ -55,8 +55,8 @@ function processesOf(ledger: Ledger, type: string, target: string): Actor[] {
 
 function kindOf(type: string, nodes: readonly string[], processes: readonly Actor[]): ActionKind {
   if (type === 'add-node') return type;
-  if (BREAKS.test(type)) return processes.length > 0 ? 'stop' : nodes.length > 0 ? 'node-failure' : 'fault';
-  if (REPAIRS.test(type)) return processes.length > 0 ? 'start' : nodes.length > 0 ? 'node-repair' : 'fault';
+  if (BREAKS.test(type)) return nodes.length > 0 ? 'node-failure' : processes.length > 0 ? 'stop' : 'fault';
+  if (REPAIRS.test(type)) return nodes.length > 0 ? 'node-repair' : processes.length > 0 ? 'start' : 'fault';
   return 'fault';
 }
 

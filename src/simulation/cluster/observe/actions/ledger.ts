@@ -98,6 +98,7 @@ export class Ledger {
     action.result = {
       outcome,
       atUs: outcome === 'done' || outcome === 'repaired' ? action.lastUs : this.nowUs,
+      ...((outcome === 'superseded' || outcome === 'dropped') && action.wait && { wait: action.wait }),
       pods: pods.length,
       newPods: [...action.newPods].filter(([key, restartedUs]) => restartedUs === 0 && isReady(key)).length,
       unreplaced: [...action.unreplaced].slice(0, MAX_NAMED).map(([key, isStateful]) => ({ key, isStateful })),

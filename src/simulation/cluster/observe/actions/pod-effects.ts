@@ -115,7 +115,8 @@ function onLost(ledger: Ledger, commit: Commit, author: Action | undefined): voi
     : removerOf(ledger, commit);
   if (effect) ledger.credit(causes, { ...effect, object: key, span });
   const isByOwner = effect?.kind === 'deleted' && effect.related !== undefined;
-  for (const action of followersOf(ledger, key)) {
+  const followers = followersOf(ledger, key);
+  for (const action of followers) {
     action.newPods.delete(key);
     action.unlisted.delete(key);
     if (!isTrue(before, 'Ready') && !causes.includes(action)) action.hasLostNewPod = true;
@@ -126,7 +127,9 @@ function onLost(ledger: Ledger, commit: Commit, author: Action | undefined): voi
     if (workload) action.workloads.add(workload);
     if (isTrue(before, 'Ready')) action.riskUs = ledger.nowUs;
   }
-  if (!isByOwner) claimReplacement(ledger, commit, causes);
+  // A new pod that fails by itself, as a Job's can, is replaced for the action that wanted it.
+  const isRetried = causes.length === 0 && ownerOf(before!) !== undefined;
+  if (!isByOwner) claimReplacement(ledger, commit, isRetried ? followers : causes);
 }
 
 function claimReplacement(ledger: Ledger, { key, object, before }: Commit, causes: Causes): void {

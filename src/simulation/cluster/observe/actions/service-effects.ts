@@ -1,5 +1,6 @@
 // Finds the action behind each change to a Service's endpoints, rules and load balancer.
 import type { EndpointSlice } from 'kubernetes-types/discovery/v1.d.ts';
+import { deepEqual } from '../../../apimachinery/equality.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { MarkSpan } from '../../../engine/index.ts';
 import type { Action } from './action.ts';
@@ -25,7 +26,7 @@ export function onEndpointSlice(ledger: Ledger, { object, before, actor, span }:
   const service = `services/${namespace}/${labels?.['kubernetes.io/service-name']}`;
   const ofService = ledger.open(({ services }) => services.has(service));
   const [was, is] = [readyPodsOf(before), readyPodsOf(object)];
-  const credit = (kind: 'listed' | 'unlisted', pod: string | undefined, own: readonly Action[]): void => {
+  const credit = (kind: 'listed' | 'unlisted' | 'relisted', pod: string | undefined, own: readonly Action[]): void => {
     const causes = own.length > 0 ? own : ofService;
     // A new Service's first pod can come later than its first, empty slice.
     for (const action of causes) if (pod && action.step(kind)?.count === 0) action.amend(kind, undefined);
@@ -39,6 +40,7 @@ export function onEndpointSlice(ledger: Ledger, { object, before, actor, span }:
   const isNew = (pod: string) => (action: Action) => action.unlisted.has(pod) || ofService.length === 0;
   for (const pod of is) if (!was.has(pod)) credit('listed', pod, followersOf(ledger, pod).filter(isNew(pod)));
   for (const pod of was) if (!is.has(pod)) credit('unlisted', pod, removersOf(ledger, pod));
+  if (was.size > 0 && is.size > 0 && !deepEqual(object!['ports'], before!['ports'])) credit('relisted', undefined, []);
   for (const action of ofService)
     if (action.unlisted.delete(service) && is.size === 0 && action.workloads.size === 0)
       credit('listed', undefined, []);

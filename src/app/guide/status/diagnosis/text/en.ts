@@ -335,6 +335,8 @@ export const diagnosis = {
     },
     podStopped: {
       text: "Requests went to a pod that has stopped or is stopping. It takes a moment until every node's rules leave it out.",
+      text_outage:
+        "Requests go to a pod that has stopped. It stays an endpoint until the control plane works again, because the EndpointSlice controller can't take it out.",
     },
     notListening: {
       text: "Requests reach {{pod}} while its container isn't listening.",

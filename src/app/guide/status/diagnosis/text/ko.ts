@@ -339,6 +339,8 @@ export const diagnosis: Translation<typeof english> = {
     },
     podStopped: {
       text: '종료되었거나 종료 중인 파드로 요청이 전달되었습니다. 모든 노드의 규칙에서 파드가 빠지기까지는 시간이 조금 걸립니다.',
+      text_outage:
+        '종료된 파드로 요청이 전달됩니다. 컨트롤 플레인이 복구될 때까지 엔드포인트슬라이스 컨트롤러가 이 파드를 제외하지 못합니다.',
     },
     notListening: {
       text: '컨테이너가 포트를 열지 않은 동안 {{pod}} 파드에 요청이 도착했습니다.',
