@@ -140,7 +140,7 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
   const own = action && ({ topic: 'action', eyebrow: name, ...wordsOfAction(action, facts, language) } as const);
   if (facts.cluster === 'loading') return { topic: 'loading', eyebrow, title: '' };
   if (own && picked.action === action.id && !problem) return own;
-  const isMeasuring = action?.wait?.kind === 'measure' && action.kind === 'load' && !stepOf(action, 'queued');
+  const isMeasuring = action?.wait?.kind === 'measure' && Number(action.params['to']) > 0 && !stepOf(action, 'queued');
   const isLoadLeading =
     action?.kind === 'scale' ||
     !action ||
