@@ -33,11 +33,13 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
   useGuideKeys({ ...document, next });
   useFocus(root, step.id, teaches && !loading);
   useScroll(body, step.id, teaches ? `${step.blocks.map(({ kind }) => kind).join()} ${question?.answer}` : '');
+  // Another action's buttons are new ones, so that a click that has begun can't land on them.
+  const scope = source === 'status' ? step.id : '';
   const render = (block: Block, index: number) =>
     block.kind === 'question' ? (
       <QuestionForm key={step.id} question={block} selected={selected} onSelect={select} />
     ) : (
-      <BlockView key={(block.kind === 'figure' && block.id) || `${block.kind} ${index}`} block={block} />
+      <BlockView key={(block.kind === 'figure' && block.id) || `${scope} ${block.kind} ${index}`} block={block} />
     );
   const [spoken, controls] = splitAtControls(step.blocks);
   const isCaption = source === 'status' || source === 'storm';

@@ -119,7 +119,7 @@ function blocksOf(showing: Showing): Block[] {
       facts.wait && { kind: 'note', text: waitText(facts.wait, facts.nowUs, language) },
     ...(hasPanels && !isFailure ? contributions('statusBlocks').flatMap((blocks) => blocks()) : []),
     otherActionsBlock('earlier', status.earlier, others),
-    hasPanels && !isBusy && menuOf(language),
+    hasPanels && !isBusy && status.earlier.length === 0 && menuOf(language),
   );
 }
 

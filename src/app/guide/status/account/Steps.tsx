@@ -1,4 +1,5 @@
 import { useEffect, useId, useState } from 'react';
+import type { ActionKind } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../i18n/index.ts';
 import { store } from '../../../state/index.ts';
 import { Text } from '../../document/Text.tsx';
@@ -6,6 +7,7 @@ import type { ListedStep } from './steps.ts';
 import './account.css';
 
 interface StepsProps {
+  readonly kind: ActionKind;
   readonly steps: readonly ListedStep[];
   /** Names the action, where the headline is about something else. */
   readonly heading?: string | undefined;
@@ -14,7 +16,7 @@ interface StepsProps {
 }
 
 /** The numbered list "What happened". Selecting a step highlights its actor and objects on the stage. */
-export function Steps({ steps, heading, isGrowing }: StepsProps) {
+export function Steps({ kind, steps, heading, isGrowing }: StepsProps) {
   const { t } = useTexts('account');
   const prefix = useId();
   const [selected, setSelected] = useState<string>();
@@ -27,7 +29,7 @@ export function Steps({ steps, heading, isGrowing }: StepsProps) {
   }, [keys]);
   const current = isGrowing ? steps.findLast(({ state }) => state !== 'next')?.id : undefined;
   return (
-    <div className="account">
+    <div className="account" data-kind={kind} data-growing={isGrowing || undefined}>
       <p className="account__heading" data-optional={heading === undefined || undefined}>
         {heading ?? t('label')}
       </p>
@@ -42,7 +44,12 @@ export function Steps({ steps, heading, isGrowing }: StepsProps) {
               if (!(target as Element).closest('.account__text button')) setSelected(id === selected ? undefined : id);
             }}
           >
-            <button type="button" aria-pressed={id === selected} aria-labelledby={`${prefix}-${index}`}>
+            <button
+              type="button"
+              aria-pressed={id === selected}
+              id={`${prefix}-number-${index}`}
+              aria-labelledby={`${prefix}-number-${index} ${prefix}-${index}`}
+            >
               {index + 1}
             </button>
             <span id={`${prefix}-${index}`} className="account__text">

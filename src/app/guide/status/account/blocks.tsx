@@ -14,7 +14,9 @@ export function stepBlocks(action: ActionRecord, facts: StatusFacts, language: L
   const voice = voiceFor(action, facts, language);
   const steps = stepsOf(action, facts, voice);
   const name = actionName(action, voice);
-  const content = <Steps steps={steps} heading={name === eyebrow ? undefined : name} isGrowing={!action.result} />;
+  const content = (
+    <Steps kind={action.kind} steps={steps} heading={name === eyebrow ? undefined : name} isGrowing={!action.result} />
+  );
   return compact<Block>(
     steps.length > 0 && { kind: 'figure', content, id: `steps ${action.id}` },
     action.isShared && { kind: 'note', text: translate('account', language)('shared') },
@@ -34,5 +36,5 @@ export function otherActionsBlock(
   }));
   const label = translate('account', language)(which);
   const content = <OtherActions label={label} actions={others} isOpen={which === 'open'} onSelect={onSelect} />;
-  return others.length > 0 && { kind: 'figure', content, id: which };
+  return others.length > 0 && { kind: 'figure', content, id: `${which} ${others.map(({ id }) => id).join()}` };
 }
