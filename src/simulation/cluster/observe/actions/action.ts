@@ -53,6 +53,7 @@ export class Action {
   rulesDueUs = 0;
   /** When the user last changed its load, or its autoscaler last rescaled. */
   changedUs: number;
+  checkedUs = 0;
   /** Whether it has changed since it was last sent. */
   isDirty = true;
   readonly workloads = new Set<string>();

@@ -30,6 +30,8 @@ export interface CommandTraits {
 const KEPT_RECORDS = 40;
 /** How often waits are checked when nothing was written, and how often an action with many pods is sent. */
 const CHECK_US = 200_000;
+/** A check visits each of an action's pods, so one with a thousand is checked every two seconds. */
+const CHECK_US_PER_POD = 2_000;
 /** Enough for kubectl's reads between two of its writes. */
 const MAX_CAUSES = 512;
 const MAX_KNOWN_SPANS = 2_000;
@@ -194,7 +196,10 @@ export class ActionRecorder {
     const { nowUs } = ledger;
     if (isDue) this.checkAtUs = nowUs + CHECK_US;
     for (const action of ledger.unclosed) {
-      if (!isDue && action.newPods.size + action.lostPods.size + action.subjects.length > MAX_NAMED) continue;
+      const size = action.newPods.size + action.lostPods.size + action.subjects.length;
+      if (!action.result && size > MAX_NAMED && (!isDue || nowUs < action.checkedUs + size * CHECK_US_PER_POD))
+        continue;
+      action.checkedUs = nowUs;
       if (!action.result) settle(ledger, action);
       const isClosed = action.result !== undefined && nowUs >= requestsEndUs(ledger, action);
       if (action.isDirty || isClosed) this.send(action.id, action.record(isClosed ? nowUs : undefined));
