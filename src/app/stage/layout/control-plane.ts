@@ -1,4 +1,5 @@
 import { bottomOf, centerOf, equal, rightOf, splitColumns, splitRows, type Point, type Rect } from './geometry.ts';
+import { USUAL_SPACING, type Spacing } from './spacing.ts';
 
 /**
  * Identifies a card: a component's ID, `control-plane` for the machine, or the machine name of an external etcd
@@ -73,9 +74,6 @@ const STAGE_WIDTH = 76;
 /** The request stages need room for the API server's name on their left and its counters on their right. */
 const MIN_WIDTH_FOR_STAGES = 700;
 
-/** The height of a card with its name, its role and three lines. */
-export const FULL_CARD = 118;
-
 /** The range of heights for the row of cards. */
 export function cardHeights(
   { components, etcd }: ControlPlaneInput,
@@ -138,12 +136,13 @@ export function layoutControlPlane(
   width: number,
   cardHeight: number,
   compact: boolean,
+  spacing: Pick<Spacing, 'wires' | 'bar'> = USUAL_SPACING,
 ): ControlPlane {
-  const [padding, wireLength, barHeight] = compact ? [4, 7, ROW] : [5, 7, 26];
+  const [padding, barHeight] = compact ? [4, ROW] : [5, spacing.bar];
   const header = headerOf(width, input.machineCards);
   const top = ROW;
   const row = { x: padding, y: top + padding, width: width - 2 * padding - WIRE_LANE, height: cardHeight };
-  const bar = { x: padding, y: bottomOf(row) + wireLength, width: width - 2 * padding, height: barHeight };
+  const bar = { x: padding, y: bottomOf(row) + spacing.wires, width: width - 2 * padding, height: barHeight };
   const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
   const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [23, 35, 20][index]!);
   const columns = splitColumns(row, [...weights, compact ? 5 : 39], WIRE_LANE);
@@ -216,7 +215,7 @@ function machineCard(rect: Rect, firstColumn: Rect, bar: Rect) {
 
 function stagesIn(bar: Rect): Rect[] {
   const width = requestStages.length * (STAGE_WIDTH + 12) - 12;
-  const row = { x: rightOf(bar) - 160 - width, y: bottomOf(bar) - 22, width, height: 18 };
+  const row = { x: rightOf(bar) - 160 - width, y: bar.y + Math.floor((bar.height - 18) / 2), width, height: 18 };
   return splitColumns(row, equal(requestStages.length), 12);
 }
 

@@ -3,7 +3,6 @@ import type { SubjectName } from '../subjects/subject.ts';
 import { cloudSpace, insideCloud, layoutCloud, NO_CLOUD, withCloudBand, type Cloud } from './cloud.ts';
 import {
   cardHeights,
-  FULL_CARD,
   layoutControlPlane,
   layoutFolded,
   type ControlPlane,
@@ -15,6 +14,7 @@ import type { HeldNode } from './held-node.ts';
 import { compareNames } from './names.ts';
 import { NODE_ROW, WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutNodeRows } from './node-rows.ts';
+import { FULL_CARD, NARROW_NETWORK, spacingIn, USUAL_SPACING, type Spacing } from './spacing.ts';
 import { plainNodes, subjectLane, withSubject } from './subject.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
@@ -82,6 +82,8 @@ interface Level extends WorkerLevel {
   readonly hasFewServices?: boolean;
   /** Whether nodes are side by side even on a phone, which takes less height. */
   readonly hasColumns?: boolean;
+  /** The space around the API server, if it gets more than usual. */
+  readonly spacing?: Spacing;
 }
 
 /** A larger cluster scrolls instead of leaving nodes out. */
@@ -102,13 +104,25 @@ export function layoutStage(input: LayoutInput): Layout {
     fold !== 'open' &&
     (fold !== 'if-needed' || first.hasRows) &&
     [...first.nodes.values()].some(({ height }) => height < least);
-  if (!isCramped && first.height <= size.height) return first;
+  if (!isCramped && first.height <= size.height) return withSpacing(input, first);
   const folded = fold !== 'open';
   for (const level of levelsOf(input, folded)) {
     const layout = arrange(input, level);
     if (layout.height <= size.height) return layout;
   }
   return arrange(input, { folded });
+}
+
+/** Widens the gaps around a single API server by the height that `layout` can spare. */
+function withSpacing(input: LayoutInput, layout: Layout): Layout {
+  if (layout.folded || layout.compact || layout.balancer || input.played) return layout;
+  const spacing = spacingIn({
+    cards: layout.bar.y - USUAL_SPACING.wires - (layout.desiredState ?? layout.cards.get('etcd')!).y,
+    leastCards: cardHeights(input, false).min,
+    nodes: [...layout.nodes.values()],
+    unused: input.size.height - layout.height,
+  });
+  return spacing ? arrange(input, { folded: false, spacing }) : layout;
 }
 
 /** From the richest to the poorest: lower cards, fewer Services, no zones, and then one node fewer at a time. */
@@ -127,7 +141,7 @@ function* levelsOf({ workers, namesZones, subjects = [] }: LayoutInput, folded: 
     yield { ...least, hidden: ranked.slice(count).sort(compareNames) };
 }
 
-function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level }: Level): Layout {
+function arrange(given: LayoutInput, { folded, hasFewServices = false, spacing, ...level }: Level): Layout {
   const hasBand = given.hasCloud === true && folded && !(given.fold === 'folded' && given.subject);
   const space = given.hasCloud ? cloudSpace(given.size, hasBand) : NO_CLOUD;
   const input = { ...given, hasFewServices, cloudSpace: space };
@@ -139,10 +153,11 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level 
   const hasColumns = level.hasColumns || input.played || ((subject || hasBand) && count <= PHONE_COLUMNS);
   const hasRows = isPhone(input) && !hasColumns && count > 0 && count <= MAX_FITTED_NODES;
   const hasList = hasRows && Boolean(level.hidden?.length);
-  const [laneHeight, networkGap] = [hasList ? 26 : subject ? subjectLane(compact) : 22, compact ? 8 : 12];
+  const laneHeight = hasList ? 26 : subject ? subjectLane(compact) : (spacing ?? USUAL_SPACING).lane;
+  const networkGap = compact ? NARROW_NETWORK : (spacing ?? USUAL_SPACING).network;
   const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
   const below = laneHeight + networkGap + trafficHeight;
-  const components = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below - space.top);
+  const components = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below - space.top, spacing);
   const controlPlane = subject
     ? withSubject(components, subject, compact)
     : hasBand
@@ -184,9 +199,10 @@ const hasZones = ({ workers, detailed, namesZones = false }: LayoutInput): boole
   groupsOf(workers, detailed || namesZones, undefined, Infinity).length > 1;
 
 /** Gives the cards the height that the worker nodes can spare. `height` is what the two share. */
-function controlPlaneOf(input: LayoutInput, height: number): ControlPlane {
+function controlPlaneOf(input: LayoutInput, height: number, spacing: Spacing | undefined): ControlPlane {
   const { width } = input.size;
   const [compact, tight] = [isCompact(input.size), isTight(input.size)];
+  if (spacing) return layoutControlPlane(input, width, spacing.cards, compact, spacing);
   if (input.played) return layoutPlayed(input, input.played, width, height);
   if (input.controlPlanes.length > 1) return layoutControlPlanes(input, width, tight);
   const { min, max } = cardHeights(input, compact);

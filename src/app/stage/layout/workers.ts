@@ -4,6 +4,7 @@ import { bottomOf, clamp, equal, rightOf, splitColumns, type More, type Rect } f
 import { compareNames, fitsIn, MONO_WIDTH, nodeLabels, textWidth } from './names.ts';
 import { NAME_INSET, type CardShape } from './node-card.ts';
 import { moved, nodeGrid, type NodeGrid } from './node-grid.ts';
+import { MAX_NODE_HEIGHT } from './spacing.ts';
 
 export interface Worker {
   readonly name: string;
@@ -49,7 +50,7 @@ type Zones = readonly (readonly [zone: string, nodes: readonly string[]])[];
 const MIN = { width: 72, height: 48 };
 /** A card of this width has room for pod names. */
 const NAMED_WIDTH = 96;
-const MAX = { width: 460, height: 260 };
+const MAX = { width: 460, height: MAX_NODE_HEIGHT };
 const MIN_GRID_HEIGHT = 220;
 /** The space that a zone's frame takes above its nodes, and on their other sides. */
 export const ZONE = { head: 24, padding: 4 };

@@ -1,0 +1,80 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { gridFor, podHeightFor } from '../nodes/slots.ts';
+import { bottomOf } from './geometry.ts';
+import { layoutStage, type Layout, type LayoutInput, type Size } from './layout.ts';
+import { nodeRegions } from './node-card.ts';
+import { FULL_CARD } from './spacing.ts';
+import { viewportOf } from './viewport.ts';
+
+const workers = (count: number): LayoutInput['workers'] =>
+  Array.from({ length: count }, (_, at) => ({ name: `node-${at + 1}`, zone: `zone-${at % 3}` }));
+
+const shop = (size: Size, changes: Partial<LayoutInput> = {}): Layout =>
+  layoutStage({
+    size,
+    workers: workers(3),
+    controlPlanes: ['control-plane'],
+    machineCards: false,
+    components: ['kube-scheduler', 'kube-controller-manager'],
+    etcd: [],
+    detailed: false,
+    services: ['services/default/shop'],
+    users: true,
+    expectsUsers: true,
+    outside: [],
+    ...changes,
+  });
+
+/** The room for a few nodes on a stage of this size in CSS pixels. */
+const roomOf = (width: number, height: number, minText?: number): Size =>
+  viewportOf({ width, height }, minText, true, true).size;
+
+const gapsOf = ({ bar, cards, nodes }: Layout): Record<'above' | 'bar' | 'below', number> => ({
+  above: bar.y - bottomOf(cards.get('etcd')!),
+  bar: bar.height,
+  below: nodes.get('node-1')!.y - bottomOf(bar),
+});
+
+const LAPTOP = roomOf(928, 584);
+
+test.each([
+  ['1280×720', LAPTOP, { above: 26, bar: 26, below: 27 }],
+  ['1024×768', roomOf(724, 599), { above: 40, bar: 32, below: 40 }],
+  ['1440×900', roomOf(1044, 764), { above: 40, bar: 32, below: 40 }],
+  ['1920×1080', roomOf(1456, 944), { above: 40, bar: 26, below: 38 }],
+])('at %s, the API server has room above and below it', (_, size, gaps) => expect(gapsOf(shop(size))).toEqual(gaps));
+
+test('wider gaps leave whole cards and two rows of named pods, also on a failed node', () => {
+  const anySize = fc.record({
+    width: fc.integer({ min: 500, max: 1400 }),
+    height: fc.integer({ min: 400, max: 800 }),
+  });
+  const property = fc.property(anySize, fc.integer({ min: 1, max: 6 }), fc.boolean(), (size, count, namesZones) => {
+    const layout = shop(size, { workers: workers(count), namesZones });
+    const { above, below } = gapsOf(layout);
+    fc.pre(above > 7);
+    expect(layout.height).toBeLessThanOrEqual(size.height);
+    expect(layout.cards.get('kube-controller-manager')!.height).toBeGreaterThanOrEqual(FULL_CARD);
+    expect(above === 40 || below === 27 + (layout.zones.length > 0 ? 24 : 0)).toBe(true);
+    const card = layout.nodes.get('node-1')!;
+    expect(gridFor(4, nodeRegions(card).pods).height).toBeGreaterThanOrEqual(podHeightFor(1));
+    expect(gridFor(4, nodeRegions(card, true).pods).height).toBeGreaterThanOrEqual(podHeightFor(1));
+  });
+  fc.assert(property, { seed: 24, numRuns: 200 });
+});
+
+test.each<[string, Size, Partial<LayoutInput>]>([
+  ['above a panel', roomOf(928, 411), {}],
+  ['on a phone', roomOf(390, 408), {}],
+  ['on a small projector', roomOf(717, 676, 16), { isProjected: true }],
+  ['with six nodes', viewportOf({ width: 928, height: 584 }, undefined).size, { workers: workers(6) }],
+  ['with two rows of nodes', roomOf(1044, 764), { workers: workers(12) }],
+  ['with a role', LAPTOP, { played: { 'kube-scheduler': { nodes: 3, sets: 0 } } }],
+])('a stage %s keeps its height for the cards and the nodes', (_, size, changes) => {
+  const layout = shop(size, changes);
+  expect([gapsOf(layout).above, layout.lane.height]).toEqual([7, 22]);
+});
+
+test('several control planes keep their height for the cards and the nodes', () =>
+  expect(shop(LAPTOP, { controlPlanes: ['a', 'b', 'c'] }).lane.height).toBe(22));

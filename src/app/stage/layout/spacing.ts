@@ -1,0 +1,68 @@
+// The space around the API server, in which objects travel between the components.
+import { clamp, type Rect } from './geometry.ts';
+
+/** Heights in stage pixels, from top to bottom. */
+export interface Spacing {
+  /** The row of control plane cards. */
+  readonly cards: number;
+  /** The wires between the cards and the API server. */
+  readonly wires: number;
+  readonly bar: number;
+  /** The band between the control plane's frame and the worker nodes. */
+  readonly lane: number;
+  /** The gap between the worker nodes and the Services. */
+  readonly network: number;
+}
+
+/** The spacing of a stage that has no height to spare. */
+export const USUAL_SPACING = { wires: 7, bar: 26, lane: 22, network: 12 };
+export const NARROW_NETWORK = 8;
+/** With the frame's padding, the lane makes a gap as high as the one above the bar. */
+const MOST_SPACING = { wires: 40, bar: 32, lane: 35 };
+
+/** The height of a card with its name, its role and three lines. */
+export const FULL_CARD = 118;
+/** A node's card gets no higher than this. */
+export const MAX_NODE_HEIGHT = 260;
+/** More nodes than this share a row only as narrow cards. */
+const FEW_NODES = 4;
+
+/** A node of this height has two rows of pods with their workloads and suffixes, also above a failure's status. */
+const TWO_ROWS_HEIGHT = 167;
+
+/** The height that a node doesn't give up. A narrow card stacks its pods, so it has a use for all of its height. */
+const keptHeight = ({ width }: Rect, count: number): number =>
+  count > FEW_NODES || width < 176 ? MAX_NODE_HEIGHT : TWO_ROWS_HEIGHT;
+
+interface Room {
+  /** The height of the control plane's cards, and the least that they can have. */
+  readonly cards: number;
+  readonly leastCards: number;
+  readonly nodes: readonly Rect[];
+  /** The height that is left under everything. */
+  readonly unused: number;
+}
+
+/**
+ * Gives the height that a layout with `USUAL_SPACING` can spare to the wires above the API server, then to the lane
+ * under it, and then to its bar. Returns undefined if there is none.
+ */
+export function spacingIn({ cards, leastCards, nodes, unused }: Room): Spacing | undefined {
+  const [node] = nodes;
+  if (!node || nodes.some(({ y }) => y !== node.y)) return undefined;
+  const ofNodes = unused + node.height - keptHeight(node, nodes.length);
+  if (ofNodes < 0) return undefined;
+  const ofCards = Math.max(0, cards - Math.max(FULL_CARD, leastCards));
+  const ofNetwork = Math.min(ofNodes, USUAL_SPACING.network - NARROW_NETWORK);
+  let taken = 0;
+  const grow = (part: keyof typeof MOST_SPACING): number => {
+    const more = Math.min(ofNodes + ofCards + ofNetwork - taken, MOST_SPACING[part] - USUAL_SPACING[part]);
+    taken += more;
+    return USUAL_SPACING[part] + more;
+  };
+  const grown = { wires: grow('wires'), lane: grow('lane'), bar: grow('bar') };
+  // The cards give a third, as they take a third when the stage grows.
+  const fromCards = clamp(Math.max(Math.floor((taken - unused) / 3), taken - ofNodes), 0, ofCards);
+  const fromNetwork = Math.max(0, taken - ofNodes - ofCards);
+  return taken > 0 ? { ...grown, cards: cards - fromCards, network: USUAL_SPACING.network - fromNetwork } : undefined;
+}
