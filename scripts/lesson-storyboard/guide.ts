@@ -27,6 +27,17 @@ export const pressIfShown = (page: Page, label: string): Promise<void> =>
     if (button?.textContent === wanted) button.click();
   }, label);
 
+/** Matches a text with any values in its placeholders. */
+export const patternOf = (text: string): RegExp =>
+  new RegExp(text.replace(/[.()?]/g, '\\$&').replace(/\{\{\w+\}\}\S*/g, '.+'));
+
+/** Waits for a button in the guide, and clicks it. The label may have placeholders. */
+export const pressButton = (page: Page, label: string): Promise<void> =>
+  page
+    .locator('.guide__document')
+    .getByRole('button', { name: patternOf(label) })
+    .click();
+
 const TIMEOUT_MS = 120_000;
 
 /** Polls the guide until `isReached` is true. Rejects after two minutes, naming `what` it waited for. */

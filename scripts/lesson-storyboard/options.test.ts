@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { readOptions } from './options.ts';
 
-const read = (line: string) => readOptions(line.split(' ').filter(Boolean), ['opening', 'probes'], '/home');
+const read = (line: string) => readOptions(line.split(' ').filter(Boolean), ['opening', 'probes', 'scale-up'], '/home');
 
 test('each size and language gets its own folder, unless one is given', () => {
   expect(read('probes').folder).toMatch(/storyboards.probes-1280x720-en$/);
@@ -12,7 +12,23 @@ test('each size and language gets its own folder, unless one is given', () => {
     language: 'ko',
     folder: resolve('/home', 'here'),
     builds: false,
+    isStageOnly: false,
+    fromMs: 0,
+    toMs: Infinity,
   });
+});
+
+test('a filmstrip can be cropped and limited to a range of seconds', () => {
+  expect(read('scale-up --stage-only --from 1.2 --to 4')).toMatchObject({
+    isStageOnly: true,
+    fromMs: 1_200,
+    toMs: 4_000,
+  });
+});
+
+test('another build folder is used as it is', () => {
+  expect(read('probes')).toMatchObject({ builds: true, dist: undefined });
+  expect(read('probes --dist other')).toMatchObject({ builds: false, dist: resolve('/home', 'other') });
 });
 
 test.for([
@@ -23,6 +39,12 @@ test.for([
   ['probes --size 0x768', 'from 240 to 4096'],
   ['probes --language de', 'must be en or ko'],
   ['probes --out=', '--out needs a folder'],
+  ['probes --dist=', '--dist needs a folder'],
+  ['probes --stage-only', '--stage-only works only for a filmstrip: scale-up, '],
+  ['opening --to 3', '--to works only for a filmstrip'],
+  ['scale-up --from 2s', '--from must be a number of seconds'],
+  ['scale-up --to=-1', '--to must be a number of seconds'],
+  ['scale-up --from 3 --to 2', "--from can't be later than --to"],
   ['probes --fast', "Unknown option '--fast'"],
 ] as const)('"%s" is rejected', ([line, message]) => {
   expect(() => read(line)).toThrow(message);

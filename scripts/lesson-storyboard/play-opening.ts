@@ -6,15 +6,11 @@ import { status as english } from '../../src/app/i18n/en/status.ts';
 import { status as korean } from '../../src/app/i18n/ko/status.ts';
 import { isReady, state } from '../../tests/browser/steps.ts';
 import type { View } from '../../tests/browser/visit.ts';
-import { pressIfShown, waitForGuide } from './guide.ts';
+import { patternOf, pressButton, pressIfShown, waitForGuide } from './guide.ts';
 import type { Storyboard } from './storyboard.ts';
 
 /** Requests have started to fail by then, and Kubernetes hasn't noticed. */
 const UNNOTICED_MS = 15_000;
-
-/** Matches a text with any values in its placeholders. */
-const patternOf = (text: string): RegExp =>
-  new RegExp(text.replace(/[.()?]/g, '\\$&').replace(/\{\{\w+\}\}\S*/g, '.+'));
 
 /** Powers off a node on the first screen, captures each stage of the recovery, and powers the node on again. */
 export async function playOpening(board: Storyboard, language: View['language']): Promise<void> {
@@ -22,15 +18,10 @@ export async function playOpening(board: Storyboard, language: View['language'])
   const { opening, ending, skip } = { en: english, ko: korean }[language];
   const { wait } = { en: englishAccount, ko: koreanAccount }[language];
   const result = { en: englishResults, ko: koreanResults }[language];
-  const press = (label: string) =>
-    page
-      .locator('.guide__document')
-      .getByRole('button', { name: patternOf(label) })
-      .click();
   const reach = (heading: string) => waitForGuide(page, `"${heading}"`, ({ title }) => patternOf(heading).test(title));
   await isReady(page);
   await board.capture('First screen');
-  await press(opening.powerOff);
+  await pressButton(page, opening.powerOff);
   const { nowMs: faultAtMs } = await state(page);
   await board.capture('Power off');
   await waitForGuide(page, 'the clock to run', async () => (await state(page)).nowMs > faultAtMs + UNNOTICED_MS);
@@ -44,7 +35,7 @@ export async function playOpening(board: Storyboard, language: View['language'])
   await board.capture('Eviction');
   await reach(result.failed_other);
   await board.capture('Recovered');
-  await press(ending.powerOn);
+  await pressButton(page, ending.powerOn);
   await reach(result.returned);
   await board.capture('Power on');
 }

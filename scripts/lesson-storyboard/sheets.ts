@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
-import type { View } from '../../tests/browser/visit.ts';
 
 export interface Frame {
   readonly file: string;
@@ -11,14 +10,17 @@ export interface Frame {
 interface Sheets {
   readonly title: string;
   readonly frames: readonly Frame[];
-  readonly frameSize: View['size'];
   readonly folder: string;
+  /** Whether to fit more and smaller frames on a sheet, as for a filmstrip. */
+  readonly isDense: boolean;
 }
 
 const WIDTH_PX = 1900;
 const MAX_HEIGHT_PX = 1700;
 /** Small text is still readable at this scale. */
 const MIN_SCALE = 0.65;
+/** At this scale, names and labels are still readable. */
+const MIN_DENSE_SCALE = 0.49;
 const MAX_COLUMNS = 5;
 
 const STYLE = `
@@ -33,15 +35,19 @@ const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceA
 const figureOf = ({ file, label, png }: Frame): string =>
   `<figure>${escaped(label)} <small>${file}</small><img src="data:image/png;base64,${png.toString('base64')}"></figure>`;
 
-function gridOf({ width, height }: View['size']) {
-  const columns = Math.min(MAX_COLUMNS, Math.max(1, Math.floor(WIDTH_PX / (width * MIN_SCALE))));
+function gridOf({ png }: Frame, isDense: boolean): { readonly columns: number; readonly perSheet: number } {
+  // A PNG's header has the image's size at these offsets.
+  const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
+  const minScale = isDense ? MIN_DENSE_SCALE : MIN_SCALE;
+  const columns = Math.min(MAX_COLUMNS, Math.max(1, Math.floor(WIDTH_PX / (width * minScale))));
   const scale = Math.min(1, WIDTH_PX / columns / width);
   return { columns, perSheet: columns * Math.max(1, Math.floor(MAX_HEIGHT_PX / (height * scale))) };
 }
 
 /** Writes the frames as contact sheets, in reading order. Returns the sheets' paths. */
-export async function writeSheets(browser: Browser, { title, frames, frameSize, folder }: Sheets): Promise<string[]> {
-  const { columns, perSheet } = gridOf(frameSize);
+export async function writeSheets(browser: Browser, { title, frames, folder, isDense }: Sheets): Promise<string[]> {
+  if (!frames[0]) return [];
+  const { columns, perSheet } = gridOf(frames[0], isDense);
   const length = Math.ceil(frames.length / perSheet);
   const paths = Array.from({ length }, (_, index) => join(folder, `sheet-${index + 1}.png`));
   const page = await browser.newPage({ viewport: { width: WIDTH_PX, height: 100 } });

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { readGuide } from './guide.ts';
@@ -12,7 +12,7 @@ export class Storyboard {
   readonly page: Page;
   readonly frames: Frame[] = [];
   private readonly folder: string;
-  private readonly log: (line: string) => void;
+  readonly log: (line: string) => void;
 
   /** Deletes the frames and sheets of an earlier run, and keeps any other files. */
   constructor(page: Page, folder: string, log: (line: string) => void) {
@@ -30,13 +30,19 @@ export class Storyboard {
     await this.page.waitForTimeout(settleMs);
     if (settleMs > 0) await this.page.locator('.test-stage__picture[aria-busy=true]').waitFor({ state: 'detached' });
     const label = [name, (await readGuide(this.page)).title].filter(Boolean).join(': ');
+    this.log(`${this.add(label, await this.page.screenshot())}  ${label}`);
+  }
+
+  /** Adds a picture as a frame. Returns its file's name. */
+  add(label: string, png: Buffer): string {
     const file = `frame-${String(this.frames.length + 1).padStart(2, '0')}.png`;
-    this.frames.push({ file, label, png: await this.page.screenshot({ path: join(this.folder, file) }) });
-    this.log(`${file}  ${label}`);
+    writeFileSync(join(this.folder, file), png);
+    this.frames.push({ file, label, png });
+    return file;
   }
 
   /** Runs `play`, closes the page and writes the sheets. If `play` fails, adds a frame of that moment, and rejects. */
-  async record(title: string, play: () => Promise<void>): Promise<void> {
+  async record(title: string, play: () => Promise<void>, isDense = false): Promise<void> {
     const { page, frames } = this;
     try {
       await play();
@@ -46,7 +52,7 @@ export class Storyboard {
       const details = `The guide says: ${(await readGuide(page)).text}\nSee ${join(this.folder, frames.at(-1)!.file)}`;
       throw new Error(`Stuck ${place}. ${(error as Error).message}\n${details}`, { cause: error });
     } finally {
-      const sheets = { title, frames, folder: this.folder, frameSize: page.viewportSize()! };
+      const sheets = { title, frames, folder: this.folder, isDense };
       await page.close();
       for (const path of await writeSheets(page.context().browser()!, sheets)) this.log(path);
     }
