@@ -41,6 +41,7 @@ export function useLayout(
     (keys) => listedPods(keys, isConcealed).some(isDrawn) && first !== '' && !second,
   );
   const { subjects, failed } = useSubjectNodes();
+  const { podLines = 0 } = useContext(LayersContext);
   const input = useMemo((): LayoutInput | undefined => {
     if (controlPlane.controlPlanes.length === 0) return undefined;
     // A control plane machine that runs the user's pods gets a whole card, in place of its name bar.
@@ -58,6 +59,7 @@ export function useLayout(
       urgent,
       namesZones,
       failed,
+      podLines,
       ...controlPlane,
       machineCards,
       ...traffic,
@@ -75,6 +77,7 @@ export function useLayout(
     urgent,
     namesZones,
     failed,
+    podLines,
     controlPlane,
     traffic,
   ]);

@@ -41,6 +41,8 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   readonly subjects?: readonly string[];
   /** The nodes that show a failure's status. */
   readonly failed?: readonly string[];
+  /** The number of lines that layers add to each pod. The nodes keep room for them. */
+  readonly podLines?: number;
   readonly played?: PlayedCards | undefined;
   /** What a folded control plane draws under its name. */
   readonly subject?: SubjectName | undefined;
@@ -120,6 +122,7 @@ function withSpacing(input: LayoutInput, layout: Layout): Layout {
     cards: layout.bar.y - USUAL_SPACING.wires - (layout.desiredState ?? layout.cards.get('etcd')!).y,
     leastCards: cardHeights(input, false).min,
     nodes: [...layout.nodes.values()],
+    podLines: input.podLines ?? 0,
     unused: input.size.height - layout.height,
   });
   return spacing ? arrange(input, { folded: false, spacing }) : layout;

@@ -76,5 +76,10 @@ test.each<[string, Size, Partial<LayoutInput>]>([
   expect([gapsOf(layout).above, layout.lane.height]).toEqual([7, 22]);
 });
 
+test.each([1, 2, 3])('the nodes keep room for pods with %d more lines', (podLines) => {
+  const { pods } = nodeRegions(shop(roomOf(724, 599), { podLines }).nodes.get('node-1')!);
+  expect(gridFor(4, pods).height).toBeGreaterThanOrEqual(podHeightFor(podLines + 1));
+});
+
 test('several control planes keep their height for the cards and the nodes', () =>
   expect(shop(LAPTOP, { controlPlanes: ['a', 'b', 'c'] }).lane.height).toBe(22));

@@ -29,16 +29,20 @@ const FEW_NODES = 4;
 
 /** A node of this height has two rows of pods with their workloads and suffixes, also above a failure's status. */
 const TWO_ROWS_HEIGHT = 167;
+/** The heights for two rows of pods that have one, two or three more lines. */
+const WITH_LINES_HEIGHTS = [182, 214, 242];
 
 /** The height that a node doesn't give up. A narrow card stacks its pods, so it has a use for all of its height. */
-const keptHeight = ({ width }: Rect, count: number): number =>
-  count > FEW_NODES || width < 176 ? MAX_NODE_HEIGHT : TWO_ROWS_HEIGHT;
+const keptHeight = ({ width }: Rect, count: number, podLines: number): number =>
+  count > FEW_NODES || width < 176 ? MAX_NODE_HEIGHT : (WITH_LINES_HEIGHTS[podLines - 1] ?? TWO_ROWS_HEIGHT);
 
 interface Room {
   /** The height of the control plane's cards, and the least that they can have. */
   readonly cards: number;
   readonly leastCards: number;
   readonly nodes: readonly Rect[];
+  /** The number of lines that layers add to each pod, from 0 to 3. */
+  readonly podLines: number;
   /** The height that is left under everything. */
   readonly unused: number;
 }
@@ -47,10 +51,10 @@ interface Room {
  * Gives the height that a layout with `USUAL_SPACING` can spare to the wires above the API server, then to the lane
  * under it, and then to its bar. Returns undefined if there is none.
  */
-export function spacingIn({ cards, leastCards, nodes, unused }: Room): Spacing | undefined {
+export function spacingIn({ cards, leastCards, nodes, podLines, unused }: Room): Spacing | undefined {
   const [node] = nodes;
   if (!node || nodes.some(({ y }) => y !== node.y)) return undefined;
-  const ofNodes = unused + node.height - keptHeight(node, nodes.length);
+  const ofNodes = unused + node.height - keptHeight(node, nodes.length, podLines);
   if (ofNodes < 0) return undefined;
   const ofCards = Math.max(0, cards - Math.max(FULL_CARD, leastCards));
   const ofNetwork = Math.min(ofNodes, USUAL_SPACING.network - NARROW_NETWORK);
