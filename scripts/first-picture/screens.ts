@@ -28,7 +28,7 @@ export const screens: readonly Screen[] = [
     window: { width: 1280, height: 720 },
     stage: { width: 790, height: 496 },
     widths: [790, 1390, 60],
-    heights: [416, 704, 16],
+    heights: [416, 704, 8],
     fits: '(aspect-ratio < 2.8)',
   },
   {
@@ -46,7 +46,7 @@ export const screens: readonly Screen[] = [
     window: { width: 1024, height: 768 },
     stage: { width: 720, height: 496 },
     widths: [580, 900, 40],
-    heights: [400, 688, 24],
+    heights: [400, 688, 8],
     fits: '(height >= 400px)',
   },
   {
@@ -55,7 +55,7 @@ export const screens: readonly Screen[] = [
     window: { width: 820, height: 1100 },
     stage: { width: 780, height: 480 },
     widths: [600, 900, 60],
-    heights: [400, 592, 16],
+    heights: [400, 592, 8],
     fits: '(height >= 400px)',
   },
 ];
