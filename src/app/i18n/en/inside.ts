@@ -77,6 +77,7 @@ export const inside = {
     none: 'none',
     everySeconds: 'every {{seconds}} s',
     inARow: '{{count}} of {{needed}} {{result}}',
+    notProbed: 'not run yet',
     onHold: 'waiting for the restart',
   },
   proxy: {

@@ -134,6 +134,7 @@ export const mechanism = {
     'started-container': 'started container',
     restarted: 'restart {{restart}}',
     probe: '{{probe}} failed',
+    'waits-for-readiness': 'awaiting readiness',
     'back-off': 'back-off {{seconds}} s',
     killing: 'stopping container',
     evicted: 'evicted a pod',

@@ -114,6 +114,7 @@ export const why: Readonly<Record<string, string>> = {
   'kubelet.node-registered': 'The kubelet on {{machine}} registered its node with the API server.',
   'kubelet.probe': 'The {{probe}} probe of {{container}} in {{name}} {{result}}.',
   'kubelet.probe/failure': 'is failing',
+  'kubelet.probe/pending': "hasn't passed yet",
   'kubelet.probe/success': 'succeeded',
   'kubelet.pulling': 'The kubelet on {{machine}} is pulling the image {{image}} for {{name}}.',
   'kubelet.ready': '{{name}} is Ready and can receive traffic.',

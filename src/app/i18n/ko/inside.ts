@@ -79,6 +79,7 @@ export const inside: Translation<typeof english> = {
     none: '없음',
     everySeconds: '{{seconds}}초마다',
     inARow: '{{result}} {{needed}}번 중 {{count}}번',
+    notProbed: '아직 실행 전',
     onHold: '재시작 대기 중',
   },
   proxy: {

@@ -127,6 +127,7 @@ export const mechanism: Translation<typeof english> = {
     'started-container': '컨테이너 시작',
     restarted: '{{restart}}번째 재시작',
     probe: '{{probe}} 실패',
+    'waits-for-readiness': 'readiness 대기 중',
     'back-off': '백오프 {{seconds}}초',
     killing: '컨테이너 종료 중',
     evicted: '파드 축출',

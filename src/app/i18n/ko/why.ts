@@ -109,6 +109,7 @@ export const why: Readonly<Record<string, string>> = {
   'kubelet.node-registered': '{{machine}}의 kubelet이 API 서버에 노드를 등록했습니다.',
   'kubelet.probe': '{{name}} 파드의 컨테이너 {{container}}에 대한 {{probe}} 프로브가 {{result}}.',
   'kubelet.probe/failure': '실패 상태입니다',
+  'kubelet.probe/pending': '아직 성공하지 않았습니다',
   'kubelet.probe/success': '성공했습니다',
   'kubelet.pulling': '{{machine}}의 kubelet이 {{name}} 파드의 이미지 {{image}}을(를) 받고 있습니다.',
   'kubelet.ready': '{{name}} 파드가 Ready 상태가 되어 트래픽을 받을 수 있습니다.',

@@ -23,7 +23,7 @@ const probesOf = (pod: PodLike, type: string): (Probe & { readonly container: st
   );
 
 /** Whether a container still isn't ready after its first readiness probe was due. */
-const failsReadiness = ({ object }: ObjectRecord, nowUs: number): boolean =>
+export const failsReadiness = ({ object }: ObjectRecord, nowUs: number): boolean =>
   probesOf(object, 'readiness').some(({ container, initialDelaySeconds = 0, periodSeconds = 10 }) => {
     const statuses = (object['status']?.containerStatuses ?? []) as readonly ContainerStatus[];
     const { ready, started, state } = statuses.find(({ name }) => name === container) ?? {};

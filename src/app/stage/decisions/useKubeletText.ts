@@ -1,6 +1,9 @@
 import { useStore } from 'zustand';
+import type { MarkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
+import { failsReadiness } from '../../registry/attachments/probe.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { viewUs } from '../../state/index.ts';
 import { useDecision } from './useActivity.ts';
 
 type Step =
@@ -14,6 +17,16 @@ type Step =
   | 'waits-for-volume'
   | 'refreshed-volume';
 
+/** Whether a mark is about a new container whose readiness probe hasn't passed yet, but isn't overdue either. */
+function useAwaitsReadiness(mark: MarkRecord | undefined): boolean {
+  const { world, playback } = useAppStore();
+  return useStore(playback, (state) => {
+    if (mark?.method !== 'kubelet.probe' || mark.params['result'] !== 'pending') return false;
+    const pod = world.object(mark.about);
+    return !pod || !failsReadiness(pod, viewUs(state));
+  });
+}
+
 /** What a node's kubelet is doing, in a few words. Undefined while it is idle. */
 export function useKubeletText(node: string): { readonly text: string; readonly bad: boolean } | undefined {
   const { t } = useTexts('mechanism');
@@ -22,7 +35,9 @@ export function useKubeletText(node: string): { readonly text: string; readonly 
     useAppStore().world.cell('actors', `${node}/kubelet`),
     (actor) => actor?.state === 'running',
   );
+  const awaitsReadiness = useAwaitsReadiness(mark);
   if (!mark || !running) return undefined;
+  if (awaitsReadiness) return { text: t('kubelet.waits-for-readiness'), bad: false };
   const { method, params } = mark;
   const step = method.slice('kubelet.'.length);
   if (step === 'probe')

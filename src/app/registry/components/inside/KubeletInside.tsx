@@ -76,10 +76,13 @@ function ProbeLine({ probe }: { readonly probe: ProbeInspection }) {
   const notes = [kind, t('kubelet.everySeconds', { seconds: periodSeconds })];
   // The count keeps growing after it reaches the threshold, so it's shown only until then.
   if (last !== '' && last !== result) notes.push(t('kubelet.inARow', { count: inARow, needed, result: last }));
+  // Readiness starts out as a failure, before the probe has ever run.
+  const isPending = type === 'readiness' && result === 'failure' && last === '';
+  if (isPending) notes.push(t('kubelet.notProbed'));
   if (onHold) notes.push(t('kubelet.onHold'));
   return (
     <li className="queue__pod">
-      <StatusDot tone={RESULTS[result] ?? 'wait'}>{`${container} ${type}: ${result}`}</StatusDot>
+      <StatusDot tone={isPending ? 'wait' : (RESULTS[result] ?? 'wait')}>{`${container} ${type}: ${result}`}</StatusDot>
       <span className="soft">{notes.join(' · ')}</span>
     </li>
   );

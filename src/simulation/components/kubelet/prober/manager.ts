@@ -124,13 +124,14 @@ export class ProbeManager implements ProbeResults, FailedProbes, WorkerHost {
     return this.isStarted(container.podUid, container.name, `${this.source.runtimeName()}://${container.id}`);
   }
 
-  report(worker: ProbeWorker, containerId: string, result: ProbeResult): void {
+  report(worker: ProbeWorker, containerId: string, result: ProbeResult, isInitial: boolean): void {
     const pod = this.pod(worker.podUid);
     if (pod && result !== 'unknown')
       this.context.self.why('kubelet.probe', podAbout(pod), {
         probe: worker.type,
         container: worker.spec.name,
-        result,
+        // Readiness starts out as a failure, before the probe has ever run.
+        result: isInitial && result === 'failure' ? 'pending' : result,
       });
     this.onChange?.({ type: worker.type, podUid: worker.podUid, container: worker.spec.name, containerId, result });
   }

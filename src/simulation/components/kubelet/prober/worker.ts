@@ -24,7 +24,7 @@ export interface WorkerHost {
   status(uid: string): PodStatus | undefined;
   pod(uid: string): PodObject | undefined;
   inherited(uid: string, containerId: string, type: ProbeType): boolean;
-  report(worker: ProbeWorker, containerId: string, result: ProbeResult): void;
+  report(worker: ProbeWorker, containerId: string, result: ProbeResult, isInitial: boolean): void;
 }
 
 /**
@@ -181,7 +181,7 @@ export class ProbeWorker {
     if (containerId === this.containerId) return;
     if (this.containerId !== '') this.results.remove(this.containerId);
     this.containerId = containerId;
-    this.set(this.host.inherited(this.podUid, containerId, this.type) ? 'success' : initial[this.type]);
+    this.set(this.host.inherited(this.podUid, containerId, this.type) ? 'success' : initial[this.type], true);
     this.override = undefined;
     this.onHold = false;
     this.last = undefined;
@@ -218,7 +218,7 @@ export class ProbeWorker {
     }
   }
 
-  private set(result: ProbeResult): void {
-    if (this.results.set(this.containerId, result)) this.host.report(this, this.containerId, result);
+  private set(result: ProbeResult, isInitial = false): void {
+    if (this.results.set(this.containerId, result)) this.host.report(this, this.containerId, result, isInitial);
   }
 }
