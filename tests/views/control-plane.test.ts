@@ -154,5 +154,7 @@ describe('three members', () => {
     await cluster.run({ type: 'fault', fault: 'power-off', target: 'etcd-2' });
     await cluster.wait(5);
     expect(look()).toMatch(/Quorum lost[^]*etcd-1: Stopped\netcd-2: No power\netcd-3: No leader/);
+    await cluster.wait(12);
+    expect(look().match(/(kube-scheduler|manager): Lost its Lease/g)).toHaveLength(2);
   });
 });

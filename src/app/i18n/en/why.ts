@@ -219,6 +219,10 @@ export const why: Readonly<Record<string, string>> = {
   'statefulset.created-pod': 'The StatefulSet controller created {{pod}}, ordinal {{ordinal}} of {{statefulset}}.',
   'statefulset.deleted-pod': 'The StatefulSet {{statefulset}} deleted {{pod}}: {{reason}}.',
   'ttl-after-finished.deleted': 'The Job {{job}} finished {{seconds}} s ago, so the TTL controller deleted it.',
+  'cloud-controller-manager.lost-lease':
+    "cloud-controller-manager couldn't renew its Lease in time, so it lost leadership and exited.",
+  'cluster-autoscaler.lost-lease':
+    "cluster-autoscaler couldn't renew its Lease in time, so it lost leadership and exited.",
   'kube-controller-manager.lost-lease':
     "kube-controller-manager couldn't renew its Lease in time, so it lost leadership and exited.",
   'kube-controller-manager.took-over':

@@ -214,6 +214,9 @@ export const why: Readonly<Record<string, string>> = {
   'statefulset.created-pod': '스테이트풀셋 컨트롤러가 {{statefulset}}의 {{ordinal}}번 파드 {{pod}}을(를) 생성했습니다.',
   'statefulset.deleted-pod': '스테이트풀셋 {{statefulset}}이(가) {{pod}} 파드를 삭제했습니다: {{reason}}.',
   'ttl-after-finished.deleted': '잡 {{job}}이(가) 끝난 지 {{seconds}}초가 지나 TTL 컨트롤러가 삭제했습니다.',
+  'cloud-controller-manager.lost-lease':
+    'cloud-controller-manager가 제때 Lease를 갱신하지 못해 리더에서 물러나 종료했습니다.',
+  'cluster-autoscaler.lost-lease': 'cluster-autoscaler가 제때 Lease를 갱신하지 못해 리더에서 물러나 종료했습니다.',
   'kube-controller-manager.lost-lease':
     'kube-controller-manager가 제때 Lease를 갱신하지 못해 리더에서 물러나 종료했습니다.',
   'kube-controller-manager.took-over':

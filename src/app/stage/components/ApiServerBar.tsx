@@ -12,8 +12,9 @@ import { classNames } from '../class-names.ts';
 import { Refusal } from '../decisions/Refusal.tsx';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { useDecision } from '../decisions/useActivity.ts';
+import { EtcdStatus } from '../failures/AffectedStatus.tsx';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
-import { useOutage } from '../failures/useOutage.ts';
+import { useEtcdOutage, useOutage } from '../failures/useOutage.ts';
 import { requestStages, type ApiServer } from '../layout/control-plane.ts';
 import { Grip } from './Grip.tsx';
 import { useActorState, useSelected } from './useActor.ts';
@@ -44,15 +45,19 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const failure = !replicated && rect.width >= 480 ? outage : undefined;
   const mark = useDecision('refusal');
   const refusal = mark?.actor === actor && state === 'running' && !failure ? mark : undefined;
-  const running = state === 'running' && !failure && !refusal;
+  const etcdOutage = useEtcdOutage();
+  const cause = state === 'running' && !failure ? etcdOutage : undefined;
+  const running = state === 'running' && !failure && !refusal && !cause;
+  const look = failure ? 'stopped' : cause ? 'affected' : state;
   return (
-    <div className={classNames('api-server', `api-server--${failure ? 'stopped' : state}`, selected && 'is-selected')}>
+    <div className={classNames('api-server', `api-server--${look}`, selected && 'is-selected')}>
       <b className={rect.width >= 480 ? 'card__title--large' : undefined}>
         {rect.width < 170 && (!running || version) ? 'API' : 'kube-apiserver'}
       </b>
       {version && (refusal || (running && stages.length === 0)) && <VersionTag of="kube-apiserver" version={version} />}
       {failure ? <ComponentFailureStatus outage={failure} /> : state !== 'running' && <span>{t(state)}</span>}
       {refusal && <Refusal mark={refusal} />}
+      {cause && !refusal && <EtcdStatus outage={cause} isBrief={rect.width < 480} />}
       {running &&
         stages.length === 0 &&
         !replicated &&

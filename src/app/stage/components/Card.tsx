@@ -19,6 +19,8 @@ export interface CardProps {
   readonly state?: ShownState;
   /** Whether the children explain the state. The single word is then kept only for screen readers. */
   readonly explainsState?: boolean;
+  /** Whether another component's failure keeps it from working. It's then not drawn as failed, whatever its state. */
+  readonly isAffected?: boolean;
   readonly width: number;
   readonly height: number;
   readonly className?: string | undefined;
@@ -40,7 +42,13 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
   const size = height < TWO_LINES ? 'card--line' : height < ROOMY ? 'card--low' : '';
   return (
     <div
-      className={classNames('card', `card--${state}`, size, selected && 'is-selected', rest.className)}
+      className={classNames(
+        'card',
+        `card--${rest.isAffected ? 'affected' : state}`,
+        size,
+        selected && 'is-selected',
+        rest.className,
+      )}
       style={{ width, height }}
     >
       <div className="card__head">

@@ -7,6 +7,7 @@ import { componentOf, wordsOf } from '../../registry/components/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useConcealed } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
+import { LeaseStatus, useLeaseProblem } from '../failures/AffectedStatus.tsx';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useOutage } from '../failures/useOutage.ts';
 import { ROLE_HEIGHT, type BodyProps } from '../decisions/body.tsx';
@@ -48,6 +49,10 @@ const bodies: Readonly<Partial<Record<string, ComponentType<BodyProps>>>> = {
   'kube-controller-manager': ControllerBody,
 };
 
+/** Whether a card has room below its name for a sentence of about 60 characters. */
+const fitsSentence = (width: number, height: number): boolean =>
+  height >= ROOMY && Math.floor((height - CARD_HEAD) / 15) * (width - SIDES) >= 480;
+
 const GRIP_WIDTH = 18;
 
 /** Whether a title is large and has a grip beside it, as far as its `room` in pixels allows. */
@@ -67,17 +72,15 @@ export const ComponentCard = (props: ComponentCardProps) =>
 const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const { actor, width, height, replicated, isWide = false } = props;
   const component = componentOf(placeOf(actor).component)!;
-  const { id, Now, Aside } = component;
+  const { id, Aside } = component;
   const { role, short = id } = wordsOf(component, useLanguage());
   const state = useActorState(actor);
   const leads = useLeads(actor);
   const detailed = useStore(useAppStore().settings, ({ instruments }) => instruments);
   const outage = useOutage(actor);
   const failure = !replicated && height >= TWO_LINES ? outage : undefined;
+  const problem = useLeaseProblem(actor);
   const elected = replicated ? leads : undefined;
-  // While decisions are concealed, the card's body would wrongly report a healthy state.
-  const isConcealed = useConcealed();
-  const Body = state === 'running' && !isConcealed ? bodies[id] : undefined;
   const sharesHead = useHasPending(id === 'kube-scheduler' && !replicated && pendingHeightIn(height) === 0);
   const isStore = id === 'etcd';
   const isBeside =
@@ -86,7 +89,8 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const hasText = height >= TWO_LINES || width >= 200;
   const version = useActorVersion(actor);
   const hasTag = version && !sharesHead && textWidth(short) + SIDES + VERSION_TAG_WIDTH <= width;
-  const titleWidth = width - SIDES - (failure?.untilUs ? 38 : elected ? 14 : 0) - (hasTag ? VERSION_TAG_WIDTH : 0);
+  const titleWidth =
+    width - SIDES - (failure?.untilUs && !problem ? 38 : elected ? 14 : 0) - (hasTag ? VERSION_TAG_WIDTH : 0);
   const title =
     textWidth(id) <= titleWidth + 4 && !sharesHead && (failure || state === 'running' || component.always) ? id : short;
   const hasRole = bodyHeight >= WITH_ROLE;
@@ -97,6 +101,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
       {...titleLook(title, titleWidth, height >= ROOMY && isWide, !component.always && !isBeside && !sharesHead)}
       state={component.always ? 'running' : state}
       explainsState={failure !== undefined}
+      isAffected={problem !== undefined}
       width={width}
       height={height}
       icon={isStore && !isBeside && <Database size={16} aria-hidden="true" />}
@@ -114,7 +119,8 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
         </>
       }
     >
-      {failure && <ComponentFailureStatus outage={failure} isBrief={height < THREE_LINES} />}
+      {failure && problem && <LeaseStatus problem={problem} isBrief={!fitsSentence(width, height)} />}
+      {failure && !problem && <ComponentFailureStatus outage={failure} isBrief={height < THREE_LINES} />}
       {!failure && isStore && !isBeside && hasRole && <EtcdWrite actor={actor} role={role} narrow={width < 280} />}
       {!failure && isStore && (
         <DesiredState
@@ -123,18 +129,24 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
           height={bodyHeight - (hasRole && !isBeside ? ROLE_HEIGHT : 0)}
         />
       )}
-      {!failure &&
-        !isStore &&
-        hasText &&
-        !replicated &&
-        (Body ? (
-          <Body actor={actor} role={role} width={width - SIDES} height={bodyHeight} />
-        ) : (
-          <p className="card__line">{Now && !isConcealed ? <Now actor={actor} role={role} /> : role}</p>
-        ))}
+      {!failure && !isStore && hasText && !replicated && (
+        <Work actor={actor} role={role} width={width - SIDES} height={bodyHeight} />
+      )}
     </Card>
   );
 });
+
+/** A component's decisions, or else a line about what it does. */
+function Work(props: BodyProps) {
+  const { actor, role } = props;
+  const { id, Now } = componentOf(placeOf(actor).component)!;
+  const state = useActorState(actor);
+  // While decisions are concealed, the card's body would wrongly report a healthy state.
+  const isConcealed = useConcealed();
+  const Body = state === 'running' && !isConcealed ? bodies[id] : undefined;
+  if (Body) return <Body {...props} />;
+  return <p className="card__line">{Now && !isConcealed ? <Now actor={actor} role={role} /> : role}</p>;
+}
 
 /** A component outside the control plane's frame. */
 export const ComponentNode = ({ data }: NodeProps<Node<Omit<ComponentCardProps, never>>>) => (

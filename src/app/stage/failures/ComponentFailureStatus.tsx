@@ -1,13 +1,11 @@
 import { useTexts } from '../../i18n/index.ts';
 import { Countdown } from './Countdown.tsx';
 import type { Outage } from './outage.ts';
-import { useApiOutage } from './useOutage.ts';
 
 /** The actual state of a failed component, and the state that the rest of the cluster believes it is in. */
 export function ComponentFailureStatus({ outage, isBrief }: { readonly outage: Outage; readonly isBrief?: boolean }) {
   const { t } = useTexts('stage');
-  const { state, believed, fromUs, untilUs, other = '', next, waiting, component } = outage;
-  const needed = useApiOutage()?.component;
+  const { state, believed, fromUs, untilUs, other = '', next, waiting } = outage;
   const plain = (tone: string, text: string) => <p className={`failure-status__plain tone--${tone}`}>{text}</p>;
   // With no Lease left to believe in, one sentence says it all.
   if (state === 'stopped' && (next === 'down' || next === 'exit' || (isBrief && next === 'ends')))
@@ -15,8 +13,6 @@ export function ComponentFailureStatus({ outage, isBrief }: { readonly outage: O
       'bad',
       waiting > 0 ? t(isBrief ? 'waiting' : 'failure.stoppedWith', { count: waiting }) : t('failure.stopped'),
     );
-  if (needed && !/^(etcd|kube-apiserver)$/.test(component) && (state === 'restarted' || next === 'restart'))
-    return plain('wait', t('failure.needs', { name: needed }));
   if (isBrief) return plain(state === 'restarted' ? 'wait' : 'bad', t(`failure.state.${state}`));
   return (
     <div className="failure-status failure-status--component">

@@ -33,8 +33,10 @@ export const useHasOutage = (): boolean => useFound(isAny) !== undefined;
 
 const isWithoutQuorum = (outage: Outage): boolean => outage.component === 'etcd' && isMissed(outage);
 
-/** Whether too few etcd members are left for it to answer. */
-export const useIsEtcdDown = (): boolean => useFound(isWithoutQuorum) !== undefined;
+/** The outage of etcd, if too few members are left for it to answer. */
+export const useEtcdOutage = (): Outage | undefined => useFound(isWithoutQuorum);
+
+export const useIsEtcdDown = (): boolean => useEtcdOutage() !== undefined;
 
 const stopsApi = (outage: Outage): boolean => /^(etcd|kube-apiserver)$/.test(outage.component) && isMissed(outage);
 

@@ -7,6 +7,7 @@ import { useThrottled } from '../../ui/index.ts';
 import { classNames } from '../class-names.ts';
 import { Countdown } from '../failures/Countdown.tsx';
 import { useNodeFailure } from '../failures/useNodeFailure.ts';
+import { useApiOutage } from '../failures/useOutage.ts';
 import type { Size } from '../layout/geometry.ts';
 import { compareNames, nodeLabels } from '../layout/names.ts';
 import { isCrowded } from '../nodes/crowd.ts';
@@ -83,13 +84,20 @@ interface TraceProps {
 export function Trace({ node, label, path, ageUs, hasWord, children }: TraceProps) {
   const { t } = useTexts('stage');
   const failure = useNodeFailure(node);
+  // Without the API server or etcd, a healthy node's heartbeats aren't stored either.
+  const isBlocked = useApiOutage() !== undefined && !failure;
   const state = Number.isNaN(ageUs) ? 'none' : ageUs > LATE_US ? 'expired' : 'fresh';
   const text = t('heartbeatsOf', {
     node,
     state: t(`lease.${state}`, { seconds: Math.floor(Math.max(0, ageUs) / 1e6) }),
   });
   return (
-    <div className={`heartbeat heartbeat--${state}`} role="img" aria-label={text} title={text}>
+    <div
+      className={classNames('heartbeat', `heartbeat--${state}`, isBlocked && 'heartbeat--blocked')}
+      role="img"
+      aria-label={text}
+      title={text}
+    >
       <span data-text={label} />
       <svg viewBox={`0 0 ${TRACE_BOX.width} ${TRACE_BOX.height}`} preserveAspectRatio="none">
         <path d={path} vectorEffect="non-scaling-stroke" />

@@ -1,5 +1,6 @@
 import { Check, Crown, Hourglass, Pause, PowerOff, Users, X, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
+import { hasLostLease } from '../../stage/failures/lost-lease.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Rect } from '../drawing/model.ts';
@@ -149,13 +150,15 @@ export function drawMemberRevisions(sheet: Sheet, { members }: Etcd, under: Rect
 }
 
 function statusOf(
-  { world, atUs }: Snapshot,
+  { world, marks, atUs }: Snapshot,
   etcd: Etcd,
   machine: string,
   component: string,
 ): [string, LucideIcon, Tone] {
   const t = translate('controlPlaneView');
-  const condition = conditionOf(world, machine, world.get('actors', `${machine}/${component}`));
+  const actor = world.get('actors', `${machine}/${component}`);
+  const condition = conditionOf(world, machine, actor);
+  if (condition === 'stopped' && hasLostLease(actor, marks)) return [t('member.lostLease'), Hourglass, 'wait'];
   const lease = leaseOf(world, component, atUs);
   const seconds = lease?.holder === machine ? lease.seconds : undefined;
   if (condition !== 'running')
@@ -164,7 +167,7 @@ function statusOf(
       ...LOOKS[condition],
     ];
   if (component === 'kube-apiserver')
-    return etcd.quorum === 'lost' ? [t('member.noEtcd'), X, 'bad'] : [t('member.running'), Check, 'ok'];
+    return etcd.quorum === 'lost' ? [t('member.noEtcd'), Hourglass, 'wait'] : [t('member.running'), Check, 'ok'];
   if (seconds === undefined) return [t('member.standby'), Hourglass, 'done'];
   if (seconds <= 0) return [t('member.expired'), Hourglass, 'wait'];
   return seconds < OVERDUE_SECONDS

@@ -65,6 +65,7 @@ export function cloudControllerManagerProgram(options: CloudControllerManagerOpt
     yield* informers.waitForSync();
     for (const controller of started) controller.start();
     yield* elector.keep();
+    self.why('cloud-controller-manager.lost-lease', 'leases/kube-system/cloud-controller-manager');
     self.crash();
   };
 }

@@ -35,6 +35,7 @@ export function clusterAutoscalerProgram(options: ClusterAutoscalerOptions): Pro
     yield* informers.waitForSync();
     self.spawn(autoscaler.run(), 0);
     yield* elector.keep();
+    self.why('cluster-autoscaler.lost-lease', 'leases/kube-system/cluster-autoscaler');
     self.crash();
   };
 }

@@ -147,6 +147,7 @@ export const controlPlaneView = {
     startNamed: 'Start {{name}}',
     lease: 'Lease: {{seconds}} s left',
     expired: 'Lease expired',
+    lostLease: 'Lost its Lease',
     noEtcd: 'etcd unavailable',
   },
   quorum: {

@@ -147,6 +147,7 @@ export const controlPlaneView = {
     startNamed: '{{name}} 시작',
     lease: 'Lease {{seconds}}초 남음',
     expired: 'Lease 만료',
+    lostLease: 'Lease 갱신 실패',
     noEtcd: 'etcd 사용 불가',
   },
   quorum: {
