@@ -178,6 +178,14 @@ export interface ActionRequests {
   readonly isShared: boolean;
 }
 
+/** A pod that an action deleted or evicted from a node. */
+export interface LostPod {
+  readonly key: string;
+  readonly node: string;
+  /** The key of the new pod, if its workload lost exactly this one and got exactly that one. */
+  readonly replacement?: string;
+}
+
 /**
  * What one command or fault caused. A command that changed nothing has no record. `result` is set once and ends the
  * steps. The record closes when the requests that were under way have ended too, and then never changes.
@@ -193,6 +201,8 @@ export interface ActionRecord {
   readonly params: ActionParams;
   /** In the order in which they first happened. */
   readonly steps: readonly ActionStep[];
+  /** The first few. Absent if there are none. */
+  readonly lost?: readonly LostPod[];
   /** Whether steps were left out because another action could have caused them too. */
   readonly isShared: boolean;
   readonly wait?: ActionWait;

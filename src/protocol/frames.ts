@@ -16,6 +16,7 @@ import type {
 } from './records.ts';
 import type { Arrival, LoggedCommand, Naming, SessionFile } from './session-file.ts';
 import type { Topology } from './topology.ts';
+import type { TripRecord } from './trips.ts';
 
 /**
  * The state of the playback clock. `speed` is the current pace in virtual ms per real ms, and changes constantly in
@@ -25,6 +26,8 @@ export interface ClockState {
   readonly paused: boolean;
   readonly mode: 'auto' | 'fixed' | 'max';
   readonly speed: number;
+  /** Set while Auto tempo takes its time over an action's trips, which the user can skip. */
+  readonly showsTrips?: true;
 }
 
 /** Messages per link and kind since the last frame, when there are too many to show one by one. */
@@ -69,6 +72,8 @@ export interface Frame {
   readonly output: readonly OutputRecord[];
   /** The outcomes of end users' requests, per second. Absent if there were no requests. */
   readonly tallies?: readonly TallyRecord[];
+  /** The trips that have started or changed. Each replaces the one with its ID. */
+  readonly trips?: readonly TripRecord[];
   /**
    * Known upcoming moments, such as an eviction, as `[atUs, key, about]`, soonest first. The keys are defined in
    * `observe/waits.ts`.

@@ -51,6 +51,8 @@ export {
 export { MAX_CHOICES, MAX_NAME, MAX_NOTES } from './slide.ts';
 export type { OwnBookmark, SlideCluster, SlideStory, SlideTarget } from './slide-file.ts';
 export * from './topology.ts';
+export { TRIP_SPEED, TripClock } from './trip-clock.ts';
+export * from './trips.ts';
 export { timingFields, type TimingField, type TimingName, type Timings } from './timings.ts';
 export { unknownFields } from './unknown-fields.ts';
 export { parseViewerMessage, type Question, type ViewerMessage } from './viewer-file.ts';

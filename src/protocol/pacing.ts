@@ -23,7 +23,16 @@ export interface Direction {
   readonly skips?: boolean;
 }
 
+/** What the page draws in motion. Auto tempo doesn't slow down for anything else, except a command's packets. */
+export interface Drawn {
+  readonly trips: boolean;
+  readonly messages: boolean;
+}
+
 export type PaceMessage =
+  | ({ readonly type: 'draws' } & Drawn)
+  /** The latest action's remaining trips and decisions don't play slowly. */
+  | { readonly type: 'hurry' }
   /** Null ends the direction. */
   | { readonly type: 'direct'; readonly direction: Direction | null }
   /** Under a direction, the clock races instead of resting until the cluster is idle, for at most this long. */

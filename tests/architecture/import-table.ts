@@ -17,7 +17,7 @@ const world = [...ground, 'yaml', 'simulation/linux', 'simulation/kinds', 'simul
 const types = ['kubernetes-types'];
 /** What a component shows of itself has one type, for it and for the page. */
 const shown = ['protocol/insides'];
-const ui = ['react', 'react-dom', 'i18next', 'radix-ui', 'zustand', 'lucide-react'];
+const ui = ['react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zustand', 'lucide-react'];
 const editor = ['codemirror', '@codemirror', '@lezer', '@replit/codemirror-vim'];
 const charts = ['d3-scale', 'd3-shape', '@tanstack/react-virtual'];
 const terminal = ['@xterm', 'xterm-readline', 'dompurify'];

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { actionName } from '../../src/app/guide/status/account/names.ts';
+import { actionName } from '../../src/app/stage/account/names.ts';
 import { stepsOf } from '../../src/app/guide/status/account/waits.ts';
 import { wordsOfAction } from '../../src/app/guide/status/choose.ts';
 import { faultTools, possibleFaults } from '../../src/app/registry/faults/index.ts';

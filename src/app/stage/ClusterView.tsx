@@ -28,6 +28,9 @@ import { isAboutResources, LayersContext } from './layers/layers.ts';
 import { useLayers } from './layers/useLayers.ts';
 import { MessageLayer } from './messages/MessageLayer.tsx';
 import { WorkloadLegend } from './nodes/WorkloadLegend.tsx';
+import { useStageValue } from './account/useShownAction.ts';
+import { usesLane } from './travel/travelers.ts';
+import { useDrawn } from './travel/useDrawn.ts';
 import { useHighlighted } from './useHighlighted.ts';
 import { useFit } from './useFit.ts';
 import { FoldContext, useFold } from './useFold.ts';
@@ -76,7 +79,7 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const size = useStageSize(element);
   const involved = useInvolved();
   const hasTray = useStore(store().world.poweredOff.cell(''), (names) => names.length) + useStoppedIds().length > 0;
-  const hasMessageLegend = useStore(store().settings, ({ instruments }) => instruments);
+  const hasMessageLegend = useStore(store().settings, (now) => now.instruments || now.layers.includes('messages'));
   const mayScroll = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length > MAX_FITTED_NODES);
   const hasButtons = mayScroll || (!isReadOnly && (hasTray || hasMessageLegend));
   const hasFewNodes = useHasFewNodes();
@@ -111,6 +114,7 @@ interface SizedProps {
 
 function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'>) {
   const { t } = useTexts('stage');
+  useDrawn();
   const names = useNames();
   const subject = useSubject();
   const [fold, setFold] = useFold(names.count, props.viewport.size.height, subject?.name);
@@ -158,6 +162,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
   const { fingers, handlers: grab } = useGrab({ takeNodes, takePart, scrolls: fit.isMovable });
   const zoomedIn = useFlow((state) => large !== undefined && state.transform[2] > AMONG_NODES);
   const { highlighting, nodes } = useHighlighted(drag.nodes);
+  const isLaneInUse = useStageValue(usesLane);
   const shown = useMemo(() => (large ? [...nodes, ...large.nodes] : nodes), [nodes, large]);
   const className = classNames(
     'stage__graph',
@@ -167,6 +172,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
     offer && 'stage__graph--dragging',
     layout.compact && 'stage__graph--compact',
     highlighting && 'stage__graph--highlighting',
+    isLaneInUse && 'stage__graph--traveled',
   );
   return (
     <InteractionsContext value={interactions}>

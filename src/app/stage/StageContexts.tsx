@@ -5,6 +5,7 @@ import { useVerdicts, VerdictsContext } from './decisions/useVerdicts.ts';
 import type { Layout } from './layout/layout.ts';
 import { createPodPorts, linesFor, TrafficContext, useBackends } from './traffic/backends.ts';
 import { useEntries } from './traffic/entries.ts';
+import { PodNotesContext, usePodNotes } from './travel/pod-notes.ts';
 import { ColorsContext, useAssignedColors } from './workload-colors.ts';
 import { isNameless, SharedGridContext, useSharedGrid } from './nodes/shared-grid.ts';
 
@@ -15,6 +16,7 @@ export function StageContexts({ layout, children }: { readonly layout: Layout; r
   const backends = useBackends(layout);
   const entries = useEntries();
   const attachments = useAttachments();
+  const notes = usePodNotes();
   const [ports] = useState(createPodPorts);
   const shared = useSharedGrid(layout);
   const lines = linesFor(layout, backends, isNameless(shared));
@@ -24,7 +26,9 @@ export function StageContexts({ layout, children }: { readonly layout: Layout; r
       <VerdictsContext value={verdicts}>
         <TrafficContext value={traffic}>
           <AttachmentsContext value={attachments}>
-            <SharedGridContext value={shared}>{children}</SharedGridContext>
+            <SharedGridContext value={shared}>
+              <PodNotesContext value={notes}>{children}</PodNotesContext>
+            </SharedGridContext>
           </AttachmentsContext>
         </TrafficContext>
       </VerdictsContext>

@@ -1,19 +1,37 @@
+import { spring, supportsLinearEasing } from 'framer-motion';
 import { useLayoutEffect, useRef, type RefObject } from 'react';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { isPast, isStill } from '../state/index.ts';
 
-/** The stage's animations, as keyframes and a duration in seconds. Each ends where the style sheet has the element. */
+/**
+ * The stage's animations: keyframes, the seconds until they seem to be over, and a spring's bounce from 0 to 1. Each ends
+ * where the style sheet has the element.
+ */
 const motions = {
-  enter: [{ opacity: [0, 1], transform: ['scale(0.3)', 'scale(1.08)', 'none'] }, 0.45],
-  nudge: [{ opacity: [0.4, 1], transform: ['translateY(4px)', 'none'] }, 0.3],
-  settle: [{ transform: ['none', 'scale(1.14)', 'none'] }, 0.5],
-  fillSlot: [{ transform: ['none', 'scale(1.9)', 'none'] }, 0.7],
-  fail: [{ transform: ['none', 'translateX(-4px)', 'translateX(4px)', 'translateX(-3px)', 'none'] }, 0.4],
-  attach: [{ strokeDashoffset: [1, 0] }, 0.6],
-  detach: [{ strokeDashoffset: [0, 1] }, 0.6],
-} satisfies Record<string, [PropertyIndexedKeyframes, number]>;
+  enter: [{ opacity: [0, 1], transform: ['scale(0.3)', 'none'] }, 0.3, 0.35],
+  leave: [{ opacity: [1, 0], transform: ['none', 'scale(0.6)'] }, 0.2, 0],
+  land: [{ transform: ['scale(0.85)', 'none'] }, 0.25, 0.5],
+  nudge: [{ opacity: [0.4, 1], transform: ['translateY(4px)', 'none'] }, 0.25, 0],
+  settle: [{ transform: ['scale(1.14)', 'none'] }, 0.3, 0.4],
+  fillSlot: [{ transform: ['scale(1.9)', 'none'] }, 0.4, 0.3],
+  fail: [{ transform: ['translateX(-6px)', 'none'] }, 0.12, 0.8],
+  attach: [{ strokeDashoffset: [1, 0] }, 0.5, 0],
+  detach: [{ strokeDashoffset: [0, 1] }, 0.5, 0],
+} satisfies Record<string, [PropertyIndexedKeyframes, number, number]>;
 
 export type Motion = keyof typeof motions;
+
+const timings = new Map<Motion, KeyframeAnimationOptions>();
+
+/** A spring as an easing that the browser runs, so that it costs no script per frame and an export can finish it. */
+function timingOf(motion: Motion): KeyframeAnimationOptions {
+  if (!timings.has(motion)) {
+    const [, seconds, bounce] = motions[motion];
+    const [, duration, easing] = /^(\d+)ms (.*)$/.exec(String(spring(seconds, bounce)))!;
+    timings.set(motion, { duration: Number(duration), easing: supportsLinearEasing() ? easing! : 'ease-out' });
+  }
+  return timings.get(motion)!;
+}
 
 /**
  * Animates an element when `state` changes. When the element is mounted, `before` is undefined. Nothing moves with
@@ -33,9 +51,8 @@ export function useMotion<E extends Element, State>(
     const motion = before === state ? undefined : motionFor(state, before);
     const now = playback.getState();
     if (!motion || !element.current || now.scrubbing || (isPast(now) && before === undefined) || isStill()) return;
-    const [keyframes, duration] = motions[motion];
     running.current?.cancel();
-    running.current = element.current.animate(keyframes, { duration: duration * 1_000, easing: 'ease-out' });
+    running.current = element.current.animate(motions[motion][0], timingOf(motion));
   }, [state, motionFor, playback]);
   return element;
 }

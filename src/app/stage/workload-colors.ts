@@ -115,6 +115,14 @@ export function colorsOf(world: World): Colors {
   return colors;
 }
 
+/** A version's color, or the one that it will get with its first pod. */
+export function colorFor(world: World, version: string): number | undefined {
+  const colors = colorsOf(world);
+  if (colors.has(version) || version.startsWith('kube-system/')) return colors.get(version);
+  const live = distinct(versionsIn(world));
+  return assignColors(colors, [...live, version], live).get(version);
+}
+
 export const useAssignedColors = (world: World): Colors =>
   useStore(world.byResource.cell('pods'), () => colorsOf(world));
 

@@ -82,7 +82,7 @@ export class Concealment {
     withheld.messages.take(frame.messages, frame.fates, []);
     withheld.bookmarks = withheld.bookmarks.concat(frame.bookmarks).slice(-MAX_BOOKMARKS);
     const marks = frame.marks.filter(this.isLearners);
-    return { ...frame, marks, messages: [], fates: [], rates: [], bookmarks: [], upcoming: [] };
+    return { ...frame, marks, messages: [], fates: [], rates: [], trips: [], bookmarks: [], upcoming: [] };
   }
 
   /** Removes the marks and messages after `us`, including the withheld ones. */

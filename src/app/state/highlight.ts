@@ -7,7 +7,11 @@ export interface HighlightState {
   readonly hovered: string | null;
   /** What the guide's step is about, as kubectl names it: `configmap/greeting`, or `configmap` for all of them. */
   readonly shown: readonly string[];
-  /** The actor IDs and object keys of the step that the user has selected in "What happened". */
+  /** The ID of the action that the guide lists, or null if it lists none. Undefined while the guide shows something else. */
+  readonly listedAction?: number | null | undefined;
+  /** The step that the user has selected, in "What happened" or on the stage. */
+  readonly selectedStep?: { readonly action: number; readonly id: string } | undefined;
+  /** The actor IDs and object keys of that step. */
   readonly step?: readonly string[];
   /** What happened before this time doesn't count for the guide's step, so the History view starts here. */
   readonly sinceUs?: number | undefined;

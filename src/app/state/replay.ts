@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { MessageRecord } from '../../protocol/index.ts';
+import { TripClock, type MessageRecord } from '../../protocol/index.ts';
 import type { Store } from './store.ts';
 
 /** How long a foreground message takes to cross the screen, in real ms. */
@@ -16,12 +16,13 @@ const matters = ({ background }: MessageRecord): boolean => !background;
 
 /**
  * Plays back recorded history and its messages from the playhead to the present, without running the simulation. Uses
- * the chosen speed. Auto speed slows down for messages and moves quickly through idle periods.
+ * the chosen speed. Auto speed slows down for trips and messages, and moves quickly through idle periods.
  */
 export class Replay {
   readonly playing = createStore<boolean>()(() => false);
   private readonly store: Store;
   private readonly nextFrame: (callback: () => void) => void;
+  private readonly tripClock = new TripClock();
   private lastMs = 0;
 
   constructor(store: Store, nextFrame: (callback: () => void) => void) {
@@ -57,20 +58,34 @@ export class Replay {
     const elapsedMs = Math.min(LONGEST_STEP_MS, nowMs - this.lastMs);
     this.lastMs = nowMs;
     if (!scrubbing) {
-      const nextUs = playheadUs + Math.max(1, Math.round(this.speedAt(playheadUs) * elapsedMs * 1_000));
+      const nextUs = this.after(playheadUs, elapsedMs);
       if (nextUs >= nowUs) this.pause();
       this.store.seek(nextUs);
     }
     if (this.playing.getState()) this.nextFrame(this.step);
   };
 
+  /** The time that `elapsedMs` of real time lead to. At Auto tempo, no trip is passed over. */
+  private after(us: number, elapsedMs: number): number {
+    const { trips, motion, playback } = this.store;
+    const follows = motion.drawn.trips && playback.getState().clock.mode !== 'fixed';
+    const tripUs = follows ? this.tripClock.advance(trips.at(us), us, elapsedMs) : undefined;
+    const runUs = tripUs ?? Math.max(1, Math.round(this.speedAt(us) * elapsedMs * 1_000));
+    return Math.min(us + runUs, (follows ? trips.nextStartUs(us) : undefined) ?? Infinity);
+  }
+
   /** The playback speed at a past time, in virtual ms per real ms. */
   private speedAt(us: number): number {
     const { clock, fixedSpeed } = this.store.playback.getState();
     if (clock.mode === 'fixed') return fixedSpeed;
     if (this.isUnnoticed(us)) return UNNOTICED_SPEED;
-    const { messages, marks } = this.store;
-    const flying = messages.inFlight(us).filter((message) => matters(message) && message.fate !== 'held');
+    const { messages, marks, motion } = this.store;
+    const flying = messages
+      .inFlight(us)
+      .filter(
+        (message) =>
+          matters(message) && message.fate !== 'held' && (motion.drawn.messages || message.kind === 'packet'),
+      );
     if (flying.length > 0) {
       const shortestUs = Math.min(...flying.map(({ sentUs, receivedUs }) => Math.max(1, receivedUs - sentUs)));
       return (shortestUs / 1_000 / ON_SCREEN_MS) * Math.max(1, flying.length / 10);

@@ -57,8 +57,8 @@ const oneOf = <T extends string>(value: unknown, choices: readonly T[], otherwis
 const flag = (value: unknown, otherwise: boolean): boolean => (typeof value === 'boolean' ? value : otherwise);
 const size = (value: unknown): number => (typeof value === 'number' && value >= 120 && value <= 4_000 ? value : 0);
 
-const texts = (value: unknown): readonly string[] =>
-  Array.isArray(value) ? value.filter((text) => typeof text === 'string' && text.length < 200).slice(0, RECENT) : [];
+const texts = (value: unknown, most = 20): readonly string[] =>
+  Array.isArray(value) ? value.filter((text) => typeof text === 'string' && text.length < 200).slice(0, most) : [];
 
 function sanitised(value: Readonly<Record<string, unknown>>, language: Language): Settings {
   const panel = value['drawerPanel'];
@@ -80,7 +80,7 @@ function sanitised(value: Readonly<Record<string, unknown>>, language: Language)
     hiddenMessages: texts(value['hiddenMessages']),
     railTab: oneOf(value['railTab'], ['', 'learn', 'build', 'break', 'slides'], ''),
     tourSeen: flag(value['tourSeen'], false),
-    recentChoices: texts(value['recentChoices']),
+    recentChoices: texts(value['recentChoices'], RECENT),
   };
 }
 

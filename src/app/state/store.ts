@@ -20,6 +20,7 @@ import {
   type Reset,
   type SessionNotice,
 } from './session/index.ts';
+import { actAndNotify } from './act-and-notify.ts';
 import { Activities } from './activity.ts';
 import { cellOf } from './cell.ts';
 import { Concealment } from './concealment.ts';
@@ -31,8 +32,8 @@ import { Branches } from './branches.ts';
 import { createHighlight } from './highlight.ts';
 import { DetailRequests } from './detail-requests.ts';
 import { Marks, MAX_BOOKMARKS } from './marks.ts';
+import { StageMotion } from './motion.ts';
 import { createNotices, type Notice } from './notices.ts';
-import { notifyIfPaused } from './paused-notice.ts';
 import { createPlayback } from './playback.ts';
 import { Replay } from './replay.ts';
 import { createSelection, type SelectionStore } from './selection.ts';
@@ -45,6 +46,7 @@ import { Tallies } from './tallies.ts';
 import { createTranscript, takeOutput, truncateOutput } from './transcripts.ts';
 import { StoryPlayer } from './story-player.ts';
 import { createTrail } from './trail.ts';
+import { Trips } from './trips.ts';
 import { World } from './world.ts';
 
 /** Holds all page state and is the only user of the session. Components read its fields and call its methods. */
@@ -56,6 +58,8 @@ export class Store {
   readonly messages = new Messages();
   readonly marks = new Marks();
   readonly tallies = new Tallies();
+  readonly trips = new Trips();
+  readonly motion: StageMotion;
   readonly playback = createPlayback();
   /** `playback.topology` as its own cell, so that subscribers aren't notified on every frame. */
   readonly topology = cellOf(this.playback, ({ topology }) => topology);
@@ -86,6 +90,7 @@ export class Store {
   constructor(options: StoreOptions) {
     this.session = new Session(options);
     this.options = options;
+    this.motion = new StageMotion(this.session);
     this.replay = new Replay(this, options.nextFrame);
     this.selection = options.beside?.selection ?? createSelection((target, view) => isEmptyTab(this, target, view));
     this.view = options.beside?.view ?? createStageView();
@@ -134,33 +139,8 @@ export class Store {
   }
 
   /** Runs a command and shows a notice with its command line (`code`) and any error, or only an error if `isQuiet`. */
-  async actAndNotify(command: SimulationCommand, code: string, isQuiet = false): Promise<CommandResult | undefined> {
-    if (command.type === 'fault' && (this.isForTeacher('faults') || this.concealment.refuses('faults')))
-      return undefined;
-    // An error from before a repair no longer applies.
-    if (command.type === 'fault' && /^(start|thaw|heal|power-on)$/.test(command.fault))
-      this.forget(({ failed }) => failed);
-    const waiting = notifyIfPaused(this, code);
-    try {
-      const result = await this.act(command);
-      const isEvident = command.type === 'fault' && command.fault.startsWith('power-') && !this.world.isConcealed;
-      if (result.exitCode === 0 && !isQuiet && !isEvident) this.tell({ tone: 'done', key: 'done', params: {}, code });
-      else if (result.exitCode !== 0)
-        this.tell({
-          tone: 'error',
-          key: 'refused',
-          params: { message: result.stderr.trim() || result.stdout.trim() },
-          code,
-          failed: { command, result },
-        });
-      return result;
-    } catch (error) {
-      if (error instanceof Excess) this.tell({ tone: 'error', key: `excess.${error.reason}`, params: {}, code });
-      else if (!(error instanceof Interrupted)) throw error;
-      return undefined;
-    } finally {
-      waiting.over();
-    }
+  actAndNotify(command: SimulationCommand, code: string, isQuiet = false): Promise<CommandResult | undefined> {
+    return actAndNotify(this, command, code, isQuiet);
   }
 
   /** Sends input to the terminal. The output goes to the transcript. */
@@ -286,6 +266,7 @@ export class Store {
       bookmarks: keepsPast ? state.bookmarks.filter((bookmark) => bookmark.atUs <= atUs) : [],
     }));
     if (isFleet(topology)) this.detailRequests.resend();
+    this.motion.resend();
     this.countCommands();
     // A different branch reuses the same IDs for different messages.
     this.follow(null);
@@ -345,6 +326,7 @@ export class Store {
     if (this.largeCluster.exists) this.world.forgetMany(atUs);
     this.concealment.truncate(atUs);
     this.tallies.truncate(atUs);
+    this.trips.truncate(atUs);
     truncateOutput(this.transcript, atUs);
   }
 
@@ -353,6 +335,7 @@ export class Store {
     this.largeCluster.clear();
     this.concealment.truncate(-1);
     this.tallies.clear();
+    this.trips.truncate(-1);
     truncateOutput(this.transcript, -1);
     if (!this.options.beside) this.selection.getState().select(null);
   }
@@ -364,6 +347,7 @@ export class Store {
     if (frame.fleet) this.largeCluster.take(frame.fleet, playheadUs === null);
     this.marks.take(frame.marks);
     this.tallies.take(frame.tallies ?? []);
+    this.trips.take(frame.trips ?? []);
     takeOutput(this.transcript, frame.output);
     this.playback.setState({
       clock: frame.clock,
@@ -391,7 +375,8 @@ export class Store {
     notifySessionEvent(notice, this);
   }
 
-  private forget(isOver: (notice: Notice) => unknown): void {
+  /** Dismisses the notices that no longer apply. */
+  forget(isOver: (notice: Notice) => unknown): void {
     const { notices, dismiss } = this.notices.getState();
     for (const notice of notices) if (isOver(notice)) dismiss(notice.id);
   }

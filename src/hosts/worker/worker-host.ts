@@ -149,6 +149,8 @@ export class WorkerHost {
         return this.command(message.id, message.command);
       case 'clock':
         return this.clock(message.command);
+      case 'draws':
+      case 'hurry':
       case 'direct':
       case 'effect':
       case 'rush':

@@ -1,4 +1,4 @@
-import type { Direction, PaceMessage } from '../../protocol/index.ts';
+import type { Cargo, Direction, PaceMessage, TripRecord } from '../../protocol/index.ts';
 import type { Highlight } from '../../simulation/cluster/observe/highlights.ts';
 import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { beatOf, type Beat, type Emphasis } from './emphasis.ts';
@@ -14,6 +14,23 @@ const SAME_MOMENT_US = 100_000;
 /** Real ms for a cue's first message to arrive, and for each later one. */
 const FLIGHT_MS = 600;
 const REPEATED_FLIGHT_MS = 300;
+
+const STARTS = ['kube-scheduler.bound', 'kubelet.started-container', 'kubelet.ready'];
+/** The decisions that each kind of trip carries out or leads to. A cue for one of them follows the trip. */
+const DECISIONS: Partial<Record<Cargo['type'], readonly string[]>> = {
+  'new-pod': [...['replicaset', 'statefulset', 'daemonset', 'job'].map((name) => `${name}.created-pod`), ...STARTS],
+  binding: STARTS,
+  deletion: ['replicaset.deleted-pod', 'statefulset.deleted-pod', 'tainteviction.evicted', 'kubelet.killing'],
+  replicas: ['deployment.scaled', 'horizontalpodautoscaler.rescaled'],
+};
+
+/** The subjects that such a decision can have: the object, or a pod's owner. */
+function subjectsOf({ key, cargo }: TripRecord): string[] {
+  if (!('pod' in cargo)) return [key];
+  const { namespace, name, generateName, ownerReferences = [] } = cargo.pod;
+  const owners = ownerReferences.map((owner) => `${owner.kind.toLowerCase()}s/${namespace}/${owner.name}`);
+  return [`pods/${namespace}/${name ?? generateName}`, ...owners];
+}
 
 interface ArmedCue {
   readonly expression: RegExp;
@@ -32,6 +49,8 @@ export class Director {
   direction: Direction | undefined;
   private readonly emphasis: Emphasis;
   private cues: ArmedCue[] = [];
+  /** The IDs of the trips that a cue has asked for. They are followed to their end, also under the next direction. */
+  private readonly followed = new Set<number>();
   private run: RunningSession | undefined;
   private commands = 0;
   private commandUs = -Infinity;
@@ -54,7 +73,7 @@ export class Director {
     return this.cues.length > 0 && !this.isRushing;
   }
 
-  receive(message: PaceMessage): void {
+  receive(message: Extract<PaceMessage, { type: 'rush' | 'effect' | 'direct' }>): void {
     if (message.type === 'rush') this.nextRushUs = message.forUs;
     else if (message.type === 'effect') this.nextEffectUs = message.forUs;
     else this.direct(message.direction ?? undefined);
@@ -90,6 +109,7 @@ export class Director {
     [this.run, this.commands] = [run, run.log.length];
     this.listen();
     if (!isSameRun) [this.commandUs, this.effectUntilUs, this.rushMs] = [-Infinity, 0, 0];
+    if (!isSameRun) this.followed.clear();
     this.effectUntilUs = Math.max(this.effectUntilUs, run.cluster.nowUs + this.nextEffectUs);
     this.nextEffectUs = 0;
     if (!hasCommand) return false;
@@ -111,6 +131,18 @@ export class Director {
     const isTakingEffect = isRunning || (nowUs < this.effectUntilUs && !isCalm);
     return this.isRushing || isTakingEffect ? undefined : this.direction?.restSpeed;
   }
+
+  /** Whether a trip plays slowly under the direction. */
+  readonly wants = (trip: TripRecord): boolean => {
+    if (this.direction?.skips) return false;
+    const events = (DECISIONS[trip.cargo.type] ?? []).flatMap((name) =>
+      subjectsOf(trip).map((about) => ['why', name, about, '', ''].join('\t')),
+    );
+    const asks = ({ expression, played, limit }: ArmedCue): boolean =>
+      played < limit && events.some((fields) => expression.test(fields));
+    if (this.hasCues && this.cues.some(asks)) this.followed.add(trip.id);
+    return this.followed.has(trip.id);
+  };
 
   private readonly listener = (event: Highlight): void => {
     if (!this.hasCues) return;

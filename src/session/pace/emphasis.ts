@@ -33,12 +33,12 @@ export class Emphasis {
    * Call this before each turn in free play. A command clears the latest highlight, which ends its emphasis. A decision
    * that was shown before gets a beat only after a fault.
    */
-  look(latest: Highlight | undefined, nowUs: number, isFault: boolean): void {
+  look(latest: Highlight | undefined, nowUs: number, isFault: boolean, needsBeat = true): void {
     if (latest === this.highlight) return;
     this.highlight = latest;
     if (!latest || nowUs - latest.atUs > RECENT_US) return this.clear();
     const beat = beatOf(latest, this.seen.has(latest.name));
-    if (isFault || beat !== REPEATED) this.start(beat);
+    if (needsBeat && (isFault || beat !== REPEATED)) this.start(beat);
     this.seen.add(latest.name);
   }
 
@@ -48,6 +48,11 @@ export class Emphasis {
     this.holdMs = Math.max(this.holdMs, holdMs);
     this.lingerMs = lingerMs;
     this.holdSpeed = holdSpeed;
+  }
+
+  /** Keeps the clock at 1× for at least this long. */
+  lingerFor(lingerMs: number): void {
+    this.lingerMs = Math.max(this.lingerMs, lingerMs);
   }
 
   clear(): void {

@@ -1,8 +1,9 @@
-import type { ClockState, PaceMessage } from '../../protocol/index.ts';
+import { TRIP_SPEED, type ClockState, type PaceMessage, type TripRecord } from '../../protocol/index.ts';
 import { Director } from './director.ts';
 import { Emphasis } from './emphasis.ts';
 import { Familiarity } from './familiarity.ts';
 import { SlowMotion } from './slow-motion.ts';
+import { TripPace } from './trip-pace.ts';
 
 /** Minimum time on screen, in real ms, for the first foreground message of its type. */
 export const MESSAGE_ON_SCREEN_MS = 450;
@@ -24,7 +25,7 @@ const FOLLOWED_MESSAGES = 40;
 const MIN_SPEED = 0.01;
 const MAX_SPEED = 10_000;
 
-/** The number of messages in flight, and the shortest latency among them after scaling by familiarity. */
+/** The number of messages in flight, and the shortest latency among those that are drawn, scaled by familiarity. */
 export interface Traffic {
   readonly count: number;
   readonly shortestUs: number;
@@ -43,6 +44,7 @@ export class Pace {
   readonly familiarity = new Familiarity();
   readonly emphasis = new Emphasis();
   readonly slowMotion = new SlowMotion();
+  readonly trips = new TripPace();
   readonly director = new Director(this.emphasis);
   /** The last command was long ago, so the user isn't waiting for anything. */
   isCruising = false;
@@ -62,6 +64,7 @@ export class Pace {
       paused: this.paused,
       mode: this.mode,
       speed: this.paused ? 0 : this.mode === 'fixed' ? this.fixedSpeed : this.speed,
+      ...(this.mode === 'auto' && this.trips.isShowing && { showsTrips: true }),
     };
   }
 
@@ -84,6 +87,11 @@ export class Pace {
   }
 
   receive(message: PaceMessage): void {
+    if (message.type === 'draws') return void (this.trips.drawn = message);
+    if (message.type === 'hurry') {
+      this.emphasis.clear();
+      return this.trips.hurry();
+    }
     this.director.receive(message);
     if (message.type === 'direct') this.restartRace();
   }
@@ -101,6 +109,14 @@ export class Pace {
     }
     if (traffic.count > 0) return this.follow(elapsedMs, traffic);
     return this.emphasis.linger(elapsedMs) || calm ? this.steady(1, elapsedMs, true) : this.race(elapsedMs);
+  }
+
+  /** Like `plan`, while a trip is followed. Undefined otherwise. See `TripPace.advance` for `isWanted`. */
+  planTrips(elapsedMs: number, isWanted?: (trip: TripRecord) => boolean): Plan | undefined {
+    const runUs = this.mode === 'auto' ? this.trips.advance(elapsedMs, isWanted) : undefined;
+    if (runUs === undefined) return undefined;
+    this.emphasis.lingerFor(this.trips.lingerMs);
+    return { ...this.steady(TRIP_SPEED, elapsedMs), runUs };
   }
 
   /**
@@ -137,6 +153,7 @@ export class Pace {
   }
 
   private follow(elapsedMs: number, traffic: Traffic): Plan {
+    if (traffic.shortestUs === Infinity) return this.steady(1, elapsedMs);
     const crowd = Math.max(1, traffic.count / FOLLOWED_MESSAGES);
     const speed = ((traffic.shortestUs / MESSAGE_ON_SCREEN_MS) * crowd) / 1000;
     return this.steady(speed >= 1 || this.slowMotion.spend('messages', elapsedMs) ? speed : 1, elapsedMs);

@@ -1,6 +1,5 @@
 import { isFleet } from '../../protocol/index.ts';
 import type { RunningSession } from '../../simulation/cluster/running-session.ts';
-import type { Familiarity } from './familiarity.ts';
 import type { Pace, Traffic } from './pace.ts';
 import { loadPhase } from './load.ts';
 import { hasSettled } from './settled.ts';
@@ -48,13 +47,14 @@ function hasRecovered(run: RunningSession): boolean {
 }
 
 /** Summarizes the foreground messages in flight. A familiar message counts as longer, so it plays faster. */
-function trafficOf(run: RunningSession, familiarity: Familiarity): Traffic {
+function trafficOf(run: RunningSession, { familiarity, trips }: Pace): Traffic {
   let count = 0;
   let shortestUs = Infinity;
   const last = run.log.at(-1);
   familiarity.look(last, last?.command.type === 'fault');
   for (const message of run.observer.inFlight()) {
     count++;
+    if (trips.isSkipped || (!trips.drawn.messages && message.kind !== 'packet')) continue;
     const lengthUs = (message.receivedUs - message.sentUs) * familiarity.haste(message);
     if (lengthUs < shortestUs) shortestUs = lengthUs;
   }
@@ -73,10 +73,20 @@ const isCrowd = ({ topology, assembly }: RunningSession['cluster']): boolean =>
 export function play(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
   const { cluster, log } = run;
   if (pace.director.look(run)) pace.restartRace();
-  if (pace.director.isRushing) pace.director.spend(elapsedMs, cluster.nowUs, isCalm(run));
+  pace.trips.look(run);
+  if (pace.director.isRushing) {
+    pace.director.spend(elapsedMs, cluster.nowUs, isCalm(run));
+    pace.trips.hurry();
+  }
   pace.isCruising = !pace.isDirected && cluster.nowUs - (log.at(-1)?.atUs ?? 0) > CRUISE_AFTER_US;
   pace.isReading = !pace.isDirected && isOpeningUnnoticed(run);
   (pace.isDirected ? playDirected : playFreely)(run, pace, elapsedMs, timeIsUp);
+}
+
+/** Returns whether a trip that may be followed has started or gone on since this was called. */
+function tripNews({ observer: { trips } }: RunningSession, pace: Pace): () => boolean {
+  const { news } = trips;
+  return () => trips.news !== news && pace.trips.drawn.trips && !pace.trips.isSkipped;
 }
 
 function playFreely(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
@@ -88,24 +98,30 @@ function playFreely(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp
   const rests = (): boolean => (load ? load === 'steady' : isCalm(run) || hasRecovered(run) || hasSettled(run));
   pace.isReading ||= load === 'adapting';
   pace.slowMotion.look(run);
-  if (emphasizes) pace.emphasis.look(highlight, cluster.nowUs, run.log.at(-1)?.command.type === 'fault');
+  const isFault = run.log.at(-1)?.command.type === 'fault';
+  if (emphasizes) pace.emphasis.look(highlight, cluster.nowUs, isFault, highlight && pace.trips.needsBeat(highlight));
   const { runUs, stopsAtTraffic } = crowded
     ? pace.planCrowd(elapsedMs, isBusy(run))
-    : pace.plan(elapsedMs, trafficOf(run, pace.familiarity), rests());
-  const before = observer.interesting;
+    : (pace.planTrips(elapsedMs) ?? pace.plan(elapsedMs, trafficOf(run, pace), rests()));
+  const [before, hasTrip] = [observer.interesting, tripNews(run, pace)];
   const hasNews = (): boolean =>
-    (stopsAtTraffic && observer.interesting !== before) || (emphasizes && observer.highlights.latest !== highlight);
+    (stopsAtTraffic && observer.interesting !== before) ||
+    (emphasizes && (observer.highlights.latest !== highlight || hasTrip()));
   runUntil(run, cluster.nowUs + runUs, pace.mode === 'auto' ? hasNews : undefined, timeIsUp);
 }
 
 function playDirected(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
   const { cluster, observer } = run;
   const restSpeed = pace.director.restSpeed(cluster, isCalm(run));
-  const { runUs, stopsAtTraffic } = pace.planDirected(elapsedMs, restSpeed);
+  const { runUs, stopsAtTraffic } =
+    pace.planTrips(elapsedMs, pace.director.wants) ?? pace.planDirected(elapsedMs, restSpeed);
   const { deadlineUs = 0 } = pace.director.direction ?? {};
   const targetUs = Math.min(cluster.nowUs + runUs, deadlineUs > cluster.nowUs ? deadlineUs : Infinity);
   const [{ beats }, { interesting }] = [pace.emphasis, observer];
-  const hasBeat = (): boolean => restSpeed === undefined && pace.emphasis.beats !== beats;
+  const hasTrip = tripNews(run, pace);
+  const hasBeat = (): boolean =>
+    (restSpeed === undefined && pace.emphasis.beats !== beats) ||
+    (hasTrip() && observer.trips.underWay().some(pace.director.wants));
   const isActive = (): boolean => stopsAtTraffic && observer.interesting !== interesting;
   runUntil(run, targetUs, () => hasBeat() || isActive(), timeIsUp);
   if (hasBeat() || !isActive()) return;

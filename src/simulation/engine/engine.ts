@@ -9,7 +9,7 @@ import type { Task } from './process.ts';
 import { EventQueue, type QueueEntry, type Runnable } from './queue.ts';
 import { RandomSource } from './random.ts';
 import { defaultNetworkOptions, type NetworkOptions } from './route.ts';
-import { type SpanId, Trace } from './trace.ts';
+import { type MessageSpan, type SpanId, Trace } from './trace.ts';
 
 export interface EngineOptions {
   /** Any text; equal seeds and equal commands give equal runs. */
@@ -58,6 +58,8 @@ export class Engine {
   readonly adaptRelease: (release: Release) => Release;
   /** Called when an actor's visible state may have changed. Observers must not touch the simulation. */
   onTouch: ((actor: Actor) => void) | undefined;
+  /** Called when a request or its response was sent, with its body. Observers must not change it. */
+  onExchange: ((span: MessageSpan, body: unknown) => void) | undefined;
   /** Called when an actor has a measurement for observers. `read` builds it. */
   onReport: ((actor: Actor, read: () => object) => void) | undefined;
   /** For a watchdog: called every 32 events. */

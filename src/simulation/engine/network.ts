@@ -99,7 +99,9 @@ export class Network {
     const call = new Call(this.route(from, to), kind, method, about);
     from.outbound.add(call);
     call.deadline = this.engine.deadlines.add(timeoutUs, call);
-    this.transmit(new RequestDelivery(this.engine, call.route, call, service, body), kind, method, about);
+    const delivery = new RequestDelivery(this.engine, call.route, call, service, body);
+    this.transmit(delivery, kind, method, about);
+    this.engine.onExchange?.(delivery.span, body);
     return call;
   }
 
@@ -108,7 +110,9 @@ export class Network {
     if (!call.open) return;
     const kind = call.kind === 'request' ? 'response' : call.kind;
     const method = isNetworkFailure(answer) ? answer.reason : call.method;
-    this.transmit(new AnswerDelivery(this.engine, this.backOf(call.route), call, answer), kind, method, call.about);
+    const delivery = new AnswerDelivery(this.engine, this.backOf(call.route), call, answer);
+    this.transmit(delivery, kind, method, call.about);
+    this.engine.onExchange?.(delivery.span, answer);
   }
 
   push(stream: Stream, kind: MessageKind, method: string, about: string, body: unknown): void {

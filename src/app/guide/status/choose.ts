@@ -2,7 +2,7 @@
 import type { ActionRecord } from '../../../protocol/index.ts';
 import { formatVirtual, translate, type Language } from '../../i18n/index.ts';
 import { leadingAction } from '../../state/actions.ts';
-import { actionName, nameOf, stepOf, type Voice } from './account/names.ts';
+import { actionName, nameOf, stepOf, type Voice } from '../../stage/account/names.ts';
 import { resultSentences } from './account/results.ts';
 import { waitWords, type Words } from './account/waits.ts';
 import type { Diagnosis, KnownProblem } from './diagnosis/diagnoser.ts';
@@ -13,7 +13,18 @@ import { outageWords } from './outage-words.ts';
 
 export interface Headline extends Words {
   readonly topic:
-    'loading' | 'past' | 'outage' | 'action' | 'retry' | 'opening' | 'news' | 'setup' | 'summary' | 'problem' | 'load';
+    | 'loading'
+    | 'sending'
+    | 'past'
+    | 'outage'
+    | 'action'
+    | 'retry'
+    | 'opening'
+    | 'news'
+    | 'setup'
+    | 'summary'
+    | 'problem'
+    | 'load';
   readonly eyebrow: string;
 }
 
@@ -139,6 +150,7 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
   const name = (action && actionName(action, { language })) ?? eyebrow;
   const own = action && ({ topic: 'action', eyebrow: name, ...wordsOfAction(action, facts, language) } as const);
   if (facts.cluster === 'loading') return { topic: 'loading', eyebrow, title: '' };
+  if (facts.isSending) return { topic: 'sending', eyebrow, title: translate('account', language)('sending') };
   if (own && picked.action === action.id && !problem) return own;
   const isMeasuring = action?.wait?.kind === 'measure' && Number(action.params['to']) > 0 && !stepOf(action, 'queued');
   const isLoadLeading =
@@ -177,7 +189,11 @@ export function chooseStatus(
 ): ChosenStatus {
   const { actions } = facts;
   const chosen = actions.find(({ id }) => id === picked.action);
-  const isWaiting = facts.retry?.pending === true || facts.invitesPull === true || facts.setup !== undefined;
+  const isWaiting =
+    facts.isSending === true ||
+    facts.retry?.pending === true ||
+    facts.invitesPull === true ||
+    facts.setup !== undefined;
   // Failing requests that no node explains most likely come from the last thing that the user did.
   const isBroken = diagnosis.problems.some(
     (one) => one.failsRequests && !one.isQuiet && !one.isNodeFailure && !one.isOverloadEffect,

@@ -7,6 +7,7 @@ import { nodeFailureOf } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
 import { readOutages } from '../../stage/failures/useOutage.ts';
 import { failingShare, RECENT_US, sumOf } from '../../stage/traffic/request-outcomes.ts';
+import { shownTrips } from '../../stage/travel/travelers.ts';
 import { actionsOf, isJustImported } from '../../state/actions.ts';
 import { currentNamespace, isPast, isWorthSkipping, parseTime, viewUs, type Store } from '../../state/index.ts';
 import { controllerTiming } from '../../state/timings.ts';
@@ -57,6 +58,8 @@ export interface StatusFacts {
   readonly silentNodes?: readonly SilentNode[];
   /** The latest decision that belongs to no action, if it is recent. */
   readonly news?: MarkRecord | undefined;
+  /** The user's first write is traveling to etcd, so its action has no record yet. */
+  readonly isSending?: boolean;
   /** A command in the terminal has just failed. */
   readonly commandFailed?: boolean;
   /** The next step in building a cluster with kubeadm. */
@@ -109,6 +112,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     standby,
     actions,
     silentNodes,
+    isSending: isSending(store, nowUs),
     news: newsOf(
       store,
       actions,
@@ -129,6 +133,12 @@ function isUntouched({ session: { file }, playback, world }: Store): boolean {
   if (given === 0 || state.topology?.storm) return false;
   const hasRunAll = state.ready && !isPast(state) && state.nowUs >= file.commands.at(-1)!.atUs;
   return file.commands.length === given || (hasRunAll && !world.isConcealed && file.seed === shop.seed);
+}
+
+function isSending(store: Store, nowUs: number): boolean {
+  const [first] = shownTrips(store).filter(({ legs }) => legs[0]!.from.startsWith('users/'));
+  if (!first || nowUs >= (first.failure?.atUs ?? first.legs[2]?.sentUs ?? Infinity)) return false;
+  return !store.trips.upTo(nowUs).some(({ episode, id }) => episode === first.episode && id < first.id);
 }
 
 /** With `stays`, a decision is kept until the next action, because it may have changed that action's outcome. */

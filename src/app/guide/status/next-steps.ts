@@ -7,7 +7,7 @@ import { menuActions } from '../../registry/feature/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
 import { canComparePlatforms, store } from '../../state/index.ts';
 import { compact, type Action, type Block } from '../document/model.ts';
-import { nameOf, stepOf } from './account/names.ts';
+import { nameOf, stepOf } from '../../stage/account/names.ts';
 import { newNames } from './account/results.ts';
 import { tryNext } from './account/try-next.ts';
 import { voiceFor } from './choose.ts';

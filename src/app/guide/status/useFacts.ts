@@ -1,6 +1,9 @@
 import { useMemo } from 'react';
+import { legAt } from '../../../protocol/index.ts';
 import { useBareStep } from '../../registry/components/use-bare-step.ts';
-import { store, type PlaybackState } from '../../state/index.ts';
+import { useStageValue } from '../../stage/account/useShownAction.ts';
+import { shownTrips, travelUs } from '../../stage/travel/travelers.ts';
+import { store, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { useCourses } from './challenge.ts';
 import { readFacts, type StatusFacts } from './facts.ts';
@@ -9,13 +12,20 @@ const REFRESH_MS = 250;
 
 const wholeState = (state: PlaybackState): PlaybackState => state;
 
+const momentOf = (page: Store): string =>
+  shownTrips(page)
+    .map((trip) => `${trip.id} ${legAt(trip, travelUs(page)) >= 2}`)
+    .join();
+
 /** The facts for the status, refreshed a few times a second. */
 export function useFacts(exploring: boolean): StatusFacts {
   const tick = useThrottled(store().playback, wholeState, REFRESH_MS);
+  // A click gets its answer at once, and a step appears in the list together with its number on the stage.
+  const moment = useStageValue(momentOf);
   const setup = useBareStep();
   const hasCourses = useCourses();
   return useMemo(() => {
-    void [tick, hasCourses];
+    void [tick, moment, hasCourses];
     return readFacts(store(), { exploring, setup });
-  }, [tick, hasCourses, exploring, setup]);
+  }, [tick, moment, hasCourses, exploring, setup]);
 }

@@ -16,6 +16,8 @@ export const account = {
   services: 'the Services',
   aService: 'the Service',
   replay: 'Watch again',
+  sending: 'Your request is on its way to etcd.',
+  hurry: 'Skip to the result',
   undo: 'Undo this',
   open: 'Still in progress',
   earlier: 'Earlier results',

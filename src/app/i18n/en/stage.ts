@@ -122,6 +122,7 @@ export const stage = {
     operator: 'Custom resources',
     cloud: 'Cloud provider',
     registry: 'Image registry',
+    messages: 'All messages',
   },
   heartbeatsOf: 'Heartbeats of {{node}}. {{state}}',
   lease: {
@@ -225,6 +226,9 @@ export const stage = {
   pod: {
     noLabel: 'no {{key}} label',
     new: 'new',
+    deleted: 'deleted',
+    replacedBy: 'replaced by {{name}}',
+    replacedByShort: 'new: {{name}}',
     standIn: 'stand-in',
     notReady: 'Not ready',
     restarts: '{{count}} restarts',

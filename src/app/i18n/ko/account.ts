@@ -15,6 +15,8 @@ export const account: Translation<typeof english> = {
   services: '여러 서비스',
   aService: '서비스',
   replay: '다시 보기',
+  sending: '요청이 etcd로 가고 있습니다.',
+  hurry: '결과로 건너뛰기',
   undo: '이 작업 취소',
   open: '아직 진행 중',
   earlier: '이전 결과',

@@ -130,6 +130,7 @@ export const stage: Translation<typeof english> = {
     operator: '커스텀 리소스',
     cloud: '클라우드 제공자',
     registry: '이미지 레지스트리',
+    messages: '모든 메시지',
   },
   heartbeatsOf: '{{node}}의 하트비트. {{state}}',
   lease: {
@@ -239,6 +240,9 @@ export const stage: Translation<typeof english> = {
   pod: {
     noLabel: '{{key}} 레이블 없음',
     new: '신규',
+    deleted: '삭제됨',
+    replacedBy: '대체 파드: {{name}}',
+    replacedByShort: '대체: {{name}}',
     standIn: '모의 프로그램',
     notReady: 'Ready 아님',
     restarts: '재시작 {{count}}회',

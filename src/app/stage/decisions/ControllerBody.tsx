@@ -11,12 +11,15 @@ import { phraseWidth, Role, ROLE_HEIGHT, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useAutoscaling } from './useAutoscaling.ts';
+import { useSending } from './useSending.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
 const AutoscalerDecision = lazy(() => import('./AutoscalerDecision.tsx').then((module) => module.AutoscalerDecision));
 
+type DecisionWords = Readonly<Record<'finding' | 'action', string>>;
+
 /** A controller's `title`, and the texts of its decisions by the second half of their marks' keys. */
-type ControllerTexts = Readonly<Record<string, string | Omit<DecisionText, 'title'>>>;
+type ControllerTexts = Readonly<Record<string, string | DecisionWords>>;
 
 /** The decisions that compare desired and actual pods. */
 const COMPARISON = /-pod$|scaled$/;
@@ -45,16 +48,16 @@ export function ControllerBody({ actor, role, width, height }: BodyProps) {
   // A large cluster doesn't send its Leases.
   const hasTraces = !useStore(largeCluster.changes, () => largeCluster.exists) && height >= 2 * TRACE_LINE.height;
   const autoscaling = useAutoscaling(workloads, mark);
+  const sending = useSending(actor, mark);
   if (autoscaling) return <AutoscalerDecision {...autoscaling} width={width} height={height} />;
-  if (mark) {
+  const text = sending ?? (mark && { ...controllerText(mark, world, language), id: mark.id });
+  if (text) {
     const traceHeight = hasTraces && height >= 50 ? TRACE_LINE.height + 2 : 0;
-    const text = controllerText(mark, world, language);
     return (
       <>
         {/* What the controller compared is out of date once everything matches. */}
         <Decision
-          mark={mark}
-          current={current && !(matches && COMPARISON.test(mark.method))}
+          current={sending !== undefined || (current && !(matches && COMPARISON.test(mark!.method)))}
           width={width}
           height={height - traceHeight}
           {...text}
@@ -76,7 +79,7 @@ export function ControllerBody({ actor, role, width, height }: BodyProps) {
 export function controllerText(mark: MarkRecord, world: World, language: Language): DecisionText {
   const [controller = '', decision = ''] = mark.method.split('.');
   const all = messagesOf('mechanism', language)!.controller as Readonly<Record<string, ControllerTexts>>;
-  const { finding, action } = all[controller]![decision] as Omit<DecisionText, 'title'>;
+  const { finding, action } = all[controller]![decision] as DecisionWords;
   const values = valuesOf(mark, world);
   return {
     title: all[controller]!['title'] as string,

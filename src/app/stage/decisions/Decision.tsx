@@ -1,5 +1,4 @@
 import { useContext } from 'react';
-import type { MarkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { classNames } from '../class-names.ts';
 import { useMotion, type Motion } from '../motion.ts';
@@ -12,13 +11,14 @@ export interface DecisionText {
   /** Who decided, or about what. */
   readonly title: string;
   /** What it found. */
-  readonly finding: string;
+  readonly finding?: string | undefined;
   /** What it did about that. */
   readonly action: string;
 }
 
 interface DecisionProps extends DecisionText, Size {
-  readonly mark: MarkRecord;
+  /** Changes with each new decision. */
+  readonly id: number;
   /** Whether it is still in effect. Otherwise it is gray, and its finding is marked as past. */
   readonly current: boolean;
 }
@@ -29,7 +29,7 @@ const pulse = (_: number, before: number | undefined): Motion | undefined =>
   before === undefined ? undefined : 'nudge';
 
 /** A component's latest decision, with as many whole parts as fit: the action, the finding and the title. */
-export function Decision({ mark, title, finding, action, current, width, height }: DecisionProps) {
+export function Decision({ id, title, finding = '', action, current, width, height }: DecisionProps) {
   const { t } = useTexts('mechanism');
   const { prefix } = useContext(NamesContext);
   const cause = current ? finding : `${t('earlier')} ${finding}`;
@@ -39,7 +39,7 @@ export function Decision({ mark, title, finding, action, current, width, height 
   const isLarge = height >= 62 && parts.every((text) => phraseWidth(text, 15) <= width);
   return (
     <div
-      ref={useMotion<HTMLDivElement, number>(mark.id, pulse)}
+      ref={useMotion<HTMLDivElement, number>(id, pulse)}
       className={classNames(
         'decision',
         current && 'decision--current',
@@ -48,8 +48,8 @@ export function Decision({ mark, title, finding, action, current, width, height 
       )}
       title={`${title}: ${finding} → ${action}`}
     >
-      {fits(...parts) && <span>{title.replace(prefix, '')}</span>}
-      {fits(...parts.slice(0, 2)) && (
+      {title !== '' && fits(...parts) && <span>{title.replace(prefix, '')}</span>}
+      {finding !== '' && fits(...parts.slice(0, 2)) && (
         <span>
           {!current && `${t('earlier')} `}
           <b>{finding}</b>

@@ -20,7 +20,13 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   if (mark && text)
     return (
       <>
-        <Decision mark={mark} current={current} width={width} height={height - (waiting ? queueHeight : 0)} {...text} />
+        <Decision
+          id={mark.id}
+          current={current}
+          width={width}
+          height={height - (waiting ? queueHeight : 0)}
+          {...text}
+        />
         {waiting && queueHeight > 0 && <p className="card__well" style={{ flex: 'none', height: queueHeight }} />}
       </>
     );

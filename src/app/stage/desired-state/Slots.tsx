@@ -51,7 +51,8 @@ export function Slots({ set, pitch }: { readonly set: PodSet; readonly pitch: nu
 
 function motionFor(state: SlotState | 'missing', before: SlotState | 'missing' | undefined): Motion | undefined {
   if (before === undefined) return state === 'ready' || state === 'done' ? undefined : 'enter';
-  return state === 'missing' || state === 'failing' || before === 'ready' ? 'fail' : 'fillSlot';
+  if (state === 'failing') return 'fail';
+  return state === 'missing' || before === 'ready' ? 'nudge' : 'fillSlot';
 }
 
 export function Slot({ pod }: { readonly pod: SlotPod | undefined }) {

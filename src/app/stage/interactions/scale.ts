@@ -19,6 +19,8 @@ function inTurn(page: Store, key: string, line: string): Promise<CommandResult |
     // A command has no result if it was undone, or its cluster was closed.
     return (await previous) && run();
   };
+  // The earlier click's slow motion would keep this one waiting.
+  if (last.has(key)) page.motion.hurry();
   const result = last.has(key) ? after(last.get(key)!) : run();
   last.set(key, result);
   return result.finally(() => last.get(key) === result && last.delete(key));

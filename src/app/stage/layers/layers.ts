@@ -8,7 +8,16 @@ import { nodeView } from '../node-view.ts';
 import { podView } from '../pod-view.ts';
 
 /** The details that the Cluster view leaves out by default. Settings store these names. */
-export const layerNames = ['meters', 'images', 'addresses', 'labels', 'replicaSets', 'registry', 'cloud'] as const;
+export const layerNames = [
+  'meters',
+  'images',
+  'addresses',
+  'labels',
+  'replicaSets',
+  'registry',
+  'cloud',
+  'messages',
+] as const;
 export type Layer = (typeof layerNames)[number];
 
 export interface Layers extends Readonly<Partial<Record<Layer, true>>> {

@@ -101,6 +101,15 @@ export function headerOf(width: number, machine: boolean): { title: Rect; machin
   };
 }
 
+/** The room that the API server's name takes at the start of its bar. */
+export const serverNameWidth = ({ width }: Rect): number => (width >= 480 ? 140 : 108);
+
+/** Where a card's wire meets the bar: under its center, or past the API server's name if the card reaches that far. */
+export function wireX(bar: Rect, card: Rect): number {
+  const pastName = bar.x + serverNameWidth(bar) + 6;
+  return Math.max(centerOf(card).x, pastName <= rightOf(card) - 12 ? pastName : 0);
+}
+
 /** A straight wire from the top of `bar` up to the bottom of `card`. */
 export const straightWire = (bar: Rect, card: Rect, x: number): Point[] => [
   { x, y: bar.y },
@@ -126,7 +135,11 @@ export function stackCards(
       { x, y: center.y },
       { x: rightOf(rect), y: center.y },
     ];
-    return { id: ids[index]!, rect, wire: index === ids.length - 1 ? straightWire(bar, rect, center.x) : beside };
+    return {
+      id: ids[index]!,
+      rect,
+      wire: index === ids.length - 1 ? straightWire(bar, rect, wireX(bar, rect)) : beside,
+    };
   });
 }
 

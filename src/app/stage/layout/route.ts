@@ -74,6 +74,16 @@ export class Routes {
     return this.known.get(key);
   }
 
+  /** The wire from the API server to an actor's card or node. Undefined if it has none on the stage. */
+  wireOf(actor: string): readonly Point[] | undefined {
+    return this.isHidden(actor) ? undefined : this.layout.wires.get(this.anchor(actor)?.wire ?? '');
+  }
+
+  /** The card of an actor in the control plane, or of kubectl. */
+  cardOf(actor: string): Rect | undefined {
+    return this.isHidden(actor) ? undefined : this.layout.cards.get(this.anchor(actor)?.wire ?? '');
+  }
+
   private find(from: string, to: string): readonly Point[] | undefined {
     if (this.isHidden(from) || this.isHidden(to)) return undefined;
     if (placeOf(to).component === 'kube-apiserver') return this.fromServer(to, from, true)?.toReversed();
@@ -209,6 +219,12 @@ export function routeThrough(points: readonly Point[]): Route {
     lengths.push(lengths[index - 1]! + Math.hypot(b.x - a.x, b.y - a.y));
   }
   return { points, lengths };
+}
+
+/** The points of a route from its start up to `share` of its length. */
+export function startOfRoute(route: Route, share: number): Point[] {
+  const distance = share * route.lengths.at(-1)!;
+  return [...route.points.filter((_, index) => route.lengths[index]! < distance), pointAlong(route, share)];
 }
 
 /** The point at `share` of a route's length, from 0 to 1. */

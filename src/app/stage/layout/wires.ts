@@ -1,4 +1,4 @@
-import type { ControlPlane } from './control-plane.ts';
+import { wireX, type ControlPlane } from './control-plane.ts';
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from './geometry.ts';
 import type { NodeGrid } from './node-grid.ts';
 import type { Traffic, TrafficInput } from './traffic.ts';
@@ -31,7 +31,7 @@ export function wiresOf(
 /** Straight down to the first row, past a zone's name that ends at `labelEnd`. To a lower row, down the gap on the left of its column. */
 function nodeWire(bar: Rect, node: Rect, inFirstRow: boolean, gap: number, labelEnd = 0): Wire {
   const top = bottomOf(bar);
-  const x = Math.max(centerOf(node).x, labelEnd + 8);
+  const x = Math.max(wireX(bar, node), labelEnd + 8);
   if (inFirstRow)
     return [
       { x, y: top },

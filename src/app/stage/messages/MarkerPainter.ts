@@ -1,8 +1,10 @@
 import type { LinkRate, MessageRecord, SpanRecord } from '../../../protocol/index.ts';
 import { viewUs, type Store, type Scene } from '../../state/index.ts';
 import type { Layout, Point } from '../layout/layout.ts';
-import { pointAlong, type Route, type Routes } from '../layout/route.ts';
+import { pointAlong, startOfRoute, type Route, type Routes } from '../layout/route.ts';
 import { AMONG_NODES } from '../large-cluster/levels.ts';
+import { isCrowded } from '../nodes/crowd.ts';
+import { messagesOf, shownTrips } from '../travel/travelers.ts';
 import { importanceOf } from './message-label.ts';
 import { Glow } from './glow.ts';
 import { Sketch, type Palette, type Viewport } from './sketch.ts';
@@ -35,12 +37,6 @@ interface Streak {
   readonly startMs: number;
 }
 
-/** The points of a route from its start up to `share` of its length. */
-function startOf(route: Route, share: number): Point[] {
-  const distance = share * route.lengths.at(-1)!;
-  return [...route.points.filter((_, index) => route.lengths[index]! < distance), pointAlong(route, share)];
-}
-
 const isBackground = (kind: MessageRecord['kind']): boolean => kind === 'packet' || kind === 'heartbeat';
 
 function mostImportant(markers: readonly DrawnMarker[]): DrawnMarker | undefined {
@@ -64,7 +60,7 @@ export class MarkerPainter {
   /** The marker that the user caught. It stays in place until it is released. */
   caught: DrawnMarker | null = null;
   still = false;
-  /** Whether background messages are drawn, such as probes and users' packets. Heartbeats always are. */
+  /** Whether every message is drawn, including probes and users' packets. Heartbeats always are. */
   detailed = false;
   /** The marker that gets a label in this frame. */
   labeled: DrawnMarker | undefined;
@@ -87,14 +83,36 @@ export class MarkerPainter {
   /** Takes a frame's new messages. Those that have already arrived are shown only as a glow and a streak. */
   take(messages: readonly MessageRecord[], rates: readonly LinkRate[], nowUs: number, nowMs: number): void {
     for (const { from, to, kind, count } of rates)
-      if (!this.hidden.has(kind) && (this.detailed || !isBackground(kind))) this.shine(from, to, kind, count);
+      if (!this.hidden.has(kind) && (this.detailed || (this.isGuided && !isBackground(kind))))
+        this.shine(from, to, kind, count);
     for (const message of messages) {
       if (this.hidden.has(message.kind) || (message.receivedUs > nowUs && message.fate !== 'lost')) continue;
       // Heartbeats and background messages don't glow, so that an idle cluster looks idle.
-      if (message.kind === 'heartbeat' || (!this.detailed && message.background)) continue;
+      if (message.kind === 'heartbeat' || !this.isDrawn(message)) continue;
       this.shine(message.from, message.to, message.kind);
       if (!this.still && this.streaks.length < MOST_STREAKS) this.streak(message, nowMs);
     }
+  }
+
+  /**
+   * Whether messages get markers although the layer is off. A lesson or a slide can be about any of them, and a large or
+   * shared cluster has no travelers.
+   */
+  private get isGuided(): boolean {
+    const { activity, highlight, session, world } = this.store;
+    const isTaught = activity.current.lesson !== undefined || highlight.getState().previousSlideUs !== undefined;
+    return isTaught || session.isServed || this.layout.grid !== undefined || isCrowded(world);
+  }
+
+  /** Without the layer, travelers show an action. Markers remain for a command's packets, and for what is stuck. */
+  private isDrawn({ kind, background, fate, id }: MessageRecord): boolean {
+    if (this.hidden.has(kind)) return false;
+    if (this.detailed || kind === 'heartbeat') return true;
+    return !background && (kind === 'packet' || fate === 'held' || (this.isGuided && !this.isCarried(id)));
+  }
+
+  private isCarried(message: number): boolean {
+    return shownTrips(this.store).some((trip) => messagesOf(trip).some(({ id }) => id === message));
   }
 
   private streak(message: MessageRecord, startMs: number): void {
@@ -136,13 +154,13 @@ export class MarkerPainter {
 
   /** Draws the story player's current message enlarged, in flight or at its destination. */
   private drawScene({ message, atPod }: Scene): void {
-    if (atPod !== undefined) return;
+    if (atPod !== undefined || this.isCarried(message.id)) return;
     const route = this.routes.between(message.from, message.to);
     if (!route) return;
     const flownUs = viewUs(this.store.playback.getState()) - message.sentUs;
     const share = Math.min(1, Math.max(0, flownUs / Math.max(1, message.receivedUs - message.sentUs)));
     this.sketch.line(message.kind, route.points, 3, 0.3);
-    this.sketch.line(message.kind, startOf(route, share), 4, 0.9);
+    this.sketch.line(message.kind, startOfRoute(route, share), 4, 0.9);
     this.sketch.ring(message.kind, route.points[0]!, RADIUS + 3, 3);
     this.labeled = { message, route, share, at: pointAlong(route, share) };
     this.drawMarker(this.labeled, TOLD_SIZE);
@@ -151,11 +169,7 @@ export class MarkerPainter {
   /** The messages in flight at the displayed time. If there are too many, they are added to the glow instead. */
   private markers(): readonly MessageRecord[] {
     const state = this.store.playback.getState();
-    const found = this.store.messages
-      .inFlight(viewUs(state))
-      .filter(
-        ({ kind, background }) => !this.hidden.has(kind) && (this.detailed || !background || kind === 'heartbeat'),
-      );
+    const found = this.store.messages.inFlight(viewUs(state)).filter((message) => this.isDrawn(message));
     // Held messages don't glow, which would make a cut link look intact.
     const moving = found.filter(({ fate }) => fate !== 'held');
     if (this.still)
@@ -255,7 +269,7 @@ export class MarkerPainter {
     // A message that is held at a cut link has no trail, which would make the link look intact.
     if (message.kind === 'heartbeat' || message.fate === 'held') return;
     this.sketch.line(message.kind, route.points, 2, 0.16);
-    this.sketch.line(message.kind, startOf(route, share), 2.4, 0.6);
+    this.sketch.line(message.kind, startOfRoute(route, share), 2.4, 0.6);
   }
 
   /** Draws a fading marker that travels the whole route in `STREAK_MS`. */

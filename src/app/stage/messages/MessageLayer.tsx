@@ -7,6 +7,7 @@ import { messageColours } from '../../registry/components/message-symbols.tsx';
 import { everyFrame } from '../../ui/frames.ts';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { isCrowded } from '../nodes/crowd.ts';
+import { useIsStill, useShowsAllMessages } from '../travel/useDrawn.ts';
 import { useHidden } from '../useHidden.ts';
 import { useTheme } from '../useTheme.ts';
 import { MarkerPicker, type Caught } from './MarkerPicker.ts';
@@ -35,7 +36,7 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
   const hasVerdicts = useContext(VerdictsContext) !== undefined && !routes.layout.hasRows;
   const isHidden = useHidden();
   const theme = useTheme();
-  const instruments = useStore(store.settings, (settings) => settings.instruments);
+  const showsAll = useShowsAllMessages();
 
   useEffect(() => {
     const element = canvas.current!;
@@ -85,7 +86,7 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
         className={hasVerdicts ? 'message-label message-label--on-bar' : 'message-label'}
         aria-hidden="true"
       />
-      {instruments && !watching && !routes.layout.grid && <MessageLegend onCatch={() => catcher?.next()} />}
+      {showsAll && !watching && !routes.layout.grid && <MessageLegend onCatch={() => catcher?.next()} />}
       {caught && <MessageCard caught={caught} catcher={watching ? null : catcher} />}
     </>
   );
@@ -93,19 +94,11 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
 
 /** Passes the user's settings on to the painter. */
 function usePainterSettings(painter: { readonly current: MarkerPainter | null }): void {
-  const { motion, hiddenMessages, instruments } = useStore(useAppStore().settings);
+  const hidden = useStore(useAppStore().settings, ({ hiddenMessages }) => hiddenMessages);
+  const [still, detailed] = [useIsStill(), useShowsAllMessages()];
   useEffect(() => {
-    const query = matchMedia('(prefers-reduced-motion: reduce)');
-    const apply = (): void => {
-      if (!painter.current) return;
-      painter.current.still = motion === 'reduced' || query.matches;
-      painter.current.detailed = instruments;
-      painter.current.hidden = new Set(hiddenMessages);
-    };
-    apply();
-    query.addEventListener('change', apply);
-    return () => query.removeEventListener('change', apply);
-  }, [painter, motion, hiddenMessages, instruments]);
+    if (painter.current) Object.assign(painter.current, { still, detailed, hidden: new Set(hidden) });
+  }, [painter, still, detailed, hidden]);
 }
 
 const readPalette = (element: Element): Palette => ({

@@ -16,6 +16,8 @@ import { useHover } from '../useHover.ts';
 import { isCrowded } from './crowd.ts';
 import { describeLoad, usePodLoad } from './pod-load.ts';
 import { PodLoad } from './PodLoad.tsx';
+import { ReplacedTag } from './PodTrace.tsx';
+import type { PodNote } from '../travel/pod-notes.ts';
 import type { PodSize } from './slots.ts';
 import { StoppedSign } from './StoppedSign.tsx';
 
@@ -38,14 +40,17 @@ export interface PodButtonProps {
   /** Whether it is its node's tab stop. */
   readonly first: boolean;
   readonly mark: PodMark | undefined;
+  readonly note: PodNote | undefined;
   readonly t: Translate;
 }
 
 /** A pod on its node. Its color is its workload's, and its shape shows its state. */
 export const PodButton = memo(function PodButton(props: PodButtonProps) {
-  const { podKey, size, x, y, width, height, lost, gone, first, mark, t } = props;
+  const { podKey, size, x, y, width, height, lost, gone, first, mark, note, t } = props;
   const { world, selection, highlight, topology } = useAppStore();
-  const record = useStore(useMemo(() => lasting(world.cell('objects', podKey)), [world, podKey]));
+  const stored = useStore(useMemo(() => lasting(world.cell('objects', podKey)), [world, podKey]));
+  const record = stored && note?.transit === 'doomed' ? undeleted(stored) : stored;
+  const isAbsent = note?.transit === 'arriving' || note?.transit === 'away';
   const part = useGuideClass(podKey);
   const marked = useStore(selection, ({ selected: target }) =>
     target?.key === podKey ? 'is-selected' : target && record && belongsTo(record, target.key) ? 'is-kin' : '',
@@ -57,13 +62,15 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
   const hover = useHover(podKey);
   const tone = record && podView(record).tone;
   const ref = useMotion<HTMLButtonElement, PodState>(
-    still || size === 'dot' || !tone ? 'static' : lost ? 'bad' : tone,
+    still || size === 'dot' || !tone ? 'static' : gone ? 'gone' : isAbsent ? 'absent' : lost ? 'bad' : tone,
     motionFor,
   );
   const load = usePodLoad(world, podKey);
   if (!record) return null;
   const view = podView(record);
   const notes = (view.isStandIn ? `, ${t('pod.standIn')}` : '') + (load ? `, ${describeLoad(load)}` : '');
+  const isTerminating = record.object.metadata.deletionTimestamp !== undefined;
+  const hasBadges = !still && (size === 'large' || size === 'card');
   const isSigned = enforcesPolicies(topology.getState());
   const place: CSSProperties = { width, height, marginLeft: x, marginTop: y };
   const className = classNames(
@@ -71,10 +78,12 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     (still || size === 'dot') && 'pod--still',
     lost && `pod--${lost}`,
     lost === 'unreachable' && view.phase === 'Running' && 'pod--running',
-    record.object.metadata.deletionTimestamp !== undefined && 'pod--terminating',
+    isTerminating && 'pod--terminating',
     view.isStandIn && 'pod--stand-in',
     load && 'pod--busy',
     gone && 'pod--gone',
+    isAbsent && `pod--${note.transit}`,
+    view.tone === 'wait' && !isTerminating && (view.phase === 'Running' || note?.isStarted) && 'pod--started',
     marked,
     linked && 'is-linked',
     part,
@@ -99,7 +108,8 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
       >
         <PodFace {...props} record={record} lost={lost !== false} load={load} />
         {load && <PodLoad {...props} load={load} />}
-        {!still && (size === 'large' || size === 'card') && <NewBadge record={record} t={t} />}
+        {hasBadges && <NewBadge record={record} isReplacement={note?.isNew === true} t={t} />}
+        {hasBadges && isTerminating && <ReplacedTag replacement={note?.replacement} width={width} t={t} />}
       </button>
       {isSigned && <StoppedSign podKey={podKey} />}
     </span>
@@ -125,12 +135,22 @@ function useGuideClass(podKey: string): string {
 const isLinked = (record: ObjectRecord, podKey: string, hovered: string | null): boolean =>
   hovered !== null && (hovered.startsWith('pods/') ? hovered === podKey : belongsTo(record, hovered));
 
-type PodState = Tone | 'static';
+type PodState = Tone | 'static' | 'absent' | 'gone';
 
 function motionFor(state: PodState, before: PodState | undefined): Motion | undefined {
   if (state === 'static' || before === 'static') return undefined;
+  if (state === 'gone' || state === 'absent') return state === 'gone' ? 'leave' : undefined;
+  if (before === 'absent') return 'land';
   if (before === undefined) return state === 'wait' ? 'enter' : undefined;
   return state === 'bad' ? 'fail' : state === 'ok' ? 'settle' : undefined;
+}
+
+/** A pod as its node knows it until the deletion arrives. */
+function undeleted(record: ObjectRecord): ObjectRecord {
+  const { object, pod } = record;
+  const { deletionTimestamp, ...metadata } = object.metadata;
+  if (deletionTimestamp === undefined || !pod) return record;
+  return { ...record, object: { ...object, metadata }, pod: { ...pod, status: String(object['status']?.phase) } };
 }
 
 /** Keeps the last record after it is deleted, so that the pod can fade out. */

@@ -225,8 +225,12 @@ function EvictionCountdown({ podKey, t }: { readonly podKey: string; readonly t:
 /** A pod is marked as new for this long, in virtual time. */
 const NEW_US = 30_000_000;
 
-/** Marks a pod that was created a moment ago for a ReplicaSet or other owner that existed before. */
-export function NewBadge({ record, t }: Pick<FaceProps, 'record' | 't'>) {
+/** Marks a pod that was created a moment ago for a ReplicaSet or other owner that existed before. A replacement stays marked. */
+export function NewBadge({
+  record,
+  isReplacement,
+  t,
+}: Pick<FaceProps, 'record' | 't'> & { readonly isReplacement: boolean }) {
   const { world, playback, highlight, marks } = useAppStore();
   const { namespace, name, creationTimestamp } = record.object.metadata;
   const owner = controllerOf(record);
@@ -240,5 +244,7 @@ export function NewBadge({ record, t }: Pick<FaceProps, 'record' | 't'>) {
     const first = marks.about(`pods/${namespace}/${name}`).find(({ atUs }) => atUs >= createdUs);
     return (first?.atUs ?? createdUs) <= previousSlideUs;
   });
-  return isNew && !isFromEarlierSlide ? <span className="pod__new" data-text={t('pod.new')} /> : null;
+  return isReplacement || (isNew && !isFromEarlierSlide) ? (
+    <span className="pod__new" data-text={t('pod.new')} />
+  ) : null;
 }

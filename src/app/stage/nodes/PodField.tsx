@@ -8,10 +8,12 @@ import { EndpointStubs } from '../traffic/EndpointStubs.tsx';
 import { MorePods, useVisibleSlots } from './MorePods.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';
 import { podLine, type LineExit } from './pod-line.ts';
+import { PodTrace } from './PodTrace.tsx';
 import { placeAt, type Occupancy } from './slots.ts';
 import { useGrid } from './useGrid.ts';
 import { usePodSlots } from './usePodSlots.ts';
-import { useSharedField } from './shared-grid.ts';
+import { SharedGridContext, useSharedField } from './shared-grid.ts';
+import { PodNotesContext, type PodNotes } from '../travel/pod-notes.ts';
 import { useReportedPlaces } from '../subjects/useSubject.ts';
 
 export interface PodFieldProps {
@@ -30,7 +32,12 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
   const { world } = useAppStore();
   const [all, isConcealed] = [useStore(world.podsByNode.cell(node)), useConcealed()];
   const keys = useMemo(() => listedPods(all, isConcealed), [all, isConcealed]);
-  const occupancy = usePodSlots(keys, node === '');
+  const notes = useContext(PodNotesContext);
+  const traces = useTraces(node, keys, notes);
+  const occupancy = usePodSlots(
+    useMemo(() => (traces.length > 0 ? [...keys, ...traces] : keys), [keys, traces]),
+    node === '',
+  );
   const places = placesOf(occupancy);
   const { grid, ref } = useGrid(places, useSharedField(node, places, { width, height }));
   const { marks } = useContext(AttachmentsContext);
@@ -51,16 +58,14 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
       {shown.map((key) => {
         const slot = slots.get(key)!;
         const { x, y } = placeAt(grid, slot);
+        const place = { podKey: key, size: grid.size, x, y, width: grid.width, height: grid.height };
+        if (traces.includes(key)) return <PodTrace key={key} {...place} note={notes[key]} t={t} />;
         const hasRoom = lastInColumn.get(slot % grid.columns) === slot && grid.size !== 'dot';
         return (
           <PodButton
             key={key}
-            podKey={key}
-            size={grid.size}
-            x={x}
-            y={y}
-            width={grid.width}
-            height={grid.height}
+            {...place}
+            note={notes[key]}
             lineX={hasRoom ? (lineOf(key, 0)?.[0]?.x ?? x) - x : 0}
             below={hasRoom ? height - y - grid.height : 0}
             lost={lost}
@@ -79,6 +84,17 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
     </div>
   );
 });
+
+/** The keys of the deleted pods that leave a trace on a node. They get only the slots that its pods don't need. */
+function useTraces(node: string, pods: readonly string[], notes: PodNotes): readonly string[] {
+  const { world } = useAppStore();
+  const { rows = 0, columns = 0 } = useContext(SharedGridContext)?.grid ?? {};
+  const keys = Object.keys(notes)
+    .filter((key) => notes[key]!.lostOn === node && !world.object(key))
+    .slice(0, Math.max(0, rows * columns - pods.length))
+    .join();
+  return useMemo(() => (keys === '' ? [] : keys.split(',')), [keys]);
+}
 
 /** One more than the highest slot in use. */
 const placesOf = ({ slots }: Occupancy): number => Math.max(0, ...slots.values()) + 1;

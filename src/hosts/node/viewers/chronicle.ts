@@ -10,6 +10,7 @@ import {
   type OutputRecord,
   type TableName,
   type TallyRecord,
+  type TripRecord,
   type WireChange,
 } from '../../../protocol/index.ts';
 import type { Observation } from '../../../simulation/cluster/observe/observer.ts';
@@ -28,6 +29,7 @@ export interface ChroniclePlace {
   bookmarks: number;
   output: number;
   tallies: number;
+  trips: number;
 }
 
 /** The contents of a chronicle between two positions. */
@@ -55,8 +57,9 @@ export class Chronicle {
   private readonly bookmarks = new Tape<Bookmark>(1_000);
   private readonly output = new Tape<OutputRecord>(5_000);
   private readonly tallies = new Tape<TallyRecord>(3_600);
+  private readonly trips = new Tape<TripRecord>(400);
 
-  write({ changes, sinceUs, fleet = [], tallies = [], ...observed }: Observation): void {
+  write({ changes, sinceUs, fleet = [], tallies = [], trips = [], ...observed }: Observation): void {
     const { messages, fates, rates, marks, bookmarks, output } = observed;
     this.changes.append(changes);
     if (sinceUs !== undefined) this.outcome = { end: this.changes.end, sinceUs };
@@ -68,6 +71,7 @@ export class Chronicle {
     this.bookmarks.append(bookmarks);
     this.output.append(output);
     this.tallies.append(tallies);
+    this.trips.append(trips);
   }
 
   /** The position of a new reader. Its first read includes the full state. */
@@ -82,12 +86,13 @@ export class Chronicle {
       bookmarks: this.bookmarks.first,
       output: this.output.first,
       tallies: this.tallies.first,
+      trips: this.trips.first,
     };
   }
 
   /** The position of a reader that has read everything. */
   end(): ChroniclePlace {
-    const { changes, fleet, messages, fates, rates, marks, bookmarks, output, tallies } = this;
+    const { changes, fleet, messages, fates, rates, marks, bookmarks, output, tallies, trips } = this;
     return {
       changes: changes.end,
       fleet: fleet.end,
@@ -98,6 +103,7 @@ export class Chronicle {
       bookmarks: bookmarks.end,
       output: output.end,
       tallies: tallies.end,
+      trips: trips.end,
     };
   }
 
@@ -144,6 +150,7 @@ export class Chronicle {
       bookmarks: this.bookmarks.read(place.bookmarks),
       output: this.output.read(place.output),
       tallies: this.tallies.read(place.tallies),
+      trips: this.trips.read(place.trips),
       more: from + changes.length < this.changes.end,
     };
     Object.assign(place, this.end(), { changes: from + changes.length });

@@ -155,6 +155,8 @@ export class Viewers {
       case 'clock':
         return this.clock(message.command);
       // The clock is shared, so one page's lesson or slider doesn't set its pace.
+      case 'draws':
+      case 'hurry':
       case 'direct':
       case 'effect':
       case 'rush':

@@ -40,13 +40,24 @@ import type { ObservedCluster } from './observed-cluster.ts';
 import { PendingWork } from './pending-work.ts';
 import { Readings } from './readings.ts';
 import { Relevance } from './relevance.ts';
+import { TripTracker } from './trips/tracker.ts';
 import { withAuthor } from './user-writes.ts';
 import { Waits } from './waits.ts';
 
 /** What happened since the last take. */
 export type Observation = Pick<
   Frame,
-  'changes' | 'sinceUs' | 'fleet' | 'messages' | 'fates' | 'rates' | 'marks' | 'bookmarks' | 'output' | 'tallies'
+  | 'changes'
+  | 'sinceUs'
+  | 'fleet'
+  | 'messages'
+  | 'fates'
+  | 'rates'
+  | 'marks'
+  | 'bookmarks'
+  | 'output'
+  | 'tallies'
+  | 'trips'
 >;
 
 /** These components' inspections are time series, so every update is sent, however fast the clock runs. */
@@ -69,6 +80,7 @@ export class Observer {
   readonly waits: Waits;
   readonly pendingWork = new PendingWork();
   readonly highlights = new Highlights();
+  readonly trips: TripTracker;
   /** `namespace/name` of every Secret that was stored in this run, including those deleted since. */
   readonly secrets = new Set<string>();
   /** Those of `secrets` that ever had a value from the user. */
@@ -106,6 +118,7 @@ export class Observer {
     this.actions = new ActionRecorder(cluster, this.waits, (id, record) =>
       this.change(cluster.nowUs, 'actions', String(id), record, 0),
     );
+    this.trips = new TripTracker(cluster, this.actions);
     if (isFleet(cluster.topology))
       this.largeCluster = new LargeClusterObserver(cluster, this.keys, (key, object) =>
         this.change(cluster.nowUs, 'objects', key, object && this.recordOf(key, object), this.writing),
@@ -114,7 +127,9 @@ export class Observer {
       this.readings.loads.sample(cluster.nowUs);
       this.onSpan(span);
       this.actions.onSpan(span);
+      this.trips.onSpan(span);
     };
+    if (!this.largeCluster) cluster.engine.onExchange = (span, body) => this.trips.onExchange(span, body);
     cluster.engine.onTouch = (actor) => this.onTouch(actor);
     cluster.engine.onReport = (actor, read) =>
       this.largeCluster?.sends(actor) !== false && this.readings.receive(read(), cluster.nowUs);
@@ -134,6 +149,7 @@ export class Observer {
   take(): Observation {
     this.readActors();
     const fleet = this.largeCluster?.take();
+    const trips = this.trips.take();
     const { marks, bookmarks, output, tallies } = this;
     this.marks = [];
     this.bookmarks = [];
@@ -146,6 +162,7 @@ export class Observer {
       bookmarks: bookmarks.slice(-MAX_BOOKMARKS),
       output,
       ...(tallies.length > 0 ? { tallies: tallies.slice(-MAX_TALLIES) } : {}),
+      ...(trips.length > 0 ? { trips } : {}),
       ...(fleet ? { fleet: [fleet] } : {}),
     };
   }
@@ -155,6 +172,7 @@ export class Observer {
     this.actions.onCommand(traits);
     this.relevance.onCommand(index);
     this.highlights.onCommand();
+    this.trips.onCommand();
     this.noteInterest();
   }
 
@@ -187,6 +205,7 @@ export class Observer {
   reset(): void {
     this.changes.clear();
     this.messages.clear();
+    this.trips.take();
     this.marks = [];
     this.bookmarks = [];
     this.output = [];
@@ -199,6 +218,7 @@ export class Observer {
   detach(): void {
     this.unhook();
     this.cluster.engine.trace.onSpan = undefined;
+    this.cluster.engine.onExchange = undefined;
     this.cluster.engine.onTouch = undefined;
     this.cluster.engine.onReport = undefined;
     this.cluster.onFault = undefined;
@@ -240,7 +260,9 @@ export class Observer {
     else if (found.resource === 'events') this.highlights.onEvent(object, nowUs);
     this.waits.onCommit(found.key, object ?? undefined, nowUs);
     this.pendingWork.onCommit(found.resource, found.key, object, event.kv.version === 1, nowUs);
-    this.actions.onCommit({ ...found, object, before: (event.previous?.value ?? null) as KubeObject | null, span });
+    const write = { ...found, object, before: (event.previous?.value ?? null) as KubeObject | null, span };
+    this.actions.onCommit(write);
+    this.trips.onCommit(write);
     if (this.largeCluster) return this.largeCluster.onWrite(found.key, found.resource, object);
     const after = object && this.recordOf(found.key, object);
     const change = { atUs: nowUs, table: 'objects', key: found.key, after, span } as const;

@@ -1,12 +1,13 @@
-import { useEffect, useId, useState } from 'react';
+import { useId } from 'react';
 import type { ActionKind } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../i18n/index.ts';
-import { store } from '../../../state/index.ts';
-import { Text } from '../../document/Text.tsx';
-import type { ListedStep } from './steps.ts';
+import { useStepSelection } from '../../../stage/account/useStepSelection.ts';
+import { StepText } from './StepText.tsx';
+import type { ListedStep } from '../../../stage/account/steps.ts';
 import './account.css';
 
 interface StepsProps {
+  readonly action: number;
   readonly kind: ActionKind;
   readonly steps: readonly ListedStep[];
   /** Names the action, where the headline is about something else. */
@@ -15,18 +16,11 @@ interface StepsProps {
   readonly isGrowing: boolean;
 }
 
-/** The numbered list "What happened". Selecting a step highlights its actor and objects on the stage. */
-export function Steps({ kind, steps, heading, isGrowing }: StepsProps) {
+/** The numbered list "What happened". Selecting a step highlights its actor and objects, and draws its messages. */
+export function Steps({ action, kind, steps, heading, isGrowing }: StepsProps) {
   const { t } = useTexts('account');
   const prefix = useId();
-  const [selected, setSelected] = useState<string>();
-  const keys = steps.find(({ id }) => id === selected)?.keys.join();
-  useEffect(() => {
-    if (keys === undefined) return undefined;
-    const { highlight } = store();
-    highlight.setState({ step: keys.split(',') });
-    return () => highlight.setState({ step: [] });
-  }, [keys]);
+  const [selected, toggle] = useStepSelection(action, steps);
   const current = isGrowing ? steps.findLast(({ state }) => state !== 'next')?.id : undefined;
   return (
     <div className="account" data-kind={kind} data-growing={isGrowing || undefined}>
@@ -34,14 +28,14 @@ export function Steps({ kind, steps, heading, isGrowing }: StepsProps) {
         {heading ?? t('label')}
       </p>
       <ol className="account__steps" aria-label={t('label')}>
-        {steps.map(({ id, text, state }, index) => (
+        {steps.map(({ id, text, state, step }, index) => (
           // The button is the keyboard's way to select. The text can't be inside it, because it has buttons of its own.
           <li
             key={id}
             data-state={state}
             aria-current={id === current ? 'step' : undefined}
             onClick={({ target }) => {
-              if (!(target as Element).closest('.account__text button')) setSelected(id === selected ? undefined : id);
+              if (!(target as Element).closest('.account__text button')) toggle(id);
             }}
           >
             <button
@@ -53,7 +47,7 @@ export function Steps({ kind, steps, heading, isGrowing }: StepsProps) {
               {index + 1}
             </button>
             <span id={`${prefix}-${index}`} className="account__text">
-              <Text text={text} />
+              <StepText text={text} step={step} />
             </span>
           </li>
         ))}

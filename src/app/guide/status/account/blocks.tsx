@@ -4,7 +4,7 @@ import { translate, type Language } from '../../../i18n/index.ts';
 import { compact, type Block } from '../../document/model.ts';
 import { voiceFor, wordsOfAction } from '../choose.ts';
 import type { StatusFacts } from '../facts.ts';
-import { actionName } from './names.ts';
+import { actionName } from '../../../stage/account/names.ts';
 import { OtherActions } from './OtherActions.tsx';
 import { Steps } from './Steps.tsx';
 import { stepsOf } from './waits.ts';
@@ -15,7 +15,13 @@ export function stepBlocks(action: ActionRecord, facts: StatusFacts, language: L
   const steps = stepsOf(action, facts, voice);
   const name = actionName(action, voice);
   const content = (
-    <Steps kind={action.kind} steps={steps} heading={name === eyebrow ? undefined : name} isGrowing={!action.result} />
+    <Steps
+      action={action.id}
+      kind={action.kind}
+      steps={steps}
+      heading={name === eyebrow ? undefined : name}
+      isGrowing={!action.result}
+    />
   );
   return compact<Block>(
     steps.length > 0 && { kind: 'figure', content, id: `steps ${action.id}` },

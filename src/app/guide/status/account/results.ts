@@ -15,7 +15,7 @@ import {
   subjectOf,
   timeInWords,
   type Voice,
-} from './names.ts';
+} from '../../../stage/account/names.ts';
 
 /** The first sentence is the headline. */
 type Sentences = readonly (string | false | undefined)[];

@@ -14,8 +14,8 @@ import {
   subjectOf,
   timeInWords,
   type Voice,
-} from './names.ts';
-import { doneSteps, MAX_STEPS, type ListedStep } from './steps.ts';
+} from '../../../stage/account/names.ts';
+import { doneSteps, isBlocked, MAX_STEPS, type ListedStep } from '../../../stage/account/steps.ts';
 
 export interface Words {
   readonly title: string;
@@ -120,11 +120,10 @@ export function stepsOf(action: ActionRecord, facts: StatusFacts, voice: Voice):
   if (action.kind === 'fault') return [];
   const done = doneSteps(action, voice);
   if (!wait) return done;
-  const isBlocked = wait.obstacle !== undefined || /^(budget|repair)$/.test(wait.kind);
   const awaited = AWAITED[wait.kind as keyof typeof AWAITED] as (typeof AWAITED)[keyof typeof AWAITED] | undefined;
   const isRepeated = awaited !== undefined && stepOf(action, awaited) !== undefined;
-  if (!isBlocked && (isRepeated || done.length === MAX_STEPS)) return done;
+  if (!isBlocked(action) && (isRepeated || done.length === MAX_STEPS)) return done;
   const text = waitText(action, wait, facts, voice);
-  const next = { id: 'wait', text, state: isBlocked ? 'blocked' : 'next', keys: wait.objects } as const;
-  return [...doneSteps(action, voice, MAX_STEPS - 1), next];
+  const next = { id: 'wait', text, state: isBlocked(action) ? 'blocked' : 'next', keys: wait.objects } as const;
+  return [...done, next];
 }

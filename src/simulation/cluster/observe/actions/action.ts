@@ -11,6 +11,7 @@ import type {
 } from '../../../../protocol/index.ts';
 import type { Actor, SpanId } from '../../../engine/index.ts';
 import { isUser } from '../user-writes.ts';
+import { Losses } from './losses.ts';
 
 /** A record names this many objects or actors in one list, and counts the rest. */
 export const MAX_NAMED = 12;
@@ -64,6 +65,7 @@ export class Action {
   readonly newPods = new Map<string, number>();
   /** The pods that it removed, until they are gone. */
   readonly lostPods = new Set<string>();
+  readonly losses = new Losses();
   /** Whether one of its new pods ended before it was Ready. */
   hasLostNewPod = false;
   wasOverloaded = false;
@@ -154,9 +156,11 @@ export class Action {
   record(closedUs?: number): ActionRecord {
     const { id, atUs, kind, subjects, params, isShared, wait, result, requests } = this;
     const steps = [...this.steps.values()].map(({ step }) => step);
+    const lost = this.losses.list();
     const hasRequests = closedUs !== undefined && requests.answered + requests.failed > 0;
     return {
       ...{ id, atUs, kind, subjects, count: this.allSubjects.size, params, steps, isShared },
+      ...(lost.length > 0 && { lost }),
       ...(result ? { result } : wait && { wait }),
       ...(closedUs !== undefined && { closedUs }),
       ...(hasRequests && { requests }),

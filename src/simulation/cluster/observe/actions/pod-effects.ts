@@ -14,6 +14,9 @@ const DRAIN_END_US = 2_000_000;
 
 const known = (causes: Causes): Action[] => causes.filter((action) => action !== undefined);
 
+/** The one action that can have caused something. */
+const soleOf = (causes: Causes): Action | undefined => (new Set(causes).size === 1 ? causes[0] : undefined);
+
 export const followersOf = (ledger: Ledger, pod: string): Action[] => ledger.open(({ newPods }) => newPods.has(pod));
 
 /** Whether the pod is Ready, with a container that has started since `sinceUs`. Its status has whole seconds. */
@@ -59,6 +62,7 @@ function onCreated(ledger: Ledger, { key, object, actor, span }: Commit, author:
   const workload = ledger.objects.workloadOf(key)!;
   ledger.credit(causes, { kind: 'created', actor, object: key, related: workload, params: { controller }, span });
   for (const action of known(causes)) action.newPods.set(key, 0);
+  soleOf(causes)?.losses.create(key, workload);
 }
 
 function onProgress(ledger: Ledger, { key, object, before, actor, span }: Commit): void {
@@ -122,6 +126,8 @@ function onLost(ledger: Ledger, commit: Commit, author: Action | undefined): voi
     if (!isTrue(before, 'Ready') && !causes.includes(action)) action.hasLostNewPod = true;
   }
   const workload = ledger.objects.workloadOf(key);
+  const node: string | undefined = before!.spec.nodeName;
+  if (node) soleOf(causes)?.losses.lose(key, node, isByOwner ? undefined : workload);
   for (const action of known(causes)) {
     if (object?.metadata.deletionTimestamp) action.lostPods.add(key);
     if (workload) action.workloads.add(workload);

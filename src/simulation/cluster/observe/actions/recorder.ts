@@ -7,6 +7,7 @@ import type { Waits } from '../waits.ts';
 import { MAX_NAMED, type Action } from './action.ts';
 import { hasFailed } from './claims.ts';
 import { onEvictionRequest, onUserWrite, type Command } from './commands.ts';
+import type { Components } from './components.ts';
 import { onFault, stateOf, type Fault } from './faults.ts';
 import { Ledger, type Commit, type Write } from './ledger.ts';
 import { endLoad, loadWait, onCalculation, onLoadReading, onLoadTally, onTraffic } from './load.ts';
@@ -55,6 +56,20 @@ export class ActionRecorder {
   constructor(cluster: ObservedCluster, waits: Waits, send: ActionRecorder['send']) {
     this.ledger = new Ledger(cluster, waits);
     this.send = send;
+  }
+
+  get hasUnclosed(): boolean {
+    return this.ledger.unclosed.size > 0;
+  }
+
+  get components(): Components {
+    return this.ledger.components;
+  }
+
+  /** Whether a user's request comes from a command that gets a record and has steps. */
+  isRecorded(request: SpanId): boolean {
+    const command = this.commandOf(request);
+    return command !== null && !command.isImport;
   }
 
   onCommand(traits: CommandTraits): void {

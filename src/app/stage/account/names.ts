@@ -1,9 +1,9 @@
 // How an action, its objects and its times are named.
-import type { ActionRecord, ActionStep, StepKind } from '../../../../protocol/index.ts';
-import { formatDuration, formatNumber, translate, type Language } from '../../../i18n/index.ts';
-import { describeFault } from '../../../registry/faults/index.ts';
-import { processName } from '../../../stage/failures/stopped.ts';
-import { shortPodName } from '../../../stage/pod-view.ts';
+import type { ActionRecord, ActionStep, StepKind } from '../../../protocol/index.ts';
+import { formatDuration, formatNumber, translate, type Language } from '../../i18n/index.ts';
+import { describeFault } from '../../registry/faults/index.ts';
+import { processName } from '../failures/stopped.ts';
+import { shortPodName } from '../pod-view.ts';
 
 /** What the wording of an action depends on, apart from its record. */
 export interface Voice {

@@ -1,8 +1,8 @@
 // The numbered steps of an action, in words.
-import type { ActionKind, ActionRecord, ActionStep, StepKind } from '../../../../protocol/index.ts';
-import type { AutoscalerReading } from '../../../../protocol/index.ts';
-import { formatDuration } from '../../../i18n/index.ts';
-import { amountsOf } from '../../../stage/decisions/autoscaling.ts';
+import type { ActionKind, ActionRecord, ActionStep, StepKind } from '../../../protocol/index.ts';
+import type { AutoscalerReading } from '../../../protocol/index.ts';
+import { formatDuration } from '../../i18n/index.ts';
+import { amountsOf } from '../decisions/autoscaling.ts';
 import { controllerIn, faultSentenceOf, faultTargetOf, nodesIn, podsIn, processesIn, say, serviceIn } from './names.ts';
 import { stepOf, subjectOf, timeInWords, type Voice } from './names.ts';
 
@@ -15,6 +15,8 @@ export interface ListedStep {
   readonly state: 'done' | 'next' | 'blocked';
   /** The actor IDs and object keys to highlight. */
   readonly keys: readonly string[];
+  /** Absent if it hasn't happened. */
+  readonly step?: ActionStep;
 }
 
 export const MAX_STEPS = 7;
@@ -62,8 +64,12 @@ function isListed(action: ActionRecord, { kind, count }: ActionStep): boolean {
   return true;
 }
 
-/** The record's steps that the list shows, at most `room` of them. */
-function listedSteps(action: ActionRecord, room = MAX_STEPS): ActionStep[] {
+export const isBlocked = ({ wait }: ActionRecord): boolean =>
+  wait !== undefined && (wait.obstacle !== undefined || /^(budget|repair)$/.test(wait.kind));
+
+/** The record's steps that the list shows. A step that can't happen always gets the last place. */
+function listedSteps(action: ActionRecord): ActionStep[] {
+  const room = MAX_STEPS - Number(isBlocked(action));
   let steps = action.steps.filter((step) => isListed(action, step));
   for (const kind of LEAST) if (steps.length > room) steps = steps.filter((step) => step.kind !== kind);
   return steps.length > room ? [steps[0]!, ...steps.slice(1 - room)] : steps;
@@ -165,10 +171,11 @@ function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
 /** The words that have a capital only at the start of a sentence. */
 const ORDINARY = /^(\*\*)?(The|A|You|Users|Requests)\b/;
 
-/** The list's items for the steps that have happened. `room` is how many it may have. */
-export function doneSteps(action: ActionRecord, voice: Voice, room = MAX_STEPS): ListedStep[] {
+/** The list's items for the steps that have happened. */
+export function doneSteps(action: ActionRecord, voice: Voice): ListedStep[] {
+  if (action.kind === 'fault') return [];
   let shownUs = action.atUs;
-  return listedSteps(action, room).map((step) => {
+  return listedSteps(action).map((step) => {
     const { kind, params, actors, objects, related, messages, atUs, untilUs } = step;
     const context = untilUs - atUs > REPEATED_US ? 'repeated' : undefined;
     const text = textOf(action, step, voice);
@@ -183,6 +190,7 @@ export function doneSteps(action: ActionRecord, voice: Voice, room = MAX_STEPS):
         : text,
       state: 'done',
       keys: [...actors, ...stores, ...objects, ...related],
+      step,
     };
   });
 }

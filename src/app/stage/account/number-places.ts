@@ -1,0 +1,68 @@
+// Where the numbers of an action's steps go on the stage.
+import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
+import { NODE_ROW, nodeRegions } from '../layout/node-card.ts';
+import { placeOf, type Routes } from '../layout/route.ts';
+import type { ListedStep } from './steps.ts';
+
+/** A number's diameter, and the distance between two neighbors' centers, in stage pixels. */
+export const NUMBER = { size: 21, pitch: 24 };
+
+/** A row of numbers. `align` is the share of it that lies to the left of the point. */
+interface Rack extends Point {
+  readonly align: 0 | 1;
+}
+
+export interface PlacedNumber extends Point {
+  readonly number: number;
+  readonly step: ListedStep;
+  /** Whether another actor of the same step already has this number. */
+  readonly isCopy: boolean;
+}
+
+const underRight = (rect: Rect, below = 2): Rack => ({ x: rightOf(rect) - 4, y: bottomOf(rect) + below, align: 1 });
+
+function nodeRack({ layout }: Routes, machine: string, component: string): Rack | undefined {
+  const node = layout.nodes.get(machine);
+  if (!node) return undefined;
+  if (node.isRow) return { x: node.x + NODE_ROW.plate + 2, y: bottomOf(node) - 9, align: 1 };
+  const { daemons } = nodeRegions(node);
+  if (component === 'kube-proxy') return underRight(node, -2);
+  if (component === '' || !daemons) return { x: rightOf(node) - 4, y: node.y - 6, align: 1 };
+  return { x: node.x + centerOf(daemons).x - 3, y: node.y + centerOf(daemons).y, align: 1 };
+}
+
+/** `actor` is an actor's ID, or the key of a node. */
+function rackOf(routes: Routes, actor: string): Rack | undefined {
+  const { users, servers, folded, bar, compact } = routes.layout;
+  const { machine, component } = actor.startsWith('nodes/')
+    ? { machine: actor.slice(6), component: '' }
+    : placeOf(actor);
+  const card = routes.cardOf(component === '' ? `${machine}/kubelet` : actor);
+  if (component === 'traffic' || component === 'you') return users && { x: users.x - 4, y: users.y + 2, align: 0 };
+  if (card && component === 'kubectl') return { x: card.x - 1, y: centerOf(card).y, align: 1 };
+  const onNode = nodeRack(routes, machine, component);
+  if (onNode) return onNode;
+  // A small card has text down to its bottom left corner.
+  if (card) return compact ? underRight(card, -4) : { x: card.x + 6, y: bottomOf(card) + 2, align: 0 };
+  const server = servers.find((one) => one.machine === machine);
+  if (folded && (server ?? component === 'kubectl')) return underRight(bar, 4);
+  return component === 'kube-apiserver' && server ? underRight(server.rect, 4) : undefined;
+}
+
+/** Each step's number beside each of its actors that is drawn. An actor's numbers are in a row, in order. */
+export function placeNumbers(routes: Routes, steps: readonly ListedStep[]): PlacedNumber[] {
+  const rows = new Map<string, { rack: Rack; numbers: Omit<PlacedNumber, 'x' | 'y'>[] }>();
+  for (const [index, step] of steps.entries()) {
+    const racks = (step.step?.actors ?? []).flatMap((actor) => rackOf(routes, actor) ?? []);
+    for (const [at, rack] of racks.entries()) {
+      const key = `${rack.x} ${rack.y}`;
+      const row = rows.get(key) ?? { rack, numbers: [] };
+      if (row.numbers.at(-1)?.step !== step) row.numbers.push({ number: index + 1, step, isCopy: at > 0 });
+      rows.set(key, row);
+    }
+  }
+  const placed = [...rows.values()].flatMap(({ rack: { x, y, align }, numbers }) =>
+    numbers.map((one, at) => ({ ...one, x: x + (at + 0.5 - align * numbers.length) * NUMBER.pitch, y })),
+  );
+  return placed.sort((a, b) => a.number - b.number);
+}

@@ -1,0 +1,36 @@
+import { useStore } from 'zustand';
+import type { ActionRecord } from '../../../protocol/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { actionsOf, leadingAction } from '../../state/actions.ts';
+import type { Store } from '../../state/index.ts';
+
+/** What an action leaves on the stage. A lesson's step or a slide asks for them by these names. */
+export type Remains = 'steps' | 'traces';
+
+/** Free play shows everything that an action leaves. A lesson or a slide shows only what it asks for. */
+export function showsRemains({ highlight, activity, storyPlayer, world }: Store, remains: Remains): boolean {
+  const { listedAction, shown, previousSlideUs, awaitsAnswer } = highlight.getState();
+  const { kind, lesson } = activity.current;
+  if (world.isConcealed || awaitsAnswer) return false;
+  const isTaught = lesson !== undefined || previousSlideUs !== undefined || storyPlayer.state.getState().story !== null;
+  return listedAction !== undefined || (kind === 'sandbox' && !isTaught) || shown.includes(remains);
+}
+
+/** The action that the guide lists, or else the one that it would list. Undefined if its remains aren't shown. */
+export function shownAction(store: Store, remains: Remains): ActionRecord | undefined {
+  const { listedAction } = store.highlight.getState();
+  if (!showsRemains(store, remains)) return undefined;
+  if (listedAction !== undefined) return store.world.get('actions', String(listedAction));
+  const action = leadingAction(actionsOf(store.world));
+  return action?.kind === 'import' ? undefined : action;
+}
+
+/** Renders again whenever something that the stage's motion depends on changes what `read` returns. */
+export function useStageValue<T>(read: (store: Store) => T): T {
+  const store = useAppStore();
+  const select = (): T => read(store);
+  useStore(store.highlight, select);
+  useStore(store.activity.state, select);
+  useStore(store.storyPlayer.state, select);
+  return useStore(store.playback, select);
+}

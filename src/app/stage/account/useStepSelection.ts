@@ -1,0 +1,27 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import type { ListedStep } from './steps.ts';
+
+/**
+ * The ID of an action's selected step, and a function that selects or deselects one. The guide and the stage share the
+ * selection, which highlights the step's actors and objects. It ends when the step is no longer listed.
+ */
+export function useStepSelection(
+  action: number,
+  steps: readonly ListedStep[],
+): readonly [string | undefined, (id: string) => void] {
+  const { highlight } = useAppStore();
+  const selected = useStore(highlight, ({ selectedStep }) =>
+    selectedStep?.action === action ? selectedStep.id : undefined,
+  );
+  const keys = steps.find(({ id }) => id === selected)?.keys.join();
+  useEffect(() => {
+    if (keys === undefined) return undefined;
+    highlight.setState({ step: keys.split(',') });
+    return () => highlight.setState({ step: [] });
+  }, [highlight, keys]);
+  const toggle = (id: string): void =>
+    highlight.setState({ selectedStep: id === selected ? undefined : { action, id } });
+  return [keys === undefined ? undefined : selected, toggle];
+}

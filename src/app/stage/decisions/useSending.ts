@@ -1,0 +1,66 @@
+// A controller records a decision when its write has been answered. Until then, its card says what the traveler is for.
+import { leadOf, startOf, type MarkRecord, type TripRecord } from '../../../protocol/index.ts';
+import { useTexts, type Translate } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { controllerOf, type World } from '../../state/index.ts';
+import { nameOf } from '../account/names.ts';
+import { useStageValue } from '../account/useShownAction.ts';
+import { shortPodName } from '../pod-view.ts';
+import { shownTrips } from '../travel/travelers.ts';
+import type { DecisionText } from './Decision.tsx';
+
+type T = Translate<'mechanism'>;
+
+/** What a ReplicaSet's controller compared before it asked for a pod. */
+function comparisonOf({ key, cargo }: TripRecord, world: World, t: T): string | undefined {
+  const [owner] = 'pod' in cargo ? (cargo.pod.ownerReferences ?? []) : [];
+  const set = owner?.kind === 'ReplicaSet' && world.object(`replicasets/${key.split('/')[1]}/${owner.name}`);
+  if (!set) return undefined;
+  const others = world.byResource.keys('pods').filter((other) => {
+    const pod = world.object(other)!;
+    const isActive = !pod.object.metadata.deletionTimestamp && !/Failed|Succeeded/.test(pod.object['status']?.phase);
+    return other !== key && isActive && controllerOf(pod)?.uid === owner.uid;
+  });
+  return t('controller.replicaset.created-pod.finding', {
+    desired: set.object['spec'].replicas,
+    actual: others.length,
+  });
+}
+
+function textOf(trip: TripRecord, world: World, t: T): DecisionText | undefined {
+  const { cargo, key } = trip;
+  const name = shortPodName(nameOf(key));
+  const controller = (kind = ''): string => t('sending.controller', { kind });
+  switch (cargo.type) {
+    case 'replicas':
+      return {
+        title: controller(cargo.kind === 'ReplicaSet' ? 'Deployment' : 'HPA'),
+        action: t('sending.replicas', { count: cargo.replicas }),
+      };
+    case 'new-pod':
+      return {
+        title: controller(cargo.pod.ownerReferences?.[0]?.kind),
+        finding: comparisonOf(trip, world, t),
+        action: t('sending.create'),
+      };
+    case 'deletion':
+      // Several controllers delete pods, and only the decision says which one did.
+      return { title: '', action: t(cargo.isEviction ? 'sending.evict' : 'sending.delete', { name }) };
+    case 'endpoints':
+      return { title: controller('EndpointSlice'), action: t('sending.endpoints', { count: cargo.ready }) };
+    case 'not-ready':
+      return { title: t('controller.nodelifecycle.title'), action: t('sending.notReady', { name }) };
+    default:
+      return undefined;
+  }
+}
+
+/** What a controller manager is sending, unless its `latest` decision already says so. `id` is that of the trip. */
+export function useSending(actor: string, latest: MarkRecord | undefined): (DecisionText & { id: number }) | undefined {
+  const { t } = useTexts('mechanism');
+  const { world } = useAppStore();
+  const trip = useStageValue((store) => leadOf(shownTrips(store).filter(({ isFollower }) => !isFollower)));
+  if (trip?.legs[0]!.from !== actor || (latest?.about === trip.key && latest.atUs >= startOf(trip))) return undefined;
+  const text = textOf(trip, world, t);
+  return text && { ...text, id: trip.id };
+}

@@ -1,0 +1,47 @@
+import { nameOf } from '../account/names.ts';
+import { textWidth } from '../layout/names.ts';
+import { useMotion, type Motion } from '../motion.ts';
+import { shortPodName } from '../pod-view.ts';
+import type { PodButtonProps } from './PodButton.tsx';
+
+const fadeIn = (_: true, before: true | undefined): Motion | undefined => (before ? undefined : 'nudge');
+
+/** The end of a generated name, which tells a pod from its siblings. */
+const suffixOf = (key: string): string => /[^-]*$/.exec(nameOf(key))![0];
+
+type TraceProps = Pick<PodButtonProps, 'podKey' | 'size' | 'x' | 'y' | 'width' | 'height' | 'note' | 't'>;
+
+/** Marks where a deleted pod was, until the next action. */
+export function PodTrace({ podKey, size, x, y, width, height, note, t }: TraceProps) {
+  const name = shortPodName(nameOf(podKey));
+  const replacement = note?.replacement;
+  const state = replacement ? t('pod.replacedBy', { name: shortPodName(nameOf(replacement)) }) : t('pod.deleted');
+  return (
+    <span className="pod__place" style={{ width, height, marginLeft: x, marginTop: y }}>
+      <span
+        ref={useMotion<HTMLSpanElement, true>(true, fadeIn)}
+        className={`pod-trace pod-trace--${size}`}
+        role="img"
+        aria-label={`${name}: ${state}`}
+        title={`${name} · ${state}`}
+      >
+        {size !== 'dot' && <s data-text={textWidth(name, { bold: false }) + 8 <= width ? name : suffixOf(podKey)} />}
+        {height >= 35 && <span data-text={t('pod.deleted')} />}
+        {height >= 35 && <ReplacedTag replacement={replacement} width={width} t={t} />}
+      </span>
+    </span>
+  );
+}
+
+/** Names the pod that replaced this one. */
+export function ReplacedTag({
+  replacement,
+  width,
+  t,
+}: Pick<PodButtonProps, 'width' | 't'> & { readonly replacement: string | undefined }) {
+  if (replacement === undefined) return null;
+  const name = suffixOf(replacement);
+  const text = t('pod.replacedBy', { name });
+  const fits = textWidth(text, { bold: false }) <= width + 4;
+  return <span className="pod__replaced" data-text={fits ? text : t('pod.replacedByShort', { name })} />;
+}

@@ -1,0 +1,61 @@
+// Where things travel: along the wires, and through the middle of the API server. Everything is in stage pixels.
+import { serverNameWidth } from '../layout/control-plane.ts';
+import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect, type Size } from '../layout/geometry.ts';
+import { placeOf, type Routes } from '../layout/route.ts';
+
+export const isServer = (actor: string): boolean => actor.endsWith('/kube-apiserver');
+
+/** The API server's lane and its clients, as one server's travelers see them. */
+export class Lane {
+  readonly rect: Rect;
+  /** Where a traveler waits for the API server: under etcd's wire. */
+  readonly station: Point;
+  private readonly routes: Routes;
+  private readonly size: Size;
+
+  /** `server` is an actor ID, and `size` that of the traveler. */
+  constructor(routes: Routes, server: string, size: Size) {
+    const { servers } = routes.layout;
+    const { machine } = placeOf(server);
+    this.routes = routes;
+    this.size = size;
+    this.rect = (servers.find((one) => one.machine === machine) ?? servers[0]!).rect;
+    this.station = this.restAt(routes.wireOf(`${machine}/etcd`)?.[0]!.x ?? this.rect.x + this.rect.width * 0.75);
+  }
+
+  /** The point of the lane nearest to `x` at which a traveler doesn't cover the name. */
+  restAt(x: number): Point {
+    const { rect, size } = this;
+    const name = serverNameWidth(rect);
+    return { x: clamp(x, rect.x + name + size.width / 2, rightOf(rect) - size.width / 2), y: centerOf(rect).y };
+  }
+
+  /** From the edge of a client's card to the middle of the lane. Empty if the client isn't drawn. */
+  linkOf(actor: string): Point[] {
+    const wire = this.routes.wireOf(actor);
+    if (!wire) return [];
+    const { rect, station } = this;
+    const [start, { bar }] = [wire[0]!, this.routes.layout];
+    const touches = start.y <= bottomOf(rect) && start.x >= rect.x && start.x <= rightOf(rect);
+    // A node's wire can end on the load balancer in front of several API servers.
+    const y = touches ? station.y : centerOf(bar).y;
+    return [...wire.toReversed(), { x: start.x, y }, ...(touches ? [] : [{ x: station.x, y }, station])];
+  }
+
+  /** Where a traveler waits at a client's card: on its edge, clear of the lane. */
+  dockOf(actor: string): Point | undefined {
+    const [edge, next] = this.linkOf(actor);
+    if (!edge || !next) return undefined;
+    const { rect, size } = this;
+    if (edge.y > rect.y) return edge;
+    if (next.x !== edge.x) return { x: edge.x - size.width / 2 + 8, y: edge.y };
+    const isStrip = actor.startsWith('users/');
+    return { x: edge.x, y: Math.min(edge.y + (isStrip ? -10 : 4), rect.y - size.height / 2 - 1) };
+  }
+
+  /** Keeps a traveler's center far enough from the stage's sides. */
+  inside({ x, y }: Point): Point {
+    const { width, height } = this.size;
+    return { x: clamp(x, width / 2 - 4, this.routes.layout.width - width / 2 + 4), y: Math.max(y, height / 2 - 2) };
+  }
+}

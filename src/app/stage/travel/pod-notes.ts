@@ -1,0 +1,56 @@
+// How the pods on the stage differ from their records, because of a trip or the latest action.
+import { createContext, useMemo } from 'react';
+import type { Store } from '../../state/index.ts';
+import { stepOf } from '../account/names.ts';
+import { shownAction, useStageValue } from '../account/useShownAction.ts';
+import { isCrowded } from '../nodes/crowd.ts';
+import { shownTrips, travelUs } from './travelers.ts';
+
+export interface PodNote {
+  /** `arriving`: its traveler hasn't reached this place. `away`: it has left. `doomed`: its deletion is on the way. */
+  readonly transit?: 'arriving' | 'away' | 'doomed';
+  /** Its container runs, which its status may not say yet. */
+  readonly isStarted?: true;
+  /** The node that it was deleted from. It leaves a trace there once it's gone. */
+  readonly lostOn?: string;
+  /** The key of the pod that replaced it. */
+  readonly replacement?: string;
+  readonly isNew?: true;
+}
+
+/** By pod key. */
+export type PodNotes = Readonly<Partial<Record<string, PodNote>>>;
+
+const NONE: PodNotes = {};
+export const PodNotesContext = createContext(NONE);
+
+function notesOf(store: Store): PodNotes {
+  if (isCrowded(store.world)) return NONE;
+  const notes: Record<string, PodNote> = {};
+  const add = (key: string, note: PodNote): void => void (notes[key] = { ...notes[key], ...note });
+  const action = shownAction(store, 'traces');
+  const started = action && stepOf(action, 'started');
+  if (action && !action.result && !stepOf(action, 'stuck'))
+    for (const key of started?.objects ?? []) add(key, { isStarted: true });
+  for (const { key, node, replacement } of action?.lost ?? []) {
+    // Until the new pods start, more of them may come.
+    const isNamed = replacement !== undefined && started !== undefined;
+    add(key, { lostOn: node, ...(isNamed && { replacement }) });
+    if (isNamed) add(replacement, { isNew: true });
+  }
+  const us = travelUs(store);
+  for (const { cargo, key, legs, failure } of shownTrips(store)) {
+    const isStored = us >= (legs[2]?.sentUs ?? Infinity);
+    if (failure && us >= failure.atUs && cargo.type === 'deletion') continue;
+    if (cargo.type === 'deletion') add(key, { transit: 'doomed' });
+    else if (cargo.type === 'binding') add(key, { transit: isStored ? 'arriving' : 'away' });
+    else if (cargo.type === 'new-pod') add(key, { transit: 'arriving' });
+  }
+  return notes;
+}
+
+/** The value for `PodNotesContext`. It stays the same object until a note changes. */
+export function usePodNotes(): PodNotes {
+  const json = useStageValue((store) => JSON.stringify(notesOf(store)));
+  return useMemo(() => JSON.parse(json) as PodNotes, [json]);
+}
