@@ -2,17 +2,18 @@
 import { carriesPod, DELIVERY, isUnderWay, legAt, startOf, type TripRecord } from './trips.ts';
 
 /** Real ms for each leg of a pod's trip. The first and the last cross the stage, and the others only reach etcd. */
-const LEG_MS = [500, 170, 170, 560] as const;
+const LEG_MS = [470, 150, 150, 520] as const;
 /** The share of that time for anything but a pod. */
-const MINOR = 0.68;
+const MINOR = 0.56;
 /** The traveler waits at its author for this long, so that the eye finds it. */
-const DEPARTURE_MS = 260;
+const DEPARTURE_MS = 300;
 const FAILURE_MS = 1_100;
 /** A wait at a component has no known end, so the clock speeds up by a factor of e in this many real ms. */
 const WAIT_GROWTH_MS = 55;
 const WAIT_START_US = 200;
 /** A pod that follows another one is this many times faster. */
 const FOLLOWER_HASTE = 2.5;
+const MAX_SPARE_MS = 40;
 
 /** What the clock reports while it follows a trip, in virtual ms per real ms. Each leg's own speed would flicker. */
 export const TRIP_SPEED = 0.001;
@@ -26,10 +27,11 @@ interface Stretch {
 function stretchOf(trip: TripRecord, us: number, isAlone: boolean): Stretch {
   const { legs, deliveries, failure, endUs = Infinity } = trip;
   if (failure && us >= failure.atUs) return { usPerMs: (endUs - failure.atUs) / FAILURE_MS, untilUs: endUs };
+  const share = carriesPod(trip) ? 1 : MINOR;
   const limitUs = failure?.atUs ?? endUs;
   // A kubelet has no place for a traveler to wait.
   if (us === startOf(trip) && isAlone && trip.cargo.type !== 'ready')
-    return { usPerMs: 1 / DEPARTURE_MS, untilUs: us + 1 };
+    return { usPerMs: 1 / (DEPARTURE_MS * share), untilUs: us + 1 };
   const index = legAt(trip, us);
   const { sentUs, receivedUs } = index === DELIVERY ? { ...deliveries[0]!, receivedUs: endUs } : legs[index]!;
   const nextUs = (legs[index + 1] ?? deliveries[0])?.sentUs ?? Infinity;
@@ -37,7 +39,7 @@ function stretchOf(trip: TripRecord, us: number, isAlone: boolean): Stretch {
     return { usPerMs: (us - receivedUs + WAIT_START_US) / WAIT_GROWTH_MS, untilUs: Math.min(nextUs, limitUs) };
   // The last leg of a trip that can't be delivered crosses the stage too.
   const isLast = failure !== undefined && index === legs.length - 1;
-  const legMs = LEG_MS[isLast && index === 2 ? DELIVERY : (index as 0)] * (carriesPod(trip) ? 1 : MINOR);
+  const legMs = LEG_MS[isLast && index === 2 ? DELIVERY : (index as 0)] * share;
   return { usPerMs: (receivedUs - sentUs) / legMs, untilUs: Math.min(receivedUs, limitUs) };
 }
 
@@ -45,6 +47,8 @@ function stretchOf(trip: TripRecord, us: number, isAlone: boolean): Stretch {
 export class TripClock {
   /** The fraction of a µs that is left over from the last call. */
   private restUs = 0;
+  /** The real ms that were left when the last call reached the end of a stretch. */
+  private spareMs = 0;
 
   /**
    * The virtual µs that pass in `elapsedMs` at time `us`, or undefined if none of the trips is under way. The slowest
@@ -52,14 +56,16 @@ export class TripClock {
    */
   advance(trips: readonly TripRecord[], us: number, elapsedMs: number, haste = 1): number | undefined {
     const moving = trips.filter((trip) => isUnderWay(trip, us));
-    if (moving.length === 0) return void (this.restUs = 0);
+    if (moving.length === 0) return void (this.restUs = this.spareMs = 0);
     const stretches = moving.map((trip) => {
       const { usPerMs, untilUs } = stretchOf(trip, us, moving.length === 1 && !trip.isFollower);
       return { usPerMs: usPerMs * haste * (trip.isFollower ? FOLLOWER_HASTE : 1), untilUs };
     });
-    const wantedUs = this.restUs + elapsedMs * Math.min(...stretches.map(({ usPerMs }) => usPerMs));
+    const usPerMs = Math.min(...stretches.map((stretch) => stretch.usPerMs));
+    const wantedUs = this.restUs + (elapsedMs + this.spareMs) * usPerMs;
     const mostUs = Math.max(1, Math.min(...stretches.map(({ untilUs }) => untilUs)) - us);
     this.restUs = wantedUs >= mostUs ? 0 : wantedUs % 1;
+    this.spareMs = Math.min(MAX_SPARE_MS, Math.max(0, wantedUs - mostUs) / usPerMs);
     return Math.min(mostUs, Math.floor(wantedUs));
   }
 }

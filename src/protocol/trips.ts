@@ -60,7 +60,10 @@ export const startOf = ({ legs }: TripRecord): number => legs[0]!.sentUs;
 export const isUnderWay = (trip: TripRecord, us: number): boolean =>
   startOf(trip) <= us && us < (trip.endUs ?? Infinity);
 
-export const carriesPod = ({ cargo }: TripRecord): boolean => /^(new-pod|binding|deletion)$/.test(cargo.type);
+/** Whether it decides that a pod exists, or where. */
+export const isPod = ({ type }: Cargo): boolean => type === 'new-pod' || type === 'binding' || type === 'deletion';
+
+export const carriesPod = ({ cargo }: TripRecord): boolean => isPod(cargo);
 
 /** The index of the latest leg that was sent at or before `us`. */
 export function legAt({ legs, deliveries }: TripRecord, us: number): number {

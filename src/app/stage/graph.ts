@@ -1,7 +1,6 @@
 import type { Node, NodeTypes } from '@xyflow/react';
 import { splitObjectKey, type Target } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
-import { ActionNode } from './account/ActionNode.tsx';
 import { ComponentNode } from './components/ComponentCard.tsx';
 import { ControlPlaneNode } from './components/ControlPlaneNode.tsx';
 import { LabelsNode } from './components/LabelsNode.tsx';
@@ -29,7 +28,6 @@ export const nodeTypes: NodeTypes = {
   wires: WiresNode,
   labels: LabelsNode,
   requests: RequestsNode,
-  action: ActionNode,
   zone: lazy(() => import('./components/ZoneNode.tsx').then((module) => module.ZoneNode), { skipsText: true }),
   subject: lazy(() => import('./subjects/SubjectNode.tsx').then((module) => module.SubjectNode)),
   cloud: lazy(() => import('./cloud/CloudNode.tsx').then((module) => module.CloudNode)),
@@ -135,6 +133,5 @@ export function graphOf(layout: Layout, keys: string): Node[] {
     decoration('requests', 'requests', ORIGIN, { layout }),
     ...(layout.subject ? [decoration('subject', 'subject', ORIGIN, { layout })] : []),
     decoration('labels', 'labels', ORIGIN, { layout }),
-    decoration('action', 'action', ORIGIN, { layout }),
   ];
 }

@@ -113,15 +113,15 @@ function playFreely(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp
 function playDirected(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
   const { cluster, observer } = run;
   const restSpeed = pace.director.restSpeed(cluster, isCalm(run));
-  const { runUs, stopsAtTraffic } =
-    pace.planTrips(elapsedMs, pace.director.wants) ?? pace.planDirected(elapsedMs, restSpeed);
+  const wants = pace.director.direction?.followsTrips ? undefined : pace.director.wants;
+  const { runUs, stopsAtTraffic } = pace.planTrips(elapsedMs, wants) ?? pace.planDirected(elapsedMs, restSpeed);
   const { deadlineUs = 0 } = pace.director.direction ?? {};
   const targetUs = Math.min(cluster.nowUs + runUs, deadlineUs > cluster.nowUs ? deadlineUs : Infinity);
   const [{ beats }, { interesting }] = [pace.emphasis, observer];
   const hasTrip = tripNews(run, pace);
   const hasBeat = (): boolean =>
     (restSpeed === undefined && pace.emphasis.beats !== beats) ||
-    (hasTrip() && observer.trips.underWay().some(pace.director.wants));
+    (hasTrip() && (!wants || observer.trips.underWay().some(wants)));
   const isActive = (): boolean => stopsAtTraffic && observer.interesting !== interesting;
   runUntil(run, targetUs, () => hasBeat() || isActive(), timeIsUp);
   if (hasBeat() || !isActive()) return;

@@ -3,9 +3,12 @@ import type { Highlight } from '../../simulation/cluster/observe/highlights.ts';
 import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 
 /** An action of a kind that was shown before plays this many times faster. */
-const REPEAT_HASTE = 5;
+const REPEAT_HASTE = 5.5;
+/** Once a command's trips have taken this many real ms, the rest play `LATE_HASTE` times faster. */
+const LATE_MS = 6_000;
+const LATE_HASTE = 1.6;
 /** After a trip, the clock runs at 1× for this many real ms, in which a container usually starts. */
-const LINGER_MS = 650;
+const LINGER_MS = 600;
 /** The pause between two trips of one action is shorter than this, in real ms. */
 const BETWEEN_MS = 2_000;
 
@@ -26,6 +29,7 @@ export class TripPace {
   private isHurrying = false;
   private skippedEpisode = -1;
   private idleMs = Infinity;
+  private spentMs = 0;
 
   /** Whether an action is playing at its full length. */
   get isShowing(): boolean {
@@ -73,13 +77,15 @@ export class TripPace {
     const trips = all.filter(isWanted ?? (({ topic }) => topic !== 'load'));
     const latest = trips.at(-1);
     if (latest && latest.episode > this.episode) this.begin(latest, isWanted !== undefined);
-    const runUs = this.clock.advance(trips, cluster.nowUs, elapsedMs, this.haste);
+    const isLate = this.spentMs > LATE_MS && !isWanted && this.run!.log.at(-1)?.command.type !== 'fault';
+    const runUs = this.clock.advance(trips, cluster.nowUs, elapsedMs, this.haste * (isLate ? LATE_HASTE : 1));
+    if (runUs !== undefined) this.spentMs += elapsedMs;
     this.idleMs = runUs === undefined ? this.idleMs + elapsedMs : 0;
     return runUs;
   }
 
   private begin({ episode, topic }: TripRecord, isDirected: boolean): void {
-    this.episode = episode;
+    [this.episode, this.spentMs] = [episode, 0];
     this.haste = this.seenTopics.has(topic) && !isDirected ? REPEAT_HASTE : 1;
     this.seenTopics.add(topic);
   }

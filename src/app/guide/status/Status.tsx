@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { runFault, targetLabel } from '../../registry/faults/index.ts';
@@ -9,6 +9,7 @@ import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
 import { otherActionsBlock, stepBlocks } from './account/blocks.tsx';
+import { useHurry, useListedAction } from './account/on-stage.ts';
 import { chooseStatus, type ChosenStatus, type Picked } from './choose.ts';
 import type { StatusFacts, Wait } from './facts.ts';
 import { droppedPodHint } from './dropped-pod-hint.ts';
@@ -51,10 +52,8 @@ export function Status(props: StatusProps) {
   const { topic, eyebrow, title, action } = status;
   useStore(store().view, ({ name }) => name);
   useStore(lastRetry, (retry) => retry?.showsHint);
-  useListed(topic === 'loading' ? undefined : action?.id);
-  const showsTrips = useStore(store().playback, ({ clock }) => clock.showsTrips === true);
-  const isUnderWay = topic === 'sending' || (action && !action.result && action.params['fault'] === undefined);
-  const canHurry = showsTrips && isUnderWay && !facts.isPast;
+  useListedAction(topic === 'loading' ? undefined : action?.id);
+  const hurry = useHurry(facts, action, language);
   const ending = topic === 'action' && !facts.isPast ? endingOf(action) : undefined;
   const id = action ? `${action.id} ${action.result !== undefined}` : isImported() ? 'imported' : 'status';
   const document: GuideDocument = {
@@ -70,20 +69,11 @@ export function Status(props: StatusProps) {
     },
     aside: topic === 'loading' || facts.isPast ? undefined : repairAction(language),
     next:
-      (canHurry ? hurryAction(language) : undefined) ??
+      hurry ??
       skipAction(isLocked ? undefined : facts.wait, language) ??
       (ending && menuActions('ending', ending).find(({ isNext }) => isNext)),
   };
   return <DocumentView document={document} />;
-}
-
-/** Tells the stage which action's numbers and traces to show. */
-function useListed(id: number | undefined): void {
-  const { highlight } = store();
-  useEffect(() => {
-    highlight.setState({ listedAction: id ?? null });
-    return () => highlight.setState({ listedAction: undefined, selectedStep: undefined });
-  }, [highlight, id]);
 }
 
 /** The earlier action or other problem that the user has selected. A new action ends that. */
@@ -190,12 +180,6 @@ function standInBlocks({ imageProblems = [], hasStandIns, isPast }: StatusFacts,
     hasStandIns === true && { kind: 'figure', content: key },
   );
 }
-
-const hurryAction = (language: Language): Action => ({
-  label: translate('account', language)('hurry'),
-  shortcut: 'w',
-  run: () => store().motion.hurry(),
-});
 
 const skipAction = (wait: Wait | undefined, language: Language): Action | undefined =>
   wait && { label: translate('status', language)('skip'), shortcut: 'w', run: () => store().skip(wait) };

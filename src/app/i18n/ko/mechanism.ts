@@ -10,6 +10,7 @@ export const mechanism: Translation<typeof english> = {
   completed: '{{desired}}개 중 {{ready}}개 완료',
   slot: { ready: 'Ready', starting: 'Ready 아님', failing: '실패', done: '완료', missing: '있어야 하지만 없는 파드' },
   desiredReplicas: '의도한 레플리카 수',
+  askedReplicas: '요청한 값입니다. 아직 etcd에 저장되지 않았습니다.',
   actionsFor: '{{name}} 작업',
   scaleUp: '{{name}} 레플리카 늘리기',
   scaleDown: '{{name}} 레플리카 줄이기',
@@ -212,8 +213,15 @@ export const mechanism: Translation<typeof english> = {
     object: { create: '{{name}} 생성', change: '{{name}} 변경', delete: '{{name}} 삭제' },
     refused: 'API 서버가 거부함',
     unreachable: '{{who}}에 전달 불가',
-    stopped: '{{name}}: {{who}}에 전달되지 않음',
-    deletionStopped: '삭제 요청이 {{who}}에 전달되지 않음',
+    stopped: {
+      request: '요청이 {{who}}에 전달되지 않음',
+      deletion: '삭제 요청이 {{who}}에 전달되지 않음',
+      pod: '파드가 {{who}}에 전달되지 않음',
+    },
+    unwatched: {
+      'kube-scheduler': '저장됐지만 워치하는 스케줄러가 없음',
+      'kube-controller-manager': '저장됐지만 워치하는 컨트롤러가 없음',
+    },
     who: {
       'kube-apiserver': 'API 서버',
       etcd: 'etcd',

@@ -5,7 +5,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../class-names.ts';
 import type { Routes } from '../layout/route.ts';
 import { useMotion, type Motion } from '../motion.ts';
-import { NUMBER, placeNumbers, type PlacedNumber } from './number-places.ts';
+import { NUMBER_WIDTH, placeNumbers, type PlacedNumber } from './number-places.ts';
 import { StepMessages } from './StepMessages.tsx';
 import { doneSteps } from './steps.ts';
 import { shownAction, useStageValue } from './useShownAction.ts';
@@ -59,7 +59,7 @@ function StepNumber({ number, step, x, y, isCopy, isCurrent, isSelected, isNew, 
       ref={useMotion<HTMLButtonElement, boolean>(isNew, enter)}
       type="button"
       className={classNames('step-number nopan', isCurrent && 'step-number--current')}
-      style={{ left: x - NUMBER.pitch / 2, top: y - NUMBER.pitch / 2 }}
+      style={{ left: x - NUMBER_WIDTH / 2, top: y - NUMBER_WIDTH / 2 }}
       title={text}
       {...(isCopy
         ? { 'aria-hidden': true, tabIndex: -1 }

@@ -1,11 +1,14 @@
 // Where the numbers of an action's steps go on the stage.
-import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
+import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
 import { NODE_ROW, nodeRegions } from '../layout/node-card.ts';
 import { placeOf, type Routes } from '../layout/route.ts';
 import type { ListedStep } from './steps.ts';
 
-/** A number's diameter, and the distance between two neighbors' centers, in stage pixels. */
-export const NUMBER = { size: 21, pitch: 24 };
+/** The width of a number's button, in stage pixels. */
+export const NUMBER_WIDTH = 24;
+
+/** On a narrower node, a number would cover the kubelet's name. */
+export const ROOMY_NODE = 200;
 
 /** A row of numbers. `align` is the share of it that lies to the left of the point. */
 interface Rack extends Point {
@@ -27,8 +30,8 @@ function nodeRack({ layout }: Routes, machine: string, component: string): Rack 
   if (node.isRow) return { x: node.x + NODE_ROW.plate + 2, y: bottomOf(node) - 9, align: 1 };
   const { daemons } = nodeRegions(node);
   if (component === 'kube-proxy') return underRight(node, -2);
-  if (component === '' || !daemons) return { x: rightOf(node) - 4, y: node.y - 6, align: 1 };
-  return { x: node.x + centerOf(daemons).x - 3, y: node.y + centerOf(daemons).y, align: 1 };
+  if (component === '' || !daemons || node.width < ROOMY_NODE) return { x: rightOf(node) - 4, y: node.y - 6, align: 1 };
+  return { x: node.x + daemons.x - 4, y: node.y + centerOf(daemons).y + 1, align: 0 };
 }
 
 /** `actor` is an actor's ID, or the key of a node. */
@@ -40,10 +43,12 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
   const card = routes.cardOf(component === '' ? `${machine}/kubelet` : actor);
   if (component === 'traffic' || component === 'you') return users && { x: users.x - 4, y: users.y + 2, align: 0 };
   if (card && component === 'kubectl') return { x: card.x - 1, y: centerOf(card).y, align: 1 };
+  const gap = servers[0]!.rect.y - (card ? bottomOf(card) : 0);
   const onNode = nodeRack(routes, machine, component);
   if (onNode) return onNode;
   // A small card has text down to its bottom left corner.
-  if (card) return compact ? underRight(card, -4) : { x: card.x + 6, y: bottomOf(card) + 2, align: 0 };
+  if (card)
+    return compact ? underRight(card, -4) : { x: card.x + 6, y: bottomOf(card) + clamp(gap - 13, 0, 10), align: 0 };
   const server = servers.find((one) => one.machine === machine);
   if (folded && (server ?? component === 'kubectl')) return underRight(bar, 4);
   return component === 'kube-apiserver' && server ? underRight(server.rect, 4) : undefined;
@@ -62,7 +67,7 @@ export function placeNumbers(routes: Routes, steps: readonly ListedStep[]): Plac
     }
   }
   const placed = [...rows.values()].flatMap(({ rack: { x, y, align }, numbers }) =>
-    numbers.map((one, at) => ({ ...one, x: x + (at + 0.5 - align * numbers.length) * NUMBER.pitch, y })),
+    numbers.map((one, at) => ({ ...one, x: x + (at + 0.5 - align * numbers.length) * NUMBER_WIDTH, y })),
   );
   return placed.sort((a, b) => a.number - b.number);
 }

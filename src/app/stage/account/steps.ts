@@ -51,15 +51,16 @@ const LEAST: readonly StepKind[] = [
   'started',
 ];
 
-function isListed(action: ActionRecord, { kind, count }: ActionStep): boolean {
+function isListed(action: ActionRecord, { kind, count, params }: ActionStep): boolean {
   if (OMITTED[action.kind]?.includes(kind)) return false;
   const has = (other: StepKind): boolean => stepOf(action, other) !== undefined;
   const isAboutService = action.kind === 'expose' || action.kind === 'change' || action.kind === 'start';
   if (kind === 'rules') return isAboutService || (action.kind === 'create' && !has('created'));
   if (kind === 'listed') return count > 0 || action.kind === 'expose';
   // Being added to a Service implies being Ready.
+  const isImplied = params['awaitsService'] === true && !OMITTED[action.kind]?.includes('listed');
   if (kind === 'ready')
-    return !stepOf(action, 'listed')?.count && !has('finished') && action.wait?.kind !== 'endpoints';
+    return !isImplied && !stepOf(action, 'listed')?.count && !has('finished') && action.wait?.kind !== 'endpoints';
   if (kind === 'removed') return !has('stopped') || !has('unlisted') ? !has('created') : false;
   return true;
 }
@@ -68,7 +69,8 @@ export const isBlocked = ({ wait }: ActionRecord): boolean =>
   wait !== undefined && (wait.obstacle !== undefined || /^(budget|repair)$/.test(wait.kind));
 
 /** The record's steps that the list shows. A step that can't happen always gets the last place. */
-function listedSteps(action: ActionRecord): ActionStep[] {
+export function listedSteps(action: ActionRecord): ActionStep[] {
+  if (action.kind === 'fault') return [];
   const room = MAX_STEPS - Number(isBlocked(action));
   let steps = action.steps.filter((step) => isListed(action, step));
   for (const kind of LEAST) if (steps.length > room) steps = steps.filter((step) => step.kind !== kind);
@@ -173,7 +175,6 @@ const ORDINARY = /^(\*\*)?(The|A|You|Users|Requests)\b/;
 
 /** The list's items for the steps that have happened. */
 export function doneSteps(action: ActionRecord, voice: Voice): ListedStep[] {
-  if (action.kind === 'fault') return [];
   let shownUs = action.atUs;
   return listedSteps(action).map((step) => {
     const { kind, params, actors, objects, related, messages, atUs, untilUs } = step;

@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
+import { ActionLayer } from '../account/ActionLayer.tsx';
 import { NodeLabel } from '../decisions/NodeLabel.tsx';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { bottomOf } from '../layout/geometry.ts';
@@ -26,7 +27,7 @@ export function headingLeft({ nodes, wires }: Layout): number {
   return wire?.length === 2 && wire[0]!.x <= ROW_INSET + WORKERS_WIDTH ? wire[0]!.x + 8 : ROW_INSET;
 }
 
-/** The heading of the worker nodes, and the labels above them. */
+/** What is drawn over the cards: the worker nodes' heading and labels, and the current action. */
 export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { t } = useTexts('stage');
   const { lane, zones, nodes, grid, hasRows } = layout;
@@ -62,6 +63,7 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
             rect={{ ...rect, y: hasRows ? bottomOf(rect) : rect.y === firstRow ? bottomOf(lane) - 1 : rect.y + 4 }}
           />
         ))}
+      <ActionLayer layout={layout} />
     </>
   );
 });

@@ -1,15 +1,18 @@
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
-import type { MarkRecord } from '../../../protocol/index.ts';
+import { startOf, type MarkRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isJustImported } from '../../state/actions.ts';
 import { refersTo, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
+import { showsRemains, useStageValue } from '../account/useShownAction.ts';
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
 
 const REFRESH_MS = 120;
 /** While nothing is recorded, decisions are searched again after this much virtual time, because they expire. */
 const EXPIRY_STEP_US = 1_000_000;
+
+const CARRIED_OUT = /-pod$|scaled$|\.bound/;
 
 const cache = new WeakMap<Store, { readonly moment: string; readonly activity: Activity }>();
 
@@ -64,6 +67,13 @@ export function useIsCurrent(mark: MarkRecord | undefined): boolean {
   return useStore(playback, (state) => lasts || (mark !== undefined && isCurrent(mark, viewUs(state))));
 }
 
+/** Whether another component's traveler has left since a decision was carried out. Only one card is emphasized. */
+function hasBeenHandedOn(store: Store, { method, actor, atUs }: MarkRecord): boolean {
+  if (!CARRIED_OUT.test(method) || !showsRemains(store, 'steps')) return false;
+  const last = store.trips.upTo(viewUs(store.playback.getState())).findLast(({ isFollower }) => !isFollower);
+  return last !== undefined && startOf(last) > atUs && last.legs[0]!.from !== actor;
+}
+
 /** A component's decision while it's news. It stays while the component is selected or the guide's step names it. */
 export function useNews(
   of: 'controller' | 'scheduler',
@@ -79,5 +89,7 @@ export function useNews(
     highlight,
     ({ setupUntilUs = 0, stepFromUs = 0 }) => (latest?.atUs ?? 0) < Math.min(setupUntilUs, stepFromUs),
   );
-  return { mark: current || (hasActed && ((isNamed && !isSetup) || isSelected)) ? latest : undefined, current };
+  const isHandedOn = useStageValue((store) => latest !== undefined && hasBeenHandedOn(store, latest));
+  const isShown = current || (hasActed && ((isNamed && !isSetup) || isSelected));
+  return { mark: isShown ? latest : undefined, current: current && !isHandedOn };
 }

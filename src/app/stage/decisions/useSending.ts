@@ -11,6 +11,9 @@ import type { DecisionText } from './Decision.tsx';
 
 type T = Translate<'mechanism'>;
 
+/** Some decisions are recorded just before their write is sent. */
+const SAME_MOMENT_US = 5_000;
+
 /** What a ReplicaSet's controller compared before it asked for a pod. */
 function comparisonOf({ key, cargo }: TripRecord, world: World, t: T): string | undefined {
   const [owner] = 'pod' in cargo ? (cargo.pod.ownerReferences ?? []) : [];
@@ -44,8 +47,9 @@ function textOf(trip: TripRecord, world: World, t: T): DecisionText | undefined 
         action: t('sending.create'),
       };
     case 'deletion':
-      // Several controllers delete pods, and only the decision says which one did.
-      return { title: '', action: t(cargo.isEviction ? 'sending.evict' : 'sending.delete', { name }) };
+      if (cargo.isEviction) return { title: t('controller.tainteviction.title'), action: t('sending.evict', { name }) };
+      // Its owner's controller or a garbage collector deletes a pod, and only the decision says which.
+      return { title: '', action: t('sending.delete', { name }) };
     case 'endpoints':
       return { title: controller('EndpointSlice'), action: t('sending.endpoints', { count: cargo.ready }) };
     case 'not-ready':
@@ -59,8 +63,10 @@ function textOf(trip: TripRecord, world: World, t: T): DecisionText | undefined 
 export function useSending(actor: string, latest: MarkRecord | undefined): (DecisionText & { id: number }) | undefined {
   const { t } = useTexts('mechanism');
   const { world } = useAppStore();
-  const trip = useStageValue((store) => leadOf(shownTrips(store).filter(({ isFollower }) => !isFollower)));
-  if (trip?.legs[0]!.from !== actor || (latest?.about === trip.key && latest.atUs >= startOf(trip))) return undefined;
+  const trip = useStageValue((store) =>
+    leadOf(shownTrips(store).filter(({ isFollower, legs }) => !isFollower && legs[0]!.from === actor)),
+  );
+  if (!trip || (latest?.about === trip.key && latest.atUs >= startOf(trip) - SAME_MOMENT_US)) return undefined;
   const text = textOf(trip, world, t);
   return text && { ...text, id: trip.id };
 }

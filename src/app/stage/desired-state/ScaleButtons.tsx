@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { Icon } from '../../ui/index.ts';
@@ -18,14 +18,16 @@ export function ScaleButtons({ workload }: ScaleButtonsProps) {
   const { name, desired } = workload;
   // A second click can come before etcd has the first one, so it counts from what was last asked for.
   const requested = useRef<number>(undefined);
+  const [asked, setAsked] = useState<number>();
+  const request = (replicas: number | undefined): void => setAsked((requested.current = replicas));
   useEffect(() => {
-    if (requested.current === desired) requested.current = undefined;
+    if (requested.current === desired) request(undefined);
   }, [desired]);
   const scale = async (step: number): Promise<void> => {
     const replicas = Math.max(0, (requested.current ?? desired) + step);
-    requested.current = replicas;
+    request(replicas);
     const isScaled = await runScale(workload.key, replicas, scaleCommand(workload, replicas), store);
-    if (!isScaled || replicas === desired) requested.current = undefined;
+    if (!isScaled || requested.current === replicas) request(undefined);
   };
   const button = (step: 1 | -1) => (
     <button
@@ -44,6 +46,9 @@ export function ScaleButtons({ workload }: ScaleButtonsProps) {
       {button(-1)}
       <b className="workload__replicas" title={t('desiredReplicas')}>
         {desired}
+        {asked !== undefined && asked !== desired && (
+          <span className="workload__asked" title={t('askedReplicas')} data-text={`${desired} → ${asked}`} />
+        )}
       </b>
       {button(1)}
       <button

@@ -106,8 +106,8 @@ export const serverNameWidth = ({ width }: Rect): number => (width >= 480 ? 140 
 
 /** Where a card's wire meets the bar: under its center, or past the API server's name if the card reaches that far. */
 export function wireX(bar: Rect, card: Rect): number {
-  const pastName = bar.x + serverNameWidth(bar) + 6;
-  return Math.max(centerOf(card).x, pastName <= rightOf(card) - 12 ? pastName : 0);
+  const pastName = bar.x + serverNameWidth(bar) + 2;
+  return Math.max(centerOf(card).x, pastName <= rightOf(card) - 8 ? pastName : 0);
 }
 
 /** A straight wire from the top of `bar` up to the bottom of `card`. */

@@ -1,6 +1,9 @@
 import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
+import { NUMBER_WIDTH, ROOMY_NODE } from '../account/number-places.ts';
+import { listedSteps } from '../account/steps.ts';
+import { shownAction, useStageValue } from '../account/useShownAction.ts';
 import { targetAttribute } from '../interactions/targets.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useKubeletText } from '../decisions/useKubeletText.ts';
@@ -12,10 +15,12 @@ export interface DaemonBadgeProps {
   readonly component: string;
   /** What it is doing now. */
   readonly activity?: { readonly text: string; readonly bad: boolean } | undefined;
+  /** The room that it leaves before its name, in pixels. */
+  readonly indent?: number;
 }
 
 /** A daemon on a node's card. */
-export const DaemonBadge = memo(function DaemonBadge({ machine, component, activity }: DaemonBadgeProps) {
+export const DaemonBadge = memo(function DaemonBadge({ machine, component, activity, indent = 0 }: DaemonBadgeProps) {
   const { t } = useTexts('stage');
   const id = `${machine}/${component}`;
   const { selection, storyPlayer } = useAppStore();
@@ -35,7 +40,7 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
     <button
       type="button"
       className={`daemon daemon--${state} ${selected ? 'is-selected' : ''} ${named ? 'is-named' : ''} ${visited ? 'daemon--visited' : ''} ${activity ? `daemon--busy tone--${activity.bad ? 'bad' : 'wait'}` : ''}`}
-      style={isHidden ? { visibility: 'hidden' } : undefined}
+      style={isHidden ? { visibility: 'hidden' } : indent > 0 ? { paddingLeft: indent } : undefined}
       tabIndex={-1}
       aria-label={component}
       title={word === undefined ? component : `${component}: ${word}`}
@@ -48,7 +53,11 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
 });
 
 /** The kubelet's badge, which says what it is doing. */
-export function KubeletBadge({ machine }: { readonly machine: string }) {
+export function KubeletBadge({ machine, nodeWidth }: { readonly machine: string; readonly nodeWidth: number }) {
+  const numbers = useStageValue((store) => {
+    const action = nodeWidth >= ROOMY_NODE && shownAction(store, 'steps');
+    return action ? listedSteps(action).filter(({ actors }) => actors.includes(`${machine}/kubelet`)).length : 0;
+  });
   const activity = useKubeletText(machine);
   // The text would hide the runtime's badge on a narrow card.
   const isRuntimeNamed = useIsHighlighted(`${machine}/containerd`);
@@ -57,6 +66,7 @@ export function KubeletBadge({ machine }: { readonly machine: string }) {
     <DaemonBadge
       machine={machine}
       component="kubelet"
+      indent={numbers * NUMBER_WIDTH}
       activity={isRuntimeNamed || isRuntimeCalled ? undefined : activity}
     />
   );

@@ -82,7 +82,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
       <NodeHeader name={name} label={label} view={view} off={off} failure={failure} rect={header} isRow={isRow} />
       {daemons && daemons !== marksRect && (
         <div className="node-card__daemons" style={styleOf(daemons)}>
-          <KubeletBadge machine={name} />
+          <KubeletBadge machine={name} nodeWidth={width} />
           <DaemonBadge machine={name} component={runtime} />
         </div>
       )}

@@ -16,7 +16,7 @@ import { useHover } from '../useHover.ts';
 import { isCrowded } from './crowd.ts';
 import { describeLoad, usePodLoad } from './pod-load.ts';
 import { PodLoad } from './PodLoad.tsx';
-import { ReplacedTag } from './PodTrace.tsx';
+import { replacedText } from './PodTrace.tsx';
 import type { PodNote } from '../travel/pod-notes.ts';
 import type { PodSize } from './slots.ts';
 import { StoppedSign } from './StoppedSign.tsx';
@@ -109,7 +109,9 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         <PodFace {...props} record={record} lost={lost !== false} load={load} />
         {load && <PodLoad {...props} load={load} />}
         {hasBadges && <NewBadge record={record} isReplacement={note?.isNew === true} t={t} />}
-        {hasBadges && isTerminating && <ReplacedTag replacement={note?.replacement} width={width} t={t} />}
+        {hasBadges && isTerminating && note?.replacement && (
+          <span className="pod__replaced" data-text={replacedText(note.replacement, width, t)} />
+        )}
       </button>
       {isSigned && <StoppedSign podKey={podKey} />}
     </span>

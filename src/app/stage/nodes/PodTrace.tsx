@@ -3,6 +3,7 @@ import { textWidth } from '../layout/names.ts';
 import { useMotion, type Motion } from '../motion.ts';
 import { shortPodName } from '../pod-view.ts';
 import type { PodButtonProps } from './PodButton.tsx';
+import type { Translate } from './PodFace.tsx';
 
 const fadeIn = (_: true, before: true | undefined): Motion | undefined => (before ? undefined : 'nudge');
 
@@ -26,22 +27,15 @@ export function PodTrace({ podKey, size, x, y, width, height, note, t }: TracePr
         title={`${name} · ${state}`}
       >
         {size !== 'dot' && <s data-text={textWidth(name, { bold: false }) + 8 <= width ? name : suffixOf(podKey)} />}
-        {height >= 35 && <span data-text={t('pod.deleted')} />}
-        {height >= 35 && <ReplacedTag replacement={replacement} width={width} t={t} />}
+        {height >= 35 && <span data-text={replacement ? replacedText(replacement, width, t) : state} />}
       </span>
     </span>
   );
 }
 
-/** Names the pod that replaced this one. */
-export function ReplacedTag({
-  replacement,
-  width,
-  t,
-}: Pick<PodButtonProps, 'width' | 't'> & { readonly replacement: string | undefined }) {
-  if (replacement === undefined) return null;
+/** Names the pod that replaced another one, in at most about `width` pixels. */
+export function replacedText(replacement: string, width: number, t: Translate): string {
   const name = suffixOf(replacement);
   const text = t('pod.replacedBy', { name });
-  const fits = textWidth(text, { bold: false }) <= width + 4;
-  return <span className="pod__replaced" data-text={fits ? text : t('pod.replacedByShort', { name })} />;
+  return textWidth(text, { bold: false }) <= width + 4 ? text : t('pod.replacedByShort', { name });
 }

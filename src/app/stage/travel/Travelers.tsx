@@ -2,7 +2,7 @@ import { useReactFlow } from '@xyflow/react';
 import { AnimatePresence, domAnimation, LazyMotion, m, useIsPresent, useMotionValue } from 'framer-motion';
 import { Box, Trash2 } from 'lucide-react';
 import { useLayoutEffect, useMemo, useRef, type CSSProperties } from 'react';
-import { carriesPod, DELIVERY, legAt } from '../../../protocol/index.ts';
+import { carriesPod, legAt } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isPast, type Store } from '../../state/index.ts';
@@ -10,7 +10,7 @@ import { nameOf } from '../account/names.ts';
 import { useStageValue } from '../account/useShownAction.ts';
 import { classNames } from '../class-names.ts';
 import { pathOf } from '../components/WiresNode.tsx';
-import type { Point } from '../layout/geometry.ts';
+import { bottomOf, type Point, type Rect } from '../layout/geometry.ts';
 import { pointAlong, routeThrough, type Routes } from '../layout/route.ts';
 import { cssColor, colorFor } from '../workload-colors.ts';
 import { faceOf, hasRoom, type Face } from './face.ts';
@@ -77,7 +77,7 @@ function TravelerView({ traveler, routes }: { readonly traveler: Traveler; reado
         {isPresent && isLead && <Author routes={routes} actor={trip.legs[0]!.from} />}
         {isPresent && isLead && !broken && <m.path className="travelers__ahead" d={ahead} />}
         {isPresent && isLead && <m.path className="travelers__trail" d={trail} />}
-        {isPresent && broken && <Break points={broken} />}
+        {isPresent && broken && <Break points={broken} lane={lane.rect} />}
       </svg>
       <m.div
         className={classNames(
@@ -131,13 +131,18 @@ function Author({ routes, actor }: { readonly routes: Routes; readonly actor: st
 }
 
 /** The part of the way that a message couldn't take, with a cross where it fails. */
-function Break({ points }: { readonly points: readonly Point[] }) {
+function Break({ points, lane }: { readonly points: readonly Point[]; readonly lane: Rect }) {
   if (points.length < 2) return null;
   const route = routeThrough(points);
-  const { x, y } = pointAlong(route, 1 - 7 / Math.max(7, route.lengths.at(-1)!));
+  // A node's wire has a label in its middle, so the cross is where it leaves the lane.
+  const exit =
+    points.at(-1)!.y > bottomOf(lane) && points[0]!.y < bottomOf(lane)
+      ? points.findLast(({ y }) => y === bottomOf(lane))
+      : undefined;
+  const { x, y } = exit ? { x: exit.x, y: exit.y + 4 } : pointAlong(route, 1 - 7 / Math.max(7, route.lengths.at(-1)!));
   return (
     <g className="travelers__break">
-      <path d={pathOf(points)} />
+      <path d={pathOf(exit ? points.slice(0, points.indexOf(exit) + 1) : points)} />
       <circle cx={x} cy={y} r={7} />
       <path className="travelers__cross" d={`M${x - 3} ${y - 3}l6 6m0 -6l-6 6`} />
     </g>
@@ -170,11 +175,9 @@ function usePose({ trip, delivery }: Traveler, lane: Lane) {
       const isBinding = trip.cargo.type === 'binding';
       if (leg === 0 && (isBinding || from.endsWith('/kubelet')))
         places.current = { ...places.current, origin: find(isBinding ? `object ${trip.key}` : `actor ${from}`) };
-      if (leg === DELIVERY && delivery && (carriesPod(trip) || delivery.to.endsWith('/kube-proxy')))
-        places.current = {
-          ...places.current,
-          target: find(carriesPod(trip) ? `object ${trip.key}` : `actor ${delivery.to}`),
-        };
+      const isAtPod = carriesPod(trip) && !delivery?.to.endsWith('/kube-controller-manager');
+      if (delivery && (isAtPod || delivery.to.endsWith('/kube-proxy')))
+        places.current = { ...places.current, target: find(isAtPod ? `object ${trip.key}` : `actor ${delivery.to}`) };
       const pose = poseAt({ trip, delivery, lane, ...places.current }, us);
       x.set(pose.at.x);
       y.set(pose.at.y);

@@ -6,7 +6,7 @@ import { bottomOf, type Size } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { textWidth } from '../layout/names.ts';
 import { placeOf } from '../layout/route.ts';
-import { nameParts, shortPodName } from '../pod-view.ts';
+import { nameParts } from '../pod-view.ts';
 import { versionOf } from '../workload-colors.ts';
 import type { Traveler } from './travelers.ts';
 
@@ -35,19 +35,17 @@ function podWords({ trip, count, phase }: Traveler, cargo: Extract<Cargo, { pod:
   const name = phase === 'unnamed' ? `${cargo.pod.generateName}00000` : nameOf(trip.key);
   const record = { object: { metadata: { ...cargo.pod, name } } } as ObjectRecord;
   const { workload, suffix } = nameParts(record);
-  const note =
-    cargo.type === 'binding'
-      ? count > 1
-        ? t('travel.assigned')
-        : `→ ${cargo.node}`
-      : cargo.type === 'deletion'
-        ? t(cargo.isEviction ? 'travel.evict' : 'travel.delete')
-        : cargo.type === 'ready'
-          ? 'Ready'
-          : t(phase === 'unnamed' ? 'travel.newPod' : 'travel.noNode', { count });
-  const shape = cargo.type === 'ready' ? 'solid' : cargo.type === 'deletion' ? 'deletion' : 'outline';
   const shown = count > 1 ? `×${count}` : phase === 'unnamed' ? '' : suffix;
-  return { shape, title: workload, suffix: shown, note, version: versionOf(record) };
+  // A deletion is a request about a pod. Drawn as one, it would look like the pod moving.
+  if (cargo.type === 'deletion') {
+    const [title, note] = [t(cargo.isEviction ? 'travel.evict' : 'travel.delete'), `${workload} ${shown}`.trim()];
+    return { shape: 'deletion', title, suffix: '', note: shortened(note), version: undefined };
+  }
+  const words = { title: workload, suffix: shown, version: versionOf(record) };
+  if (cargo.type === 'ready') return { ...words, shape: 'solid', note: 'Ready' };
+  const unassigned = t(phase === 'unnamed' ? 'travel.newPod' : 'travel.noNode', { count });
+  const note = cargo.type === 'new-pod' ? unassigned : count > 1 ? t('travel.assigned') : `→ ${cargo.node}`;
+  return { ...words, shape: 'outline', note };
 }
 
 function wordsOf(traveler: Traveler, t: T): Words {
@@ -67,13 +65,14 @@ function wordsOf(traveler: Traveler, t: T): Words {
 }
 
 /** Why a trip has failed, in a few words. */
-function failureOf({ trip: { failure, key, cargo }, phase }: Traveler, t: T): string {
+function failureOf({ trip: { failure, cargo }, phase }: Traveler, t: T): string {
   const { machine, component } = placeOf(failure!.actor);
   const who = t(`travel.who.${component as 'etcd'}`, { node: machine, defaultValue: component });
   if (failure!.reason === 'refused') return t('travel.refused');
   if (phase === 'failing') return t('travel.unreachable', { who });
-  const name = shortened(shortPodName(nameOf(key)));
-  return t(cargo.type === 'deletion' ? 'travel.deletionStopped' : 'travel.stopped', { who, name });
+  if (/scheduler|controller/.test(component)) return t(`travel.unwatched.${component as 'kube-scheduler'}`);
+  const what = component !== 'kubelet' ? 'request' : cargo.type === 'deletion' ? 'deletion' : 'pod';
+  return t(`travel.stopped.${what}`, { who });
 }
 
 /** Whether the stage has room for travelers with two lines. */
@@ -83,7 +82,8 @@ export function hasRoom({ compact, folded, cards, servers }: Layout): boolean {
 }
 
 export function faceOf(traveler: Traveler, isRoomy: boolean, t: T): Face {
-  const { phase, isLead } = traveler;
+  const { phase, isCopy } = traveler;
+  const isLead = traveler.isLead && !isCopy;
   const words = wordsOf(traveler, t);
   const isSmall = !isRoomy || !isLead;
   const title = phase === 'stopped' ? '' : shortened(words.title);

@@ -37,9 +37,13 @@ export class Lane {
     const { rect, station } = this;
     const [start, { bar }] = [wire[0]!, this.routes.layout];
     const touches = start.y <= bottomOf(rect) && start.x >= rect.x && start.x <= rightOf(rect);
+    const outward = wire.toReversed();
     // A node's wire can end on the load balancer in front of several API servers.
-    const y = touches ? station.y : centerOf(bar).y;
-    return [...wire.toReversed(), { x: start.x, y }, ...(touches ? [] : [{ x: station.x, y }, station])];
+    if (!touches)
+      return [...outward, { x: start.x, y: centerOf(bar).y }, { x: station.x, y: centerOf(bar).y }, station];
+    // The way runs along the lane's edge until it's past the name.
+    const x = Math.max(start.x, Math.min(station.x, rect.x + serverNameWidth(rect)));
+    return [...outward, ...(x > start.x ? [{ x, y: start.y }] : []), { x, y: station.y }];
   }
 
   /** Where a traveler waits at a client's card: on its edge, clear of the lane. */

@@ -62,18 +62,21 @@ function legsOf(journey: Journey): Point[][] {
 export function poseAt(journey: Journey, us: number): Pose {
   const { trip, delivery, lane } = journey;
   const legs = legsOf(journey);
-  const index = Math.min(legAt(trip, us), legs.length - 1);
+  const index = Math.min(legAt(trip, us), legs.length - 1, delivery ? DELIVERY : DELIVERY - 1);
   const { sentUs, receivedUs } = (index === DELIVERY ? delivery : trip.legs[index])!;
   const share = Math.min(1, Math.max(0, (us - sentUs) / Math.max(1, receivedUs - sentUs)));
   const points = legs[index]!;
   const route = routeThrough(points.length > 1 ? points : [points[0]!, points[0]!]);
-  const behind = startOfRoute(route, share);
-  // The trail starts at the edge of the author's card, so that it crosses none of its text.
-  const isInside = journey.origin !== undefined && index === 0 && behind.length <= 2;
+  // Trails run from card to card, so that they cross no text inside one.
   const [edge] = lane.linkOf(trip.legs[0]!.from);
+  const way = [...legs.slice(0, index).flat(), ...points];
+  const outside = present([edge, ...way.slice(1, index === DELIVERY && journey.target ? -1 : undefined)]);
+  const passed = way.length - points.length + startOfRoute(route, share).length - 1;
+  const at = pointAlong(route, share);
+  const isOutside = passed < outside.length && (passed > 1 || !journey.origin);
   return {
-    at: lane.inside(pointAlong(route, share)),
-    trail: isInside ? [] : present([edge, ...[...legs.slice(0, index).flat(), ...behind].slice(1)]),
-    ahead: [behind.at(-1)!, ...route.points.slice(behind.length - 1)],
+    at: lane.inside(at),
+    trail: present([...outside.slice(0, passed), isOutside ? at : undefined]),
+    ahead: present([isOutside ? at : undefined, ...outside.slice(passed)]),
   };
 }

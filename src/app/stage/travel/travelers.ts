@@ -1,5 +1,13 @@
 // Decides what is traveling at the time being viewed.
-import { DELIVERY, isWorker, leadOf, legAt, type MessageRecord, type TripRecord } from '../../../protocol/index.ts';
+import {
+  carriesPod,
+  DELIVERY,
+  isWorker,
+  leadOf,
+  legAt,
+  type MessageRecord,
+  type TripRecord,
+} from '../../../protocol/index.ts';
 import { showsRemains, shownAction } from '../account/useShownAction.ts';
 import { lastAction } from '../../state/actions.ts';
 import { isPast, viewUs, type Store } from '../../state/index.ts';
@@ -13,6 +21,8 @@ export interface Traveler {
   /** How many pods of its group travel with it, including its own. */
   readonly count: number;
   readonly isLead: boolean;
+  /** Whether it's one of several copies that go to different receivers. */
+  readonly isCopy?: boolean;
   /** `stopped` is what remains after the trip has failed. */
   readonly phase: 'unnamed' | 'moving' | 'failing' | 'stopped';
 }
@@ -66,35 +76,37 @@ function stoppedTrip(store: Store, us: number): TripRecord | undefined {
   return isAbsent && world.object(trip.key) ? trip : undefined;
 }
 
-const isOnWorker = ({ world }: Store, actor: string): boolean => isWorker(world.get('machines', actor.split('/')[0]!));
-
 function phaseOf({ failure, legs, cargo }: TripRecord, us: number): Traveler['phase'] {
   if (failure && us >= failure.atUs) return 'failing';
   return cargo.type === 'new-pod' && !cargo.pod.name && us < (legs[1]?.sentUs ?? Infinity) ? 'unnamed' : 'moving';
 }
 
-/** Pods that left together are one traveler until their ways part. */
+/** The deliveries that are on their way. Of those to every kube-proxy, only the workers' are drawn. */
+function deliveriesAt(store: Store, { deliveries, cargo, failure }: TripRecord, us: number): MessageRecord[] {
+  const isDrawn = ({ to }: MessageRecord): boolean =>
+    cargo.type !== 'endpoints' || isWorker(store.world.get('machines', to.split('/')[0]!));
+  return failure ? deliveries.slice(0, 1) : deliveries.filter((one) => isDrawn(one) && us < one.receivedUs);
+}
+
+/** Pods that left together are one traveler until their ways part. Of the other trips, only the lead is drawn. */
 export function travelersOf(store: Store): Traveler[] {
   const us = travelUs(store);
   const trips = shownTrips(store);
   const lead = leadOf(trips);
   const found = new Map<string, Traveler>();
-  for (const trip of trips) {
+  for (const trip of trips.filter((one) => one === lead || carriesPod(one))) {
     const isDelivered = legAt(trip, us) === DELIVERY;
-    const deliveries = trip.deliveries.filter(({ to }) => trip.deliveries.length === 1 || isOnWorker(store, to));
-    for (const [index, delivery] of (isDelivered && deliveries.length > 0
-      ? deliveries
-      : [trip.deliveries[0]]
-    ).entries()) {
-      const place = `${trip.group} ${isDelivered ? delivery?.to : ''}`;
+    for (const delivery of isDelivered ? deliveriesAt(store, trip, us) : [undefined]) {
+      const place = `${trip.group} ${delivery?.to}`;
       const known = found.get(place);
-      const isLead = trip.group === lead?.group;
-      const traveler = { id: `${trip.id} ${index}`, trip, delivery, count: 1, isLead, phase: phaseOf(trip, us) };
-      found.set(place, known ? { ...known, count: known.count + 1 } : traveler);
+      const isCopy = delivery !== undefined && trip.deliveries.length > 1 && !delivery.to.endsWith('/kubelet');
+      const id = isCopy ? `${trip.id} ${delivery.to}` : String(trip.id);
+      const traveler = { id, trip, delivery, count: 1, isLead: trip.group === lead?.group, isCopy };
+      found.set(place, known ? { ...known, count: known.count + 1 } : { ...traveler, phase: phaseOf(trip, us) });
     }
   }
   const stopped = stoppedTrip(store, us);
-  const remains = stopped && { id: `${stopped.id} 0`, trip: stopped, delivery: undefined, count: 1, isLead: false };
+  const remains = stopped && { id: String(stopped.id), trip: stopped, delivery: undefined, count: 1, isLead: false };
   return [...(remains ? [{ ...remains, phase: 'stopped' } as const] : []), ...found.values()];
 }
 

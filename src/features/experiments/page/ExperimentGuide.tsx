@@ -6,6 +6,7 @@ import { compact, paragraphs, type Block, type GuideDocument } from '../../../ap
 import { droppedPodHint } from '../../../app/guide/status/dropped-pod-hint.ts';
 import type { StatusFacts } from '../../../app/guide/status/facts.ts';
 import { stepBlocks } from '../../../app/guide/status/account/blocks.tsx';
+import { useHurry, useListedAction } from '../../../app/guide/status/account/on-stage.ts';
 import { wordsOfAction } from '../../../app/guide/status/choose.ts';
 import { outageWords } from '../../../app/guide/status/outage-words.ts';
 import { useFacts } from '../../../app/guide/status/useFacts.ts';
@@ -31,18 +32,19 @@ const runnerOf = (app: Store): Runner => runners.get(app) ?? runners.set(app, ne
 /** An experiment starts in real time. The rest of its wait then takes at most `WAIT_SECONDS` of real time. */
 const [START_US, WAIT_SECONDS, LEAST_SPEED] = [2_500_000, 4, 8];
 
-/** Keeps Auto tempo at real time, except while an experiment waits. */
+/** Keeps Auto tempo at real time, except while an experiment waits, and for the trips of the user's own commands. */
 function useTempo(running: Running | undefined): void {
   const { playback, session, lesson } = store();
   const branch = useStore(playback, (state) => state.branch);
   const restSpeed = useStore(playback, ({ nowUs }) =>
     running && nowUs - running.startUs > START_US ? Math.max(LEAST_SPEED, running.trial.seconds / WAIT_SECONDS) : 1,
   );
+  const followsTrips = running === undefined;
   useEffect(() => {
-    session.advise({ type: 'direct', direction: { cues: [], restSpeed } });
+    session.advise({ type: 'direct', direction: { cues: [], restSpeed, followsTrips } });
     // A lesson that has just opened has sent its own direction.
     return () => void (lesson.getState().id === '' && session.advise({ type: 'direct', direction: null }));
-  }, [session, lesson, branch, restSpeed]);
+  }, [session, lesson, branch, restSpeed, followsTrips]);
 }
 
 /** What the cluster is doing by itself about a lost leader. It gives no experiment's answer away. */
@@ -52,7 +54,10 @@ function reactionOf({ outage, standby }: StatusFacts, language: Language): strin
 }
 
 /** The steps of what the user has done since stopping a component, and those of the stops themselves. */
-function actionBlocks(facts: StatusFacts, language: Language): { readonly own: Block[]; readonly stops: Block[] } {
+function actionBlocks(
+  facts: StatusFacts,
+  language: Language,
+): { readonly own: Block[]; readonly stops: Block[]; readonly first: ActionRecord | undefined } {
   const actions = facts.actions.filter(({ params }) => !params['isExperiment']);
   const stops = actions.filter(({ params, result }) => params['fault'] === 'stop' && !result);
   const since = actions.filter((action) => action.id > (stops[0]?.id ?? Infinity) && !stops.includes(action));
@@ -63,7 +68,7 @@ function actionBlocks(facts: StatusFacts, language: Language): { readonly own: B
     const words = compact(`**${title.replaceAll('`', '')}**`, text).join(' ');
     return [...stepBlocks(action, facts, language), ...paragraphs(isEvident ? undefined : words)];
   };
-  return { own: own.flatMap(blocksOf), stops: stops.reverse().flatMap(blocksOf) };
+  return { own: own.flatMap(blocksOf), stops: stops.toReversed().flatMap(blocksOf), first: own[0] ?? stops.at(-1) };
 }
 
 /** The guide while components are stopped: experiments that show what the cluster can do without them. */
@@ -98,7 +103,9 @@ export function ExperimentGuide() {
     </div>
   );
   const note = runner.needsSample('users') ? 'sample' : Object.keys(results).length < 2 && 'intro';
-  const { own, stops } = actionBlocks(facts, language);
+  const { own, stops, first } = actionBlocks(facts, language);
+  useListedAction(facts.isSending || state.running ? undefined : first?.id);
+  const hurry = useHurry(facts, first, language);
   const [job, ...otherJobs] = new Set(jobs.map(componentOf));
   const document: GuideDocument = {
     source: 'status',
@@ -110,6 +117,7 @@ export function ExperimentGuide() {
       blocks: compact<Block>(
         droppedPodHint(facts, language),
         ...own,
+        hurry && { kind: 'actions', isMinor: true, actions: [hurry] },
         { kind: 'figure', content: list, id: 'experiments' },
         ...paragraphs(reactionOf(facts, language)),
         note && { kind: 'note', text: t(note) },

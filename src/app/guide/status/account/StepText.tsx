@@ -27,6 +27,8 @@ export function StepText({ text, step }: { readonly text: string; readonly step:
   const [before = '', after] = key.startsWith('pods/') ? text.split(`\`${name}\``) : [text];
   const hover = useHover(key);
   if (!step || after === undefined) return <Text text={text} />;
+  // Punctuation and Korean particles stay on the name's line.
+  const [attached] = /^[^\s*`]*/.exec(after)!;
   const { world } = store();
   const pod = world.object(key);
   const isDeleted = !pod || (step.kind === 'stored' && pod.object.metadata.deletionTimestamp !== undefined);
@@ -34,10 +36,13 @@ export function StepText({ text, step }: { readonly text: string; readonly step:
   return (
     <>
       <Text text={before} />
-      <code className="account__pod" data-shape={isDeleted ? 'gone' : SHAPES[step.kind]} style={style} {...hover}>
-        {name}
-      </code>
-      <Text text={after} />
+      <span className="account__name">
+        <code className="account__pod" data-shape={isDeleted ? 'gone' : SHAPES[step.kind]} style={style} {...hover}>
+          {name}
+        </code>
+        {attached}
+      </span>
+      <Text text={after.slice(attached.length)} />
     </>
   );
 }

@@ -78,9 +78,9 @@ function onProgress(ledger: Ledger, { key, object, before, actor, span }: Commit
   const isReady = isReadySince(object, sinceUs);
   if (!isReady) for (const action of followers) action.unlisted.delete(key);
   if (!isReady || isReadySince(before, sinceUs)) return;
-  credit({ kind: 'ready' });
-  if (!isTrue(before, 'Ready') && ledger.objects.servicesOf(object!).length > 0)
-    for (const action of followers) action.unlisted.add(key);
+  const awaitsService = !isTrue(before, 'Ready') && ledger.objects.servicesOf(object!).length > 0;
+  credit({ kind: 'ready', params: awaitsService ? { awaitsService } : {} });
+  if (awaitsService) for (const action of followers) action.unlisted.add(key);
 }
 
 /** Who ended a pod, if it wasn't the user. */

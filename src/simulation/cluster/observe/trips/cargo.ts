@@ -3,12 +3,17 @@ import type { EndpointSlice } from 'kubernetes-types/discovery/v1.d.ts';
 import type { Cargo } from '../../../../protocol/index.ts';
 import type { KubeObject, ObjectMeta } from '../../../apimachinery/meta.ts';
 import type { ApiRequest } from '../../../apimachinery/request.ts';
-import { conditionOf, isActive, isTrue } from '../actions/objects.ts';
+import { conditionOf, isActive, isTrue, ownerOf } from '../actions/objects.ts';
 
 /** A write, with the object that it changes as that is stored now. */
 export interface Write {
   readonly request: ApiRequest;
   readonly stored: KubeObject | undefined;
+  readonly isByUser: boolean;
+}
+
+interface Sent {
+  readonly cargo: Cargo;
   readonly isByUser: boolean;
 }
 
@@ -89,10 +94,12 @@ export function cargoOf(write: Write): Cargo | undefined {
   return special ?? (write.isByUser ? usersCargo(write) : controllersCargo(write));
 }
 
-/** The component that acts on a write that was just stored. For a kubelet, it's the whole actor ID. */
-export function receiverOf(cargo: Cargo, key: string, object: KubeObject | null): string | undefined {
-  if (cargo.type === 'endpoints') return 'kube-proxy';
-  if (cargo.type === 'ready' || CONTROLLED.test(key)) return 'kube-controller-manager';
-  if (!key.startsWith('pods/') || !object || cargo.type === 'object') return undefined;
-  return object.spec.nodeName ? `${object.spec.nodeName}/kubelet` : 'kube-scheduler';
+/** The components that act on a write that was just stored, the main one first. A kubelet is given by its actor ID. */
+export function receiversOf({ cargo, isByUser }: Sent, key: string, object: KubeObject | null): string[] {
+  if (cargo.type === 'endpoints') return ['kube-proxy'];
+  if (cargo.type === 'ready' || CONTROLLED.test(key)) return ['kube-controller-manager'];
+  if (!key.startsWith('pods/') || !object || cargo.type === 'object') return [];
+  if (!object.spec.nodeName) return ['kube-scheduler'];
+  const isReplaced = cargo.type === 'deletion' && (isByUser || cargo.isEviction) && ownerOf(object) !== undefined;
+  return [`${object.spec.nodeName}/kubelet`, ...(isReplaced ? ['kube-controller-manager'] : [])];
 }

@@ -1,4 +1,4 @@
-import { MAX_DETAILED_PODS, type Cargo, type TripRecord } from '../../../../protocol/trips.ts';
+import { isPod, MAX_DETAILED_PODS, type Cargo, type TripRecord } from '../../../../protocol/trips.ts';
 import type { ApiRequest } from '../../../apimachinery/request.ts';
 import { isMessage, type MarkSpan, type MessageSpan, type Span } from '../../../engine/index.ts';
 import { isUp } from '../actions/components.ts';
@@ -6,7 +6,7 @@ import type { Write } from '../actions/ledger.ts';
 import type { ActionRecorder } from '../actions/recorder.ts';
 import type { ObservedCluster } from '../observed-cluster.ts';
 import { isUser, requestBehind } from '../user-writes.ts';
-import { cargoOf, isWrite, receiverOf } from './cargo.ts';
+import { cargoOf, isWrite, receiversOf } from './cargo.ts';
 import { Trip } from './trip.ts';
 
 /** Pods that leave within this time of the first one travel too. Later ones only repeat what it has shown. */
@@ -91,8 +91,9 @@ export class TripTracker {
     const request = requestBehind(this.cluster.engine, span);
     const trip = this.open.find(({ id }) => id === request?.id);
     if (!trip?.isAbout(key)) return;
-    const receiver = receiverOf(trip.cargo, key, object);
-    trip.onCommit(key, span, this.cluster.nowUs, receiver, receiver && this.absentOf(receiver));
+    const receivers = receiversOf({ cargo: trip.cargo, isByUser: isUser(request!.from) }, key, object);
+    const absent = receivers[0] && this.absentOf(receivers[0]);
+    trip.onCommit(key, { span, atUs: this.cluster.nowUs, receivers, absent });
   }
 
   /** The trips that haven't ended, oldest first. */
@@ -146,7 +147,7 @@ export class TripTracker {
     if (isByUser && this.isNewCommand) this.beginEpisode(topicOf(cargo));
     const stage = stageOf(cargo, isByUser);
     const earlier = this.stages.get(stage) ?? [];
-    if (!this.hasRoom(cargo, earlier, span.sentUs)) return;
+    if (!this.isNews(cargo, earlier, span.sentUs)) return;
     const last = earlier.at(-1);
     const group = last && span.sentUs < last.legs[0]!.receivedUs ? last.group : span.id;
     const { episode, topic } = this;
@@ -157,13 +158,12 @@ export class TripTracker {
     this.news++;
   }
 
-  private hasRoom(cargo: Cargo, [first, ...others]: readonly Trip[], nowUs: number): boolean {
-    if (!first)
-      return (
-        cargo.type !== 'object' ||
-        [...this.stages.values()].filter(([trip]) => trip!.cargo.type === 'object').length < MAX_USER_STAGES
-      );
-    const isPod = cargo.type === 'new-pod' || cargo.type === 'binding' || cargo.type === 'deletion';
-    return isPod && others.length + 1 < MAX_IN_BURST && nowUs - first.legs[0]!.sentUs < BURST_US;
+  /** Whether a trip shows something that its episode hasn't shown yet, or belongs to the first burst of pods. */
+  private isNews(cargo: Cargo, [first, ...others]: readonly Trip[], nowUs: number): boolean {
+    if (first) return isPod(cargo) && others.length + 1 < MAX_IN_BURST && nowUs - first.legs[0]!.sentUs < BURST_US;
+    const shown = [...this.stages.values()].map(([trip]) => trip!.cargo.type);
+    if (cargo.type === 'object') return shown.filter((type) => type === 'object').length < MAX_USER_STAGES;
+    // A deleted pod leaves its Service while its replacement travels, which is the one to follow.
+    return cargo.type !== 'endpoints' || cargo.isMore || !shown.includes('deletion');
   }
 }

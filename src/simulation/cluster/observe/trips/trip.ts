@@ -3,6 +3,14 @@ import { isMessage, type MessageSpan, type Span, type SpanId } from '../../../en
 
 type Traits = Pick<TripRecord, 'episode' | 'topic' | 'isFollower' | 'group' | 'cargo'>;
 
+interface Commit {
+  readonly span: SpanId;
+  readonly atUs: number;
+  readonly receivers: readonly string[];
+  /** The main receiver's actor, if that can't be reached. */
+  readonly absent: string | undefined;
+}
+
 /** No request outlasts its client's timeout. */
 const LONGEST_US = 35_000_000;
 /** A controller retries after these, so they aren't failures. */
@@ -19,8 +27,7 @@ export class Trip {
   private readonly deliveries: MessageSpan[] = [];
   private key: string;
   private failure: TripFailure | undefined;
-  /** Set once the write is stored. `absent` is the receiver's actor if that can't be reached. */
-  private commit: { span: SpanId; atUs: number; receiver: string; absent: string | undefined } | undefined;
+  private commit: Commit | undefined;
 
   constructor(request: MessageSpan, traits: Traits) {
     ({ id: this.id, about: this.key } = request);
@@ -42,11 +49,11 @@ export class Trip {
     return true;
   }
 
-  onCommit(key: string, span: SpanId, atUs: number, receiver: string | undefined, absent: string | undefined): void {
+  onCommit(key: string, commit: Commit): void {
     if (this.commit || this.legs.length < 2) return;
     this.key = key;
-    if (receiver === undefined) this.endUs = atUs;
-    else this.commit = { span, atUs, receiver, absent };
+    if (commit.receivers.length === 0) this.endUs = commit.atUs;
+    else this.commit = commit;
   }
 
   /** A response before the commit means that nothing was stored. `code` is undefined if the connection failed. */
@@ -66,12 +73,13 @@ export class Trip {
       if (commit.absent !== undefined) this.fail(commit.absent, event.receivedUs);
       return true;
     }
-    const isForReceiver = event.to === commit.receiver || event.to.endsWith(`/${commit.receiver}`);
+    const isForReceiver = commit.receivers.some((one) => event.to === one || event.to.endsWith(`/${one}`));
     if (event.about !== this.key || !isForReceiver || !cause || !isMessage(cause) || cause.sentUs < commit.atUs)
       return false;
     if (deliveries.length > 0 && cause.id !== legs[2]!.id) return false;
     // With several API servers, the receiver may watch through another one.
     if (cause.id !== legs[2]?.id) legs[2] = cause;
+    if (deliveries.some(({ to }) => to === event.to)) return false;
     deliveries.push(event);
     this.endUs = Math.max(this.endUs ?? 0, event.receivedUs);
     return true;

@@ -1,4 +1,3 @@
-import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useMemo } from 'react';
 import type { Layout } from '../layout/layout.ts';
 import { Routes } from '../layout/route.ts';
@@ -9,7 +8,7 @@ import './step-numbers.css';
 import '../travel/travelers.css';
 
 /** Draws the current action over the cards: its steps' numbers, and what is traveling. */
-export const ActionNode = memo(function ActionNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
+export const ActionLayer = memo(function ActionLayer({ layout }: { readonly layout: Layout }) {
   const isHidden = useHidden();
   const routes = useMemo(() => new Routes(layout, isHidden), [layout, isHidden]);
   return (
