@@ -39,6 +39,8 @@ interface Showing extends StatusProps {
   readonly facts: StatusFacts;
   readonly language: Language;
   readonly picked: Picked;
+  /** Whether the action plays in slow motion, in which no timer gets near its end. */
+  readonly isSlow: boolean;
   readonly pick: (picked: Picked) => void;
 }
 
@@ -65,7 +67,9 @@ export function Status(props: StatusProps) {
       id,
       title,
       blocks:
-        topic === 'loading' || topic === 'sending' ? [] : blocksOf({ ...props, status, facts, language, picked, pick }),
+        topic === 'loading' || topic === 'sending'
+          ? []
+          : blocksOf({ ...props, status, facts, language, picked, pick, isSlow: hurry !== undefined }),
     },
     aside: topic === 'loading' || facts.isPast ? undefined : repairAction(language),
     next:
@@ -120,6 +124,7 @@ function blocksOf(showing: Showing): Block[] {
     hasPanels && problemsMenu(showing),
     view !== 'cluster' && !exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
     !isFailure &&
+      !showing.isSlow &&
       action?.wait?.kind !== 'evict' &&
       facts.wait && { kind: 'note', text: waitText(facts.wait, facts.nowUs, language) },
     ...(hasPanels && !isFailure ? contributions('statusBlocks').flatMap((blocks) => blocks()) : []),

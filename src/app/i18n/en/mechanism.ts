@@ -194,7 +194,7 @@ export const mechanism = {
     more: 'Showing {{shown}} of {{total}} keys. Use the filter to find the others.',
   },
   stepNumber: 'Step {{number}}',
-  watched: 'Watch · {{event}}',
+  watched: { ADDED: 'Watch: new {{kind}}', MODIFIED: 'Watch: {{kind}} changed', DELETED: 'Watch: {{kind}} deleted' },
   sending: {
     controller: '{{kind}} controller',
     replicas_one: 'sets {{count}} replica',

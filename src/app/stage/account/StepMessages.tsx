@@ -1,5 +1,5 @@
 import type { MessageRecord } from '../../../protocol/index.ts';
-import { useTexts } from '../../i18n/index.ts';
+import { useTexts, type Translate } from '../../i18n/index.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import { clamp, type Point } from '../layout/geometry.ts';
 import { textWidth } from '../layout/names.ts';
@@ -22,6 +22,25 @@ function headOf(points: readonly Point[]): string {
   ]);
 }
 
+const KINDS = [
+  'Pod',
+  'Node',
+  'Deployment',
+  'ReplicaSet',
+  'StatefulSet',
+  'DaemonSet',
+  'Job',
+  'Service',
+  'EndpointSlice',
+];
+
+/** A watch event's method is its type and its resource, such as `MODIFIED pods`. */
+function watchText({ method }: MessageRecord, t: Translate<'mechanism'>): string {
+  const [type, resource = ''] = method.split(' ');
+  const kind = KINDS.find((name) => `${name.toLowerCase()}s` === resource) ?? resource;
+  return t(`watched.${type as 'ADDED' | 'MODIFIED' | 'DELETED'}`, { kind, defaultValue: method });
+}
+
 /** The messages of the selected step: what its actor heard through its watch, and what it wrote. */
 export function StepMessages({ messages, routes }: StepMessagesProps) {
   const { t } = useTexts('mechanism');
@@ -39,8 +58,8 @@ export function StepMessages({ messages, routes }: StepMessagesProps) {
             ),
         )}
       </svg>
-      {arrows.map(({ message, labelAt: { x, y } }) => {
-        const text = message.kind === 'watch' ? t('watched', { event: labelOf(message, t) }) : labelOf(message, t);
+      {arrows.map(({ message, about, labelAt: { x, y } }) => {
+        const text = message.kind === 'watch' ? watchText(message, t) : labelOf({ ...message, about }, t);
         const half = Math.min(textWidth(text, { bold: false }) + 16, routes.layout.width) / 2;
         return (
           <span

@@ -1,5 +1,5 @@
 // Where the numbers of an action's steps go on the stage.
-import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
+import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
 import { NODE_ROW, nodeRegions } from '../layout/node-card.ts';
 import { placeOf, type Routes } from '../layout/route.ts';
 import type { ListedStep } from './steps.ts';
@@ -9,6 +9,8 @@ export const NUMBER_WIDTH = 24;
 
 /** On a narrower node, a number would cover the kubelet's name. */
 export const ROOMY_NODE = 200;
+
+const ONE_LINE = 30;
 
 /** A row of numbers. `align` is the share of it that lies to the left of the point. */
 interface Rack extends Point {
@@ -36,7 +38,7 @@ function nodeRack({ layout }: Routes, machine: string, component: string): Rack 
 
 /** `actor` is an actor's ID, or the key of a node. */
 function rackOf(routes: Routes, actor: string): Rack | undefined {
-  const { users, servers, folded, bar, compact } = routes.layout;
+  const { users, servers, folded, bar } = routes.layout;
   const { machine, component } = actor.startsWith('nodes/')
     ? { machine: actor.slice(6), component: '' }
     : placeOf(actor);
@@ -46,9 +48,9 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
   const gap = servers[0]!.rect.y - (card ? bottomOf(card) : 0);
   const onNode = nodeRack(routes, machine, component);
   if (onNode) return onNode;
-  // A small card has text down to its bottom left corner.
-  if (card)
-    return compact ? underRight(card, -4) : { x: card.x + 6, y: bottomOf(card) + clamp(gap - 13, 0, 10), align: 0 };
+  if (card && card.height <= ONE_LINE) return { x: rightOf(card), y: centerOf(card).y, align: 1 };
+  // Without a gap under it, a card has room only in the corner that its text doesn't reach.
+  if (card) return gap < NUMBER_WIDTH ? underRight(card, -4) : { x: card.x + 6, y: bottomOf(card) + 10, align: 0 };
   const server = servers.find((one) => one.machine === machine);
   if (folded && (server ?? component === 'kubectl')) return underRight(bar, 4);
   return component === 'kube-apiserver' && server ? underRight(server.rect, 4) : undefined;

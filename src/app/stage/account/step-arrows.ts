@@ -8,6 +8,8 @@ export interface Arrow {
   readonly points: readonly Point[];
   /** The message between the actor and the API server, which names the arrow. */
   readonly message: MessageRecord;
+  /** The key of the object. A request to create one may not have its name yet. */
+  readonly about: string;
   /** The center of its label. */
   readonly labelAt: Point;
 }
@@ -25,24 +27,31 @@ function beside(points: readonly Point[]): Point[] {
   });
 }
 
+/** The arrow between a client and etcd. `stored` is the message between the API server and etcd. */
+function arrowOf(message: MessageRecord, stored: MessageRecord | undefined, routes: Routes, row: number): Arrow {
+  const isWatch = message.kind === 'watch';
+  const [server, client, etcd] = isWatch
+    ? [message.from, message.to, stored?.from]
+    : [message.to, message.from, stored?.to];
+  const lane = new Lane(routes, server, LABEL);
+  const [own, stores] = [lane.linkOf(client), lane.linkOf(etcd ?? '')];
+  const outward = [...own, ...(stores.length > 0 ? stores.toReversed() : [lane.station])];
+  const x = ((own.at(-1) ?? lane.station).x + lane.station.x) / 2;
+  const y = row < 0 ? lane.rect.y - LABEL.height / 2 - 1 : bottomOf(routes.layout.bar) + (row + 0.5) * LABEL.height + 3;
+  const about = isWatch ? message.about : (stored ?? message).about;
+  return { points: beside(isWatch ? outward.reverse() : outward), message, about, labelAt: { x, y } };
+}
+
+/** The watch's label is above the lane and the write's below it. A folded control plane has both below. */
 export function arrowsOf(messages: readonly MessageRecord[], routes: Routes): Arrow[] {
   const watch = messages.findLast(({ kind, from }) => kind === 'watch' && isServer(from));
   const write = messages.findLast(({ kind, to }) => kind === 'request' && isServer(to));
-  return [watch, write].flatMap((message) => {
-    if (!message) return [];
-    const [server, client] = message === watch ? [message.from, message.to] : [message.to, message.from];
-    const lane = new Lane(routes, server, LABEL);
-    const store = messages.find(({ from, to }) =>
-      message === watch ? to === server : from === server && to !== client,
-    );
-    const [own, etcd] = [lane.linkOf(client), lane.linkOf(message === watch ? (store?.from ?? '') : (store?.to ?? ''))];
-    const outward = [...own, ...(etcd.length > 0 ? etcd.toReversed() : [lane.station])];
-    const x = ((own.at(-1) ?? lane.station).x + lane.station.x) / 2;
-    const isAbove = message === watch && lane.rect.y > LABEL.height;
-    const below = bottomOf(routes.layout.bar) + LABEL.height / 2 + 3;
-    const y = isAbove
-      ? lane.rect.y - LABEL.height / 2 - 1
-      : below + (message === write && watch && lane.rect.y <= LABEL.height ? LABEL.height + 1 : 0);
-    return { points: beside(message === watch ? outward.reverse() : outward), message, labelAt: { x, y } };
-  });
+  const [fromEtcd, toEtcd] = ['etcd watch', 'etcd Txn'].map((name) =>
+    messages.findLast(({ method }) => method === name),
+  );
+  const firstRow = routes.layout.folded ? 0 : -1;
+  return [
+    ...(watch ? [arrowOf(watch, fromEtcd, routes, firstRow)] : []),
+    ...(write ? [arrowOf(write, toEtcd, routes, watch ? firstRow + 1 : 0)] : []),
+  ];
 }

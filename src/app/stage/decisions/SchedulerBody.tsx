@@ -9,20 +9,22 @@ import { shortPodName } from '../pod-view.ts';
 import { phraseWidth, Role, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
+import { useSending } from './useSending.ts';
 
 /** The scheduler's card: its queue, or a decision while that is news. `PendingNode` draws the pods over the queue. */
 export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const { t } = useTexts('mechanism');
   const { mark, current } = useNews('scheduler', actor);
   const waiting = useStore(useAppStore().world.podsByNode.cell(''), (keys) => keys.length) + useWaiting() > 0;
-  const text = useSchedulerText(mark);
+  const decided = useSchedulerText(mark);
+  const sending = useSending(actor, mark);
+  const text = sending ?? (mark && decided && { ...decided, id: mark.id });
   const queueHeight = pendingHeightIn(height + CARD_HEAD);
-  if (mark && text)
+  if (text)
     return (
       <>
         <Decision
-          id={mark.id}
-          current={current}
+          current={current || sending !== undefined}
           width={width}
           height={height - (waiting ? queueHeight : 0)}
           {...text}

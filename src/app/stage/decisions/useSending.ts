@@ -1,4 +1,4 @@
-// A controller records a decision when its write has been answered. Until then, its card says what the traveler is for.
+// A component records a decision when its write has been answered. Until then, its card says what the traveler is for.
 import { leadOf, startOf, type MarkRecord, type TripRecord } from '../../../protocol/index.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -46,6 +46,8 @@ function textOf(trip: TripRecord, world: World, t: T): DecisionText | undefined 
         finding: comparisonOf(trip, world, t),
         action: t('sending.create'),
       };
+    case 'binding':
+      return { title: name, action: t('scheduler.chose', { node: cargo.node }) };
     case 'deletion':
       if (cargo.isEviction) return { title: t('controller.tainteviction.title'), action: t('sending.evict', { name }) };
       // Its owner's controller or a garbage collector deletes a pod, and only the decision says which.
@@ -59,12 +61,16 @@ function textOf(trip: TripRecord, world: World, t: T): DecisionText | undefined 
   }
 }
 
-/** What a controller manager is sending, unless its `latest` decision already says so. `id` is that of the trip. */
+/** What a controller manager or a scheduler is sending, unless its `latest` decision already says so. `id` is that of the trip. */
 export function useSending(actor: string, latest: MarkRecord | undefined): (DecisionText & { id: number }) | undefined {
   const { t } = useTexts('mechanism');
   const { world } = useAppStore();
   const trip = useStageValue((store) =>
-    leadOf(shownTrips(store).filter(({ isFollower, legs }) => !isFollower && legs[0]!.from === actor)),
+    leadOf(
+      shownTrips(store).filter(
+        ({ isFollower, legs, cargo }) => (!isFollower || cargo.type === 'binding') && legs[0]!.from === actor,
+      ),
+    ),
   );
   if (!trip || (latest?.about === trip.key && latest.atUs >= startOf(trip) - SAME_MOMENT_US)) return undefined;
   const text = textOf(trip, world, t);

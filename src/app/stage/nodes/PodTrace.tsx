@@ -4,13 +4,27 @@ import { useMotion, type Motion } from '../motion.ts';
 import { shortPodName } from '../pod-view.ts';
 import type { PodButtonProps } from './PodButton.tsx';
 import type { Translate } from './PodFace.tsx';
+import { podHeightFor } from './slots.ts';
 
 const fadeIn = (_: true, before: true | undefined): Motion | undefined => (before ? undefined : 'nudge');
 
 /** The end of a generated name, which tells a pod from its siblings. */
 const suffixOf = (key: string): string => /[^-]*$/.exec(nameOf(key))![0];
 
+const fits = (text: string, width: number): boolean => textWidth(text, { bold: false }) <= width + 4;
+
 type TraceProps = Pick<PodButtonProps, 'podKey' | 'size' | 'x' | 'y' | 'width' | 'height' | 'note' | 't'>;
+
+/** What fits under a trace's name. */
+function linesOf(replacement: string | undefined, width: number, height: number, t: Translate): string[] {
+  if (height < podHeightFor(1)) return [];
+  const name = suffixOf(replacement ?? '');
+  const text = t('pod.replacedBy', { name });
+  if (replacement !== undefined && fits(text, width)) return [text];
+  return replacement !== undefined && height >= podHeightFor(2)
+    ? [text.replace(` ${name}`, ''), name]
+    : [t('pod.deleted')];
+}
 
 /** Marks where a deleted pod was, until the next action. */
 export function PodTrace({ podKey, size, x, y, width, height, note, t }: TraceProps) {
@@ -27,7 +41,9 @@ export function PodTrace({ podKey, size, x, y, width, height, note, t }: TracePr
         title={`${name} · ${state}`}
       >
         {size !== 'dot' && <s data-text={textWidth(name, { bold: false }) + 8 <= width ? name : suffixOf(podKey)} />}
-        {height >= 35 && <span data-text={replacement ? replacedText(replacement, width, t) : state} />}
+        {linesOf(replacement, width, height, t).map((text) => (
+          <span key={text} data-text={text} />
+        ))}
       </span>
     </span>
   );
@@ -37,5 +53,5 @@ export function PodTrace({ podKey, size, x, y, width, height, note, t }: TracePr
 export function replacedText(replacement: string, width: number, t: Translate): string {
   const name = suffixOf(replacement);
   const text = t('pod.replacedBy', { name });
-  return textWidth(text, { bold: false }) <= width + 4 ? text : t('pod.replacedByShort', { name });
+  return fits(text, width) ? text : t('pod.replacedByShort', { name });
 }

@@ -13,7 +13,7 @@ import { pathOf } from '../components/WiresNode.tsx';
 import { bottomOf, type Point, type Rect } from '../layout/geometry.ts';
 import { pointAlong, routeThrough, type Routes } from '../layout/route.ts';
 import { cssColor, colorFor } from '../workload-colors.ts';
-import { faceOf, hasRoom, type Face } from './face.ts';
+import { faceOf, roomIn, type Face } from './face.ts';
 import { Lane } from './paths.ts';
 import { breakOf, poseAt, type Journey } from './pose.ts';
 import { travelersOf, travelUs, type Traveler } from './travelers.ts';
@@ -59,7 +59,7 @@ function TravelerView({ traveler, routes }: { readonly traveler: Traveler; reado
   const { t } = useTexts('mechanism');
   const store = useAppStore();
   const { trip, delivery, isLead, phase } = traveler;
-  const face = faceOf(traveler, hasRoom(routes.layout), t);
+  const face = faceOf(traveler, roomIn(routes.layout), t);
   const { width, height } = face;
   const server = legAt(trip, travelUs(store)) >= 2 ? trip.legs[2]!.to : trip.legs[0]!.to;
   const lane = useMemo(() => new Lane(routes, server, { width, height }), [routes, server, width, height]);

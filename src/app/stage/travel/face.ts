@@ -22,11 +22,13 @@ export interface Face extends Size {
 }
 
 type Words = Pick<Face, 'shape' | 'title' | 'suffix' | 'note' | 'version'>;
+type Room = 'card' | 'line' | 'word';
 type T = Translate<'mechanism'>;
 
 const HEIGHT = { large: 38, small: 21 };
 /** With less room above the API server, travelers have one line. */
 const MIN_GAP = 12;
+const MIN_LANE = 260;
 const MAX_TITLE = 18;
 
 const shortened = (text: string): string => (text.length > MAX_TITLE ? `${text.slice(0, MAX_TITLE - 1)}…` : text);
@@ -75,35 +77,31 @@ function failureOf({ trip: { failure, cargo }, phase }: Traveler, t: T): string 
   return t(`travel.stopped.${what}`, { who });
 }
 
-/** Whether the stage has room for travelers with two lines. */
-export function hasRoom({ compact, folded, cards, servers }: Layout): boolean {
-  const card = cards.get('kube-controller-manager');
-  return !compact && !folded && card !== undefined && servers[0]!.rect.y - bottomOf(card) >= MIN_GAP;
+/** How much a stage has room for: two lines, one line, or beside the name of one of several API servers only a word. */
+export function roomIn({ compact, folded, cards, servers }: Layout): Room {
+  const [card, { rect }] = [cards.get('kube-controller-manager'), servers[0]!];
+  if (rect.width < MIN_LANE) return 'word';
+  return compact || folded || !card || rect.y - bottomOf(card) < MIN_GAP ? 'line' : 'card';
 }
 
-export function faceOf(traveler: Traveler, isRoomy: boolean, t: T): Face {
-  const { phase, isCopy } = traveler;
-  const isLead = traveler.isLead && !isCopy;
+function textsOf(traveler: Traveler, room: Room, t: T): Words {
   const words = wordsOf(traveler, t);
-  const isSmall = !isRoomy || !isLead;
-  const title = phase === 'stopped' ? '' : shortened(words.title);
-  const suffix = phase === 'stopped' ? '' : words.suffix;
-  const note = phase === 'failing' || phase === 'stopped' ? failureOf(traveler, t) : isLead ? words.note : '';
-  const first = textWidth(title, { size: isSmall ? 12 : 14 }) + (suffix ? textWidth(suffix, { mono: true }) + 4 : 0);
-  const second = note ? textWidth(note, { bold: false }) : 0;
-  const icon = words.shape === 'record' || phase === 'stopped' ? 0 : isSmall ? 15 : 18;
-  const width = isSmall
-    ? icon + first + second + (title && note ? 6 : 0) + 16
-    : Math.max(icon + first, second, 76) + 20;
-  const shape = phase === 'stopped' ? 'stopped' : words.shape;
-  return {
-    ...words,
-    shape,
-    title,
-    suffix,
-    note,
-    isSmall,
-    width: Math.ceil(width),
-    height: HEIGHT[isSmall ? 'small' : 'large'],
-  };
+  const { title, suffix } = words;
+  if (traveler.phase === 'stopped')
+    return { ...words, shape: 'stopped', title: '', suffix: '', note: failureOf(traveler, t) };
+  if (traveler.phase === 'failing') return { ...words, title: shortened(title), note: failureOf(traveler, t) };
+  if (room === 'word') return { ...words, title: shortened(suffix || title), suffix: '', note: '' };
+  return { ...words, title: shortened(title), ...((!traveler.isLead || traveler.isCopy) && { note: '' }) };
+}
+
+export function faceOf(traveler: Traveler, room: Room, t: T): Face {
+  const words = textsOf(traveler, room, t);
+  const { shape, title, suffix, note } = words;
+  const isSmall = room !== 'card' || !traveler.isLead || traveler.isCopy === true;
+  const icon = shape === 'record' || shape === 'stopped' ? 0 : isSmall ? 15 : 18;
+  const first =
+    icon + textWidth(title, { size: isSmall ? 12 : 14 }) + (suffix ? textWidth(suffix, { mono: true }) + 4 : 0);
+  const second = textWidth(note, { bold: false });
+  const width = isSmall ? first + second + (title && note ? 6 : 0) + 14 : Math.max(first, second, 76) + 20;
+  return { ...words, isSmall, width: Math.ceil(width), height: HEIGHT[isSmall ? 'small' : 'large'] };
 }
