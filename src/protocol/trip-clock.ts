@@ -13,7 +13,7 @@ const WAIT_GROWTH_MS = 55;
 const WAIT_START_US = 200;
 /** A pod that follows another one is this many times faster. */
 const FOLLOWER_HASTE = 2.5;
-const MAX_SPARE_MS = 40;
+const MAX_SPARE_MS = 100;
 
 /** What the clock reports while it follows a trip, in virtual ms per real ms. Each leg's own speed would flicker. */
 export const TRIP_SPEED = 0.001;
@@ -45,27 +45,32 @@ function stretchOf(trip: TripRecord, us: number, isAlone: boolean): Stretch {
 
 /** Converts real time to virtual time while trips are under way. */
 export class TripClock {
-  /** The fraction of a µs that is left over from the last call. */
-  private restUs = 0;
-  /** The real ms that were left when the last call reached the end of a stretch. */
-  private spareMs = 0;
+  /** The time that the real time so far is worth, in fractional µs, and the speed at which it was worked out. */
+  private dueUs = 0;
+  private usPerMs = Infinity;
+
+  /** The real ms that are left over at `us`, because the last call's stretch has ended there. */
+  spareMs(us: number): number {
+    return this.dueUs - us < 1 ? 0 : Math.min(MAX_SPARE_MS, (this.dueUs - us) / this.usPerMs);
+  }
 
   /**
-   * The virtual µs that pass in `elapsedMs` at time `us`, or undefined if none of the trips is under way. The slowest
-   * trip decides. `haste` makes all of them that many times faster.
+   * The virtual µs that pass in `elapsedMs` at time `us`, or undefined if none of the trips is under way. It stops at the
+   * end of a stretch, and the next call gets the real time that is left. The slowest trip decides. `haste` makes all of
+   * them that many times faster.
    */
   advance(trips: readonly TripRecord[], us: number, elapsedMs: number, haste = 1): number | undefined {
     const moving = trips.filter((trip) => isUnderWay(trip, us));
-    if (moving.length === 0) return void (this.restUs = this.spareMs = 0);
+    if (moving.length === 0) return void (this.dueUs = 0);
     const stretches = moving.map((trip) => {
       const { usPerMs, untilUs } = stretchOf(trip, us, moving.length === 1 && !trip.isFollower);
       return { usPerMs: usPerMs * haste * (trip.isFollower ? FOLLOWER_HASTE : 1), untilUs };
     });
-    const usPerMs = Math.min(...stretches.map((stretch) => stretch.usPerMs));
-    const wantedUs = this.restUs + (elapsedMs + this.spareMs) * usPerMs;
-    const mostUs = Math.max(1, Math.min(...stretches.map(({ untilUs }) => untilUs)) - us);
-    this.restUs = wantedUs >= mostUs ? 0 : wantedUs % 1;
-    this.spareMs = Math.min(MAX_SPARE_MS, Math.max(0, wantedUs - mostUs) / usPerMs);
-    return Math.min(mostUs, Math.floor(wantedUs));
+    const spareMs = this.spareMs(us);
+    const restUs = Math.floor(this.dueUs) === us ? this.dueUs - us : 0;
+    this.usPerMs = Math.min(...stretches.map(({ usPerMs }) => usPerMs));
+    this.dueUs = us + restUs + (elapsedMs + spareMs) * this.usPerMs;
+    const untilUs = Math.max(us + 1, Math.min(...stretches.map((stretch) => stretch.untilUs)));
+    return Math.min(untilUs, Math.floor(this.dueUs)) - us;
   }
 }

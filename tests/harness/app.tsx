@@ -28,6 +28,8 @@ export interface AppOptions {
   readonly size?: Size;
   /** Opens the page as for a first visit. By default, the detailed view is on. */
   readonly first?: boolean;
+  /** Shows travelers and other motion. By default, motion is reduced. */
+  readonly moves?: boolean;
   /** Runs before the page loads, for example to fill the storage. */
   readonly before?: () => unknown;
 }
@@ -194,7 +196,7 @@ function collectErrors(errors: string[]): void {
 /** Opens the page, once per test. Use `reload` to open another link. */
 export async function openApp(options: AppOptions = {}): Promise<App> {
   const { hash = '#start=empty', language = 'en', size = desktop, first = false } = options;
-  await installBrowserApis(size, language);
+  await installBrowserApis(size, language, options.moves);
   const app = new App();
   driveFramesFromQueries(app.frames);
   collectErrors(app.errors);

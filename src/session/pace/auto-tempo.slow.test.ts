@@ -233,6 +233,65 @@ describe('free play', () => {
   });
 });
 
+describe('with travelers', () => {
+  const scale = (replicas: number) => ({ type: 'kubectl', line: `scale deploy shop --replicas=${replicas}` }) as const;
+  const open = (): Viewer => {
+    const viewer = new Viewer();
+    viewer.driver.pace.receive({ type: 'draws', trips: true, messages: false });
+    return viewer;
+  };
+  /** The real second at which the clock was last slower than 1×. */
+  const slowUntil = ({ speeds }: { speeds: number[] }): number =>
+    ((speeds.findLastIndex((speed) => speed < 0.01) + 1) * FRAME_MS) / 1_000;
+
+  it('gives the first action of a kind about eight seconds, and a repeat about two', () => {
+    const viewer = open();
+    const [first, repeat] = [4, 5].map((replicas) => slowUntil(viewer.watch(15, scale(replicas))));
+    expect(first).toBeGreaterThan(7);
+    expect(first).toBeLessThan(9);
+    expect(repeat).toBeGreaterThan(1.5);
+    expect(repeat).toBeLessThan(2.7);
+    expect(slowUntil(viewer.watch(15, scale(4)))).toBeGreaterThan(3);
+  });
+
+  it("doesn't slow down for a read, for a slider, or after a skip", () => {
+    const viewer = open();
+    const { pace } = viewer.driver;
+    expect(viewer.watch(2, typed('kubectl get pods')).speeds.filter((speed) => speed < 0.01)).toEqual([]);
+    viewer.watch(1, scale(4));
+    expect(pace.state.showsTrips).toBe(true);
+    pace.receive({ type: 'hurry' });
+    expect(viewer.watch(1).first['endpointslice.updated']).toBeLessThan(1);
+    expect(pace.state.showsTrips).toBeUndefined();
+    viewer.prepare(typed('kubectl autoscale deploy shop --min=3 --max=10 --cpu=50%'));
+    viewer.watch(1);
+    pace.receive({ type: 'rush', forUs: 1_000_000 });
+    const { first, speeds } = viewer.watch(20, traffic(600));
+    expect(first['replicaset.created-pod']).toBeDefined();
+    // A turn that ends at a decision is a short one. No 200 ms are slow.
+    expect(speeds.slice(12).every((_, at) => speeds.slice(at, at + 12).some((speed) => speed >= 1))).toBe(true);
+  });
+
+  it('keeps the opening under half a minute, with a second or more for each decision', () => {
+    const { first } = open().watch(35, powerOff);
+    const times = ['nodelifecycle.unknown', 'tainteviction.evicted', 'kube-scheduler.bound', 'kubelet.ready'].map(
+      (reason) => first[reason]!,
+    );
+    expect(times.at(-1)).toBeLessThan(30);
+    for (const [index, at] of times.entries()) expect(at - (times[index - 1] ?? 0)).toBeGreaterThanOrEqual(1);
+  });
+
+  it('follows under a direction only the trips that lead to a cue', () => {
+    const slowSeconds = (pattern: string): number => {
+      const viewer = open();
+      viewer.driver.pace.receive({ type: 'direct', direction: { cues: [{ pattern, limit: 1 }] } });
+      return slowUntil(viewer.watch(8, scale(4)));
+    };
+    expect(slowSeconds('^why\tkube-scheduler\\.bound\tpods/default/shop-')).toBeGreaterThan(3);
+    expect(slowSeconds('^why\tkube-scheduler\\.bound\tpods/default/cart-')).toBeLessThan(0.5);
+  });
+});
+
 describe('a direction', () => {
   const cue = { pattern: '^why\treplicaset\\.created-pod\t', limit: 2 };
   const scale = (replicas: number) => ({ type: 'kubectl', line: `scale deploy shop --replicas=${replicas}` }) as const;

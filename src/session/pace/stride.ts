@@ -25,6 +25,8 @@ const CRUISE_AFTER_US = 900_000_000;
  * quarter of a second, and can end its wait there.
  */
 const ACTIVITY_SPEED = 15;
+/** On a slow computer, one turn can cover this many more stretches of a trip. */
+const MAX_STRETCHES = 6;
 const CHUNK_EVENTS = 2_000;
 
 const isPending = ({ observer, cluster }: RunningSession): boolean =>
@@ -80,7 +82,10 @@ export function play(run: RunningSession, pace: Pace, elapsedMs: number, timeIsU
   }
   pace.isCruising = !pace.isDirected && cluster.nowUs - (log.at(-1)?.atUs ?? 0) > CRUISE_AFTER_US;
   pace.isReading = !pace.isDirected && isOpeningUnnoticed(run);
-  (pace.isDirected ? playDirected : playFreely)(run, pace, elapsedMs, timeIsUp);
+  const playFor = pace.isDirected ? playDirected : playFreely;
+  playFor(run, pace, elapsedMs, timeIsUp);
+  for (let left = MAX_STRETCHES; left > 0 && pace.mode === 'auto' && pace.trips.hasTimeLeft && !timeIsUp(); left--)
+    playFor(run, pace, 0, timeIsUp);
 }
 
 /** Returns whether a trip that may be followed has started or gone on since this was called. */

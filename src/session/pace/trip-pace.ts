@@ -22,11 +22,10 @@ export class TripPace {
   private readonly clock = new TripClock();
   private readonly seenTopics = new Set<string>();
   private run: RunningSession | undefined;
-  private commands = 0;
   private episode = -1;
   private haste = 1;
-  /** Whether the user has skipped the latest command, and the latest episode that this applied to. */
-  private isHurrying = false;
+  /** The length of the log when the user last skipped, and the latest episode that this applied to. */
+  private skippedCommands = -1;
   private skippedEpisode = -1;
   private idleMs = Infinity;
   private spentMs = 0;
@@ -41,8 +40,17 @@ export class TripPace {
     return this.isHurrying || this.skippedEpisode === this.run?.observer.trips.episode;
   }
 
+  /** Whether the last turn has left real time over, because a trip reached the end of a stretch. */
+  get hasTimeLeft(): boolean {
+    return this.idleMs === 0 && this.clock.spareMs(this.run!.cluster.nowUs) > 0;
+  }
+
   get lingerMs(): number {
     return LINGER_MS / this.haste;
+  }
+
+  private get isHurrying(): boolean {
+    return this.skippedCommands === this.run?.log.length;
   }
 
   private get isOn(): boolean {
@@ -50,15 +58,15 @@ export class TripPace {
   }
 
   hurry(): void {
-    this.isHurrying = true;
+    this.skippedCommands = this.run?.log.length ?? -1;
   }
 
   /** Call this before each turn. */
   look(run: RunningSession): void {
-    if (run !== this.run) [this.episode, this.skippedEpisode, this.idleMs] = [-1, -1, Infinity];
-    else if (this.isHurrying) this.skippedEpisode = run.observer.trips.episode;
-    if (run !== this.run || run.log.length !== this.commands) this.isHurrying = false;
-    [this.run, this.commands] = [run, run.log.length];
+    if (run !== this.run)
+      [this.episode, this.skippedCommands, this.skippedEpisode, this.idleMs] = [-1, -1, -1, Infinity];
+    this.run = run;
+    if (this.isHurrying) this.skippedEpisode = run.observer.trips.episode;
   }
 
   /** Whether a decision needs a beat of its own. */

@@ -83,7 +83,7 @@ class OneTimeResizeObserver {
 const FULL_SIZE = '.cluster-view, .drawn-view, .react-flow, .react-flow__renderer, .requests__scroll';
 
 /** The stage, the graphs and virtual lists fill the window, graph nodes have their inline size, and everything else has none. */
-function replaceLayout(size: Size): void {
+function replaceLayout(size: Size, moves: boolean): void {
   for (const [side, names] of [
     ['width', ['clientWidth', 'offsetWidth']],
     ['height', ['clientHeight', 'offsetHeight']],
@@ -97,7 +97,7 @@ function replaceLayout(size: Size): void {
       });
   const matches = (query: string): boolean => {
     const [, side, limit] = /^\(max-(width|height): (\d+)px\)$/.exec(query) ?? [];
-    return side ? size[side as keyof Size] <= Number(limit) : query === '(prefers-reduced-motion: reduce)';
+    return side ? size[side as keyof Size] <= Number(limit) : !moves && query === '(prefers-reduced-motion: reduce)';
   };
   replaceValues(globalThis, {
     innerWidth: size.width,
@@ -141,10 +141,16 @@ function preventDrags(): void {
   onTestFinished(() => removeEventListener('mousedown', stop, true));
 }
 
-/** Until the test ends, adds the browser APIs that the whole page needs, and stops real time. Motion is reduced. */
-export async function installBrowserApis(size: Size, locale: string): Promise<void> {
+/**
+ * Until the test ends, adds the browser APIs that the whole page needs, and stops real time. Motion is reduced unless the
+ * page `moves`, and animations end at once.
+ */
+export async function installBrowserApis(size: Size, locale: string, moves = false): Promise<void> {
   await replaceAnimationFrames();
-  replaceLayout(size);
+  replaceLayout(size, moves);
+  if (moves) replaceValues(Element.prototype, { animate: () => ({ cancel() {}, finished: Promise.resolve() }) });
+  // The library keeps the `requestAnimationFrame` that it finds when it loads, which has to be the replaced one.
+  if (moves) replaceValues((await import('framer-motion')).MotionGlobalConfig, { skipAnimations: true });
   preventDrags();
   replaceValues(HTMLCanvasElement.prototype, { getContext: blankDrawing });
   replaceValues(navigator, { languages: [locale] });

@@ -129,7 +129,7 @@ function blocksOf(showing: Showing): Block[] {
       facts.wait && { kind: 'note', text: waitText(facts.wait, facts.nowUs, language) },
     ...(hasPanels && !isFailure ? contributions('statusBlocks').flatMap((blocks) => blocks()) : []),
     otherActionsBlock('earlier', status.earlier, others),
-    hasPanels && !isBusy && status.earlier.length === 0 && menuOf(language),
+    hasPanels && !isBusy && (status.earlier.length === 0 || isFromLesson()) && menuOf(language),
   );
 }
 
@@ -233,6 +233,9 @@ function withSystemPods(text: string | undefined, language: Language): string | 
   const hasController = keys.some((key) => /^pods\/(ingress-nginx|nginx-gateway)\//.test(key));
   return compact(hasController && t('withController'), count > 0 && t('systemPods', { count }), text).join(' ');
 }
+
+/** Whether the open cluster is a lesson's, whose earlier results don't mean that the user has found their own way. */
+const isFromLesson = (): boolean => store().lesson.getState().prepared?.seed === store().playback.getState().seed;
 
 function menuOf(language: Language): Block | false {
   const actions = arrange<MenuAction>([], menuActions('status'));

@@ -35,7 +35,7 @@ function wayIn(lane: Lane, actor: string, inner?: Point): Point[] {
 }
 
 /** Where a failed trip's traveler stops, and the way from there to the point at which it fails. */
-export function breakOf({ trip: { failure, legs }, lane }: Journey): readonly Point[] | undefined {
+export function breakOf({ failure, legs }: TripRecord, lane: Lane): readonly Point[] | undefined {
   if (!failure) return undefined;
   if (failure.reason === 'refused') return [lane.station];
   if (isServer(failure.actor) && legs.length === 1) {
@@ -50,7 +50,7 @@ export function breakOf({ trip: { failure, legs }, lane }: Journey): readonly Po
 /** The points of each leg. A leg that can't arrive ends where the traveler stops. */
 function legsOf(journey: Journey): Point[][] {
   const { trip, delivery, lane, origin, target } = journey;
-  const stop = breakOf(journey)?.[0];
+  const stop = breakOf(trip, lane)?.[0];
   const request = wayIn(lane, trip.legs[0]!.from, origin);
   const fromEtcd = wayIn(lane, trip.legs[1]?.to ?? '');
   if (stop && trip.legs.length === 1) return [stop === lane.station ? request : [stop]];

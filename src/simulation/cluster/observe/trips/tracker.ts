@@ -160,6 +160,8 @@ export class TripTracker {
 
   /** Whether a trip shows something that its episode hasn't shown yet, or belongs to the first burst of pods. */
   private isNews(cargo: Cargo, [first, ...others]: readonly Trip[], nowUs: number): boolean {
+    // A controller tries again at once after a refusal.
+    if (first?.failure?.reason === 'refused') return false;
     if (first) return isPod(cargo) && others.length + 1 < MAX_IN_BURST && nowUs - first.legs[0]!.sentUs < BURST_US;
     const shown = [...this.stages.values()].map(([trip]) => trip!.cargo.type);
     if (cargo.type === 'object') return shown.filter((type) => type === 'object').length < MAX_USER_STAGES;

@@ -23,10 +23,10 @@ export class Trip {
   readonly cargo: Cargo;
   readonly legs: MessageSpan[];
   endUs: number | undefined;
+  failure: TripFailure | undefined;
   private readonly traits: Traits;
   private readonly deliveries: MessageSpan[] = [];
   private key: string;
-  private failure: TripFailure | undefined;
   private commit: Commit | undefined;
 
   constructor(request: MessageSpan, traits: Traits) {

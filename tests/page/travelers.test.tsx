@@ -1,0 +1,91 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { store } from '../../src/app/state/index.ts';
+import { openApp } from '../harness/app.tsx';
+import { captionShows, find, press, shows } from '../harness/app/find.ts';
+
+const NEW = 'shop-66d4c6d7b5-rn8wm';
+const traveler = (name: string): HTMLElement | null => document.querySelector(`[data-traveler="${name}"]`);
+const stage = (): HTMLElement => screen.getByRole('region', { name: 'Stage' });
+const numbers = (): string[] =>
+  within(stage())
+    .queryAllByRole('button', { name: /^Step \d$/ })
+    .map(({ textContent }) => textContent);
+const pod = (name: string): HTMLElement => within(stage()).getByRole('button', { name });
+
+test('a new pod travels, appears where it arrives, and goes back with the timeline', async () => {
+  const app = await openApp({ first: true, hash: '', moves: true });
+  await press('Scale shop up');
+  await waitFor(() => expect(traveler('shop')).toHaveTextContent(/^(Deployment|shop)/));
+  await waitFor(() => expect(traveler('shop')).toHaveTextContent('new pod'));
+  await waitFor(() => expect(traveler(NEW)).toHaveTextContent('no node yet'));
+  await waitFor(() => expect(pod(NEW)).toHaveClass('pod--arriving'));
+  await waitFor(() => expect(traveler(NEW)).toHaveTextContent('→ node-2'));
+  await press('Pause');
+  await app.wait(200);
+  const heldUs = store().playback.getState().nowUs;
+  await app.wait(1_000);
+  expect(traveler(NEW)).toHaveTextContent('→ node-2');
+  expect(pod(NEW)).toHaveClass('pod--away');
+
+  await press('Play');
+  await press('Skip to the result');
+  await app.wait(1_500);
+  expect(screen.getByRole('status', { name: 'Caption' })).toHaveTextContent('The new pod was serving after');
+  expect(pod(NEW)).not.toHaveClass('pod--arriving');
+  expect(numbers()).toEqual(['1', '2', '3', '4', '5', '6']);
+
+  await press('Step 3', stage());
+  await shows('Watch: ReplicaSet changed');
+  await shows('Create pods/shop-rn8wm');
+  const listed = within(await find('list', 'What happened')).getByRole('button', { pressed: true });
+  expect(listed).toHaveTextContent('3');
+
+  await app.finish(Promise.resolve(store().seek(heldUs)));
+  await waitFor(() => expect(traveler(NEW)).toHaveTextContent('→ node-2'));
+  expect(numbers()).toEqual(['1', '2', '3']);
+});
+
+test('a second click counts, and is not kept waiting by the first', async () => {
+  const app = await openApp({ first: true, hash: '', moves: true });
+  await press('Scale shop up');
+  await press('Scale shop up');
+  expect(stage().querySelector('.workload__asked')).toHaveAttribute('data-text', '3 → 5');
+  await app.wait(1_500);
+  const workload = within(stage()).getByRole('group', { name: 'Deployment shop' });
+  expect(workload).toHaveAttribute('aria-description', '3 of 5 ready');
+  await waitFor(() => expect(workload).toHaveAttribute('aria-description', '5 of 5 ready'));
+});
+
+test('a deleted pod leaves a trace that names its replacement until the next action', async () => {
+  const app = await openApp({ first: true, hash: '', moves: true });
+  await app.command({ type: 'kubectl', line: 'delete pod shop-66d4c6d7b5-rkxfb --wait=false' });
+  await app.advanceBy(60_000);
+  await find('img', 'shop-rkxfb: replaced by shop-rn8wm');
+  await press('Play');
+  await press('Scale cart up');
+  await waitFor(() => expect(stage().querySelector('.pod-trace')).toBeNull());
+});
+
+test('with reduced motion, nothing travels and the numbers tell the story', async () => {
+  const before = () => localStorage.setItem('kubeglass.settings', JSON.stringify({ motion: 'reduced' }));
+  await openApp({ first: true, hash: '', moves: true, before });
+  const seen: unknown[] = [];
+  await press('Scale shop up');
+  await waitFor(() => {
+    seen.push(...document.querySelectorAll('[data-traveler]'));
+    expect(numbers()).toHaveLength(6);
+  });
+  await captionShows(/^The new pod was serving after/);
+  expect(seen).toEqual([]);
+});
+
+test("a pod that no scheduler hears of stops in the API server's lane", async () => {
+  const app = await openApp({ first: true, hash: '', moves: true });
+  await app.command({ type: 'fault', fault: 'stop', target: 'control-plane/kube-scheduler' });
+  await press('Scale shop up');
+  await waitFor(() => expect(traveler(NEW)).toHaveTextContent("can't reach the scheduler"));
+  await shows('Stored, but no scheduler is watching');
+  await press('Put it back');
+  await waitFor(() => expect(stage().querySelector('.traveler--stopped')).toBeNull());
+});
