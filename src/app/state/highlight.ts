@@ -25,6 +25,8 @@ export interface HighlightState {
   readonly setupUntilUs?: number | undefined;
   /** A slide has asked for a prediction, so the stage doesn't announce what will happen. */
   readonly awaitsAnswer?: boolean;
+  /** A lesson's step asks a question, which a traveler or an action's numbers could answer. */
+  readonly isAsking?: boolean;
   /** A goal is solved, so the stage shows the result and not the alternatives. */
   readonly isSolved?: boolean;
   /** The time that a recording covers. Charts show it instead of the latest events. */

@@ -54,12 +54,13 @@ export function shownTrips(store: Store): TripRecord[] {
   if (!motion.drawn.trips || store.isInClass || store.world.isConcealed) return [];
   const moving = trips.at(travelUs(store));
   if (moving.length === 0) return moving;
-  const { awaitsAnswer, previousSlideUs } = highlight.getState();
+  const { awaitsAnswer, isAsking, previousSlideUs } = highlight.getState();
   const { scene, story } = storyPlayer.state.getState();
+  if (awaitsAnswer || isAsking) return [];
   if (scene) return moving.filter((trip) => messagesOf(trip).some(({ id }) => id === scene.message.id));
-  // A slide is about the state at its moment, and a traveler could give away what comes next.
+  // A slide is about the state at its moment.
   const isOnSlide = previousSlideUs !== undefined && !store.replay.playing.getState();
-  return awaitsAnswer || story || isOnSlide || !isSlow(store) ? [] : moving;
+  return story || isOnSlide || !isSlow(store) ? [] : moving;
 }
 
 /** The latest trip that failed, as long as nothing has been done since and it still couldn't arrive. */

@@ -25,7 +25,7 @@ export function usePose({ trip, delivery }: Traveler, lane: Lane) {
     const find = (target: string): Point | undefined => {
       const element = ref.current
         ?.closest('.react-flow')
-        ?.querySelector(`[data-target=${JSON.stringify(target)}]:not(.slot)`);
+        ?.querySelector(`:is(.pod, .daemon)[data-target=${JSON.stringify(target)}]`);
       const box = element?.getBoundingClientRect();
       return box && box.width > 0
         ? screenToFlowPosition({ x: box.x + box.width / 2, y: box.y + box.height / 2 })

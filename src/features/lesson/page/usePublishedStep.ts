@@ -73,10 +73,11 @@ export function usePublishedStep(player: Player, at: number, language: Language)
       });
   }, [lesson, staged, values, sinceUs, recoveredUs, stepFromUs, setupUntilUs]);
   const isSolved = useStore(player.state, (state) => state.isSolved) && !isWaiting && !player.isBehind;
+  const isAsking = lesson.steps[at]?.choices !== undefined && !isWaiting;
   useEffect(() => {
-    store().highlight.setState({ isSolved });
-    return () => store().highlight.setState({ isSolved: false });
-  }, [isSolved]);
+    store().highlight.setState({ isSolved, isAsking });
+    return () => store().highlight.setState({ isSolved: false, isAsking: false });
+  }, [isSolved, isAsking]);
   useView(player, staged, values);
   usePanel(player, at);
 }
