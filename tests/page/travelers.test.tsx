@@ -27,8 +27,11 @@ test('a new pod travels, appears where it arrives, and goes back with the timeli
   await app.wait(1_000);
   expect(traveler(NEW)).toHaveTextContent('→ node-2');
   expect(pod(NEW)).toHaveClass('pod--away');
+  // The step that is under way is the current one, and the nodes' verdicts come before the pod arrives.
+  expect(stage().querySelector('.step-number--current')).toHaveTextContent('4');
+  expect(screen.getByRole('listitem', { current: 'step' })).toHaveTextContent('the scheduler picks a node');
+  expect(stage()).toHaveTextContent('Chosen for its resources');
 
-  await press('Play');
   await press('Skip to the result');
   await app.wait(1_500);
   expect(screen.getByRole('status', { name: 'Caption' })).toHaveTextContent('The new pod was serving after');
@@ -55,6 +58,7 @@ test('a second click counts, and is not kept waiting by the first', async () => 
   const workload = within(stage()).getByRole('group', { name: 'Deployment shop' });
   expect(workload).toHaveAttribute('aria-description', '3 of 5 ready');
   await waitFor(() => expect(workload).toHaveAttribute('aria-description', '5 of 5 ready'));
+  expect(store().notices.getState().notices).toEqual([]);
 });
 
 test('a deleted pod leaves a trace that names its replacement until the next action', async () => {

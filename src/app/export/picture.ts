@@ -5,26 +5,32 @@ const PNG_SCALE = 2;
 /** The stage, or the Explore view if that is shown instead. */
 export const stageElement = (): HTMLElement => document.querySelector<HTMLElement>('.stage, .explore')!;
 
-/** The text on the stage. Unlike in `textContent`, the words of neighboring elements don't run together. */
+/** What each of an action's numbers on the stage stands for. A picture has no guide beside it. */
+const keyOfStage = (): string[] =>
+  [...stageElement().querySelectorAll('.step-number[aria-description]')].map(
+    (number) => `${number.textContent}. ${number.getAttribute('aria-description')}`,
+  );
+
+/** The text on the stage and in its key. Unlike in `textContent`, the words of neighboring elements don't run together. */
 export function textOfStage(): string {
   const walker = document.createTreeWalker(stageElement(), NodeFilter.SHOW_TEXT);
-  const texts: string[] = [];
+  const texts = keyOfStage();
   while (walker.nextNode()) texts.push(walker.currentNode.textContent!);
   return texts.join(' ');
 }
 
 /** What an element shows now, as an image that can be drawn on a canvas at any size. */
-export async function imageOf(element: HTMLElement): Promise<HTMLImageElement> {
+export async function imageOf(element: HTMLElement, key?: readonly string[]): Promise<HTMLImageElement> {
   const image = new Image();
-  image.src = `data:image/svg+xml,${encodeURIComponent(svgOf(element))}`;
+  image.src = `data:image/svg+xml,${encodeURIComponent(svgOf(element, key))}`;
   await image.decode();
   return image;
 }
 
 /** What the stage shows now, as a file. */
 export async function pictureOfStage(format: 'png' | 'svg'): Promise<Blob> {
-  if (format === 'svg') return new Blob([svgOf(stageElement())], { type: 'image/svg+xml' });
-  const image = await imageOf(stageElement());
+  if (format === 'svg') return new Blob([svgOf(stageElement(), keyOfStage())], { type: 'image/svg+xml' });
+  const image = await imageOf(stageElement(), keyOfStage());
   const canvas = new OffscreenCanvas(image.width * PNG_SCALE, image.height * PNG_SCALE);
   canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
   return canvas.convertToBlob();

@@ -137,3 +137,6 @@ function hash(text: string): number {
 
 /** Leaves the ReplicaSet's hash out of a pod's name: `shop-5d8c7b6f9d-m3x8q` becomes `shop-m3x8q`. */
 export const shortPodName = (name: string): string => name.replace(/-[b-df-hj-np-tv-z2-9]{8,10}(?=-[a-z0-9]{5}$)/, '');
+
+/** The end of a pod's name or key, which tells it from its siblings. */
+export const suffixOf = (key: string): string => /[^/-]*$/.exec(key)![0];

@@ -1,14 +1,25 @@
 import { Excess, type CommandResult, type SimulationCommand } from '../../protocol/index.ts';
+import { nextFrame } from './next-frame.ts';
 import { notifyIfPaused } from './paused-notice.ts';
 import { Interrupted } from './session/index.ts';
 import type { Store } from './store.ts';
 
 const latestEpisode = ({ trips }: Store): number | undefined => trips.upTo(Infinity).at(-1)?.episode;
 
-/** Whether the stage has shown the command itself. A notice would only cover kubectl's card, where a traveler starts. */
-function isEvident(store: Store, command: SimulationCommand, episodeBefore: number | undefined): boolean {
-  if (command.type === 'fault') return command.fault.startsWith('power-') && !store.world.isConcealed;
-  return command.type === 'kubectl' && store.motion.drawn.trips && latestEpisode(store) !== episodeBefore;
+/** Confirms a command, unless the stage shows it. A notice would only cover kubectl's card, where a traveler starts. */
+async function confirm(
+  store: Store,
+  command: SimulationCommand,
+  code: string,
+  episode: number | undefined,
+): Promise<void> {
+  if (command.type === 'fault' && command.fault.startsWith('power-') && !store.world.isConcealed) return;
+  if (command.type === 'kubectl' && store.motion.drawn.trips) {
+    // The result can arrive before the frame that has the trip.
+    if (latestEpisode(store) === episode) await nextFrame(store);
+    if (latestEpisode(store) !== episode) return;
+  }
+  store.tell({ tone: 'done', key: 'done', params: {}, code });
 }
 
 /** See `Store.actAndNotify`. Resolves to undefined if the command wasn't allowed, or was interrupted. */
@@ -29,8 +40,7 @@ export async function actAndNotify(
     const result = await store.act(command);
     const params = { message: result.stderr.trim() || result.stdout.trim() };
     if (result.exitCode !== 0) store.tell({ tone: 'error', key: 'refused', params, code, failed: { command, result } });
-    else if (!isQuiet && !isEvident(store, command, episode))
-      store.tell({ tone: 'done', key: 'done', params: {}, code });
+    else if (!isQuiet) void confirm(store, command, code, episode);
     return result;
   } catch (error) {
     if (error instanceof Excess) store.tell({ tone: 'error', key: `excess.${error.reason}`, params: {}, code });

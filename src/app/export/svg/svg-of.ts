@@ -1,4 +1,5 @@
 import { drawBox, radiusOf } from './boxes.ts';
+import { drawKey } from './key.ts';
 import { Drawing, escapeXml, tag, type Box } from './markup.ts';
 import { drawText, fontOf, joinTextRuns, withGeneratedContent } from './text.ts';
 
@@ -24,13 +25,17 @@ interface Place {
   readonly clips: readonly string[];
 }
 
-/** Converts what an element shows to an SVG of plain shapes and text, which doesn't need a browser to open. */
-export function svgOf(root: HTMLElement): string {
-  const { x, y, width, height } = root.getBoundingClientRect();
+/**
+ * Converts what an element shows to an SVG of plain shapes and text, which doesn't need a browser to open. The
+ * paragraphs of `key` are written under it.
+ */
+export function svgOf(root: HTMLElement, key: readonly string[] = []): string {
+  const { x, y, width, height: top } = root.getBoundingClientRect();
   const drawing = new Drawing();
   const toLocal = new DOMMatrix().translate(-x, -y);
   const place: Place = { drawing, toLocal, scale: 1, ellipsisX: Infinity, layers: [], clips: [] };
   const content = withGeneratedContent(root, () => stack(drawElement(root, place), place.layers));
+  const { markup: legend, bottom: height } = drawKey(drawing, key, getComputedStyle(root), { top, width });
   const background = drawing.paint('fill', getComputedStyle(root).getPropertyValue('--ground'));
   const namespaces = { xmlns: 'http://www.w3.org/2000/svg', 'xmlns:xlink': 'http://www.w3.org/1999/xlink' };
   return tag(
@@ -38,7 +43,8 @@ export function svgOf(root: HTMLElement): string {
     { ...namespaces, width, height, viewBox: `0 0 ${width} ${height}` },
     tag('defs', {}, drawing.definitions.join('')) +
       tag('rect', { width, height, ...background }) +
-      joinTextRuns(content),
+      joinTextRuns(content) +
+      legend,
   );
 }
 

@@ -7,7 +7,8 @@ import type { Routes } from '../layout/route.ts';
 import { useMotion, type Motion } from '../motion.ts';
 import { NUMBER_WIDTH, placeNumbers, type PlacedNumber } from './number-places.ts';
 import { StepMessages } from './StepMessages.tsx';
-import { doneSteps } from './steps.ts';
+import { doneSteps, type ListedStep } from './steps.ts';
+import { nextActorOf } from './under-way.ts';
 import { shownAction, useStageValue } from './useShownAction.ts';
 import { useStepSelection } from './useStepSelection.ts';
 
@@ -23,16 +24,19 @@ function Numbers({ action, routes }: { readonly action: ActionRecord; readonly r
   const steps = useMemo(() => doneSteps(action, { language, hidesNames: isInClass }), [action, language, isInClass]);
   const [selected, toggle] = useStepSelection(action.id, steps);
   const chosen = steps.find(({ id }) => id === selected);
-  const current = chosen ?? (action.result ? undefined : steps.at(-1));
+  const next = useStageValue((store) => nextActorOf(store, action));
+  const numbered = steps.map(({ step }) => step!.actors).concat(next === undefined ? [] : [[next]]);
+  const current = chosen ? steps.indexOf(chosen) + 1 : action.result ? 0 : numbered.length;
   return (
     <>
       {chosen?.step && <StepMessages messages={chosen.step.messages} routes={routes} />}
-      {placeNumbers(routes, steps).map((placed, index, all) => (
+      {placeNumbers(routes, numbered).map((placed) => (
         <StepNumber
-          key={`${placed.step.id} ${index - all.findIndex(({ step }) => step === placed.step)}`}
+          key={`${placed.number} ${placed.copy}`}
           {...placed}
-          isCurrent={placed.step === current}
-          isSelected={placed.step === chosen}
+          step={steps[placed.number - 1]}
+          isCurrent={placed.number === current}
+          isSelected={chosen !== undefined && placed.number === current}
           isNew={!action.result}
           onSelect={toggle}
         />
@@ -42,6 +46,8 @@ function Numbers({ action, routes }: { readonly action: ActionRecord; readonly r
 }
 
 interface StepNumberProps extends PlacedNumber {
+  /** Undefined while the step is still under way. */
+  readonly step: ListedStep | undefined;
   readonly isCurrent: boolean;
   readonly isSelected: boolean;
   readonly isNew: boolean;
@@ -51,9 +57,9 @@ interface StepNumberProps extends PlacedNumber {
 const enter = (isNew: boolean, before: boolean | undefined): Motion | undefined =>
   isNew && before === undefined ? 'enter' : undefined;
 
-function StepNumber({ number, step, x, y, isCopy, isCurrent, isSelected, isNew, onSelect }: StepNumberProps) {
+function StepNumber({ number, step, x, y, copy, isCurrent, isSelected, isNew, onSelect }: StepNumberProps) {
   const { t } = useTexts('mechanism');
-  const text = step.text.replace(/[*`]/g, '');
+  const text = step?.text.replace(/[*`]/g, '');
   return (
     <button
       ref={useMotion<HTMLButtonElement, boolean>(isNew, enter)}
@@ -61,10 +67,10 @@ function StepNumber({ number, step, x, y, isCopy, isCurrent, isSelected, isNew, 
       className={classNames('step-number nopan', isCurrent && 'step-number--current')}
       style={{ left: x - NUMBER_WIDTH / 2, top: y - NUMBER_WIDTH / 2 }}
       title={text}
-      {...(isCopy
+      {...(copy > 0 || !step
         ? { 'aria-hidden': true, tabIndex: -1 }
         : { 'aria-label': t('stepNumber', { number }), 'aria-description': text, 'aria-pressed': isSelected })}
-      onClick={() => onSelect(step.id)}
+      onClick={() => step && onSelect(step.id)}
     >
       <span>{number}</span>
     </button>

@@ -2,7 +2,6 @@
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
 import { NODE_ROW, nodeRegions } from '../layout/node-card.ts';
 import { placeOf, type Routes } from '../layout/route.ts';
-import type { ListedStep } from './steps.ts';
 
 /** The width of a number's button, in stage pixels. */
 export const NUMBER_WIDTH = 24;
@@ -10,7 +9,7 @@ export const NUMBER_WIDTH = 24;
 /** On a narrower node, a number would cover the kubelet's name. */
 export const ROOMY_NODE = 200;
 
-const ONE_LINE = 30;
+const LOW_CARD = 40;
 
 /** A row of numbers. `align` is the share of it that lies to the left of the point. */
 interface Rack extends Point {
@@ -19,9 +18,8 @@ interface Rack extends Point {
 
 export interface PlacedNumber extends Point {
   readonly number: number;
-  readonly step: ListedStep;
-  /** Whether another actor of the same step already has this number. */
-  readonly isCopy: boolean;
+  /** How many other actors of the same step have this number before it. */
+  readonly copy: number;
 }
 
 const underRight = (rect: Rect, below = 2): Rack => ({ x: rightOf(rect) - 4, y: bottomOf(rect) + below, align: 1 });
@@ -29,16 +27,16 @@ const underRight = (rect: Rect, below = 2): Rack => ({ x: rightOf(rect) - 4, y: 
 function nodeRack({ layout }: Routes, machine: string, component: string): Rack | undefined {
   const node = layout.nodes.get(machine);
   if (!node) return undefined;
-  if (node.isRow) return { x: node.x + NODE_ROW.plate + 2, y: bottomOf(node) - 9, align: 1 };
+  if (node.isRow) return { x: node.x + NODE_ROW.plate - 22, y: node.y + 5, align: 0 };
   const { daemons } = nodeRegions(node);
   if (component === 'kube-proxy') return underRight(node, -2);
-  if (component === '' || !daemons || node.width < ROOMY_NODE) return { x: rightOf(node) - 4, y: node.y - 6, align: 1 };
+  if (component === '' || !daemons || node.width < ROOMY_NODE) return { x: rightOf(node) - 4, y: node.y - 9, align: 1 };
   return { x: node.x + daemons.x - 4, y: node.y + centerOf(daemons).y + 1, align: 0 };
 }
 
 /** `actor` is an actor's ID, or the key of a node. */
 function rackOf(routes: Routes, actor: string): Rack | undefined {
-  const { users, servers, folded, bar } = routes.layout;
+  const { users, servers, folded, bar, compact } = routes.layout;
   const { machine, component } = actor.startsWith('nodes/')
     ? { machine: actor.slice(6), component: '' }
     : placeOf(actor);
@@ -48,7 +46,9 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
   const gap = servers[0]!.rect.y - (card ? bottomOf(card) : 0);
   const onNode = nodeRack(routes, machine, component);
   if (onNode) return onNode;
-  if (card && card.height <= ONE_LINE) return { x: rightOf(card), y: centerOf(card).y, align: 1 };
+  // A low card is one of a stack, and has room only on its right edge.
+  if (card && card.height <= LOW_CARD) return { x: rightOf(card) + 10, y: centerOf(card).y, align: 1 };
+  if (card && compact) return { x: rightOf(card) + 10, y: card.y + 9, align: 1 };
   // Without a gap under it, a card has room only in the corner that its text doesn't reach.
   if (card) return gap < NUMBER_WIDTH ? underRight(card, -4) : { x: card.x + 6, y: bottomOf(card) + 10, align: 0 };
   const server = servers.find((one) => one.machine === machine);
@@ -56,15 +56,15 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
   return component === 'kube-apiserver' && server ? underRight(server.rect, 4) : undefined;
 }
 
-/** Each step's number beside each of its actors that is drawn. An actor's numbers are in a row, in order. */
-export function placeNumbers(routes: Routes, steps: readonly ListedStep[]): PlacedNumber[] {
+/** Takes each step's actors, and puts its number beside those that are drawn. An actor's numbers are in a row, in order. */
+export function placeNumbers(routes: Routes, steps: readonly (readonly string[])[]): PlacedNumber[] {
   const rows = new Map<string, { rack: Rack; numbers: Omit<PlacedNumber, 'x' | 'y'>[] }>();
-  for (const [index, step] of steps.entries()) {
-    const racks = (step.step?.actors ?? []).flatMap((actor) => rackOf(routes, actor) ?? []);
+  for (const [index, actors] of steps.entries()) {
+    const racks = actors.flatMap((actor) => rackOf(routes, actor) ?? []);
     for (const [at, rack] of racks.entries()) {
       const key = `${rack.x} ${rack.y}`;
       const row = rows.get(key) ?? { rack, numbers: [] };
-      if (row.numbers.at(-1)?.step !== step) row.numbers.push({ number: index + 1, step, isCopy: at > 0 });
+      if (row.numbers.at(-1)?.number !== index + 1) row.numbers.push({ number: index + 1, copy: at });
       rows.set(key, row);
     }
   }

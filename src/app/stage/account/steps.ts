@@ -51,17 +51,22 @@ const LEAST: readonly StepKind[] = [
   'started',
 ];
 
-function isListed(action: ActionRecord, { kind, count, params }: ActionStep): boolean {
-  if (OMITTED[action.kind]?.includes(kind)) return false;
+export const isOmitted = (action: ActionRecord, kind: StepKind): boolean =>
+  OMITTED[action.kind]?.includes(kind) === true;
+
+function isListed(action: ActionRecord, { kind, count, params, atUs }: ActionStep): boolean {
+  if (isOmitted(action, kind)) return false;
   const has = (other: StepKind): boolean => stepOf(action, other) !== undefined;
   const isAboutService = action.kind === 'expose' || action.kind === 'change' || action.kind === 'start';
   if (kind === 'rules') return isAboutService || (action.kind === 'create' && !has('created'));
   if (kind === 'listed') return count > 0 || action.kind === 'expose';
   // Being added to a Service implies being Ready.
-  const isImplied = params['awaitsService'] === true && !OMITTED[action.kind]?.includes('listed');
+  const isImplied = params['awaitsService'] === true && !isOmitted(action, 'listed');
   if (kind === 'ready')
     return !isImplied && !stepOf(action, 'listed')?.count && !has('finished') && action.wait?.kind !== 'endpoints';
-  if (kind === 'removed') return !has('stopped') || !has('unlisted') ? !has('created') : false;
+  // Only earlier steps count, so that this one doesn't leave the list again.
+  const had = (other: StepKind): boolean => (stepOf(action, other)?.atUs ?? Infinity) <= atUs;
+  if (kind === 'removed') return !had('created') && !(had('stopped') && had('unlisted'));
   return true;
 }
 
@@ -74,8 +79,12 @@ export function listedSteps(action: ActionRecord): ActionStep[] {
   const room = MAX_STEPS - Number(isBlocked(action));
   let steps = action.steps.filter((step) => isListed(action, step));
   for (const kind of LEAST) if (steps.length > room) steps = steps.filter((step) => step.kind !== kind);
+  if (isInRounds(action)) steps = steps.map(firstOf);
   return steps.length > room ? [steps[0]!, ...steps.slice(1 - room)] : steps;
 }
+
+export const idOf = ({ kind, actors, params }: ActionStep): string =>
+  [kind, actors[0], params['controller'], params['verb']].join();
 
 const isByUser = ({ actors }: ActionStep): boolean => actors[0]!.startsWith('users/');
 
@@ -173,11 +182,24 @@ function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
 /** The words that have a capital only at the start of a sentence. */
 const ORDINARY = /^(\*\*)?(The|A|You|Users|Requests)\b/;
 
+/** Whether a rollout has gone through its steps more than once. Their totals would suggest the wrong order. */
+export const isInRounds = ({ kind, steps }: ActionRecord): boolean =>
+  kind.startsWith('roll') &&
+  steps.some((step) => /^(created|deleted)$/.test(step.kind) && step.untilUs - step.atUs > GAP_US);
+
+function firstOf(step: ActionStep): ActionStep {
+  const [actors, objects, related] = [step.actors, step.objects, step.related].map((list) => list.slice(0, 1));
+  const isOfPods = step.objects[0]?.startsWith('pods/') && step.kind !== 'stuck';
+  return isOfPods
+    ? { ...step, actors: actors!, objects: objects!, related: related!, count: 1, untilUs: step.atUs }
+    : step;
+}
+
 /** The list's items for the steps that have happened. */
 export function doneSteps(action: ActionRecord, voice: Voice): ListedStep[] {
   let shownUs = action.atUs;
   return listedSteps(action).map((step) => {
-    const { kind, params, actors, objects, related, messages, atUs, untilUs } = step;
+    const { kind, actors, objects, related, messages, atUs, untilUs } = step;
     const context = untilUs - atUs > REPEATED_US ? 'repeated' : undefined;
     const text = textOf(action, step, voice);
     const hasTime = atUs - shownUs >= Math.max(GAP_US, (atUs - action.atUs) / 50);
@@ -185,7 +207,7 @@ export function doneSteps(action: ActionRecord, voice: Voice): ListedStep[] {
     const time = timeInWords(atUs - action.atUs, voice);
     const stores = kind === 'stored' || kind === 'serving' ? messages.map(({ to }) => to) : [];
     return {
-      id: [kind, actors[0], params['controller'], params['verb']].join(),
+      id: idOf(step),
       text: hasTime
         ? say(voice, 'after', { time, context, step: text.replace(ORDINARY, (word) => word.toLowerCase()) })
         : text,

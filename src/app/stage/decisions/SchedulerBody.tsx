@@ -5,7 +5,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { CARD_HEAD } from '../components/Card.tsx';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
 import { pendingHeightIn } from '../layout/layout.ts';
-import { shortPodName } from '../pod-view.ts';
+import { shortPodName, suffixOf } from '../pod-view.ts';
 import { phraseWidth, Role, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
@@ -18,7 +18,12 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const waiting = useStore(useAppStore().world.podsByNode.cell(''), (keys) => keys.length) + useWaiting() > 0;
   const decided = useSchedulerText(mark);
   const sending = useSending(actor, mark);
-  const text = sending ?? (mark && decided && { ...decided, id: mark.id });
+  // A decision about one pod mustn't look like one about the next pod in the queue.
+  const isAboutOther = waiting && mark?.method.includes('.bound') === true;
+  const whose = isAboutOther && {
+    action: t('scheduler.choseFor', { node: String(mark.params['node']), name: suffixOf(mark.about) }),
+  };
+  const text = sending ?? (mark && decided && { ...decided, ...whose, id: mark.id });
   const queueHeight = pendingHeightIn(height + CARD_HEAD);
   if (text)
     return (

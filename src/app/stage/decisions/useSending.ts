@@ -2,8 +2,9 @@
 import { leadOf, startOf, type MarkRecord, type TripRecord } from '../../../protocol/index.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { controllerOf, type World } from '../../state/index.ts';
+import { controllerOf, type Store, type World } from '../../state/index.ts';
 import { nameOf } from '../account/names.ts';
+import { idOf } from '../account/steps.ts';
 import { useStageValue } from '../account/useShownAction.ts';
 import { shortPodName } from '../pod-view.ts';
 import { shownTrips } from '../travel/travelers.ts';
@@ -30,7 +31,8 @@ function comparisonOf({ key, cargo }: TripRecord, world: World, t: T): string | 
   });
 }
 
-function textOf(trip: TripRecord, world: World, t: T): DecisionText | undefined {
+/** Without `world`, it leaves out what the component found, which may no longer be so. */
+function textOf(trip: TripRecord, world: World | undefined, t: T): DecisionText | undefined {
   const { cargo, key } = trip;
   const name = shortPodName(nameOf(key));
   const controller = (kind = ''): string => t('sending.controller', { kind });
@@ -43,11 +45,11 @@ function textOf(trip: TripRecord, world: World, t: T): DecisionText | undefined 
     case 'new-pod':
       return {
         title: controller(cargo.pod.ownerReferences?.[0]?.kind),
-        finding: comparisonOf(trip, world, t),
+        finding: world && comparisonOf(trip, world, t),
         action: t('sending.create'),
       };
     case 'binding':
-      return { title: name, action: t('scheduler.chose', { node: cargo.node }) };
+      return { title: name, action: t('sending.bind', { node: cargo.node }) };
     case 'deletion':
       if (cargo.isEviction) return { title: t('controller.tainteviction.title'), action: t('sending.evict', { name }) };
       // Its owner's controller or a garbage collector deletes a pod, and only the decision says which.
@@ -61,18 +63,29 @@ function textOf(trip: TripRecord, world: World, t: T): DecisionText | undefined 
   }
 }
 
-/** What a controller manager or a scheduler is sending, unless its `latest` decision already says so. `id` is that of the trip. */
+/** The trip of the write that the selected step made. */
+function selectedTrip(store: Store): TripRecord | undefined {
+  const { action: id, id: step } = store.highlight.getState().selectedStep ?? {};
+  const action = id === undefined ? undefined : store.world.get('actions', String(id));
+  const { messages = [], atUs = 0 } = action?.steps.find((one) => idOf(one) === step) ?? {};
+  return messages.length === 0
+    ? undefined
+    : store.trips.upTo(atUs).find((trip) => messages.some((one) => one.id === trip.id));
+}
+
+/**
+ * What a controller manager or a scheduler is sending, unless its `latest` decision already says so, or what it sent in
+ * the selected step. `id` is that of the trip.
+ */
 export function useSending(actor: string, latest: MarkRecord | undefined): (DecisionText & { id: number }) | undefined {
   const { t } = useTexts('mechanism');
   const { world } = useAppStore();
-  const trip = useStageValue((store) =>
-    leadOf(
-      shownTrips(store).filter(
-        ({ isFollower, legs, cargo }) => (!isFollower || cargo.type === 'binding') && legs[0]!.from === actor,
-      ),
-    ),
-  );
+  const isOwn = ({ isFollower, legs, cargo }: TripRecord): boolean =>
+    (!isFollower || cargo.type === 'binding') && legs[0]!.from === actor;
+  const moving = useStageValue((store) => leadOf(shownTrips(store).filter(isOwn)));
+  const selected = useStageValue(selectedTrip);
+  const trip = moving ?? (selected && isOwn(selected) ? selected : undefined);
   if (!trip || (latest?.about === trip.key && latest.atUs >= startOf(trip) - SAME_MOMENT_US)) return undefined;
-  const text = textOf(trip, world, t);
+  const text = textOf(trip, moving && world, t);
   return text && { ...text, id: trip.id };
 }

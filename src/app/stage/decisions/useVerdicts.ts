@@ -1,9 +1,11 @@
 import { createContext, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Amounts, MarkRecord, SchedulingDecision } from '../../../protocol/index.ts';
+import { startOf, type Amounts, type MarkRecord, type SchedulingDecision } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isJustImported } from '../../state/actions.ts';
 import { detailsOf, isReady, nodeNameOf, type Store } from '../../state/index.ts';
+import { useStageValue } from '../account/useShownAction.ts';
+import { shownTrips } from '../travel/travelers.ts';
 import { useDecision, useIsCurrent } from './useActivity.ts';
 import { verdictsOf, type Verdict } from './verdicts.ts';
 
@@ -28,10 +30,23 @@ async function fetchDecision(
   return decision && decision.atUs <= atUs ? decision : null;
 }
 
+const bindings = new WeakMap<Store, MarkRecord>();
+
+/** A stand-in for the mark of a binding that is still traveling, so that the verdicts come before the pod leaves. */
+function bindingOf(store: Store, recorded: MarkRecord | undefined): MarkRecord | undefined {
+  const trip = shownTrips(store).find(({ cargo }) => cargo.type === 'binding');
+  if (!trip || (recorded?.about === trip.key && recorded.atUs >= startOf(trip))) return undefined;
+  const [{ id, key: about }, { from: actor, sentUs: atUs }] = [trip, trip.legs[0]!];
+  if (bindings.get(store)?.id !== id)
+    bindings.set(store, { id, cause: 0, kind: 'why', actor, method: 'kube-scheduler.bound', about, atUs, params: {} });
+  return bindings.get(store);
+}
+
 /** The scheduler's verdicts for its latest pod, while that pod is Pending or has only just been assigned. */
 export function useVerdicts(): Verdicts | undefined {
   const store = useAppStore();
-  const latest = useDecision('scheduler');
+  const recorded = useDecision('scheduler');
+  const latest = useStageValue((page) => bindingOf(page, recorded)) ?? recorded;
   const current = useIsCurrent(latest);
   const pod = useStore(store.world.cell('objects', latest?.about ?? ''));
   const pending = pod !== undefined && !nodeNameOf(pod);
@@ -56,7 +71,12 @@ export function useVerdicts(): Verdicts | undefined {
       () => undefined,
     );
   }, [store, mark]);
-  const decision = mark && decisions.get(mark);
+  // The recorded mark takes over from its stand-in, whose answer is the same.
+  const standIn = bindings.get(store);
+  const decision =
+    mark &&
+    (decisions.get(mark) ??
+      (standIn?.about === mark.about && mark.method === standIn.method ? decisions.get(standIn) : undefined));
   const requests = pending ? pod.pod?.requests : undefined;
   return useMemo(
     () => (decision ? { byNode: verdictsOf(decision), pending: requests } : undefined),

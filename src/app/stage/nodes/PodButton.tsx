@@ -48,8 +48,7 @@ export interface PodButtonProps {
 export const PodButton = memo(function PodButton(props: PodButtonProps) {
   const { podKey, size, x, y, width, height, lost, gone, first, mark, note, t } = props;
   const { world, selection, highlight, topology } = useAppStore();
-  const stored = useStore(useMemo(() => lasting(world.cell('objects', podKey)), [world, podKey]));
-  const record = stored && note?.transit === 'doomed' ? undeleted(stored) : stored;
+  const record = useDrawnRecord(podKey, note);
   const isAbsent = note?.transit === 'arriving' || note?.transit === 'away';
   const part = useGuideClass(podKey);
   const marked = useStore(selection, ({ selected: target }) =>
@@ -117,6 +116,12 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     </span>
   );
 });
+
+function useDrawnRecord(podKey: string, note: PodNote | undefined): ObjectRecord | undefined {
+  const { world } = useAppStore();
+  const stored = useStore(useMemo(() => lasting(world.cell('objects', podKey)), [world, podKey]));
+  return stored && note?.transit === 'doomed' ? undeleted(stored) : stored;
+}
 
 /** The class of a pod that the guide's step names or visits, or that fades because the step is about something else. */
 function useGuideClass(podKey: string): string {

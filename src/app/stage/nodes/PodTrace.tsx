@@ -1,15 +1,12 @@
 import { nameOf } from '../account/names.ts';
 import { textWidth } from '../layout/names.ts';
 import { useMotion, type Motion } from '../motion.ts';
-import { shortPodName } from '../pod-view.ts';
+import { shortPodName, suffixOf } from '../pod-view.ts';
 import type { PodButtonProps } from './PodButton.tsx';
 import type { Translate } from './PodFace.tsx';
 import { podHeightFor } from './slots.ts';
 
 const fadeIn = (_: true, before: true | undefined): Motion | undefined => (before ? undefined : 'nudge');
-
-/** The end of a generated name, which tells a pod from its siblings. */
-const suffixOf = (key: string): string => /[^-]*$/.exec(nameOf(key))![0];
 
 const fits = (text: string, width: number): boolean => textWidth(text, { bold: false }) <= width + 4;
 

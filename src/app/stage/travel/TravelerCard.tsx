@@ -17,7 +17,7 @@ export function TravelerCard({ traveler, face }: { readonly traveler: Traveler; 
   const { trip, phase, count, isLead } = traveler;
   const { shape, title, suffix, note, isSmall, version, width, height } = face;
   const isUnderWay = useIsPresent() && phase !== 'stopped';
-  const Icon = shape === 'deletion' ? Trash2 : shape === 'outline' || shape === 'solid' ? Box : undefined;
+  const Icon = shape === 'deletion' ? Trash2 : shape === 'outline' ? Box : undefined;
   const color = { '--workload': version && cssColor(colorFor(world, version)) } as CSSProperties;
   return (
     <m.div

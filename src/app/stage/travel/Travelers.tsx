@@ -90,7 +90,7 @@ function Break({ points, lane }: { readonly points: readonly Point[]; readonly l
     points.at(-1)!.y > bottomOf(lane) && points[0]!.y < bottomOf(lane)
       ? points.findLast(({ y }) => y === bottomOf(lane))
       : undefined;
-  const { x, y } = exit ? { x: exit.x, y: exit.y + 4 } : pointAlong(route, 1 - 7 / Math.max(7, route.lengths.at(-1)!));
+  const { x, y } = exit ? { x: exit.x, y: exit.y + 2 } : pointAlong(route, 1 - 7 / Math.max(7, route.lengths.at(-1)!));
   return (
     <g className="travelers__break">
       <path d={pathOf(exit ? points.slice(0, points.indexOf(exit) + 1) : points)} />

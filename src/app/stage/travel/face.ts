@@ -11,8 +11,8 @@ import { versionOf } from '../workload-colors.ts';
 import type { Traveler } from './travelers.ts';
 
 export interface Face extends Size {
-  /** `outline` is a pod that is only a record, `solid` one that runs, and `record` any other object. */
-  readonly shape: 'outline' | 'solid' | 'deletion' | 'record' | 'stopped';
+  /** `outline` is a pod, and `record` any other object or a pod's status. */
+  readonly shape: 'outline' | 'deletion' | 'record' | 'stopped';
   readonly title: string;
   readonly suffix: string;
   readonly note: string;
@@ -33,6 +33,14 @@ const MAX_TITLE = 18;
 
 const shortened = (text: string): string => (text.length > MAX_TITLE ? `${text.slice(0, MAX_TITLE - 1)}…` : text);
 
+const recordOf = (title: string, note: string): Words => ({
+  shape: 'record',
+  title,
+  suffix: '',
+  note,
+  version: undefined,
+});
+
 function podWords({ trip, count, phase }: Traveler, cargo: Extract<Cargo, { pod: unknown }>, t: T): Words {
   const name = phase === 'unnamed' ? `${cargo.pod.generateName}00000` : nameOf(trip.key);
   const record = { object: { metadata: { ...cargo.pod, name } } } as ObjectRecord;
@@ -40,30 +48,23 @@ function podWords({ trip, count, phase }: Traveler, cargo: Extract<Cargo, { pod:
   const shown = count > 1 ? `×${count}` : phase === 'unnamed' ? '' : suffix;
   // A deletion is a request about a pod. Drawn as one, it would look like the pod moving.
   if (cargo.type === 'deletion') {
-    const [title, note] = [t(cargo.isEviction ? 'travel.evict' : 'travel.delete'), `${workload} ${shown}`.trim()];
-    return { shape: 'deletion', title, suffix: '', note: shortened(note), version: undefined };
+    const title = t(cargo.isEviction ? 'travel.evict' : 'travel.delete');
+    return { ...recordOf(title, shortened(`${workload} ${shown}`.trim())), shape: 'deletion' };
   }
-  const words = { title: workload, suffix: shown, version: versionOf(record) };
-  if (cargo.type === 'ready') return { ...words, shape: 'solid', note: 'Ready' };
+  if (cargo.type === 'ready')
+    return recordOf(t('travel.status'), t('travel.isReady', { name: shortened(suffix || workload) }));
   const unassigned = t(phase === 'unnamed' ? 'travel.newPod' : 'travel.noNode', { count });
   const note = cargo.type === 'new-pod' ? unassigned : count > 1 ? t('travel.assigned') : `→ ${cargo.node}`;
-  return { ...words, shape: 'outline', note };
+  return { shape: 'outline', title: workload, suffix: shown, note, version: versionOf(record) };
 }
 
 function wordsOf(traveler: Traveler, t: T): Words {
   const { cargo, key } = traveler.trip;
-  const record = (title: string, note: string): Words => ({
-    shape: 'record',
-    title,
-    suffix: '',
-    note,
-    version: undefined,
-  });
   if ('pod' in cargo) return podWords(traveler, cargo, t);
-  if (cargo.type === 'replicas') return record(cargo.kind, t('travel.replicas', { count: cargo.replicas }));
-  if (cargo.type === 'endpoints') return record('EndpointSlice', t('travel.endpoints', { count: cargo.ready }));
-  if (cargo.type === 'not-ready') return record(nameOf(key), 'NotReady');
-  return record(cargo.kind, shortened(cargo.image ?? t(`travel.object.${cargo.verb}`, { name: nameOf(key) })));
+  if (cargo.type === 'replicas') return recordOf(cargo.kind, t('travel.replicas', { count: cargo.replicas }));
+  if (cargo.type === 'endpoints') return recordOf('EndpointSlice', t('travel.endpoints', { count: cargo.ready }));
+  if (cargo.type === 'not-ready') return recordOf(nameOf(key), 'NotReady');
+  return recordOf(cargo.kind, shortened(cargo.image ?? t(`travel.object.${cargo.verb}`, { name: nameOf(key) })));
 }
 
 /** Why a trip has failed, in a few words. */

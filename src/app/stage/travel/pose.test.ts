@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { MessageRecord, TripRecord } from '../../../protocol/index.ts';
 import { NUMBER_WIDTH, placeNumbers } from '../account/number-places.ts';
-import type { ListedStep } from '../account/steps.ts';
 import { serverNameWidth } from '../layout/control-plane.ts';
 import { bottomOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
 import { layoutStage, type LayoutInput } from '../layout/layout.ts';
@@ -100,8 +99,10 @@ describe.each([
 
   test('each number is at its actor, and covers no other number', () => {
     const actors = ['users/kubectl', CONTROLLERS, CONTROLLERS, SCHEDULER, 'node-2/kubelet', CONTROLLERS];
-    const steps = actors.map((actor) => ({ step: { actors: [actor] } }) as unknown as ListedStep);
-    const placed = placeNumbers(routes, steps);
+    const placed = placeNumbers(
+      routes,
+      actors.map((actor) => [actor]),
+    );
     expect(placed.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6]);
     const boxes = placed.map((point) => boxAt(point, { width: NUMBER_WIDTH, height: NUMBER_WIDTH }));
     for (const [at, box] of boxes.entries()) {

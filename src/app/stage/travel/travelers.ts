@@ -71,6 +71,9 @@ function stoppedTrip(store: Store, us: number): TripRecord | undefined {
   if (!trip || trip.episode !== recent.at(-1)!.episode || (lastAction(world, us)?.atUs ?? 0) > trip.endUs!)
     return undefined;
   if (!showsRemains(store, 'traces') || store.isInClass) return undefined;
+  // The lane stays free for the travelers that follow, as a dead node's replacements do.
+  const { result, wait } = lastAction(world, us) ?? {};
+  if (!recent.at(-1)!.failure && !result && !wait?.obstacle && wait?.kind !== 'requests') return undefined;
   const { actor, atUs } = trip.failure!;
   if (trip.legs.length < DELIVERY) return us - atUs < REFUSAL_US ? trip : undefined;
   const isAbsent = actor.endsWith('/kubelet') || world.get('actors', actor)?.state !== 'running';

@@ -1,6 +1,8 @@
 import { useId } from 'react';
 import type { ActionKind } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../i18n/index.ts';
+import { nextActorOf } from '../../../stage/account/under-way.ts';
+import { useStageValue } from '../../../stage/account/useShownAction.ts';
 import { useStepSelection } from '../../../stage/account/useStepSelection.ts';
 import { StepText } from './StepText.tsx';
 import type { ListedStep } from '../../../stage/account/steps.ts';
@@ -21,7 +23,11 @@ export function Steps({ action, kind, steps, heading, isGrowing }: StepsProps) {
   const { t } = useTexts('account');
   const prefix = useId();
   const [selected, toggle] = useStepSelection(action, steps);
-  const current = isGrowing ? steps.findLast(({ state }) => state !== 'next')?.id : undefined;
+  const isNextUnderWay = useStageValue(
+    (store) => nextActorOf(store, store.world.get('actions', String(action))) !== undefined,
+  );
+  const latest = steps.findLast(({ state }) => (isNextUnderWay ? state === 'next' : state !== 'next'));
+  const current = isGrowing ? latest?.id : undefined;
   return (
     <div className="account" data-kind={kind} data-growing={isGrowing || undefined}>
       <p className="account__heading" data-optional={heading === undefined || undefined}>

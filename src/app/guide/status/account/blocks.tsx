@@ -4,7 +4,8 @@ import { translate, type Language } from '../../../i18n/index.ts';
 import { compact, type Block } from '../../document/model.ts';
 import { voiceFor, wordsOfAction } from '../choose.ts';
 import type { StatusFacts } from '../facts.ts';
-import { actionName } from '../../../stage/account/names.ts';
+import { actionName, stepOf } from '../../../stage/account/names.ts';
+import { isInRounds } from '../../../stage/account/steps.ts';
 import { OtherActions } from './OtherActions.tsx';
 import { Steps } from './Steps.tsx';
 import { stepsOf } from './waits.ts';
@@ -14,6 +15,8 @@ export function stepBlocks(action: ActionRecord, facts: StatusFacts, language: L
   const voice = voiceFor(action, facts, language);
   const steps = stepsOf(action, facts, voice);
   const name = actionName(action, voice);
+  const [created = 0, deleted = 0] = [stepOf(action, 'created')?.count, stepOf(action, 'deleted')?.count];
+  const totals = { created, deleted };
   const content = (
     <Steps
       action={action.id}
@@ -25,6 +28,7 @@ export function stepBlocks(action: ActionRecord, facts: StatusFacts, language: L
   );
   return compact<Block>(
     steps.length > 0 && { kind: 'figure', content, id: `steps ${action.id}` },
+    isInRounds(action) && { kind: 'note', text: translate('account', language)('rounds', totals) },
     action.isShared && { kind: 'note', text: translate('account', language)('shared') },
   );
 }

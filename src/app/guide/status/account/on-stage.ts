@@ -22,5 +22,9 @@ export function useHurry(facts: StatusFacts, action: ActionRecord | undefined, l
   const showsTrips = useStore(playback, ({ clock }) => clock.showsTrips === true);
   const isUnderWay = facts.isSending === true || (action && !action.result && action.params['fault'] === undefined);
   if (!showsTrips || !isUnderWay || facts.isPast) return undefined;
-  return { label: translate('account', language)('hurry'), shortcut: 'w', run: () => motion.hurry() };
+  const run = (): void => {
+    motion.hurry();
+    store().clock({ type: 'play' });
+  };
+  return { label: translate('account', language)('hurry'), shortcut: 'w', run };
 }
