@@ -93,3 +93,24 @@ test("a pod that no scheduler hears of stops in the API server's lane", async ()
   await press('Put it back');
   await waitFor(() => expect(stage().querySelector('.traveler--stopped')).toBeNull());
 });
+
+test("scaling down waits for the kubelet, and kubectl's card keeps the command of its number", async () => {
+  const app = await openApp({ first: true, hash: '', moves: true });
+  await press('Scale shop down');
+  const steps = await find('list', 'What happened');
+  await waitFor(() => expect(steps).toHaveTextContent('The ReplicaSet controller deletes'));
+  expect(within(steps).getAllByRole('listitem').at(-1)).toHaveTextContent('Next, a kubelet');
+  await app.advanceBy(120_000);
+  expect(await find('group', 'kubectl')).toHaveTextContent('scale deployment/shop --replicas=2');
+});
+
+test('Watch again plays after a drag of the timeline that never reported its end', async () => {
+  const app = await openApp({ first: true, hash: '', moves: true });
+  await press('Scale shop up');
+  await app.advanceBy(5_000);
+  (await find('slider', 'Timeline')).focus();
+  await app.user.keyboard('{ArrowLeft}{End}{End}');
+  expect(store().playback.getState().scrubbing).toBe(false);
+  await press('Watch again');
+  await waitFor(() => expect(traveler(NEW)).toHaveTextContent('no node yet'));
+});

@@ -24,7 +24,7 @@ export const account = {
   showAll: 'Show all {{count}}',
   latest: 'Back to the latest action',
   shared: "Something else affected the same objects. Steps with more than one possible cause aren't listed.",
-  rounds: 'The steps repeat for each pod. In all, {{created}} created and {{deleted}} deleted.',
+  rounds: 'Each step names only the first pod that it happened to. Created: {{created}}. Deleted: {{deleted}}.',
   brief: "In a cluster this large, the guide doesn't follow each pod.",
   past: "You're viewing the past.",
   working: 'The cluster is reacting.',

@@ -23,7 +23,7 @@ export const account: Translation<typeof english> = {
   showAll: '{{count}}개 모두 보기',
   latest: '최근 작업으로 돌아가기',
   shared: '다른 원인도 같은 오브젝트에 영향을 주었습니다. 어느 쪽이 원인인지 알 수 없는 단계는 표시하지 않습니다.',
-  rounds: '파드마다 같은 단계를 반복합니다. 모두 {{created}}개를 생성하고 {{deleted}}개를 삭제했습니다.',
+  rounds: '각 단계에는 그 단계를 처음 거친 파드만 표시합니다. 생성 {{created}}개, 삭제 {{deleted}}개.',
   brief: '이렇게 큰 클러스터에서는 파드를 하나하나 추적하지 않습니다.',
   past: '과거 시점을 보고 있습니다.',
   working: '클러스터가 반응하고 있습니다.',

@@ -187,7 +187,7 @@ export const mechanism: Translation<typeof english> = {
     none: '필터와 일치하는 키가 없습니다.',
     more: '키 {{total}}개 중 {{shown}}개를 표시합니다. 나머지는 필터로 찾으세요.',
   },
-  stepNumber: '{{number}}단계',
+  stepNumber: '단계 {{number}}',
   watched: { ADDED: '워치: 새 {{kind}}', MODIFIED: '워치: {{kind}} 변경됨', DELETED: '워치: {{kind}} 삭제됨' },
   sending: {
     controller: '{{kind}} 컨트롤러',

@@ -9,13 +9,18 @@ const RECENT_US = 60_000_000;
 
 /** The arguments of the user's last kubectl command. Only the verb while a notice has the line. */
 function Now({ role }: NowProps) {
-  const { marks, playback, notices, highlight } = useAppStore();
+  const { marks, playback, notices, highlight, world } = useAppStore();
+  const listed = useStore(highlight, ({ listedAction }) => listedAction);
   // A lesson's own commands aren't the user's.
   const fromUs = useStore(highlight, ({ stepFromUs = 0, setupUntilUs = 0 }) => Math.max(stepFromUs, setupUntilUs));
   const last = useStore(playback, (state) => {
     const nowUs = viewUs(state);
-    const mark = state.done > 0 ? marks.lastAct(nowUs) : undefined;
-    const isRecent = mark && mark.actor !== STORM_ACTOR && mark.atUs >= fromUs && nowUs - mark.atUs < RECENT_US;
+    // An action's first number is on this card, so its command stays as long as the number does.
+    const action = world.get('actions', String(listed));
+    const isNumbered = action?.steps[0]?.actors[0] === 'users/kubectl';
+    const mark = state.done > 0 ? marks.lastAct(isNumbered ? action.atUs : nowUs) : undefined;
+    const isRecent =
+      mark && mark.actor !== STORM_ACTOR && mark.atUs >= fromUs && (isNumbered || nowUs - mark.atUs < RECENT_US);
     return isRecent ? (/^(?:kubectl|k) (.*)/.exec(mark.method)?.[1] ?? '') : '';
   });
   const isNoticed = useStore(notices, (state) => state.notices.some(({ code }) => code === `kubectl ${last}`));

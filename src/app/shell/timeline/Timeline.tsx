@@ -109,7 +109,7 @@ function Playhead({
   // In the present, the playhead rests at the rounded-up end, slightly ahead of the clock. Measure moves from there
   // relative to the clock.
   const seek = (us: number): void => {
-    store().scrub(true);
+    if (!playback.getState().scrubbing) scrubUntilRelease();
     store().seek(past ? us : playback.getState().nowUs - (restUs - us));
   };
   return (
@@ -266,4 +266,16 @@ function OwnBookmarks(range: Range) {
       />
     );
   });
+}
+
+/** The slider doesn't report the end of a drag that returns to where it began, which would leave replays frozen. */
+function scrubUntilRelease(): void {
+  const released = new AbortController();
+  const end = (): void => {
+    released.abort();
+    store().scrub(false);
+  };
+  for (const type of ['pointerup', 'pointercancel', 'keyup'])
+    addEventListener(type, end, { signal: released.signal, capture: true });
+  store().scrub(true);
 }

@@ -182,10 +182,9 @@ function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
 /** The words that have a capital only at the start of a sentence. */
 const ORDINARY = /^(\*\*)?(The|A|You|Users|Requests)\b/;
 
-/** Whether a rollout has gone through its steps more than once. Their totals would suggest the wrong order. */
+/** Whether a rollout goes through its steps for several pods. Their totals would suggest the wrong order. */
 export const isInRounds = ({ kind, steps }: ActionRecord): boolean =>
-  kind.startsWith('roll') &&
-  steps.some((step) => /^(created|deleted)$/.test(step.kind) && step.untilUs - step.atUs > GAP_US);
+  kind.startsWith('roll') && steps.some((step) => /^(created|deleted)$/.test(step.kind) && step.count > 1);
 
 function firstOf(step: ActionStep): ActionStep {
   const [actors, objects, related] = [step.actors, step.objects, step.related].map((list) => list.slice(0, 1));

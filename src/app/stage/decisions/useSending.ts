@@ -2,7 +2,7 @@
 import { leadOf, startOf, type MarkRecord, type TripRecord } from '../../../protocol/index.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { controllerOf, type Store, type World } from '../../state/index.ts';
+import { controllerOf, type Marks, type Store, type World } from '../../state/index.ts';
 import { nameOf } from '../account/names.ts';
 import { idOf } from '../account/steps.ts';
 import { useStageValue } from '../account/useShownAction.ts';
@@ -63,6 +63,14 @@ function textOf(trip: TripRecord, world: World | undefined, t: T): DecisionText 
   }
 }
 
+/** The controller that decided to delete a pod, or '' if it hasn't said so yet. */
+function deleterOf(trip: TripRecord, marks: Marks, t: T): string {
+  const mark = marks
+    .about(trip.key)
+    .findLast(({ method }) => /\.deleted(-pod)?$/.test(method) && !method.startsWith('kubelet'));
+  return mark ? t(`controller.${mark.method.split('.')[0] as 'replicaset'}.title`, { defaultValue: '' }) : '';
+}
+
 /** The trip of the write that the selected step made. */
 function selectedTrip(store: Store): TripRecord | undefined {
   const { action: id, id: step } = store.highlight.getState().selectedStep ?? {};
@@ -79,7 +87,7 @@ function selectedTrip(store: Store): TripRecord | undefined {
  */
 export function useSending(actor: string, latest: MarkRecord | undefined): (DecisionText & { id: number }) | undefined {
   const { t } = useTexts('mechanism');
-  const { world } = useAppStore();
+  const { world, marks } = useAppStore();
   const isOwn = ({ isFollower, legs, cargo }: TripRecord): boolean =>
     (!isFollower || cargo.type === 'binding') && legs[0]!.from === actor;
   const moving = useStageValue((store) => leadOf(shownTrips(store).filter(isOwn)));
@@ -87,5 +95,5 @@ export function useSending(actor: string, latest: MarkRecord | undefined): (Deci
   const trip = moving ?? (selected && isOwn(selected) ? selected : undefined);
   if (!trip || (latest?.about === trip.key && latest.atUs >= startOf(trip) - SAME_MOMENT_US)) return undefined;
   const text = textOf(trip, moving && world, t);
-  return text && { ...text, id: trip.id };
+  return text && { ...text, title: text.title || deleterOf(trip, marks, t), id: trip.id };
 }

@@ -244,7 +244,11 @@ export function NewBadge({
     const first = marks.about(`pods/${namespace}/${name}`).find(({ atUs }) => atUs >= createdUs);
     return (first?.atUs ?? createdUs) <= previousSlideUs;
   });
-  return isReplacement || (isNew && !isFromEarlierSlide) ? (
+  const isFromEarlierAction = useStore(
+    highlight,
+    ({ listedAction }) => isNew && createdUs + 1_000_000 <= (world.get('actions', String(listedAction))?.atUs ?? 0),
+  );
+  return isReplacement || (isNew && !isFromEarlierSlide && !isFromEarlierAction) ? (
     <span className="pod__new" data-text={t('pod.new')} />
   ) : null;
 }

@@ -17,9 +17,14 @@ const LONGEST_STEP_MS = 34;
 const move = ({ what, x, y }: Way, left: number): void =>
   void (what.style.translate = left === 0 ? '' : `${x * left}px ${y * left}px`);
 
-export function glide(ways: readonly Way[], onEnd: () => void): void {
-  if (isStill()) return onEnd();
+/** Returns a function that makes it end in the next frame, with every element in its place at once. */
+export function glide(ways: readonly Way[], onEnd: () => void): () => void {
   let [goneMs, drawnMs] = [0, 0];
+  const finish = (): void => {
+    goneMs = GLIDE_MS;
+    for (const way of ways) move(way, 0);
+  };
+  if (isStill()) return (onEnd(), finish);
   const draw = (nowMs: number): void => {
     goneMs += Math.min(LONGEST_STEP_MS, nowMs - drawnMs);
     drawnMs = nowMs;
@@ -34,4 +39,5 @@ export function glide(ways: readonly Way[], onEnd: () => void): void {
     drawnMs = nowMs;
     requestAnimationFrame(draw);
   });
+  return finish;
 }

@@ -19,11 +19,15 @@ export function useGrid(
     setGliding(stays);
   }
   const ref = useRef<HTMLDivElement>(null);
+  const finish = useRef<() => void>(undefined);
   const last = useRef({ grid, places });
   useLayoutEffect(() => {
     const before = last.current;
     last.current = { grid, places };
-    if (gliding && before.grid !== grid) glide(waysOf(ref.current!, before, grid), () => setGliding(false));
+    if (before.grid === grid) return;
+    // The offsets of an earlier glide belong to another grid, and would throw the pods out of their node.
+    finish.current?.();
+    finish.current = gliding ? glide(waysOf(ref.current!, before, grid), () => setGliding(false)) : undefined;
   }, [grid, places, gliding]);
   return { grid, ref };
 }

@@ -92,7 +92,9 @@ function textsOf(traveler: Traveler, room: Room, t: T): Words {
     return { ...words, shape: 'stopped', title: '', suffix: '', note: failureOf(traveler, t) };
   if (traveler.phase === 'failing') return { ...words, title: shortened(title), note: failureOf(traveler, t) };
   if (room === 'word') return { ...words, title: shortened(suffix || title), suffix: '', note: '' };
-  return { ...words, title: shortened(title), ...((!traveler.isLead || traveler.isCopy) && { note: '' }) };
+  // In a small scheduler's queue, the note would cover the card's name.
+  const isBrief = !traveler.isLead || traveler.isCopy || (room === 'line' && traveler.isLeaving);
+  return { ...words, title: shortened(title), ...(isBrief && { note: '' }) };
 }
 
 export function faceOf(traveler: Traveler, room: Room, t: T): Face {

@@ -23,6 +23,8 @@ export interface Traveler {
   readonly isLead: boolean;
   /** Whether it's one of several copies that go to different receivers. */
   readonly isCopy?: boolean;
+  /** Whether it's a pod on its first leg from the scheduler's queue. */
+  readonly isLeaving?: boolean;
   /** `stopped` is what remains after the trip has failed. */
   readonly phase: 'unnamed' | 'moving' | 'failing' | 'stopped';
 }
@@ -100,12 +102,13 @@ export function travelersOf(store: Store): Traveler[] {
   const found = new Map<string, Traveler>();
   for (const trip of trips.filter((one) => one === lead || carriesPod(one))) {
     const isDelivered = legAt(trip, us) === DELIVERY;
+    const isLeaving = trip.cargo.type === 'binding' && legAt(trip, us) === 0;
     for (const delivery of isDelivered ? deliveriesAt(store, trip, us) : [undefined]) {
       const place = `${trip.group} ${delivery?.to}`;
       const known = found.get(place);
       const isCopy = delivery !== undefined && trip.deliveries.length > 1 && !delivery.to.endsWith('/kubelet');
       const id = isCopy ? `${trip.id} ${delivery.to}` : String(trip.id);
-      const traveler = { id, trip, delivery, count: 1, isLead: trip.group === lead?.group, isCopy };
+      const traveler = { id, trip, delivery, count: 1, isLead: trip.group === lead?.group, isCopy, isLeaving };
       found.set(place, known ? { ...known, count: known.count + 1 } : { ...traveler, phase: phaseOf(trip, us) });
     }
   }

@@ -94,8 +94,10 @@ export function podWait(ledger: Ledger, action: Action): ActionWait | undefined 
   // A StatefulSet creates a replacement only when the old pod is gone.
   const stopping = stopWait(ledger, action);
   const isReplacedLater = controller?.objects[0]?.startsWith('statefulsets/');
+  // A Deployment that has scaled its ReplicaSet only has its status left to update.
+  const hasScaled = action.kind === 'scale' && action.step('replicaset') && controller?.objects[0]?.startsWith('dep');
   return (
-    (isReplacedLater ? (stopping ?? controller) : (controller ?? stopping)) ??
+    (isReplacedLater || hasScaled ? (stopping ?? controller) : (controller ?? stopping)) ??
     serviceWait(ledger, action) ??
     (isAsking ? undefined : budgetWait(ledger, action))
   );
