@@ -11,7 +11,7 @@ import type { Storyboard } from './storyboard.ts';
 /** Long enough for the page's lazy modules to load, and for an earlier action's transitions to end. */
 const LEAD_IN_MS = 2_500;
 /** How long the film goes on after the action's result. */
-const TAIL_MS = 1_000;
+const TAIL_MS = 2_000;
 
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 

@@ -272,6 +272,16 @@ describe('with travelers', () => {
     expect(speeds.slice(12).every((_, at) => speeds.slice(at, at + 12).some((speed) => speed >= 1))).toBe(true);
   });
 
+  it("still follows a command's packets after a skip", () => {
+    const viewer = open();
+    viewer.watch(1, scale(4));
+    viewer.driver.pace.receive({ type: 'hurry' });
+    viewer.watch(5);
+    const { spec } = viewer.run.cluster.object('services/default/shop')!;
+    const { speeds } = viewer.watch(3, typed(`curl ${spec.clusterIP}`));
+    expect(speeds.filter((speed) => speed < 0.01).length * FRAME_MS).toBeGreaterThan(600);
+  });
+
   it('keeps the opening under half a minute, with a second or more for each decision', () => {
     const { first } = open().watch(35, powerOff);
     const times = ['nodelifecycle.unknown', 'tainteviction.evicted', 'kube-scheduler.bound', 'kubelet.ready'].map(

@@ -56,7 +56,7 @@ function trafficOf(run: RunningSession, { familiarity, trips }: Pace): Traffic {
   familiarity.look(last, last?.command.type === 'fault');
   for (const message of run.observer.inFlight()) {
     count++;
-    if (trips.isSkipped || (!trips.drawn.messages && message.kind !== 'packet')) continue;
+    if (trips.isHurrying || (!trips.drawn.messages && message.kind !== 'packet')) continue;
     const lengthUs = (message.receivedUs - message.sentUs) * familiarity.haste(message);
     if (lengthUs < shortestUs) shortestUs = lengthUs;
   }

@@ -49,7 +49,8 @@ export class TripPace {
     return LINGER_MS / this.haste;
   }
 
-  private get isHurrying(): boolean {
+  /** Whether the user has skipped since the latest command, which may also be one that only reads. */
+  get isHurrying(): boolean {
     return this.skippedCommands === this.run?.log.length;
   }
 

@@ -228,7 +228,7 @@ export const stage = {
     new: 'new',
     deleted: 'deleted',
     replacedBy: 'replaced by {{name}}',
-    replacedByShort: 'new: {{name}}',
+    replaced: 'replaced',
     standIn: 'stand-in',
     notReady: 'Not ready',
     restarts: '{{count}} restarts',

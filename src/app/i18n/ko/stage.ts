@@ -242,7 +242,7 @@ export const stage: Translation<typeof english> = {
     new: '신규',
     deleted: '삭제됨',
     replacedBy: '대체 파드: {{name}}',
-    replacedByShort: '대체: {{name}}',
+    replaced: '대체됨',
     standIn: '모의 프로그램',
     notReady: 'Ready 아님',
     restarts: '재시작 {{count}}회',

@@ -25,7 +25,7 @@ function outcomeOf(cargo: Cargo): readonly [StepKind, WaitKind] | undefined {
   }
 }
 
-/** The actor of the step that an action waits for, while its traveler is on the way to etcd. That step is then the current one. */
+/** The actor of the step that an action waits for, while its traveler is on the way to etcd. */
 export function nextActorOf(store: Store, action: ActionRecord | undefined): string | undefined {
   if (!action?.wait || isBlocked(action) || action !== lastAction(store.world)) return undefined;
   const [trip, ...others] = shownTrips(store).filter(({ isFollower }) => !isFollower);

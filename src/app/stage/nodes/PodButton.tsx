@@ -81,7 +81,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     view.isStandIn && 'pod--stand-in',
     load && 'pod--busy',
     gone && 'pod--gone',
-    isAbsent && `pod--${note.transit}`,
+    note?.transit && `pod--${note.transit}`,
     view.tone === 'wait' && !isTerminating && (view.phase === 'Running' || note?.isStarted) && 'pod--started',
     marked,
     linked && 'is-linked',
@@ -109,7 +109,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         {load && <PodLoad {...props} load={load} />}
         {hasBadges && <NewBadge record={record} isReplacement={note?.isNew === true} t={t} />}
         {hasBadges && isTerminating && note?.replacement && (
-          <span className="pod__replaced" data-text={replacedText(note.replacement, width, t)} />
+          <span className="pod__replaced" data-text={replacedText(note.replacement, props)} />
         )}
       </button>
       {isSigned && <StoppedSign podKey={podKey} />}

@@ -46,9 +46,11 @@ export function PodTrace({ podKey, size, x, y, width, height, note, t }: TracePr
   );
 }
 
-/** Names the pod that replaced another one, in at most about `width` pixels. */
-export function replacedText(replacement: string, width: number, t: Translate): string {
-  const name = suffixOf(replacement);
-  const text = t('pod.replacedBy', { name });
-  return fits(text, width) ? text : t('pod.replacedByShort', { name });
+/** Names the pod that replaced a terminating one, if the pod is wide enough for one line or high enough for two. */
+export function replacedText(
+  replacement: string,
+  { width, height, t }: Pick<TraceProps, 'width' | 'height' | 't'>,
+): string {
+  const text = t('pod.replacedBy', { name: suffixOf(replacement) });
+  return fits(text, width) || height >= podHeightFor(3) ? text : t('pod.replaced');
 }

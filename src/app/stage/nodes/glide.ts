@@ -17,7 +17,7 @@ const LONGEST_STEP_MS = 34;
 const move = ({ what, x, y }: Way, left: number): void =>
   void (what.style.translate = left === 0 ? '' : `${x * left}px ${y * left}px`);
 
-/** Returns a function that makes it end in the next frame, with every element in its place at once. */
+/** Returns a function that puts every element in its place at once. `onEnd` is still called. */
 export function glide(ways: readonly Way[], onEnd: () => void): () => void {
   let [goneMs, drawnMs] = [0, 0];
   const finish = (): void => {

@@ -7,8 +7,11 @@ import { isCrowded } from '../nodes/crowd.ts';
 import { shownTrips, travelUs } from './travelers.ts';
 
 export interface PodNote {
-  /** `arriving`: its traveler hasn't reached this place. `away`: it has left. `doomed`: its deletion is on the way. */
-  readonly transit?: 'arriving' | 'away' | 'doomed';
+  /**
+   * `arriving`: its traveler hasn't reached this place. `away`: it has left. `doomed`: its deletion is on the way.
+   * `reporting`: the status that it shows is out of date, and the new one is on the way.
+   */
+  readonly transit?: 'arriving' | 'away' | 'doomed' | 'reporting';
   /** Its container runs, which its status may not say yet. */
   readonly isStarted?: true;
   /** The node that it was deleted from. It leaves a trace there once it's gone. */
@@ -44,6 +47,7 @@ function notesOf(store: Store): PodNotes {
     if (failure && us >= failure.atUs && cargo.type === 'deletion') continue;
     if (cargo.type === 'deletion') add(key, { transit: 'doomed' });
     else if (cargo.type === 'binding') add(key, { transit: isStored ? 'arriving' : 'away' });
+    else if (cargo.type === 'ready' && !isStored) add(key, { transit: 'reporting' });
     else if (cargo.type === 'new-pod') add(key, { transit: 'arriving' });
   }
   return notes;
