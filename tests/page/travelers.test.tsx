@@ -114,3 +114,10 @@ test('Watch again plays after a drag of the timeline that never reported its end
   await press('Watch again');
   await waitFor(() => expect(traveler(NEW)).toHaveTextContent('no node yet'));
 });
+
+test("an overload's steps all have their numbers, also the one that the pods make", async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await app.command({ type: 'traffic', service: 'shop', requestsPerSecond: 600 });
+  await app.advanceBy(12_000);
+  await waitFor(() => expect(numbers()).toEqual(['1', '2', '3', '4']));
+});

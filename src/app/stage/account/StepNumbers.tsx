@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import type { ActionRecord } from '../../../protocol/index.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { nodeNameOf, type World } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import type { Routes } from '../layout/route.ts';
 import { useMotion, type Motion } from '../motion.ts';
@@ -18,14 +19,22 @@ export function StepNumbers({ routes }: { readonly routes: Routes }) {
   return action && <Numbers key={action.id} action={action} routes={routes} />;
 }
 
+/** A pod that acts, as one does that makes requests wait, has its number on its node. */
+function hostOf(actor: string, world: World): string {
+  const pod = actor.startsWith('pods/') && world.object(actor);
+  return pod ? `nodes/${nodeNameOf(pod)}` : actor;
+}
+
 function Numbers({ action, routes }: { readonly action: ActionRecord; readonly routes: Routes }) {
   const language = useLanguage();
-  const { isInClass } = useAppStore();
+  const { isInClass, world } = useAppStore();
   const steps = useMemo(() => doneSteps(action, { language, hidesNames: isInClass }), [action, language, isInClass]);
   const [selected, toggle] = useStepSelection(action.id, steps);
   const chosen = steps.find(({ id }) => id === selected);
   const next = useStageValue((store) => nextActorOf(store, action));
-  const numbered = steps.map(({ step }) => step!.actors).concat(next === undefined ? [] : [[next]]);
+  const numbered = steps
+    .map(({ step }) => step!.actors.map((actor) => hostOf(actor, world)))
+    .concat(next === undefined ? [] : [[next]]);
   const current = chosen ? steps.indexOf(chosen) + 1 : action.result ? 0 : numbered.length;
   return (
     <>

@@ -29,7 +29,7 @@ function nodeRack({ layout }: Routes, machine: string, component: string): Rack 
   if (!node) return undefined;
   if (node.isRow) return { x: node.x + NODE_ROW.plate - 22, y: node.y + 5, align: 0 };
   const { daemons } = nodeRegions(node);
-  if (component === 'kube-proxy') return underRight(node, -2);
+  if (component === 'kube-proxy') return { x: rightOf(node) + 6, y: bottomOf(node) - 2, align: 1 };
   if (component === '' || !daemons || node.width < ROOMY_NODE) return { x: rightOf(node) - 4, y: node.y - 9, align: 1 };
   return { x: node.x + daemons.x - 4, y: node.y + centerOf(daemons).y + 1, align: 0 };
 }
@@ -41,7 +41,8 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
     ? { machine: actor.slice(6), component: '' }
     : placeOf(actor);
   const card = routes.cardOf(component === '' ? `${machine}/kubelet` : actor);
-  if (component === 'traffic' || component === 'you') return users && { x: users.x - 4, y: users.y + 2, align: 0 };
+  if (component === 'traffic' || component === 'you')
+    return users && { x: users.x - 4, y: bottomOf(users) + 6, align: 0 };
   if (card && component === 'kubectl') return { x: card.x - 1, y: centerOf(card).y, align: 1 };
   const gap = servers[0]!.rect.y - (card ? bottomOf(card) : 0);
   const onNode = nodeRack(routes, machine, component);
