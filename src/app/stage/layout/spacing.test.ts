@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { SHOP_STAGE } from '../../../../tests/harness/shop-layout.ts';
 import { gridFor, podHeightFor } from '../nodes/slots.ts';
 import { bottomOf } from './geometry.ts';
 import { layoutStage, type Layout, type LayoutInput, type Size } from './layout.ts';
@@ -14,15 +15,7 @@ const shop = (size: Size, changes: Partial<LayoutInput> = {}): Layout =>
   layoutStage({
     size,
     workers: workers(3),
-    controlPlanes: ['control-plane'],
-    machineCards: false,
-    components: ['kube-scheduler', 'kube-controller-manager'],
-    etcd: [],
-    detailed: false,
-    services: ['services/default/shop'],
-    users: true,
-    expectsUsers: true,
-    outside: [],
+    ...SHOP_STAGE,
     ...changes,
   });
 

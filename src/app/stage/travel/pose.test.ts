@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { SHOP_STAGE } from '../../../../tests/harness/shop-layout.ts';
 import type { MessageRecord, TripRecord } from '../../../protocol/index.ts';
 import { NUMBER_WIDTH, placeNumbers } from '../account/number-places.ts';
 import { serverNameWidth } from '../layout/control-plane.ts';
@@ -19,15 +20,7 @@ const routesFor = (width: number, height: number, changes: Partial<LayoutInput> 
     layoutStage({
       size: viewportOf({ width, height }, undefined, true, true).size,
       workers: [1, 2, 3].map((number) => ({ name: `node-${number}`, zone: `zone-${number}` })),
-      controlPlanes: ['control-plane'],
-      machineCards: false,
-      components: ['kube-scheduler', 'kube-controller-manager'],
-      etcd: [],
-      detailed: false,
-      services: ['services/default/shop'],
-      users: true,
-      expectsUsers: true,
-      outside: [],
+      ...SHOP_STAGE,
       ...changes,
     }),
   );
