@@ -2,6 +2,9 @@ import { translate, type Language } from '../../i18n/index.ts';
 import type { Words } from './account/waits.ts';
 import type { StatusFacts } from './facts.ts';
 
+/** The outages that end without a repair, when an instance has taken the Lease. */
+const PASSING = /^(restart|former|lease|taking)$/;
+
 /** What a control plane outage means right now. */
 export function outageWords(
   outage: NonNullable<StatusFacts['outage']>,
@@ -12,9 +15,10 @@ export function outageWords(
   const name = component === 'cloud' ? t('outage.cloud') : component;
   const isOff = outage.state === 'off' && outage.isOnWorker;
   const pending = waiting > 0 && translate('account', language)('blocked.title.kube-scheduler', { count: waiting });
+  const context = PASSING.test(next) ? 'paused' : undefined;
   return {
     eyebrow: t('outage.eyebrow', { name }),
-    title: pending || t(`outage.title.${component}`),
+    title: pending || t(`outage.title.${component}`, { context }),
     text:
       few && next !== 'restart' ? t('outage.quorum', few) : t(`outage.text.${isOff ? 'off' : next}`, { name, other }),
   };

@@ -52,6 +52,8 @@ export const results = {
   standby: 'The other instances carried on without it.',
   working: '{{name}} was working again after {{time}}.',
   working_many: '{{name}} were working again after {{time}}.',
+  waitedForLease: "The new process had to wait for the previous leader's Lease to expire.",
+  leadersBack: 'The scheduler and the controller manager then waited for their Leases, and led again after {{time}}.',
   running: '{{name}} ran again.',
   noLoad: 'The requests to {{name}} stopped.',
   got: '{{name}} got {{rate}} requests per second.',

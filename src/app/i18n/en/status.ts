@@ -130,6 +130,10 @@ export const status = {
       cloud: "New nodes and load balancers can't be created.",
       'cloud-controller-manager': "Changes won't reach the cloud provider.",
       'cluster-autoscaler': "Nodes won't be added for Pending pods.",
+      'kube-controller-manager_paused': 'Pod replacement is paused until there is a leader.',
+      'kube-scheduler_paused': 'Scheduling is paused until there is a leader.',
+      'cloud-controller-manager_paused': 'Cloud changes are paused until there is a leader.',
+      'cluster-autoscaler_paused': 'Node autoscaling is paused until there is a leader.',
     },
     quorum:
       'etcd needs {{quorum}} of its {{voters}} members for a quorum, and has only {{there}}. Running pods keep running.',

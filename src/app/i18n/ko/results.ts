@@ -54,6 +54,8 @@ export const results: Translation<typeof english> = {
   standby: '나머지 인스턴스가 작업을 계속했습니다.',
   working: '{{name}}이(가) {{time}} 만에 다시 동작했습니다.',
   working_many: '{{name}}이(가) {{time}} 만에 다시 동작했습니다.',
+  waitedForLease: '새 프로세스는 이전 리더의 Lease가 만료될 때까지 기다려야 했습니다.',
+  leadersBack: '스케줄러와 컨트롤러 매니저는 Lease를 기다린 뒤 {{time}} 만에 다시 리더가 되었습니다.',
   running: '{{name}}이(가) 다시 실행되었습니다.',
   noLoad: '{{name}}(으)로 가는 요청이 멈췄습니다.',
   got: '{{name}}에 초당 {{rate}}건의 요청이 들어왔습니다.',

@@ -132,6 +132,10 @@ export const status: Translation<typeof english> = {
       cloud: '새 노드와 로드 밸런서를 만들 수 없습니다.',
       'cloud-controller-manager': '변경 사항이 클라우드 제공자에 전달되지 않습니다.',
       'cluster-autoscaler': 'Pending 파드를 위한 노드가 추가되지 않습니다.',
+      'kube-controller-manager_paused': '리더가 정해질 때까지 파드 대체가 잠시 멈춥니다.',
+      'kube-scheduler_paused': '리더가 정해질 때까지 스케줄링이 잠시 멈춥니다.',
+      'cloud-controller-manager_paused': '리더가 정해질 때까지 클라우드 변경이 잠시 멈춥니다.',
+      'cluster-autoscaler_paused': '리더가 정해질 때까지 노드 오토스케일링이 잠시 멈춥니다.',
     },
     quorum:
       'etcd는 멤버 {{voters}}개 중 {{quorum}}개가 있어야 쿼럼이 되지만 {{there}}개뿐입니다. 실행 중인 파드는 계속 실행됩니다.',

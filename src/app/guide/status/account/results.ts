@@ -130,9 +130,20 @@ function nodeSentences(telling: Telling): Sentences {
   }
 }
 
-function processSentences({ action, result, voice, t }: Telling): Sentences {
+/** Tells a process's start apart from the wait for a Lease, which takes much longer. */
+function startSentences({ action, voice, t, timeOf }: Telling): Sentences {
   const name = faultTargetOf(action, voice);
-  if (action.kind === 'start') return [t(action.steps.length > 1 ? 'working' : 'running', { name })];
+  if (action.steps.length <= 1) return [t('running', { name })];
+  if (stepOf(action, 'candidate')) return [t('working', { name }), t('waitedForLease')];
+  const elections = action.steps.filter(({ kind, params }) => kind === 'leader' && params['controller'] !== 'etcd');
+  if (!stepOf(action, 'serving') || elections.length === 0) return [t('working', { name })];
+  return [t('working', { name, ...timeOf('serving') }), elections.length > 1 && t('leadersBack')];
+}
+
+function processSentences(telling: Telling): Sentences {
+  const { action, result, voice, t } = telling;
+  if (action.kind === 'start') return startSentences(telling);
+  const name = faultTargetOf(action, voice);
   if (result.outcome === 'repaired') return [t('wasDown', { name })];
   const [leader] = stepOf(action, 'leader')?.actors ?? [];
   return [leader ? t('tookOver', { other: leader.split('/')[0] }) : t('standby')];

@@ -12,7 +12,7 @@ export const isUp = (actor: Actor | undefined): boolean => actor?.state === 'run
 
 interface Term {
   readonly actor: Actor;
-  /** How often the leader had started when it renewed its Lease. */
+  /** How often the leader had started when it took its Lease. */
   readonly starts: number;
   readonly holder: string;
   readonly endsUs: number;
@@ -35,8 +35,9 @@ export class Components {
     const before = this.terms.get(component);
     const isNew = before?.holder !== holder;
     const endsUs = this.cluster.nowUs + spec.leaseDurationSeconds * 1_000_000;
-    this.terms.set(component, { actor, starts: actor.starts, holder, endsUs });
-    return isNew || before.endsUs <= this.cluster.nowUs ? actor : undefined;
+    // After an outage, etcd can still store the renewal of a process that has exited since.
+    this.terms.set(component, { actor, starts: isNew ? actor.starts : before.starts, holder, endsUs });
+    return isNew || (before.endsUs <= this.cluster.nowUs && this.hasLeader(component)) ? actor : undefined;
   }
 
   /** When the Lease of the component's last leader expires, or has expired. */

@@ -39,7 +39,10 @@ export function onLease(ledger: Ledger, { key, object, span }: Commit): void {
   const leader = isElected(name) && key.startsWith('leases/kube-system/') && ledger.components.onLease(name, object);
   if (!leader) return;
   const has = (wanted: RegExp) => (action: Action) => [...action.processes].some((one) => wanted.test(one.component));
-  const own = ledger.open(has(new RegExp(`^${name}$`)));
+  const involved = ledger.open(has(new RegExp(`^${name}$`)));
+  // An earlier action may have stopped another instance, which wasn't the leader.
+  const waiting = involved.filter(({ wait }) => wait?.kind === 'lease');
+  const own = waiting.length > 0 ? waiting : involved;
   const causes = own.length > 0 ? own : ledger.open(has(/^(etcd|kube-apiserver)$/)).filter(isRepair);
   const params = { controller: name };
   ledger.credit(causes, { kind: 'leader', actor: leader.id, object: leader.id, params, span });
