@@ -74,6 +74,13 @@ function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFact
   ).join(' ');
 }
 
+/** Counts only the replacements that have a node, because the others may never start. */
+function replacingTitle(action: ActionRecord, lost: number, voice: Voice): string {
+  const count = stepOf(action, 'scheduled')?.count ?? 0;
+  if (count === 0 && lost > 1) return say(voice, 'wait.toReplace');
+  return say(voice, 'wait.replacing', { count: Math.max(count, 1) });
+}
+
 /** The headline of an action that has no result yet. Undefined in the moments when it waits for nothing in particular. */
 export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice): Words | undefined {
   const { wait, kind } = action;
@@ -85,7 +92,7 @@ export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice
   if (OF_PODS.test(wait.kind) && kind.startsWith('roll')) return { title: say(voice, 'wait.rollout', values) };
   const lost =
     kind === 'node-failure' && OF_PODS.test(wait.kind) && (stepOf(action, 'evicted') ?? stepOf(action, 'stopped'));
-  if (lost) return { title: say(voice, 'wait.replacing', { count: lost.count }), text };
+  if (lost) return { title: replacingTitle(action, lost.count, voice), text };
   const context = wait.kind === 'evict' && kind !== 'node-failure' ? 'tainted' : undefined;
   const worded = { ...values, ...(context && { context }) };
   if (wait.kind === 'measure' && (kind !== 'load' || stepOf(action, 'queued')))
