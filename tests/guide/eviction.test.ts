@@ -1,6 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { waitNote } from '../../src/app/guide/status/wait-note.ts';
 import { lastAction } from '../../src/app/state/actions.ts';
+import { workers } from '../../src/protocol/index.ts';
 import { startCluster } from '../harness/random-cluster.ts';
+import { statusOf } from '../harness/status.ts';
 
 test('an eviction stays scheduled until the pod is deleted', async () => {
   const { store, kubectl, run, wait, close } = await startCluster();
@@ -18,4 +21,24 @@ test('an eviction stays scheduled until the pod is deleted', async () => {
     expect(awaited().dueUs).toBe(dueUs);
     await wait(0.0002);
   }
+});
+
+test("the countdown is for the user's pod, and says why a new leader makes it longer", async () => {
+  const { store, kubectl, run, wait, close } = await startCluster(workers({ count: 6, dns: true, replicas: 3 }));
+  onTestFinished(close);
+  const note = async (language: 'en' | 'ko' = 'en') => waitNote((await statusOf(store)).facts, language);
+  const holder = () =>
+    String(store.world.object('leases/kube-system/kube-controller-manager')!.object['spec'].holderIdentity);
+  await kubectl('create deployment web --image=nginx --replicas=6');
+  await wait(20);
+  await run({ type: 'fault', fault: 'power-off', target: ['control-plane', 'etcd-1', 'node-1', 'node-4'] });
+  await wait(120);
+  expect(store.playback.getState().upcoming.join()).toContain('coredns');
+  expect(await note()).toMatch(/^web-\S+ will be evicted in [^.]+\.$/);
+  await run({ type: 'fault', fault: 'power-off', target: holder().split('_')[0]! });
+  await wait(25);
+  expect(await note()).toMatch(/^web-\S+ will be evicted in 4 minutes 5.*new leader, which started the eviction timer/);
+  expect(await note('ko')).toMatch(/web-.*리더가 바뀌어/);
+  const { id } = (await statusOf(store)).facts.actions.find(({ kind }) => kind === 'node-failure')!;
+  expect((await statusOf(store, 'en', { action: id })).steps.at(-1)).toMatch(/will be evicted.*new leader/);
 });

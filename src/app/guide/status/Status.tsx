@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
+import { translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { runFault, targetLabel } from '../../registry/faults/index.ts';
 import { openRepairs } from '../../registry/faults/repairs.ts';
 import { isTerminalBusy, store, useLocked } from '../../state/index.ts';
@@ -19,6 +19,7 @@ import { lastRetry } from './retry.ts';
 import { useDiagnosis } from './useDiagnosis.ts';
 import { useFacts } from './useFacts.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
+import { waitNote } from './wait-note.ts';
 import { arrange } from '../../registry/feature/arrange.ts';
 import { contributions, menuActions } from '../../registry/feature/index.ts';
 import type { MenuAction } from '../../registry/feature/feature.ts';
@@ -105,6 +106,7 @@ function blocksOf(showing: Showing): Block[] {
   const isStandInLater = topic === 'problem' ? problem?.comesFirst : topic === 'action';
   const hint = action === facts.actions.at(-1) && droppedPodHint(facts, language);
   const isHintEnough = hint && topic === 'action' && !!action?.result?.newPods && !action.requests?.failed;
+  const countdown = !isFailure && !showing.isSlow && action?.wait?.kind !== 'evict' && waitNote(facts, language);
   const back = { label: translate('account', language)('latest'), run: () => pick({}) };
   return compact<Block>(
     // The hint says all that a deleted pod's result would.
@@ -123,10 +125,7 @@ function blocksOf(showing: Showing): Block[] {
     ...(isStandInLater ? standIns : []),
     hasPanels && problemsMenu(showing),
     view !== 'cluster' && !exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
-    !isFailure &&
-      !showing.isSlow &&
-      action?.wait?.kind !== 'evict' &&
-      facts.wait && { kind: 'note', text: waitText(facts.wait, facts.nowUs, language) },
+    !!countdown && { kind: 'note', text: countdown },
     ...(hasPanels && !isFailure ? contributions('statusBlocks').flatMap((blocks) => blocks()) : []),
     otherActionsBlock('earlier', status.earlier, others),
     hasPanels && !isBusy && (status.earlier.length === 0 || isFromLesson()) && menuOf(language),
@@ -188,11 +187,6 @@ function standInBlocks({ imageProblems = [], hasStandIns, isPast }: StatusFacts,
 
 const skipAction = (wait: Wait | undefined, language: Language): Action | undefined =>
   wait && { label: translate('status', language)('skip'), shortcut: 'w', run: () => store().skip(wait) };
-
-function waitText([untilUs, kind, about]: Wait, nowUs: number, language: Language): string {
-  const values = { name: about.split('/').at(-1)!, time: formatDuration(untilUs - nowUs, language) };
-  return translate('status', language)(`waits.${kind as 'eviction'}`, values);
-}
 
 /** Repairs whatever was broken on purpose. Undefined if nothing is. */
 function repairAction(language: Language): Action | undefined {

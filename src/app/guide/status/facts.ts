@@ -223,13 +223,24 @@ function usersOf({ tallies }: Store, nowUs: number): StatusFacts['users'] {
   return last.some(isDown) ? 'down' : 'failing';
 }
 
+/** The timers that the user waits for. A system pod may not be drawn, so its timer counts only if an action needs it. */
+function upcomingOf({ playback }: Store, actions: readonly ActionRecord[]): Wait[] {
+  const isSystem = (key: string): boolean => key.startsWith('pods/kube-system/');
+  const awaited = actions.flatMap(({ subjects, wait }) => [
+    ...subjects,
+    ...(wait?.objects.every(isSystem) ? wait.objects : []),
+  ]);
+  return playback.getState().upcoming.filter(([, , key]) => !isSystem(key) || awaited.includes(key));
+}
+
 function waitOf(
   store: Store,
   outage: Outage | undefined,
   actions: readonly ActionRecord[],
   [silent]: readonly SilentNode[],
 ): Wait | undefined {
-  const { nowUs, upcoming } = store.playback.getState();
+  const { nowUs } = store.playback.getState();
+  const upcoming = upcomingOf(store, actions);
   const ifLong = (wait: Wait | undefined) => (isWorthSkipping(nowUs, wait?.[0]) ? wait : undefined);
   if (outage) return ifLong([outage.untilUs ?? 0, outage.next, outage.component]);
   if (isPodStarting(store, nowUs)) return undefined;

@@ -281,6 +281,7 @@ export const account = {
       'A missed heartbeat could be a brief network problem, so the node controller waits {{grace}} after the last one.',
     lastBeat: 'That heartbeat came {{before}} before the failure.',
     countsAgain: 'The controller manager has a new leader, which started that wait again.',
+    timerRestarted: 'The controller manager has a new leader, which started the eviction timer again.',
     toleration: 'The node might come back, so Kubernetes waits. A pod setting called a toleration controls how long.',
     toleration_time:
       'The node might come back, so Kubernetes waits {{time}}. That is a pod setting called a toleration.',

@@ -285,6 +285,7 @@ export const account: Translation<typeof english> = {
       '하트비트 누락은 일시적인 네트워크 문제일 수 있으므로, 노드 컨트롤러는 마지막 하트비트부터 {{grace}} 동안 기다립니다.',
     lastBeat: '마지막 하트비트는 장애 {{before}} 전이었습니다.',
     countsAgain: '컨트롤러 매니저의 리더가 바뀌어 처음부터 다시 기다립니다.',
+    timerRestarted: '컨트롤러 매니저의 리더가 바뀌어 축출 타이머가 처음부터 다시 시작되었습니다.',
     toleration: '노드가 돌아올 수도 있으므로 기다립니다. 그 시간은 파드의 톨러레이션(toleration) 설정이 정합니다.',
     toleration_time:
       '노드가 돌아올 수도 있으므로 {{time}} 동안 기다립니다. 이 시간은 파드의 톨러레이션(toleration) 설정입니다.',

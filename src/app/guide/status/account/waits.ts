@@ -112,7 +112,10 @@ function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, vo
   if (notice)
     return say(voice, 'wait.noticeAt', { time: after(notice.dueUs), period: timeInWords(notice.periodUs, voice) });
   if (dueUs !== undefined && (kind === 'evict' || kind === 'boot'))
-    return say(voice, `wait.${kind}At`, { ...values, time: after(dueUs) });
+    return compact(
+      say(voice, `wait.${kind}At`, { ...values, time: after(dueUs) }),
+      action.params['isTimerRestarted'] === true && say(voice, 'wait.timerRestarted'),
+    ).join(' ');
   const isCatchingUp = kind === 'measure' && (action.kind !== 'load' || stepOf(action, 'queued'));
   if (isCatchingUp) return say(voice, 'wait.staysEmpty');
   return say(voice, `wait.${kind}.step`, { ...values, context: objects[0]?.startsWith('nodes/') ? 'node' : undefined });

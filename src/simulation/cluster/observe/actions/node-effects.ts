@@ -38,6 +38,7 @@ export function onLease(ledger: Ledger, { key, object, span }: Commit): void {
   if (key.startsWith('leases/kube-node-lease/')) return onHeartbeat(ledger, name, span);
   const leader = isElected(name) && key.startsWith('leases/kube-system/') && ledger.components.onLease(name, object);
   if (!leader) return;
+  if (name === 'kube-controller-manager') restartTimers(ledger);
   const has = (wanted: RegExp) => (action: Action) => [...action.processes].some((one) => wanted.test(one.component));
   const involved = ledger.open(has(new RegExp(`^${name}$`)));
   // An earlier action may have stopped another instance, which wasn't the leader.
@@ -46,6 +47,12 @@ export function onLease(ledger: Ledger, { key, object, span }: Commit): void {
   const causes = own.length > 0 ? own : ledger.open(has(/^(etcd|kube-apiserver)$/)).filter(isRepair);
   const params = { controller: name };
   ledger.credit(causes, { kind: 'leader', actor: leader.id, object: leader.id, params, span });
+}
+
+/** The taint eviction controller keeps its timers in memory, so a new leader starts them again. */
+function restartTimers(ledger: Ledger): void {
+  for (const action of ledger.open(({ wait }) => wait?.kind === 'evict' && wait.dueUs !== undefined))
+    [action.params, action.isDirty] = [{ ...action.params, isTimerRestarted: true }, true];
 }
 
 function onHeartbeat(ledger: Ledger, node: string, span: number): void {
