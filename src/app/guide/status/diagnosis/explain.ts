@@ -9,6 +9,7 @@ import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import { outageWords } from '../outage-words.ts';
 import { outageCauses, type CauseId } from './causes.ts';
+import { shortDetail } from './detail.ts';
 import type { Problem } from './diagnose.ts';
 import { lastLogLineOf, type PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';
@@ -161,10 +162,6 @@ function rolloutText({ oldPods, resource }: StuckRollout, { store, facts, langua
 
 /** The causes in which a container's program ended, so that its log may say why. */
 const EXITED = /^(crash|completes|failed)/;
-const MAX_DETAIL = 220;
-/** Keeps both ends, because a wrapped error ends with its cause, such as "not found". */
-const shortened = (detail: string): string =>
-  detail.length > MAX_DETAIL ? `${detail.slice(0, MAX_DETAIL / 2)}…${detail.slice(-MAX_DETAIL / 2)}` : detail;
 /** These causes' text already says all that Kubernetes' message does. */
 const SAID =
   /^(unhealthyNodes|noNodes|hung|oomKilled|completes|crash|unknownImage|resources|cordon|nodeSelector|affinity)/;
@@ -218,7 +215,7 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
     title,
     text: compact(text, reason?.title, reason?.text, rollout && rolloutText(rollout, context)).join(' '),
     summary: reason?.title ?? (problem.requests ? text.replace(/\. .*/, '.').replaceAll('`', '') : title),
-    detail: detail && shortened(detail),
+    detail: detail && shortDetail(detail),
     command: `kubectl ${fillIn('en', isComplete ? cause.command : 'get pods -o wide{{ns}}', { ...(signs.values as object), ns })}`,
     logLine: EXITED.test(cause.id) ? lastLogLineOf(world, signs as PodSigns, nowUs) : undefined,
     undo: rollout?.undo,
