@@ -76,3 +76,17 @@ test("a failing call isn't blamed on the load", async () => {
   await wait(20);
   expect((await statusOf(store)).headline.topic).toBe('problem');
 });
+
+test("a recovery doesn't say that the response time is rising", async () => {
+  const { store, kubectl, wait } = await openWith(400);
+  await wait(10);
+  await kubectl('scale deployment/shop --replicas=6');
+  const said = [];
+  for (let second = 0; second < 15; second++) {
+    await wait(1);
+    const [english, korean] = [(await statusOf(store)).headline, (await statusOf(store, 'ko')).headline];
+    if (english.title === 'shop is catching up.') said.push(`${english.text} ${korean.text}`);
+  }
+  expect(said.join()).toMatch(/still takes .* instead of the usual.*응답 시간은 아직/);
+  expect(said.join()).not.toMatch(/now takes|늘었습니다/);
+});

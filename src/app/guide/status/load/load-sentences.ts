@@ -38,10 +38,11 @@ export function effectText(load: LoadFacts, language: Language): string {
   const { state, latencyUs, usualUs, timesOut, timedOut } = load;
   if (state === 'measuring' || state === 'stopped') return '';
   const times = { now: unbrokenSpan(latencyUs), before: unbrokenSpan(usualUs) };
+  // The comparison is with the time before the load, so it can't say which way the response time is moving.
+  const slower = state === 'draining' || state === 'sharing' ? 'stillSlower' : 'slower';
   return compact(
     !(load.autoscaler && state !== 'overloaded') && cpuSentence(load, language),
-    latencyUs !== undefined &&
-      t(state !== 'cured' && latencyUs > 2 * (usualUs ?? Infinity) ? 'slower' : 'takes', times),
+    latencyUs !== undefined && t(state !== 'cured' && latencyUs > 2 * (usualUs ?? Infinity) ? slower : 'takes', times),
     timesOut && t(latencyUs === undefined ? 'allTimeOut' : 'someTimeOut'),
     state === 'cured' && timedOut > 0 && t('timedOut', { count: timedOut, number: formatNumber(timedOut) }),
   ).join(' ');
