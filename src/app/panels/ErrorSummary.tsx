@@ -3,21 +3,23 @@ import { useTexts } from '../i18n/index.ts';
 import { store } from '../state/index.ts';
 import { Button, copyText } from '../ui/index.ts';
 import { countApplied, countErrors, missingNamespaces } from './kubectl-errors.ts';
+import { useOutageSummary } from './useOutageSummary.ts';
 import './error-summary.css';
 
 /** Laying out more text than this would freeze the page. The Copy button gives all of it. */
 const MAX_DETAIL_CHARACTERS = 50_000;
 
-/** Sums up kubectl's output when it refused several objects. Undefined when there are fewer than two errors. */
+/** Sums up kubectl's output when the control plane was down or refused several objects. Otherwise undefined. */
 export function useErrorSummary(stderr: string, stdout: string): string | undefined {
   const { t } = useTexts('notices');
+  const outage = useOutageSummary(stderr);
   const errors = countErrors(stderr);
   const total = errors.reduce((sum, [, count]) => sum + count, 0);
-  if (total < 2) return undefined;
+  if (total < 2 && outage === undefined) return undefined;
   const reasons = errors
     .map(([reason, count]) => t(`errors.reasons.${reason}`) + (errors.length > 1 ? ` (${count})` : ''))
     .join(', ');
-  const summary = t('errors.summary', { total, reasons });
+  const summary = outage ?? t('errors.summary', { total, reasons });
   const count = countApplied(stdout);
   return count > 0 ? `${summary} ${t('errors.applied', { count })}` : summary;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { countApplied, countErrors, missingNamespaces, previewOf } from './kubectl-errors.ts';
+import { countApplied, countErrors, missingNamespaces, previewOf, unreachableIn } from './kubectl-errors.ts';
 
 const noNamespace = (name: string): string =>
   `Error from server (NotFound): error when creating "STDIN": namespaces "${name}" not found\n`;
@@ -48,4 +48,22 @@ test('only long messages are shortened', () => {
   expect(previewOf('😀'.repeat(1_000_000))).toBe(`${'😀'.repeat(160)}…`);
   expect(previewOf('a\nb\nc\nd\ne\nf')).toBe('a b c d e f');
   expect(previewOf(BAD_PATCH)).toBe('ConfigMap "ok" is invalid: data: Forbidden: field is immutable');
+});
+
+test.each([
+  ['apiServer', 'error: no objects passed to scale connection refused'],
+  ['apiServer', 'error: failed to create deployment: timeout'],
+  [
+    'apiServer',
+    'The connection to the server control-plane:6443 was refused - did you specify the right host or port?',
+  ],
+  ['apiServer', 'Unable to connect to the server: EOF'],
+  ['etcd', 'error: no objects passed to scale etcdserver: request timed out'],
+  ['etcd', 'Error from server (Timeout): Timeout: request did not complete within requested timeout'],
+  [undefined, 'error: failed to create deployment: failed calling webhook "a": dial tcp: connect: connection refused'],
+  [undefined, 'Unable to connect to the server: tls: failed to verify certificate'],
+  [undefined, 'error: timed out waiting for the condition'],
+  [undefined, 'error: unknown flag: --timeout'],
+])('%s is unreachable in "%s"', (component, stderr) => {
+  expect(unreachableIn(`${stderr}\n`)).toBe(component);
 });

@@ -29,6 +29,17 @@ export function countErrors(stderr: string): readonly (readonly [reason: Reason,
   return [...counts].sort(([, a], [, b]) => b - a);
 }
 
+/** How a connection to the API server ends. Some commands print it bare, after their own words. */
+const NO_CONNECTION =
+  /^The connection to the server \S+ was refused|^Unable to connect to the server: (?!tls)|^(error: (no objects passed to \w+|.*(?<!connect|read|write):) )?(connection refused|connection reset by peer|timeout|http2: client connection lost)$/m;
+/** What the API server answers when it gets no answer from etcd. */
+const NO_ETCD =
+  /etcdserver: (request timed out|no leader)|Timeout: request did not complete within requested timeout|code = Unavailable desc = error reading from server/;
+
+/** The component that a command couldn't reach, if that's why it failed. */
+export const unreachableIn = (stderr: string): 'apiServer' | 'etcd' | undefined =>
+  NO_CONNECTION.test(stderr) ? 'apiServer' : NO_ETCD.test(stderr) ? 'etcd' : undefined;
+
 /** The namespaces that weren't found and that can be created, each once. */
 export const missingNamespaces = (stderr: string): readonly string[] => [
   ...new Set(Array.from(stderr.matchAll(MISSING_NAMESPACE), ([, name]) => name!)),

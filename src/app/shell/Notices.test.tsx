@@ -18,6 +18,27 @@ test('a refused command is shown as an alert until it is closed', async () => {
   expect(store.notices.getState().notices).toEqual([]);
 });
 
+test.each([
+  ['en', 'stop', 'kube-apiserver', /couldn't reach the API server\. Start kube-apiserver, and then try again\.$/],
+  ['ko', 'stop', 'kube-apiserver', /^API 서버에 연결할 수 없어 .* kube-apiserver를 시작한 다음/],
+  ['en', 'stop', 'etcd', /the API server couldn't reach etcd\. Start etcd,/],
+  ['en', 'freeze', 'etcd', /the API server couldn't reach etcd\. Unfreeze etcd,/],
+  ['en', 'power-off', 'control-plane', /couldn't reach the API server\. Power on control-plane,/],
+] as const)('a failed command names the outage and its repair (%s, %s %s)', async (language, fault, target, text) => {
+  const { store, until } = await openStore({ language });
+  store.clock({ type: 'speed', speed: 100 });
+  await until(() => store.world.object('nodes/control-plane') !== undefined);
+  void store.act({ type: 'fault', fault, target });
+  const faultUs = store.playback.getState().nowUs;
+  await until(() => store.playback.getState().nowUs > faultUs + 5_000_000);
+  const line = 'kubectl scale deployment/coredns -n kube-system --replicas=3';
+  void store.actAndNotify({ type: 'kubectl', line }, line);
+  await until(() => store.notices.getState().notices.some(({ failed }) => failed));
+  render(<Notices presenting={false} />);
+  expect(screen.getByText(text)).toBeVisible();
+  expect(screen.getByText(/^error: no objects passed to scale/)).not.toBeVisible();
+});
+
 /** Applies a manifest as a dropped file is applied, and waits for the error notice. */
 async function applyAndFail(manifest: string, language: Language = 'en') {
   const { store, until } = await openStore({ language });
