@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, useConcealed, viewUsEvery, type Target } from '../../state/index.ts';
 import { Explain, State } from './Explain.tsx';
+import { Gone, useIsGone } from './Gone.tsx';
 import { Reach } from './Reach.tsx';
 import { actorFacts } from './facts/actor.ts';
 import { Breakable } from '../../ui/Breakable.tsx';
@@ -30,7 +31,9 @@ const ROUTERS = /^(ingresses|gateways|httproutes)\//;
 export function Overview({ target }: { readonly target: Target }) {
   const { t } = useTexts('panels');
   const instruments = useStore(store().settings, (settings) => settings.instruments);
-  if (useConcealed()) return <OutwardOverview target={target} />;
+  const [isGone, isConcealed] = [useIsGone(target), useConcealed()];
+  if (isGone) return <Gone objectKey={target.key} />;
+  if (isConcealed) return <OutwardOverview target={target} />;
   return (
     <>
       {target.key === 'users/traffic' ? <TrafficInside actor={target.key} /> : <State target={target} />}
@@ -75,12 +78,12 @@ function FromAfar({ objectKey }: { readonly objectKey: string }) {
   const { largeCluster } = store();
   useStore(largeCluster.changes);
   const sections = largeCluster.exists ? largeClusterFacts(largeCluster, objectKey) : undefined;
-  return sections ? <Sections sections={sections} /> : <Gone />;
+  return sections ? <Sections sections={sections} /> : <NoRecord />;
 }
 
 function ActorOverview({ id }: { readonly id: string }) {
   const record = useStore(store().world.cell('actors', id));
-  if (!record) return <Gone />;
+  if (!record) return <NoRecord />;
   return (
     <>
       <Sections sections={actorFacts(record)} />
@@ -91,7 +94,7 @@ function ActorOverview({ id }: { readonly id: string }) {
   );
 }
 
-function Gone() {
+function NoRecord() {
   const { t } = useTexts('panels');
   return (
     <div className="inspector__gone">

@@ -24,14 +24,16 @@ import {
   viewUsEvery,
   type Target,
 } from '../../state/index.ts';
+import { loadKeyOf } from '../../state/traffic.ts';
 import { statusTone, type Tone } from '../../ui/index.ts';
+import { busyPod } from './busy-pod.ts';
 
 export interface Now {
   readonly text: string;
   readonly tone: Tone;
 }
 
-type Translate = ReturnType<typeof useTexts<'panels'>>['t'];
+export type Translate = ReturnType<typeof useTexts<'panels'>>['t'];
 type Read = (record: ObjectRecord, t: Translate) => Now;
 
 const copies: Read = (record, t) => {
@@ -118,6 +120,8 @@ const reads: Readonly<Record<string, Read>> = {
     const status = record.pod?.status ?? '';
     const tone = statusTone(status, isReady(record));
     if (tone === 'bad' || tone === 'done') return { text: t('explain.now.podStatus', { node, status }), tone };
+    const busy = busyPod(record, t);
+    if (busy) return busy;
     return isReady(record)
       ? { text: t('explain.now.readyPod', { node }), tone: 'ok' }
       : { text: t('explain.now.startingPod', { node }), tone: 'wait' };
@@ -192,6 +196,8 @@ export function useNow({ kind, key }: Target): Now | undefined {
   const node = (record?.object['spec']?.nodeName as string | undefined) ?? name;
   // Re-render when the machine's power state changes.
   useStore(world.cell('machines', node));
+  // Re-render when a pod's load changes.
+  useStore(world.cell('readings', loadKeyOf(key)));
   const did = useLastDeed({ kind, key });
   // Re-render when pod readiness changes.
   useStore(world.readyPods.cell(''));
