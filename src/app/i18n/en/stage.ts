@@ -231,6 +231,8 @@ export const stage = {
     replaced: 'replaced',
     standIn: 'stand-in',
     notReady: 'Not ready',
+    staleReady:
+      "Not ready, because its node is NotReady. kubectl still shows {{ready}}, the containers' last reported status.",
     restarts: '{{count}} restarts',
     evictedIn: 'evicted in {{time}}',
   },

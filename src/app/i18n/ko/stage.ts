@@ -245,6 +245,8 @@ export const stage: Translation<typeof english> = {
     replaced: '대체됨',
     standIn: '모의 프로그램',
     notReady: 'Ready 아님',
+    staleReady:
+      '노드가 NotReady여서 파드도 Ready가 아닙니다. kubectl에는 마지막으로 보고된 컨테이너 상태({{ready}})가 그대로 표시됩니다.',
     restarts: '재시작 {{count}}회',
     evictedIn: '{{time}} 후 축출',
   },
