@@ -8,6 +8,7 @@ import { nameOf } from '../../../views/network/requests.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import { outageWords } from '../outage-words.ts';
+import { advisedCommand, isDeletedService } from './advice.ts';
 import { outageCauses, type CauseId } from './causes.ts';
 import { shortDetail } from './detail.ts';
 import type { Problem } from './diagnose.ts';
@@ -31,6 +32,8 @@ export interface Explanation {
   /** What a container that exited last logged, or '' if it logged nothing. */
   readonly logLine: string | undefined;
   readonly command: string;
+  /** The command that its text advises. It's offered instead of `command`. */
+  readonly advised: string | undefined;
   /** The command that undoes the rollout that it holds up. */
   readonly undo: string | undefined;
   /** The key of an object to offer for editing. */
@@ -66,7 +69,7 @@ const textOf = (language: Language, key: string, values: object = {}): string =>
   translate('diagnosis', language)(key as 'others', { ...values });
 
 /** Which variant of a cause's text applies. */
-function variantOf(problem: Problem, { imageProblems, isPast, outage }: StatusFacts): string | undefined {
+function variantOf(problem: Problem, { actions, imageProblems, isPast, outage }: StatusFacts): string | undefined {
   const { cause, signs } = problem;
   const { values } = signs;
   const { stop } = signs as Partial<RequestSigns>;
@@ -86,6 +89,7 @@ function variantOf(problem: Problem, { imageProblems, isPast, outage }: StatusFa
     targetPort: values['listening'] === '' && 'none',
     selector: values['selector'] === '' && 'none',
     policy: stop?.host ? 'dns' : stop?.blocked?.direction,
+    unknownName: stop && isDeletedService(stop, actions) && 'deleted',
     dnsDown: stop?.service === undefined && 'missing',
   };
   return (variants[cause.id] || values['extent']) as string | undefined;
@@ -218,6 +222,7 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
     detail: detail && shortDetail(detail),
     command: `kubectl ${fillIn('en', isComplete ? cause.command : 'get pods -o wide{{ns}}', { ...(signs.values as object), ns })}`,
     logLine: EXITED.test(cause.id) ? lastLogLineOf(world, signs as PodSigns, nowUs) : undefined,
+    advised: advisedCommand(root, world),
     undo: rollout?.undo,
     edit: /^(targetPort|servicePort)$/.test(cause.id) ? signs.key : undefined,
     keepsStage: !!rollout || (signs as Partial<PodSigns>).pod?.object['status']?.phase === 'Pending',

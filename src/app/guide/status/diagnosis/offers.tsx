@@ -44,7 +44,7 @@ function editAction(key: string, language: Language): Action {
 /** The commands, the view and the lesson for a problem. */
 export function offersOf(explanation: Explanation, { isPast }: StatusFacts, language: Language): Block[] {
   const views = translate('views', language);
-  const { detail, logLine, command, undo, edit, guesser, view, keepsStage } = explanation;
+  const { detail, logLine, command, advised, undo, edit, guesser, view, keepsStage } = explanation;
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
     !!edit && !isPast && editAction(edit, language),
@@ -68,7 +68,7 @@ export function offersOf(explanation: Explanation, { isPast }: StatusFacts, lang
   });
   return compact<Block>(
     logLine !== undefined && { kind: 'figure', content: <LogLine line={logLine} /> },
-    ...compact(undo, command).map(offer),
+    ...compact(undo, advised ?? command).map(offer),
     actions.length > 0 && { kind: 'actions', actions },
     !!detail && { kind: 'figure', content: <p className="guide__note diagnosis__detail">{detail}</p> },
     view.name !== 'cluster' && !keepsStage && { kind: 'figure', content: <OpensViews /> },

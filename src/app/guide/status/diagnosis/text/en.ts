@@ -301,6 +301,7 @@ export const diagnosis = {
     },
     unknownName: {
       text: "DNS has no address for `{{host}}`. Check the Service's name. From another namespace, use `NAME.NAMESPACE`.",
+      text_deleted: 'DNS has no address for `{{host}}`, because that Service was deleted. Create it again.',
     },
     dnsDown: {
       text: "The DNS server doesn't answer, so `{{host}}` can't be resolved. Check the CoreDNS pods.",

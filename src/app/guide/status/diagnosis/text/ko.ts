@@ -305,6 +305,7 @@ export const diagnosis: Translation<typeof english> = {
     },
     unknownName: {
       text: 'DNS에 `{{host}}`의 주소가 없습니다. 서비스 이름을 확인하세요. 다른 네임스페이스에서는 `이름.네임스페이스` 형식을 사용하세요.',
+      text_deleted: '서비스가 삭제되어 DNS에 `{{host}}`의 주소가 없습니다. 서비스를 다시 만드세요.',
     },
     dnsDown: {
       text: 'DNS 서버가 응답하지 않아 `{{host}}`의 주소를 조회할 수 없습니다. CoreDNS 파드를 확인하세요.',
