@@ -284,7 +284,7 @@ export const account = {
     timerRestarted: 'The controller manager has a new leader, which started the eviction timer again.',
     toleration: 'The node might come back, so Kubernetes waits. A pod setting called a toleration controls how long.',
     toleration_time:
-      'The node might come back, so Kubernetes waits {{time}}. That is a pod setting called a toleration.',
+      'A failed node gets a taint, a mark that keeps pods off it. It might come back, so a pod setting called a toleration lets its pods stay for {{time}}.',
   },
   /** A step that can't happen: what doesn't, and then why. */
   blocked: {

@@ -5,7 +5,7 @@ export const status = {
   skip: 'Skip the wait',
   opening: {
     title: 'What happens when a server dies?',
-    text: 'This cluster runs an online shop on three servers, called worker nodes. People are using it right now.',
+    text: 'This cluster runs an online shop on three servers, called worker nodes. Each colored box is a pod: one running instance of an app. People are shopping right now.',
     prompt: '**Drag {{node}} down to cut its power.** Then watch how long Kubernetes takes to notice.',
     powerOff: 'Power off {{node}}',
   },

@@ -288,7 +288,7 @@ export const account: Translation<typeof english> = {
     timerRestarted: '컨트롤러 매니저의 리더가 바뀌어 축출 타이머가 처음부터 다시 시작되었습니다.',
     toleration: '노드가 돌아올 수도 있으므로 기다립니다. 그 시간은 파드의 톨러레이션(toleration) 설정이 정합니다.',
     toleration_time:
-      '노드가 돌아올 수도 있으므로 {{time}} 동안 기다립니다. 이 시간은 파드의 톨러레이션(toleration) 설정입니다.',
+      '장애가 난 노드에는 파드를 밀어내는 표시인 테인트(taint)가 붙습니다. 노드가 돌아올 수도 있으므로 파드는 톨러레이션(toleration) 설정에 따라 {{time}} 동안 남습니다.',
   },
   blocked: {
     title: {

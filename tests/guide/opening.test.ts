@@ -1,0 +1,12 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { openShop, statusOf } from '../harness/status.ts';
+
+test('the opening explains a pod and a taint when they first appear', async () => {
+  const { store, run, wait, close } = await openShop();
+  onTestFinished(close);
+  const text = async () => `${(await statusOf(store)).headline.text} ${(await statusOf(store, 'ko')).headline.text}`;
+  expect(await text()).toMatch(/is a pod: one running instance.*파드\(pod\)입니다/);
+  await run({ type: 'fault', fault: 'power-off', target: 'node-2' });
+  await wait(70);
+  expect(await text()).toMatch(/a taint, a mark that.*called a toleration.*표시인 테인트\(taint\)/);
+});
