@@ -65,3 +65,15 @@ test('a standby takes over from a leader, also when another instance is already 
   const { id } = (await statusOf(store)).facts.actions.at(-1)!;
   expect((await statusOf(store, 'en', { action: id })).headline.title).toMatch(/took over/);
 });
+
+test("a pod that stayed an endpoint through an outage isn't awaited as a new one", async () => {
+  const { fault, wait, store } = await open();
+  await fault('stop', 'etcd');
+  await wait(5);
+  await fault('power-off', 'node-2');
+  await wait(25);
+  await fault('start', 'etcd');
+  await fault('power-on', 'node-2');
+  await wait(60);
+  expect((await statusOf(store)).facts.actions.flatMap((action) => action.wait ?? [])).toEqual([]);
+});

@@ -57,6 +57,8 @@ export class Objects {
   readonly byWorkload = new Index();
   readonly byNode = new Index();
   readonly byResource = new Index();
+  /** The EndpointSlices that list a pod as ready. */
+  readonly slicesByPod = new Index();
   private readonly all = new Map<string, KubeObject>();
   private readonly workloads = new Map<string, string>();
 

@@ -78,7 +78,9 @@ function onProgress(ledger: Ledger, { key, object, before, actor, span }: Commit
   const isReady = isReadySince(object, sinceUs);
   if (!isReady) for (const action of followers) action.unlisted.delete(key);
   if (!isReady || isReadySince(before, sinceUs)) return;
-  const awaitsService = !isTrue(before, 'Ready') && ledger.objects.servicesOf(object!).length > 0;
+  // Without a controller manager, a pod that wasn't Ready for a while has stayed an endpoint.
+  const isListed = ledger.objects.slicesByPod.get(key).size > 0;
+  const awaitsService = !isListed && !isTrue(before, 'Ready') && ledger.objects.servicesOf(object!).length > 0;
   credit({ kind: 'ready', params: awaitsService ? { awaitsService } : {} });
   if (awaitsService) for (const action of followers) action.unlisted.add(key);
 }

@@ -140,8 +140,8 @@ export class ActionRecorder {
     if (!object) ledger.objects.put(key, resource, null);
     if (resource === 'pods') reviewOwners(ledger, commit, workload);
     else if (isWorkload(key)) onWorkload(ledger, commit, author);
-    else if (ledger.unclosed.size === 0) return;
     else if (resource === 'endpointslices') onEndpointSlice(ledger, commit);
+    else if (ledger.unclosed.size === 0) return;
     else if (resource === 'services') onService(ledger, commit);
     else if (resource === 'nodes') onNodeWrite(ledger, commit);
   }

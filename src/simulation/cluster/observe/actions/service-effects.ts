@@ -21,11 +21,14 @@ function readyPodsOf(slice: KubeObject | null): Set<string> {
   );
 }
 
-export function onEndpointSlice(ledger: Ledger, { object, before, actor, span }: Commit): void {
+export function onEndpointSlice(ledger: Ledger, { key, object, before, actor, span }: Commit): void {
+  const [was, is] = [readyPodsOf(before), readyPodsOf(object)];
+  for (const pod of was) if (!is.has(pod)) ledger.objects.slicesByPod.move(key, pod, undefined);
+  for (const pod of is) if (!was.has(pod)) ledger.objects.slicesByPod.move(key, undefined, pod);
+  if (ledger.unclosed.size === 0) return;
   const { namespace, labels } = (object ?? before)!.metadata;
   const service = `services/${namespace}/${labels?.['kubernetes.io/service-name']}`;
   const ofService = ledger.open(({ services }) => services.has(service));
-  const [was, is] = [readyPodsOf(before), readyPodsOf(object)];
   const credit = (kind: 'listed' | 'unlisted' | 'relisted', pod: string | undefined, own: readonly Action[]): void => {
     const causes = own.length > 0 ? own : ofService;
     // A new Service's first pod can come later than its first, empty slice.
