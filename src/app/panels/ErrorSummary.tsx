@@ -1,18 +1,22 @@
 import { useState, type ReactNode } from 'react';
 import { useTexts } from '../i18n/index.ts';
-import { store } from '../state/index.ts';
+import { store, useConcealed } from '../state/index.ts';
 import { Button, copyText } from '../ui/index.ts';
-import { countApplied, countErrors, missingNamespaces } from './kubectl-errors.ts';
-import { useOutageSummary } from './useOutageSummary.ts';
+import { countApplied, countErrors, missingNamespaces, unreachableIn } from './kubectl-errors.ts';
 import './error-summary.css';
 
 /** Laying out more text than this would freeze the page. The Copy button gives all of it. */
 const MAX_DETAIL_CHARACTERS = 50_000;
 
-/** Sums up kubectl's output when the control plane was down or refused several objects. Otherwise undefined. */
-export function useErrorSummary(stderr: string, stdout: string): string | undefined {
+/**
+ * Sums up kubectl's output when the API server or etcd was unreachable, or when several objects were refused. Otherwise
+ * undefined. `remedy` says how to end the outage, if the caller knows.
+ */
+export function useErrorSummary(stderr: string, stdout: string, remedy?: string): string | undefined {
   const { t } = useTexts('notices');
-  const outage = useOutageSummary(stderr);
+  // In a challenge, reading the error is the task.
+  const cause = useConcealed() ? undefined : unreachableIn(stderr);
+  const outage = cause && `${t(`errors.unreachable.${cause}`)} ${remedy ?? t('errors.remedy.unknown')}`;
   const errors = countErrors(stderr);
   const total = errors.reduce((sum, [, count]) => sum + count, 0);
   if (total < 2 && outage === undefined) return undefined;

@@ -1,6 +1,10 @@
+import { useStore } from 'zustand';
+import { useTexts } from '../i18n/index.ts';
 import { ErrorDetails, NamespaceOffer, useErrorSummary } from '../panels/ErrorSummary.tsx';
 import { previewOf } from '../panels/kubectl-errors.ts';
-import { store, type Notice } from '../state/index.ts';
+import { outagesOf } from '../stage/failures/outage.ts';
+import { processName } from '../stage/failures/stopped.ts';
+import { store, viewUs, type Notice } from '../state/index.ts';
 
 interface NoticeTextProps {
   readonly notice: Notice;
@@ -8,10 +12,26 @@ interface NoticeTextProps {
   readonly onToggleDetails: (isOpen: boolean) => void;
 }
 
+/** How to bring back the API server or etcd. Undefined while both work. */
+function useOutageRemedy(isNeeded: boolean): string | undefined {
+  const { t } = useTexts('notices');
+  const { world, playback } = store();
+  return useStore(playback, (state) => {
+    if (!isNeeded) return undefined;
+    const outage = outagesOf(world, viewUs(state), { renewDeadlineUs: 0 }).find(
+      ({ component, next }) => next !== 'spare' && (component === 'kube-apiserver' || component === 'etcd'),
+    );
+    if (!outage || outage.state === 'restarted') return undefined;
+    const names = { name: processName(outage.actor), machine: outage.actor.split('/')[0]! };
+    return t(`errors.remedy.${outage.next === 'restart' ? 'restart' : outage.state}`, names);
+  });
+}
+
 /** A notice's message. Several errors or one long message are shortened, with the full text under Details. */
 export function NoticeText({ notice: { id, code = '', failed }, text, onToggleDetails }: NoticeTextProps) {
   const { stderr = '', stdout = '' } = failed?.result ?? {};
-  const short = useErrorSummary(stderr, stdout) ?? previewOf(text);
+  const remedy = useOutageRemedy(failed !== undefined);
+  const short = useErrorSummary(stderr, stdout, remedy) ?? previewOf(text);
   const command = failed?.command;
   return (
     <>
