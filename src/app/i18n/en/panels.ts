@@ -3,6 +3,8 @@ export const panels = {
     title: 'Owners and dependents',
     pods_one: '{{count}} pod',
     pods_other: '{{count}} pods, highlighted on the stage',
+    otherPods_one: '{{count}} pod',
+    otherPods_other: '{{count}} pods',
   },
   inspector: {
     process: 'a process on {{machine}}',
@@ -28,6 +30,8 @@ export const panels = {
     without: 'Without it',
     docker: 'With Docker',
     details: 'Details',
+    staleReady:
+      "“kubectl get pods” still shows {{ready}} Running, because READY counts the containers' last reported statuses. When a node is NotReady, the node controller changes only the pod's Ready condition, which is what Services and the stage use.",
     try: {
       stop: 'Stop it and see',
       start: 'Start it again',
@@ -51,6 +55,7 @@ export const panels = {
       timeouts_other: '{{number}} requests to it timed out in the last {{seconds}} seconds.',
       leastTimeouts_one: 'At least {{number}} request to it timed out in the last {{seconds}} seconds.',
       leastTimeouts_other: 'At least {{number}} requests to it timed out in the last {{seconds}} seconds.',
+      unreadyNodePod: "It isn't Ready, because its node {{node}} is NotReady.",
       podStatus: "It's on {{node}}, and its status is {{status}}.",
       startingPod: "It's on {{node}}, but it's still starting or isn't Ready.",
       offNode: "It's powered off.",

@@ -6,6 +6,8 @@ export const panels: Translation<typeof english> = {
     title: '소유자와 종속 오브젝트',
     pods_one: '파드 {{count}}개',
     pods_other: '파드 {{count}}개(스테이지에 표시)',
+    otherPods_one: '파드 {{count}}개',
+    otherPods_other: '파드 {{count}}개',
   },
   inspector: {
     process: '{{machine}}에서 실행되는 프로세스',
@@ -31,6 +33,8 @@ export const panels: Translation<typeof english> = {
     without: '없으면',
     docker: 'Docker에서는',
     details: '자세히',
+    staleReady:
+      '“kubectl get pods”에는 여전히 {{ready}} Running으로 나옵니다. READY 열은 마지막으로 보고된 컨테이너 상태이기 때문입니다. 노드가 NotReady이면 노드 컨트롤러는 파드의 Ready 컨디션만 바꾸며, 서비스와 스테이지는 이 컨디션을 따릅니다.',
     try: {
       stop: '멈추고 지켜보기',
       start: '다시 시작',
@@ -54,6 +58,7 @@ export const panels: Translation<typeof english> = {
       timeouts_other: '최근 {{seconds}}초 동안 이 파드로 간 요청 {{number}}건이 시간 초과되었습니다.',
       leastTimeouts_one: '최근 {{seconds}}초 동안 이 파드로 간 요청이 {{number}}건 이상 시간 초과되었습니다.',
       leastTimeouts_other: '최근 {{seconds}}초 동안 이 파드로 간 요청이 {{number}}건 이상 시간 초과되었습니다.',
+      unreadyNodePod: '{{node}} 노드가 NotReady여서 이 파드도 Ready가 아닙니다.',
       podStatus: '{{node}}에 있으며 {{status}} 상태입니다.',
       startingPod: '{{node}}에서 시작하는 중이거나 아직 Ready가 아닙니다.',
       offNode: '전원이 꺼져 있습니다.',

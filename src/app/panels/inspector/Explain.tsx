@@ -5,6 +5,7 @@ import { Glossed } from '../../guide/glossary/Glossed.tsx';
 import { messagesOf, useLanguage, useTexts } from '../../i18n/index.ts';
 import { namespaceFlag, store, splitObjectKey, type Target, voidsStorm } from '../../state/index.ts';
 import { Button, useThrottled } from '../../ui/index.ts';
+import { looksReady } from '../stale-ready.ts';
 import { problemOf } from './problem.ts';
 import { useNow } from './useNow.ts';
 
@@ -12,15 +13,18 @@ const revisionOf = ({ revision }: { readonly revision: number }): number => revi
 
 /** The selected item's state and its problem, with a button that breaks or repairs it. */
 export function State({ target }: { readonly target: Target }) {
+  const { t } = useTexts('panels');
   const { world, playback } = store();
   const now = useNow(target);
   // A problem can come from a pod's status or an event.
   useThrottled(playback, revisionOf, 500);
   const record = world.object(target.key);
+  const stale = record && looksReady(record) && record.pod;
   const problem = record && problemOf(world, record);
   return (
     <div className="explain">
       {now !== undefined && <p className={`explain__now tone--${now.tone}`}>{now.text}</p>}
+      {stale && <p>{t('explain.staleReady', { ready: `${stale.ready}/${stale.total}` })}</p>}
       {problem !== undefined && <p className="explain__problem">{problem}</p>}
       <TryIt target={target} />
     </div>

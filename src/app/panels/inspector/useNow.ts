@@ -26,6 +26,7 @@ import {
 } from '../../state/index.ts';
 import { loadKeyOf } from '../../state/traffic.ts';
 import { statusTone, type Tone } from '../../ui/index.ts';
+import { looksReady } from '../stale-ready.ts';
 import { busyPod } from './busy-pod.ts';
 
 export interface Now {
@@ -117,6 +118,7 @@ const reads: Readonly<Record<string, Read>> = {
       return { text: t(fitsNowhere(record) ? 'explain.now.fitsNowhere' : 'explain.now.unplaced'), tone: 'wait' };
     if (store().world.get('machines', node)?.powered === false)
       return { text: t('explain.now.lostPod', { node }), tone: 'lost' };
+    if (looksReady(record)) return { text: t('explain.now.unreadyNodePod', { node }), tone: 'lost' };
     const status = record.pod?.status ?? '';
     const tone = statusTone(status, isReady(record));
     if (tone === 'bad' || tone === 'done') return { text: t('explain.now.podStatus', { node, status }), tone };

@@ -12,6 +12,7 @@ import { ForwardOffer } from './ForwardOffer.tsx';
 import { Emulator } from './emulator.ts';
 import { FollowRequest, requestOf } from './FollowRequest.tsx';
 import { OpenEditor } from './OpenEditor.tsx';
+import { StaleReadyNote } from './StaleReadyNote.tsx';
 import { Suggestions } from './Suggestions.tsx';
 import { recordsOf, runningCommand, useVisibleRecords } from './tabs.ts';
 import { TouchKeys } from './TouchKeys.tsx';
@@ -89,6 +90,7 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
       {request !== undefined && request !== passed && !storyPlayer && <FollowRequest request={request} />}
       {request === undefined && <ForwardOffer records={records} />}
       <VersionNotes manifests={manifests} />
+      <StaleReadyNote records={records} />
       <TouchKeys emulator={emulator} />
       {offer && <Suggestions offer={offer} />}
       {opened && <OpenEditor record={opened} />}

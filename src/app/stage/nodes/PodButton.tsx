@@ -1,8 +1,8 @@
 import { memo, useContext, useMemo, useState, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
+import { enforcesPolicies, nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
-import { refersTo, type Cell } from '../../state/index.ts';
+import { isReady, refersTo, type Cell, type World } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useWorkloadStyle, versionOf } from '../workload-colors.ts';
 import { targetAttribute } from '../interactions/targets.ts';
@@ -102,7 +102,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         tabIndex={first ? 0 : -1}
         aria-label={view.name}
         aria-description={describePod(view) + notes}
-        title={`${view.name} · ${view.status}${notes}${mark ? ` · ${mark.text}` : ''}`}
+        title={`${view.name} · ${view.status}${notes}${mark ? ` · ${mark.text}` : ''}${staleReadyLine(record, world, t)}`}
         {...targetAttribute({ kind: 'object', key: podKey })}
       >
         <PodFace {...props} record={record} lost={lost !== false} load={load} />
@@ -116,6 +116,14 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     </span>
   );
 });
+
+/** A tooltip's line for a NotReady node's pod that kubectl still lists as 1/1. A challenge gets no such hint. */
+function staleReadyLine(record: ObjectRecord, world: World, t: Translate): string {
+  const { status, ready, total } = record.pod ?? {};
+  if (status !== 'Running' || ready !== total || podView(record).ready || world.isConcealed) return '';
+  const node = world.object(`nodes/${nodeNameOf(record)}`);
+  return node && !isReady(node) ? `\n${t('pod.staleReady', { ready: `${ready}/${total}` })}` : '';
+}
 
 function useDrawnRecord(podKey: string, note: PodNote | undefined): ObjectRecord | undefined {
   const { world } = useAppStore();
