@@ -83,7 +83,8 @@ describe.each([
     const pods = [...(await podStatuses()).keys()];
     for (const key of ['deployments', 'statefulsets', 'jobs'].flatMap((resource) => world.byResource.keys(resource))) {
       const own = pods.filter((pod) => pod.startsWith(`${key.replace(/^\w+/, 'pods')}-`));
-      expect((lineageOf(world, key).at(-1) ?? []).toSorted(), key).toEqual(own.toSorted());
+      const listed = lineageOf(world, key).flatMap(({ keys }) => keys);
+      expect(listed.filter((one) => one.startsWith('pods/')).toSorted(), key).toEqual(own.toSorted());
     }
   });
 

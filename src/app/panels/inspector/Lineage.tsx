@@ -2,10 +2,10 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, splitObjectKey, type Target } from '../../state/index.ts';
-import { lineageOf } from './owner-levels.ts';
+import { lineageOf, podsOf } from './owner-levels.ts';
 
 /**
- * Shows an object's ownership chain, such as Deployment, ReplicaSet and pods. The stage highlights the pods of the
+ * Shows an object's ownership tree, such as Deployment, ReplicaSet and pods. The stage highlights the pods of the
  * selected owner.
  */
 export function Lineage({ target: { key } }: { readonly target: Target }) {
@@ -13,18 +13,19 @@ export function Lineage({ target: { key } }: { readonly target: Target }) {
   const { world } = store();
   const pods = useStore(world.byResource.cell('pods'));
   const sets = useStore(world.byResource.cell('replicasets'));
-  const levels = useMemo(() => lineageOf(world, key), [world, key, pods, sets]); // eslint-disable-line react-hooks/exhaustive-deps -- the last two say when to look again
-  if (levels.length === 0) return null;
+  const rows = useMemo(() => lineageOf(world, key), [world, key, pods, sets]); // eslint-disable-line react-hooks/exhaustive-deps -- the last two say when to look again
+  if (rows.length === 0) return null;
+  const isHighlighted = (pod: string): boolean => key.startsWith('pods/') || podsOf(world, key).includes(pod);
   return (
     <ol className="lineage" aria-label={t('lineage.title')}>
-      {levels.map((keys) => (
-        <li key={keys[0]}>
-          {keys.length > 1 && keys[0]!.startsWith('pods/') ? (
+      {rows.map(({ depth, keys }) => (
+        <li key={keys[0]} aria-level={depth + 1}>
+          {keys.length > 1 ? (
             <span className={keys.includes(key) ? 'lineage__here' : ''}>
-              {t('lineage.pods', { count: keys.length })}
+              {t(isHighlighted(keys[0]!) ? 'lineage.pods' : 'lineage.otherPods', { count: keys.length })}
             </span>
           ) : (
-            keys.map((one) => <Member key={one} of={one} here={one === key} />)
+            <Member of={keys[0]!} here={keys[0] === key} />
           )}
         </li>
       ))}

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
 import { World } from '../../state/world.ts';
-import { lineageOf } from './owner-levels.ts';
+import { lineageOf, podsOf } from './owner-levels.ts';
 
 const made = (kind: string, name: string, owner?: readonly [kind: string, name: string]): WireChange => {
   const resource = `${kind.toLowerCase()}s`;
@@ -31,11 +31,36 @@ test('a Deployment, its ReplicaSet in use and its pods are one chain, whichever 
   ];
   world.append(changes, true);
   const chain = [
-    ['deployments/default/shop'],
-    ['replicasets/default/shop-new'],
-    ['pods/default/shop-new-a', 'pods/default/shop-new-b'],
+    { depth: 0, keys: ['deployments/default/shop'] },
+    { depth: 1, keys: ['replicasets/default/shop-new'] },
+    { depth: 2, keys: ['pods/default/shop-new-a', 'pods/default/shop-new-b'] },
   ];
-  for (const key of [chain[0]![0]!, chain[1]![0]!, chain[2]![1]!]) expect(lineageOf(world, key)).toEqual(chain);
-  expect(lineageOf(world, 'replicasets/default/shop-old')[1]).toContain('replicasets/default/shop-old');
+  for (const key of chain.flatMap(({ keys }) => keys)) expect(lineageOf(world, key)).toEqual(chain);
+  expect(lineageOf(world, 'replicasets/default/shop-old')).toContainEqual({
+    depth: 1,
+    keys: ['replicasets/default/shop-old'],
+  });
   expect(lineageOf(world, 'pods/default/alone')).toEqual([]);
+});
+
+test('during a rollout, each ReplicaSet has only its own pods', () => {
+  const world = new World();
+  const changes = [
+    made('Deployment', 'shop'),
+    made('ReplicaSet', 'shop-1', ['Deployment', 'shop']),
+    made('ReplicaSet', 'shop-2', ['Deployment', 'shop']),
+    made('Pod', 'shop-1-a', ['ReplicaSet', 'shop-1']),
+    made('Pod', 'shop-1-b', ['ReplicaSet', 'shop-1']),
+    made('Pod', 'shop-2-a', ['ReplicaSet', 'shop-2']),
+  ];
+  world.append(changes, true);
+  expect(lineageOf(world, 'pods/default/shop-2-a')).toEqual([
+    { depth: 0, keys: ['deployments/default/shop'] },
+    { depth: 1, keys: ['replicasets/default/shop-1'] },
+    { depth: 2, keys: ['pods/default/shop-1-a', 'pods/default/shop-1-b'] },
+    { depth: 1, keys: ['replicasets/default/shop-2'] },
+    { depth: 2, keys: ['pods/default/shop-2-a'] },
+  ]);
+  expect(podsOf(world, 'replicasets/default/shop-2')).toEqual(['pods/default/shop-2-a']);
+  expect(podsOf(world, 'deployments/default/shop')).toHaveLength(3);
 });

@@ -3,19 +3,33 @@ import { controllerOf, splitObjectKey, type World } from '../../state/index.ts';
 /** The resources whose children are shown. Other resources own only bookkeeping objects. */
 const OWNERS = new Set(['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'cronjobs', 'jobs']);
 
-/**
- * Returns an object's ownership chain from the top down, as a list of keys per level. Empty if it has no owner or
- * children. Old ReplicaSets without pods are omitted, except for `key` itself.
- */
-export function lineageOf(world: World, key: string): readonly (readonly string[])[] {
-  const levels: string[][] = [[topOf(world, key)]];
-  for (let level = levels[0]!; level.length > 0; level = levels.at(-1)!) {
-    const next = level.flatMap((owner) => childrenOf(world, owner)).filter((one) => one === key || isInUse(world, one));
-    if (next.length === 0) break;
-    levels.push(next);
-  }
-  return levels.length > 1 ? levels : [];
+/** One owner, or all pods of the owner above. `depth` is 0 for the top owner. */
+export interface LineageRow {
+  readonly depth: number;
+  readonly keys: readonly string[];
 }
+
+/**
+ * Returns an object's ownership tree from the top down, with each owner followed by what it controls. Empty if it has
+ * no owner or children. Old ReplicaSets without pods are omitted, except for `key` itself.
+ */
+export function lineageOf(world: World, key: string): readonly LineageRow[] {
+  const rowsFrom = (owner: string, depth: number): LineageRow[] => {
+    const children = childrenOf(world, owner).filter((one) => one === key || isInUse(world, one));
+    const pods = children.filter(isPod);
+    return [
+      { depth, keys: [owner] },
+      ...(pods.length > 0 ? [{ depth: depth + 1, keys: pods }] : []),
+      ...children.filter(isOwner).flatMap((child) => rowsFrom(child, depth + 1)),
+    ];
+  };
+  const rows = rowsFrom(topOf(world, key), 0);
+  return rows.length > 1 ? rows : [];
+}
+
+/** The pods that an owner controls, directly or through other owners. */
+export const podsOf = (world: World, key: string): readonly string[] =>
+  childrenOf(world, key).flatMap((child) => (isPod(child) ? child : podsOf(world, child)));
 
 function topOf(world: World, key: string): string {
   const record = world.object(key);
@@ -25,12 +39,13 @@ function topOf(world: World, key: string): string {
   return world.object(above) ? topOf(world, above) : key;
 }
 
+const isPod = (key: string): boolean => key.startsWith('pods/');
 const isOwner = (key: string): boolean => OWNERS.has(splitObjectKey(key).resource);
 
 /** Leaves out the ControllerRevisions and claims that a StatefulSet or a DaemonSet also controls. */
 function childrenOf(world: World, key: string): readonly string[] {
   const owned = isOwner(key) ? world.byOwner.keys(world.object(key)?.object.metadata.uid ?? '') : [];
-  return owned.filter((one) => one.startsWith('pods/') || isOwner(one));
+  return owned.filter((one) => isPod(one) || isOwner(one));
 }
 
 const isInUse = (world: World, key: string): boolean =>

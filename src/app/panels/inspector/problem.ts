@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { conditionOf, eventUidOf, isReady, keyOf, type World } from '../../state/index.ts';
-import { lineageOf } from './owner-levels.ts';
+import { podsOf } from './owner-levels.ts';
 
 interface ContainerState {
   readonly waiting?: { readonly reason?: string; readonly message?: string };
@@ -44,8 +44,8 @@ function podProblem(world: World, pod: ObjectRecord): string | undefined {
 export function problemOf(world: World, record: ObjectRecord): string | undefined {
   if (record.resource === 'pods') return podProblem(world, record);
   if (!/^(deployments|replicasets|statefulsets|daemonsets)$/.test(record.resource)) return undefined;
-  const pods = (lineageOf(world, keyOf(record)).at(-1) ?? []).flatMap((key) => world.object(key) ?? []);
-  const pod = pods.find((one) => one.resource === 'pods' && !isReady(one) && !one.object.metadata.deletionTimestamp);
+  const pods = podsOf(world, keyOf(record)).flatMap((key) => world.object(key) ?? []);
+  const pod = pods.find((one) => !isReady(one) && !one.object.metadata.deletionTimestamp);
   const ofPod = pod && podProblem(world, pod);
   return conditionOf(record, 'ReplicaFailure')?.message ?? (ofPod && joined(pod.object.metadata.name, ofPod));
 }
