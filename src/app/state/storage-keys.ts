@@ -46,6 +46,7 @@ export type StateKey =
   | 'kubeglass.notes-window'
   | 'kubeglass.drill'
   | 'kubeglass.drill.open'
+  | 'kubeglass.experiments'
   | `kubeglass.answer.${string}`
   // Kubeglass's own records.
   | `${DraftKey}.example`

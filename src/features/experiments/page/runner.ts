@@ -4,6 +4,7 @@ import type { CommandResult, LoggedCommand, SavedBranch } from '../../../protoco
 import { experimentOf, SAMPLE, without, withSample } from '../logic/log.ts';
 import { experiments, type ExperimentId, type Result, type Trial } from './experiments.ts';
 import { pulledParts, question, situationOf } from './pulled.ts';
+import { savedResults, saveResults, type Results } from './saved-results.ts';
 import { Scene } from './scene.ts';
 
 export interface Running {
@@ -12,10 +13,7 @@ export interface Running {
   readonly startUs: number;
 }
 
-interface RunnerState {
-  /** The `situationOf` that the results belong to. */
-  readonly situation: string;
-  readonly results: Readonly<Partial<Record<ExperimentId, Result>>>;
+interface RunnerState extends Results {
   readonly running: Running | undefined;
 }
 
@@ -25,7 +23,7 @@ const MAX_SAMPLE_REPLICAS = 6;
 
 /** Runs one experiment at a time in the page's cluster, and undoes each before the next. */
 export class Runner {
-  readonly state = createStore<RunnerState>()(() => ({ situation: '', results: {}, running: undefined }));
+  readonly state = createStore<RunnerState>()(() => ({ ...savedResults(), running: undefined }));
   readonly scene: Scene;
   private readonly store: Store;
   private stopWatching: (() => void) | undefined;
@@ -33,6 +31,7 @@ export class Runner {
   constructor(store: Store) {
     this.store = store;
     this.scene = new Scene(store);
+    this.state.subscribe(saveResults);
   }
 
   /** The last experiment's command, if it ran since the components were stopped or has left a node without power. */

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { openStore } from '../../../../tests/harness/component.ts';
+import { shop } from '../../../protocol/shop.ts';
+import { situationOf } from '../page/pulled.ts';
+import { Runner } from '../page/runner.ts';
+import { savedResults } from '../page/saved-results.ts';
+import { openLab } from './lab.ts';
+
+test('results are still there after a reload has replayed the session', async () => {
+  const lab = await openLab(shop);
+  await lab.stop('kube-scheduler');
+  await lab.answers(['kubectl', 'restarted']);
+  const { results } = lab.runner.state.getState();
+  const playheadUs = lab.runner.scene.nowUs;
+  const reloaded = await openStore();
+  reloaded.store.start({ ...lab.store.session.file, playheadUs });
+  await reloaded.until(() => reloaded.store.playback.getState().nowUs >= playheadUs);
+  expect(Object.keys(results)).toEqual(['kubectl', 'restarted']);
+  expect(new Runner(reloaded.store).state.getState()).toEqual({ situation: situationOf(reloaded.store), results });
+});
+
+test.each(['{', 'null', '{"format":1}', '{"format":1,"results":{"users":null}}', '{"format":0,"results":{}}'])(
+  'the stored text %s gives no results',
+  (text) => {
+    sessionStorage.setItem('kubeglass.experiments', text);
+    expect(savedResults()).toEqual({ situation: '', results: {} });
+  },
+);
