@@ -209,6 +209,7 @@ export const importTable: readonly Room[] = [
       ...view,
       'app/registry/components',
       'app/guide/glossary',
+      'app/stage/failures',
       'app/panels',
       'app/panels/terminal',
       'app/export',

@@ -32,3 +32,14 @@ test('a failing call is drawn and explained until it works again', async () => {
   await wait(15);
   expect(calls().drawn).toEqual([]);
 });
+
+test("a headline that names no Service doesn't give one Service's share as that of all requests", async () => {
+  const { kubectl, run, wait, store } = await open();
+  await kubectl('create deployment web --image=nginx');
+  await kubectl('expose deployment web --port=80');
+  await wait(10);
+  await run({ type: 'traffic', service: 'web', requestsPerSecond: 24 });
+  await kubectl('scale deploy cart --replicas=0');
+  await wait(25);
+  expect((await statusOf(store)).headline.title).toBe('Some requests fail, because cart has no pods.');
+});

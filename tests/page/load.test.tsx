@@ -13,7 +13,7 @@ test('the load slider shows its effect while paused, stays at 0, and undoes a ge
   await app.user.keyboard('{ArrowRight}{End}');
   await captionShows("Three pods can't keep up.");
   expect(document.querySelector('.pod--busy')!.getAttribute('aria-description')).toMatch(
-    /600m limit, \d+ requests are waiting/,
+    /600m limit \(1000m is one CPU\), \d+ requests are waiting/,
   );
   await waitFor(() => expect(store().playback.getState().sliding).toBe(false));
   await press('Undo');

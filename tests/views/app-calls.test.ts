@@ -170,3 +170,14 @@ test('of thirty services, the cause is always in sight and the rest can be opene
     }
   }
 });
+
+test("a request that gave up in a queue is a timeout, as in the users' row, and not a 503", async () => {
+  const { behave, kubectl, run, wait, graph } = await startApp({ web: ['api'] });
+  await behave('api', { cpuMsPerRequest: 100 });
+  await kubectl('set resources deployment api --limits=cpu=100m');
+  await wait(20);
+  await run({ type: 'traffic', service: 'api', requestsPerSecond: 20 });
+  await wait(20);
+  const failing = graph().edges.filter(({ to, status }) => to.endsWith('/api') && status === 503);
+  expect(failing.map(({ outcome }) => outcome)).toEqual(['timeout', 'timeout']);
+});

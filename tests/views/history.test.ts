@@ -1,3 +1,4 @@
+import { clockText } from '../../src/app/views/drawing/time-chart.ts';
 import { afterAll, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
@@ -151,6 +152,7 @@ test("the users' strip has the color of the version that answered, and counts th
   expect(colors()).toEqual([color, 'bad-fill']);
   const failed = store.tallies.between(read(WEB).range.fromUs, Infinity).reduce((sum, one) => sum + one.failed, 0);
   expect(textsOf(draw(WEB))).toContain(`${failed} failed`);
+  expect(textsOf(draw(WEB))).toContain(`Users since ${clockText(read(WEB).range.fromUs)}`);
 });
 
 test('many deleted pods share one row, which opens', async () => {

@@ -40,3 +40,6 @@ export const loadOf = (world: World, pod: string): LoadReading | undefined =>
   world.get('readings', loadKeyOf(pod)) as LoadReading | undefined;
 
 export const hasQueues = (world: World): boolean => world.ownPods.keys('').some((pod) => loadOf(world, pod)?.waiting);
+
+export const percentOf = ({ millicores, basisMillicores }: LoadReading): number =>
+  Math.round((100 * millicores) / basisMillicores);

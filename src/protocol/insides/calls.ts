@@ -21,6 +21,8 @@ export interface CallState {
   /** Set if other recent calls succeeded. */
   readonly isPartial?: boolean;
   readonly status?: number | undefined;
+  /** Set if the status is the 503 of a server that kept the call waiting for a CPU until it gave up. */
+  readonly isQueueTimeout?: true;
   readonly tookUs?: number | undefined;
   /** The NetworkPolicies that dropped the call or its DNS query. */
   readonly stopped?: PacketRefusal | undefined;

@@ -1,6 +1,6 @@
 import { givenBefore, type ObjectRecord } from '../../../protocol/index.ts';
 import { isFailingCall, workloadCalls } from '../../state/calls.ts';
-import { troubledServices } from '../../stage/traffic/endpoints.ts';
+import { troubledServices } from '../../state/endpoints.ts';
 import { isReady, parseTime, type Store } from '../../state/index.ts';
 import { isOwnPod } from '../../state/objects.ts';
 import { hasQueues } from '../../state/traffic.ts';

@@ -62,6 +62,8 @@ export const panels = {
       node_one: "It's healthy and runs {{count}} pod.",
       node_other: "It's healthy and runs {{count}} pods.",
       pressed: "It's low on resources ({{pressure}}), so it may reject new pods and evict running ones.",
+      unnoticedNode: "Its heartbeats don't reach the control plane, but Kubernetes still shows it as Ready.",
+      unreadyNode: "It's NotReady: {{message}}",
       silentNode: "The control plane isn't receiving its heartbeats.",
       unknownNode: "The cloud controller manager hasn't initialized it yet, so pods can't be scheduled on it.",
       cloudSilent:
@@ -79,6 +81,9 @@ export const panels = {
         'The cloud is creating its load balancer, which takes about 30 s. You can already reach it on port {{port}} of any node.',
       balancerFails:
         "The cloud couldn't create its load balancer. See its events for the reason. The request is retried with back-off.",
+      alias: "It's a DNS alias for {{name}}, and has no endpoints.",
+      noSelector: 'It has no ready endpoints, and no selector that would find pods.',
+      unlisted: "It has no ready endpoints. A Ready pod matches, but the EndpointSlice controller hasn't added it.",
       nobody: 'It has no ready endpoints, because no Ready pod matches its selector.',
       ignored:
         "It isn't enforced. This cluster uses the “bridge” network plugin, which ignores NetworkPolicies, as flannel does. To enforce them, choose the “policy” plugin under “Build a cluster”.",

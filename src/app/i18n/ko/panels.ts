@@ -65,6 +65,8 @@ export const panels: Translation<typeof english> = {
       node_one: '정상이며 파드 {{count}}개를 실행합니다.',
       node_other: '정상이며 파드 {{count}}개를 실행합니다.',
       pressed: '리소스가 부족합니다({{pressure}}). 새 파드를 거부하거나 실행 중인 파드를 축출할 수 있습니다.',
+      unnoticedNode: '하트비트가 컨트롤 플레인에 도달하지 않지만, 쿠버네티스는 아직 Ready로 표시합니다.',
+      unreadyNode: 'NotReady 상태입니다: {{message}}',
       silentNode: '컨트롤 플레인이 이 노드의 하트비트를 받지 못하고 있습니다.',
       unknownNode: 'cloud-controller-manager가 아직 이 노드를 초기화하지 않아 파드를 스케줄링할 수 없습니다.',
       cloudSilent:
@@ -82,6 +84,10 @@ export const panels: Translation<typeof english> = {
         '클라우드가 로드 밸런서를 생성하고 있습니다(약 30초). 지금도 아무 노드의 {{port}}번 포트로 접속할 수 있습니다.',
       balancerFails:
         '클라우드가 로드 밸런서를 생성하지 못했습니다. 원인은 이벤트에서 확인하세요. 간격을 늘려 가며 다시 시도합니다.',
+      alias: '{{name}}의 DNS 별칭이며 엔드포인트가 없습니다.',
+      noSelector: 'Ready 엔드포인트가 없고, 파드를 찾을 셀렉터도 없습니다.',
+      unlisted:
+        'Ready 엔드포인트가 없습니다. 일치하는 Ready 파드가 있지만 EndpointSlice 컨트롤러가 아직 추가하지 않았습니다.',
       nobody: '셀렉터와 일치하는 Ready 파드가 없어 Ready 엔드포인트가 없습니다.',
       ignored:
         '적용되지 않습니다. 이 클러스터의 “bridge” 네트워크 플러그인은 flannel처럼 네트워크폴리시를 무시합니다. 적용하려면 “클러스터 만들기”에서 “policy” 플러그인을 선택하세요.',

@@ -1,18 +1,12 @@
-import { nodeNameOf, type LoadReading, type ObjectRecord } from '../../../protocol/index.ts';
-import { formatNumber, translate } from '../../i18n/index.ts';
+import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { formatNumber } from '../../i18n/index.ts';
+import { describeLoad } from '../../registry/components/load-text.ts';
 import { isReady, keyOf, store, viewUs } from '../../state/index.ts';
 import { loadOf } from '../../state/traffic.ts';
 import { timeoutsAt } from './timeouts.ts';
 import type { Now, Translate } from './useNow.ts';
 
 const RECENT_SECONDS = 10;
-
-/** The CPU use and the queue, in the stage's words. */
-function loadText({ millicores, basis, basisMillicores, waiting }: LoadReading): string {
-  const t = translate('stage');
-  const cpu = t(`load.${basis}`, { percent: Math.round((100 * millicores) / basisMillicores), basis: basisMillicores });
-  return waiting > 0 ? `${cpu}, ${t('load.waiting', { count: waiting })}` : cpu;
-}
 
 function timeoutsText({ object }: ObjectRecord, t: Translate): string {
   const { tallies, playback } = store();
@@ -28,7 +22,7 @@ export function busyPod(record: ObjectRecord, t: Translate): Now | undefined {
   const load = loadOf(store().world, keyOf(record));
   if (!load || (load.waiting === 0 && !isReady(record))) return undefined;
   const key = load.waiting === 0 ? 'busyPod' : isReady(record) ? 'overloadedPod' : 'overloadedUnreadyPod';
-  const state = t(`explain.now.${key}`, { node: nodeNameOf(record), load: loadText(load) });
+  const state = t(`explain.now.${key}`, { node: nodeNameOf(record), load: describeLoad(load) });
   const timeouts = timeoutsText(record, t);
   return { text: `${state} ${timeouts}`.trim(), tone: timeouts ? 'bad' : load.waiting > 0 ? 'wait' : 'ok' };
 }

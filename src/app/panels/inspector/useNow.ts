@@ -16,6 +16,7 @@ import {
   controllerOf,
   isReady,
   isRunning,
+  keyOf,
   matches,
   pressuresOf,
   type Selector,
@@ -26,7 +27,9 @@ import {
 } from '../../state/index.ts';
 import { loadKeyOf } from '../../state/traffic.ts';
 import { statusTone, type Tone } from '../../ui/index.ts';
-import { looksReady } from '../stale-ready.ts';
+import { breakageOf } from '../../stage/failures/node-failure.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
+import { looksReady } from '../../state/stale-ready.ts';
 import { busyPod } from './busy-pod.ts';
 
 export interface Now {
@@ -42,15 +45,33 @@ const copies: Read = (record, t) => {
   return { text: t('explain.now.copies', { ready, wanted }), tone: ready >= wanted ? 'ok' : 'wait' };
 };
 
-/** Counts the ready pods that match a Service's selector. */
-function answering({ object }: ObjectRecord): number {
+/** The EndpointSlices decide where requests go, and they can lag behind the pods. */
+const endpoints: Read = (record, t) => {
   const { world } = store();
-  const selector = selectorFromSet(object['spec']?.selector);
-  if (selector.empty) return 0;
-  return world.readyPods.keys('').filter((key) => {
-    const { labels, namespace } = world.object(key)!.object.metadata;
-    return namespace === object.metadata.namespace && selector.matches(labels);
-  }).length;
+  const { type, externalName, selector: labels } = record.object['spec'] ?? {};
+  if (type === 'ExternalName') return { text: t('explain.now.alias', { name: externalName }), tone: 'ok' };
+  const count = endpointsOf(world, keyOf(record)).filter(({ ready }) => ready).length;
+  if (count > 0) return { text: t('explain.now.answers', { count }), tone: 'ok' };
+  const selector = selectorFromSet(labels);
+  if (selector.empty) return { text: t('explain.now.noSelector'), tone: 'wait' };
+  const hasPod = world.byResource.keys('pods').some((key) => {
+    const pod = world.object(key)!;
+    const { namespace, labels: own, deletionTimestamp } = pod.object.metadata;
+    return (
+      namespace === record.object.metadata.namespace && !deletionTimestamp && isReady(pod) && selector.matches(own)
+    );
+  });
+  return { text: t(hasPod ? 'explain.now.unlisted' : 'explain.now.nobody'), tone: 'wait' };
+};
+
+/** A node that isn't Ready, or that Kubernetes only believes to be. Undefined for any other node that has power. */
+function nodeTrouble(record: ObjectRecord, t: Translate): Now | undefined {
+  const cause = breakageOf(store().world, record.object.metadata.name!);
+  if (cause === 'off') return { text: t('explain.now.offNode'), tone: 'bad' };
+  if (isReady(record)) return cause && { text: t('explain.now.unnoticedNode'), tone: 'lost' };
+  const { status, message = '' } = conditionOf(record, 'Ready') ?? {};
+  if (status === 'False' && !cause) return { text: t('explain.now.unreadyNode', { message }), tone: 'bad' };
+  return { text: t('explain.now.silentNode'), tone: 'lost' };
 }
 
 /**
@@ -131,23 +152,14 @@ const reads: Readonly<Record<string, Read>> = {
   nodes: (record, t) => {
     const { name = '' } = record.object.metadata;
     const { world } = store();
-    if (world.get('machines', name)?.powered === false) return { text: t('explain.now.offNode'), tone: 'bad' };
-    if (!isReady(record)) return { text: t('explain.now.silentNode'), tone: 'lost' };
-    const waits = cloudWait(record, t);
+    const waits = nodeTrouble(record, t) ?? cloudWait(record, t);
     if (waits) return waits;
     const [pressure] = pressuresOf(record);
     if (pressure !== undefined) return { text: t('explain.now.pressed', { pressure }), tone: 'wait' };
     const count = world.podsByNode.keys(name).filter((key) => isRunning(world.object(key)!)).length;
     return { text: t('explain.now.node', { count }), tone: 'ok' };
   },
-  services: (record, t) => {
-    const waits = balancerWait(record, t);
-    if (waits) return waits;
-    const count = answering(record);
-    return count > 0
-      ? { text: t('explain.now.answers', { count }), tone: 'ok' }
-      : { text: t('explain.now.nobody'), tone: 'wait' };
-  },
+  services: (record, t) => balancerWait(record, t) ?? endpoints(record, t),
   persistentvolumeclaims: ({ object }, t) => {
     const volume = object['spec']?.volumeName as string | undefined;
     return volume === undefined
@@ -201,8 +213,10 @@ export function useNow({ kind, key }: Target): Now | undefined {
   // Re-render when a pod's load changes.
   useStore(world.cell('readings', loadKeyOf(key)));
   const did = useLastDeed({ kind, key });
-  // Re-render when pod readiness changes.
-  useStore(world.readyPods.cell(''));
+  // The sentence also depends on other objects, and a node's on its kubelet and its links.
+  useStore(store().playback, ({ revision }) => revision);
+  useStore(world.cell('actors', `${node}/kubelet`), (kubelet) => kubelet?.state);
+  useStore(world.linkFaults.cell(''));
   if (kind === 'object') return record && reads[resource]?.(record, t);
   if (actor === undefined) return undefined;
   if (actor !== 'running') return { text: t(`explain.now.${actor}`), tone: actor === 'frozen' ? 'lost' : 'bad' };

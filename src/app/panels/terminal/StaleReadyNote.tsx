@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { isReady, store, type World } from '../../state/index.ts';
-import { looksReady } from '../stale-ready.ts';
+import { looksReady } from '../../state/stale-ready.ts';
 import '../versions/version-notes.css';
 
 /** The pods that the latest command listed as Running with all containers ready. */

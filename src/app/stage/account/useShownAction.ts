@@ -16,14 +16,17 @@ export function showsRemains({ highlight, activity, storyPlayer, world }: Store,
   return listedAction !== undefined || (kind === 'sandbox' && !isTaught) || shown.includes(remains);
 }
 
-/** The action that the guide lists, or else the one that it would list. Undefined if its remains aren't shown. */
-export function shownAction(store: Store, remains: Remains): ActionRecord | undefined {
-  const { listedAction } = store.highlight.getState();
-  if (!showsRemains(store, remains)) return undefined;
-  if (listedAction !== undefined) return store.world.get('actions', String(listedAction));
-  const action = leadingAction(actionsOf(store.world));
+/** The action that the guide lists, or else the one that it would list. */
+export function currentAction({ highlight, world }: Store): ActionRecord | undefined {
+  const { listedAction } = highlight.getState();
+  if (listedAction !== undefined) return world.get('actions', String(listedAction));
+  const action = leadingAction(actionsOf(world));
   return action?.kind === 'import' ? undefined : action;
 }
+
+/** The current action, if its remains are shown. */
+export const shownAction = (store: Store, remains: Remains): ActionRecord | undefined =>
+  showsRemains(store, remains) ? currentAction(store) : undefined;
 
 /** Renders again whenever something that the stage's motion depends on changes what `read` returns. */
 export function useStageValue<T>(read: (store: Store) => T): T {

@@ -45,7 +45,7 @@ interface Toleration {
 }
 
 /** Why a machine is down, or `restarted` while it boots. Undefined if it is healthy. */
-function breakageOf(world: World, node: string): Cause | undefined {
+export function breakageOf(world: World, node: string): Cause | undefined {
   const machine = world.get('machines', node);
   const stateOf = (process: string): string | undefined => world.get('actors', `${node}/${process}`)?.state;
   if (machine?.powered === false) return 'off';

@@ -1,8 +1,8 @@
 import { memo, useContext, useMemo, useState, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import { enforcesPolicies, nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
-import { isReady, refersTo, type Cell, type World } from '../../state/index.ts';
+import { refersTo, type Cell, type World } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useWorkloadStyle, versionOf } from '../workload-colors.ts';
 import { targetAttribute } from '../interactions/targets.ts';
@@ -14,7 +14,9 @@ import { useMotion, type Motion } from '../motion.ts';
 import { InvolvedContext } from '../involved.ts';
 import { useHover } from '../useHover.ts';
 import { isCrowded } from './crowd.ts';
-import { describeLoad, usePodLoad } from './pod-load.ts';
+import { describeLoad } from '../../registry/components/load-text.ts';
+import { looksReady } from '../../state/stale-ready.ts';
+import { usePodLoad } from './pod-load.ts';
 import { PodLoad } from './PodLoad.tsx';
 import { replacedText } from './PodTrace.tsx';
 import type { PodNote } from '../travel/pod-notes.ts';
@@ -119,10 +121,8 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
 
 /** A tooltip's line for a NotReady node's pod that kubectl still lists as 1/1. A challenge gets no such hint. */
 function staleReadyLine(record: ObjectRecord, world: World, t: Translate): string {
-  const { status, ready, total } = record.pod ?? {};
-  if (status !== 'Running' || ready !== total || podView(record).ready || world.isConcealed) return '';
-  const node = world.object(`nodes/${nodeNameOf(record)}`);
-  return node && !isReady(node) ? `\n${t('pod.staleReady', { ready: `${ready}/${total}` })}` : '';
+  if (!looksReady(record, world)) return '';
+  return `\n${t('pod.staleReady', { ready: `${record.pod!.ready}/${record.pod!.total}` })}`;
 }
 
 function useDrawnRecord(podKey: string, note: PodNote | undefined): ObjectRecord | undefined {

@@ -1,7 +1,7 @@
 import type { LoadReading } from '../../../protocol/index.ts';
 import { formatNumber } from '../../i18n/index.ts';
 import { classNames } from '../class-names.ts';
-import { percentOf } from './pod-load.ts';
+import { percentOf } from '../../state/traffic.ts';
 import type { Translate } from './PodFace.tsx';
 import './pod-load.css';
 

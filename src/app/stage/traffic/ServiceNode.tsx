@@ -10,7 +10,7 @@ import { LayersContext } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
 import { BESIDE_SERVICE_NAME } from '../layout/traffic.ts';
 import { useHover } from '../useHover.ts';
-import { useEndpoints } from './endpoints.ts';
+import { useEndpoints } from './useEndpoints.ts';
 import { useDescription } from './useDescription.ts';
 import { displayName } from '../components/MoreNode.tsx';
 import './traffic.css';

@@ -1,6 +1,7 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { Users } from 'lucide-react';
 import { memo, useContext } from 'react';
+import { useStore } from 'zustand';
 import { useInspection } from '../../registry/components/use-inspection.ts';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { textWidth } from '../layout/names.ts';
@@ -75,6 +76,7 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * MARK_US));
   const store = useAppStore();
   const { world, topology } = store;
+  useStore(store.highlight, ({ listedAction }) => listedAction);
   const outage = sincePowerOff(store, nowUs);
   const [colors, versions] = [useContext(ColorsContext), versionsByIp(world, topology.getState())];
   const marks = withFailuresKept(marksOf(tallies, nowUs, count), outage).map((mark) => ({

@@ -8,7 +8,7 @@ import { isHighlighted, type World } from '../../state/index.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
 import type { Layout, Point } from '../layout/layout.ts';
 import { versionOf } from '../workload-colors.ts';
-import { endpointsOf } from './endpoints.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
 import type { Entry } from './entries.ts';
 
 /** A pod that a Service sends requests to. */

@@ -1,12 +1,12 @@
 import type { TallyRecord } from '../../../protocol/index.ts';
-import { actionsOf, leadingAction } from '../../state/actions.ts';
 import type { Store } from '../../state/index.ts';
+import { currentAction } from '../account/useShownAction.ts';
 import { marksOf, type Mark } from './request-outcomes.ts';
 
 /** The requests that the guide counts for a node's loss of power. Empty while it tells of another action. */
-export function sincePowerOff({ world, tallies }: Store, nowUs: number): readonly TallyRecord[] {
-  const { params, atUs = 0, closedUs = nowUs } = leadingAction(actionsOf(world)) ?? {};
-  return params?.['fault'] === 'power-off' ? tallies.between(atUs, Math.min(nowUs, closedUs)) : [];
+export function sincePowerOff(store: Store, nowUs: number): readonly TallyRecord[] {
+  const { params, atUs = 0, closedUs = nowUs } = currentAction(store) ?? {};
+  return params?.['fault'] === 'power-off' ? store.tallies.between(atUs, Math.min(nowUs, closedUs)) : [];
 }
 
 /** Keeps the last failures of `outage` in the left third of the chart, instead of letting them scroll out. */

@@ -4,7 +4,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { balancerAddress } from '../../state/balancer-address.ts';
 import type { World } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { endpointsOf } from './endpoints.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
 
 /** Sends the requests for a host and path to a Service. */
 export interface Rule {

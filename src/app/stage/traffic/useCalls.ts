@@ -6,7 +6,7 @@ import { viewUs } from '../../state/index.ts';
 import { useConcealed } from '../../state/use-concealed.ts';
 import { workloadOf } from '../../state/workload.ts';
 import type { World } from '../../state/world.ts';
-import { endpointsOf } from './endpoints.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
 
 /** A call that the Cluster view draws, from each of `pods`. */
 export type DrawnCall = Pick<WorkloadCall, 'from' | 'service' | 'host' | 'pods'> & { readonly fails: boolean };

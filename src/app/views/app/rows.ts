@@ -5,7 +5,7 @@ import { service } from '../../registry/attachments/network.ts';
 import { disruptionBudget } from '../../registry/attachments/scheduling.ts';
 import { volume } from '../../registry/attachments/volume.ts';
 import { podView } from '../../stage/pod-view.ts';
-import { endpointsOf } from '../../stage/traffic/endpoints.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import { conditionOf, controllerOf, nodeNameOf, splitObjectKey, type World } from '../../state/index.ts';
 import { podStateOf } from '../drawing/parts.ts';

@@ -4,7 +4,7 @@ import { formatNumber, translate } from '../../i18n/index.ts';
 import { sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { answersByVersion } from '../../stage/traffic/version-shares.ts';
 import type { Paint, Point } from '../drawing/model.ts';
-import type { Lane, TimeChart } from '../drawing/time-chart.ts';
+import { clockText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import { SECOND_US } from '../drawing/time-range.ts';
 import type { Users } from './facts.ts';
 
@@ -67,15 +67,20 @@ export function drawUsers(chart: TimeChart, users: Users, y: number): void {
   const [, failed] = sumOf(users.tallies);
   const outcome = failed > 0 ? t('load.failed', { number: formatNumber(failed) }) : t('load.noneFailed');
   const name = tStage('users');
+  // The guide counts from an action, so this total says where it starts.
+  const time = clockText(Math.max(0, chart.range.fromUs));
+  const period = t('load.usersSince', { time });
   const description = tStage('fortune.description', { count: users.rate, failed: users.failedLastMinute });
   const box = { x: 0, y, width: chart.right, height: USERS_HEIGHT };
   sheet.thing({ ...box, name, description, target: { kind: 'actor', key: 'users/traffic' } }, () => {
     const look = { size: 12, bold: true, paint: failed > 0 ? 'bad' : 'ok' } as const;
-    const x = sheet.widthOf(outcome, look) + 48 <= chart.left ? 34 : 0;
+    const fits = (text: string, x: number): boolean => x + sheet.widthOf(text, look) + 6 <= chart.left;
+    const title = fits(period, 0) ? period : t('load.since', { time });
+    const x = fits(title, 34) && fits(outcome, 34) ? 34 : 0;
     if (x > 0) sheet.icon(UsersIcon, { x: 2, y: y + 5 }, 24, 'ink');
-    sheet.text(name, { x, y, bold: true });
+    sheet.text(title, { x, y, size: 12, bold: true, maxWidth: chart.left - x - 2 });
     sheet.text(outcome, { x, y: y + 17, maxWidth: chart.left - x - 2, ...look });
     drawBars(chart, users, { y: y + 3, height: USERS_HEIGHT - 6 });
   });
-  sheet.say(`${name}: ${description}. ${outcome}`);
+  sheet.say(`${name}: ${description}. ${t('load.since', { time })}: ${outcome}`);
 }

@@ -4,7 +4,7 @@ import type { NetworkPolicyPeer, NetworkPolicyPort } from 'kubernetes-types/netw
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { isInCidr } from '../../../simulation/apimachinery/cidr.ts';
 import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
-import { endpointsOf } from '../../stage/traffic/endpoints.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import { objectsOf } from '../drawing/workloads.ts';
 import { portsOf, servicesOf } from './services.ts';

@@ -1,7 +1,7 @@
 // A Service's endpoints as the API lists them, and the pods that they lead to.
 import { translate } from '../../i18n/index.ts';
 import { nameParts, shortPodName } from '../../stage/pod-view.ts';
-import type { Endpoint } from '../../stage/traffic/endpoints.ts';
+import type { Endpoint } from '../../state/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';

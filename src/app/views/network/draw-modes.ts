@@ -2,7 +2,7 @@
 import { Box, Check, Shuffle, X } from 'lucide-react';
 import { inspectionOf, proxyModes, type ProxyMode } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { endpointsOf } from '../../stage/traffic/endpoints.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';

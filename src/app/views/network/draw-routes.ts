@@ -2,7 +2,7 @@
 import { Signpost } from 'lucide-react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { endpointsOf } from '../../stage/traffic/endpoints.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';

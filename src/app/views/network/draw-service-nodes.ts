@@ -3,7 +3,7 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
-import type { Endpoint } from '../../stage/traffic/endpoints.ts';
+import type { Endpoint } from '../../state/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';

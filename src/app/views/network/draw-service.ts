@@ -2,7 +2,7 @@
 import { Boxes } from 'lucide-react';
 import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { endpointsOf, type Endpoint } from '../../stage/traffic/endpoints.ts';
+import { endpointsOf, type Endpoint } from '../../state/endpoints.ts';
 import { entriesOf } from '../../stage/traffic/entries.ts';
 import { splitObjectKey } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';

@@ -7,7 +7,7 @@ import {
   type MachineRecord,
 } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import type { Endpoint } from '../../stage/traffic/endpoints.ts';
+import type { Endpoint } from '../../state/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';

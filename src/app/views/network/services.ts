@@ -1,6 +1,6 @@
 // Which Service the view is about, and the addresses that lead to Services.
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { endpointsOf } from '../../stage/traffic/endpoints.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
 import { entriesOf } from '../../stage/traffic/entries.ts';
 import { balancerAddress } from '../../state/balancer-address.ts';
 import { isReady, matches, splitObjectKey, type World } from '../../state/index.ts';

@@ -2,11 +2,11 @@ import { type Behavior, callsOf } from '../../../protocol/behavior.ts';
 import { value } from '../../apimachinery/quantity.ts';
 import type { AttachedExtension, ProgramExtension } from '../../contracts/image-overrides.ts';
 import type { HttpAnswer, HttpRequest, ProgramDescription, ProgramIo } from '../../contracts/programs.ts';
+import { MAX_QUEUE_US } from '../../contracts/queue-timeout.ts';
 import { Call, type Waiting } from './call.ts';
 import { expand, variableOf } from './variables.ts';
 
 const SECOND_US = 1_000_000;
-const MAX_QUEUE_US = 2 * SECOND_US;
 const GROWTH_STEP_US = 5 * SECOND_US;
 /** A guess that no request has tried for this long is tried anyway, so that every tier shows whether it's connected. */
 const CHECK_US = 5 * SECOND_US;

@@ -2,6 +2,7 @@
 import type { CallsReading, CallState } from '../../../protocol/insides/calls.ts';
 import type { FollowedPacket, PacketRefusal } from '../../../protocol/insides/packets.ts';
 import type { HostNote } from '../../contracts/programs.ts';
+import { isQueueTimeout } from '../../contracts/queue-timeout.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
 
@@ -17,7 +18,7 @@ interface Host {
   failedUs: number;
 }
 
-type Result = Pick<CallState, 'outcome' | 'ip' | 'port' | 'status' | 'tookUs' | 'stopped'>;
+type Result = Pick<CallState, 'outcome' | 'ip' | 'port' | 'status' | 'isQueueTimeout' | 'tookUs' | 'stopped'>;
 
 export class CallSummary {
   private readonly hosts = new Map<string, Host>();
@@ -55,7 +56,8 @@ export class CallSummary {
     if (port === DNS_PORT) return void (this.dnsStopped = stopped);
     const answered = protocol !== 'HTTP' ? 'ok' : status === undefined ? 'not-http' : status < 400 ? 'ok' : 'status';
     const ended = outcome === 'open' ? answered : outcome;
-    this.add(this.names.get(ip) ?? ip, { outcome: ended, ip, port, status, tookUs, stopped });
+    const result = { outcome: ended, ip, port, status, tookUs, stopped } as const;
+    this.add(this.names.get(ip) ?? ip, isQueueTimeout(packet) ? { ...result, isQueueTimeout: true } : result);
   }
 
   private add(name: string, result: Result): void {

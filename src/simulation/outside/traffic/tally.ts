@@ -5,6 +5,7 @@ import type {
   TargetTally,
   TrafficStreamInspection,
 } from '../../../protocol/insides/traffic.ts';
+import { isQueueTimeout } from '../../contracts/queue-timeout.ts';
 
 export type Outcome = keyof TrafficOutcome;
 
@@ -15,11 +16,9 @@ const MAX_TARGETS = 40;
 const SLOW_US = 500_000;
 /** A request that is lost sooner was reported as unreachable. */
 const TIMEOUT_US = 10_000_000;
-/** An application with a behavior responds with a 503 when a request has waited this long for a CPU. */
-const QUEUE_TIMEOUT_US = 2_000_000;
 
-const hasTimedOut = ({ outcome, status, tookUs }: RequestRecord): boolean =>
-  outcome === 'lost' ? tookUs >= TIMEOUT_US : status === 503 && tookUs >= QUEUE_TIMEOUT_US;
+const hasTimedOut = (request: RequestRecord): boolean =>
+  request.outcome === 'lost' ? request.tookUs >= TIMEOUT_US : isQueueTimeout(request);
 
 /** Counts request outcomes, in total and per second. */
 export class Tally {

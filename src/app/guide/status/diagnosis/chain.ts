@@ -1,6 +1,6 @@
 // Explains a failure that reached its sender through calls between workloads.
 import { type Language, translate } from '../../../i18n/index.ts';
-import { endpointsOf } from '../../../stage/traffic/endpoints.ts';
+import { endpointsOf } from '../../../state/endpoints.ts';
 import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/calls.ts';
 import { keyOf, splitObjectKey } from '../../../state/objects.ts';
@@ -85,7 +85,9 @@ export function chainOf(problem: Problem, world: World, atUs: number, language: 
   const names = [...callers.map(nameIn), to];
   const reason = reasonOf(problem);
   const values = { from: names.at(-2)!, to };
-  const share = 'share' in requests ? (requests.share > 0 ? requestOutcomesOf(requests.share) : 'few') : undefined;
+  // The sentence names no Service, so it can give a number only if that is the share of all requests.
+  const share =
+    'share' in requests && (requests.isOnly && requests.share > 0 ? requestOutcomesOf(requests.share) : 'few');
   const symptom = share ? t(`chain.share.${share as 'few'}`) : t('chain.call', { from: names[0]! });
   const steps = callers.map((_, at) => t('chain.step', { from: names[at]!, to: names[at + 1]! }));
   return {

@@ -26,8 +26,9 @@ const askFor = (
   );
 
 export interface Failure {
-  /** The Service that users ask and the share that fails, or else who sent the request. */
-  readonly requests: { readonly service: string; readonly share: number } | { readonly by: string };
+  /** The Service that users ask, the share that fails and whether they ask no other, or else who sent the request. */
+  readonly requests:
+    { readonly service: string; readonly share: number; readonly isOnly: boolean } | { readonly by: string };
   /** Each different way in which they stopped, newest first. */
   readonly stops: readonly Stop[];
 }
@@ -60,10 +61,11 @@ function userFailures(store: Store, { users, nowUs }: StatusFacts): Promise<Fail
   if (users !== 'failing' && users !== 'down') return [];
   const tallies = store.tallies.between(nowUs - RECENT_US, nowUs);
   const failed = tallies.filter((tally) => tally.failed > 0 && tally.atUs > nowUs - FAILING_US);
+  const isOnly = new Set(tallies.map(({ service }) => service)).size === 1;
   const talliesOf = (name: string) => tallies.filter(({ service }) => service === name);
   return (
     [...new Set(failed.map(({ service }) => service))]
-      .map((service) => ({ service, share: failingShare(talliesOf(service), nowUs) ?? 0 }))
+      .map((service) => ({ service, share: failingShare(talliesOf(service), nowUs) ?? 0, isOnly }))
       // Equal shares can differ in their last digits.
       .sort((a, b) => Math.round((b.share - a.share) * 100) || a.service.localeCompare(b.service))
       .slice(0, MAX_SERVICES)

@@ -7,7 +7,7 @@ import type {
 } from '../../../../protocol/index.ts';
 import { selectorFromSet } from '../../../../simulation/apimachinery/labels.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
-import { endpointsOf } from '../../../stage/traffic/endpoints.ts';
+import { endpointsOf } from '../../../state/endpoints.ts';
 import { nodeNameOf, splitObjectKey, type World } from '../../../state/index.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
 import { keyOf, objectsOf, selects } from '../../../views/drawing/workloads.ts';

@@ -1,6 +1,6 @@
 // Finds the requests that succeed in spite of a problem.
 import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { endpointsOf } from '../../../stage/traffic/endpoints.ts';
+import { endpointsOf } from '../../../state/endpoints.ts';
 import type { Store } from '../../../state/index.ts';
 import { isProxyDown } from './request-signs.ts';
 import { SECOND_US } from './signs.ts';

@@ -1,8 +1,8 @@
 import { givenBefore, inspectionOf } from '../../../../protocol/index.ts';
 import type { LoadReading, ObjectRecord, TallyRecord, TrafficStreamInspection } from '../../../../protocol/index.ts';
-import { endpointsOf } from '../../../stage/traffic/endpoints.ts';
+import { endpointsOf } from '../../../state/endpoints.ts';
 import { entriesOf, rulesFor } from '../../../stage/traffic/entries.ts';
-import { countOf, LATELY_US, responseTimesOf, type ResponseTimes } from '../../../stage/traffic/response-times.ts';
+import { LATELY_US, responseTimesOf, type ResponseTimes } from '../../../stage/traffic/response-times.ts';
 import { conditionOf, isReady, parseTime, type Store, type World } from '../../../state/index.ts';
 import { latestStream, loadKeyOf, loadOf, rateChanges } from '../../../state/traffic.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
@@ -25,8 +25,6 @@ export interface LoadFacts extends ResponseTimes {
   readonly waiting: number;
   /** The response time before the latest change of rate that found it fast. */
   readonly usualUs: number | undefined;
-  /** The requests that timed out since that change. */
-  readonly timedOut: number;
 }
 
 /** A request can time out this long after its queue has emptied. */
@@ -84,11 +82,10 @@ export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
     (pod) =>
       !pod.object.metadata.deletionTimestamp && pod.object['status']?.phase !== 'Failed' && rootOf(world, pod) === key,
   );
-  const until = (toUs: number, fromUs = toUs - LATELY_US): TallyRecord[] =>
-    tallies.between(fromUs, toUs).filter(({ service }) => service === stream.service);
+  const until = (toUs: number): TallyRecord[] =>
+    tallies.between(toUs - LATELY_US, toUs).filter(({ service }) => service === stream.service);
   const { starts, rateBefore = rate, endUs } = gesturesOf(store, stream, nowUs);
   const calm = starts.findLast(({ atUs }) => until(atUs).every(({ slow, failed }) => !slow && !failed));
-  const since = until(nowUs, calm?.atUs ?? 0);
   const times = responseTimesOf(until(nowUs));
   const { waiting, earlier, emptiedUs } = queuesOf(world, pods, nowUs);
   const stateOf = (): LoadFacts['state'] => {
@@ -116,6 +113,5 @@ export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
     loads: pods.flatMap((pod) => loadOf(world, keyOf(pod)) ?? []),
     waiting,
     usualUs: calm && responseTimesOf(until(calm.atUs)).latencyUs,
-    timedOut: countOf(since, 'timedOut'),
   };
 }

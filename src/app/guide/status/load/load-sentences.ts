@@ -1,7 +1,7 @@
 import type { AutoscalerReading } from '../../../../protocol/index.ts';
 import { formatDuration, formatNumber, formatSpan, translate, type Language } from '../../../i18n/index.ts';
 import { amountsOf, calculationOf, phaseOf } from '../../../stage/decisions/autoscaling.ts';
-import { percentOf } from '../../../stage/nodes/pod-load.ts';
+import { percentOf } from '../../../state/traffic.ts';
 import { conditionOf, isReady, keyOf, type World } from '../../../state/index.ts';
 import { compact } from '../../document/model.ts';
 import type { LoadFacts } from './load-facts.ts';
@@ -35,7 +35,7 @@ const unbrokenSpan = (us = 0): string => formatSpan(us).replace(' ', '\u00a0');
 /** What the pods and the users experience. */
 export function effectText(load: LoadFacts, language: Language): string {
   const t = translate('load', language);
-  const { state, latencyUs, usualUs, timesOut, timedOut } = load;
+  const { state, latencyUs, usualUs, timesOut } = load;
   if (state === 'measuring' || state === 'stopped') return '';
   const times = { now: unbrokenSpan(latencyUs), before: unbrokenSpan(usualUs) };
   // The comparison is with the time before the load, so it can't say which way the response time is moving.
@@ -44,7 +44,6 @@ export function effectText(load: LoadFacts, language: Language): string {
     !(load.autoscaler && state !== 'overloaded') && cpuSentence(load, language),
     latencyUs !== undefined && t(state !== 'cured' && latencyUs > 2 * (usualUs ?? Infinity) ? slower : 'takes', times),
     timesOut && t(latencyUs === undefined ? 'allTimeOut' : 'someTimeOut'),
-    state === 'cured' && timedOut > 0 && t('timedOut', { count: timedOut, number: formatNumber(timedOut) }),
   ).join(' ');
 }
 

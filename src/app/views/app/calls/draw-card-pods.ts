@@ -1,5 +1,6 @@
 import { Box, PowerOff, Trash2, X } from 'lucide-react';
-import { describeLoad, percentOf } from '../../../stage/nodes/pod-load.ts';
+import { describeLoad } from '../../../registry/components/load-text.ts';
+import { percentOf } from '../../../state/traffic.ts';
 import { loadOf } from '../../../state/traffic.ts';
 import type { Rect } from '../../drawing/model.ts';
 import { drawPod } from '../../drawing/parts.ts';

@@ -1,6 +1,7 @@
 import { CircleHelp, Globe, Users } from 'lucide-react';
 import { translate } from '../../../i18n/index.ts';
-import { describeLoad, percentOf } from '../../../stage/nodes/pod-load.ts';
+import { describeLoad } from '../../../registry/components/load-text.ts';
+import { percentOf } from '../../../state/traffic.ts';
 import { shortNames } from '../../../stage/short-names.ts';
 import type { Rect } from '../../drawing/model.ts';
 import { objectTarget } from '../../drawing/records.ts';

@@ -20,7 +20,7 @@ function resultOf({ tallies, atUs }: Snapshot, stream: TrafficStreamInspection, 
       : { state: 'ok', tookUs: isShared ? last.latencyUs : responseTimesOf(recent).latencyUs };
   return {
     state: answered > 0 ? 'partial' : 'failing',
-    outcome: OUTCOMES[example.outcome],
+    outcome: responseTimesOf(recent).timesOut ? 'timeout' : OUTCOMES[example.outcome],
     status: example.status,
     policies: example.stopped && [],
     atUs: example.askedUs,

@@ -1,4 +1,4 @@
-import { percentOf } from '../../../stage/nodes/pod-load.ts';
+import { percentOf } from '../../../state/traffic.ts';
 import { podView } from '../../../stage/pod-view.ts';
 import type { WorkloadCall } from '../../../state/calls.ts';
 import { splitObjectKey, type World } from '../../../state/index.ts';
@@ -40,7 +40,8 @@ function calleeOf(world: World, rows: readonly Row[], { from, host, ip = host }:
 }
 
 function edgeOfCall(world: World, rows: readonly Row[], call: WorkloadCall): Edge {
-  const { from, service, host, port, state, outcome, status, tookUs, atUs, guessedFrom } = call;
+  const { from, service, host, port, state, status, tookUs, atUs, guessedFrom } = call;
+  const outcome = call.isQueueTimeout ? 'timeout' : call.outcome;
   const { ports = [], clusterIP = 'None' } = world.object(service ?? '')?.object['spec'] ?? {};
   const hasPort = (ports as readonly { readonly port: number }[]).some((one) => one.port === port);
   return {

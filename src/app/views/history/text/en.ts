@@ -41,6 +41,8 @@ export const history = {
     title: 'Requests per second',
     rate: '{{rate}} req/s',
     failed: '{{number}} failed',
+    usersSince: 'Users since {{time}}',
+    since: 'Since {{time}}',
     noneFailed: 'None failed',
   },
   counts: {

@@ -44,6 +44,8 @@ export const history: Translation<typeof en> = {
     title: '초당 요청 수',
     rate: '초당 {{rate}}건',
     failed: '{{number}}건 실패',
+    usersSince: '{{time}} 이후 사용자',
+    since: '{{time}} 이후',
     noneFailed: '실패 없음',
   },
   counts: {

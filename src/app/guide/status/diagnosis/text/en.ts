@@ -176,13 +176,13 @@ export const diagnosis = {
     throttled: {
       title_one: '{{who}} is throttled by its CPU limit.',
       title_other: '{{who}} are throttled by their CPU limits.',
-      text: 'The container `{{container}}` is overloaded: it gets only {{millicores}}m of CPU, so its {{probe}} probe times out. Raise the limit, add replicas or reduce the load.',
+      text: 'The container `{{container}}` is overloaded: it gets only {{millicores}}m (1000m is one CPU), so its {{probe}} probe times out. Raise the limit, add replicas or reduce the load.',
       text_starting:
-        "With only {{millicores}}m of CPU, the container `{{container}}` hadn't opened a port when its {{probe}} probe ran. Raise the limit, or allow more time with a startup probe.",
+        "With only {{millicores}}m (1000m is one CPU), the container `{{container}}` hadn't opened a port when its {{probe}} probe ran. Raise the limit, or allow more time with a startup probe.",
     },
     contended: {
       title: "{{who}} can't get enough CPU on a busy node.",
-      text: 'The CPUs of {{node}} are fully used, and are shared by requests. The container `{{container}}` got {{millicores}}m, too little to pass its {{probe}} probe. Raise its CPU request.',
+      text: 'The CPUs of {{node}} are fully used, and are shared by requests. The container `{{container}}` got {{millicores}}m (1000m is one CPU), too little to pass its {{probe}} probe. Raise its CPU request.',
     },
     overloaded: {
       title_one: '{{who}} is overloaded.',

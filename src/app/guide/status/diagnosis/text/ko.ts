@@ -178,13 +178,13 @@ export const diagnosis: Translation<typeof english> = {
     throttled: {
       title_one: '{{who}}가 CPU 제한에 걸려 스로틀링됩니다.',
       title_other: '{{who}}가 CPU 제한에 걸려 스로틀링됩니다.',
-      text: '`{{container}}` 컨테이너가 과부하 상태입니다. CPU를 {{millicores}}m만 쓸 수 있어 {{probe}} 프로브가 시간 초과됩니다. 제한이나 레플리카를 늘리거나 부하를 줄이세요.',
+      text: '`{{container}}` 컨테이너가 과부하 상태입니다. CPU를 {{millicores}}m(1000m은 CPU 1개)만 쓸 수 있어 {{probe}} 프로브가 시간 초과됩니다. 제한이나 레플리카를 늘리거나 부하를 줄이세요.',
       text_starting:
-        'CPU를 {{millicores}}m만 쓸 수 있어 `{{container}}` 컨테이너가 {{probe}} 프로브 전에 포트를 열지 못했습니다. 제한을 늘리거나 startup 프로브로 시간을 더 주세요.',
+        'CPU를 {{millicores}}m(1000m은 CPU 1개)만 쓸 수 있어 `{{container}}` 컨테이너가 {{probe}} 프로브 전에 포트를 열지 못했습니다. 제한을 늘리거나 startup 프로브로 시간을 더 주세요.',
     },
     contended: {
       title: '노드가 바빠서 {{who}}가 CPU를 충분히 받지 못합니다.',
-      text: '{{node}}의 CPU가 모두 사용 중이어서 리소스 요청에 비례해 나뉩니다. `{{container}}` 컨테이너는 {{millicores}}m만 받아 {{probe}} 프로브를 통과하지 못했습니다. CPU 리소스 요청을 늘리세요.',
+      text: '{{node}}의 CPU가 모두 사용 중이어서 리소스 요청에 비례해 나뉩니다. `{{container}}` 컨테이너는 {{millicores}}m(1000m은 CPU 1개)만 받아 {{probe}} 프로브를 통과하지 못했습니다. CPU 리소스 요청을 늘리세요.',
     },
     overloaded: {
       title_one: '{{who}}가 과부하 상태입니다.',

@@ -37,8 +37,6 @@ export const load = {
   stillSlower: 'A response still takes **{{now}}**, instead of the usual {{before}}.',
   someTimeOut: 'Some requests time out.',
   allTimeOut: 'Every request times out.',
-  timedOut_one: 'Since the load rose, {{number}} request timed out.',
-  timedOut_other: 'Since the load rose, {{number}} requests timed out.',
   starting_one: "The new pod gets requests when it's Ready.",
   starting_other: "The new pods get requests when they're Ready.",
   notReady_one: '{{count}} pod gets no requests until it passes its readiness probe.',

@@ -39,8 +39,6 @@ export const load: Translation<typeof english> = {
   stillSlower: '응답 시간은 아직 **{{now}}**입니다(평소 {{before}}).',
   someTimeOut: '일부 요청은 시간 초과됩니다.',
   allTimeOut: '모든 요청이 시간 초과됩니다.',
-  timedOut_one: '부하가 늘어난 뒤로 요청 {{number}}건이 시간 초과되었습니다.',
-  timedOut_other: '부하가 늘어난 뒤로 요청 {{number}}건이 시간 초과되었습니다.',
   starting_one: '새 파드는 Ready가 되면 요청을 받습니다.',
   starting_other: '새 파드는 Ready가 되면 요청을 받습니다.',
   notReady_one: '파드 {{count}}개는 readiness 프로브를 통과할 때까지 요청을 받지 않습니다.',

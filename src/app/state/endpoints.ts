@@ -1,8 +1,6 @@
-import { useStore } from 'zustand';
-import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { splitObjectKey, type World } from '../../state/index.ts';
-import { useRevision } from '../desired-state/useWorkloads.ts';
+import { MAX_DETAILED_NODES } from '../../protocol/fleet.ts';
+import { splitObjectKey } from './objects.ts';
+import type { World } from './world.ts';
 
 /** An entry of an EndpointSlice, as the API has it. */
 interface SliceEndpoint {
@@ -59,7 +57,7 @@ export function endpointsOf(world: World, service: string): Endpoint[] {
   return [...byPod.values()];
 }
 
-const isUnready = ({ ready, terminating }: Endpoint): boolean => !ready && !terminating;
+export const isUnready = ({ ready, terminating }: Endpoint): boolean => !ready && !terminating;
 
 /** The Services that have no ready endpoint or one that can't respond, and after them those with an unready one. */
 export function troubledServices(world: World, services: readonly string[]): string[] {
@@ -71,20 +69,4 @@ export function troubledServices(world: World, services: readonly string[]): str
   );
   const degraded = all.filter(({ endpoints }) => endpoints.some(isUnready));
   return [...new Set([...failing, ...degraded])].map(({ key }) => key);
-}
-
-/** How many endpoints a Service has, how many are ready or ought to be, and how many ready ones can't respond. */
-export function useEndpoints(service: string): {
-  readonly total: number;
-  readonly ready: number;
-  readonly expected: number;
-  readonly dead: number;
-} {
-  const { world } = useAppStore();
-  useRevision();
-  useStore(world.poweredOff.cell(''));
-  const all = endpointsOf(world, service);
-  const ready = all.filter((endpoint) => endpoint.ready);
-  const expected = ready.length + all.filter(isUnready).length;
-  return { total: all.length, ready: ready.length, expected, dead: ready.filter(({ dead }) => dead).length };
 }

@@ -1,5 +1,6 @@
 import { nodeNameOf, type ObjectRecord } from '../../protocol/index.ts';
-import { isReady, store } from '../state/index.ts';
+import { isReady } from './objects.ts';
+import { store } from './page.ts';
 
 /**
  * Whether kubectl counts all of a pod's containers as ready although its NotReady node has made the pod not Ready. READY
