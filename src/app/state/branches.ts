@@ -145,8 +145,8 @@ export class Branches {
   private lastStep(commands: readonly LoggedCommand[]): number {
     const { lesson, playback } = this.store;
     const isStep = (entry: LoggedCommand): boolean => isDone(entry) && !this.continuesGesture(entry);
-    if (lesson.getState().id !== '') return commands.findLastIndex(isStep);
-    const index = commands.findLastIndex((entry) => isStep(entry) && !hadNoEffect(this.store, entry));
+    const isInLesson = lesson.getState().id !== '';
+    const index = commands.findLastIndex((entry) => isStep(entry) && (isInLesson || !hadNoEffect(this.store, entry)));
     return index < commands.length - playback.getState().done ? -1 : index;
   }
 

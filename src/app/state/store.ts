@@ -146,7 +146,7 @@ export class Store {
   /** Sends input to the terminal. The output goes to the transcript. */
   type(input: string, columns?: number, terminal = this.transcript.getState().active): void {
     const ended = ({ exitCode }: CommandResult): void => {
-      if (exitCode !== 0) this.transcript.setState({ failedUs: this.playback.getState().nowUs });
+      this.transcript.setState({ failedUs: exitCode === 0 ? -1 : this.playback.getState().nowUs });
     };
     const { typedHere, epoch } = this.transcript.getState();
     typedHere.set(input.trim(), epoch);

@@ -20,7 +20,7 @@ export interface TranscriptState {
   readonly runs: boolean;
   /** Whether the offer also focuses the terminal. */
   readonly focuses: boolean;
-  /** When the last failed command ended, in virtual µs. */
+  /** When the last command ended, in virtual µs, if it failed. Otherwise -1. */
   readonly failedUs: number;
   /** What was typed on this page, not replayed or typed by another viewer, with the `epoch` at that time. */
   readonly typedHere: Map<string, number>;
@@ -57,7 +57,8 @@ export function takeOutput(transcript: Transcript, output: readonly OutputRecord
 
 /** Removes output after `atUs`, where a new branch starts. A negative time also closes the extra tabs. */
 export function truncateOutput(transcript: Transcript, atUs: number): void {
-  transcript.setState(({ records, epoch }) => ({
+  transcript.setState(({ records, epoch, failedUs }) => ({
+    failedUs: failedUs > atUs ? -1 : failedUs,
     records: records.filter((record) => record.atUs <= atUs),
     epoch: epoch + 1,
     ...(atUs < 0 && oneTab),

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { translate, useLanguage, type Language } from '../../i18n/index.ts';
+import { formatVirtual, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { runFault, targetLabel } from '../../registry/faults/index.ts';
 import { openRepairs } from '../../registry/faults/repairs.ts';
 import { isTerminalBusy, store, useLocked } from '../../state/index.ts';
@@ -146,9 +146,11 @@ function noticesOf(
 ): Block[] {
   if ((topic === 'news' && !action) || topic === 'past' || topic === 'opening') return [];
   const t = translate('status', language);
+  // A decision is worded in the present tense, and may be minutes old.
+  const later = news && { ...describeDecision(news, language), time: formatVirtual(news.atUs).slice(0, 8) };
   return compact<Block>(
     commandFailed === true && !isPast && { kind: 'note', text: t('commandFailed.note') },
-    action && topic !== 'load' && news && { kind: 'note', text: t('since', describeDecision(news, language)) },
+    action && topic !== 'load' && later && { kind: 'note', text: t('since', later) },
   );
 }
 

@@ -77,9 +77,11 @@ export function wordsOfAction(action: ActionRecord, facts: StatusFacts, language
 }
 
 /** Whether a problem is about the action's own objects. */
-function concerns({ keys }: KnownProblem, action: ActionRecord): boolean {
+function concerns({ keys, cause }: KnownProblem, action: ActionRecord): boolean {
   const { subjects, wait } = action;
-  const nodes = isAboutProcess(action) ? subjects.map((process) => `nodes/${process.split('/')[0]}`) : [];
+  // No process that stops or starts makes its node run out of disk space or memory.
+  const isOfMachine = isAboutProcess(action) && !cause.endsWith('Pressure');
+  const nodes = isOfMachine ? subjects.map((process) => `nodes/${process.split('/')[0]}`) : [];
   const own = [...subjects, ...nodes, ...(wait?.objects ?? []), ...(stepOf(action, 'created')?.objects ?? [])];
   return keys.some((key) => own.includes(key));
 }
@@ -207,7 +209,9 @@ export function chooseStatus(
   const tellersOf = ({ failsRequests }: KnownProblem): readonly ActionRecord[] =>
     actions.filter((one) => one === action || (!one.result && !(facts.outage && failsRequests)));
   const isTold = (one: KnownProblem): boolean =>
-    one.isOutage || (one.isNodeFailure && tellersOf(one).some((other) => isAboutNode(other) && concerns(one, other)));
+    one.isOutage ||
+    (one.isNodeFailure && !one.failsRequests && one.keys.includes(`nodes/${facts.outage?.actor.split('/')[0]}`)) ||
+    (one.isNodeFailure && tellersOf(one).some((other) => isAboutNode(other) && concerns(one, other)));
   const isObstacleOf = (one: KnownProblem, other: ActionRecord): boolean =>
     other.wait?.obstacle !== undefined && !isTold(one) && concerns(one, other);
   const problem = chosen
@@ -230,7 +234,8 @@ export function chooseStatus(
       (one) =>
         one !== offered &&
         !isTold(one) &&
-        !(one.isQuiet && action && concerns(one, action)) &&
+        one.cause !== 'recovering' &&
+        !(one.isQuiet && actions.some((other) => (other === action || !other.result) && concerns(one, other))) &&
         !others.some((other) => isObstacleOf(one, other)),
     ),
     load,

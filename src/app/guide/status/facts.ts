@@ -93,7 +93,10 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   const { outage, standby } = readOutages(store);
   const fault = (about: string) => marks.about(about).findLast(({ kind, atUs }) => kind === 'fault' && atUs <= nowUs);
   const [machine = ''] = outage?.actor.split('/') ?? [];
-  const isDemo = actions.length === 0 && isUntouched(store);
+  const [pods, users] = [countPods(store), usersOf(store, nowUs)];
+  // Acting in the past, or undoing a story, can leave a shop that isn't set up yet.
+  const isRunning = !state.ready || isPast(state) || (pods.ready === pods.total && users !== 'none');
+  const isDemo = actions.length === 0 && isRunning && isUntouched(store);
   const { failedUs } = transcript.getState();
   const silentNodes = silentNodesOf(store, actions);
   const facts: StatusFacts = {
@@ -101,9 +104,9 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     cluster: isDemo ? 'demo' : state.ready ? 'other' : 'loading',
     nowUs,
     isPast: isPast(state),
-    pods: countPods(store),
+    pods,
     ...standInFacts(store),
-    users: usersOf(store, nowUs),
+    users,
     outage: outage && {
       ...outage,
       startUs: fault(outage.state === 'off' ? machine : outage.actor)?.atUs,
@@ -119,7 +122,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
       nowUs,
       !given.setup && !given.exploring && actions.some(({ kind }) => kind !== 'import'),
     ),
-    commandFailed: failedUs > nowUs - NEWS_US && failedUs >= (marks.lastAct(nowUs)?.atUs ?? Infinity),
+    commandFailed: failedUs > Math.max(0, nowUs - NEWS_US) && failedUs >= (marks.lastAct(nowUs)?.atUs ?? Infinity),
     ...retryFacts(store, actions, nowUs),
     wait: isPast(state) ? undefined : waitOf(store, outage, actions, silentNodes),
   };
@@ -224,13 +227,20 @@ function usersOf({ tallies }: Store, nowUs: number): StatusFacts['users'] {
 }
 
 /** The timers that the user waits for. A system pod may not be drawn, so its timer counts only if an action needs it. */
-function upcomingOf({ playback }: Store, actions: readonly ActionRecord[]): Wait[] {
+function upcomingOf({ playback, world }: Store, actions: readonly ActionRecord[]): Wait[] {
   const isSystem = (key: string): boolean => key.startsWith('pods/kube-system/');
   const awaited = actions.flatMap(({ subjects, wait }) => [
     ...subjects,
     ...(wait?.objects.every(isSystem) ? wait.objects : []),
   ]);
-  return playback.getState().upcoming.filter(([, , key]) => !isSystem(key) || awaited.includes(key));
+  // An eviction timer runs on although its pod is being deleted, or is about to be because its node is gone.
+  const isMoot = ([, kind, key]: Wait): boolean => {
+    const pod = kind === 'eviction' && world.object(key);
+    return !!pod && (!!pod.object.metadata.deletionTimestamp || !world.object(`nodes/${nodeNameOf(pod)}`));
+  };
+  return playback
+    .getState()
+    .upcoming.filter((wait) => !isMoot(wait) && (!isSystem(wait[2]) || awaited.includes(wait[2])));
 }
 
 function waitOf(

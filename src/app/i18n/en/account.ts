@@ -298,7 +298,7 @@ export const account = {
       unschedulable_one: '{{count}} pod is Pending because no node can run it.',
       unschedulable_other: '{{count}} pods are Pending because no node can run them.',
       image: "An image can't be pulled.",
-      crash: 'A container keeps exiting.',
+      crash: 'A container has exited.',
       config: "A container can't be created.",
       refused: "The new pods can't be created.",
     },

@@ -55,7 +55,7 @@ export const status = {
     text: 'The terminal shows the error.',
     note: 'Your last command in the terminal failed.',
   },
-  since: '**Since then:** {{text}}',
+  since: '**Later, at {{time}}:** {{text}}',
   news: {
     joined: '{{machine}} joined the cluster.',
     evicted: '{{name}} is being evicted.',
@@ -158,6 +158,11 @@ export const status = {
     'job-back-off': 'The Job {{name}} will retry in {{time}}.',
     'cloud-refusal': 'The cloud request for {{name}} will be retried in {{time}}.',
     silence: '{{name}} will be marked NotReady in {{time}}.',
+    restart: '{{name}} will restart in {{time}}.',
+    former: 'The previous Lease of {{name}} expires in {{time}}.',
+    lease: 'The Lease of {{name}} expires in {{time}}.',
+    ends: 'The Lease of {{name}} expires in {{time}}.',
+    exit: "In {{time}}, a leader that can't renew its Lease has to exit.",
     'progress-deadline': 'The rollout of {{name}} reaches its progress deadline in {{time}}.',
   },
   storm: {

@@ -301,7 +301,7 @@ export const account: Translation<typeof english> = {
       unschedulable_one: '실행할 노드가 없어 파드 {{count}}개가 Pending 상태입니다.',
       unschedulable_other: '실행할 노드가 없어 파드 {{count}}개가 Pending 상태입니다.',
       image: '이미지를 받을 수 없습니다.',
-      crash: '컨테이너가 계속 종료됩니다.',
+      crash: '컨테이너가 종료되었습니다.',
       config: '컨테이너를 생성할 수 없습니다.',
       refused: '새 파드를 생성할 수 없습니다.',
     },

@@ -57,7 +57,7 @@ export const status: Translation<typeof english> = {
     text: '터미널에서 오류를 확인하세요.',
     note: '터미널에서 마지막으로 실행한 명령이 실패했습니다.',
   },
-  since: '**그 뒤:** {{text}}',
+  since: '**그 뒤 {{time}}:** {{text}}',
   news: {
     joined: '{{machine}}이(가) 클러스터에 조인했습니다.',
     evicted: '{{name}}이(가) 축출됩니다.',
@@ -160,6 +160,11 @@ export const status: Translation<typeof english> = {
     'job-back-off': '{{time}} 뒤에 잡 {{name}}이(가) 다시 시도합니다.',
     'cloud-refusal': '{{time}} 뒤에 {{name}}의 클라우드 요청을 다시 시도합니다.',
     silence: '{{time}} 뒤에 {{name}}이(가) NotReady로 표시됩니다.',
+    restart: '{{time}} 뒤에 {{name}}이(가) 다시 시작됩니다.',
+    former: '{{time}} 뒤에 {{name}}의 이전 Lease가 만료됩니다.',
+    lease: '{{time}} 뒤에 {{name}}의 Lease가 만료됩니다.',
+    ends: '{{time}} 뒤에 {{name}}의 Lease가 만료됩니다.',
+    exit: 'Lease를 갱신하지 못하는 리더는 {{time}} 뒤에 종료됩니다.',
     'progress-deadline': '{{time}} 뒤에 {{name}}의 롤아웃이 제한 시간을 초과합니다.',
   },
   storm: {

@@ -5,8 +5,18 @@ import type { FaultArguments, Faults, Subject } from './fault.ts';
 const API_SERVER = 'kube-apiserver';
 const SLOW_MS = 500;
 
+/** Processes on one machine don't use the network, so that machine has no link to its own API server. */
+function hasOnlyApiServer(machine: string): boolean {
+  const { world } = store();
+  const hosts = world.machinesByRole
+    .keys('control-plane')
+    .filter((name) => world.get('actors', `${name}/${API_SERVER}`));
+  return hosts.length === 1 && hosts[0] === machine;
+}
+
 /** The link that matters to a subject: the one to the API server or, for an etcd member, all of them. */
 function linkOf({ machine, process }: Subject): readonly FaultArguments[] {
+  if (machine && hasOnlyApiServer(machine.name)) return [];
   if (machine) return [{ target: machine.name, peer: machine.role === 'etcd' ? '*' : API_SERVER }];
   // A container runtime never talks to the API server.
   return process && !/^(kube-apiserver|containerd|crio|dockerd)$/.test(process.component)

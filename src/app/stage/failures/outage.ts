@@ -137,14 +137,19 @@ function stateOf(world: World, { id, machine, component, state }: ActorRecord): 
   if (world.get('machines', machine)?.powered === false) return 'off';
   if (state !== 'running') return state;
   // A cut link to the API server counts as an outage of its client only.
-  const ends = component === 'kube-apiserver' ? [] : [id, ...(component === 'etcd' ? [machine] : [])];
+  if (component === 'kube-apiserver') return undefined;
   // The same goes for a link between the control plane's machine and a worker node.
   const isWorker = (end: string): boolean => world.get('machines', end)?.role === 'worker';
-  const isCut = [...world.tables.links.values()].some(
-    ({ a, b, cut }) => cut && (ends.includes(a) || ends.includes(b)) && ![a, b].some(isWorker),
-  );
+  const cutsOff = (end: string, peer: string): boolean =>
+    !isWorker(peer) && (end === id || (end === machine && component === 'etcd' && needsLink(world, machine, peer)));
+  const isCut = [...world.tables.links.values()].some(({ a, b, cut }) => cut && (cutsOff(a, b) || cutsOff(b, a)));
   return isCut ? 'cut' : undefined;
 }
+
+/** Whether etcd on a machine needs that machine's link to `peer`. An API server beside it doesn't use the network. */
+const needsLink = (world: World, machine: string, peer: string): boolean =>
+  !world.get('actors', `${machine}/kube-apiserver`) ||
+  (peer !== 'kube-apiserver' && membersOf(world, 'etcd').length > 1);
 
 interface Held {
   readonly holder: string;

@@ -94,8 +94,10 @@ export const podCauses: readonly Cause<PodSigns>[] = [
     return /^Failed(Mount|AttachVolume)/.test(warning) && /Creating|Initializing/.test(waiting);
   }),
   row('tinyLimit', ['pod', 'requests-limits', POD], ({ detail }) => detail?.includes('memory limit too low')),
-  row('podNetwork', ['node', 'nine-steps', POD], ({ warning, waiting }) => {
-    return /SandBox|NetworkNotReady/.test(warning) && /Creating|Initializing/.test(waiting);
+  row('podNetwork', ['node', 'nine-steps', POD], ({ warning, waiting, detail = '' }) => {
+    // A sandbox also fails if the kubelet can't reach the container runtime.
+    const isOfNetwork = /SandBox|NetworkNotReady/.test(warning) && !detail.includes('dial unix');
+    return isOfNetwork && /Creating|Initializing/.test(waiting);
   }),
   row('hung', ['pod', 'probes', POD], ({ hangs }) => hangs),
   row('unknownImage', ['pod', 'container-runtime', POD], ({ isUnknownImage }) => isUnknownImage),

@@ -60,11 +60,12 @@ function clusterProblems(moment: Moment, { imageProblems = [], setup }: StatusFa
   const nodes = problemsOf(nodeCauses, all);
   const silent = all.flatMap((node) => (node.failure || node.runtime !== 'running' ? node.key : []));
   const pressed = nodes.filter(({ cause }) => cause.id.endsWith('Pressure')).flatMap(({ keys }) => keys);
-  // The status of a pod on a silent node is out of date, and an eviction is part of its node's problem.
+  // The status of a pod on a silent or deleted node is out of date, and an eviction is part of its node's problem.
   const isOwnTrouble = (pod: ObjectRecord): boolean => {
     const { metadata, status } = pod.object;
     const node = `nodes/${nodeNameOf(pod)}`;
-    if (silent.includes(node) || (pressed.includes(node) && status?.reason === 'Evicted')) return false;
+    const isOrphan = nodeNameOf(pod) !== '' && !world.object(node);
+    if (isOrphan || silent.includes(node) || (pressed.includes(node) && status?.reason === 'Evicted')) return false;
     // A node's shutdown terminated it, and its controller replaces it.
     if (status?.reason === 'Terminated' && metadata.ownerReferences?.length) return false;
     return isOwnPod(pod) && (!metadata.deletionTimestamp || !!metadata.finalizers?.length) && !isRetried(moment, pod);

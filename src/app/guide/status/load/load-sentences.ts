@@ -3,6 +3,7 @@ import { formatDuration, formatNumber, formatSpan, translate, type Language } fr
 import { amountsOf, calculationOf, phaseOf } from '../../../stage/decisions/autoscaling.ts';
 import { percentOf } from '../../../state/traffic.ts';
 import { conditionOf, isReady, keyOf, type World } from '../../../state/index.ts';
+import { looksReady } from '../../../state/stale-ready.ts';
 import { compact } from '../../document/model.ts';
 import type { LoadFacts } from './load-facts.ts';
 
@@ -93,12 +94,15 @@ export function scalingText(load: LoadFacts, world: World, nowUs: number, langua
   const t = translate('load', language);
   const unready = load.pods.filter((pod) => !isReady(pod));
   const pending = unready.filter((pod) => conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable').length;
-  const dropped = unready.filter(({ object }) => object['status']?.phase === 'Running').length;
-  const starting = unready.length - pending - dropped;
+  const running = unready.filter(({ object }) => object['status']?.phase === 'Running');
+  const lost = running.filter((pod) => looksReady(pod, world)).length;
+  const dropped = running.filter(({ pod }) => pod!.ready < pod!.total).length;
+  const starting = unready.length - pending - running.length;
   return compact(
     autoscalerSentence(load, world, nowUs, language),
     starting > 0 && t('starting', { count: starting }),
     dropped > 0 && t('notReady', { count: dropped }),
+    lost > 0 && t('lost', { count: lost }),
     pending > 0 && t('pending', { count: pending }),
   ).join(' ');
 }

@@ -91,6 +91,7 @@ export function loadStatus(
     problem.isQuiet ||
     (isStrained && problem.isNodeFailure) ||
     problem.cause === 'resources' ||
+    (isStrained && problem.cause === 'notReady') ||
     (isStrained && isOverloadEffect(problem));
   if (!problems.every(isExplained)) return undefined;
   if (!isStrained && (load.isSlow || users === 'failing' || users === 'down')) return undefined;

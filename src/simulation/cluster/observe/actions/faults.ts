@@ -5,6 +5,7 @@ import type { Action } from './action.ts';
 import { isDraining } from './commands.ts';
 import { isUp } from './components.ts';
 import type { Ledger } from './ledger.ts';
+import { isTrue } from './objects.ts';
 
 /** A fault that is about to be applied. `before` is what `stateOf` returned for each target. */
 export interface Fault {
@@ -42,7 +43,11 @@ function workerOf(ledger: Ledger, type: string, target: string): string | undefi
   const isWorker = ledger.cluster.assembly.hosts.get(node)?.role === 'worker' && ledger.objects.get(`nodes/${node}`);
   if (!isWorker || (process && process.component !== 'kubelet')) return undefined;
   if (type === 'cut') return ledger.components.isCutOff(node) ? node : undefined;
-  return type === 'heal' && ledger.components.isSilent(node) ? undefined : node;
+  if (type !== 'heal') return node;
+  // A link that was only slow has stopped no heartbeat.
+  const isFailed = ({ kind, nodes }: Action): boolean => kind === 'node-failure' && nodes.has(node);
+  const wasLost = !isTrue(ledger.objects.get(`nodes/${node}`), 'Ready') || ledger.open(isFailed).length > 0;
+  return wasLost && !ledger.components.isSilent(node) ? node : undefined;
 }
 
 /** The processes that the fault stops or starts, other than a worker's kubelet. */
@@ -86,6 +91,7 @@ export function onFault(ledger: Ledger, { type, before, params, ...fault }: Faul
     ledger.credit([action], { kind: 'fault', actor: process?.id ?? subject, object: subject });
   }
   if (kind !== 'fault') follow(ledger, action, nodes, processes);
+  else if (/^(crash|hang)-container$/.test(type)) action.riskUs = ledger.nowUs;
 }
 
 /** Adds the deletion of a machine to the open action that removed its Node. */

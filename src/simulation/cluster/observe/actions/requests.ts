@@ -10,12 +10,16 @@ const QUIET_US = 2_000_000;
 
 const isHarmful = ({ kind, wasOverloaded }: Action): boolean => /^(node-failure|stop)$/.test(kind) || wasOverloaded;
 
+/** Whether it has done something that can fail a request, such as stopping a Ready pod. */
+const isRisky = ({ riskUs }: Action): boolean => riskUs > -Infinity;
+
 export function countRequests(ledger: Ledger, { atUs, answered, failed, example }: TallyRecord): void {
   ledger.talliedUs = atUs;
   for (const action of ledger.unclosed) {
     const before = action.requests;
     const hasOtherCause = (): boolean =>
       ledger.open((other) => other !== action && isHarmful(other)).length > 0 ||
+      (!isRisky(action) && [...ledger.unclosed].some(isRisky)) ||
       // Requests that were failing before the action aren't its effect.
       example.askedUs < action.atUs - QUIET_US / 2;
     action.requests = {

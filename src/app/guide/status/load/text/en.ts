@@ -41,6 +41,8 @@ export const load = {
   starting_other: "The new pods get requests when they're Ready.",
   notReady_one: '{{count}} pod gets no requests until it passes its readiness probe.',
   notReady_other: '{{count}} pods get no requests until they pass their readiness probes.',
+  lost_one: '{{count}} pod gets no requests, because its node is NotReady.',
+  lost_other: '{{count}} pods get no requests, because their nodes are NotReady.',
   pending_one: '{{count}} pod is Pending because no node can run it.',
   pending_other: '{{count}} pods are Pending because no node can run them.',
   cpu: 'CPU',

@@ -43,6 +43,8 @@ export const load: Translation<typeof english> = {
   starting_other: '새 파드는 Ready가 되면 요청을 받습니다.',
   notReady_one: '파드 {{count}}개는 readiness 프로브를 통과할 때까지 요청을 받지 않습니다.',
   notReady_other: '파드 {{count}}개는 readiness 프로브를 통과할 때까지 요청을 받지 않습니다.',
+  lost_one: '파드 {{count}}개는 노드가 NotReady여서 요청을 받지 않습니다.',
+  lost_other: '파드 {{count}}개는 노드가 NotReady여서 요청을 받지 않습니다.',
   pending_one: '파드 {{count}}개는 실행할 수 있는 노드가 없어 Pending 상태입니다.',
   pending_other: '파드 {{count}}개는 실행할 수 있는 노드가 없어 Pending 상태입니다.',
   cpu: 'CPU',

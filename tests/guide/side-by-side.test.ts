@@ -1,0 +1,167 @@
+// What the guide says when one thing happens while another is under way.
+import { expect, onTestFinished, test } from 'vitest';
+import { waitNote } from '../../src/app/guide/status/wait-note.ts';
+import { messagesOf } from '../../src/app/i18n/index.ts';
+import { faultsFor } from '../../src/app/registry/faults/index.ts';
+import { lastAction } from '../../src/app/state/actions.ts';
+import type { FaultType } from '../../src/protocol/index.ts';
+import { openShop, statusOf } from '../harness/status.ts';
+
+async function open() {
+  const cluster = await openShop();
+  onTestFinished(() => cluster.close());
+  const { store, run, until } = cluster;
+  return {
+    ...cluster,
+    fault: (fault: FaultType, target: string, more = {}) => run({ type: 'fault', fault, target, ...more }),
+    finish: async (work: Promise<void>) => {
+      let isDone = false;
+      void work.then(() => (isDone = true));
+      await until(() => isDone);
+    },
+    status: () => statusOf(store),
+    podOn: (node: string) =>
+      store.world.podsByNode
+        .keys(node)
+        .find((key) => key.includes('/shop-'))!
+        .split('/')[2]!,
+  };
+}
+
+test('every wait that the status can offer to skip has a countdown', () => {
+  const { storm: _, stabilization: __, ...skipped } = messagesOf('notices')!.skipped;
+  expect(Object.keys(messagesOf('status')!.waits).sort()).toEqual(Object.keys(skipped).sort());
+});
+
+test("an outage's countdown is a sentence below another action's headline", async () => {
+  const { fault, status, wait } = await open();
+  await fault('crash', 'control-plane/kube-apiserver');
+  await fault('fill-disk', 'node-1');
+  await wait(2);
+  expect(waitNote((await status()).facts, 'en')).toBe('kube-apiserver will restart in 8 seconds.');
+});
+
+test("cutting the control plane's machine from its own API server is no outage, and isn't offered", async () => {
+  const { fault, status, wait, kubectl } = await open();
+  expect(faultsFor('cut', { kind: 'object', key: 'nodes/control-plane' })).toEqual([]);
+  await fault('cut', 'control-plane');
+  await wait(20);
+  expect(await kubectl('create configmap still-works')).toContain('created');
+  expect((await status()).facts.outage).toBeUndefined();
+  await fault('cut', 'control-plane/etcd');
+  await wait(1);
+  expect((await status()).facts.outage?.component).toBe('etcd');
+});
+
+test("the control plane's loss of power is told as the API's outage", async () => {
+  const { fault, status, wait } = await open();
+  await fault('power-off', 'control-plane');
+  await wait(5);
+  expect((await status()).headline).toMatchObject({
+    eyebrow: 'control-plane lost power',
+    title: 'The Kubernetes API is unavailable.',
+  });
+});
+
+test('a link that was only slow brings no node back', async () => {
+  const { fault, store, wait } = await open();
+  const kindAfter = async (type: FaultType, more = {}) => {
+    await fault(type, 'node-2', more);
+    await wait(2);
+    await fault('heal', 'node-2');
+    await wait(2);
+    return lastAction(store.world)!.kind;
+  };
+  expect(await kindAfter('slow', { extraMs: 500 })).toBe('fault');
+  expect(await kindAfter('cut')).toBe('node-repair');
+});
+
+test.each(['pod', 'node'])("there is no countdown to a pod's eviction once the %s is deleted", async (deleted) => {
+  const { fault, status, wait, kubectl, podOn } = await open();
+  await fault('power-off', 'node-2');
+  await wait(70);
+  expect((await status()).facts.wait?.[1]).toBe('eviction');
+  await kubectl(`delete ${deleted} ${deleted === 'pod' ? podOn('node-2') : 'node-2'} --wait=false`);
+  await wait(1);
+  const { facts, problems } = await status();
+  expect(facts.wait?.[1]).not.toBe('eviction');
+  expect(problems.map(({ cause }) => cause)).not.toContain('notReady');
+});
+
+test("a pod on a NotReady node isn't said to fail its readiness probe", async () => {
+  const { fault, status, wait, run } = await open();
+  await fault('stop', 'node-2/kubelet');
+  await wait(60);
+  await run({ type: 'traffic', service: 'shop', requestsPerSecond: 600 });
+  await wait(6);
+  expect((await status()).blocks[0]).toMatchObject({ text: '1 pod gets no requests, because its node is NotReady.' });
+});
+
+test("a stopped container runtime isn't blamed on the network plugin", async () => {
+  const { fault, status, wait, kubectl } = await open();
+  await fault('stop', 'node-2/containerd');
+  await kubectl(`run solo --image=nginx --overrides='{"spec":{"nodeName":"node-2"}}'`);
+  await wait(22);
+  await fault('start', 'node-2/containerd');
+  await wait(0.1);
+  expect(await kubectl('get events')).toContain('Failed to create pod sandbox');
+  expect((await status()).problems.map(({ cause }) => cause)).toEqual(['notReady']);
+});
+
+test("a node's full disk isn't put down to a process that crashed there", async () => {
+  const { fault, status, wait } = await open();
+  await fault('fill-disk', 'node-1');
+  await wait(1);
+  await fault('crash', 'node-1/kube-proxy');
+  await wait(14);
+  const { title, otherProblems } = (await status()).status;
+  expect(title).toBe('kube-proxy (node-1) was working again after 10 seconds.');
+  expect(otherProblems.map(({ summary }) => summary)).toContain('node-1 is low on disk space.');
+});
+
+test("requests that another action fails aren't put down to a harmless one alone", async () => {
+  const { status, wait, kubectl, store } = await open();
+  await kubectl('create job hello --image=busybox -- sleep 5');
+  const { id } = (await wait(0.1), lastAction(store.world)!);
+  await kubectl('delete pods -l app=cart --wait=false');
+  await wait(30);
+  expect((await statusOf(store, 'en', { action: id })).headline.text).toMatch(
+    /failed after this action, while something/,
+  );
+  expect((await status()).problems).toEqual([]);
+});
+
+test('a failed command is forgotten after one that works, and when its future is left', async () => {
+  const { status, wait, store, kubectl, finish } = await open();
+  const hasFailedAfter = async (line: string) => {
+    store.type(`${line}\n`);
+    await wait(1);
+    await wait(0.1);
+    return (await status()).facts.commandFailed;
+  };
+  await kubectl('scale deployment shop --replicas=4');
+  expect(await hasFailedAfter('kubectl get nonsense')).toBe(true);
+  expect(await hasFailedAfter('pwd')).toBe(false);
+  expect(await hasFailedAfter('kubectl get nonsense')).toBe(true);
+  await finish(store.branches.undo());
+  expect(store.transcript.getState().failedUs).toBe(-1);
+});
+
+test("the opening isn't shown for a shop that was rewound into its setup", async () => {
+  const { status, wait, store, finish } = await open();
+  await wait(1);
+  expect((await status()).headline.topic).toBe('opening');
+  await finish(store.branches.replayTo(store.session.file.commands[0]!.atUs + 100_000));
+  await wait(0.01);
+  expect((await status()).headline.topic).not.toBe('opening');
+});
+
+test("Undo doesn't go back into a lesson's setup", async () => {
+  const { store, kubectl, finish } = await open();
+  await kubectl('scale deployment shop --replicas=4');
+  const { seed, commands } = store.session.file;
+  store.lesson.setState({ id: 'lesson', prepared: { seed, commands: commands.length } });
+  store.countCommands();
+  await finish(store.branches.undo());
+  expect(store.session.file.commands).toHaveLength(commands.length);
+});
