@@ -39,6 +39,8 @@ export default defineConfig({
       },
       // The page keeps state in its modules, as it may until a reload, so each of these files gets a fresh process.
       { extends: true, test: { ...inJsdom, name: 'page', include: wholePage, isolate: true, testTimeout: 180_000 } },
+      // A seed that fails is played again many times, to shorten its steps.
+      { extends: true, test: { ...inJsdom, name: 'play', include: ['tests/play/*.sweep.tsx'], testTimeout: 900_000 } },
       {
         extends: true,
         test: {

@@ -58,7 +58,7 @@ export const suites: Readonly<Record<string, (since: string | undefined) => read
     project('integration'),
     project('component'),
     project('unit'),
-    project('page', 'src/app/', 'tests/page/saved-items', 'tests/page/exports'),
+    project('page', 'src/app/', 'tests/page/saved-items', 'tests/page/exports', 'tests/page/random-play'),
     typecheck,
     lint(),
     unusedExports,
@@ -67,6 +67,7 @@ export const suites: Readonly<Record<string, (since: string | undefined) => read
   ],
   full: () => [
     playLessons('lessons'),
+    project('play'),
     seeds,
     project('slow', '--project=slow-component'),
     ...['page', 'integration', 'long', 'component', 'unit'].map((name) => project(name)),
@@ -80,6 +81,7 @@ export const suites: Readonly<Record<string, (since: string | undefined) => read
     { ...browser('long.config.ts'), name: 'browser-long' },
   ],
   sweeps: () => [
+    project('play'),
     seeds,
     project('page', 'tests/page/', 'src/features/'),
     project('long'),

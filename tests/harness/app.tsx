@@ -28,6 +28,8 @@ export interface AppOptions {
   readonly size?: Size;
   /** Opens the page as for a first visit. By default, the detailed view is on. */
   readonly first?: boolean;
+  /** Stores no settings, so that the page also changes the view by itself, as it does for a user. */
+  readonly usesDefaults?: boolean;
   /** Shows travelers and other motion. By default, motion is reduced. */
   readonly moves?: boolean;
   /** Runs before the page loads, for example to fill the storage. */
@@ -130,6 +132,17 @@ export class App {
     await this.load(hash);
   }
 
+  /** Closes the page and opens it as a new visitor, with nothing stored. */
+  async startOver(): Promise<void> {
+    this.close();
+    await this.wait(FRAME_MS);
+    localStorage.clear();
+    sessionStorage.clear();
+    globalThis.indexedDB = new IDBFactory();
+    this.errors.length = 0;
+    await this.load('');
+  }
+
   /** Loads the page and waits until its cluster is shown. */
   async load(hash: string): Promise<void> {
     history.replaceState(null, '', `/${hash}`);
@@ -212,7 +225,8 @@ export async function openApp(options: AppOptions = {}): Promise<App> {
     history.replaceState(null, '', '/');
   });
   // The view stays as the test left it, also when something fails in the cluster.
-  localStorage.setItem('kubeglass.settings', JSON.stringify({ instruments: !first, opensViews: false }));
+  const settings = { instruments: !first, opensViews: false };
+  if (!options.usesDefaults) localStorage.setItem('kubeglass.settings', JSON.stringify(settings));
   await options.before?.();
   await app.load(hash);
   return app;

@@ -3,7 +3,7 @@ import { stepsOf } from '../../src/app/guide/status/account/waits.ts';
 import { chooseStatus, voiceFor, type Picked } from '../../src/app/guide/status/choose.ts';
 import { diagnosisOf } from '../../src/app/guide/status/diagnosis/diagnoser.ts';
 import { diagnosisTexts } from '../../src/app/guide/status/diagnosis/text/index.ts';
-import { readFacts } from '../../src/app/guide/status/facts.ts';
+import { readFacts, type StatusFacts } from '../../src/app/guide/status/facts.ts';
 import { loadStatusTexts } from '../../src/app/guide/status/load/text/index.ts';
 import { needsDiagnosis } from '../../src/app/guide/status/needs-diagnosis.ts';
 import { changeLanguage, type Language } from '../../src/app/i18n/index.ts';
@@ -18,9 +18,17 @@ await Promise.all([diagnosisTexts.load(), loadStatusTexts.load(), contributedCod
 await changeLanguage('ko');
 await changeLanguage('en');
 
-/** What the status says at the time being viewed. `steps` are the texts of "What happened", without their markup. */
-export async function statusOf(store: Store, language: Language = 'en', picked: Picked = {}) {
-  const facts = readFacts(store);
+/**
+ * What the status says at the time being viewed, with the `given` facts in place of the store's. `steps` are the texts of
+ * "What happened", without their markup.
+ */
+export async function statusOf(
+  store: Store,
+  language: Language = 'en',
+  picked: Picked = {},
+  given: Partial<StatusFacts> = {},
+) {
+  const facts = { ...readFacts(store), ...given };
   const diagnosis = needsDiagnosis(store, facts) ? await diagnosisOf(facts, language) : undefined;
   const status = chooseStatus(facts, language, diagnosis, picked);
   const { topic, eyebrow, title, text, action, load, problem } = status;

@@ -6,13 +6,12 @@ import { messagesOf, translate, useLanguage, useTexts, type Language } from '../
 import { store, RECENT } from '../../state/index.ts';
 import { AboveDialogs } from '../../ui/above-dialogs.ts';
 import { Icon } from '../../ui/index.ts';
-import { actionChoices } from './actions.ts';
-import { changeChoices } from './change-choices.ts';
 import type { Choice, PageActions } from './choice.ts';
 import { takeLetters } from './early-letters.ts';
 import { createFinder } from './find.ts';
-import { learningChoices, withFeatureChoices, withTranslations } from './learning-choices.ts';
-import { buildChoices, faultChoices, selectedChoices, thingChoices } from './object-choices.ts';
+import { generalChoices } from './general-choices.ts';
+import { withTranslations } from './learning-choices.ts';
+import { faultChoices, selectedChoices, thingChoices } from './object-choices.ts';
 import './palette.css';
 
 interface Section {
@@ -130,12 +129,7 @@ function useSections(actions: PageActions, query: string, onTerm: (word: string)
   // Asking starts the download. Until it's done, the synonyms cover the other language.
   const hasOther = Boolean(messagesOf('search', other) && messagesOf('palette', other));
   const all = useMemo(() => {
-    const choicesIn = (wanted: Language): Choice[] => [
-      ...learningChoices(wanted, onTerm),
-      ...withFeatureChoices(actionChoices(translate('palette', wanted), actions), wanted),
-      ...buildChoices(translate('palette', wanted), translate('rail', wanted)),
-      ...changeChoices(translate('actions', wanted)),
-    ];
+    const choicesIn = (wanted: Language): Choice[] => generalChoices(wanted, actions, onTerm);
     const selected = selectedChoices(translate('stage', language));
     const others = withTranslations(choicesIn(language), hasOther ? choicesIn(other) : []);
     const every = [...(selected?.choices ?? []), ...others, ...thingChoices(), ...faultChoices()];

@@ -1,0 +1,44 @@
+import { screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { expect, test } from 'vitest';
+import { playRandomly, playScript } from '../play/play.ts';
+import { readScreen } from '../play/screen.ts';
+
+test.each([1_001, 1_002, 1_003])('the page says nothing false in random play (seed %i)', (seed) =>
+  playRandomly(seed, 12),
+);
+
+test('the guide and the users agree on the share that fails after two outages and an experiment', async () => {
+  await playScript(`
+    fault stop control-plane/etcd
+    press Try: A dead node is noticed
+    wait 45
+    fault stop control-plane/kube-apiserver
+    press Put all back
+    wait 2
+    wait 2
+    wait 5
+  `);
+  const { guide, stage } = readScreen();
+  for (const text of [guide, stage]) expect(text).toContain('1 in 2 requests');
+});
+
+test("the users' earlier failures are those of the action that the guide lists", async () => {
+  await playScript(`
+    fault power-off node-2
+    wait 120
+    wait 120
+    wait 120
+    fault power-off node-3
+    wait 120
+    wait 120
+    wait 120
+  `);
+  const earlier = screen.getByRole('button', { name: /^node-2 lost power/ });
+  const [last] = /\d+(?= requests failed)/.exec(screen.getByLabelText('Caption').textContent)!;
+  expect(readScreen().stage).toContain(`${last} failed earlier`);
+  await userEvent.click(earlier, { delay: null });
+  const [first] = /\d+(?= requests failed)/.exec(screen.getByLabelText('Caption').textContent)!;
+  expect(first).not.toBe(last);
+  expect(readScreen().stage).toContain(`${first} failed earlier`);
+});

@@ -1,0 +1,173 @@
+// What a user can do next. Lessons, faults, menus and buttons come from the page's own registries, so a new one is played
+// without a change here.
+import { fireEvent, renderHook } from '@testing-library/react';
+import { vi } from 'vitest';
+import { translate } from '../../src/app/i18n/index.ts';
+import { contributedCode } from '../../src/app/registry/feature/index.ts';
+import type { Choice, PageActions } from '../../src/app/shell/palette/choice.ts';
+import { generalChoices } from '../../src/app/shell/palette/general-choices.ts';
+import { faultChoices } from '../../src/app/shell/palette/object-choices.ts';
+import { usePageActions } from '../../src/app/shell/usePageActions.ts';
+import { explain } from '../../src/app/stage/interactions/actions.ts';
+import { actionItems } from '../../src/app/stage/interactions/menu-items.ts';
+import { targetAt } from '../../src/app/stage/interactions/targets.ts';
+import { isPast, store, type Target } from '../../src/app/state/index.ts';
+import { READS, writes } from './lines.ts';
+import type { Visit } from './visit.ts';
+
+export interface Step {
+  /** Names the step in a script, such as `fault power-off node-2`. */
+  readonly line: string;
+  readonly run: () => unknown;
+  /** Steps with the same group share one chance of being picked, so that forty pods don't crowd out one node. */
+  readonly group?: string;
+}
+
+interface Source {
+  /** How often it's picked, relative to the others. */
+  readonly weight: number;
+  /** Whether its steps set the clock themselves. Any other step is taken while the clock runs. */
+  readonly ownsClock?: boolean;
+  readonly steps: (visit: Visit) => readonly Step[];
+}
+
+let pageActions: PageActions;
+
+export async function loadRegistries(): Promise<void> {
+  await contributedCode('palette').load();
+  const { result, unmount } = renderHook(usePageActions);
+  pageActions = result.current;
+  unmount();
+}
+
+const stepOf = ({ id, run }: Choice): Step => ({ line: id, run, group: id.split(' ', 2).join(' ') });
+const general = (ids: RegExp): Step[] =>
+  generalChoices(store().settings.getState().language, pageActions, () => {})
+    .filter(({ id }) => ids.test(id))
+    .map(stepOf);
+
+const faults = (isRepair: boolean): Step[] =>
+  faultChoices()
+    .filter(({ words }) => words!.includes('repair') === isRepair)
+    .map((choice) => ({ ...stepOf(choice), line: choice.hint! }));
+
+function drawnTargets(): Target[] {
+  const targets = [...document.querySelectorAll('#stage [data-target]')].flatMap((one) => targetAt(one)?.target ?? []);
+  return [...new Map(targets.map((target) => [target.key, target])).values()];
+}
+
+const kindOf = ({ kind, key }: Target): string => (kind === 'actor' ? kind : key.split('/')[0]!);
+
+const menuSteps = (): Step[] =>
+  drawnTargets().flatMap((target) =>
+    actionItems(target, translate('stage')).flatMap((item) =>
+      item.kind === 'label' || item.kind === 'separator' || item.disabled
+        ? []
+        : { line: `menu ${target.key}: ${item.label}`, run: item.onSelect, group: kindOf(target) },
+    ),
+  );
+
+const buttons = (selector: string): Step[] =>
+  [...document.querySelectorAll<HTMLElement>(selector)]
+    .filter((button) => !button.matches(':disabled, [aria-disabled=true], [aria-haspopup]'))
+    .map((button) => ({
+      line: `press ${button.getAttribute('aria-label') ?? button.textContent.trim()}`,
+      run: () => fireEvent.click(button),
+      group: button.className,
+    }));
+
+const loadSteps = (): Step[] =>
+  [...document.querySelectorAll('.load-slider [role=slider]')].flatMap((thumb) =>
+    ['Home', 'PageDown', 'PageUp', 'End'].map((key) => ({
+      line: `load ${key}`,
+      run: () => fireEvent.keyDown(thumb, { key }),
+    })),
+  );
+
+/** A preset gets a random seed. Vitest needs real random numbers too, so they're replaced only during the call. */
+const withFixedSeed = (step: Step): Step => ({
+  ...step,
+  run: () => {
+    const random = vi.spyOn(Math, 'random').mockReturnValueOnce(0.5);
+    step.run();
+    random.mockRestore();
+  },
+});
+
+const isPresent = (): boolean => !isPast(store().playback.getState());
+
+export const sources: Readonly<Record<string, Source>> = {
+  fault: { weight: 10, steps: () => faults(false) },
+  repair: { weight: 7, steps: () => faults(true) },
+  menu: { weight: 10, steps: menuSteps },
+  build: { weight: 4, steps: () => general(/^build /) },
+  change: { weight: 3, steps: () => general(/^change /) },
+  scale: { weight: 4, steps: () => buttons('#stage .workload button:not([data-target])') },
+  load: { weight: 4, steps: loadSteps },
+  guide: { weight: 9, steps: () => buttons('.guide button') },
+  write: {
+    weight: 7,
+    steps: () =>
+      writes().map(([group, line]) => ({ line: `type ${line}`, group, run: () => store().type(`${line}\n`) })),
+  },
+  read: {
+    weight: 6,
+    ownsClock: true,
+    steps: (visit) => (isPresent() ? READS.map((line) => ({ line: `read ${line}`, run: () => visit.read(line) })) : []),
+  },
+  wait: {
+    weight: 24,
+    ownsClock: true,
+    steps: (visit) =>
+      [1, 2, 5, 10, 20, 45, 120].map((seconds) => ({ line: `wait ${seconds}`, run: () => visit.wait(seconds) })),
+  },
+  inspect: {
+    weight: 5,
+    steps: () =>
+      drawnTargets().map((target) => ({
+        line: `inspect ${target.key}`,
+        run: () => explain(target),
+        group: kindOf(target),
+      })),
+  },
+  view: { weight: 3, steps: () => general(/^action (view-|panel-|rail-|explore$|stage$|text$)/) },
+  home: {
+    weight: 4,
+    steps: () => (store().view.getState().name === 'cluster' ? [] : general(/^action view-cluster$/)),
+  },
+  language: { weight: 2, steps: () => general(/^action language$/) },
+  seek: {
+    weight: 4,
+    ownsClock: true,
+    steps: (visit) => [1, 2, 4, 8].map((steps) => ({ line: `rewind ${steps}`, run: () => visit.rewind(steps) })),
+  },
+  present: { weight: 30, ownsClock: true, steps: () => general(/^action present-time$/) },
+  undo: {
+    weight: 4,
+    steps: () => [
+      { line: 'undo', run: () => void store().branches.undo() },
+      ...(store().playback.getState().undone.length > 0
+        ? [{ line: 'redo', run: () => void store().branches.redo() }]
+        : []),
+    ],
+  },
+  reload: { weight: 2, ownsClock: true, steps: (visit) => [{ line: 'reload', run: () => visit.reload() }] },
+  enter: {
+    weight: 2,
+    steps: () => general(/^(lesson|story) /).map((step) => ({ ...step, group: step.line.split(' ')[0]! })),
+  },
+  // The larger presets take too long to replay.
+  preset: {
+    weight: 1,
+    steps: () => general(/^preset (shop|minikube|one|three|zones|ha|cloud|gpu)$/).map(withFixedSeed),
+  },
+  close: {
+    weight: 100,
+    steps: () =>
+      [...document.querySelectorAll('[role=dialog]')].map((dialog) => ({
+        line: 'close the dialog',
+        run: () => fireEvent.keyDown(dialog, { key: 'Escape' }),
+      })),
+  },
+  leave: { weight: 35, steps: () => buttons('.guide__tools button').slice(-1) },
+};
