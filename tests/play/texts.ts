@@ -43,7 +43,7 @@ for (const language of ['en', 'ko'] as const) {
 
 const isBlank = (value: unknown): boolean => value === undefined || value === null || Number.isNaN(value);
 
-function gapIn(key: string, values: Said['values'], lng: string): string | undefined {
+function gapIn(key: string, values: Record<string, unknown>, lng: string): string | undefined {
   const options = { ...values, lng, skipInterpolation: true };
   if (!everyText.exists(key, options) && values['defaultValue'] === undefined) return `${key} has no text in ${lng}`;
   const template = String(everyText.t(key as never, options));

@@ -22,10 +22,14 @@ const READ_SECONDS = 0.5;
 
 const playback = () => store().playback.getState();
 
-/** Two moments with the same ID have the same seed and commands, and so the same cluster. */
+/** Two moments with the same ID have the same seed, topology and commands, and so the same cluster. */
 function pastOf(us: number): string {
-  const { seed, commands } = store().session.file;
-  return JSON.stringify([seed, commands.filter(({ atUs }) => atUs <= us).map(({ atUs, command }) => [atUs, command])]);
+  const { seed, topology, commands } = store().session.file;
+  return JSON.stringify([
+    seed,
+    topology,
+    commands.filter(({ atUs }) => atUs <= us).map(({ atUs, command }) => [atUs, command]),
+  ]);
 }
 
 /** The facts that depend on how a moment is seen. */
