@@ -50,7 +50,7 @@ export function endpointsOf({ metadata: { namespace, name } }: KubeObject): bool
 }
 
 /** The READY column of a workload. */
-export const replicasOf = ({ kind, spec, status = {} }: KubeObject): readonly [ready: number, desired: number] =>
+export const replicasOf = ({ kind, spec, status = {} }: KubeObject): string =>
   kind === 'DaemonSet'
-    ? [status.numberReady ?? 0, status.desiredNumberScheduled ?? 0]
-    : [status.readyReplicas ?? 0, spec.replicas ?? 1];
+    ? `${status.numberReady ?? 0}/${status.desiredNumberScheduled ?? 0}`
+    : `${status.readyReplicas ?? 0}/${spec.replicas ?? 1}`;

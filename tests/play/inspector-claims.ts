@@ -29,7 +29,7 @@ export const inspectorClaims: Readonly<Record<string, (values: Values, object: K
   'panels:explain.now.silentNode': (_, node) => conditionOf(node, 'Ready')?.status !== 'True',
   'panels:explain.now.node': ({ count }, node) =>
     isReady(node) && podsOn(node).length === count && isRunning(`${node.metadata.name}/kubelet`),
-  'panels:explain.now.copies': ({ ready, wanted }, workload) => replicasOf(workload).join() === `${ready},${wanted}`,
+  'panels:explain.now.copies': ({ ready, wanted }, workload) => replicasOf(workload) === `${ready}/${wanted}`,
   'panels:explain.now.answers': ({ count }, service) => readyEndpoints(service) === count,
   'panels:explain.now.nobody': (_, service) => readyEndpoints(service) === 0,
 };

@@ -54,12 +54,12 @@ export function checkStage(): void {
   const { world } = store();
   for (const { key, status } of drawnPods()) agree(rule, key, status, world.object(key)?.pod?.status);
   for (const { key, ready, desired } of drawnWorkloads())
-    agree(rule, key, [ready, desired], objectAt(key) && replicasOf(objectAt(key)!));
+    agree(rule, key, `${ready}/${desired}`, objectAt(key) && replicasOf(objectAt(key)!));
   for (const { key, ...node } of drawnNodes()) agree(rule, key, node.isReady, objectAt(key) && isReady(objectAt(key)!));
   checkNoPodIsMissing(rule);
   for (const [key, element] of drawn('services')) {
     const [values, service] = [describedBy(element, 'stage:service.endpoints'), objectAt(key)];
-    const expected = service && [endpointsOf(service).filter(Boolean).length, endpointsOf(service).length];
-    if (values) agree(rule, key, [values['ready'], values['total']], expected);
+    const expected = service && `${endpointsOf(service).filter(Boolean).length}/${endpointsOf(service).length}`;
+    if (values) agree(rule, key, `${values.ready}/${values.total}`, expected);
   }
 }
