@@ -80,12 +80,17 @@ const summaries: Claims = {
   'status:waits.silence': ({ name }) => isReady(objectAt(`nodes/${name}`)!),
 };
 
+/** Unless the text calls it a pause, it says that the outage lasts, which it doesn't if only a Lease is awaited. */
+const isLeaderless =
+  (component: string) =>
+  ({ context }: Values): boolean =>
+    context === 'paused' ? lacksLeader(component) : isApiBroken() || hasStopped(new RegExp(`^${component}$`));
+
 const outages: Claims = {
   'status:outage.title.kube-apiserver': storesNothing,
   'status:outage.title.etcd': storesNothing,
-  // This says that it lasts, which it doesn't if the component only waits for its Lease.
-  'status:outage.title.kube-controller-manager': () => isApiBroken() || hasStopped(/^kube-controller-manager$/),
-  'status:outage.title.kube-scheduler': () => isApiBroken() || hasStopped(/^kube-scheduler$/),
+  'status:outage.title.kube-controller-manager': isLeaderless('kube-controller-manager'),
+  'status:outage.title.kube-scheduler': isLeaderless('kube-scheduler'),
   'account:blocked.title.kube-apiserver': isApiBroken,
   'account:blocked.title.etcd': isApiBroken,
   'account:blocked.title.kube-controller-manager': () => lacksLeader('kube-controller-manager'),

@@ -24,8 +24,10 @@ function randomSteps(seed: number, count: number): Chooser {
   const pick = <T>(all: readonly T[]): T => all[Math.floor(random() * all.length)]!;
   const tickets = Object.values(sources).flatMap((source) => Array.from({ length: source.weight }, () => source));
   return (visit, index) => {
-    while (index < count) {
-      const { steps, ownsClock = false } = index === 0 && seed % 3 === 0 ? sources['language']! : pick(tickets);
+    // Every third seed plays in Korean, and each one ends with a reload.
+    const fixed = index === count ? sources['reload'] : index === 0 && seed % 3 === 0 && sources['language'];
+    while (index <= count) {
+      const { steps, ownsClock = false } = fixed || pick(tickets);
       const possible = steps(visit);
       const group = pick([...new Set(possible.map((step) => step.group))]);
       if (possible.length > 0) return { ...pick(possible.filter((step) => step.group === group)), ownsClock };

@@ -1,6 +1,7 @@
 // The page has two quantities of failed requests: the share that fails now, and the number since the listed action.
 import { actionsOf } from '../../src/app/state/actions.ts';
 import { store, viewUs } from '../../src/app/state/index.ts';
+import type { TallyRecord } from '../../src/protocol/index.ts';
 import { agree, Finding } from './finding.ts';
 import type { Screen } from './screen.ts';
 import { saidIn, type Said } from './texts.ts';
@@ -19,6 +20,8 @@ function shareOf({ key, values }: Said): string | undefined {
 }
 
 const COUNT = /^(results:(failed|meanwhile)|status:users\.failedEarlier)$/;
+
+const failedIn = (tallies: readonly TallyRecord[]): number => tallies.reduce((sum, { failed }) => sum + failed, 0);
 
 function checkShares({ guide, stage }: Screen): void {
   const { tallies, playback } = store();
@@ -43,13 +46,21 @@ function checkCounts({ stage }: Screen): void {
   const action = actionsOf(world).find(({ id }) => id === highlight.getState().listedAction);
   if (!action) return;
   const untilUs = action.closedUs ?? viewUs(playback.getState());
-  const failed = tallies.between(action.atUs, untilUs).reduce((sum, tally) => sum + tally.failed, 0);
+  const failed = failedIn(tallies.between(action.atUs, untilUs));
   const [caption = ''] = [document.querySelector('.guide__text')?.textContent];
   for (const { key, values } of [caption, stage].flatMap((text) => saidIn(text, (said) => COUNT.test(said.key))))
     agree(RULE, key, values['count'], failed);
 }
 
+/** The simulation counts an action's requests, and the page has its own copy of each second's. */
+function checkRecords(): void {
+  const { world, tallies } = store();
+  for (const { id, atUs, closedUs, requests } of actionsOf(world))
+    if (requests) agree(RULE, `action ${id}`, failedIn(tallies.between(atUs, closedUs!)), requests.failed);
+}
+
 export function checkRequests(screen: Screen): void {
+  checkRecords();
   checkShares(screen);
   checkCounts(screen);
 }

@@ -45,7 +45,9 @@ async function describeMoment() {
       [...world.tables.objects].map(([key, { object }]) => [key, object.metadata.resourceVersion]),
     ),
     actions: actionsOf(world),
-    users: facts.users,
+    requests: store()
+      .tallies.between(facts.nowUs - 20_000_000, facts.nowUs)
+      .map(({ answered, failed }) => [answered, failed]),
     problems: problems.map(({ id }) => id),
     ...(isAboutCluster && { headline }),
   };
@@ -57,7 +59,6 @@ export class Visit {
   /** The times that were checked in the open cluster, oldest first. */
   private times: number[] = [];
   private readonly results = new Map<string, unknown>();
-
   private readonly predictions = new Predictions();
 
   constructor(app: App) {
@@ -139,11 +140,12 @@ export class Visit {
   /** Stops the clock, and lets every part of the page catch up with it. */
   async settle(): Promise<void> {
     for (let round = 0; round < MAX_SETTLE_ROUNDS; round++) {
+      store().replay.pause();
       if (!playback().clock.paused) await this.pause();
-      const lastUs = playback().nowUs;
+      const lastUs = viewUs(playback());
       await this.app.wait(SETTLE_MS);
-      const { nowUs, ready, progress } = playback();
-      if (nowUs === lastUs && ready && !progress && !store().session.next) return;
+      const { ready, progress } = playback();
+      if (viewUs(playback()) === lastUs && ready && !progress && !store().session.next) return;
     }
     const { clock, ready, progress } = playback();
     throw new Finding('The page comes to rest', JSON.stringify({ clock, ready, progress }));
