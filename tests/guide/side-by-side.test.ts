@@ -1,5 +1,6 @@
 // What the guide says when one thing happens while another is under way.
 import { expect, onTestFinished, test } from 'vitest';
+import { usersSentence } from '../../src/app/guide/status/account/waits.ts';
 import { waitNote } from '../../src/app/guide/status/wait-note.ts';
 import { messagesOf } from '../../src/app/i18n/index.ts';
 import { faultsFor } from '../../src/app/registry/faults/index.ts';
@@ -164,4 +165,50 @@ test("Undo doesn't go back into a lesson's setup", async () => {
   store.countCommands();
   await finish(store.branches.undo());
   expect(store.session.file.commands).toHaveLength(commands.length);
+});
+
+test("a node failure isn't blamed alone for the requests to a Service that was deleted meanwhile", async () => {
+  const { fault, wait, kubectl, store } = await open();
+  await fault('power-off', 'node-2');
+  await wait(60);
+  const { id } = lastAction(store.world)!;
+  await kubectl('delete service shop');
+  await wait(30);
+  await fault('power-on', 'node-2');
+  await wait(30);
+  expect((await statusOf(store, 'en', { action: id })).headline.title).toMatch(/during this and another problem/);
+});
+
+test('a deletion that waits for a dead node names its Terminating pod, and ends when that is gone', async () => {
+  const { fault, wait, kubectl, store, status } = await open();
+  await fault('power-off', 'node-2');
+  await wait(60);
+  await kubectl('delete deployment shop --wait=false');
+  await wait(20);
+  const { id } = lastAction(store.world)!;
+  expect((await status()).problems[0]!.text).toContain('every pod with the labels `app=shop` is terminating');
+  await kubectl('delete service shop');
+  await wait(40);
+  await fault('power-on', 'node-2');
+  await wait(30);
+  expect((await statusOf(store, 'en', { action: id })).headline.title).toMatch(/^3 pods were gone after 1 minute/);
+});
+
+test('an overload with a dead node counts the pods that run, and says "most" when the stage does', async () => {
+  const { fault, wait, run, status } = await open();
+  await fault('power-off', 'node-2');
+  await run({ type: 'traffic', service: 'shop', requestsPerSecond: 600 });
+  await wait(25);
+  const { status: chosen, facts } = await status();
+  expect(chosen.load?.title).toBe("Two pods can't keep up.");
+  expect(usersSentence(facts, 'en')).toBe('Most requests are failing.');
+});
+
+test("less load isn't told as the cause of an overload", async () => {
+  const { wait, run, status } = await open();
+  await run({ type: 'traffic', service: 'shop', requestsPerSecond: 600 });
+  await wait(20);
+  await run({ type: 'traffic', service: 'shop', requestsPerSecond: 0 });
+  await wait(3);
+  expect((await status()).steps.join(' ')).toMatch(/requests still wait .* still get timeouts/);
 });

@@ -36,9 +36,9 @@ test("the users' earlier failures are those of the action that the guide lists",
   `);
   const earlier = screen.getByRole('button', { name: /^node-2 lost power/ });
   const [last] = /\d+(?= requests failed)/.exec(screen.getByLabelText('Caption').textContent)!;
-  expect(readScreen().stage).toContain(`${last} failed earlier`);
+  expect(readScreen().stage).toContain(`Power-off: ${last} failed`);
   await userEvent.click(earlier, { delay: null });
   const [first] = /\d+(?= requests failed)/.exec(screen.getByLabelText('Caption').textContent)!;
   expect(first).not.toBe(last);
-  expect(readScreen().stage).toContain(`${first} failed earlier`);
+  expect(readScreen().stage).toContain(`Power-off: ${first} failed`);
 });

@@ -1,4 +1,5 @@
 // Compares what the guide, the stage and the inspector say with the cluster's objects.
+import { actionsOf } from '../../src/app/state/actions.ts';
 import { pageState, store } from '../../src/app/state/index.ts';
 import { statusOf } from '../harness/status.ts';
 import { objectAt } from './cluster.ts';
@@ -26,12 +27,20 @@ async function checkHeadline(): Promise<void> {
   agree('The guide is up to date', 'headline', shown, plain(headline.title));
 }
 
+/** The guide names the pods that an action waits for. */
+function checkAwaitedPods(): void {
+  const awaited = actionsOf(store().world).flatMap(({ wait }) => wait?.objects ?? []);
+  const gone = awaited.find((key) => key.startsWith('pods/') && !objectAt(key));
+  if (gone) throw new Finding('The guide agrees with the objects', `an action waits for ${gone}, which is gone`);
+}
+
 const falseClaim = (part: string, { key, text }: { key: string; text: string }): Finding =>
   new Finding(`The ${part} agrees with the objects`, `${key}: "${text}"`);
 
 export async function checkClaims({ guide, inspector }: Screen): Promise<void> {
   checkStage();
   await checkHeadline();
+  checkAwaitedPods();
   for (const said of saidIn(guide, ({ key }) => key in guideClaims))
     if (!guideClaims[said.key]!(said.values)) throw falseClaim('guide', said);
   const selected = objectAt(store().selection.getState().selected?.key ?? '');

@@ -124,6 +124,12 @@ const load: Claims = {
 const serviceOf = ({ namespace, name }: Values): KubeObject | undefined => objectAt(`services/${namespace}/${name}`);
 const hasNoEndpoints = (values: Values): boolean =>
   !!serviceOf(values) && !endpointsOf(serviceOf(values)!).includes(true);
+function selectsNothing(values: Values): boolean {
+  const wanted = Object.entries(serviceOf(values)!['spec'].selector);
+  const isSelected = ({ metadata }: KubeObject): boolean =>
+    metadata.namespace === values.namespace && wanted.every(([name, value]) => metadata.labels?.[name] === value);
+  return podsThat(isSelected) === 0;
+}
 const nodeOf = ({ node }: Values): KubeObject => objectAt(`nodes/${node}`)!;
 
 const causes: Claims = {
@@ -146,7 +152,7 @@ const causes: Claims = {
   'diagnosis:cause.proxyDown.title': ({ node, context }) => (context ? hasCut() : !isRunning(`${node}/kube-proxy`)),
   'diagnosis:cause.noService.text': (values) => !serviceOf(values),
   'diagnosis:cause.scaledToZero.text': hasNoEndpoints,
-  'diagnosis:cause.selector.text': hasNoEndpoints,
+  'diagnosis:cause.selector.text': (values) => hasNoEndpoints(values) && (!!values.context || selectsNothing(values)),
   'diagnosis:cause.noEndpoints.text': hasNoEndpoints,
   'diagnosis:cause.staleRules.text': ({ node }) => isApiBroken() || !isRunning(`${node}/kube-proxy`),
 };

@@ -10,10 +10,11 @@ const RULE = 'Two numbers of failed requests agree';
 const SHARE = /^(stage:fortune|stage:fortune\.(fail|timeOut)|diagnosis:failing|diagnosis:chain\.share)\.(\w+)$/;
 const ONE_IN: Readonly<Record<string, number>> = { second: 2, third: 3, fourth: 4, fifth: 5 };
 
-/** The share that a text claims: `0`, `1 in 3`, `most`, `all`, or `some` if it gives no amount. */
+/** The share that a text claims: `0`, `1 in 3`, `most`, `all`, `not most`, or `some` if it gives no amount. */
 function shareOf({ key, values }: Said): string | undefined {
   if (/^(stage:fortune\.(well|noneFailing|slow)|status:users\.served)$/.test(key)) return '0';
-  if (/^status:users\.(failing|down)$/.test(key)) return 'some';
+  if (/^(status:users\.failing|load:someTimeOut)$/.test(key)) return 'not most';
+  if (/^(status:users\.(failing_most|down)|load:mostTimeOut)$/.test(key)) return 'some';
   const word = SHARE.exec(key)?.[3] ?? '';
   const total = word === 'oneIn' ? Number(values['total']) : ONE_IN[word];
   return total ? `1 in ${total}` : { none: 'all', most: 'most', few: 'some' }[word];
@@ -33,9 +34,11 @@ function checkShares({ guide, stage }: Screen): void {
   const shares = new Set(
     said.map((one) => (!isOneService && one.key.startsWith('diagnosis:failing.') ? 'some' : shareOf(one)!)),
   );
-  const isFailing = shares.delete('some') || !shares.has('0');
+  const deniesMost = shares.delete('not most');
+  const isFailing = shares.delete('some') || deniesMost || !shares.has('0');
   const texts = said.map(({ text }) => `"${text}"`).join(', ');
-  if (shares.size > 1 || (isFailing && shares.has('0'))) throw new Finding(RULE, texts);
+  if (shares.size > 1 || (isFailing && shares.has('0')) || (deniesMost && shares.has('most')))
+    throw new Finding(RULE, texts);
   const failedSince = (us: number): boolean => recent.some(({ atUs, failed }) => failed > 0 && atUs > nowUs - us);
   if (said.length > 0 && (isFailing ? !failedSince(5_000_000) : failedSince(500_000)))
     throw new Finding('The share of failed requests is that of now', texts);

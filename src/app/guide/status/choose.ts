@@ -4,7 +4,7 @@ import { formatVirtual, translate, type Language } from '../../i18n/index.ts';
 import { leadingAction } from '../../state/actions.ts';
 import { actionName, nameOf, stepOf, type Voice } from '../../stage/account/names.ts';
 import { resultSentences } from './account/results.ts';
-import { waitWords, type Words } from './account/waits.ts';
+import { usersSentence, waitWords, type Words } from './account/waits.ts';
 import type { Diagnosis, KnownProblem } from './diagnosis/diagnoser.ts';
 import type { StatusFacts } from './facts.ts';
 import type { LoadStatus } from './load/load-status.ts';
@@ -118,7 +118,7 @@ function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyeb
     };
   }
   const summary = (title: string, text: string) => ({ topic: 'summary', title, text }) as const;
-  if (users === 'failing' || users === 'down') return { topic: 'news', title: t(`users.${users}`) };
+  if (users === 'failing' || users === 'down') return { topic: 'news', title: usersSentence(facts, language) };
   if (facts.exploring && pods.total > 0) return summary(t('explore.title'), t('explore.text'));
   if (cluster === 'demo') return { topic: 'opening', title: t('opening.title'), text: t('opening.text') };
   if (pods.total === 0) return summary(t('empty.title'), t('empty.text'));

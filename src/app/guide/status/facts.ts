@@ -6,7 +6,7 @@ import { runsStandIn } from '../../registry/stand-ins/containers.ts';
 import { nodeFailureOf } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
 import { readOutages } from '../../stage/failures/useOutage.ts';
-import { failingShare, RECENT_US, sumOf } from '../../stage/traffic/request-outcomes.ts';
+import { failingShare, RECENT_US, requestOutcomesOf, sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { shownTrips } from '../../stage/travel/travelers.ts';
 import { actionsOf, isJustImported } from '../../state/actions.ts';
 import { currentNamespace, isPast, isWorthSkipping, parseTime, viewUs, type Store } from '../../state/index.ts';
@@ -50,6 +50,8 @@ export interface StatusFacts {
   readonly pods: { readonly ready: number; readonly total: number };
   /** How user requests have ended lately. `down` means that a Service answered none. */
   readonly users: 'none' | 'served' | 'failing' | 'down';
+  /** Whether the stage says that most of them fail, or all. */
+  readonly failMost?: boolean;
   readonly outage?: (Outage & { readonly startUs?: number | undefined; readonly isOnWorker?: boolean }) | undefined;
   /** A control plane component that failed while another instance does its work. */
   readonly standby?: Outage | undefined;
@@ -107,6 +109,9 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     pods,
     ...standInFacts(store),
     users,
+    failMost: /^(most|none)$/.test(
+      requestOutcomesOf(failingShare(store.tallies.between(nowUs - RECENT_US, nowUs), nowUs)),
+    ),
     outage: outage && {
       ...outage,
       startUs: fault(outage.state === 'off' ? machine : outage.actor)?.atUs,

@@ -81,6 +81,8 @@ export const panels = {
         'The cloud is creating its load balancer, which takes about 30 s. You can already reach it on port {{port}} of any node.',
       balancerFails:
         "The cloud couldn't create its load balancer. See its events for the reason. The request is retried with back-off.",
+      deadEndpoints_one: "It lists {{count}} ready endpoint, which can't respond.",
+      deadEndpoints_other: 'It lists {{count}} ready endpoints, of which {{answer}} can respond.',
       alias: "It's a DNS alias for {{name}}, and has no endpoints.",
       noSelector: 'It has no ready endpoints, and no selector that would find pods.',
       unlisted: "It has no ready endpoints. A Ready pod matches, but the EndpointSlice controller hasn't added it.",

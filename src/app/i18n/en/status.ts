@@ -89,9 +89,11 @@ export const status = {
     joinControlPlane: 'To join it as a control plane node, run this instead:',
   },
   users: {
-    failedEarlier: '{{count}} failed earlier',
+    failedEarlier: 'Power-off: {{count}} failed',
+    failedEarlier_short: '{{count}} failed earlier',
     served: 'Requests are being answered.',
     failing: 'Some requests are failing.',
+    failing_most: 'Most requests are failing.',
     down: 'Every request to a Service is failing.',
   },
   repair: 'Repair',

@@ -84,6 +84,8 @@ export const panels: Translation<typeof english> = {
         '클라우드가 로드 밸런서를 생성하고 있습니다(약 30초). 지금도 아무 노드의 {{port}}번 포트로 접속할 수 있습니다.',
       balancerFails:
         '클라우드가 로드 밸런서를 생성하지 못했습니다. 원인은 이벤트에서 확인하세요. 간격을 늘려 가며 다시 시도합니다.',
+      deadEndpoints_one: 'Ready 엔드포인트 {{count}}개 중 {{answer}}개가 응답할 수 있습니다.',
+      deadEndpoints_other: 'Ready 엔드포인트 {{count}}개 중 {{answer}}개가 응답할 수 있습니다.',
       alias: '{{name}}의 DNS 별칭이며 엔드포인트가 없습니다.',
       noSelector: 'Ready 엔드포인트가 없고, 파드를 찾을 셀렉터도 없습니다.',
       unlisted:

@@ -47,7 +47,7 @@ test("a Service's overview counts its endpoints, which can lag behind the pods",
   await run({ type: 'fault', fault: 'stop', target: 'control-plane/kube-controller-manager' });
   await kubectl('delete pods -l app=shop --wait=false');
   await wait(5);
-  expect(state()).toHaveTextContent('It has 3 ready endpoints.');
+  expect(state()).toHaveTextContent('It lists 3 ready endpoints, of which 0 can respond.');
   await kubectl('delete endpointslices -l kubernetes.io/service-name=shop');
   expect(state()).toHaveTextContent('because no Ready pod matches its selector');
   await kubectl('set selector service shop app=cart');
@@ -65,4 +65,15 @@ test("a node isn't called healthy without its kubelet, or silent while the kubel
   await run({ type: 'fault', fault: 'stop', target: 'node-2/containerd' });
   await wait(50);
   expect(state()).toHaveTextContent(/^It's NotReady: .*container runtime/);
+});
+
+test("a Service's overview knows of a node without power, and doesn't send the browser there", async () => {
+  const { run, wait, state } = await inspect('services/default/shop');
+  const address = async () => (await screen.findByText(/^[\d.]+:\d+$/)).textContent;
+  const before = await address();
+  expect(state()).toHaveTextContent('It has 3 ready endpoints.');
+  await run({ type: 'fault', fault: 'power-off', target: ['node-1', 'node-2'] });
+  await wait(1);
+  expect(state()).toHaveTextContent('It lists 3 ready endpoints, of which 1 can respond.');
+  expect(await address()).not.toBe(before);
 });

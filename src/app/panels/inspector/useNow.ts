@@ -50,7 +50,9 @@ const endpoints: Read = (record, t) => {
   const { world } = store();
   const { type, externalName, selector: labels } = record.object['spec'] ?? {};
   if (type === 'ExternalName') return { text: t('explain.now.alias', { name: externalName }), tone: 'ok' };
-  const count = endpointsOf(world, keyOf(record)).filter(({ ready }) => ready).length;
+  const listed = endpointsOf(world, keyOf(record)).filter(({ ready }) => ready);
+  const [count, answer] = [listed.length, listed.filter(({ dead }) => !dead).length];
+  if (answer < count) return { text: t('explain.now.deadEndpoints', { count, answer }), tone: 'bad' };
   if (count > 0) return { text: t('explain.now.answers', { count }), tone: 'ok' };
   const selector = selectorFromSet(labels);
   if (selector.empty) return { text: t('explain.now.noSelector'), tone: 'wait' };
@@ -208,15 +210,14 @@ export function useNow({ kind, key }: Target): Now | undefined {
   const actor = useStore(world.cell('actors', key), (found) => found?.state);
   const { resource, name } = splitObjectKey(key);
   const node = (record?.object['spec']?.nodeName as string | undefined) ?? name;
-  // Re-render when the machine's power state changes.
-  useStore(world.cell('machines', node));
   // Re-render when a pod's load changes.
   useStore(world.cell('readings', loadKeyOf(key)));
   const did = useLastDeed({ kind, key });
-  // The sentence also depends on other objects, and a node's on its kubelet and its links.
+  // The sentence also depends on other objects, and on kubelets, links and power.
   useStore(store().playback, ({ revision }) => revision);
   useStore(world.cell('actors', `${node}/kubelet`), (kubelet) => kubelet?.state);
   useStore(world.linkFaults.cell(''));
+  useStore(world.poweredOff.cell(''));
   if (kind === 'object') return record && reads[resource]?.(record, t);
   if (actor === undefined) return undefined;
   if (actor !== 'running') return { text: t(`explain.now.${actor}`), tone: actor === 'frozen' ? 'lost' : 'bad' };

@@ -15,10 +15,12 @@ interface Service {
   readonly status?: object;
 }
 
-/** The address of a Ready node, preferably a worker. */
+/** The address of a Ready node that has power, preferably a worker. */
 function nodeAddress(): string | undefined {
-  const nodes = [...store().world.tables.objects].filter(
-    ([key, record]) => key.startsWith('nodes/') && isReady(record),
+  const { world } = store();
+  const nodes = [...world.tables.objects].filter(
+    ([key, record]) =>
+      key.startsWith('nodes/') && isReady(record) && world.get('machines', splitObjectKey(key).name)?.powered !== false,
   );
   const [, node] = nodes.find(([key]) => !key.includes('control-plane')) ?? nodes[0] ?? [];
   const addresses = node?.object['status']?.addresses as readonly { type: string; address: string }[] | undefined;
@@ -30,6 +32,7 @@ export function OpenService({ objectKey }: { readonly objectKey: string }) {
   const { t } = useTexts('terminalTabs');
   const [isFull, setFull] = useState(false);
   const { spec, status } = (useStore(store().world.cell('objects', objectKey))?.object ?? {}) as Service;
+  useStore(store().world.poweredOff.cell(''));
   const first = spec?.ports?.find(({ protocol = 'TCP' }) => protocol === 'TCP');
   if (!first) return null;
   const balancer = balancerAddress(status);

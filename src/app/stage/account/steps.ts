@@ -109,6 +109,8 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
   const { kind, params, actors, objects, related, count } = step;
   const isKubelet = actors[0]!.endsWith('/kubelet');
   const kubelets = { count: actors.length };
+  // Less load doesn't cause an overload. It can only leave one as it was.
+  const still = { context: Number(action.params['to']) < Number(action.params['from']) ? 'still' : undefined };
   switch (kind) {
     case 'traffic':
       return [kind, { count: action.params['to'], service: serviceIn(objects, voice) }];
@@ -147,7 +149,9 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
     case 'busy':
       return params['basis'] ? [kind, { basis: say(voice, `basis.${params['basis']}`) }] : ['idle'];
     case 'queued':
-      return [`queued_${params['isThrottled'] ? 'limit' : 'node'}`, { pods: say(voice, 'pods', { count }) }];
+      return [`queued_${params['isThrottled'] ? 'limit' : 'node'}`, { pods: say(voice, 'pods', { count }), ...still }];
+    case 'timed-out':
+      return [kind, still];
     case 'measured':
       return [kind, amountsOf(params as unknown as AutoscalerReading)];
     case 'rescaled':

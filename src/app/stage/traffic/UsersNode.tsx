@@ -89,7 +89,9 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   const element = useDescription<HTMLDivElement>(t('fortune.description', { count: rate, failed }));
   const summary = usersSummary(tallies, nowUs, rate);
   const lost = summary.tone === 'ok' ? sumOf(outage)[1] : 0;
-  const words = { name, rate, summary, earlier: lost > 0 ? tStatus('users.failedEarlier', { count: lost }) : '' };
+  const context = isNarrow || (control && after === 0) ? 'short' : undefined;
+  const earlier = lost > 0 ? tStatus('users.failedEarlier', { count: lost, context }) : '';
+  const words = { name, rate, summary, earlier };
   return (
     <div
       ref={element}

@@ -1,6 +1,6 @@
 // What an open action waits for, in words.
 import type { ActionRecord, ActionWait } from '../../../../protocol/index.ts';
-import { formatDuration, formatNumber, translate } from '../../../i18n/index.ts';
+import { formatDuration, formatNumber, translate, type Language } from '../../../i18n/index.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import {
@@ -53,9 +53,15 @@ function noticeOf({ wait }: ActionRecord, { silentNodes = [] }: StatusFacts) {
   return silentNodes.find(({ node }) => wait?.objects.includes(`nodes/${node}`));
 }
 
+/** How the users' requests are doing, in the same steps as on the stage. Empty if there are none. */
+export const usersSentence = ({ users, failMost }: StatusFacts, language: Language): string =>
+  users === 'none'
+    ? ''
+    : translate('status', language)(`users.${users === 'failing' && failMost ? 'failing_most' : users}`);
+
 function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
   const duration = (us: number): string => formatDuration(us, voice.language);
-  const traffic = facts.users !== 'none' && translate('status', voice.language)(`users.${facts.users}`);
+  const traffic = usersSentence(facts, voice.language);
   if (wait.kind === 'shutdown') return say(voice, 'wait.stopping');
   if (action.kind !== 'node-failure' || wait.kind === 'requests') return '';
   if (wait.kind === 'evict') {
@@ -64,7 +70,7 @@ function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFact
     return compact(traffic, say(voice, 'wait.toleration', time)).join(' ');
   }
   const notice = wait.kind === 'notice' && noticeOf(action, facts);
-  if (!notice) return wait.kind === 'notice' ? '' : traffic || '';
+  if (!notice) return wait.kind === 'notice' ? '' : traffic;
   const beforeUs = Math.round((action.atUs + notice.graceUs - notice.dueUs) / 1_000_000) * 1_000_000;
   return compact(
     facts.users !== 'served' && traffic,

@@ -87,7 +87,7 @@ function variantOf(problem: Problem, { actions, imageProblems, isPast, outage }:
     diskPressure: problem.isQuiet && 'lingering',
     memoryPressure: problem.isQuiet && 'lingering',
     targetPort: values['listening'] === '' && 'none',
-    selector: values['selector'] === '' && 'none',
+    selector: values['selector'] === '' ? 'none' : (signs as RequestSigns).hasLostPods && 'lost',
     policy: stop?.host ? 'dns' : stop?.blocked?.direction,
     unknownName: stop && isDeletedService(stop, actions) && 'deleted',
     dnsDown: stop?.service === undefined && 'missing',

@@ -107,6 +107,8 @@ export interface RequestSigns extends Signs {
   readonly service: ObjectRecord | undefined;
   /** The pods that the Service selects, and the workloads whose pods it would select. */
   readonly selected: readonly ObjectRecord[];
+  /** Whether the Service also selects pods that are terminating or have ended. */
+  readonly hasLostPods: boolean;
   readonly workloads: readonly ObjectRecord[];
   readonly hasEndpoints: boolean;
   /** The pod that it was sent to, if it still exists. */
@@ -217,6 +219,7 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
     stop,
     service,
     selected,
+    hasLostPods: objectsOf(world, 'pods').some((pod) => isSelected(pod) && isLost(pod)),
     workloads: ['deployments', 'statefulsets']
       .flatMap((resource) => objectsOf(world, resource))
       .filter((workload) => isSelected(workload, workload.object['spec'].template.metadata?.labels)),

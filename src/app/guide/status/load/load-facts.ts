@@ -3,7 +3,7 @@ import type { LoadReading, ObjectRecord, TallyRecord, TrafficStreamInspection } 
 import { endpointsOf } from '../../../state/endpoints.ts';
 import { entriesOf, rulesFor } from '../../../stage/traffic/entries.ts';
 import { LATELY_US, responseTimesOf, type ResponseTimes } from '../../../stage/traffic/response-times.ts';
-import { conditionOf, isReady, parseTime, type Store, type World } from '../../../state/index.ts';
+import { conditionOf, isReady, nodeNameOf, parseTime, type Store, type World } from '../../../state/index.ts';
 import { latestStream, loadKeyOf, loadOf, rateChanges } from '../../../state/traffic.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
 import { keyOf, lineageOf, objectsOf, scaledBy } from '../../../views/drawing/workloads.ts';
@@ -20,6 +20,7 @@ export interface LoadFacts extends ResponseTimes {
   /** Whether it has the name of the users' Service, so that it needn't be named. */
   readonly isEvident: boolean;
   readonly autoscaler: ObjectRecord | undefined;
+  /** Without those that Kubernetes only believes to be Ready, because their node has no power. */
   readonly pods: readonly ObjectRecord[];
   readonly loads: readonly LoadReading[];
   readonly waiting: number;
@@ -78,9 +79,14 @@ export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
   const workload = stream && workloadOf(world, stream);
   if (!workload) return undefined;
   const [key, rate] = [keyOf(workload), stream.requestsPerSecond];
+  const isDead = (pod: ObjectRecord): boolean =>
+    isReady(pod) && world.get('machines', nodeNameOf(pod))?.powered === false;
   const pods = objectsOf(world, 'pods').filter(
     (pod) =>
-      !pod.object.metadata.deletionTimestamp && pod.object['status']?.phase !== 'Failed' && rootOf(world, pod) === key,
+      !isDead(pod) &&
+      !pod.object.metadata.deletionTimestamp &&
+      pod.object['status']?.phase !== 'Failed' &&
+      rootOf(world, pod) === key,
   );
   const until = (toUs: number): TallyRecord[] =>
     tallies.between(toUs - LATELY_US, toUs).filter(({ service }) => service === stream.service);

@@ -34,7 +34,7 @@ function cpuSentence({ state, loads, pods, waiting }: LoadFacts, language: Langu
 const unbrokenSpan = (us = 0): string => formatSpan(us).replace(' ', '\u00a0');
 
 /** What the pods and the users experience. */
-export function effectText(load: LoadFacts, language: Language): string {
+export function effectText(load: LoadFacts, failMost: boolean, language: Language): string {
   const t = translate('load', language);
   const { state, latencyUs, usualUs, timesOut } = load;
   if (state === 'measuring' || state === 'stopped') return '';
@@ -44,7 +44,7 @@ export function effectText(load: LoadFacts, language: Language): string {
   return compact(
     !(load.autoscaler && state !== 'overloaded') && cpuSentence(load, language),
     latencyUs !== undefined && t(state !== 'cured' && latencyUs > 2 * (usualUs ?? Infinity) ? slower : 'takes', times),
-    timesOut && t(latencyUs === undefined ? 'allTimeOut' : 'someTimeOut'),
+    timesOut && t(latencyUs === undefined ? 'allTimeOut' : failMost ? 'mostTimeOut' : 'someTimeOut'),
   ).join(' ');
 }
 

@@ -98,7 +98,7 @@ export function loadStatus(
   return {
     eyebrow: translate('load', language)(`eyebrow.${isPast ? 'past' : 'other'}`),
     title: titleOf(load, language),
-    text: effectText(load, language),
+    text: effectText(load, facts.failMost === true, language),
     isStrained,
     blocks: [...paragraphs(scalingText(load, world, nowUs, language)), ...(isPast ? [] : offersOf(load, language))],
   };

@@ -50,6 +50,8 @@ export class Action {
   holdUntilUs = 0;
   /** When it last did something that can make a request time out. */
   riskUs = -Infinity;
+  /** Whether a later action, other than a repair, has done that too. */
+  hasRiskySuccessor = false;
   /** Until when it expects a kube-proxy to update its rules. */
   rulesDueUs = 0;
   /** When the user last changed its load, or its autoscaler last rescaled. */

@@ -160,6 +160,8 @@ function onRemoved(ledger: Ledger, commit: Commit, author: Action | undefined): 
   const causes = author ? [author] : onNode.length > 0 ? onNode : own;
   const params: ActionParams = actor.endsWith('/kubelet') ? {} : { controller: 'PodGC' };
   if (!isUser(actor)) ledger.credit(causes, { kind: 'removed', actor, object: key, params, span });
+  // The step may belong to a repair of the node, but it also ends the deletion that waited for it.
+  for (const action of own) if (action.wait?.kind === 'stop') action.lastUs = ledger.nowUs;
   for (const action of own) if (action.kind === 'drain') action.holdUntilUs = ledger.nowUs + DRAIN_END_US;
   const owner = ownerOf(before!);
   for (const action of own) if (owner) action.unreplaced.delete(key);

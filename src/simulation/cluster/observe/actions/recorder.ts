@@ -142,7 +142,7 @@ export class ActionRecorder {
     else if (isWorkload(key)) onWorkload(ledger, commit, author);
     else if (resource === 'endpointslices') onEndpointSlice(ledger, commit);
     else if (ledger.unclosed.size === 0) return;
-    else if (resource === 'services') onService(ledger, commit);
+    else if (resource === 'services') onService(ledger, commit, author);
     else if (resource === 'nodes') onNodeWrite(ledger, commit);
   }
 

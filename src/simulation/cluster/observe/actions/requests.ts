@@ -15,11 +15,14 @@ const isRisky = ({ riskUs }: Action): boolean => riskUs > -Infinity;
 
 export function countRequests(ledger: Ledger, { atUs, answered, failed, example }: TallyRecord): void {
   ledger.talliedUs = atUs;
+  const risky = [...ledger.unclosed].filter(isRisky);
   for (const action of ledger.unclosed) {
     const before = action.requests;
+    action.hasRiskySuccessor ||= risky.some(({ id, kind }) => id > action.id && !/^(node-repair|start)$/.test(kind));
     const hasOtherCause = (): boolean =>
       ledger.open((other) => other !== action && isHarmful(other)).length > 0 ||
-      (!isRisky(action) && [...ledger.unclosed].some(isRisky)) ||
+      action.hasRiskySuccessor ||
+      (!isRisky(action) && risky.length > 0) ||
       // Requests that were failing before the action aren't its effect.
       example.askedUs < action.atUs - QUIET_US / 2;
     action.requests = {

@@ -56,7 +56,8 @@ function removersOf(ledger: Ledger, pod: string): Action[] {
   return own.length > 0 ? own : ledger.open(({ kind, nodes }) => /^(node-failure|stop)$/.test(kind) && nodes.has(node));
 }
 
-export function onService(ledger: Ledger, { key, object, before, actor, span }: Commit): void {
+export function onService(ledger: Ledger, { key, object, before, actor, span }: Commit, author?: Action): void {
+  if (author && !object) author.riskUs = ledger.nowUs;
   const addressOf = (service: KubeObject | null): string | undefined => service?.status?.loadBalancer?.ingress?.[0]?.ip;
   const address = addressOf(object);
   if (address === undefined || address === addressOf(before)) return;

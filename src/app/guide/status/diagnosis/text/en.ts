@@ -318,6 +318,8 @@ export const diagnosis = {
     scaledToZero: { text: 'The Service `{{name}}` has no endpoints, because its workload is scaled to 0 replicas.' },
     selector: {
       text: 'The Service `{{name}}` has no endpoints, because no pod has the labels `{{selector}}` that it selects.',
+      text_lost:
+        'The Service `{{name}}` has no ready endpoints, because every pod with the labels `{{selector}}` is terminating or has ended.',
       text_none: 'The Service `{{name}}` has no endpoints, because it has no selector.',
     },
     deadEndpoint: { text: "The Service `{{name}}` sent requests to {{pod}}, which can't answer." },

@@ -322,6 +322,8 @@ export const diagnosis: Translation<typeof english> = {
     scaledToZero: { text: '워크로드의 레플리카가 0개여서 `{{name}}` 서비스에 엔드포인트가 없습니다.' },
     selector: {
       text: '셀렉터(`{{selector}}`)와 레이블이 일치하는 파드가 없어 `{{name}}` 서비스에 엔드포인트가 없습니다.',
+      text_lost:
+        '셀렉터(`{{selector}}`)와 일치하는 파드가 모두 종료 중이거나 종료되어 `{{name}}` 서비스에 Ready 엔드포인트가 없습니다.',
       text_none: '`{{name}}` 서비스에는 셀렉터가 없어 엔드포인트도 없습니다.',
     },
     deadEndpoint: { text: '`{{name}}` 서비스가 응답할 수 없는 {{pod}} 파드로 요청을 보냈습니다.' },

@@ -36,6 +36,7 @@ export const load = {
   slower: 'A response takes **{{now}}**, instead of the usual {{before}}.',
   stillSlower: 'A response still takes **{{now}}**, instead of the usual {{before}}.',
   someTimeOut: 'Some requests time out.',
+  mostTimeOut: 'Most requests time out.',
   allTimeOut: 'Every request times out.',
   starting_one: "The new pod gets requests when it's Ready.",
   starting_other: "The new pods get requests when they're Ready.",

@@ -38,6 +38,7 @@ export const load: Translation<typeof english> = {
   slower: '응답 시간은 **{{now}}**입니다(평소 {{before}}).',
   stillSlower: '응답 시간은 아직 **{{now}}**입니다(평소 {{before}}).',
   someTimeOut: '일부 요청은 시간 초과됩니다.',
+  mostTimeOut: '대부분의 요청이 시간 초과됩니다.',
   allTimeOut: '모든 요청이 시간 초과됩니다.',
   starting_one: '새 파드는 Ready가 되면 요청을 받습니다.',
   starting_other: '새 파드는 Ready가 되면 요청을 받습니다.',
