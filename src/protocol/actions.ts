@@ -120,8 +120,8 @@ export type WaitKind =
   | 'stabilization';
 
 /**
- * Why a step can't happen: a component or the pod's `node` is down, the pod fits nowhere, its image can't be pulled,
- * its container keeps exiting or can't be created, or the API server refuses to create it.
+ * Why a step can't happen: a component, the pod's `node` or its container `runtime` is down, the pod fits nowhere, its
+ * image can't be pulled, its container keeps exiting or can't be created, or the API server refuses to create it.
  */
 export type ActionObstacle =
   | 'kube-apiserver'
@@ -129,6 +129,7 @@ export type ActionObstacle =
   | 'kube-scheduler'
   | 'kube-controller-manager'
   | 'node'
+  | 'runtime'
   | 'unschedulable'
   | 'image'
   | 'crash'

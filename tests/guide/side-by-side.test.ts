@@ -212,3 +212,38 @@ test("less load isn't told as the cause of an overload", async () => {
   await wait(3);
   expect((await status()).steps.join(' ')).toMatch(/requests still wait .* still get timeouts/);
 });
+
+test('without a container runtime, no kubelet is said to stop a pod', async () => {
+  const { fault, wait, kubectl, status, podOn } = await open();
+  await kubectl('cordon node-1');
+  await fault('stop', 'node-1/containerd');
+  await kubectl(`delete pod ${podOn('node-1')} --wait=false`);
+  await wait(10);
+  const { steps } = await status();
+  expect(steps.join(' ')).not.toMatch(/kubelet on node-1 stops/);
+  expect(steps.at(-1)).toMatch(/^Nothing confirms the end of shop-\w+ until the node's container runtime is back/);
+});
+
+test.each(['delete service shop', 'set selector service shop app=typo'])(
+  "an endpoint that goes with `%s` isn't a step of its node's failure",
+  async (line) => {
+    const { fault, wait, kubectl, store } = await open();
+    await fault('power-off', 'node-2');
+    await wait(10);
+    const { id } = lastAction(store.world)!;
+    await kubectl(line);
+    await wait(5);
+    expect(store.world.get('actions', String(id))!.steps.map(({ kind }) => kind)).toEqual(['fault']);
+    const unlisted = lastAction(store.world)!.steps.find(({ kind }) => kind === 'unlisted');
+    expect(unlisted?.count).toBe(line.startsWith('delete') ? undefined : 3);
+  },
+);
+
+test("the eviction of a pod that was deleted long before isn't news", async () => {
+  const { fault, wait, kubectl, status } = await open();
+  await fault('power-off', 'node-2');
+  await wait(10);
+  await kubectl('delete deployment shop --wait=false');
+  await wait(360);
+  expect((await status()).facts.news).toBeUndefined();
+});

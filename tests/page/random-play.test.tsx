@@ -36,9 +36,19 @@ test("the users' earlier failures are those of the action that the guide lists",
   `);
   const earlier = screen.getByRole('button', { name: /^node-2 lost power/ });
   const [last] = /\d+(?= requests failed)/.exec(screen.getByLabelText('Caption').textContent)!;
-  expect(readScreen().stage).toContain(`Power-off: ${last} failed`);
+  expect(readScreen().stage).toContain(`${last} failed after 6:50`);
   await userEvent.click(earlier, { delay: null });
   const [first] = /\d+(?= requests failed)/.exec(screen.getByLabelText('Caption').textContent)!;
   expect(first).not.toBe(last);
-  expect(readScreen().stage).toContain(`Power-off: ${first} failed`);
+  expect(readScreen().stage).toContain(`${first} failed after 0:50`);
+});
+
+test("a write that etcd can't store isn't said to be on its way for long", async () => {
+  await playScript(`
+    fault stop control-plane/etcd
+    press Show the cluster's status
+    type kubectl scale deployment/shop --replicas=4
+    wait 2
+  `);
+  expect(screen.getByLabelText('Caption')).toHaveTextContent("Changes can't be stored in etcd.");
 });

@@ -101,6 +101,7 @@ const waits: Claims = {
   'account:blocked.title.unschedulable': atLeast(isUnschedulable),
   'account:blocked.title.image': () => podsThat(waitsFor(/Image/)) > 0,
   'account:blocked.title.crash': () => podsThat(hasExited) > 0,
+  'account:blocked.title.runtime': () => hasStopped(/^(containerd|crio|dockerd)$/),
   'account:blocked.title.node': () => hasCut() || hasStopped(/^kubelet$/) || !objectsOf('nodes').every(isReady),
   'account:wait.replacing': atLeast((pod) => !isUnschedulable(pod)),
   'account:wait.schedule.title': () => awaited('schedule').some(hasNoNode),

@@ -1,6 +1,5 @@
-import { clockText } from '../../src/app/views/drawing/time-chart.ts';
 import { afterAll, expect, test } from 'vitest';
-import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { clockText, changeLanguage } from '../../src/app/i18n/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { actionsOf } from '../../src/app/views/history/actions.ts';
 import { arithmeticOf, decisionsOf } from '../../src/app/views/history/draw-autoscaler.ts';

@@ -47,3 +47,9 @@ export function formatDuration(us: number, language: string): string {
     .map(({ unit, value }) => value.toLocaleString(language, { style: 'unit', unit, unitDisplay: 'long' }))
     .join(' ');
 }
+
+/** The clock's time as m:ss, with hours if there are any. */
+export const clockText = (us: number): string =>
+  formatVirtual(us)
+    .slice(0, -4)
+    .replace(/^(00:)?0?/, '');

@@ -1,4 +1,4 @@
-export { formatDuration, formatNumber, formatSpan, formatVirtual } from './clock.ts';
+export { clockText, formatDuration, formatNumber, formatSpan, formatVirtual } from './clock.ts';
 export { addTexts, terminalDialogTexts, textBundle, type PageTexts } from './texts.ts';
 export { changeLanguage, loadTexts, messagesOf, translate, useLanguage, useTexts } from './texts.ts';
 export type { Language, Translate } from './texts.ts';

@@ -80,6 +80,8 @@ export interface StatusFacts {
 
 /** Older events aren't shown in the status. */
 const NEWS_US = 20_000_000;
+/** A write that takes longer to reach etcd is held up by something that the status should name. */
+const SENDING_US = 1_000_000;
 /** Shorter waits are over before anyone has read about them. */
 const MIN_WAIT_US = 5_000_000;
 /** A pod that takes longer than this to start is stuck, and not worth watching. */
@@ -146,12 +148,13 @@ function isUntouched({ session: { file }, playback, world }: Store): boolean {
 function isSending(store: Store, nowUs: number): boolean {
   const [first] = shownTrips(store).filter(({ legs }) => legs[0]!.from.startsWith('users/'));
   if (!first || nowUs >= (first.failure?.atUs ?? first.legs[2]?.sentUs ?? Infinity)) return false;
+  if (nowUs > first.legs[0]!.sentUs + SENDING_US) return false;
   return !store.trips.upTo(nowUs).some(({ episode, id }) => episode === first.episode && id < first.id);
 }
 
 /** With `stays`, a decision is kept until the next action, because it may have changed that action's outcome. */
 function newsOf(
-  { marks }: Store,
+  { marks, world }: Store,
   actions: readonly ActionRecord[],
   nowUs: number,
   stays: boolean,
@@ -159,6 +162,11 @@ function newsOf(
   const mark = marks.lastBefore(nowUs, isDecision);
   if (!mark || mark.atUs <= Math.max(stays ? 0 : nowUs - NEWS_US, actions.at(-1)?.atUs ?? 0)) return undefined;
   if (stays && mark.method === 'job.finished') return undefined;
+  // The taint eviction controller also deletes a pod that is already Terminating, which changes nothing.
+  const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = world.object(mark.about)?.object.metadata ?? {};
+  const deletedUs = parseTime(deletionTimestamp) - deletionGracePeriodSeconds * 1_000_000;
+  if (mark.method === 'tainteviction.evicted' && deletionTimestamp && deletedUs < mark.atUs - 2_000_000)
+    return undefined;
   return actions.some((action) => isStepOf(action, mark)) ? undefined : mark;
 }
 

@@ -89,7 +89,7 @@ export const status = {
     joinControlPlane: 'To join it as a control plane node, run this instead:',
   },
   users: {
-    failedEarlier: 'Power-off: {{count}} failed',
+    failedEarlier: '{{count}} failed after {{time}}',
     failedEarlier_short: '{{count}} failed earlier',
     served: 'Requests are being answered.',
     failing: 'Some requests are failing.',

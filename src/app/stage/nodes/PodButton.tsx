@@ -66,7 +66,8 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     still || size === 'dot' || !tone ? 'static' : gone ? 'gone' : isAbsent ? 'absent' : lost ? 'bad' : tone,
     motionFor,
   );
-  const load = usePodLoad(world, podKey);
+  const reading = usePodLoad(world, podKey);
+  const load = lost === 'dead' ? undefined : reading;
   if (!record) return null;
   const view = podView(record);
   const notes = (view.isStandIn ? `, ${t('pod.standIn')}` : '') + (load ? `, ${describeLoad(load)}` : '');

@@ -5,9 +5,10 @@ import { useStore } from 'zustand';
 import { useInspection } from '../../registry/components/use-inspection.ts';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { textWidth } from '../layout/names.ts';
-import { translate, useTexts } from '../../i18n/index.ts';
+import { clockText, translate, useTexts } from '../../i18n/index.ts';
 import { MARK_US, marksOf, sumOf } from './request-outcomes.ts';
 import { sincePowerOff, withFailuresKept } from './earlier-failures.ts';
+import { currentAction } from '../account/useShownAction.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { ColorsContext, cssColor } from '../workload-colors.ts';
@@ -90,7 +91,8 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   const summary = usersSummary(tallies, nowUs, rate);
   const lost = summary.tone === 'ok' ? sumOf(outage)[1] : 0;
   const context = isNarrow || (control && after === 0) ? 'short' : undefined;
-  const earlier = lost > 0 ? tStatus('users.failedEarlier', { count: lost, context }) : '';
+  const time = clockText(currentAction(store)?.atUs ?? 0);
+  const earlier = lost > 0 ? tStatus('users.failedEarlier', { count: lost, time, context }) : '';
   const words = { name, rate, summary, earlier };
   return (
     <div

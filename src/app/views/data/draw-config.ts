@@ -1,10 +1,9 @@
 import { Check, Clock, File, FileLock, SquareTerminal } from 'lucide-react';
-import { translate } from '../../i18n/index.ts';
+import { clockText, translate } from '../../i18n/index.ts';
 import { nodeNameOf, type World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Paint, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { createdUs, objectTarget, oneLine } from '../drawing/records.ts';
-import { clockText } from '../drawing/time-chart.ts';
 import { isOld, type ConfigFacts, type Entry, type Holding, type Reader } from './config-facts.ts';
 import { drawHeadline, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
 

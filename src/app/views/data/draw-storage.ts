@@ -1,11 +1,10 @@
-import { translate } from '../../i18n/index.ts';
+import { clockText, translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, LineStyle, Paint, Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { objectTarget } from '../drawing/records.ts';
-import { clockText } from '../drawing/time-chart.ts';
 import { drawNodes, nodeLabels, nodesHeight, slotsOf, type NodesDetail, type Slot } from './draw-nodes.ts';
 import { describeFiles, drawFiles, drawHeadline, filesHeight, linesOf, SOFT } from './draw-parts.ts';
 import type { Cable, PodFacts, StorageFacts, Stored } from './storage-facts.ts';

@@ -1,5 +1,5 @@
 import { Check, RotateCw, X } from 'lucide-react';
-import { formatSpan, formatVirtual } from '../../i18n/index.ts';
+import { clockText, formatSpan } from '../../i18n/index.ts';
 import { lineHeight } from './measure.ts';
 import type { LineStyle, Paint, Point, Rect, Style } from './model.ts';
 import type { Sheet, TextOptions } from './sheet.ts';
@@ -26,12 +26,6 @@ export interface Lane {
   readonly y: number;
   readonly height: number;
 }
-
-/** The clock's time as m:ss, with hours if there are any. */
-export const clockText = (us: number): string =>
-  formatVirtual(us)
-    .slice(0, -4)
-    .replace(/^(00:)?0?/, '');
 
 /** A duration in whole seconds. */
 export const secondsText = (us: number): string => formatSpan(Math.max(0, Math.round(us / SECOND_US)) * SECOND_US);

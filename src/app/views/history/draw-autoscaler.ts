@@ -1,7 +1,7 @@
-import { formatNumber, translate } from '../../i18n/index.ts';
+import { clockText, formatNumber, translate } from '../../i18n/index.ts';
 import { conditionOf } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
-import { clockText, secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
+import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import type { Autoscaler, Calculation } from './facts.ts';
 
 const CALLOUT_HEIGHT = 38;

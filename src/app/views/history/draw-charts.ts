@@ -1,6 +1,6 @@
 import { AlarmClock, AlarmClockOff } from 'lucide-react';
-import { formatNumber, translate } from '../../i18n/index.ts';
-import { clockText, secondsText, type Lane, type Sample, type TimeChart } from '../drawing/time-chart.ts';
+import { clockText, formatNumber, translate } from '../../i18n/index.ts';
+import { secondsText, type Lane, type Sample, type TimeChart } from '../drawing/time-chart.ts';
 import type { History, Load, Tick } from './facts.ts';
 import type { Lifeline, Span } from './lifelines.ts';
 

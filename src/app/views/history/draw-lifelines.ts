@@ -1,11 +1,11 @@
-import { translate } from '../../i18n/index.ts';
+import { clockText, translate } from '../../i18n/index.ts';
 import { nameParts, podView } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Paint, Rect, Style } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { ownerKeyOf } from '../drawing/recording.ts';
-import { clockText, secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
+import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import { SECOND_US } from '../drawing/time-range.ts';
 import type { History } from './facts.ts';
 import type { Lifeline, Span, Stage } from './lifelines.ts';

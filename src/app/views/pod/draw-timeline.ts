@@ -1,9 +1,9 @@
-import { translate } from '../../i18n/index.ts';
+import { clockText, translate } from '../../i18n/index.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { AXIS_HEIGHT, clockText, secondsText, TimeChart, type Lane, type Sample } from '../drawing/time-chart.ts';
+import { AXIS_HEIGHT, secondsText, TimeChart, type Lane, type Sample } from '../drawing/time-chart.ts';
 import { phaseTones } from './cards.ts';
 import type { ContainerFacts, Phase, ProbeFacts } from './containers.ts';
 import type { PodFacts } from './facts.ts';

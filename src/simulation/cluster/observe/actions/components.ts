@@ -2,6 +2,7 @@ import type { ActionObstacle } from '../../../../protocol/index.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Actor } from '../../../engine/index.ts';
 import type { ObservedCluster } from '../observed-cluster.ts';
+import { runtimeOf } from '../../assembly/node-programs.ts';
 
 export type Elected = 'kube-scheduler' | 'kube-controller-manager';
 
@@ -97,6 +98,13 @@ export class Components {
     return engine.network.linkFaults.some(
       ({ a, b, cut }) => cut && ((isKubelet(a) && isServer(b)) || (isKubelet(b) && isServer(a))),
     );
+  }
+
+  /** Whether the node's container runtime is down, so that its kubelet can't start or stop a container. */
+  lacksRuntime(node: string): boolean {
+    const host = this.cluster.assembly.hosts.get(node);
+    const runtime = host && runtimeOf(host);
+    return runtime !== undefined && !isUp(runtime);
   }
 
   /** Whether the node's kubelet can't learn about its pods or report on them. */

@@ -25,7 +25,8 @@ function stageOf({ components }: Ledger, pod: KubeObject, sinceUs: number): Stag
   const containers = containersOf(pod);
   const isDone = containers.length > 0 && containers.every(({ state }) => state?.terminated?.exitCode === 0);
   if (isDone && pod.spec.restartPolicy !== 'Always') return undefined;
-  const obstacle = components.isSilent(node) ? 'node' : (components.apiObstacle ?? troubleOf(pod));
+  const trouble = components.lacksRuntime(node) ? 'runtime' : troubleOf(pod);
+  const obstacle = components.isSilent(node) ? 'node' : (components.apiObstacle ?? trouble);
   const isRunning = !isTrue(pod, 'Ready') && containers.some(({ state }) => state?.running);
   return [isRunning || obstacle === 'crash' ? 'ready' : 'start', obstacle];
 }
@@ -58,9 +59,11 @@ function controllerWait(ledger: Ledger, action: Action): ActionWait | undefined 
 
 /** A failed node's pods stay Terminating, which is the end of that action and an obstacle for any other. */
 function stopWait({ objects, components }: Ledger, { kind, lostPods }: Action): ActionWait | undefined {
-  const isSilent = (pod: string): boolean => components.isSilent(String(objects.get(pod)?.spec?.nodeName));
-  const stopping = [...lostPods].filter((pod) => !isSilent(pod));
-  if (stopping.length > 0) return waitFor('stop', stopping, components.apiObstacle);
+  const nodeOf = (pod: string): string => String(objects.get(pod)?.spec?.nodeName);
+  const stopping = [...lostPods].filter((pod) => !components.isSilent(nodeOf(pod)));
+  const isStuck = stopping.every((pod) => components.lacksRuntime(nodeOf(pod)));
+  if (stopping.length > 0)
+    return waitFor('stop', stopping, components.apiObstacle ?? (isStuck ? 'runtime' : undefined));
   return lostPods.size > 0 && /^(delete-pod|delete|scale|drain)$/.test(kind)
     ? waitFor('stop', [...lostPods], 'node')
     : undefined;

@@ -161,7 +161,8 @@ export class ActionRecorder {
       ledger.credit(followersOf(ledger, about), { kind: 'started', actor, object: about, span: id });
     else if (method === 'kubelet.killing')
       ledger.credit(
-        ledger.open(({ lostPods }) => lostPods.has(about)),
+        // Without its runtime, a kubelet only tries.
+        ledger.open(({ lostPods }) => lostPods.has(about) && !ledger.components.lacksRuntime(actor.split('/')[0]!)),
         { kind: 'stopped', actor, object: about, span: id },
       );
     else if (method === 'kube-proxy.synced') onRulesSynced(ledger, mark);

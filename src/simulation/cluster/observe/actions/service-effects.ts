@@ -5,6 +5,7 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { MarkSpan } from '../../../engine/index.ts';
 import type { Action } from './action.ts';
 import type { Commit, Ledger } from './ledger.ts';
+import { isTrue } from './objects.ts';
 import { followersOf } from './pod-effects.ts';
 
 /** kube-proxy updates its rules at most once a second. */
@@ -29,6 +30,11 @@ export function onEndpointSlice(ledger: Ledger, { key, object, before, actor, sp
   const { namespace, labels } = (object ?? before)!.metadata;
   const service = `services/${namespace}/${labels?.['kubernetes.io/service-name']}`;
   const ofService = ledger.open(({ services }) => services.has(service));
+  if (!object && !ledger.objects.get(service)) {
+    // The garbage collector deletes a deleted Service's slices, with all of their endpoints.
+    for (const action of ofService) action.rulesDueUs = ledger.nowUs + SYNC_US;
+    return;
+  }
   const credit = (kind: 'listed' | 'unlisted' | 'relisted', pod: string | undefined, own: readonly Action[]): void => {
     const causes = own.length > 0 ? own : ofService;
     // A new Service's first pod can come later than its first, empty slice.
@@ -53,7 +59,9 @@ export function onEndpointSlice(ledger: Ledger, { key, object, before, actor, sp
 function removersOf(ledger: Ledger, pod: string): Action[] {
   const own = ledger.open(({ lostPods }) => lostPods.has(pod));
   const node = String(ledger.objects.get(pod)?.spec?.nodeName);
-  return own.length > 0 ? own : ledger.open(({ kind, nodes }) => /^(node-failure|stop)$/.test(kind) && nodes.has(node));
+  // A pod that is still Ready leaves because its Service or its labels have changed.
+  if (own.length > 0 || isTrue(ledger.objects.get(pod), 'Ready')) return own;
+  return ledger.open(({ kind, nodes }) => /^(node-failure|stop)$/.test(kind) && nodes.has(node));
 }
 
 export function onService(ledger: Ledger, { key, object, before, actor, span }: Commit, author?: Action): void {
