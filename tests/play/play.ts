@@ -7,6 +7,7 @@ import { recordTexts } from './texts.ts';
 import { Visit } from './visit.ts';
 
 const laptop = { width: 1280, height: 720 };
+const MAX_REPLAYS = 40;
 
 /** Numbers from 0 up to 1, which depend only on the seed. */
 function randomNumbers(seed: number): () => number {
@@ -115,8 +116,6 @@ export class Tester {
     return shortest;
   }
 }
-
-const MAX_REPLAYS = 40;
 
 const report = ({ lines, finding }: Outcome): Error =>
   new Error(`${finding!.message}\n\nTo replay it, pass these steps to playScript:\n${lines.join('\n')}\n`);
