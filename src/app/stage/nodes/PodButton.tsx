@@ -66,8 +66,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     still || size === 'dot' || !tone ? 'static' : gone ? 'gone' : isAbsent ? 'absent' : lost ? 'bad' : tone,
     motionFor,
   );
-  const reading = usePodLoad(world, podKey);
-  const load = lost === 'dead' ? undefined : reading;
+  const load = usePodLoad(world, podKey, lost === 'dead');
   if (!record) return null;
   const view = podView(record);
   const notes = (view.isStandIn ? `, ${t('pod.standIn')}` : '') + (load ? `, ${describeLoad(load)}` : '');

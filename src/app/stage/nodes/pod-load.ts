@@ -5,10 +5,10 @@ import type { World } from '../../state/index.ts';
 import { loadKeyOf, percentOf } from '../../state/traffic.ts';
 import { phraseWidth } from '../decisions/body.tsx';
 
-/** Undefined for an idle pod, and in a challenge, where finding the cause is the task. */
-export function usePodLoad(world: World, pod: string): LoadReading | undefined {
+/** Undefined for a pod that is idle or has no power, and in a challenge, where finding the cause is the task. */
+export function usePodLoad(world: World, pod: string, isDead = false): LoadReading | undefined {
   const reading = useStore(world.cell('readings', loadKeyOf(pod)));
-  return reading?.type === 'load' && !world.isConcealed ? reading : undefined;
+  return reading?.type === 'load' && !isDead && !world.isConcealed ? reading : undefined;
 }
 
 /** The line above a pod's CPU bar. */
