@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { changeLanguage } from './i18n/index.ts';
 import { Shell } from './shell/Shell.tsx';
-import { setPage, store } from './state/index.ts';
+import { navigate, store } from './state/index.ts';
 import { applyTheme } from './theme.ts';
 import { AboveDialogsContext } from './ui/above-dialogs.ts';
 import { ErrorBoundary } from './ui/index.ts';
@@ -20,7 +20,7 @@ export function App() {
   useTakeover();
   const hasWarnings = useStore(store().notices, ({ notices }) => notices.some(({ unsaved }) => unsaved));
   return (
-    <ErrorBoundary part="page" onRetry={() => setPage({ dialog: null })}>
+    <ErrorBoundary part="page" onRetry={() => navigate({ dialog: null })}>
       <AboveDialogsContext value={hasWarnings && <StorageWarnings />}>
         <Shell />
       </AboveDialogsContext>

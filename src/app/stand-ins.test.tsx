@@ -9,7 +9,6 @@ import { FollowRequest } from './panels/terminal/FollowRequest.tsx';
 import { PodStandIns } from './registry/stand-ins/PodStandIns.tsx';
 import { imageProblemsOf } from './registry/stand-ins/problems.ts';
 import { PodField } from './stage/nodes/PodField.tsx';
-import { CLUSTER_VIEW } from './state/stage-view.ts';
 import { StageText } from './views/text/StageText.tsx';
 import { Status } from './guide/status/Status.tsx';
 
@@ -54,7 +53,7 @@ test("the status says that it can't run an unknown image, and its offer makes th
   expect(store.playback.getState().upcoming).toEqual([]);
   const { method, about } = store.marks.lastAct(Infinity)!;
   expect(describeStandIn(method, about, 'en')).toBe(`Using a stand-in for ${UNKNOWN}, with a start-up time of 5 s.`);
-  act(() => store.view.setState(CLUSTER_VIEW));
+  act(() => store.navigate({ view: 'cluster' }));
   render(<StageText onClose={ignore} />);
   expect(await screen.findByRole('list', { name: 'Pods on node-1' })).toHaveTextContent(/app Running · stand-in/);
 });

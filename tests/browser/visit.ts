@@ -22,7 +22,7 @@ export const phone = { width: 390, height: 844 };
 /** Runs in the page before its own scripts. */
 function opensWorkbench(): void {
   try {
-    localStorage['kubeglass.settings'] ??= JSON.stringify({ instruments: true, opensViews: false });
+    localStorage['kubeglass.settings'] ??= JSON.stringify({ instruments: true });
   } catch {
     // Storage that is forbidden is a test of its own.
   }

@@ -19,7 +19,7 @@ const TYPO = "set image deploy/shop '*=nginx:1.277'";
 test('after image typos, the old pods keep serving, and the undo goes back to them', async () => {
   const { after } = await open();
   const first = await after(TYPO);
-  expect(first).toMatchObject({ undo: 'kubectl rollout undo deployment/shop', keepsStage: true, lesson: 'deployment' });
+  expect(first).toMatchObject({ undo: 'kubectl rollout undo deployment/shop', lesson: 'deployment' });
   expect(first!.text).toMatch(/`nginx:1.277`\. The rollout is stuck, but the old pods keep serving requests\.$/);
   expect(first!.detail).toMatch(/^Failed to pull.*not found$/);
   const second = await after("set image deploy/shop '*=nginx:1.288'");
@@ -63,7 +63,7 @@ test('a first revision and a finished rollout have nothing to undo', async () =>
   await after('delete deployment new', 'rollout restart deploy/shop');
   await after();
   const pending = await after('cordon node-1 node-2 node-3', 'scale deploy/shop --replicas=4');
-  expect(pending).toMatchObject({ cause: 'cordon', undo: undefined, keepsStage: true });
+  expect(pending).toMatchObject({ cause: 'cordon', undo: undefined });
 });
 
 test('stale rules are explained only while a Service without endpoints answers', async () => {

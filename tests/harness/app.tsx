@@ -28,8 +28,6 @@ export interface AppOptions {
   readonly size?: Size;
   /** Opens the page as for a first visit. By default, the detailed view is on. */
   readonly first?: boolean;
-  /** Stores no settings, so that the page also changes the view by itself, as it does for a user. */
-  readonly usesDefaults?: boolean;
   /** Shows travelers and other motion. By default, motion is reduced. */
   readonly moves?: boolean;
   /** Runs before the page loads, for example to fill the storage. */
@@ -224,9 +222,7 @@ export async function openApp(options: AppOptions = {}): Promise<App> {
     resetModuleStores();
     history.replaceState(null, '', '/');
   });
-  // The view stays as the test left it, also when something fails in the cluster.
-  const settings = { instruments: !first, opensViews: false };
-  if (!options.usesDefaults) localStorage.setItem('kubeglass.settings', JSON.stringify(settings));
+  localStorage.setItem('kubeglass.settings', JSON.stringify({ instruments: !first }));
   await options.before?.();
   await app.load(hash);
   return app;

@@ -76,7 +76,7 @@ test('the views open on what the user last changed, not on the first or the newe
 
 test("a Deployment's Pod view leaves a failing pod for the one with the user's new template", async () => {
   await type('kubectl create deployment late --image=busybox:1.36 -- false');
-  store.view.setState({ subject: 'deployments/default/late' });
+  store.navigate({ subject: 'deployments/default/late' });
   const old = `pods/default/${podOf(snapshotOf(store))!.object.metadata.name}`;
   await type(`kubectl patch deployment late -p '{"spec":{"template":{"spec":{"nodeSelector":{"a":"b"}}}}}'`);
   expect(store.world.object(old)).toBeDefined();

@@ -10,7 +10,7 @@ import { Notices } from '../../src/app/shell/Notices.tsx';
 import { OpenDialog } from '../../src/app/shell/OpenDialog.tsx';
 import type { PageActions } from '../../src/app/shell/palette/choice.ts';
 import { SessionsDialog } from '../../src/app/shell/sessions/SessionsDialog.tsx';
-import { setPage, store } from '../../src/app/state/index.ts';
+import { navigate, store } from '../../src/app/state/index.ts';
 import { importedSession } from '../../src/features/import/tests/imported-session.ts';
 import { deckFile } from '../../src/features/slides/logic/write.ts';
 import { freshSession, type SessionFile, type SimulationCommand } from '../../src/protocol/index.ts';
@@ -36,7 +36,7 @@ function downloadUnsaved(): Promise<void> {
 function downloadScenario(): Promise<void> {
   scenarioDraft.edit(`manifests: ${JSON.stringify(MANIFEST)}\n`);
   onTestFinished(() => scenarioDraft.edit(''));
-  setPage({ dialog: 'topology' });
+  navigate({ dialog: 'topology' });
   return showAndPress(<OpenDialog actions={{} as PageActions} isNarrow />, /^(Save|Download)/);
 }
 
@@ -88,7 +88,7 @@ function watchExits(): (Blob | string)[] {
   onTestFinished(() => {
     vi.restoreAllMocks();
     vi.unstubAllGlobals();
-    setPage({ dialog: null });
+    navigate({ dialog: null });
   });
   return left;
 }

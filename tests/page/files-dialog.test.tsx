@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { useStore } from 'zustand';
 import { openStore } from '../harness/component.ts';
 import { folderEntry } from '../harness/folder-entry.ts';
-import { pageState, setPage } from '../../src/app/state/index.ts';
+import { navigate, pageState } from '../../src/app/state/index.ts';
 import { useFileDrop } from '../../src/app/shell/useFileDrop.ts';
 import { FilesDialog } from '../../src/app/shell/files/FilesDialog.tsx';
 import { enterLesson } from '../../src/features/lesson/page/activity.ts';
@@ -28,7 +28,7 @@ function Page() {
   );
 }
 
-afterEach(() => setPage({ dialog: null }));
+afterEach(() => navigate({ dialog: null }));
 
 async function openPage() {
   const tab = await openStore();

@@ -1,5 +1,5 @@
 // What a new user tries beside the suggested path.
-import { act, fireEvent, waitFor } from '@testing-library/react';
+import { fireEvent, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
@@ -7,7 +7,6 @@ import { captionShows, click, find, press, shows } from '../harness/app/find.ts'
 
 async function openShop() {
   const app = await openApp({ first: true, hash: '' });
-  act(() => store().settings.getState().change({ opensViews: true }));
   const power = (fault: 'power-on' | 'power-off', target: string) => app.command({ type: 'fault', fault, target });
   return { app, power };
 }

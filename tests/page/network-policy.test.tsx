@@ -1,6 +1,5 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { store } from '../../src/app/state/index.ts';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { shop } from '../../src/protocol/index.ts';
 import { openApp } from '../harness/app.tsx';
@@ -9,7 +8,6 @@ import { click, find, inspector, press, region, shows } from '../harness/app/fin
 test("a NetworkPolicy says that it isn't enforced, and blocks users once the network enforces it", async () => {
   const hash = encodeShareLink({ ...shop, topology: { ...shop.topology, networkPlugin: 'bridge' } });
   const app = await openApp({ first: true, hash });
-  store().settings.getState().change({ opensViews: false });
   // The policy is for the Deployment that users need least.
   await app.command({ type: 'kubectl', line: 'delete deployment cart' });
   await click('tab', 'Build');

@@ -48,7 +48,6 @@ test("another of three schedulers takes over when the leader's Lease expires, an
 test('the caption explains why a pod fits on no node, and offers the view that shows it', async () => {
   const app = await openApp({ first: true, hash: '' });
   await app.command({ type: 'speed', speed: 1 });
-  store().settings.getState().change({ opensViews: true });
   const spec = { containers: [{ name: 'big', image: 'nginx', resources: { requests: { cpu: '64' } } }] };
   const manifest = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'big' }, spec });
   await app.command({ type: 'apply', manifest });
@@ -64,7 +63,7 @@ test('the caption explains why a pod fits on no node, and offers the view that s
   await find('button', 'Lesson: Why is my pod Pending?', status);
   await waitFor(() => expect(status).not.toHaveTextContent('Open the Capacity view'));
 
-  // A view that the user has just chosen stays, and the button opens the other one.
+  // The user's view stays, and the button opens the other one.
   await click('tab', 'App');
   await app.command({
     type: 'kubectl',

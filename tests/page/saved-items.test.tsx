@@ -9,7 +9,7 @@ import { openDropped } from '../../src/app/shell/files/open-dropped.ts';
 import { createBackup, readBackup, restoreBackup, type Backup } from '../../src/app/shell/sessions/backup-file.ts';
 import { otherVersions, switchTo } from '../../src/app/shell/sessions/other-versions.ts';
 import type { Draft } from '../../src/app/state/draft.ts';
-import { setPage, store } from '../../src/app/state/index.ts';
+import { navigate, store } from '../../src/app/state/index.ts';
 import { createServerFeed } from '../../src/app/state/server-feed.ts';
 import { memorySessions } from '../../src/app/state/session/index.ts';
 import { createSettings } from '../../src/app/state/settings.ts';
@@ -304,7 +304,7 @@ describe('two copies of an exam', () => {
     const [older, newer] = [worked(Date.UTC(2024, 5), 9, 'a'), worked(Date.UTC(2025, 5), 1, 'b')];
     localStorage.setItem(KEY, newer);
     await app.finish(restore(older));
-    act(() => setPage({ dialog: 'sessions' }));
+    act(() => navigate({ dialog: 'sessions' }));
     await shows(/CKA.*2024.*1 task attempted.*Version in use.*2025/);
     act(() => void switchTo(otherVersions()[0]!));
     await shows(/CKA.*2025.*Version in use.*2024/);
@@ -320,9 +320,9 @@ test("with storage blocked, the page doesn't say that work is saved", async () =
     await shows(text, await screen.findByRole('dialog'));
     expect(document.body).not.toHaveTextContent('is saved');
   };
-  act(() => setPage({ dialog: 'sessions' }));
+  act(() => navigate({ dialog: 'sessions' }));
   await warns('can’t save your work');
-  act(() => setPage({ dialog: null }));
+  act(() => navigate({ dialog: null }));
   location.hash = lessonLink({ source, translation: '' }, '#homework=');
   await warns("can't be saved");
   location.hash = '#exam=cka';
@@ -332,7 +332,7 @@ test("with storage blocked, the page doesn't say that work is saved", async () =
 
 test('a storage warning can be closed inside an open dialog, and dropping a backup on the page restores it', async () => {
   const app = await openApp();
-  act(() => setPage({ dialog: 'keys' }));
+  act(() => navigate({ dialog: 'keys' }));
   const dialog = await screen.findByRole('dialog');
   const free = fillStorage();
   act(() => manifestDraft.edit('unsaved'));

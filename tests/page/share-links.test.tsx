@@ -60,7 +60,7 @@ test('the link and the embed code have no token, notes or answers until the send
 test('the link and the embed code name the current view, and not the one that the page opened in', async () => {
   history.replaceState(null, '', '/?view=app&subject=old&lang=en');
   const { store } = await openStore();
-  store.view.setState({ name: 'capacity', subject: 'pods/default/web' });
+  store.navigate({ view: 'capacity', subject: 'pods/default/web' });
   render(<ShareDialog onClose={close} />);
   expect(new URL(await qrText()).search).toBe('?lang=en&view=capacity&subject=pods/default/web');
   expect(await embedCode()).toContain('?embed=1&amp;show=time&amp;view=capacity&amp;subject=pods%2Fdefault%2Fweb#z=');

@@ -1,6 +1,6 @@
 import { act, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { store } from '../../src/app/state/index.ts';
+import { navigate, store } from '../../src/app/state/index.ts';
 import { currentView } from '../../src/features/slides/page/current-view.ts';
 import { freshSession, MAX_DETAILED_NODES, workers } from '../../src/protocol/index.ts';
 import { viewNames, type ViewName } from '../../src/protocol/views.ts';
@@ -37,7 +37,7 @@ test('every view outlives its subject, and draws the past and a large cluster', 
   const app = await openApp({ hash: '#start=shop' });
   await app.command({ type: 'pause' });
   const show = async (name: ViewName, subject?: string): Promise<void> => {
-    act(() => store().view.setState({ name, subject }));
+    act(() => navigate({ view: name, subject }));
     await waitFor(() => expect(document.querySelector('.drawn-view__content')).not.toBeEmptyDOMElement());
   };
   const drawnViews = viewNames.filter((name) => name !== 'cluster');

@@ -4,7 +4,7 @@ import { privateDataIn } from '../../src/app/export/private-data.ts';
 import { keepEdit, unsavedEdit } from '../../src/app/panels/terminal/unsaved-edits.ts';
 import { openRail } from '../../src/app/shell/column/panes.ts';
 import { createBackup, restoreBackup } from '../../src/app/shell/sessions/backup-file.ts';
-import { setPage } from '../../src/app/state/index.ts';
+import { navigate } from '../../src/app/state/index.ts';
 import { memorySessions } from '../../src/app/state/session/index.ts';
 import { says } from '../../src/features/lesson/tests/lesson-page.ts';
 import { openApp } from '../harness/app.tsx';
@@ -44,7 +44,7 @@ test('different work in the same lesson or editor is listed under Other versions
   backup.items[key] = JSON.stringify({ ...JSON.parse(backup.items[key]!), revision: 'another' });
   keepEdit('goal', 'newer');
   expect(await app.finish(restoreBackup(backup, memorySessions()))).toMatchObject({ differs: 2 });
-  act(() => setPage({ dialog: 'sessions' }));
+  act(() => navigate({ dialog: 'sessions' }));
   await shows(/Unsaved text in editors.*3 characters.*5 characters/);
   await shows(/WebStep 2 · \d+ command/);
 });

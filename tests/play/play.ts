@@ -65,7 +65,7 @@ export class Tester {
   /** Opens the page, once per test. */
   static async open(): Promise<Tester> {
     recordTexts();
-    const tester = new Tester(await openApp({ hash: '', usesDefaults: true, moves: true, size: laptop }));
+    const tester = new Tester(await openApp({ hash: '', first: true, moves: true, size: laptop }));
     await loadRegistries();
     return tester;
   }

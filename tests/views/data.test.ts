@@ -135,7 +135,7 @@ test("a Secret's values are hidden, even when a pod has an old one", async () =>
   await kubectl('kubectl create secret generic db --from-literal=PASSWORD=first-pass');
   await kubectl('kubectl set env deployment/site --from=secret/db');
   await wait(15);
-  store.view.setState({ subject: 'secret' });
+  store.navigate({ subject: 'secret' });
   expect(held()).toEqual([['PASSWORD •••••• current']]);
   await kubectl(`kubectl patch secret db -p '{"stringData":{"PASSWORD":"other-pass"}}'`);
   await wait(1);
@@ -146,7 +146,7 @@ test("a Secret's values are hidden, even when a pod has an old one", async () =>
 test('a workload that was scaled by hand differs from its file until the file is applied again', async () => {
   const manifest = await kubectl('kubectl create deployment drift --image=nginx --replicas=2 --dry-run=client -o yaml');
   const said = () => inEveryRoom(desiredFigure(desiredFacts(snapshotOf(store))!, world)).sentences;
-  store.view.setState({ subject: 'deployment/drift' });
+  store.navigate({ subject: 'deployment/drift' });
   await apply(manifest);
   await kubectl('kubectl scale deployment drift --replicas=5');
   await wait(20);

@@ -57,7 +57,7 @@ test('the grid has one column for DNS, and names a selector that matches no pod'
 });
 
 test('a workload without a Service is drawn instead of an unrelated Service', async () => {
-  store.view.setState({ name: 'network', subject: 'deployment/cart' });
+  store.navigate({ view: 'network', subject: 'deployment/cart' });
   const snapshot = snapshotOf(store);
   const drawing = fitAndOpen(unexposedFigure(snapshot, unexposedSubject(snapshot)!));
   expect(textsOf(drawing)).toContain('Pod labels: app=cart');
@@ -103,7 +103,7 @@ test('pods with one name are told apart by their namespaces', async () => {
   await cluster.kubectl('kubectl run shop -n b --image=nginx:1.27');
   await cluster.wait(20);
   const ip = await cluster.kubectl('kubectl get pod shop -n b -o jsonpath={.status.podIP}');
-  store.view.setState({ subject: 'pod/b/shop' });
+  store.navigate({ subject: 'pod/b/shop' });
   await cluster.run({ type: 'terminal', terminal: 'network', input: `kubectl exec shop -- nc -z ${ip} 80\n` });
   const texts = textsOf(fitAndOpen(followedFigure(cluster, await followNow(cluster))));
   expect(texts).toEqual(expect.arrayContaining(['default/shop', 'b/shop']));

@@ -1,5 +1,5 @@
 import type { ViewName } from '../../protocol/views.ts';
-import { pageState, setPage, store } from '../state/index.ts';
+import { store } from '../state/index.ts';
 import { nextFrame } from '../ui/frames.ts';
 import { stageElement } from './picture.ts';
 
@@ -29,16 +29,13 @@ export async function settleStage(signal: AbortSignal): Promise<void> {
 
 /** Shows a view of the stage while `capture` runs, even in text mode. The Explore view is captured as it is. */
 export async function withStage<T>(name: ViewName, signal: AbortSignal, capture: () => Promise<T>): Promise<T> {
-  const { view } = store();
-  const [{ mode }, before] = [pageState.getState(), view.getState()];
-  if (mode === 'explore' || (mode === 'stage' && name === before.name && !isLoading())) return capture();
+  const { view, mode, subject } = store().navigation.current;
+  if (mode === 'explore' || (mode === 'stage' && name === view && !isLoading())) return capture();
+  const giveBack = store().navigation.borrow({ mode: 'stage', view: name, subject });
   try {
-    setPage({ mode: 'stage' });
-    view.setState({ name });
     await settleStage(signal);
     return await capture();
   } finally {
-    view.setState(before);
-    setPage({ mode });
+    giveBack();
   }
 }

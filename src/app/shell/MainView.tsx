@@ -2,8 +2,7 @@ import { useStore } from 'zustand';
 import { usePullableNode } from '../guide/status/usePullableNode.ts';
 import { useTexts } from '../i18n/index.ts';
 import { PullHintContext } from '../stage/nodes/PullHint.tsx';
-import { isPast, pageState, setPage, store, useConcealed } from '../state/index.ts';
-import { CLUSTER_VIEW } from '../state/stage-view.ts';
+import { isPast, navigate, pageState, store, useConcealed } from '../state/index.ts';
 import { Button, ErrorBoundary } from '../ui/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { Stage } from '../views/frame/Stage.tsx';
@@ -23,12 +22,11 @@ const PlatformComparison = lazy(() =>
 );
 const StageText = lazy(() => import('../views/text/StageText.tsx').then((module) => module.StageText));
 
-const showStage = (): void => setPage({ mode: 'stage' });
+const showStage = (): void => navigate({ mode: 'stage' });
 
 /** The way out of a view that failed. A drawn view takes its tabs with it, and would fail as text too. */
 function leaveFailedView(isDrawn: boolean): void {
-  store().view.setState(CLUSTER_VIEW);
-  setPage({ mode: pageState.getState().mode === 'stage' && !isDrawn ? 'text' : 'stage' });
+  navigate({ view: 'cluster', mode: pageState.getState().mode === 'stage' && !isDrawn ? 'text' : 'stage' });
 }
 
 /** The main area of the page: the stage, or the view that replaces it. Manifests can be dropped on it. */

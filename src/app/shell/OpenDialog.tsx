@@ -3,7 +3,7 @@ import { exportFile } from '../export/exports.ts';
 import { terminalDialogTexts } from '../i18n/index.ts';
 import { contributedCode, findDialog } from '../registry/feature/index.ts';
 import { slotCode } from '../registry/feature/Slot.tsx';
-import { pageState, setPage } from '../state/index.ts';
+import { navigate, pageState } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import type { PageActions } from './palette/choice.ts';
 
@@ -21,7 +21,7 @@ const FilesDialog = lazy(() => import('./files/FilesDialog.tsx').then((module) =
   needs: [terminalDialogTexts, slotCode('copiedFiles')],
 });
 
-const close = (): void => setPage({ dialog: null });
+const close = (): void => navigate({ dialog: null });
 
 export function OpenDialog({ actions, isNarrow }: { readonly actions: PageActions; readonly isNarrow: boolean }) {
   const name = useStore(pageState, (state) => state.dialog);

@@ -2,7 +2,7 @@ import { Menu as MenuIcon, Terminal } from 'lucide-react';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
-import { pageState, setPage, store, useLocked, viewUsEvery } from '../state/index.ts';
+import { navigate, pageState, store, useLocked, viewUsEvery } from '../state/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../ui/index.ts';
 import { closePane, showGuide } from './column/panes.ts';
 import { Clock, PlayPause } from './timeline/TimeControls.tsx';
@@ -81,7 +81,7 @@ export function PhoneBar({ hasDrawer, children }: PhoneBarProps) {
             <Icon name="chevronDown" size={14} />
           </Button>
         ) : (
-          <Button look="quiet" className="phone-bar__view" onClick={() => setPage({ mode: 'stage' })}>
+          <Button look="quiet" className="phone-bar__view" onClick={() => navigate({ mode: 'stage' })}>
             <Icon name="chevronLeft" size={14} />
             <span>{tViews(`name.${view}`)}</span>
           </Button>

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useState, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import { pageState, store } from '../state/index.ts';
@@ -32,6 +32,12 @@ function useNoticesNeeded(): boolean {
   const [isDrawn, setDrawn] = useState(false);
   useEffect(() => void afterFirstPicture().then(() => setDrawn(true)), []);
   return useStore(store().notices, (state) => state.notices.length > 0) || isDrawn;
+}
+
+/** Following the link would add an entry to the browser's history. */
+function focusStage(event: MouseEvent): void {
+  event.preventDefault();
+  document.getElementById('stage')?.focus();
 }
 
 const embed = embedIn(location.search);
@@ -77,7 +83,7 @@ function Frame() {
   const topBar = <TopBar actions={actions} isRailShown={panes.includes('rail')} isMenu={isPhone} />;
   return (
     <div className={classes.filter(Boolean).join(' ')} style={{ height: screen.heightAboveKeyboard || undefined }}>
-      <a className="skip" href="#stage">
+      <a className="skip" href="#stage" onClick={focusStage}>
         {t('skipToStage')}
       </a>
       <button className="skip" onClick={actions.text}>

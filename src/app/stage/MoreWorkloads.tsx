@@ -5,14 +5,14 @@ import { useAppStore } from '../registry/components/use-app-store.ts';
 export function MoreWorkloads({ count, isBrief = false }: { readonly count: number; readonly isBrief?: boolean }) {
   const { t } = useTexts('stage');
   const label = useTexts('mechanism').t('moreWorkloads', { count });
-  const { view } = useAppStore();
+  const { navigate } = useAppStore();
   return (
     <button
       type="button"
       className="stage-more nopan"
       aria-label={label}
       title={label}
-      onClick={() => view.setState({ name: 'app', subject: undefined })}
+      onClick={() => navigate({ view: 'app' })}
     >
       {isBrief ? `+${count}` : t('fleet.more', { count })}
     </button>

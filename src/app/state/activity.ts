@@ -1,6 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import { stormDayOf } from '../../protocol/index.ts';
 import type { OpenCluster } from './activity-switch.ts';
+import { SCRIPTED } from './navigation.ts';
 import type { Store } from './store.ts';
 
 /** The fields of each kind of activity. A feature adds its kind by augmenting this interface. */
@@ -64,7 +65,10 @@ export class Activities {
     this.entries = entries.filter(({ isOpen }) => isOpen?.() ?? true);
     const { seed, topology } = this.store.playback.getState();
     const day = topology && stormDayOf({ seed, topology });
+    const hadLesson = hasLesson(this.current);
     this.state.setState(this.entry?.activity ?? (day ? { kind: 'storm', day } : this.state.getInitialState()), true);
+    // The view belonged to the lesson's step.
+    if (hadLesson && !hasLesson(this.current)) this.store.navigate({ view: 'cluster' }, SCRIPTED);
   }
 
   private withoutLesson(): Entry[] {

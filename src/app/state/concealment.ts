@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import { Messages, type Bookmark, type Frame, type MarkRecord, type Tables } from '../../protocol/index.ts';
 import { Marks, MAX_BOOKMARKS } from './marks.ts';
-import { CLUSTER_VIEW } from './stage-view.ts';
+import { SCRIPTED } from './navigation.ts';
 import type { Store } from './store.ts';
 
 /** An unsolved challenge: the seed of its cluster, and the time at which its setup has ended. */
@@ -32,7 +32,7 @@ export class Concealment {
     this.store = store;
     store.playback.subscribe(({ seed }, before) => seed !== before.seed && this.update());
     // The other views exist to explain problems.
-    store.view.subscribe(({ name }) => name !== 'cluster' && this.refuses('view') && store.view.setState(CLUSTER_VIEW));
+    store.view.subscribe(({ name }) => name !== 'cluster' && this.refuses('view') && this.showCluster());
   }
 
   /** Conceals this challenge's cluster whenever it is the open one. Undefined reveals it. */
@@ -96,8 +96,12 @@ export class Concealment {
 
   private readonly isLearners = ({ kind, atUs }: MarkRecord): boolean => kind === 'command' && atUs >= this.fromUs;
 
+  private showCluster(): void {
+    this.store.navigate({ view: 'cluster' }, SCRIPTED);
+  }
+
   private update(): void {
-    const { world, marks, messages, playback, view } = this.store;
+    const { world, marks, messages, playback } = this.store;
     const fromUs = this.isChallenge ? this.challenge!.fromUs : this.isPlaying ? 0 : undefined;
     if (fromUs === this.withheld?.fromUs) return;
     const isOn = fromUs !== undefined;
@@ -111,7 +115,7 @@ export class Concealment {
     marks.clear();
     marks.take(isOn ? all.filter(this.isLearners) : all);
     world.conceal(isOn);
-    if (isOn) view.setState(CLUSTER_VIEW);
+    if (isOn) this.showCluster();
     this.isOn.setState(isOn, true);
     playback.setState({ bookmarks: isOn ? [] : from.bookmarks, upcoming: [] });
   }

@@ -1,5 +1,4 @@
 import { keep, kept } from './local-storage.ts';
-import { setPage } from './page-state.ts';
 import { onPersistenceRefused } from './session/persistence.ts';
 import type { Store } from './store.ts';
 
@@ -12,7 +11,7 @@ const isSafari = (): boolean => /Safari\//.test(navigator.userAgent) && !/Chrom|
 export function warnAboutEviction(store: Store): void {
   onPersistenceRefused(() => {
     if (!isSafari() || store.options.embedded || kept(KEY) !== undefined || !keep(KEY, 'shown')) return;
-    const action = { label: 'backUp', run: () => setPage({ dialog: 'sessions' }) } as const;
+    const action = { label: 'backUp', run: () => store.navigate({ dialog: 'sessions' }) } as const;
     store.tell({ tone: 'info', key: 'eviction', params: {}, stays: true, action });
   });
 }

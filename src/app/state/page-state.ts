@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 
 /** What the main area shows: the stage, the object graph, the stage as text, or the comparison of platforms. */
-type Mode = 'stage' | 'explore' | 'text' | 'platforms';
+export type Mode = 'stage' | 'explore' | 'text' | 'platforms';
 
 /** A part of the page around the stage. `drawer` holds the terminal and the other panels. */
 export type Pane = 'guide' | 'rail' | 'inspector' | 'drawer';
@@ -16,14 +16,18 @@ export interface DialogNames {
 }
 export type DialogName = keyof DialogNames;
 
-/** What is open on the page. Unlike the settings, this isn't stored. */
-export interface PageState {
+/** The fields that only `navigate` changes. */
+export interface OpenParts {
   readonly mode: Mode;
   readonly dialog: DialogName | null;
   /** What the `files` dialog copies to the terminal's home directory, or what the `import` dialog reads. */
   readonly droppedFiles: readonly (File | FileSystemEntry)[] | null;
   /** Any mode can be presented. */
   readonly presenting: boolean;
+}
+
+/** How the panes share their room. */
+interface PaneLayout {
   /** All panes, open or not, starting with the one that was asked for last. */
   readonly paneOrder: readonly Pane[];
   /** The pane that is expanded to the full height. */
@@ -33,6 +37,9 @@ export interface PageState {
   /** The guide asks the user to watch the stage, so the sheet leaves it more room. */
   readonly isWatching: boolean;
 }
+
+/** What is open on the page. Unlike the settings, this isn't stored. */
+export type PageState = OpenParts & PaneLayout;
 
 export const pageState = createStore<PageState>()(() => ({
   mode: 'stage',
@@ -45,9 +52,7 @@ export const pageState = createStore<PageState>()(() => ({
   isWatching: false,
 }));
 
-export const setPage = (changes: Partial<PageState>): void =>
-  // Dropped files belong to one opening of the dialog, so that opening it again doesn't copy them again.
-  pageState.setState('dialog' in changes ? { droppedFiles: null, ...changes } : changes);
+export const setPage = (changes: Partial<PaneLayout>): void => pageState.setState(changes);
 
 /** Puts a pane in front of those that compete with it for the column. */
 export function raisePane(pane: Pane): void {

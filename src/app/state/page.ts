@@ -14,6 +14,9 @@ export function store(): Store {
   return page;
 }
 
+/** Opens a view, a mode or a dialog in the page's store. */
+export const navigate: Store['navigate'] = (destination, options) => store().navigate(destination, options);
+
 /**
  * Whether the app or system settings ask for reduced motion. Doesn't read styles, which would force a recalculation.
  */

@@ -14,8 +14,6 @@ export interface Settings {
   readonly drawerOpen: boolean;
   /** Shows activity per lane on the timeline, and message counts per kind on the stage. */
   readonly instruments: boolean;
-  /** Whether the status opens the view that shows a new problem. */
-  readonly opensViews: boolean;
   /** Id of the panel that is open in the drawer. */
   readonly drawerPanel: string;
   /** The height of the drawer. Sizes are in CSS pixels, and 0 means the default. */
@@ -70,7 +68,6 @@ function sanitised(value: Readonly<Record<string, unknown>>, language: Language)
     drawerOpen: flag(value['drawerOpen'], false),
     // On by default for settings that were stored before this option existed, when instruments were always shown.
     instruments: flag(value['instruments'], typeof value['inspectorOpen'] === 'boolean'),
-    opensViews: flag(value['opensViews'], true),
     drawerPanel: typeof panel === 'string' ? panel.slice(0, 40) : 'manifest',
     drawerHeight: size(value['drawerHeight']),
     inspectorHeight: size(value['inspectorHeight']),

@@ -1,4 +1,3 @@
-import { createStore } from 'zustand/vanilla';
 import type { ViewName } from '../../protocol/views.ts';
 import { refersTo } from './highlight.ts';
 import type { World } from './world.ts';
@@ -14,8 +13,6 @@ export interface StageViewState {
 
 /** The default view. Stories, traces and the drag gesture are drawn only there. */
 export const CLUSTER_VIEW: StageViewState = { name: 'cluster', subject: undefined };
-
-export const createStageView = () => createStore<StageViewState>()(() => CLUSTER_VIEW);
 
 /** A view as the fields of a link, an embed or a slide. The default view has none. */
 export const viewFields = ({ name, subject }: StageViewState): { view?: ViewName; subject?: string } =>

@@ -33,6 +33,7 @@ import { createHighlight } from './highlight.ts';
 import { DetailRequests } from './detail-requests.ts';
 import { Marks, MAX_BOOKMARKS } from './marks.ts';
 import { StageMotion } from './motion.ts';
+import { Navigation } from './navigation.ts';
 import { createNotices, type Notice } from './notices.ts';
 import { createPlayback } from './playback.ts';
 import { Replay } from './replay.ts';
@@ -41,7 +42,6 @@ import { notifySessionEvent } from './session-notices.ts';
 import { createSettings } from './settings.ts';
 import { isEmptyTab } from './inspector-tabs.ts';
 import { Skipper } from './skipping.ts';
-import { CLUSTER_VIEW, createStageView } from './stage-view.ts';
 import { Tallies } from './tallies.ts';
 import { createTranscript, takeOutput, truncateOutput } from './transcripts.ts';
 import { StoryPlayer } from './story-player.ts';
@@ -71,7 +71,9 @@ export class Store {
   readonly branches = new Branches(this);
   readonly trail = createTrail();
   readonly highlight = createHighlight();
-  readonly view: ReturnType<typeof createStageView>;
+  readonly navigation: Navigation;
+  readonly view: Navigation['view'];
+  readonly navigate: Navigation['navigate'];
   readonly concealment: Concealment;
   /** Plays back recorded history without running the simulation. */
   readonly replay: Replay;
@@ -93,7 +95,9 @@ export class Store {
     this.motion = new StageMotion(this.session);
     this.replay = new Replay(this, options.nextFrame);
     this.selection = options.beside?.selection ?? createSelection((target, view) => isEmptyTab(this, target, view));
-    this.view = options.beside?.view ?? createStageView();
+    this.navigation = options.beside?.navigation ?? new Navigation();
+    this.view = this.navigation.view;
+    this.navigate = this.navigation.navigate;
     this.concealment = new Concealment(this);
     this.settings = options.beside?.settings ?? createSettings(options.storage, options.languages, options.wishes);
     this.session.follow({
@@ -288,7 +292,7 @@ export class Store {
   follow(span: number | null, onward = false): void {
     this.trail.setState({ span, onward, steps: [], at: -1 });
     if (span === null) return;
-    this.view.setState(CLUSTER_VIEW);
+    this.navigate({ view: 'cluster' });
     this.settings.getState().change({ drawerOpen: true, drawerPanel: 'causes' });
   }
 

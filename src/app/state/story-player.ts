@@ -1,8 +1,9 @@
 import { createStore } from 'zustand/vanilla';
 import type { MessageRecord } from '../../protocol/index.ts';
+import { SCRIPTED, toView } from './navigation.ts';
+import type { StageViewState } from './stage-view.ts';
 import type { Store } from './store.ts';
 import type { Target, InspectorTab } from './selection.ts';
-import { CLUSTER_VIEW, type StageViewState } from './stage-view.ts';
 
 /** A story and the key of the object it is about. `step` selects a single step, for use on a slide. */
 export interface StoryRef {
@@ -51,7 +52,7 @@ export class StoryPlayer {
     const { playback, selection } = this.store;
     const { selected, view } = selection.getState();
     this.before ??= { playheadUs: playback.getState().playheadUs, selected, view, stage: this.store.view.getState() };
-    this.store.view.setState(CLUSTER_VIEW);
+    this.store.navigate({ view: 'cluster' }, SCRIPTED);
     this.store.replay.pause();
     selection.getState().select(null);
     this.state.setState({ story, scene: null });
@@ -74,7 +75,7 @@ export class StoryPlayer {
     if (before.playheadUs === null) store.toPresent();
     else store.seek(before.playheadUs);
     store.selection.getState().select(before.selected, before.view);
-    store.view.setState(before.stage, true);
+    store.navigate(toView(before.stage), SCRIPTED);
   }
 
   /** Ends the story without restoring anything, for example when the clock resumes or a new branch starts. */

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { translate } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/registry/feature/feature.ts';
-import { pageState, setPage, store } from '../../app/state/index.ts';
+import { navigate, pageState, store } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { presenterActions, presentLesson } from './page/actions.ts';
 import { useSlide } from './page/useSlide.ts';
@@ -71,6 +71,6 @@ export const slidesFeature: Feature = {
   presentLesson,
   lessonEditorAction: {
     label: () => translate('slides')('fromEditor'),
-    run: ({ play }) => play((key) => (setPage({ dialog: null }), void presentLesson(key))),
+    run: ({ play }) => play((key) => (navigate({ dialog: null }), void presentLesson(key))),
   },
 };

@@ -3,8 +3,7 @@ import { useStore } from 'zustand';
 import { formatVirtual, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { runFault, targetLabel } from '../../registry/faults/index.ts';
 import { openRepairs } from '../../registry/faults/repairs.ts';
-import { isTerminalBusy, store, useLocked } from '../../state/index.ts';
-import { CLUSTER_VIEW } from '../../state/stage-view.ts';
+import { isTerminalBusy, navigate, store, useLocked } from '../../state/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
@@ -208,7 +207,7 @@ function promptOf({ topic }: ChosenStatus, { setup }: StatusFacts, canDrag: bool
   const values = { node: DEMO_NODE };
   if (topic === 'opening') {
     const run = (): void => {
-      store().view.setState(CLUSTER_VIEW);
+      navigate({ view: 'cluster' });
       runFault({ fault: 'power-off', target: DEMO_NODE });
     };
     const powerOff = { label: t('opening.powerOff', values), primary: true, run };

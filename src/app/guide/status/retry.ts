@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { droppedPod } from '../../stage/interactions/dropped-pod.ts';
-import { setPage, store } from '../../state/index.ts';
+import { navigate, store } from '../../state/index.ts';
 
 /** The user went back to `atUs`, either to lose fewer than `failed` requests or to stop a component. */
 interface Retry {
@@ -16,7 +16,7 @@ export const lastRetry = createStore<Retry | null>()(() => null);
 /** Goes back to just before `atUs`. The run so far stays on the timeline as another branch. */
 export async function retryFrom(atUs: number, failed: number, goal: Retry['goal']): Promise<void> {
   lastRetry.setState({ goal, seed: store().playback.getState().seed, atUs, failed }, true);
-  setPage({ mode: 'stage' });
+  navigate({ mode: 'stage' });
   droppedPod.setState('', true);
   await store().branches.replayTo(atUs - 1);
   store().clock({ type: 'play' });

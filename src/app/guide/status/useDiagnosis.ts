@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Language } from '../../i18n/index.ts';
 import { contributedCode } from '../../registry/feature/index.ts';
@@ -18,18 +18,11 @@ const code = lazyModule(() => import('./diagnosis/diagnoser.ts'), {
 export function useDiagnosis(facts: StatusFacts, language: Language): Diagnosis | undefined {
   const [diagnosis, setDiagnosis] = useState<Diagnosis>();
   const [diagnoser, setDiagnoser] = useState<Diagnoser>();
-  const viewChangedMs = useRef(-Infinity);
   const isWanted = useMemo(() => needsDiagnosis(store(), facts), [facts]);
-  useEffect(() => {
-    const note = (): void => void (viewChangedMs.current = performance.now());
-    // A link may have named the view.
-    if (store().view.getState().name !== 'cluster') note();
-    return store().view.subscribe(note);
-  }, []);
   useEffect(() => {
     if (!isWanted || diagnoser) return;
     code.load().then(
-      ({ Diagnoser }) => setDiagnoser(new Diagnoser(setDiagnosis, () => viewChangedMs.current)),
+      ({ Diagnoser }) => setDiagnoser(new Diagnoser(setDiagnosis)),
       // Without it, the status still says that requests fail or that pods aren't Ready.
       () => undefined,
     );

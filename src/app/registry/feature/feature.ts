@@ -19,7 +19,7 @@ export interface Feature {
   readonly texts?: PageTexts;
   /** A hook that runs for as long as the page is open, for listeners, keys and work at startup. */
   readonly useStartup?: () => void;
-  /** `setPage({ dialog })` opens one. The feature adds its names to `DialogNames`. */
+  /** `navigate({ dialog })` opens one. The feature adds its names to `DialogNames`. */
   readonly dialogs?: Partial<Record<DialogName, Dialog>>;
   readonly slots?: { readonly [Name in keyof SlotProps]?: SlotView<SlotProps[Name]> | SlotView<SlotProps[Name]>[] };
   /** A view that replaces the whole page while it's shown, as an exam does. It renders notices and dialogs itself. */

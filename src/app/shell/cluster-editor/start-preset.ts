@@ -1,7 +1,6 @@
 import { emptyCluster, type KubernetesVersion, onVersion, shop, shopOf } from '../../../protocol/index.ts';
-import { store } from '../../state/index.ts';
+import { navigate, store } from '../../state/index.ts';
 import { freshSession } from '../../state/session/index.ts';
-import { CLUSTER_VIEW } from '../../state/stage-view.ts';
 import { presetOf, type PresetId } from './presets.ts';
 
 export const randomSeed = (): string => String(Math.floor(Math.random() * 1e9));
@@ -9,7 +8,7 @@ export const randomSeed = (): string => String(Math.floor(Math.random() * 1e9));
 /** Replaces the current cluster with a preset. */
 export function startPreset(id: PresetId | 'shop'): void {
   // The demo shop's opening asks the user to drag a node.
-  if (id === 'shop') store().view.setState(CLUSTER_VIEW);
+  if (id === 'shop') navigate({ view: 'cluster' });
   store().start(id === 'shop' ? { ...shop, seed: randomSeed() } : freshSession(randomSeed(), presetOf(id)));
 }
 

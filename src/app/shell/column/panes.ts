@@ -1,6 +1,15 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
-import { hasLesson, pageState, raisePane, setPage, store, type Pane, type Settings } from '../../state/index.ts';
+import {
+  hasLesson,
+  navigate,
+  pageState,
+  raisePane,
+  setPage,
+  store,
+  type Pane,
+  type Settings,
+} from '../../state/index.ts';
 import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
 import type { Screen } from '../useScreen.ts';
 import { visiblePanes, type PaneFacts } from './visible-panes.ts';
@@ -16,7 +25,7 @@ export function openRail(railTab: Settings['railTab']): void {
   if (!isEditor(railTab)) closePane('inspector');
   changeSettings({ railTab });
   raisePane('rail');
-  if (pageState.getState().mode === 'explore') setPage({ mode: 'stage' });
+  if (pageState.getState().mode === 'explore') navigate({ mode: 'stage' });
 }
 
 export function openPanel(drawerPanel: string): void {

@@ -1,6 +1,6 @@
 import { type ChangeEvent, useRef, useState } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { setPage, store } from '../../state/index.ts';
+import { navigate, store } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
 import { copyToHome } from './drop-target.ts';
@@ -8,7 +8,7 @@ import { LIMITS, type Report, useCopy } from './useCopy.ts';
 import { Slot } from '../../registry/feature/Slot.tsx';
 import './files.css';
 
-const close = (): void => setPage({ dialog: null });
+const close = (): void => navigate({ dialog: null });
 
 function showTerminal(line?: string): void {
   close();

@@ -1,9 +1,9 @@
-import { hasLesson, pageState, setPage, store } from '../../state/index.ts';
+import { hasLesson, navigate, pageState, store } from '../../state/index.ts';
 import { type FileSource, isFolder, sourcesOf } from '../../ui/dropped-files.ts';
 import { contributions } from '../../registry/feature/index.ts';
 
 /** Opens the dialog that copies files to the terminal's home directory, and starts the copy. */
-export const copyToHome = (droppedFiles: readonly FileSource[]): void => setPage({ dialog: 'files', droppedFiles });
+export const copyToHome = (droppedFiles: readonly FileSource[]): void => navigate({ dialog: 'files', droppedFiles });
 
 /** In a lesson, a class, a presentation or an embedded page, files are meant for the cluster that is open. */
 export function isGuided(): boolean {

@@ -1,6 +1,7 @@
 import { isViewName, viewNames } from '../../../protocol/views.ts';
 import type { Settings, Store } from '../../state/index.ts';
 import { withView } from '../../ui/page-address.ts';
+import { SCRIPTED } from '../../state/index.ts';
 
 type LinkOptions = Partial<Pick<Settings, 'language' | 'theme'>>;
 
@@ -21,7 +22,7 @@ export function showLinkedView(store: Store): void {
   if (!name) return;
   if (!isViewName(name))
     return store.tell({ tone: 'error', key: 'link-unknown.view', params: { name, names: viewNames.join(', ') } });
-  store.view.setState({ name, subject: wanted.get('subject') || undefined });
+  store.navigate({ view: name, subject: wanted.get('subject') || undefined }, SCRIPTED);
   // An embed starts over when it's reloaded.
   if (store.options.embedded) return;
   // After the view changes, a reload shouldn't return to the link's.

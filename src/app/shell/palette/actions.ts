@@ -1,7 +1,7 @@
 import type { ClockCommand } from '../../../protocol/index.ts';
 import { viewNames, type ViewName } from '../../../protocol/views.ts';
 import { translate, type useTexts } from '../../i18n/index.ts';
-import { pageState, setPage, store, type Settings, canComparePlatforms } from '../../state/index.ts';
+import { canComparePlatforms, navigate, store, type Settings } from '../../state/index.ts';
 import { action, type Choice, type PageActions } from './choice.ts';
 
 type Translate = ReturnType<typeof useTexts<'palette'>>['t'];
@@ -30,8 +30,7 @@ function viewChoices(): Choice[] {
 function showView(name: ViewName): void {
   const { view, selection } = store();
   const subject = selection.getState().selected?.key ?? view.getState().subject;
-  view.setState({ name, subject: name === 'cluster' ? undefined : subject });
-  if (pageState.getState().mode !== 'text') setPage({ mode: 'stage' });
+  navigate({ view: name, subject: name === 'cluster' ? undefined : subject });
 }
 
 function timeChoices(t: Translate): Choice[] {
@@ -91,7 +90,7 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
       'new',
     ]),
     action('sessions', t('actions.sessions'), actions.sessions, ['sessions', 'saved', 'open', 'file']),
-    action('files', t('actions.files'), () => setPage({ dialog: 'files' }), ['upload', 'folder', 'directory', 'home']),
+    action('files', t('actions.files'), () => navigate({ dialog: 'files' }), ['upload', 'folder', 'directory', 'home']),
     {
       ...action('language', t('actions.language'), change({ language: language === 'ko' ? 'en' : 'ko' }), [
         'language',

@@ -2,7 +2,7 @@ import { Tabs } from 'radix-ui';
 import type { SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { pageState, setPage, store, type Settings } from '../../state/index.ts';
+import { navigate, pageState, store, type Settings } from '../../state/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { contributions } from '../../registry/feature/index.ts';
@@ -53,7 +53,7 @@ export function Rail({ isShown, onOpen }: RailProps) {
       return;
     }
     closeRail();
-    if (id === 'explore') setPage({ mode: isExploring ? 'stage' : 'explore' });
+    if (id === 'explore') navigate({ mode: isExploring ? 'stage' : 'explore' });
   };
   return (
     <Tabs.Root asChild activationMode="manual" value={current}>

@@ -1,7 +1,15 @@
 import type { FaultType } from '../../../protocol/index.ts';
 import { faultsFor } from '../../registry/faults/index.ts';
 import type { ViewName } from '../../../protocol/views.ts';
-import { dataViewOf, namespaceFlag, store, splitObjectKey, type Target, type InspectorTab } from '../../state/index.ts';
+import {
+  dataViewOf,
+  namespaceFlag,
+  navigate,
+  splitObjectKey,
+  store,
+  type InspectorTab,
+  type Target,
+} from '../../state/index.ts';
 
 /** Runs a fault. Only an error gets a notice, because the stage shows the effect. */
 export function fault(
@@ -79,7 +87,7 @@ export function closerLookOf({ kind, key }: Target): ViewName | undefined {
 export function lookCloser(target: Target): void {
   const name = closerLookOf(target);
   inspect(target);
-  if (name) store().view.setState({ name, subject: target.key });
+  if (name) navigate({ view: name, subject: target.key });
 }
 
 /** Opens a target in the inspector, on its overview. */

@@ -51,16 +51,10 @@ function swallowClick(): void {
   window.addEventListener('click', swallow, { capture: true, once: true, signal: AbortSignal.timeout(0) });
 }
 
-let drags = 0;
-
-export const isDragging = (): boolean => drags > 0;
-
 /** Tracks a pointer anywhere on the page until it is released. Escape or `pointercancel` cancels the drag. */
 export function startDrag(from: DragStart, { move, drop, release, tap }: DragHandlers): void {
   const over = new AbortController();
   const { signal } = over;
-  drags++;
-  signal.addEventListener('abort', () => drags--);
   let moved = false;
   const isFinger = from.pointerType === 'touch';
   let held = !isFinger || from.atOnce === true;

@@ -37,11 +37,9 @@ export function useVisibleSlots(slots: Slots, grid: Grid): Slots {
 /** Counts the pods that have no room. It opens their node in the inspector, or the App view if they have none. */
 export function MorePods({ node, count }: { readonly node: string; readonly count: number }) {
   const label = useTexts('stage').t('morePods', { count });
-  const { view } = useAppStore();
+  const { navigate } = useAppStore();
   const open = (): void =>
-    node === ''
-      ? view.setState({ name: 'app', subject: undefined })
-      : explain({ kind: 'object', key: `nodes/${node}` });
+    node === '' ? navigate({ view: 'app' }) : explain({ kind: 'object', key: `nodes/${node}` });
   return (
     <button type="button" className="stage-more nopan" aria-label={label} title={label} onClick={open}>
       +{count}

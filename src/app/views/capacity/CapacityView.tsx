@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { ownersOf, shortPodName } from '../../stage/pod-view.ts';
-import { store } from '../../state/index.ts';
+import { navigate, store } from '../../state/index.ts';
 import { Button, Select, Slider } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
@@ -95,7 +95,7 @@ function Resize({ snapshot, facts: { resource, bins }, subject, onTry }: ResizeP
   const applyInPlace = (): void => {
     store().session.advise({ type: 'rush', forUs: IN_PLACE_EFFECT_US });
     void store().actAndNotify(inPlace!, inPlace!.line);
-    store().view.setState({ subject: keyOf(pod) });
+    navigate({ subject: keyOf(pod) });
     onTry(undefined);
   };
   const apply = (): void => {
@@ -103,7 +103,7 @@ function Resize({ snapshot, facts: { resource, bins }, subject, onTry }: ResizeP
     store().session.advise({ type: 'rush', forUs: RESIZE_EFFECT_US });
     void store().actAndNotify(command!, command!.line);
     // Follow the replacement.
-    store().view.setState({ subject: kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : keyOf(pod) });
+    navigate({ subject: kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : keyOf(pod) });
     onTry(undefined);
   };
   return (

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts, type Translate } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { fault, kubectl } from '../../stage/interactions/actions.ts';
-import { currentNamespace, useLocked, type World } from '../../state/index.ts';
+import { currentNamespace, navigate, useLocked, type World } from '../../state/index.ts';
 import { Button, Menu, Select, type MenuItem } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
@@ -72,7 +72,7 @@ export function ControlPlaneView({ room }: ViewProps) {
   if (!figure)
     return (
       <EmptyView text={t('empty')}>
-        <Button onClick={() => view.setState({ name: 'node', subject: undefined })}>{t('openNode')}</Button>
+        <Button onClick={() => navigate({ view: 'node' })}>{t('openNode')}</Button>
       </EmptyView>
     );
   const options = Object.entries(FOCUSES).map(([value, name]) => ({ value, label: t(`focus.${name}`) }));
@@ -83,7 +83,7 @@ export function ControlPlaneView({ room }: ViewProps) {
           label={t('focus.label')}
           value={focusOf(subject) ? subject! : AUTO}
           options={[{ value: AUTO, label: t('focus.auto') }, ...options]}
-          onChange={(value) => view.setState({ subject: value === AUTO ? undefined : value })}
+          onChange={(value) => navigate({ subject: value === AUTO ? undefined : value })}
         />
         <Menu items={sampleRequests(snapshot.world, t)}>
           <Button>{t('send.menu')}</Button>

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
-import { setPage } from '../../state/index.ts';
+import { navigate } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
@@ -25,7 +25,7 @@ export function StorageView({ room }: ViewProps) {
       </EmptyView>
     ) : (
       <EmptyView text={t('storage.noClass')}>
-        <Button onClick={() => setPage({ dialog: 'topology' })}>{t('storage.edit')}</Button>
+        <Button onClick={() => navigate({ dialog: 'topology' })}>{t('storage.edit')}</Button>
       </EmptyView>
     );
   const write = writeCommand(facts);

@@ -26,8 +26,8 @@ interface SubjectSelectProps {
 
 /** Chooses what the view is about. */
 export function SubjectSelect(props: SubjectSelectProps) {
-  const { view } = useAppStore();
-  return <Select {...props} className="view-bar__subject" onChange={(subject) => view.setState({ subject })} />;
+  const { navigate } = useAppStore();
+  return <Select {...props} className="view-bar__subject" onChange={(subject) => navigate({ subject })} />;
 }
 
 /** Replaces a picture that would be empty. Say what is missing, and offer the action that supplies it as `children`. */

@@ -20,7 +20,7 @@ function hasVersionSkew(world: World): boolean {
 /** The buttons that open the Storage, Configuration and Versions views. Each appears if it has something to show. */
 export function DataButtons() {
   const { t } = useTexts('views');
-  const { world, view, playback } = useAppStore();
+  const { world, navigate, playback } = useAppStore();
   const hasClaim = useStore(world.byResource.cell('persistentvolumeclaims'), (keys) => keys.length > 0);
   const hasVolume = useStore(world.byResource.cell('persistentvolumes'), (keys) => keys.length > 0);
   const hasConfigMap = useStore(world.byResource.cell('configmaps'), (keys) => keys.some(isOwnConfig));
@@ -31,7 +31,7 @@ export function DataButtons() {
     .filter((name) => isUseful[name])
     .map((name) => {
       const [Icon, label] = [ICONS[name], t('open', { figure: t(`figure.${name}`) })];
-      const open = (): void => view.setState({ name, subject: undefined });
+      const open = (): void => navigate({ view: name });
       return (
         <Button key={name} aria-label={label} title={label} onClick={open}>
           <Icon size={16} />

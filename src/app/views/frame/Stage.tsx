@@ -35,7 +35,7 @@ const ClusterButtons = ({ isConcealed }: { readonly isConcealed: boolean }) => (
 export function Stage({ large = false, onlooker }: StageProps) {
   const { t } = useTexts('views');
   const label = useTexts('stage').t('stage');
-  const { view, selection, concealment, lesson } = useAppStore();
+  const { view, navigate, selection, concealment, lesson } = useAppStore();
   const isConcealed = useStore(concealment.isOn);
   const name = useStore(view, (state) => state.name);
   const isNeeded = useStore(lesson, ({ needsControls }) => needsControls) && name !== 'cluster';
@@ -46,11 +46,10 @@ export function Stage({ large = false, onlooker }: StageProps) {
   const minText = large ? presentedTextSize({ width: innerWidth, height: innerHeight }) : undefined;
   const isCloserLook = name !== tabOf(name);
   // The next view is about the same thing as this one, or else about what is selected.
-  const open = (next: string): void =>
-    view.setState(({ subject }) => ({
-      name: next as ViewName,
-      subject: next === 'cluster' ? undefined : (subject ?? selection.getState().selected?.key),
-    }));
+  const open = (next: string): void => {
+    const subject = view.getState().subject ?? selection.getState().selected?.key;
+    navigate({ view: next as ViewName, subject: next === 'cluster' ? undefined : subject });
+  };
   const leaveOnEscape = ({ key, defaultPrevented, target }: KeyboardEvent): void => {
     if (key === 'Escape' && isCloserLook && !defaultPrevented && section.current?.contains(target as Node))
       open('cluster');

@@ -76,7 +76,7 @@ function overviewFigure(
 function Network({ room }: ViewProps) {
   const { t } = useTexts('networkView');
   const snapshot = useSnapshot();
-  const { view } = useAppStore();
+  const { navigate } = useAppStore();
   const overview = useOverview(snapshot);
   const { following, pin } = useFollowing(snapshot, overview !== undefined);
   const [shown, setShown] = useState<{ service: string | undefined; about?: string }>({ service: undefined });
@@ -118,7 +118,7 @@ function Network({ room }: ViewProps) {
     pin(byLabel.get(value));
     if (byLabel.has(value)) return;
     const isService = value.startsWith('services/');
-    if (overview || !isService) view.setState({ subject: value });
+    if (overview || !isService) navigate({ subject: value });
     if (isService) setShown({ service: value, about });
   };
   const value = request ? options[0]!.value : (overview ?? unexposed ?? service);

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { fault } from '../../stage/interactions/actions.ts';
-import { useLocked } from '../../state/index.ts';
+import { navigate, useLocked } from '../../state/index.ts';
 import { Button, Menu } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
@@ -80,9 +80,7 @@ export function NodeView({ room }: ViewProps) {
         <EmptyView text={t('empty.waiting', { name })} />
       ) : (
         <EmptyView text={name ? t('empty.noKubelet', { name }) : t('empty.noNodes')}>
-          <Button onClick={() => view.setState({ name: 'control-plane', subject: undefined })}>
-            {t('empty.open')}
-          </Button>
+          <Button onClick={() => navigate({ view: 'control-plane' })}>{t('empty.open')}</Button>
         </EmptyView>
       )}
     </>

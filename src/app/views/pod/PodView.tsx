@@ -33,7 +33,7 @@ export function PodView({ room }: ViewProps) {
   if (!facts || !figure)
     return snapshot.largeCluster.exists ? (
       <EmptyView text={t('pickOne')}>
-        <Button onClick={() => store.view.setState({ name: 'cluster', subject: undefined })}>{t('toCluster')}</Button>
+        <Button onClick={() => store.navigate({ view: 'cluster' })}>{t('toCluster')}</Button>
       </EmptyView>
     ) : (
       <EmptyView text={t('empty')}>

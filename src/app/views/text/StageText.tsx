@@ -6,7 +6,7 @@ import { outagesOf, type Outage } from '../../stage/failures/outage.ts';
 import { explain } from '../../stage/interactions/actions.ts';
 import { nodeView } from '../../stage/node-view.ts';
 import { podView } from '../../stage/pod-view.ts';
-import { listedPods, store, splitObjectKey, viewUs, type Target } from '../../state/index.ts';
+import { listedPods, navigate, splitObjectKey, store, viewUs, type Target } from '../../state/index.ts';
 import { Button, StatusDot } from '../../ui/index.ts';
 import { TEXT_REFRESH_MS } from '../drawing/snapshot.ts';
 import { ViewSelect } from '../frame/ViewSelect.tsx';
@@ -26,7 +26,7 @@ export function StageText({ onClose }: { readonly onClose: () => void }) {
     <section id="stage" className="stage-text" aria-label={t('title')} tabIndex={-1}>
       <header>
         <h2>{t('title')}</h2>
-        <ViewSelect value={name} onChange={(next) => view.setState({ name: next })} />
+        <ViewSelect value={name} onChange={(next) => navigate({ view: next, subject: view.getState().subject })} />
         <Button onClick={onClose}>{t('close')}</Button>
       </header>
       {name === 'cluster' ? <ClusterText /> : <DrawnViewText key={name} name={name} />}

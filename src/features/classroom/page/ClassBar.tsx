@@ -1,18 +1,18 @@
 import type { ClassView, Student } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { showGuide } from '../../../app/shell/column/panes.ts';
-import { setPage, store } from '../../../app/state/index.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 import { CONTROL_API } from './server-request.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { pollsOf } from './polls.ts';
 import { useClassView, useDeckView, usePrivate } from './use-server.ts';
 
-const openDialog = (): void => setPage({ dialog: 'class' });
+const openDialog = (): void => navigate({ dialog: 'class' });
 
 function returnToClass(): void {
   void store().open('');
   store().activity.endLesson();
-  setPage({ presenting: false });
+  navigate({ presenting: false });
   showGuide();
 }
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { pageState, setPage, store } from '../../../app/state/index.ts';
+import { navigate, pageState, store } from '../../../app/state/index.ts';
 import { ClassBar } from './ClassBar.tsx';
 import { ClassDialog } from './ClassDialog.tsx';
 import { ProjectedCode } from './JoinCode.tsx';
@@ -8,7 +8,7 @@ import { JoinDialog } from './JoinDialog.tsx';
 import { useClassView } from './use-server.ts';
 import './classroom.css';
 
-const close = (): void => setPage({ dialog: null });
+const close = (): void => navigate({ dialog: null });
 
 /** Whether the teacher has removed this student since they last joined. */
 function useRemoved(): boolean {
@@ -30,7 +30,7 @@ export function Classroom() {
   const isRemoved = useRemoved();
   const role = view?.role;
   useEffect(() => {
-    if (role === 'guest') setPage({ dialog: 'class' });
+    if (role === 'guest') navigate({ dialog: 'class' });
     else if (role === 'student' && pageState.getState().dialog === 'class') close();
   }, [role]);
   if (!view) return null;

@@ -4,7 +4,7 @@ import type { OwnBookmark } from '../../../protocol/index.ts';
 import { viewOfScene } from '../../../protocol/stage-subjects.ts';
 import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
 import { AppStoreContext } from '../../../app/registry/components/use-app-store.ts';
-import { store, viewUs, type Store } from '../../../app/state/index.ts';
+import { navigate, SCRIPTED, store, viewUs, type Store } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { Stage } from '../../../app/views/frame/Stage.tsx';
 import { contextOf, NO_SLIDE, type SlideContext } from '../../slides/page/slide-context.ts';
@@ -98,7 +98,7 @@ function useSharedMoment(slide: OwnBookmark | undefined, context: SlideContext):
   const show = useEffectEvent(() => {
     const page = store();
     if (slide!.atUs >= page.playback.getState().earliestUs) page.seek(slide!.atUs);
-    page.view.setState({ name: viewOfScene(slide!), subject: slide!.subject });
+    navigate({ view: viewOfScene(slide!), subject: slide!.subject }, SCRIPTED);
     page.highlight.setState(context);
   });
   useEffect(() => {

@@ -5,7 +5,7 @@ import type { Failure, FailureOutcome, Fix } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { showGuide } from '../../../app/shell/column/panes.ts';
 import { leaveActivity } from '../../../app/state/activity-switch.ts';
-import { keep, kept, setPage, store, wordsOf } from '../../../app/state/index.ts';
+import { keep, kept, navigate, store, wordsOf } from '../../../app/state/index.ts';
 import { isLoaded, whenLoaded } from '../../../app/state/waiting.ts';
 import { Drill, emptyReason, resultsOf } from './drill.ts';
 import { freshnessOf } from './freshness.ts';
@@ -135,7 +135,7 @@ function watchCluster(): () => void {
 /** Call this while the guide shows the drill. Returns the undo, which cancels a running drill and keeps its results. */
 export function enterDrill(isAsked: boolean): () => void {
   if (isAsked) {
-    setPage({ mode: 'stage' });
+    navigate({ mode: 'stage' });
     showGuide();
   }
   const stops = [

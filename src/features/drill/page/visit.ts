@@ -1,7 +1,7 @@
 import { harmedIn } from '../logic/problems.ts';
 import type { FailureOutcome } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
-import { setPage, store } from '../../../app/state/index.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 import { watchFrom } from '../../../app/stage/failures/watch-from.ts';
 import { enterActivity, leaveActivity } from '../../../app/state/activity-switch.ts';
 import { whenLoaded } from '../../../app/state/waiting.ts';
@@ -49,7 +49,7 @@ export async function showFailure(
   workload: string | undefined,
   wasPlaying: boolean,
 ): Promise<void> {
-  const { notices, view, replay } = store();
+  const { notices, replay } = store();
   const earlier = showsFailure();
   const { run, atUs } = worstMoment(outcome, workload);
   const failed = { ...base, commands: [...logOf(base), ...outcome.runs[run]!], playheadUs: atUs };
@@ -61,8 +61,7 @@ export async function showFailure(
   if (!earlier)
     for (const { id, key } of notices.getState().notices) if (key === 'session-kept') notices.getState().dismiss(id);
   const [namespace, kind, name] = workload?.split('/') ?? [];
-  setPage({ mode: 'stage' });
-  view.setState({ name: 'app', subject: kind && `${kind.toLowerCase()}s/${namespace}/${name}` });
+  navigate({ mode: 'stage', view: 'app', subject: kind && `${kind.toLowerCase()}s/${namespace}/${name}` });
 }
 
 /** Plays a failure once it has loaded, unless the user has moved on or prefers reduced motion. */

@@ -1,6 +1,6 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { setPage } from '../../../app/state/index.ts';
+import { navigate } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { inFile, isError, Problems, replaceDrafts, reviewFiles, usePlay } from '../../lesson/page/editor/index.ts';
 import type { Original } from './original.ts';
@@ -37,7 +37,7 @@ export function Checked({ original, isBuiltIn, children }: CheckedProps) {
       </>
     );
   const maySolve = errors.every((finding) => finding.maySolve);
-  const edit = (): void => (replaceDrafts(files, 'file'), setPage({ dialog: 'lessonEditor' }));
+  const edit = (): void => (replaceDrafts(files, 'file'), navigate({ dialog: 'lessonEditor' }));
   return (
     <>
       <p>{t(maySolve ? 'handOut.unproven' : 'handOut.unsolvable')}</p>

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { setPage } from '../../../app/state/index.ts';
+import { navigate } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Icon, IconButton } from '../../../app/ui/index.ts';
 import './homework.css';
@@ -19,7 +19,7 @@ export function Frame({ title, className = '', opener: given, onClose, children 
   const { t } = useTexts('homework');
   const [opener] = useState(given ?? document.activeElement);
   const close = (): void => {
-    setPage({ dialog: null });
+    navigate({ dialog: null });
     onClose?.();
     setTimeout(() => opener instanceof HTMLElement && opener.focus());
   };

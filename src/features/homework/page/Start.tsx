@@ -3,7 +3,7 @@ import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/index.ts';
 import { startedWork } from './kept-homework.ts';
 import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';
 import { translate, useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { setPage, store } from '../../../app/state/index.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 import { canSaveWork } from '../../../app/state/stored-work.ts';
 import { Button } from '../../../app/ui/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/index.ts';
@@ -27,7 +27,7 @@ export function Start({ lesson, files }: { readonly lesson: LoadedLesson; readon
   const [name, setName] = useState('');
   const [isMissing, setMissing] = useState(false);
   const start = (chosen: string): void => {
-    setPage({ dialog: null });
+    navigate({ dialog: null });
     startHomework(lesson, files, chosen);
   };
   const submit = (event: FormEvent): void => {

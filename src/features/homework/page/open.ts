@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Work } from '../logic/hand-in.ts';
 import type { Violation } from '../logic/means.ts';
 import type { LoadedLesson } from '../../lesson/page/index.ts';
-import { setPage } from '../../../app/state/index.ts';
+import { navigate } from '../../../app/state/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/index.ts';
 
 /** What the homework dialog shows. `start` and `handIn` are the student's views, and the others the teacher's. */
@@ -21,7 +21,7 @@ export const homeworkView = createStore<HomeworkView>()(() => ({ view: 'handOut'
 
 export function openHomework(view: HomeworkView): void {
   homeworkView.setState(view, true);
-  setPage({ dialog: 'homework' });
+  navigate({ dialog: 'homework' });
 }
 
 /** Opens the teacher's dialog at the tab that it showed last. */

@@ -6,7 +6,7 @@ import { noteText } from '../logic/report.ts';
 import { openTeacherDialog } from './open.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { LoadedLesson } from '../../lesson/page/index.ts';
-import { setPage, store } from '../../../app/state/index.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 import type { Entry } from './grader.ts';
 import { enterActivity } from '../../../app/state/activity-switch.ts';
 
@@ -51,6 +51,6 @@ export function openReplay(lesson: LoadedLesson, entry: Entry): void {
   const session = replayOf(lesson, entry.handIn!);
   const replayed = { lesson, entry, session };
   store().activity.endLesson();
-  setPage({ dialog: null, mode: 'stage' });
+  navigate({ dialog: null, mode: 'stage' });
   void enterActivity(store(), { kind: 'hand-in', lesson: `hand-in:${entry.id}`, replayed }, session, { paused: true });
 }

@@ -4,7 +4,7 @@ import { parseSessionFile } from '../../../protocol/session-file.ts';
 import { findHomework, homeworkKey, storedHomework, type Homework } from './kept-homework.ts';
 import { activePlayer, type LoadedLesson, type Player } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
-import { setPage, store, type Notice } from '../../../app/state/index.ts';
+import { navigate, store, type Notice } from '../../../app/state/index.ts';
 import { commonPastUs } from '../../../app/state/branches.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/index.ts';
@@ -69,7 +69,7 @@ function openWork(key: string, { session }: Lesson, homework: Homework, stored =
   const { notices, dismiss } = store().notices.getState();
   for (const { id, params } of notices) if (params['message'] === translate('homework')('work.behind')) dismiss(id);
   store().activity.endLesson();
-  setPage({ mode: 'stage' });
+  navigate({ mode: 'stage' });
   // The lesson starts the clock itself.
   void enterActivity(store(), { kind: 'homework', lesson: key }, saved?.ok ? saved.value : session, { paused: true });
 }

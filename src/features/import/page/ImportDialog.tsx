@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { pageState, setPage, store } from '../../../app/state/index.ts';
+import { navigate, pageState, store } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { sourcesOf } from '../../../app/ui/dropped-files.ts';
 import { Icon, IconButton } from '../../../app/ui/index.ts';
@@ -57,7 +57,7 @@ export function ImportDialog() {
     };
   }, []);
   const close = (): void => {
-    setPage({ dialog: null });
+    navigate({ dialog: null });
     setTimeout(() => opener instanceof HTMLElement && opener.focus());
   };
   return (

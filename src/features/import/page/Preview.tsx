@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { MAX_COMMAND_LENGTH } from '../../../protocol/index.ts';
 import type { ImportOptions, ImportResult } from '../logic/types.ts';
 import { translate, useTexts } from '../../../app/i18n/index.ts';
-import { setPage, store } from '../../../app/state/index.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 import { type FileSource, isFolder } from '../../../app/ui/dropped-files.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { whenLoaded } from '../../../app/state/waiting.ts';
@@ -40,8 +40,7 @@ function openResult({ session, summary }: Pick<ImportResult, 'session' | 'summar
   lastImport.setState({ result: { session, summary } });
   store().start(session);
   store().activity.endLesson();
-  store().view.setState({ name: 'app', subject: undefined });
-  setPage({ dialog: null, mode: 'stage' });
+  navigate({ view: 'app', dialog: null, mode: 'stage' });
   goal.run?.();
 }
 
@@ -189,5 +188,5 @@ function Alternative({ sources, trial }: { readonly sources: readonly FileSource
     return offer(t('copyInstead'), () => copyToHome(sources));
   const file = input?.files[0];
   if (!file || failure || file.text.length > MAX_COMMAND_LENGTH || needsImport(file.text)) return null;
-  return offer(t('applyInstead'), () => (setPage({ dialog: null }), void applyFile(file.path, file.text)));
+  return offer(t('applyInstead'), () => (navigate({ dialog: null }), void applyFile(file.path, file.text)));
 }

@@ -1,6 +1,6 @@
-import { setPage } from '../../../app/state/index.ts';
+import { navigate } from '../../../app/state/index.ts';
 import type { FileSource } from '../../../app/ui/dropped-files.ts';
 
 /** Opens the import dialog, which starts reading the files if there are any. */
 export const openImport = (files?: readonly FileSource[]): void =>
-  setPage({ dialog: 'import', droppedFiles: files?.length ? files : null });
+  navigate({ dialog: 'import', droppedFiles: files?.length ? files : null });

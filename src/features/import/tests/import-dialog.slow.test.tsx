@@ -8,7 +8,7 @@ import { ManualWorker } from '../../../../tests/harness/manual-worker.ts';
 import { freshSession, workers as equalNodes } from '../../../protocol/index.ts';
 import type { ImportReply, ImportRequest, ImportResult, ImportSummary } from '../logic/types.ts';
 import { contributions } from '../../../app/registry/feature/index.ts';
-import { pageState, setPage } from '../../../app/state/index.ts';
+import { navigate, pageState } from '../../../app/state/index.ts';
 import { useFileDrop } from '../../../app/shell/useFileDrop.ts';
 import { usePageDrop } from '../../../app/shell/files/usePageDrop.ts';
 import { useLessonInput } from '../../lesson/page/useLessonInput.ts';
@@ -62,7 +62,7 @@ function Page() {
   );
 }
 
-afterEach(() => setPage({ dialog: null }));
+afterEach(() => navigate({ dialog: null }));
 
 async function openPage() {
   const tab = await openStore();

@@ -7,7 +7,7 @@ import { fill, fillAll } from '../logic/values.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { actionLabel } from '../../../app/registry/faults/index.ts';
 import { Slot } from '../../../app/registry/feature/Slot.tsx';
-import { canComparePlatforms, pageState, setPage, store } from '../../../app/state/index.ts';
+import { canComparePlatforms, navigate, pageState, store } from '../../../app/state/index.ts';
 import { compact, type Action, type Block, type Question } from '../../../app/guide/document/model.ts';
 import { brokenClusterAction } from './broken-cluster.ts';
 import { diagnosisOf, textAt } from './document.ts';
@@ -74,7 +74,7 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
     storyAction(player, step, language),
     isActive && brokenClusterAction(player, language),
     offersComparison &&
-      canComparePlatforms(store()) && { label: t('compare'), run: () => setPage({ mode: 'platforms' }) },
+      canComparePlatforms(store()) && { label: t('compare'), run: () => navigate({ mode: 'platforms' }) },
     player.isBehind && { label: t('redo'), run: () => void player.rewindTo(at) },
   );
   return compact<Block>(

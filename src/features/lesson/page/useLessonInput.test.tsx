@@ -6,7 +6,7 @@ import { MAX_FILE_BYTES, splitImages } from '../logic/format/images.ts';
 import { MAX_LESSON_BYTES } from '../logic/format/problems.ts';
 import { loadLesson } from './course/load.ts';
 import { translate } from '../../../app/i18n/index.ts';
-import { pageState, setPage, store } from '../../../app/state/index.ts';
+import { navigate, pageState, store } from '../../../app/state/index.ts';
 import { originOfLink } from '../../../app/state/session/found.ts';
 import { packText } from '../../../protocol/packed-text.ts';
 import { sessionOf } from '../../../app/shell/links/sessions.ts';
@@ -46,7 +46,7 @@ function serve(files: Readonly<Record<string, string>>) {
 beforeEach(async () => {
   await openStore();
   await editorTexts.load();
-  const reset = (): void => setPage({ dialog: null });
+  const reset = (): void => navigate({ dialog: null });
   reset();
   return reset;
 });

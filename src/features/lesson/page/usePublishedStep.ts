@@ -4,8 +4,7 @@ import { isTask, viewOfStep, type Step } from '../logic/lesson.ts';
 import { fillAll, type Values } from '../logic/values.ts';
 import { textIn } from './course/load.ts';
 import type { Language } from '../../../app/i18n/index.ts';
-import { setPage, store, useConcealed } from '../../../app/state/index.ts';
-import { CLUSTER_VIEW } from '../../../app/state/stage-view.ts';
+import { navigate, SCRIPTED, store, useConcealed } from '../../../app/state/index.ts';
 import { textAt } from './document.ts';
 import type { Player } from './player.ts';
 import { chartStartUs, recoveryUs, setupEndUs, stepStartUs } from './step-period.ts';
@@ -104,15 +103,10 @@ function useView({ lesson }: Player, at: number, values: Values | undefined): vo
   const subject = step.subject && fillAll(step.subject, values ?? {});
   const isConcealed = useConcealed();
   useEffect(
-    () => store().view.setState(store().world.isConcealed ? CLUSTER_VIEW : { name: viewOfStep(step), subject }),
+    () => navigate(store().world.isConcealed ? { view: 'cluster' } : { view: viewOfStep(step), subject }, SCRIPTED),
     [step, subject, isConcealed],
   );
-  useEffect(() => () => store().view.setState(CLUSTER_VIEW), []);
-  useEffect(() => {
-    if (step.compare !== 'open') return;
-    setPage({ mode: 'platforms' });
-    return () => setPage({ mode: 'stage' });
-  }, [step]);
+  useEffect(() => (step.compare === 'open' ? store().navigation.borrow({ mode: 'platforms' }) : undefined), [step]);
 }
 
 /** Opens the step's panel. A panel that was closed before the lesson closes again for a step that doesn't need one. */

@@ -29,7 +29,7 @@ test('a challenge hides its cause and refuses faults until it is solved, and the
     false,
   ]);
 
-  store.view.setState({ name: 'node' });
+  store.navigate({ view: 'node' });
   expect(store.view.getState().name).toBe('cluster');
   expect(await store.actAndNotify({ type: 'fault', fault: 'start', target: 'node-1/kubelet' }, '')).toBeUndefined();
   store.seek(0);

@@ -1,3 +1,3 @@
-import { setPage } from '../../../app/state/index.ts';
+import { navigate } from '../../../app/state/index.ts';
 
-export const openShareDialog = (): void => setPage({ dialog: 'share' });
+export const openShareDialog = (): void => navigate({ dialog: 'share' });

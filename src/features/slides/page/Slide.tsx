@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/slide-audience.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { setPage, store } from '../../../app/state/index.ts';
+import { store } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { compact, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
@@ -75,11 +75,7 @@ function useSubjects({ shown, previousSlideUs, awaitsAnswer = false }: SlideCont
 }
 
 function useComparison(isOpen: boolean): void {
-  useEffect(() => {
-    if (!isOpen) return undefined;
-    setPage({ mode: 'platforms' });
-    return () => setPage({ mode: 'stage' });
-  }, [isOpen]);
+  useEffect(() => (isOpen ? store().navigation.borrow({ mode: 'platforms' }) : undefined), [isOpen]);
 }
 
 /** Hides the stage until the next key press or click. */

@@ -4,7 +4,7 @@ import type { Problem } from '../../lesson/logic/index.ts';
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES, type OwnBookmark } from '../../../protocol/index.ts';
 import { isStageSubject, viewOfScene } from '../../../protocol/stage-subjects.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { store } from '../../../app/state/index.ts';
+import { navigate, SCRIPTED, store } from '../../../app/state/index.ts';
 import { Icon, IconButton, Select } from '../../../app/ui/index.ts';
 import { ViewSelect } from '../../../app/views/frame/ViewSelect.tsx';
 import { currentView } from './current-view.ts';
@@ -159,7 +159,7 @@ function StageView({ index, slides }: FieldProps) {
   const choose = (name: typeof view): void => {
     const subject = name === 'cluster' ? undefined : slide.subject;
     changeSlide(store(), index, { view: name, subject });
-    store().view.setState({ name, subject });
+    navigate({ view: name, subject }, SCRIPTED);
   };
   return <ViewSelect value={view} onChange={choose} />;
 }

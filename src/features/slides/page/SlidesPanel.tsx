@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { inlineOf, plainText } from '../../lesson/logic/index.ts';
 import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
-import { setPage, store } from '../../../app/state/index.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { completeDeck } from './complete-deck.ts';
@@ -124,7 +124,7 @@ function FileButtons() {
       <Button look="quiet" className="slides__ready" onClick={() => void editDeck()}>
         {t('edit')}
       </Button>
-      <Button look="quiet" className="slides__ready" onClick={() => setPage({ dialog: 'handout' })}>
+      <Button look="quiet" className="slides__ready" onClick={() => navigate({ dialog: 'handout' })}>
         {t('handout')}
       </Button>
     </>

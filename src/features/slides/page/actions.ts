@@ -1,11 +1,11 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { MenuAction } from '../../../app/registry/feature/feature.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
-import { setPage, store } from '../../../app/state/index.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { openNotes } from './notes.ts';
 
-export const present = (): void => setPage({ presenting: true });
+export const present = (): void => navigate({ presenting: true });
 
 export const presentLesson = lazyAction(() => import('./present-lesson.ts').then((module) => module.presentLesson));
 

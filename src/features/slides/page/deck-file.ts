@@ -5,7 +5,7 @@ import { translate } from '../../../app/i18n/index.ts';
 import { replaceDrafts } from '../../lesson/page/editor/index.ts';
 import { waitForSlides } from './complete-deck.ts';
 import { openCluster } from './deck-clusters.ts';
-import { setPage, store } from '../../../app/state/index.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 
 /** The deck as a lesson file. Resolves to undefined if it was closed, or after reporting that it is too large. */
 async function source(): Promise<string | undefined> {
@@ -32,5 +32,5 @@ export async function editDeck(): Promise<void> {
   const text = await source();
   if (text === undefined) return;
   replaceDrafts({ source: text, translation: '' }, 'file');
-  setPage({ dialog: 'lessonEditor' });
+  navigate({ dialog: 'lessonEditor' });
 }

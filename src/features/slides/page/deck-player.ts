@@ -13,6 +13,7 @@ import type { InspectorTab } from '../../../app/state/selection.ts';
 import type { Store } from '../../../app/state/store.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { isPlaceholder } from '../logic/placeholders.ts';
+import { SCRIPTED } from '../../../app/state/index.ts';
 
 const completeDeck = lazyAction(() => import('./complete-deck.ts').then((module) => module.completeDeck));
 const waitForSlides = lazyAction(() => import('./complete-deck.ts').then((module) => module.waitForSlides));
@@ -259,7 +260,7 @@ class DeckPlayer implements SlidePlayer {
     const { store } = this;
     if (!story) store.storyPlayer.over();
     if (fromUs !== undefined) store.seek(Math.min(fromUs, store.playback.getState().nowUs - 1));
-    store.view.setState({ name: viewOfScene(slide), subject });
+    store.navigate({ view: viewOfScene(slide), subject }, SCRIPTED);
     store.selection.getState().select(selected ? { kind: selected.kind, key: selected.key } : null, viewOf(selected));
     store.settings
       .getState()

@@ -1,4 +1,4 @@
-import { keep, kept, pageState, setPage } from '../../../app/state/index.ts';
+import { keep, kept, navigate, pageState } from '../../../app/state/index.ts';
 import { isSingleFile } from '../../../app/ui/single-file.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 
@@ -14,7 +14,7 @@ function connect(id: string): void {
   connected = id;
   void connectNotes(id, {
     isShown: () => pageState.getState().dialog === 'classCode',
-    show: (isShown) => setPage({ dialog: isShown ? 'classCode' : null }),
+    show: (isShown) => navigate({ dialog: isShown ? 'classCode' : null }),
   });
 }
 

@@ -4,7 +4,7 @@ import { findEntry, type LoadedLesson, loadLesson, textIn } from '../../lesson/p
 import { startAndWait } from './deck-clusters.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/slide-clusters.ts';
-import { setPage, store, type Notice } from '../../../app/state/index.ts';
+import { navigate, store, type Notice } from '../../../app/state/index.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
 import { shownFigure } from './figure.ts';
@@ -80,7 +80,7 @@ async function openDeck(slides: readonly OwnBookmark[]): Promise<boolean> {
   const { deck } = store();
   await deck.load();
   store().activity.endLesson();
-  setPage({ mode: 'stage' });
+  navigate({ mode: 'stage' });
   if (!(await startAndWait(store(), sessionOf(slides)))) return false;
   await deck.show(0);
   return true;

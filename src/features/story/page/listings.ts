@@ -3,7 +3,7 @@ import type { SessionFile } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { SessionDescription } from '../../../app/registry/feature/feature.ts';
 import type { Choice } from '../../../app/shell/palette/choice.ts';
-import { setPage } from '../../../app/state/index.ts';
+import { navigate } from '../../../app/state/index.ts';
 import { readyStories, type ReadyStory } from './ready.ts';
 import { startReadyStory } from './start-ready.ts';
 
@@ -25,7 +25,7 @@ export function storyChoices(language: Language): Choice[] {
     label: t(`titles.${story.id}`),
     description: t(`ready.${story.id}`),
     words: storyKeywords[story.id],
-    run: () => (setPage({ mode: 'stage' }), startReadyStory(story)),
+    run: () => (navigate({ mode: 'stage' }), startReadyStory(story)),
   }));
 }
 

@@ -1,7 +1,6 @@
 // Says why requests fail or pods are in trouble. It loads with its text when `needsDiagnosis` first finds something.
 import type { Language } from '../../../i18n/index.ts';
 import { currentNamespace, store } from '../../../state/index.ts';
-import { hasQueues } from '../../../state/traffic.ts';
 import type { Block } from '../../document/model.ts';
 import { mayBeChallenge } from '../challenge.ts';
 import { isOthers } from '../class-facts.ts';
@@ -9,8 +8,7 @@ import type { StatusFacts } from '../facts.ts';
 import { isOverloadEffect, loadStatus, type LoadStatus } from '../load/load-status.ts';
 import { diagnose, type Problem } from './diagnose.ts';
 import { explain, type Explanation } from './explain.ts';
-import { Follower, showView } from './follow.ts';
-import { offersOf } from './offers.tsx';
+import { offersOf, showView } from './offers.tsx';
 
 /** A problem, with what the status needs to rank it and to show it. */
 export interface KnownProblem extends Explanation {
@@ -51,20 +49,17 @@ export async function diagnosisOf(facts: StatusFacts, language: Language): Promi
 /** Keeps a diagnosis up to date. It runs one at a time, because each may have to wait for the host. */
 export class Diagnoser {
   private readonly show: (diagnosis: Diagnosis | undefined) => void;
-  private readonly follower: Follower;
   private wanted: readonly [StatusFacts, Language] | undefined;
   private isRunning = false;
 
-  constructor(show: Diagnoser['show'], viewChangedMs: () => number) {
+  constructor(show: Diagnoser['show']) {
     this.show = show;
-    this.follower = new Follower(viewChangedMs);
   }
 
   /** Without facts, there is no trouble. */
   update(facts: StatusFacts | undefined, language: Language): void {
     this.wanted = facts && [facts, language];
     if (facts) return void this.run();
-    this.follower.follow([]);
     this.show(undefined);
   }
 
@@ -75,8 +70,6 @@ export class Diagnoser {
     const diagnosis = await diagnosisOf(...wanted).finally(() => (this.isRunning = false));
     if (!this.wanted) return;
     this.show(diagnosis);
-    // The Cluster view already shows an overload, and has the slider.
-    this.follower.follow(diagnosis.load?.isStrained || hasQueues(store().world) ? [] : diagnosis.problems);
     if (this.wanted !== wanted) await this.run();
   }
 }

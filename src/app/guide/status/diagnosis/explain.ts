@@ -40,8 +40,6 @@ export interface Explanation {
   readonly edit?: string | undefined;
   /** The key of a pod whose failing call is a guess. */
   readonly guesser?: string | undefined;
-  /** Whether its view is only offered, because the stage already shows the rollout, the call or the waiting pod. */
-  readonly keepsStage: boolean;
   readonly view: { readonly name: ViewName; readonly subject: string | undefined };
   readonly lesson: string;
   readonly isQuiet: boolean;
@@ -194,7 +192,7 @@ export function explain(problem: Problem, context: Context): Explanation {
     };
   if (!isOwnLimit(problem, context)) return explanation;
   const [title, text] = [textOf(context.language, 'ownLimit'), wordsOf(problem, context).title];
-  return { ...explanation, title, text, edit: undefined, keepsStage: true, isOwnLimit: true };
+  return { ...explanation, title, text, edit: undefined, isOwnLimit: true };
 }
 
 function explainInCluster(problem: Problem, context: Context): Explanation {
@@ -225,7 +223,6 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
     advised: advisedCommand(root, world),
     undo: rollout?.undo,
     edit: /^(targetPort|servicePort)$/.test(cause.id) ? signs.key : undefined,
-    keepsStage: !!rollout || (signs as Partial<PodSigns>).pod?.object['status']?.phase === 'Pending',
     view: { name: cause.view, subject: subjectOf(root) },
     lesson: rollout?.resource === 'deployments' && cause.id === 'image' ? 'deployment' : cause.lesson,
     isQuiet: problem.isQuiet,
@@ -251,7 +248,6 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
     ).join(' '),
     edit: chain.culprit,
     guesser: chain.guesser,
-    keepsStage: true,
     view: { name: 'app', subject: undefined },
   };
 }

@@ -1,25 +1,18 @@
-import { useStore } from 'zustand';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
-import { store } from '../../../state/index.ts';
 import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
 import { compact, type Action, type Block } from '../../document/model.ts';
 import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';
 import type { Explanation } from './explain.ts';
-import { isShown, showView } from './follow.ts';
-import { namespaceFlag, splitObjectKey } from '../../../state/index.ts';
+import { namespaceFlag, navigate, splitObjectKey, store, toView } from '../../../state/index.ts';
 import './diagnosis.css';
 
-function OpensViews() {
-  const { t } = useTexts('diagnosis');
-  const { opensViews, change } = useStore(store().settings);
-  return (
-    <label className="diagnosis__setting">
-      <input type="checkbox" checked={opensViews} onChange={({ target }) => change({ opensViews: target.checked })} />
-      {t('opensViews')}
-    </label>
-  );
+export const showView = ({ view }: Explanation): void => navigate({ ...toView(view), mode: 'stage' });
+
+function isShown({ view }: Explanation): boolean {
+  const { view: name, subject, mode } = store().navigation.current;
+  return mode === 'stage' && name === view.name && (view.subject === undefined || view.subject === subject);
 }
 
 function LogLine({ line }: { readonly line: string }) {
@@ -44,7 +37,7 @@ function editAction(key: string, language: Language): Action {
 /** The commands, the view and the lesson for a problem. */
 export function offersOf(explanation: Explanation, { isPast }: StatusFacts, language: Language): Block[] {
   const views = translate('views', language);
-  const { detail, logLine, command, advised, undo, edit, guesser, view, keepsStage } = explanation;
+  const { detail, logLine, command, advised, undo, edit, guesser, view } = explanation;
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
     !!edit && !isPast && editAction(edit, language),
@@ -71,6 +64,5 @@ export function offersOf(explanation: Explanation, { isPast }: StatusFacts, lang
     ...compact(undo, advised ?? command).map(offer),
     actions.length > 0 && { kind: 'actions', actions },
     !!detail && { kind: 'figure', content: <p className="guide__note diagnosis__detail">{detail}</p> },
-    view.name !== 'cluster' && !keepsStage && { kind: 'figure', content: <OpensViews /> },
   );
 }

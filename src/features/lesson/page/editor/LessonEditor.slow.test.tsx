@@ -10,7 +10,7 @@ import { readLesson } from '../../logic/read.ts';
 import type { CheckRequest, Finding } from '../../logic/review/finding.ts';
 import { shop, type SimulationCommand } from '../../../../protocol/index.ts';
 import { type Language } from '../../../../app/i18n/index.ts';
-import { pageState, setPage, store, TERMINAL } from '../../../../app/state/index.ts';
+import { navigate, pageState, store, TERMINAL } from '../../../../app/state/index.ts';
 import { BackToEditor } from './BackToEditor.tsx';
 import { currentCluster, withCluster } from './current-cluster.ts';
 import { draftFiles, drafts } from './drafts.ts';
@@ -26,7 +26,7 @@ beforeAll(() => {
   Range.prototype.getClientRects = () => [] as unknown as DOMRectList;
   return editorTexts.load();
 });
-afterEach(() => setPage({ dialog: null }));
+afterEach(() => navigate({ dialog: null }));
 
 type CheckWorker = ManualWorker<CheckRequest, readonly Finding[], number>;
 

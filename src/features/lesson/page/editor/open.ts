@@ -6,7 +6,7 @@ import { excessOf } from '../../../../protocol/index.ts';
 import { addOwnLesson } from '../course/own-lessons.ts';
 import { translate, type Translate } from '../../../../app/i18n/index.ts';
 import { fileText } from '../../../../app/panels/manifest/file-text.ts';
-import { pageState, setPage, store } from '../../../../app/state/index.ts';
+import { navigate, pageState, store } from '../../../../app/state/index.ts';
 import { withImageFiles } from './add-images.ts';
 import { replaceDrafts, type LessonFiles } from './drafts.ts';
 import { readFiles } from './reading.ts';
@@ -46,13 +46,13 @@ export async function admit(files: LessonFiles): Promise<{ lesson: Lesson; key: 
   const excess = excessOf(files.source) ?? excessOf(files.translation);
   if (excess) return void store().tell({ tone: 'error', key: `excess.${excess}`, params: {} });
   replaceDrafts(files, 'file');
-  setPage({ dialog: 'lessonEditor' });
+  navigate({ dialog: 'lessonEditor' });
   return undefined;
 }
 
 export function play(key: string): void {
   showLesson(key);
-  setPage({ dialog: null });
+  navigate({ dialog: null });
 }
 
 /** Plays a lesson, or puts it in the editor if it has mistakes or the editor is open. */

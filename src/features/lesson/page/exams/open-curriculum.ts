@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { setPage } from '../../../../app/state/index.ts';
+import { navigate } from '../../../../app/state/index.ts';
 
 interface CurriculumPlace {
   /** The exam's name in links, such as `cka`. */
@@ -13,5 +13,5 @@ export const curriculumPlace = createStore<CurriculumPlace>()(() => ({ name: 'ck
 /** Opens an exam's curriculum at its top, or without a name where the user left it. */
 export function openCurriculum(name?: string): void {
   if (name !== undefined) curriculumPlace.setState({ name }, true);
-  setPage({ dialog: 'curriculum' });
+  navigate({ dialog: 'curriculum' });
 }

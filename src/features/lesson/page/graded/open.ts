@@ -1,6 +1,6 @@
 import { translate } from '../../../../app/i18n/index.ts';
 import { partsOf } from '../../../../app/shell/links/link-name.ts';
-import { keep, pageState, setPage, store, type Notice } from '../../../../app/state/index.ts';
+import { keep, navigate, pageState, store, type Notice } from '../../../../app/state/index.ts';
 import { beforeReplacing } from '../../../../app/state/session/index.ts';
 import { canSaveWork } from '../../../../app/state/stored-work.ts';
 import { tasksOf } from '../../logic/graded/tasks.ts';
@@ -47,7 +47,7 @@ export function show(run: AttemptController | undefined): void {
     store().activity.endLesson();
     store().storyPlayer.over();
     store().settings.getState().change({ railTab: '' });
-    setPage({ dialog: null, presenting: false });
+    navigate({ dialog: null, presenting: false });
   }
   keep('kubeglass.attempt', run?.key, 'tab');
   shownRun.setState(run, true);

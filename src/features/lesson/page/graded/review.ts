@@ -1,6 +1,6 @@
 import { formatSpan, translate } from '../../../../app/i18n/index.ts';
 import { enterOpenCluster } from '../../../../app/state/activity-switch.ts';
-import { setPage, store } from '../../../../app/state/index.ts';
+import { navigate, store } from '../../../../app/state/index.ts';
 import { startSession, whenLoaded } from '../../../../app/state/waiting.ts';
 import { entryOf, sessionAfter, type ScoringRun, type TaskScore, type TaskStart } from '../../logic/graded/attempt.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
@@ -68,7 +68,7 @@ export async function openReview(reviewed: Reviewed, task: GradedTask, onReady?:
   const notices = store().notices.getState();
   const message = translate('graded')('preparing');
   const notice = notices.tell({ tone: 'info', key: 'refused', params: { message }, stays: true });
-  setPage({ dialog: null });
+  navigate({ dialog: null });
   preparing?.close();
   const jobs = (preparing = new TaskJobs(reviewed.lesson));
   const review = await prepare(jobs, reviewed, task).catch((error: Error) => error);
@@ -82,7 +82,7 @@ export async function openReview(reviewed: Reviewed, task: GradedTask, onReady?:
     return tell(`${translate('graded')('notPrepared')} ${review.message}`, { tone: 'error' });
   if (!hasStarted || preparing !== jobs || store().session.file.seed !== review.session.seed) return;
   onReady?.();
-  setPage({ mode: 'stage' });
+  navigate({ mode: 'stage' });
   enterOpenCluster(store(), { kind: 'task-review', lesson: `task-review:${task.step.id}`, review });
   hideSetup(review.start.session.playheadUs, review.endUs);
   // The guide may still be loading.

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { store, viewUs } from '../../../../app/state/index.ts';
+import { navigate, SCRIPTED, store, toView, viewUs } from '../../../../app/state/index.ts';
 import { CLUSTER_VIEW, keysNamed, type StageViewState } from '../../../../app/state/stage-view.ts';
 import { destinationsOf } from '../../../../app/views/network/access.ts';
 import { viewOfStep } from '../../logic/lesson.ts';
@@ -46,7 +46,7 @@ export function showOpening(review: Review): void {
   const request = review.task.step.subject === REQUEST_VIEW.subject && review.tests.find(isAboutRequest);
   if (request) {
     store().seek(request.endUs);
-    store().view.setState(REQUEST_VIEW);
+    navigate(toView(REQUEST_VIEW), SCRIPTED);
   }
 }
 
@@ -65,19 +65,19 @@ export function useReviewStage(review: Review) {
             tests.findLastIndex(({ fromUs }) => fromUs < viewUs(playback)),
           ),
   );
-  useLayoutEffect(() => {
-    showOpening(review);
-    return () => store().view.setState(CLUSTER_VIEW);
-  }, [review]);
+  useLayoutEffect(() => showOpening(review), [review]);
   return {
     shown,
     watched: watched?.review === review ? watched : undefined,
-    watch: (index: number): void => (store().view.setState(testView(review, index)), setWatched({ review, index })),
+    watch: (index: number): void => (
+      navigate(toView(testView(review, index)), SCRIPTED),
+      setWatched({ review, index })
+    ),
     stop: (): void => setWatched(undefined),
   };
 }
 
 export function showEnd(review: Review): void {
   store().seek(review.endUs);
-  store().view.setState(taskView(review));
+  navigate(toView(taskView(review)), SCRIPTED);
 }

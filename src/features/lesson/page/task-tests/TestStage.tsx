@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { formatVirtual, useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
 import { AppStoreContext } from '../../../../app/registry/components/use-app-store.ts';
-import { pageState, store, viewUs, type Store } from '../../../../app/state/index.ts';
+import { navigate, pageState, store, viewUs, type Store } from '../../../../app/state/index.ts';
 import { Icon, IconButton, Slider } from '../../../../app/ui/index.ts';
 import { Stage } from '../../../../app/views/frame/Stage.tsx';
 import { ViewSelect } from '../../../../app/views/frame/ViewSelect.tsx';
@@ -44,12 +44,8 @@ function useRoomFor({ view: name }: TaskTest): void {
     return drawerOpen ? override('drawerOpen', false) : undefined;
   }, []);
   useEffect(() => {
-    const { view, world } = store();
-    if (!name || world.isConcealed) return;
-    const before = view.getState();
-    view.setState({ name });
-    const opened = view.getState();
-    return () => void (view.getState() === opened && view.setState(before));
+    const { navigation, view, world } = store();
+    return name && !world.isConcealed ? navigation.borrow({ view: name, subject: view.getState().subject }) : undefined;
   }, [name]);
 }
 
@@ -72,7 +68,12 @@ function WatchedTest({ player, watched }: WatchedProps) {
           <strong>{t('stage.title', { name: text.plain(text.step.tests[index]!.name) })}</strong>{' '}
           <span>{t(before ? 'stage.unchanged' : 'stage.copy')}</span>
         </p>
-        {!store().world.isConcealed && <ViewSelect value={view} onChange={(name) => store().view.setState({ name })} />}
+        {!store().world.isConcealed && (
+          <ViewSelect
+            value={view}
+            onChange={(name) => navigate({ view: name, subject: store().view.getState().subject })}
+          />
+        )}
         <IconButton label={t('stage.back')} onClick={() => player.state.setState({ watched: undefined })}>
           <Icon name="close" />
         </IconButton>

@@ -1,5 +1,5 @@
 import { translate } from '../../../../app/i18n/index.ts';
-import { pageState, setPage, store, viewUs } from '../../../../app/state/index.ts';
+import { navigate, pageState, SCRIPTED, setPage, store, toView, viewUs } from '../../../../app/state/index.ts';
 import { stageElement } from '../../../../app/export/picture.ts';
 import { settleStage } from '../../../../app/export/settle.ts';
 import { svgOf } from '../../../../app/export/svg/svg-of.ts';
@@ -17,7 +17,7 @@ export async function takePictures(signal: AbortSignal, onSlide: (index: number)
   const restore = saveView();
   const pictures: string[] = [];
   const root = document.documentElement;
-  setPage({ mode: 'stage' });
+  navigate({ mode: 'stage' }, SCRIPTED);
   root.classList.add('takes-pictures');
   try {
     for (const index of store().deck.slides.keys()) {
@@ -85,10 +85,11 @@ function saveView(): () => Promise<void> {
       deck.state.setState({ at });
       store().seek(playheadUs ?? Infinity);
       if (playheadUs === null && !clock.paused) store().clock({ type: 'play' });
-      store().view.setState(stageView, true);
+      navigate(toView(stageView), SCRIPTED);
       selection.getState().select(selected, view);
       settings.getState().change({ drawerOpen, drawerPanel });
     }
-    setPage({ mode, paneOrder });
+    navigate({ mode }, SCRIPTED);
+    setPage({ paneOrder });
   };
 }

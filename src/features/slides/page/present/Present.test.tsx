@@ -3,7 +3,7 @@ import { userEvent } from '@testing-library/user-event';
 import { expect, onTestFinished, test } from 'vitest';
 import { openStore } from '../../../../../tests/harness/component.ts';
 import { loadTexts } from '../../../../app/i18n/index.ts';
-import { pageState, setPage } from '../../../../app/state/index.ts';
+import { navigate, pageState } from '../../../../app/state/index.ts';
 import { Present } from './Present.tsx';
 import { enterLesson } from '../../../lesson/page/activity.ts';
 
@@ -14,8 +14,8 @@ function setFullScreen(element: Element | null): void {
 
 test('opening the notes before full screen has begun does not stop the presentation', async () => {
   await openStore();
-  setPage({ presenting: true });
-  onTestFinished(() => setPage({ presenting: false }));
+  navigate({ presenting: true });
+  onTestFinished(() => navigate({ presenting: false }));
   render(<Present panes={['guide']} />);
   await userEvent.click(screen.getByRole('button', { name: 'Notes in a second window' }));
   setFullScreen(document.documentElement);

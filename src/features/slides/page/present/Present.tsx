@@ -4,7 +4,7 @@ import { LectureButton } from '../LectureButton.tsx';
 import { useSlide } from '../useSlide.ts';
 import { formatVirtual, useTexts } from '../../../../app/i18n/index.ts';
 import { presentedTextSize } from '../../../../app/stage/layout/viewport.ts';
-import { pageState, setPage, store, useCurrentActivity, viewUs, type Pane } from '../../../../app/state/index.ts';
+import { navigate, pageState, store, useCurrentActivity, viewUs, type Pane } from '../../../../app/state/index.ts';
 import {
   enterFullScreen,
   Icon,
@@ -23,8 +23,8 @@ import { findDialog } from '../../../../app/registry/feature/index.ts';
 import { openNotes } from '../notes.ts';
 import './present.css';
 
-const leave = (): void => setPage({ presenting: false });
-const toggleCode = (): void => setPage({ dialog: pageState.getState().dialog === 'classCode' ? null : 'classCode' });
+const leave = (): void => navigate({ presenting: false });
+const toggleCode = (): void => navigate({ dialog: pageState.getState().dialog === 'classCode' ? null : 'classCode' });
 
 /** Closes the QR code, the drawer or the inspector. If none of them is shown, stops presenting. */
 function closeTopmost(panes: readonly Pane[]): void {

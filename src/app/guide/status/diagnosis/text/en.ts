@@ -4,7 +4,6 @@ export const diagnosis = {
   eyebrowPast: 'Most likely cause, at the time being viewed',
   lesson: 'Lesson: {{title}}',
   others: 'Other problems',
-  opensViews: 'Open the view of a new problem automatically',
   who: '{{count}} pods of {{app}}',
   who_single: '{{pod}}',
   failing: {

@@ -6,7 +6,6 @@ export const diagnosis: Translation<typeof english> = {
   eyebrowPast: '이 시점의 가장 유력한 원인',
   lesson: '레슨: {{title}}',
   others: '그 밖의 문제',
-  opensViews: '새 문제가 생기면 해당 보기를 자동으로 열기',
   who: '{{app}}의 파드 {{count}}개',
   who_single: '{{pod}} 파드',
   failing: {
