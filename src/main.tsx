@@ -8,6 +8,8 @@ import { prefetch, simulationWorker } from './simulation-worker.ts';
 import { App } from './app/App.tsx';
 import { changeLanguage } from './app/i18n/index.ts';
 import { afterFrame, beforeFrame, nextFrame } from './app/ui/frames.ts';
+import { replaceAddress } from './app/shell/history/address.ts';
+import { followHistory } from './app/shell/history/index.ts';
 import { embedIn, embedSettings } from './app/shell/links/embed.ts';
 import { linkOptionsIn, showLinkedView, withoutLinkOptions } from './app/shell/links/link-options.ts';
 import { givenBefore, shop } from './protocol/index.ts';
@@ -78,6 +80,8 @@ const store = createAppStore({
 // The next visit continues a saved session, so `first-script.ts` must not show the demo shop's picture.
 if (!embed) keep('kubeglass.visited', '');
 showLinkedView(store);
+/** A page in a frame shares its history with the page around it. Exported for component tests, like `reactRoot`. */
+export const stopHistory = embed || parent !== window ? undefined : followHistory();
 const { theme, motion, language } = store.settings.getState();
 applyTheme(theme, motion);
 const texts = changeLanguage(language);
@@ -99,7 +103,7 @@ if (root === null) throw new Error('index.html has no #root');
 // If the user overrides a link option such as the language, remove it from the URL so the choice survives a reload.
 store.settings.subscribe((settings) => {
   const search = withoutLinkOptions(location.search, settings);
-  if (search !== location.search) history.replaceState(null, '', location.pathname + search + location.hash);
+  if (search !== location.search) replaceAddress(location.pathname + search + location.hash);
 });
 
 // A hidden page may never be shown again, and on a phone no other event fires before the page is discarded.

@@ -21,6 +21,11 @@ export const phone: Size = { width: 390, height: 844 };
 const FRAME_MS = 50;
 const MAIN = '../../src/main.tsx';
 
+interface Main {
+  readonly reactRoot: Root;
+  readonly stopHistory: (() => void) | undefined;
+}
+
 export interface AppOptions {
   /** The URL's query and fragment. The default is `#start=empty`. */
   readonly hash?: string;
@@ -113,13 +118,15 @@ export class App {
 
   /** Closes the page and opens it again with the same storage, at the same URL unless another is given. */
   async reload(hash = location.search + location.hash): Promise<void> {
+    const state: unknown = hash === location.search + location.hash ? history.state : null;
     dispatchEvent(new Event('pagehide'));
     this.close();
-    await this.load(hash);
+    await this.load(hash, state);
   }
 
   /** Like `reload`, but as in a browser, where a closing page doesn't unmount and so doesn't leave its lesson. */
   async revisit(hash: string, where: 'same tab' | 'new tab'): Promise<void> {
+    const state: unknown = history.state;
     dispatchEvent(new Event('pagehide'));
     const writes = (['setItem', 'removeItem'] as const).map((name) =>
       vi.spyOn(Storage.prototype, name).mockReturnValue(),
@@ -127,7 +134,7 @@ export class App {
     this.close();
     for (const write of writes) write.mockRestore();
     if (where === 'new tab') sessionStorage.clear();
-    await this.load(hash);
+    await this.load(hash, where === 'same tab' && hash === '' ? state : null);
   }
 
   /** Closes the page and opens it as a new visitor, with nothing stored. */
@@ -141,17 +148,24 @@ export class App {
     await this.load('');
   }
 
-  /** Loads the page and waits until its cluster is shown. */
-  async load(hash: string): Promise<void> {
-    history.replaceState(null, '', `/${hash}`);
+  /** Presses the browser's Back or Forward button. */
+  async go(button: 'back' | 'forward'): Promise<void> {
+    history[button]();
+    await this.wait(6 * FRAME_MS);
+  }
+
+  /** Loads the page and waits until its cluster is shown. A reload keeps the `state` of the history's entry. */
+  async load(hash: string, state: unknown = null): Promise<void> {
+    history.replaceState(state, '', `/${hash}`);
     resetModuleStores();
     document.body.innerHTML = '<div id="root"></div>';
     const listeners = [window, document].map((target) => ({ target, spy: vi.spyOn(target, 'addEventListener') }));
     // The query makes the module run again.
-    const { reactRoot } = (await import(/* @vite-ignore */ `${MAIN}?load=${nextLoad()}`)) as { reactRoot: Root };
+    const { reactRoot, stopHistory } = (await import(/* @vite-ignore */ `${MAIN}?load=${nextLoad()}`)) as Main;
     const added = listeners.map(({ target, spy }) => ({ target, calls: [...spy.mock.calls] }));
     for (const { spy } of listeners) spy.mockRestore();
     this.unload = () => {
+      stopHistory?.();
       act(() => reactRoot.unmount());
       store().session.close();
       for (const { target, calls } of added)

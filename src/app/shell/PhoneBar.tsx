@@ -5,6 +5,7 @@ import { useTexts } from '../i18n/index.ts';
 import { navigate, pageState, store, useLocked, viewUsEvery } from '../state/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../ui/index.ts';
 import { closePane, showGuide } from './column/panes.ts';
+import { Logo } from './Logo.tsx';
 import { Clock, PlayPause } from './timeline/TimeControls.tsx';
 import './phone.css';
 
@@ -13,7 +14,7 @@ type Bar = 'top' | 'view' | 'time';
 
 /** Whatever a bar opens takes its place. */
 function watchChoices(close: () => void): (() => void)[] {
-  const { settings, topology } = store();
+  const { settings, playback } = store();
   return [
     settings.subscribe(
       (now, before) => (now.railTab !== before.railTab || now.columnCollapsed !== before.columnCollapsed) && close(),
@@ -22,7 +23,8 @@ function watchChoices(close: () => void): (() => void)[] {
       (now, before) => (now.dialog !== before.dialog || now.paneOrder !== before.paneOrder) && close(),
     ),
     pageState.subscribe((now, before) => now.mode !== before.mode && close()),
-    topology.subscribe((now, before) => now?.name !== before?.name && close()),
+    // Restarting a cluster keeps its name.
+    playback.subscribe((now, before) => now.progress?.what === 'start' && !before.progress && close()),
   ];
 }
 
@@ -38,7 +40,7 @@ function useOpenBar() {
     if (!open) return undefined;
     const close = (): void => setOpen(undefined);
     const onClick = ({ target }: MouseEvent): void => {
-      if ((target as Element).closest('.stage__view, .column')) close();
+      if ((target as Element).closest('.stage__view, .column, .logo')) close();
     };
     const stops = watchChoices(close);
     document.addEventListener('click', onClick, true);
@@ -74,7 +76,7 @@ export function PhoneBar({ hasDrawer, children }: PhoneBarProps) {
           <MenuIcon size={20} />
         </IconButton>
         {children}
-        <h1 className="phone-bar__brand">{t('brand')}</h1>
+        <Logo className="phone-bar__brand" />
         {isStage ? (
           <Button look="quiet" className="phone-bar__view" aria-description={t('phone.view')} {...toggle('view')}>
             <span>{tViews(`name.${view}`)}</span>

@@ -1,26 +1,26 @@
 import { useStore } from 'zustand';
+import { ProgressBar } from '../guide/status/ProgressBar.tsx';
 import { useTexts } from '../i18n/index.ts';
-import { store, type PlaybackState } from '../state/index.ts';
+import { store } from '../state/index.ts';
+import { startShop } from '../state/start-shop.ts';
 import { Button } from '../ui/Button.tsx';
-import { useThrottled } from '../ui/useThrottled.ts';
 
-/** Throttles updates, because each redraw takes CPU time from the work in progress. */
-const MOVES_MS = 300;
-const fractionOf = ({ progress }: PlaybackState): number => progress?.fraction ?? 0;
-
-/** A progress bar for long operations, with a cancel button. */
-export function Progress() {
+/** Tells of a long operation over the stage. While a cluster loads, a visible guide has the bar and the way out. */
+export function Progress({ hasGuide }: { readonly hasGuide: boolean }) {
   const { t } = useTexts('shell');
   const progress = useStore(store().playback, ({ progress }) => progress?.what);
-  const fraction = useThrottled(store().playback, fractionOf, MOVES_MS);
-  const ready = useStore(store().playback, (state) => state.ready);
-  if (progress === undefined) return null;
-  const label = progress === 'start' ? t('preparing') : t('replaying');
+  const loading = useStore(store().playback, (state) => state.loading);
+  if (!progress && !loading) return null;
+  const label = loading ? t(`loading.${loading}`) : t(progress === 'start' ? 'preparing' : 'replaying');
+  const isInGuide = hasGuide && loading !== null;
   return (
     <div className="progress">
       <span>{label}</span>
-      <progress max={1} value={fraction} aria-label={label} />
-      {ready && <Button onClick={() => store().session.cancel()}>{t('cancel')}</Button>}
+      {!isInGuide && <ProgressBar label={label} />}
+      {!loading && <Button onClick={() => store().session.cancel()}>{t('cancel')}</Button>}
+      {!isInGuide && loading === 'restoring' && (
+        <Button onClick={() => startShop(store())}>{t('loading.startFresh')}</Button>
+      )}
     </div>
   );
 }

@@ -4,6 +4,7 @@ import type { PageActions } from './palette/choice.ts';
 import { store, useLocked, type Theme } from '../state/index.ts';
 import { ColumnToggle } from './column/ColumnToggle.tsx';
 import { openRail, toggleColumn } from './column/panes.ts';
+import { Logo } from './Logo.tsx';
 import { Rail } from './rail/Rail.tsx';
 import { Button, Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
 import { isSingleFile, SINGLE_FILE } from '../ui/single-file.ts';
@@ -29,7 +30,6 @@ interface TopBarProps {
 }
 
 export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
-  const { t } = useTexts('shell');
   const { t: tPalette } = useTexts('palette');
   // The features' actions here and in the menus depend on the user's role.
   useLocked();
@@ -38,7 +38,7 @@ export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
   return (
     <Bar className="top-bar">
       {isCollapsed && <ColumnToggle />}
-      {!isMenu && <h1 className="top-bar__brand">{t('brand')}</h1>}
+      {!isMenu && <Logo className="top-bar__brand" />}
       <Rail isShown={isRailShown} onOpen={openRail} />
       {!isMenu && <VersionMenu />}
       <div className="top-bar__tools">

@@ -6,8 +6,6 @@ export interface GhostLane extends SavedBranch {
   readonly id: number;
   /** The time at which it diverges from the current branch. */
   readonly fromUs: number;
-  /** Changes per equal-length bucket from `fromUs` to `toUs`, for the timeline. Empty if this page didn't see them. */
-  readonly density: readonly number[];
 }
 
 export interface PlaybackState {
@@ -41,6 +39,8 @@ export interface PlaybackState {
   readonly topology: Topology | null;
   /** Whether the first frame has arrived. */
   readonly ready: boolean;
+  /** Why the page has nothing of the open session's cluster yet, or null once a frame has brought it. */
+  readonly loading: 'starting' | 'restoring' | 'connecting' | null;
   /** Whether a student is viewing a class's shared cluster, where the teacher controls the clock, faults and history. */
   readonly isLocked: boolean;
   /** The last fixed speed that the user chose. It is kept here because a paused clock reports speed 0. */
@@ -68,6 +68,7 @@ const initial: PlaybackState = {
   seed: '',
   topology: null,
   ready: false,
+  loading: null,
   isLocked: false,
   fixedSpeed: 1,
 };

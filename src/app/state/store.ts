@@ -37,6 +37,7 @@ import { Navigation } from './navigation.ts';
 import { createNotices, type Notice } from './notices.ts';
 import { createPlayback } from './playback.ts';
 import { Replay } from './replay.ts';
+import { announceRestore } from './restore.ts';
 import { createSelection, type SelectionStore } from './selection.ts';
 import { notifySessionEvent } from './session-notices.ts';
 import { createSettings } from './settings.ts';
@@ -105,7 +106,10 @@ export class Store {
         this.playback.setState({ ghosts: [] });
         this.forget(({ key, failed }) => key === 'astray' || failed);
       },
-      loading: () => this.takeSession(),
+      loading: (isSaved) => {
+        this.playback.setState({ loading: isSaved ? 'restoring' : 'starting', progress: null });
+        this.takeSession();
+      },
       reset: (reset) => this.reset(reset),
       frame: (frame) => this.frame(this.concealment.filter(frame)),
       logged: () => this.countCommands(),
@@ -266,6 +270,7 @@ export class Store {
       playheadUs: null,
       isLocked: this.session.isServed && this.session.isStudent,
       progress: null,
+      loading: keepsPast ? null : this.session.isServed ? 'connecting' : (state.loading ?? 'starting'),
       upcoming: [],
       bookmarks: keepsPast ? state.bookmarks.filter((bookmark) => bookmark.atUs <= atUs) : [],
     }));
@@ -361,6 +366,7 @@ export class Store {
       earliestUs: Math.max(this.world.earliestUs, this.largeCluster.earliestUs),
       upcoming: frame.upcoming,
       ready: true,
+      loading: null,
       ...(frame.bookmarks.length > 0 ? { bookmarks: [...bookmarks, ...frame.bookmarks].slice(-MAX_BOOKMARKS) } : {}),
     });
     // Update messages after the clock, so that subscribers can tell delivered messages from those in flight.
@@ -376,7 +382,8 @@ export class Store {
 
   showSessionNotice(notice: SessionNotice): void {
     if (notice.about === 'connected') this.forget(({ key }) => key === 'disconnected');
-    notifySessionEvent(notice, this);
+    if (notice.about === 'restored') void announceRestore(this, notice);
+    else notifySessionEvent(notice, this);
   }
 
   /** Dismisses the notices that no longer apply. */

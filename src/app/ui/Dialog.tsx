@@ -1,6 +1,7 @@
 import { Dialog as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { AboveDialogs } from './above-dialogs.ts';
+import { useListedDialog } from './open-dialogs.ts';
 
 export interface DialogProps {
   readonly open: boolean;
@@ -16,6 +17,7 @@ export interface DialogProps {
 }
 
 export function Dialog({ open, onClose, onEscape, title, text, children, wide = false, className = '' }: DialogProps) {
+  useListedDialog(open, onClose);
   return (
     <Radix.Root open={open} onOpenChange={(next) => next || onClose()}>
       <Radix.Portal>

@@ -8,6 +8,7 @@ import { withGradedText } from './page/graded/entry.ts';
 import { shownRun } from './page/graded/shown.ts';
 import { lastLesson } from './page/last-open.ts';
 import { lessonMenus } from './page/menus.ts';
+import { lessonParts } from './page/place-parts.ts';
 import { useLessonStartup } from './page/useLessonStartup.ts';
 import { OpenLesson } from './page/view.ts';
 import { curriculumTexts, editorTexts, texts } from './text/index.ts';
@@ -75,6 +76,7 @@ export const lessonFeature: Feature = {
     withGradedText,
   ),
   lastOpen: lastLesson,
+  placeParts: lessonParts,
   links: {
     matches: ({ opens }) => /^#(lesson|exam|curriculum)=/.test(opens) || OWN_LESSON.test(opens),
     sessionOf: lazyAction(() => import('./page/link.ts').then((module) => module.lessonSession), { skipsText: true }),

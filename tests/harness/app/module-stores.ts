@@ -8,13 +8,14 @@ const TOP_LEVEL_FRAME = /^\s*at [^\s(]+:\d+:\d+$/;
 
 /** Wraps zustand so that it remembers the stores that modules create at their top level, also through `new`. */
 export function trackModuleStores(zustand: typeof Zustand): object {
-  const createStore = () => (initializer: Zustand.StateCreator<unknown>) => {
+  const create = (initializer: Zustand.StateCreator<unknown>) => {
     const store = zustand.createStore(initializer);
     const callers = new Error('callers').stack!.split('\n').slice(2);
-    if (TOP_LEVEL_FRAME.test(callers.find((frame) => !frame.includes('at new ')) ?? ''))
+    if (TOP_LEVEL_FRAME.test(callers.find((frame) => !/at (new |(\S+\.)?createStore )/.test(frame)) ?? ''))
       resets.push(() => store.setState(initializer(store.setState, store.getState, store), true));
     return store;
   };
+  const createStore = (initializer?: Zustand.StateCreator<unknown>) => (initializer ? create(initializer) : create);
   return { ...zustand, createStore };
 }
 

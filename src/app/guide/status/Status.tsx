@@ -17,6 +17,7 @@ import { endingBlocks, endingOf, resultBlocks, retryBlocks } from './next-steps.
 import { lastRetry } from './retry.ts';
 import { useDiagnosis } from './useDiagnosis.ts';
 import { useFacts } from './useFacts.ts';
+import { useLoadingStep } from './useLoadingStep.tsx';
 import { DEMO_NODE } from './usePullableNode.ts';
 import { waitNote } from './wait-note.ts';
 import { arrange } from '../../registry/feature/arrange.ts';
@@ -56,6 +57,7 @@ export function Status(props: StatusProps) {
   useStore(lastRetry, (retry) => retry?.showsHint);
   useListedAction(topic === 'loading' ? undefined : action?.id);
   const hurry = useHurry(facts, action, language);
+  const loadingStep = useLoadingStep(topic === 'loading');
   const ending = topic === 'action' && !facts.isPast ? endingOf(action) : undefined;
   const id = action ? `${action.id} ${action.result !== undefined}` : isImported() ? 'imported' : 'status';
   const document: GuideDocument = {
@@ -63,7 +65,7 @@ export function Status(props: StatusProps) {
     label: translate('status', language)('label'),
     eyebrow,
     notice: facts.isPast && topic !== 'past' ? translate('account', language)('past') : undefined,
-    step: {
+    step: loadingStep ?? {
       id,
       title,
       blocks:

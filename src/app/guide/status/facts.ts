@@ -101,11 +101,13 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   // Acting in the past, or undoing a story, can leave a shop that isn't set up yet.
   const isRunning = !state.ready || isPast(state) || (pods.ready === pods.total && users !== 'none');
   const isDemo = actions.length === 0 && isRunning && isUntouched(store);
+  // A first visit reads the opening while the shop starts.
+  const isLoading = state.ready ? state.loading !== null : !isDemo || state.loading === 'restoring';
   const { failedUs } = transcript.getState();
   const silentNodes = silentNodesOf(store, actions);
   const facts: StatusFacts = {
     ...given,
-    cluster: isDemo ? 'demo' : state.ready ? 'other' : 'loading',
+    cluster: isLoading ? 'loading' : isDemo ? 'demo' : 'other',
     nowUs,
     isPast: isPast(state),
     pods,

@@ -3,6 +3,7 @@ import type { SessionFile } from '../../../protocol/index.ts';
 import type { Block } from '../../guide/document/model.ts';
 import type { StatusProps } from '../../guide/status/Status.tsx';
 import type { Language, PageTexts } from '../../i18n/index.ts';
+import type { PlacePart } from '../../shell/history/place.ts';
 import type { Choice } from '../../shell/palette/choice.ts';
 import type { DialogName, Pane, Settings, StoreOptions, Target } from '../../state/index.ts';
 import type { Asked } from '../../state/session/link-request.ts';
@@ -37,6 +38,8 @@ export interface Feature {
   readonly course?: LazyModule<Course>;
   readonly links?: LinkRoute;
   readonly lastOpen?: LastOpen;
+  /** What the browser's Back and Forward buttons close and open. */
+  readonly placeParts?: readonly PlacePart[];
   /** Whether a link's session may be opened. If not, it tells the user why. */
   readonly admitsSession?: (session: SessionFile) => boolean | Promise<boolean>;
   /** Recognizes the feature's own sessions in the list of saved sessions. */

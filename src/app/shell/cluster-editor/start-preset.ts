@@ -1,15 +1,18 @@
-import { emptyCluster, type KubernetesVersion, onVersion, shop, shopOf } from '../../../protocol/index.ts';
-import { navigate, store } from '../../state/index.ts';
+import { emptyCluster, type KubernetesVersion, onVersion, shopOf } from '../../../protocol/index.ts';
+import { navigate, pageState, store } from '../../state/index.ts';
+import { noteVisit } from '../../state/cluster-visit.ts';
 import { freshSession } from '../../state/session/index.ts';
+import { randomSeed, startShop } from '../../state/start-shop.ts';
 import { presetOf, type PresetId } from './presets.ts';
-
-export const randomSeed = (): string => String(Math.floor(Math.random() * 1e9));
 
 /** Replaces the current cluster with a preset. */
 export function startPreset(id: PresetId | 'shop'): void {
-  // The demo shop's opening asks the user to drag a node.
-  if (id === 'shop') navigate({ view: 'cluster' });
-  store().start(id === 'shop' ? { ...shop, seed: randomSeed() } : freshSession(randomSeed(), presetOf(id)));
+  if (id === 'shop') return startShop(store());
+  const session = freshSession(randomSeed(), presetOf(id));
+  // A preset has no objects for Explore to show.
+  if (pageState.getState().mode !== 'text') navigate({ mode: 'stage' });
+  noteVisit(store(), session);
+  store().start(session);
 }
 
 /** Starts the current cluster's machines again, on another Kubernetes version if given. The demo shop keeps its app. */

@@ -1,6 +1,7 @@
 import { isViewName, viewNames } from '../../../protocol/views.ts';
 import type { Settings, Store } from '../../state/index.ts';
 import { withView } from '../../ui/page-address.ts';
+import { replaceAddress } from '../history/address.ts';
 import { SCRIPTED } from '../../state/index.ts';
 
 type LinkOptions = Partial<Pick<Settings, 'language' | 'theme'>>;
@@ -28,7 +29,7 @@ export function showLinkedView(store: Store): void {
   // After the view changes, a reload shouldn't return to the link's.
   const stop = store.view.subscribe(() => {
     stop();
-    history.replaceState(null, '', withView(location.href, {}));
+    replaceAddress(withView(location.href, {}));
   });
 }
 

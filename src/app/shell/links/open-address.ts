@@ -2,6 +2,8 @@
 import { contributions } from '../../registry/feature/index.ts';
 import { store } from '../../state/index.ts';
 import { askedBy } from '../../state/session/link-request.ts';
+import { closePane } from '../column/panes.ts';
+import { replaceAddress } from '../history/address.ts';
 import { arrive } from './sessions.ts';
 
 /** How many links have named something to open. */
@@ -19,8 +21,10 @@ export async function openAddress(cause: 'load' | 'hashchange'): Promise<void> {
       if (namesTarget) forget();
       else resume(() => count === linkCount);
     }
+  // The course map would cover what the link opens.
+  if (isLink && cause === 'hashchange' && store().settings.getState().railTab === 'learn') closePane('rail');
   if (isLink) void arrive(asked, playback.getState().topology);
   if (cause === 'load' || namesTarget) await store().open(asked.opens);
   // An embedded stage isn't saved, so it needs its link again after a reload.
-  if (isLink && !options.embedded) history.replaceState(null, '', location.pathname + location.search);
+  if (isLink && !options.embedded) replaceAddress(location.pathname + location.search);
 }

@@ -47,8 +47,8 @@ export type SessionNotice =
 export interface SessionListener {
   /** Another session is replacing the current one. Its `reset` follows. */
   replaced(): void;
-  /** `Session.file` is now a session whose cluster isn't ready yet. */
-  loading?(): void;
+  /** `Session.file` is now a session whose cluster isn't ready yet. `isSaved` says that it's one of the list. */
+  loading?(isSaved: boolean): void;
   reset(reset: Reset): void;
   frame(frame: Frame): void;
   logged(entry: LoggedCommand): void;

@@ -180,7 +180,7 @@ export class Session {
     const early = !this.port && this.branchNumber === 0 && this.current.bookmarks;
     this.replace(early ? { ...session, bookmarks: [...(session.bookmarks ?? []), ...early] } : session, options);
     if (early) void this.saveNow();
-    this.listener?.loading?.();
+    this.listener?.loading?.(options?.place !== undefined);
   }
 
   /** Closes the current host immediately and starts the session on a new one. */

@@ -3,7 +3,8 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { OpenView } from '../../registry/components/OpenView.tsx';
-import { store } from '../../state/index.ts';
+import { navigate, store } from '../../state/index.ts';
+import { useIsLoading } from '../../state/use-loading.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { BOX } from './box-size.ts';
 import { Filters } from './Filters.tsx';
@@ -27,15 +28,20 @@ const own: Values = {
 
 /** A graph of the cluster's API objects and their relationships. The App view shows their health. */
 export function Explore() {
-  const { t } = useTexts('explore');
+  const [{ t }, { t: tShell }] = [useTexts('explore'), useTexts('shell')];
   const [filters, setFilters] = useState(own);
   const graph = useExploreGraph(filters);
+  const isLoading = useIsLoading(store());
   const selected = useStore(store().selection, (state) =>
     state.selected?.kind === 'object' ? state.selected.key : '',
   );
   return (
     <section id="stage" className="explore" aria-label={t('title')} tabIndex={-1}>
       <div className="explore__head">
+        <Button look="quiet" className="explore__back" onClick={() => navigate({ mode: 'stage' })}>
+          <Icon name="chevronLeft" size={14} />
+          {tShell('backToStage')}
+        </Button>
         {/* The view of the user's own objects is already explained by the headline. */}
         <p>{!filters.own && t('allText')}</p>
         <OpenView name="app" subject={selected || undefined} />
@@ -59,7 +65,9 @@ export function Explore() {
           {t('badLabels')}
         </p>
       )}
-      {graph && graph.boxes.length === 0 && <p className="explore__say">{t(filters.own ? 'empty' : 'nothingFits')}</p>}
+      {graph?.boxes.length === 0 && !isLoading && (
+        <p className="explore__say">{t(filters.own ? 'empty' : 'nothingFits')}</p>
+      )}
       {graph && graph.left > 0 && <p className="explore__say">{t('left', { count: graph.left })}</p>}
       {/* The key positions the graph again when the switch replaces it. */}
       <ReactFlowProvider key={String(filters.own)}>

@@ -7,6 +7,7 @@ import { useKeys } from '../../stage/interactions/useKeys.ts';
 import { leastZoom, naturalScale, viewportOf } from '../../stage/layout/viewport.ts';
 import { useStageSize } from '../../stage/useStageSize.ts';
 import { ColorsContext, useAssignedColors } from '../../stage/workload-colors.ts';
+import { useIsLoading } from '../../state/use-loading.ts';
 import { createMeasure } from '../drawing/measure.ts';
 import { drawnViews } from './registry.ts';
 import { STRIP_HEIGHT, useHasTraffic, UsersStrip } from './UsersStrip.tsx';
@@ -26,7 +27,9 @@ export function DrawnView({ name, minText, isReadOnly }: DrawnViewProps) {
   const element = useRef<HTMLDivElement>(null);
   const size = useStageSize(element);
   const [measure] = useState(createMeasure);
-  const colors = useAssignedColors(useAppStore().world);
+  const store = useAppStore();
+  const colors = useAssignedColors(store.world);
+  const isLoading = useIsLoading(store);
   const { menu, close, handlers } = useContextMenu();
   const onKeyDown = useKeys();
   const hasTraffic = useHasTraffic();
@@ -44,7 +47,7 @@ export function DrawnView({ name, minText, isReadOnly }: DrawnViewProps) {
   const View = drawnViews[name];
   return (
     <div ref={element} className="drawn-view" {...pointerHandlers} {...(isReadOnly ? {} : { onKeyDown, ...handlers })}>
-      {layout && (
+      {layout && !isLoading && (
         <ColorsContext value={colors}>
           <div className="drawn-view__scroll">
             <div className="drawn-view__content" style={{ zoom: layout.zoom, width: layout.room.width }}>

@@ -7,6 +7,7 @@ import { explain } from '../../stage/interactions/actions.ts';
 import { nodeView } from '../../stage/node-view.ts';
 import { podView } from '../../stage/pod-view.ts';
 import { listedPods, navigate, splitObjectKey, store, viewUs, type Target } from '../../state/index.ts';
+import { useIsLoading } from '../../state/use-loading.ts';
 import { Button, StatusDot } from '../../ui/index.ts';
 import { TEXT_REFRESH_MS } from '../drawing/snapshot.ts';
 import { ViewSelect } from '../frame/ViewSelect.tsx';
@@ -21,6 +22,7 @@ const MAX_PODS = 100;
 export function StageText({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('textView');
   const { view } = store();
+  const isLoading = useIsLoading(store());
   const name = useStore(view, (state) => state.name);
   return (
     <section id="stage" className="stage-text" aria-label={t('title')} tabIndex={-1}>
@@ -29,7 +31,7 @@ export function StageText({ onClose }: { readonly onClose: () => void }) {
         <ViewSelect value={name} onChange={(next) => navigate({ view: next, subject: view.getState().subject })} />
         <Button onClick={onClose}>{t('close')}</Button>
       </header>
-      {name === 'cluster' ? <ClusterText /> : <DrawnViewText key={name} name={name} />}
+      {!isLoading && (name === 'cluster' ? <ClusterText /> : <DrawnViewText key={name} name={name} />)}
     </section>
   );
 }

@@ -1,6 +1,7 @@
 import { useId, useRef, useState, type ComponentProps, type SyntheticEvent } from 'react';
 import { MAX_STUDENT_NAME, type ClassView, type JoinProblem } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
+import { replaceAddress } from '../../../app/shell/history/address.ts';
 import { store } from '../../../app/state/index.ts';
 import { askServer } from './server-request.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
@@ -14,7 +15,7 @@ async function join(code: string, name: string): Promise<Problem | undefined> {
   if (!ok) return (body['reason'] as JoinProblem | undefined) ?? 'unreachable';
   const url = new URL(location.href);
   url.searchParams.delete('join');
-  history.replaceState(null, '', url);
+  replaceAddress(url);
   store().options.feed!.setState({ class: body as unknown as ClassView });
   if (store().session.isServed) await store().open('');
   return undefined;

@@ -1,4 +1,4 @@
-import { navigate, store, type Activity } from '../../../app/state/index.ts';
+import { navigate, SCRIPTED, store, type Activity } from '../../../app/state/index.ts';
 
 declare module '../../../app/state/activity.ts' {
   interface ActivityKinds {
@@ -29,5 +29,5 @@ export function enterLesson(key: string | null, { activity } = store()): void {
 /** Opens a lesson, with the stage beside it. */
 export function showLesson(key: string): void {
   enterLesson(key);
-  navigate({ mode: 'stage' });
+  navigate({ mode: 'stage' }, SCRIPTED);
 }

@@ -2,6 +2,7 @@ import type { Visit } from '../logic/playthrough.ts';
 import { findEntry } from './course/catalog.ts';
 import { loadLesson, type LoadedLesson } from './course/load.ts';
 import { keep, kept, type Store } from '../../../app/state/index.ts';
+import { leaveActivity } from '../../../app/state/activity-switch.ts';
 import { when } from '../../../app/state/waiting.ts';
 import { enterLesson } from './activity.ts';
 import { concealEarly } from './conceal-early.ts';
@@ -89,4 +90,12 @@ export async function resumeLesson(store: Store, isWanted = () => true): Promise
   }
   concealEarly(store, key);
   enterLesson(key, store);
+}
+
+/** Continues the lesson with this key where the learner left it, or leaves the open one if the key is undefined. */
+export async function moveToLesson(store: Store, key: string | undefined): Promise<void> {
+  if (key === undefined) return void (await leaveActivity(store));
+  // The review of a task and the replay of a hand-in have keys too, but nothing to load.
+  const lesson = await loadLesson(key).catch(() => undefined);
+  if (lesson && !lesson.assignment?.catchUp(lesson)) enterLesson(key, store);
 }

@@ -13,6 +13,22 @@ const hash = lessonLink({ source: exam, translation: '' });
 
 const rowOf = (name: string): string => screen.getByRole('rowheader', { name }).closest('tr')!.textContent;
 
+test("the browser's Back button asks before it leaves an exam, and Forward returns to the attempt", async () => {
+  const app = await openApp();
+  location.hash = hash;
+  await press('Start');
+  const { name } = await askedDeployment();
+  await app.go('back');
+  await shows('Leave this attempt?');
+  await press('Keep working');
+  await app.wait(300);
+  await app.go('back');
+  await press('Leave', await find('dialog', 'Leave this attempt?'));
+  await region('Stage');
+  await app.go('forward');
+  expect((await askedDeployment()).name).toBe(name);
+});
+
 test('an exam survives a reload and another link, is scored by domain, and can be reviewed and practiced', async () => {
   const app = await openApp({ hash });
   await shows('3 tasks · 10 points · 30 minutes · 66% to pass');

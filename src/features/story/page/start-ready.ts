@@ -1,6 +1,7 @@
 import { store, type PlaybackState } from '../../../app/state/index.ts';
 import type { ReadyStory } from './ready.ts';
 import { enterActivity, enterOpenCluster } from '../../../app/state/activity-switch.ts';
+import { noteVisit } from '../../../app/state/cluster-visit.ts';
 
 declare module '../../../app/state/activity.ts' {
   interface ActivityKinds {
@@ -12,6 +13,7 @@ declare module '../../../app/state/activity.ts' {
 /** Starts a story's own cluster and opens the story. */
 export function startReadyStory(story: ReadyStory): void {
   const { id, session } = story;
+  noteVisit(store(), session);
   void enterActivity(store(), { kind: 'story', id }, session);
   void subjectWhenLoaded(story).then((about) => store().storyPlayer.begin({ id, about }));
 }

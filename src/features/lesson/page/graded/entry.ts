@@ -9,3 +9,4 @@ const opener = lazyModule(() => import('./open.ts'), withGradedText);
 export const openExamLink = lazyAction(() => opener.load().then((module) => module.openExamLink));
 export const openOwnLesson = lazyAction(() => opener.load().then((module) => module.openOwnLesson));
 export const resumeAttempt = lazyAction(() => opener.load().then((module) => module.resumeAttempt));
+export const closeAttempt = lazyAction(() => opener.load().then((module) => module.closeAttempt));

@@ -53,6 +53,8 @@ export function show(run: AttemptController | undefined): void {
   shownRun.setState(run, true);
 }
 
+export const closeAttempt = (): void => show(undefined);
+
 /** Continues the attempt that is stored under a key, or else begins one. Leaving it returns to the attempt `outer`. */
 export async function openAttempt(key: string, subject: Subject, outer?: string): Promise<void> {
   const lesson = await lessonOf(subject);

@@ -1,7 +1,10 @@
 import { useEffect, useState } from 'react';
+import { replaceAddress } from '../../../../app/shell/history/address.ts';
+import { leaveGuard, type LeaveGuard } from '../../../../app/shell/history/browser-history.ts';
 import { store } from '../../../../app/state/index.ts';
 import { askedBy } from '../../../../app/state/session/link-request.ts';
 import { showLesson } from '../activity.ts';
+import { ATTEMPT_PART } from '../place-parts.ts';
 import { show } from './open.ts';
 import type { AttemptController } from './attempt-controller.ts';
 import { shownRun } from './shown.ts';
@@ -10,8 +13,8 @@ import { shownRun } from './shown.ts';
 export const isRunning = (run: AttemptController): boolean => run.phase === 'work' && run.now.practiced === undefined;
 
 /**
- * Holds back a link or a lesson file that is opened during an attempt. Returns the way to go on to it, for the caller
- * to ask about, and a setter with which the caller can ask about its own ways out.
+ * Holds back a link, a lesson file or the browser's Back button during an attempt. Returns the way to go on, for the
+ * caller to ask about, and a setter with which the caller can ask about its own ways out.
  */
 export function useLeaveGuard(run: AttemptController) {
   const [pending, setPending] = useState<{ readonly proceed: () => void }>();
@@ -25,7 +28,7 @@ export function useLeaveGuard(run: AttemptController) {
       const { hash, pathname, search } = location;
       if (shownRun.getState() !== run || askedBy(hash).opens === '') return;
       event.stopImmediatePropagation();
-      history.replaceState(null, '', pathname + search);
+      replaceAddress(pathname + search);
       request(() => void (location.hash = hash));
     };
     const { activity } = store();
@@ -37,6 +40,16 @@ export function useLeaveGuard(run: AttemptController) {
     // A capturing listener comes before the page's own.
     addEventListener('hashchange', onLink, true);
     return () => (stop(), removeEventListener('hashchange', onLink, true));
+  }, [run]);
+  useEffect(() => {
+    let isConfirmed = false;
+    const holds: LeaveGuard = ({ open }, goOn) => {
+      if (isConfirmed || open[ATTEMPT_PART] === run.key || !isRunning(run)) return false;
+      setPending({ proceed: () => ((isConfirmed = true), goOn()) });
+      return true;
+    };
+    leaveGuard.setState({ holds });
+    return () => leaveGuard.setState({}, true);
   }, [run]);
   return [pending, setPending] as const;
 }

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { closePane } from '../../../../app/shell/column/panes.ts';
 import { showLearnSection } from '../../../../app/shell/rail/learn-link.ts';
@@ -30,8 +30,6 @@ function Chapters() {
     covered?.toggleAttribute('inert', true);
     return () => covered?.removeAttribute('inert');
   }, []);
-  // A link opens something on the stage.
-  useEffect(() => (addEventListener('hashchange', close), () => removeEventListener('hashchange', close)), []);
   const solved = { done: countFinished(challenges, course.finished), total: challenges.length };
   return (
     <section ref={ref} className="course-map" aria-label={t('course.map')}>

@@ -1,0 +1,39 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { formatVirtual, useTexts } from '../../i18n/index.ts';
+import { store } from '../../state/index.ts';
+import { hasWork } from '../../state/session/user-work.ts';
+import { startShop } from '../../state/start-shop.ts';
+import { compact, paragraphs, type Block, type GuideDocument } from '../document/model.ts';
+import { ProgressBar } from './ProgressBar.tsx';
+
+/** A shorter wait needs no explanation, which would only flash. */
+const QUIET_MS = 600;
+
+function useHasLasted(isOn: boolean, durationMs: number): boolean {
+  const [hasLasted, setLasted] = useState(false);
+  useEffect(() => {
+    if (!isOn) return undefined;
+    const timer = setTimeout(() => setLasted(true), durationMs);
+    return () => (clearTimeout(timer), setLasted(false));
+  }, [isOn, durationMs]);
+  return isOn && hasLasted;
+}
+
+/** What the guide says while the page has no cluster to describe. Undefined at first, and when it has one. */
+export function useLoadingStep(isLoading: boolean): GuideDocument['step'] | undefined {
+  const { t } = useTexts('shell');
+  const { playback, session } = store();
+  const loading = useStore(playback, (state) => state.loading) ?? (store().options.attach ? 'connecting' : 'starting');
+  if (!useHasLasted(isLoading, QUIET_MS)) return undefined;
+  const isRestoring = loading === 'restoring';
+  const time = formatVirtual(session.file.playheadUs).slice(0, -4);
+  const startFresh = { label: t('loading.startFresh'), run: () => startShop(store()) };
+  const blocks = compact<Block>(
+    ...paragraphs(isRestoring ? t('loading.restoringText', { time }) : undefined),
+    loading !== 'connecting' && { kind: 'figure', content: <ProgressBar label={t(`loading.${loading}`)} /> },
+    isRestoring && { kind: 'actions', actions: [startFresh] },
+    isRestoring && hasWork(session.file) && { kind: 'note', text: t('loading.startFreshNote') },
+  );
+  return { id: 'loading', title: t(`loading.${loading}`), blocks };
+}

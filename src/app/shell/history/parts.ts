@@ -1,0 +1,140 @@
+import { currentVisit, moveToVisit } from '../../state/cluster-visit.ts';
+import {
+  hasLesson,
+  navigate,
+  pageState,
+  store,
+  type DialogName,
+  type Settings,
+  type Target,
+} from '../../state/index.ts';
+import { openDialogs } from '../../ui/open-dialogs.ts';
+import { closePane, openRail } from '../column/panes.ts';
+import { DETOUR } from './browser-history.ts';
+import type { PlacePart } from './place.ts';
+
+const flag = (isOpen: boolean): '' | undefined => (isOpen ? '' : undefined);
+
+/** A slide selects things and starts stories by itself. */
+const showsSlide = (): boolean => store().deck.state.getState().shown;
+
+/** Closes the dialogs above the first `kept`, as their own Close buttons would. */
+const closeDialogs = (kept: number): void =>
+  openDialogs
+    .getState()
+    .slice(kept)
+    .reverse()
+    .forEach((close) => close());
+
+/** A dialog that belongs to a component has no name, so Forward can't open it. */
+const dialog: PlacePart = {
+  name: 'dialog',
+  isOverlay: true,
+  sources: () => [pageState, openDialogs],
+  read: () => pageState.getState().dialog ?? flag(openDialogs.getState().length > 0),
+  show: (name) => (closeDialogs(0), navigate({ dialog: name ? (name as DialogName) : null })),
+};
+
+const innerDialog: PlacePart = {
+  name: 'innerDialog',
+  isOverlay: true,
+  sources: () => [openDialogs],
+  read: () => flag(openDialogs.getState().length > 1),
+  show: () => closeDialogs(1),
+};
+
+const presentation: PlacePart = {
+  name: 'presentation',
+  isOverlay: true,
+  sources: () => [pageState],
+  read: () => flag(pageState.getState().presenting),
+  show: (value) => navigate({ presenting: value !== undefined }),
+};
+
+const story: PlacePart = {
+  name: 'story',
+  isOverlay: true,
+  sources: () => [store().storyPlayer.state],
+  read: () => {
+    const { story: open } = store().storyPlayer.state.getState();
+    return open && !showsSlide() ? JSON.stringify([store().session.file.seed, open.id, open.about]) : undefined;
+  },
+  show: (value) => {
+    if (value === undefined) return store().storyPlayer.leave();
+    const [seed, id, about] = JSON.parse(value) as [string, string, string];
+    if (seed === store().session.file.seed) store().storyPlayer.begin({ id, about });
+  },
+};
+
+const comparison: PlacePart = {
+  name: 'comparison',
+  isOverlay: true,
+  sources: () => [store().playback],
+  read: () => store().playback.getState().comparedId?.toString(),
+  show: (value) =>
+    store().playback.setState(({ ghosts }) => ({ comparedId: ghosts.find(({ id }) => `${id}` === value)?.id ?? null })),
+};
+
+const inspector: PlacePart = {
+  name: 'inspector',
+  isOverlay: true,
+  sources: () => [store().selection],
+  read: () => {
+    const { selected } = store().selection.getState();
+    return selected && !showsSlide() ? JSON.stringify(selected) : undefined;
+  },
+  show: (value) =>
+    value === undefined
+      ? closePane('inspector')
+      : store()
+          .selection.getState()
+          .select(JSON.parse(value) as Target),
+};
+
+/** The Learn tab is the course map. */
+const rail: PlacePart = {
+  name: 'rail',
+  isOverlay: true,
+  sources: () => [store().settings],
+  read: () => store().settings.getState().railTab || undefined,
+  show: (tab) => (tab === undefined ? closePane('rail') : openRail(tab as Settings['railTab'])),
+};
+
+const detour: PlacePart = {
+  name: DETOUR,
+  isOverlay: true,
+  sources: () => [],
+  read: () => flag(hasLesson(store().activity.current) && store().navigation.isChosen),
+  show: () => undefined,
+};
+
+/** An activity that returns to where it was entered, such as a failure of the drill. */
+const nestedActivity: PlacePart = {
+  name: 'nestedActivity',
+  isOverlay: true,
+  sources: () => [store().activity.state],
+  read: () => store().activity.entry?.outer && store().activity.current.kind,
+  show: async (kind) => kind ?? (await import('../../state/activity-switch.ts')).leaveActivity(store()),
+};
+
+const visit: PlacePart = {
+  name: 'visit',
+  isOverlay: true,
+  sources: () => [store().playback],
+  read: () => currentVisit(store()),
+  show: (seed) => moveToVisit(store(), seed),
+};
+
+/** The page's own parts, from the topmost to the lowest. The features' parts lie below them. */
+export const pageParts: readonly PlacePart[] = [
+  innerDialog,
+  dialog,
+  presentation,
+  inspector,
+  rail,
+  story,
+  comparison,
+  detour,
+  nestedActivity,
+  visit,
+];
