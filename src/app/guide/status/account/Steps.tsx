@@ -1,4 +1,4 @@
-import { useId } from 'react';
+import { useId, useRef } from 'react';
 import type { ActionKind } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../i18n/index.ts';
 import { nextActorOf } from '../../../stage/account/under-way.ts';
@@ -6,6 +6,7 @@ import { useStageValue } from '../../../stage/account/useShownAction.ts';
 import { useStepSelection } from '../../../stage/account/useStepSelection.ts';
 import { StepText } from './StepText.tsx';
 import type { ListedStep } from '../../../stage/account/steps.ts';
+import { useFollowStep } from './useFollowStep.ts';
 import './account.css';
 
 interface StepsProps {
@@ -28,8 +29,10 @@ export function Steps({ action, kind, steps, heading, isGrowing }: StepsProps) {
   );
   const latest = steps.findLast(({ state }) => (isNextUnderWay ? state === 'next' : state !== 'next'));
   const current = isGrowing ? latest?.id : undefined;
+  const root = useRef<HTMLDivElement>(null);
+  useFollowStep(root, current === undefined ? undefined : `${current} ${steps.length}`);
   return (
-    <div className="account" data-kind={kind} data-growing={isGrowing || undefined}>
+    <div ref={root} className="account" data-kind={kind} data-growing={isGrowing || undefined}>
       <p className="account__heading" data-optional={heading === undefined || undefined}>
         {heading ?? t('label')}
       </p>
