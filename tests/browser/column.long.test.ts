@@ -51,7 +51,7 @@ test('the column can be resized and collapsed, and a reload remembers it', async
   await isReady(page);
   await inspectNode(page);
   await stageWidth(page).toBe(1280);
-  await press(page, 'Show the guide');
+  await page.getByRole('banner').getByRole('button', { name: 'Show the guide' }).click();
   await stageWidth(page).toBe(width + 56);
   expect(complaints).toEqual([]);
 });
@@ -82,7 +82,7 @@ test('the terminal opens under the stage, wide enough for kubectl, and can be re
   await hideGuide(page);
   await expect.poll(async () => (await boxOf('.drawer')).width).toBe(1280);
   await press(page, 'Close the panel');
-  await mainHeight().toBe(closed.height);
+  await mainHeight().toBe(closed.height - (await boxOf('.column-strip')).height);
   expect(await tab.evaluate((element) => element === document.activeElement)).toBe(true);
   expect(complaints).toEqual([]);
 });
@@ -209,4 +209,37 @@ test('at 200% zoom the stage keeps most of the height, and can have the full wid
   await hideGuide(page);
   await stageWidth(page).toBe(640);
   expect(complaints).toEqual([]);
+});
+
+test('on a phone the inspector leaves the stage as it is', async () => {
+  const { page } = await open(390, 664);
+  const { height } = await stageBox(page);
+  await inspectNode(page);
+  expect((await stageBox(page)).height).toBeCloseTo(height, 1);
+  await openTab(page, 'YAML');
+  expect((await stageBox(page)).height).toBeCloseTo(height, 1);
+  expect((await page.locator('.inspector').boundingBox())!.height).toBeGreaterThan(300);
+});
+
+test('on a phone the sheet follows the current step, until the user scrolls away', async () => {
+  const { page } = await open(390, 664, '');
+  const body = page.locator('.guide__body');
+  const showsSteps = () =>
+    body.evaluate((element) => {
+      const current = element.querySelector('[aria-current]');
+      if (!current) return false;
+      const box = (one: Element | null) => (one ?? current).getBoundingClientRect();
+      const title = box(element.querySelector('.guide__title'));
+      const isBelowTitle = title.bottom > box(element).top && box(current).top >= title.bottom;
+      return isBelowTitle && box(current.nextElementSibling).bottom <= box(element).bottom;
+    });
+  await press(page, 'Power off node-2');
+  await expect.poll(showsSteps).toBe(true);
+  await body.hover();
+  await page.mouse.wheel(0, -500);
+  await expect.poll(showsSteps).toBe(false);
+  await press(page, 'Skip the wait');
+  await body.getByText(/marks node-2 NotReady/).waitFor();
+  await page.waitForTimeout(200);
+  expect(await body.evaluate(({ scrollTop }) => scrollTop)).toBe(0);
 });

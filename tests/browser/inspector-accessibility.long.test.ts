@@ -133,7 +133,7 @@ test('two futures side by side, and the list of bookmarks', async () => {
   await run(page, { type: 'kubectl', line: 'create deployment web --image=nginx --replicas=3' }, 30_000);
   await run(page, { type: 'fault', fault: 'power-off', target: 'node-1' }, 70_000);
   await page.locator('body').press('Control+z');
-  await page.getByText('Undone.').waitFor();
+  await page.getByText('Your last change was undone.').waitFor();
   await press(page, 'Bookmarks and futures');
   await page.getByRole('button', { name: 'Compare' }).click();
   await page.getByRole('region', { name: 'The other future' }).getByRole('group', { name: 'node-1' }).first().waitFor();

@@ -35,6 +35,10 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
 function layoutProblems(): string[] {
   const top = document.querySelector('.shell > header')!.getBoundingClientRect().bottom;
   const notices = [...document.querySelectorAll('.notice')].filter((notice) => notice.checkVisibility());
+  const overlaps = (a: DOMRect, selector: string): boolean =>
+    [...document.querySelectorAll(selector)]
+      .map((element) => element.getBoundingClientRect())
+      .some((b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1);
   if (notices.length === 0) return ['no notice is displayed'];
   return notices.flatMap((notice, index) => {
     const box = notice.getBoundingClientRect();
@@ -43,6 +47,8 @@ function layoutProblems(): string[] {
     const body = notice.querySelector('.notice__body')!;
     return Object.entries({
       'covers the top bar': box.top < top,
+      'covers the stage': overlaps(box, 'main'),
+      'covers a button of the guide': overlaps(box, '.guide__back, .guide__next'),
       'leaves the window': box.left < 0 || box.right > innerWidth || box.bottom > innerHeight,
       'hides its Close button': !close.contains(document.elementFromPoint(x + width / 2, y + height / 2)),
       'scrolls sideways': body.scrollWidth > body.clientWidth,
@@ -71,7 +77,7 @@ test('notices fit every window with their Close buttons visible, and Escape clos
   for (const size of SIZES) await expectFitAt(page, size);
 
   const hasAlerts = (count: number) =>
-    expect.poll(() => page.getByRole('alert').count(), { timeout: 10_000 }).toBe(count);
+    expect.poll(() => page.getByRole('alert', { includeHidden: true }).count(), { timeout: 10_000 }).toBe(count);
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.locator('.xterm textarea').press('Escape');
   await hasAlerts(3);
@@ -86,5 +92,24 @@ test('notices fit every window with their Close buttons visible, and Escape clos
   await page.keyboard.press('Escape');
   await page.getByRole('alert').filter({ hasText: 'shop.yaml' }).waitFor({ state: 'detached' });
   expect(await page.locator('.presenter').count()).toBe(1);
+  expect(complaints).toEqual([]);
+});
+
+test.each([
+  [1024, 768],
+  [390, 664],
+])('at %i×%i, a notice moves neither the stage nor a lesson’s buttons', async (width, height) => {
+  const { page, complaints } = await kubeglass.open(
+    { size: { width, height }, reducedMotion: true, first: true },
+    '#lesson=pod-dies',
+  );
+  await page.getByRole('group', { name: 'Prediction' }).waitFor();
+  await command(page, { type: 'speed', speed: 10 });
+  const boxes = () => Promise.all(['main', '.guide__next'].map((selector) => page.locator(selector).boundingBox()));
+  const before = await boxes();
+  await drop(page, 'one.yaml', configMaps(2, 'one'));
+  await drop(page, 'two.yaml', configMaps(2, 'two'));
+  await expectFitAt(page, [width, height]);
+  expect(await boxes()).toEqual(before);
   expect(complaints).toEqual([]);
 });

@@ -211,7 +211,7 @@ describe('sessions', () => {
     const { store } = await openStore();
     const save = vi.spyOn(store.session.saved, 'save').mockRejectedValue(new Error('full'));
     await store.session.saveNow();
-    for (const code of 'abcde') store.tell({ tone: 'done', key: 'done', params: {}, code });
+    for (const code of 'abcde') store.tell({ tone: 'info', key: 'done', params: {}, code });
     expect(warnings().map(({ key }) => key)).toEqual(['not-saved']);
     save.mockRestore();
     await store.session.saveNow();

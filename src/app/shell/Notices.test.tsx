@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { openStore } from '../../../tests/harness/component.ts';
 import { configMaps } from '../../../tests/harness/config-maps.ts';
 import type { Language } from '../i18n/index.ts';
+import { notifySessionEvent } from '../state/session-notices.ts';
 import { Notices } from './Notices.tsx';
 
 test('a refused command is shown as an alert until it is closed', async () => {
@@ -136,4 +137,28 @@ test('while presenting, an error closes by itself unless its details are open', 
     return open().length;
   };
   expect([true, false].map(toggleAndWait)).toEqual([1, 0]);
+});
+
+test('only the newest error is in view, and a button shows the others', async () => {
+  await showErrors(['first', 'second', 'third']);
+  expect(screen.getByRole('alert')).toHaveTextContent('third');
+  await userEvent.click(screen.getByRole('button', { name: '2 more' }));
+  expect(screen.getAllByRole('alert')).toHaveLength(3);
+});
+
+test('a confirmation doesn’t hide news, whose time has no milliseconds', async () => {
+  const { store } = await showErrors([]);
+  act(() => {
+    store.tell({ tone: 'info', key: 'forked', params: { us: 80_123_000 } });
+    store.tell({ tone: 'done', key: 'done', params: {}, code: 'kubectl delete pod web' });
+  });
+  expect(screen.getByText(/^You changed the cluster at 1:20, /)).toBeVisible();
+});
+
+test('the notice about a slow download closes when the clock moves again', async () => {
+  const { store, open } = await showErrors([]);
+  act(() => notifySessionEvent({ about: 'download-slow', retry: () => {} }, store));
+  expect(open()).toEqual(['download-slow']);
+  act(() => store.playback.setState(({ nowUs }) => ({ nowUs: nowUs + 1 })));
+  expect(open()).toEqual([]);
 });

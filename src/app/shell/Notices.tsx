@@ -1,12 +1,13 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { exportFile } from '../export/exports.ts';
-import { formatSpan, formatVirtual, useTexts } from '../i18n/index.ts';
+import { clockText, formatSpan, useTexts } from '../i18n/index.ts';
 import { describeFault } from '../registry/faults/index.ts';
 import { store, usersIn, type Notice } from '../state/index.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { copyText } from '../ui/copy-text.ts';
 import { Icon } from '../ui/Icon.tsx';
+import { watchSize } from '../ui/watch-size.ts';
 import { NoticeText } from './NoticeText.tsx';
 import { divergenceText } from './divergence-text.ts';
 import { useNoticeEscape } from './useNoticeEscape.ts';
@@ -16,25 +17,59 @@ const SHOWN_MS = { done: 5_000, info: 8_000, error: 0 } as const;
 /** Notices close automatically during a presentation, because the presenter can't easily dismiss them. */
 const PRESENTED_MS = 10_000;
 
+interface NoticesProps {
+  readonly presenting: boolean;
+  /** There is room for two short notices. */
+  readonly isRoomy?: boolean;
+}
+
+/** The notices that are in view: the newest, but a confirmation doesn't hide news that is about to close. */
+function leading(notices: readonly Notice[], isRoomy: boolean): readonly Notice[] {
+  const newest = notices.at(-1);
+  if (isRoomy && newest?.tone !== 'error') return notices.slice(-2);
+  const news = notices.findLast(({ tone, stays }) => tone === 'info' && !stays);
+  return newest?.tone === 'done' && news ? [news] : notices.slice(-1);
+}
+
 /**
  * Shows notices. Errors are alerts that stay open; the rest are polite and close after a while. During a presentation,
- * only problems are shown, below the stage, and they close automatically.
+ * only problems are shown, and they close automatically.
  */
-export function Notices({ presenting }: { readonly presenting: boolean }) {
+export function Notices({ presenting, isRoomy = false }: NoticesProps) {
   const { t } = useTexts('shell');
   const all = useStore(store().notices, (state) => state.notices);
   const notices = presenting ? all.filter(({ tone, plays }) => tone === 'error' || plays).slice(-1) : all;
-  const isLow = useStore(store().view, ({ name }) => name !== 'cluster');
+  const shown = leading(notices, isRoomy);
+  const others = notices.length - shown.length;
+  const [showsAll, setShowsAll] = useState(false);
+  if (showsAll && others === 0) setShowsAll(false);
   useNoticeEscape(notices);
   return (
-    <section className={isLow ? 'notices notices--low' : 'notices'} aria-label={t('notices')}>
-      {notices.map((notice) => (
-        <div key={notice.id} data-unsaved={notice.unsaved && ''}>
-          <NoticeCard notice={notice} presenting={presenting} />
-        </div>
-      ))}
+    <section ref={reserveRoom} className="notices" aria-label={t('notices')}>
+      {others > 0 && (
+        <button type="button" className="notices__more" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
+          {showsAll ? t('fewerNotices') : t('moreNotices', { number: others })}
+        </button>
+      )}
+      <div className="notices__list" aria-live="polite">
+        {notices.map((notice) => (
+          <div key={notice.id} data-unsaved={notice.unsaved && ''} hidden={!showsAll && !shown.includes(notice)}>
+            <NoticeCard notice={notice} presenting={presenting} />
+          </div>
+        ))}
+      </div>
     </section>
   );
+}
+
+/** Tells the column how much room the notices need. Returns a function that gives it back. */
+function reserveRoom(element: HTMLElement): () => void {
+  const style = element.closest<HTMLElement>('.column')?.style;
+  const stop = watchSize(element, () => style?.setProperty('--notices-height', `${element.offsetHeight}px`));
+  return () => {
+    stop();
+    style?.removeProperty('--notices-height');
+  };
 }
 
 /** Moves an element to the top layer, where a dialog doesn't clip it. */
@@ -84,25 +119,28 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
           <NoticeText notice={notice} text={text} onToggleDetails={setShowsDetails} />
         )}
         {code !== undefined && <Code code={code} isDone={tone === 'done'} />}
-        {/* A command's error needs the full width. */}
-        {notice.failed && actionButton}
+        <div className="notice__actions">
+          {plays && <Button onClick={() => (store().clock({ type: 'play' }), dismiss())}>{tTimeline('play')}</Button>}
+          {actionButton}
+          {reloads && <Button onClick={reloads}>{t('reload')}</Button>}
+          {download && (
+            <Button
+              onClick={() =>
+                void exportFile(
+                  download.name,
+                  typeof download.content === 'string' ? download.content : download.content(),
+                )
+              }
+            >
+              {t('download')}
+            </Button>
+          )}
+        </div>
       </div>
       {code !== undefined && !code.startsWith('fault ') && (
         <IconButton label={copied ? t('copied') : t('copy')} onClick={() => void copy()}>
           <Icon name="copy" />
         </IconButton>
-      )}
-      {plays && <Button onClick={() => (store().clock({ type: 'play' }), dismiss())}>{tTimeline('play')}</Button>}
-      {!notice.failed && actionButton}
-      {reloads && <Button onClick={reloads}>{t('reload')}</Button>}
-      {download && (
-        <Button
-          onClick={() =>
-            void exportFile(download.name, typeof download.content === 'string' ? download.content : download.content())
-          }
-        >
-          {t('download')}
-        </Button>
       )}
       <IconButton label={t('close')} onClick={dismiss}>
         <Icon name="close" />
@@ -136,7 +174,7 @@ function useNoticeText({ key, params, divergence }: Notice): string {
   const blanks = {
     details: divergence ? divergenceText(divergence) : '',
     ...params,
-    time: typeof params['us'] === 'number' ? formatVirtual(params['us']) : '',
+    time: typeof params['us'] === 'number' ? clockText(params['us']) : '',
     span: typeof params['span'] === 'number' ? formatSpan(params['span']) : '',
     problem: problem(),
   };

@@ -5,6 +5,7 @@ import { pageState, store } from '../state/index.ts';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { Column } from './column/Column.tsx';
+import { GuideLink } from './column/GuideLink.tsx';
 import { usePanes } from './column/panes.ts';
 import { embedClass, embedIn } from './links/embed.ts';
 import { MainView } from './MainView.tsx';
@@ -58,6 +59,7 @@ function Frame() {
   const panes = usePanes(screen);
   const actions = usePageActions();
   const hasNotices = useNoticesNeeded();
+  const isCollapsed = useStore(store().settings, ({ columnCollapsed }) => columnCollapsed);
   useNewer(presenting);
   usePageKeys(actions);
   useFocusRequests(presenting);
@@ -80,6 +82,8 @@ function Frame() {
     isCovered && 'shell--covered',
     isTyping && 'shell--typing',
   ];
+  const isRoomy = screen.isDocked && !screen.isShort && !isCollapsed;
+  const notices = hasNotices && <Notices presenting={presenting} isRoomy={isRoomy} />;
   const topBar = <TopBar actions={actions} isRailShown={panes.includes('rail')} isMenu={isPhone} />;
   return (
     <div className={classes.filter(Boolean).join(' ')} style={{ height: screen.heightAboveKeyboard || undefined }}>
@@ -91,13 +95,18 @@ function Frame() {
       </button>
       {isPhone ? <PhoneBar hasDrawer={panes.includes('drawer')}>{topBar}</PhoneBar> : topBar}
       <Slot name="belowTopBar" />
-      <Column panes={panes} screen={screen} />
+      <Column panes={panes} screen={screen} notices={!isCollapsed && notices} />
       <MainView isNarrow={screen.isNarrow} />
+      {isCollapsed && (
+        <section className="column-strip" aria-label={t('collapsedColumn')}>
+          <GuideLink isCollapsed />
+          {notices}
+        </section>
+      )}
       <footer className="time-bar">
         <TimeControls hasClock={!isPhone} />
         <Timeline />
       </footer>
-      {hasNotices && <Notices presenting={presenting} />}
       <Slot name="belowStage" panes={panes} />
       <OpenDialog actions={actions} isNarrow={screen.isNarrow} />
     </div>

@@ -1,25 +1,41 @@
+import { createStore } from 'zustand/vanilla';
 import { Excess, type CommandResult, type SimulationCommand } from '../../protocol/index.ts';
+import { lastAction } from './actions.ts';
 import { nextFrame } from './next-frame.ts';
+import { pageState } from './page-state.ts';
 import { notifyIfPaused } from './paused-notice.ts';
 import { Interrupted } from './session/index.ts';
 import type { Store } from './store.ts';
 
-const latestEpisode = ({ trips }: Store): number | undefined => trips.upTo(Infinity).at(-1)?.episode;
+/** The last command that the user gave through a control, and not in the terminal. */
+export const sentCommand = createStore<{ readonly command?: SimulationCommand }>()(() => ({}));
 
-/** Confirms a command, unless the stage shows it. A notice would only cover kubectl's card, where a traveler starts. */
+/** The latest trip and action. A command that changes one of them is shown on the stage or in the guide. */
+const latestShown = ({ trips, world }: Store) => ({
+  episode: trips.upTo(Infinity).at(-1)?.episode,
+  action: lastAction(world)?.id,
+});
+
+/** Whether the guide is on the screen, and lists the steps of the user's actions. */
+export const listsActions = ({ highlight }: Store): boolean =>
+  pageState.getState().isGuideShown && highlight.getState().listedAction !== undefined;
+
+/** Confirms a command, unless the stage draws its trip or the guide lists its steps. */
 async function confirm(
   store: Store,
   command: SimulationCommand,
   code: string,
-  episode: number | undefined,
+  before: ReturnType<typeof latestShown>,
 ): Promise<void> {
   if (command.type === 'fault' && command.fault.startsWith('power-') && !store.world.isConcealed) return;
-  if (command.type === 'kubectl' && store.motion.drawn.trips) {
-    // The result can arrive before the frame that has the trip.
-    if (latestEpisode(store) === episode) await nextFrame(store);
-    if (latestEpisode(store) !== episode) return;
-  }
-  store.tell({ tone: 'done', key: 'done', params: {}, code });
+  const isDrawn = command.type === 'kubectl' && store.motion.drawn.trips;
+  const isShown = (): boolean => {
+    const { episode, action } = latestShown(store);
+    return (isDrawn && episode !== before.episode) || (listsActions(store) && action !== before.action);
+  };
+  // The result can arrive before the frame that has the trip or the action.
+  if ((isDrawn || listsActions(store)) && !isShown()) await nextFrame(store);
+  if (!isShown()) store.tell({ tone: 'done', key: 'done', params: {}, code });
 }
 
 /** See `Store.actAndNotify`. Resolves to undefined if the command wasn't allowed, or was interrupted. */
@@ -35,12 +51,13 @@ export async function actAndNotify(
   if (command.type === 'fault' && /^(start|thaw|heal|power-on)$/.test(command.fault))
     store.forget(({ failed }) => failed);
   const waiting = notifyIfPaused(store, code);
-  const episode = latestEpisode(store);
+  const before = latestShown(store);
+  sentCommand.setState({ command });
   try {
     const result = await store.act(command);
     const params = { message: result.stderr.trim() || result.stdout.trim() };
     if (result.exitCode !== 0) store.tell({ tone: 'error', key: 'refused', params, code, failed: { command, result } });
-    else if (!isQuiet) void confirm(store, command, code, episode);
+    else if (!isQuiet) void confirm(store, command, code, before);
     return result;
   } catch (error) {
     if (error instanceof Excess) store.tell({ tone: 'error', key: `excess.${error.reason}`, params: {}, code });

@@ -47,7 +47,7 @@ export interface NoticesState {
   dismiss(id: number): void;
 }
 
-/** The maximum number of visible notices. The oldest are removed first, except for storage warnings. */
+/** The maximum number of open notices. The oldest are removed first, except for storage warnings. */
 const SHOWN = 4;
 
 /** Whether two notices have the same content. A repeated notice replaces the earlier one. */
@@ -63,7 +63,10 @@ export const createNotices = () => {
     notices: [],
     tell: (notice) => {
       const id = nextId++;
-      const others = get().notices.filter((shown) => !says(shown, notice));
+      // A confirmation also replaces the one before it.
+      const isReplaced = (shown: Notice): boolean =>
+        says(shown, notice) || (shown.tone === 'done' && notice.tone === 'done');
+      const others = get().notices.filter((shown) => !isReplaced(shown));
       const all = [...others, { ...notice, id }];
       set({ notices: all.filter(({ unsaved }, index) => unsaved !== undefined || index >= all.length - SHOWN) });
       notice.unsaved?.addEventListener('abort', () => get().dismiss(id));

@@ -36,6 +36,8 @@ interface PaneLayout {
   readonly guideHeight: number;
   /** The guide asks the user to watch the stage, so the sheet leaves it more room. */
   readonly isWatching: boolean;
+  /** The guide is on the screen, so a notice doesn't have to repeat it. */
+  readonly isGuideShown: boolean;
 }
 
 /** What is open on the page. Unlike the settings, this isn't stored. */
@@ -50,6 +52,7 @@ export const pageState = createStore<PageState>()(() => ({
   maximized: null,
   guideHeight: 0,
   isWatching: false,
+  isGuideShown: false,
 }));
 
 export const setPage = (changes: Partial<PaneLayout>): void => pageState.setState(changes);

@@ -37,7 +37,7 @@ export function notifySessionEvent(notice: SessionNotice, store: Store): void {
     case 'hung':
       return tell(hangNotice(notice, session));
     case 'download-slow':
-      return tell({ tone: 'info', key: notice.about, params: {} });
+      return tellSlowDownload(store);
     case 'download-failed':
       return tell({
         tone: 'error',
@@ -60,6 +60,16 @@ export function notifySessionEvent(notice: SessionNotice, store: Store): void {
     default:
       void tellBroken(notice, session, tell);
   }
+}
+
+/** The download holds the clock, so the notice closes as soon as the clock moves. */
+function tellSlowDownload({ notices, playback }: Store): void {
+  const id = notices.getState().tell({ tone: 'info', key: 'download-slow', params: {} });
+  const stop = playback.subscribe(({ nowUs }, before) => {
+    if (nowUs === before.nowUs) return;
+    stop();
+    notices.getState().dismiss(id);
+  });
 }
 
 function hangNotice({ removed, command, isGuess, original }: HangReport, session: Session): Omit<Notice, 'id'> {

@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { SimulationCommand } from '../../protocol/index.ts';
+import { listsActions } from './act-and-notify.ts';
 import type { Store } from './store.ts';
 
 /** The least real time between two commands. Values that the hand passes in between are never sent. */
@@ -17,7 +18,7 @@ export interface SliderAction {
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Applies a slider's value while it moves. The latest value wins, and a gesture is one undo step with one notice. */
+/** Applies a slider's value while it moves. The latest value wins, and a gesture is one undo step and confirmed once. */
 export class SliderGesture {
   /** The value under the hand, or undefined between gestures. */
   readonly value = createStore<number | undefined>()(() => undefined);
@@ -46,7 +47,7 @@ export class SliderGesture {
     store.playback.setState({ sliding: true });
     try {
       const code = await this.follow(action);
-      if (code !== undefined) store.tell({ tone: 'done', key: 'done', params: {}, code });
+      if (code !== undefined && !listsActions(store)) store.tell({ tone: 'done', key: 'done', params: {}, code });
     } finally {
       this.value.setState(undefined, true);
       store.playback.setState({ sliding: false });

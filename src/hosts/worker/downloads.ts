@@ -2,7 +2,7 @@ import type { DownloadReport } from '../../protocol/index.ts';
 import type { LazyModule } from '../../simulation/cluster/required-modules.ts';
 
 /** The user is told about a download that takes longer than this. */
-const SLOW_AFTER_MS = 2_000;
+const SLOW_AFTER_MS = 4_000;
 
 /** Downloads the simulation's lazy modules and reports the ones that are slow or fail. */
 export class Downloads {

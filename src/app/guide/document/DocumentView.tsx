@@ -2,6 +2,8 @@ import { useRef, useState, type CSSProperties, type RefObject } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
 import { BlockView } from './Blocks.tsx';
+import { useBodyBounds } from './body-bounds.ts';
+import { useHeadline } from './headline.ts';
 import type { Action, Block, GuideDocument, GuideStep, Question } from './model.ts';
 import { QuestionForm } from './QuestionForm.tsx';
 import { GlossaryContext, Text } from './Text.tsx';
@@ -43,6 +45,8 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
     );
   const [spoken, controls] = splitAtControls(step.blocks);
   const isCaption = source === 'status' || source === 'storm';
+  useHeadline(root, isCaption ? step.id : undefined);
+  useBodyBounds(body);
   return (
     <section ref={root} className="guide__document" data-source={source} aria-label={label} {...focusTracking}>
       <Header document={document} />

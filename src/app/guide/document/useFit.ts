@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useLayoutEffect, type RefObject } from 'react';
 import { setPage } from '../../state/index.ts';
 import { watchSize } from '../../ui/watch-size.ts';
+import { roomForNotices } from './body-bounds.ts';
 import type { GuideDocument } from './model.ts';
 
 /** What the user needs to see to go on. */
@@ -19,7 +20,7 @@ function heightForControls(root: HTMLElement, body: HTMLElement, controls: strin
   const needed = bottom - body.getBoundingClientRect().top + parseFloat(getComputedStyle(body).paddingBottom);
   root.toggleAttribute('data-folded', false);
   body.scrollTop = scrollTop;
-  return Math.ceil(needed + root.offsetHeight - body.clientHeight);
+  return Math.ceil(needed + root.offsetHeight - body.clientHeight - roomForNotices(body));
 }
 
 /** Uses smaller type for a step that is too long even with its code folded. */
@@ -27,7 +28,7 @@ function tighten(root: HTMLElement, body: HTMLElement): void {
   if (body.querySelector('.guide__fold.is-open')) return;
   const { scrollTop } = body;
   root.toggleAttribute('data-tight', false);
-  root.toggleAttribute('data-tight', body.scrollHeight > body.clientHeight);
+  root.toggleAttribute('data-tight', body.scrollHeight > body.clientHeight + roomForNotices(body));
   body.scrollTop = scrollTop;
 }
 

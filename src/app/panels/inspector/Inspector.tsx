@@ -36,7 +36,7 @@ export function Inspector({ onClose, actions }: { readonly onClose: () => void; 
   const tabs = tabsOf(target).filter((tab) => !isConcealed || IN_CHALLENGE.includes(tab));
   const shown = tabs.includes(view) ? view : 'overview';
   return (
-    <div className="inspector">
+    <div className="inspector" data-tab={shown}>
       <header className="inspector__head">
         <h2 className="inspector__name">{target.key === USERS ? translate('stage')('users') : nameOf(target)}</h2>
         {target.key !== USERS && <WhatItIs target={target} />}

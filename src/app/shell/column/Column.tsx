@@ -1,17 +1,18 @@
-import { useState, type CSSProperties, type SyntheticEvent } from 'react';
+import { useState, type CSSProperties, type ReactNode, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { Guide } from '../../guide/Guide.tsx';
 import { useTexts } from '../../i18n/index.ts';
 import { Inspector } from '../../panels/registry.ts';
 import { classNames } from '../../stage/class-names.ts';
 import { hasLesson, navigate, pageState, setPage, store, useCurrentActivity, type Pane } from '../../state/index.ts';
-import { Button, ErrorBoundary, Icon, useKeyBindings } from '../../ui/index.ts';
+import { Button, ErrorBoundary, useKeyBindings } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { Splitter } from '../../ui/Splitter.tsx';
 import { RailPanel } from '../rail/Rail.tsx';
 import type { Screen } from '../useScreen.ts';
 import { Drawer } from './Drawer.tsx';
-import { closePane, focusGuide } from './panes.ts';
+import { GuideLink } from './GuideLink.tsx';
+import { closePane } from './panes.ts';
 import { SizeButtons } from './SizeButtons.tsx';
 import './column.css';
 import './drawer.css';
@@ -25,6 +26,8 @@ const MIN_PANE_HEIGHT = 120;
 interface ColumnProps {
   readonly panes: readonly Pane[];
   readonly screen: Screen;
+  /** Placed at the end of the last pane above the drawer. */
+  readonly notices: ReactNode;
 }
 
 const pixels = (size: number): string | undefined => (size === 0 ? undefined : `${size}px`);
@@ -70,7 +73,7 @@ function useColumnState(panes: readonly Pane[]) {
  * The left column, or the sheet below the stage: the guide, the rail's panel and the inspector. The drawer is its child
  * even when CSS docks it under the stage, so that resizing the window doesn't unmount the terminal.
  */
-export function Column({ panes, screen: { isStacked, isDocked } }: ColumnProps) {
+export function Column({ panes, screen: { isStacked, isDocked }, notices }: ColumnProps) {
   const { t } = useTexts('shell');
   const settings = useStore(store().settings);
   const [sheetStyle, resizeSheet] = useSheetSize();
@@ -104,7 +107,7 @@ export function Column({ panes, screen: { isStacked, isDocked } }: ColumnProps) 
               onResize={isStacked ? resizeSheet : (columnWidth) => change({ columnWidth })}
             />
           )}
-          {!panes.includes('guide') && (!isCollapsed || isStacked) && <GuideLink isCollapsed={isCollapsed} />}
+          {!panes.includes('guide') && !isCollapsed && <GuideLink />}
           <div className="column__pane column__guide" hidden={!panes.includes('guide')} tabIndex={-1}>
             <ErrorBoundary part="guide" resetKey={inLesson}>
               <ConnectedGuide />
@@ -127,6 +130,7 @@ export function Column({ panes, screen: { isStacked, isDocked } }: ColumnProps) 
             </ErrorBoundary>
           </aside>
         )}
+        <div className="column__notices">{notices}</div>
       </div>
       <Drawer
         isShown={hasDrawer}
@@ -150,18 +154,6 @@ function ConnectedGuide() {
       exploring={mode === 'explore'}
       onComparePlatforms={() => navigate({ mode: 'platforms' })}
     />
-  );
-}
-
-/** Takes the guide's place while the guide is hidden. */
-function GuideLink({ isCollapsed }: { readonly isCollapsed: boolean }) {
-  const { t } = useTexts('shell');
-  const inLesson = hasLesson(useCurrentActivity());
-  return (
-    <Button look="quiet" className="column__guide-link" onClick={focusGuide}>
-      <Icon name={isCollapsed ? 'chevronUp' : 'chevronLeft'} />
-      {t(inLesson ? 'backToLesson' : isCollapsed ? 'showGuide' : 'backToGuide')}
-    </Button>
   );
 }
 

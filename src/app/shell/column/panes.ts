@@ -1,5 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
+import type { SimulationCommand } from '../../../protocol/index.ts';
 import {
   hasLesson,
   navigate,
@@ -10,6 +11,7 @@ import {
   type Pane,
   type Settings,
 } from '../../state/index.ts';
+import { sentCommand } from '../../state/act-and-notify.ts';
 import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
 import type { Screen } from '../useScreen.ts';
 import { visiblePanes, type PaneFacts } from './visible-panes.ts';
@@ -110,13 +112,34 @@ function followRequests(): (() => void)[] {
 
 function useGuideContent(railTab: Settings['railTab']): PaneFacts['guide'] {
   const roles = useOpenSources().flatMap(({ role, editedIn }) => (editedIn === railTab ? [] : role));
-  return roles.includes('story') ? 'story' : roles.includes('lesson') ? 'lesson' : 'status';
+  if (roles.includes('story')) return 'story';
+  if (roles.includes('lesson')) return 'lesson';
+  return roles.length > 0 || isEditor(railTab) ? 'activity' : 'status';
 }
 
 function roomOn({ isDocked, isPhone, isShort, hasKeyboard }: Screen): PaneFacts['room'] {
   if (isDocked) return 'docked';
   if (isShort && !hasKeyboard) return 'one';
   return isPhone ? 'phone' : 'two';
+}
+
+const isDestructive = (command: SimulationCommand): boolean =>
+  command.type === 'fault' || (command.type === 'kubectl' && command.line.startsWith('kubectl delete '));
+
+/**
+ * Goes back to the guide when the user breaks, repairs or deletes something, by any gesture. Beside the stage, the
+ * rail's panel and the inspector's other tabs stay open for the next action, and `GuideLink` shows the news.
+ */
+function useReturnToGuide(cover: Pane | undefined, isSheet: boolean): void {
+  useLayoutEffect(() => {
+    if (cover === undefined) return undefined;
+    return sentCommand.subscribe(({ command }) => {
+      const isOverview = cover === 'inspector' && store().selection.getState().view === 'overview';
+      if (!command || !isDestructive(command) || !(isSheet || isOverview)) return;
+      if (document.activeElement?.closest('#stage')) showGuide();
+      else focusGuide();
+    });
+  }, [cover, isSheet]);
 }
 
 /** The panes that are on the screen now. */
@@ -136,12 +159,18 @@ export function usePanes(screen: Screen): readonly Pane[] {
     inspector: hasSelection || (settings.inspectorOpen && !presenting),
     drawer: settings.drawerOpen,
   };
-  return visiblePanes({
+  const panes = visiblePanes({
     open: paneOrder.filter((pane) => isOpen[pane]),
-    guide: presenting && guide === 'status' ? 'story' : guide,
+    guide: presenting && guide !== 'lesson' ? 'story' : guide,
     isLearnOpen: railTab === 'learn',
     maximized,
     room: roomOn(screen),
     isCollapsed: settings.columnCollapsed,
   });
+  const isGuideShown = panes.includes('guide');
+  useLayoutEffect(() => setPage({ isGuideShown }), [isGuideShown]);
+  const cover = isGuideShown || settings.columnCollapsed ? undefined : panes.find((pane) => pane !== 'drawer');
+  // A slide's editor needs its selection.
+  useReturnToGuide(isEditor(railTab) ? undefined : cover, screen.isStacked);
+  return panes;
 }

@@ -3,8 +3,11 @@ import type { Pane } from '../../state/index.ts';
 export interface PaneFacts {
   /** The open panes, starting with the one that was asked for last. The guide is always open. */
   readonly open: readonly Pane[];
-  /** What the guide is showing: a lesson, a story or slide, or only the cluster's status. */
-  readonly guide: 'lesson' | 'story' | 'status';
+  /**
+   * What the guide is showing: a lesson, a story or slide, an activity with controls of its own (such as the storm or
+   * the slide that is being edited), or only the cluster's status.
+   */
+  readonly guide: 'lesson' | 'story' | 'activity' | 'status';
   /** The rail shows the list of lessons, which takes the guide's place. */
   readonly isLearnOpen: boolean;
   readonly maximized: Pane | null;
@@ -25,11 +28,16 @@ function columnPanes({ open, guide, isLearnOpen, maximized, room, isCollapsed }:
   if (maximized !== null && open.includes(maximized)) return [maximized];
   if (room === 'phone' && guide === 'lesson' && tools[0] === 'drawer') return ['guide', 'drawer'];
   if (room === 'one' || room === 'phone') return open.slice(0, 1);
-  if (isLearnOpen) return tools.slice(0, 2);
-  return (guide === 'status' ? [...tools, 'guide' as const] : ['guide' as const, ...tools]).slice(0, 2);
+  const newest = tools.find((pane) => pane !== 'drawer');
+  if (newest && (guide === 'status' || isLearnOpen))
+    return tools.filter((pane) => pane === newest || pane === 'drawer');
+  return (guide === 'activity' ? [...tools, 'guide' as const] : ['guide' as const, ...tools]).slice(0, 2);
 }
 
-/** The panes on the screen, from top to bottom. A running lesson or story keeps its place. */
+/**
+ * The panes on the screen, from top to bottom. The inspector or the rail's panel replaces the status, but opens below a
+ * running lesson, story or activity.
+ */
 export function visiblePanes(facts: PaneFacts): readonly Pane[] {
   const docked: readonly Pane[] = facts.room === 'docked' && facts.open.includes('drawer') ? ['drawer'] : [];
   const chosen = [...columnPanes({ ...facts, open: facts.open.filter((pane) => !docked.includes(pane)) }), ...docked];

@@ -78,7 +78,7 @@ function RunPage({ run }: { readonly run: AttemptController }) {
         </Question>
       )}
       <StaleDialog run={run} />
-      <Notices presenting={false} />
+      {phase !== 'work' && <Notices presenting={false} />}
       <OpenDialog actions={actions} isNarrow={screen.isNarrow} />
     </div>
   );

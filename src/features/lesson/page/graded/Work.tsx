@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { panels } from '../../../../app/panels/registry.ts';
 import { ViByDefault } from '../../../../app/panels/terminal/vi-by-default.ts';
+import { Notices } from '../../../../app/shell/Notices.tsx';
 import { useScreen } from '../../../../app/shell/useScreen.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button, ErrorBoundary, Icon, IconButton } from '../../../../app/ui/index.ts';
@@ -54,6 +55,7 @@ export function Work({ run }: { readonly run: AttemptController }) {
         <div key={task.at} className="graded__text" tabIndex={0}>
           {values && <TaskText {...{ run, session, values, isOpen }} />}
         </div>
+        <Notices presenting={false} />
         {run.tasks.length > 1 && <Footer run={run} />}
       </section>
       <main className="graded__cluster">

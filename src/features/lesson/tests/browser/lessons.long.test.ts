@@ -118,7 +118,9 @@ async function staysClearOfNotices(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'NetworkPolicy', exact: true }).tap();
   const notice = page.getByRole('region', { name: 'Notices' }).getByText(/kubectl apply/);
   const box = (await notice.boundingBox())!;
-  expect(box.y + box.height).toBeLessThanOrEqual((await lesson(page).boundingBox())!.y);
+  const textEnd = async () => page.locator('.guide__body').evaluate((body) => body.getBoundingClientRect().bottom);
+  await expect.poll(textEnd).toBeLessThanOrEqual(box.y);
+  expect(box.y + box.height).toBeLessThanOrEqual((await page.locator('.guide__next').boundingBox())!.y);
   expect(await page.getByRole('complementary', { name: 'Inspector' }).count()).toBe(0);
 }
 
