@@ -174,9 +174,10 @@ test('with fingers, on a phone', async () => {
   await finger.move(below(held, -60));
   await finger.move({ x: held.x, y: 60 });
   await finger.lift();
-  await told(page, `kubectl delete pod ${name} --wait=false`).waitFor();
-
-  await sheet.getByRole('button', { name: 'Close' }).tap();
+  // The guide takes the sheet back, to list the steps.
+  await sheet.waitFor({ state: 'detached' });
+  const firstStep = page.getByRole('list', { name: 'What happened' }).getByRole('listitem').first();
+  await firstStep.filter({ hasText: new RegExp(`delete \\S*${name!.split('-').at(-1)}`) }).waitFor();
 
   // A row follows a finger on its name at once, and a slip doesn't power it off.
   await page.getByRole('button', { name: 'Control plane', expanded: true }).tap();

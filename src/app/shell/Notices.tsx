@@ -23,12 +23,12 @@ interface NoticesProps {
   readonly isRoomy?: boolean;
 }
 
-/** The notices that are in view: the newest, but a confirmation doesn't hide news that is about to close. */
+/** The notices that are in view: the newest, and before a confirmation also news that would close unseen. */
 function leading(notices: readonly Notice[], isRoomy: boolean): readonly Notice[] {
   const newest = notices.at(-1);
   if (isRoomy && newest?.tone !== 'error') return notices.slice(-2);
   const news = notices.findLast(({ tone, stays }) => tone === 'info' && !stays);
-  return newest?.tone === 'done' && news ? [news] : notices.slice(-1);
+  return newest?.tone === 'done' && news ? [news, newest] : notices.slice(-1);
 }
 
 /**

@@ -29,12 +29,14 @@ async function confirm(
 ): Promise<void> {
   if (command.type === 'fault' && command.fault.startsWith('power-') && !store.world.isConcealed) return;
   const isDrawn = command.type === 'kubectl' && store.motion.drawn.trips;
+  // Only the notice says which message was dropped.
+  const isListed = listsActions(store) && !(command.type === 'fault' && command.fault === 'drop');
   const isShown = (): boolean => {
     const { episode, action } = latestShown(store);
-    return (isDrawn && episode !== before.episode) || (listsActions(store) && action !== before.action);
+    return (isDrawn && episode !== before.episode) || (isListed && action !== before.action);
   };
   // The result can arrive before the frame that has the trip or the action.
-  if ((isDrawn || listsActions(store)) && !isShown()) await nextFrame(store);
+  if ((isDrawn || isListed) && !isShown()) await nextFrame(store);
   if (!isShown()) store.tell({ tone: 'done', key: 'done', params: {}, code });
 }
 
