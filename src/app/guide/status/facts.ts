@@ -102,7 +102,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   const isRunning = !state.ready || isPast(state) || (pods.ready === pods.total && users !== 'none');
   const isDemo = actions.length === 0 && isRunning && isUntouched(store);
   // A first visit reads the opening while the shop starts.
-  const isLoading = state.ready ? state.loading !== null : !isDemo || state.loading === 'restoring';
+  const isLoading = state.ready ? state.loading !== null : !isDemo || (state.loading ?? 'starting') !== 'starting';
   const { failedUs } = transcript.getState();
   const silentNodes = silentNodesOf(store, actions);
   const facts: StatusFacts = {
