@@ -34,8 +34,12 @@ test('the single file runs from file:// with lazy modules, saved sessions, lesso
   await command(page, { type: 'kubectl', line: 'create configmap kept --from-literal=day=monday' });
   expect((await command(page, { type: 'kubectl', line: 'explain pod.spec' }))?.stdout).toContain('containers');
 
+  await page.getByRole('tab', { name: 'Capacity' }).click();
   await page.reload();
   await isReady(page);
+  await page.getByRole('figure', { name: 'Capacity view' }).waitFor();
+  await page.goBack();
+  await page.getByRole('figure', { name: 'Cluster view' }).waitFor();
   expect((await command(page, { type: 'kubectl', line: 'describe configmap kept' }))?.stdout).toContain('monday');
 
   await page.evaluate(() => (location.hash = '#lesson=pod-dies'));

@@ -8,6 +8,7 @@ interface State {
   readonly pods: number;
   readonly nodes: number;
   readonly branch: number;
+  readonly seed: string;
   readonly ready: boolean;
   readonly stateHash: string;
 }

@@ -1,20 +1,13 @@
 // Plays the whole page at random, with a user's default settings, and checks what it says after each step.
-import fc from 'fast-check';
 import { openApp, type App } from '../harness/app.tsx';
 import { Finding } from './finding.ts';
+import { randomNumbers } from './random-numbers.ts';
 import { loadRegistries, sources, type Step } from './steps.ts';
 import { recordTexts } from './texts.ts';
 import { Visit } from './visit.ts';
 
 const laptop = { width: 1280, height: 720 };
 const MAX_REPLAYS = 40;
-
-/** Numbers from 0 up to 1, which depend only on the seed. */
-function randomNumbers(seed: number): () => number {
-  const numbers = fc.sample(fc.nat(2 ** 30 - 1), { seed, numRuns: 4_096, unbiased: true });
-  let index = 0;
-  return () => numbers[index++ % numbers.length]! / 2 ** 30;
-}
 
 type Move = Step & { readonly ownsClock: boolean };
 /** Returns the next step, `skip` if it isn't possible now, or undefined at the end. */

@@ -4,6 +4,7 @@ import { fireEvent, renderHook } from '@testing-library/react';
 import { vi } from 'vitest';
 import { translate } from '../../src/app/i18n/index.ts';
 import { contributedCode } from '../../src/app/registry/feature/index.ts';
+import { entryIn } from '../../src/app/shell/history/place.ts';
 import type { Choice, PageActions } from '../../src/app/shell/palette/choice.ts';
 import { generalChoices } from '../../src/app/shell/palette/general-choices.ts';
 import { faultChoices } from '../../src/app/shell/palette/object-choices.ts';
@@ -134,6 +135,14 @@ export const sources: Readonly<Record<string, Source>> = {
   home: {
     weight: 4,
     steps: () => (store().view.getState().name === 'cluster' ? [] : general(/^action view-cluster$/)),
+  },
+  history: {
+    weight: 4,
+    steps: () =>
+      (['back', 'forward'] as const)
+        // Earlier entries are those of other tests.
+        .filter((line) => line === 'forward' || entryIn(history.state)!.index > 0)
+        .map((line) => ({ line, run: () => history[line]() })),
   },
   language: { weight: 2, steps: () => general(/^action language$/) },
   seek: {
