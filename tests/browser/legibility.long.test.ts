@@ -70,7 +70,7 @@ test('on a phone the nodes stay in view above the terminal, and its edge can be 
   expect((await drawer.boundingBox())!.height).toBeCloseTo(before.height - 100, -1);
 });
 
-test('the timeline shows all of a longer future, and at 200% zoom the power-off tray covers nothing', async () => {
+test('the timeline ends at the present despite a longer future, and at 200% zoom the power-off tray covers nothing', async () => {
   const { page } = await kubeglass.open({ reducedMotion: true });
   await isReady(page);
   await advanceTo(page, 100_000);
@@ -84,10 +84,9 @@ test('the timeline shows all of a longer future, and at 200% zoom the power-off 
     const box = (await what.boundingBox())!;
     return (box.x + box.width - field.x) / field.width;
   };
-  await expect.poll(() => share(page.locator('.timeline__ghost').first())).toBeCloseTo(1, 1);
-  const { nowMs } = await state(page);
-  expect(nowMs).toBeLessThan(110_000);
-  expect(await share(page.getByRole('slider', { name: 'Timeline' }))).toBeCloseTo(nowMs / 120_000, 1);
+  await page.getByRole('button', { name: 'Other futures: 1' }).waitFor();
+  expect((await state(page)).nowMs).toBeLessThan(110_000);
+  expect(await share(page.getByRole('slider', { name: 'Timeline' }))).toBeCloseTo(1, 1);
 
   await switchView(page, { size: { width: 720, height: 450 } });
   const tray = (await page.getByRole('region', { name: 'Power-off tray' }).boundingBox())!;

@@ -1,5 +1,6 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { store } from '../../src/app/state/index.ts';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { workers } from '../../src/protocol/index.ts';
 import { CURRENT_REVISION } from '../../src/protocol/revision.ts';
@@ -23,7 +24,7 @@ test('skip a wait, undo the fault, compare the two futures and redo', async () =
   await app.command({ type: 'pause' });
 
   await app.user.keyboard('{Control>}z{/Control}');
-  await shows('Undone.');
+  await shows('Your last change was undone.');
   expect(screen.queryByRole('group', { name: 'node-1 (powered off)' })).toBeNull();
   expect((await app.state()).nowMs).toBe(faultMs);
 
@@ -61,7 +62,7 @@ test('on a phone, the futures of a large cluster are shown one at a time, with t
   await region('Legend');
   await app.advanceTo(100_000);
   await press('Undo');
-  await shows('Undone.');
+  await shows('Your last change was undone.');
   await app.advanceTo(95_000);
   await press('Bookmarks and futures');
   await press(/^Compare/);
@@ -83,4 +84,40 @@ test('B adds a named bookmark that is on the timeline, survives a reload and can
   await press('Bookmarks and futures');
   await press('Delete: all is well');
   await waitFor(() => expect(screen.queryAllByRole('button', { name: /all is well/ })).toEqual([]));
+});
+
+test('two quick commands in the past keep the old future once, named after what was done in it', async () => {
+  const app = await openApp({ hash: '#start=shop' });
+  const { nowMs } = await app.state();
+  await app.advanceBy(5_000);
+  await app.command({ type: 'speed', speed: 1 });
+  await app.command({ type: 'play' });
+  await app.command({ type: 'fault', fault: 'power-off', target: 'node-2' });
+  await app.command({ type: 'kubectl', line: 'scale deployment/shop --replicas=6' });
+  expect(screen.queryByRole('button', { name: /^Other futures/ })).toBeNull();
+  await app.command({ type: 'seek', virtualTimeMs: nowMs });
+  for (const target of ['node-1', 'node-3']) void store().act({ type: 'fault', fault: 'power-off', target });
+  await waitFor(() => expect(store().world.poweredOff.keys('').toSorted()).toEqual(['node-1', 'node-3']));
+  await press('Other futures: 1');
+  expect(await find('dialog', 'Other futures')).toHaveTextContent(
+    /Powered off node-2, scaled shop to 6Began at \d:\d\d and ran for \d+ sCompare/,
+  );
+  await press('Compare');
+  await shows('This future: Powered off node-1, powered off node-3');
+  await shows('The other future: Powered off node-2, scaled shop to 6');
+});
+
+test('the clock shows milliseconds only from a step until it runs again', async () => {
+  const app = await openApp({ hash: '#start=shop' });
+  const clock = await find('timer', 'Virtual time');
+  await press('Pause');
+  await find('button', 'Step');
+  expect(clock).toHaveClass('time__clock--seconds');
+  expect(clock).toHaveTextContent(/^\d\d:\d\d:\d\d\.\d{3}$/);
+  await press('Step');
+  await app.user.keyboard(',');
+  expect(clock).not.toHaveClass('time__clock--seconds');
+  await press('Play');
+  await waitFor(() => expect(clock).toHaveClass('time__clock--seconds'));
+  expect(document.querySelector('.time__pace')).toBeEmptyDOMElement();
 });

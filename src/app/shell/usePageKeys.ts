@@ -1,6 +1,7 @@
 import { store } from '../state/index.ts';
 import { isPressedIn, useKeyBindings } from '../ui/index.ts';
 import type { PageActions } from './palette/choice.ts';
+import { stepClock } from './timeline/close-look.ts';
 
 /** Space activates or moves these. */
 const TAKES_SPACE =
@@ -15,8 +16,8 @@ export function usePageKeys(actions: PageActions): void {
     t: actions.text,
     '`': () => store().offerLine(),
     ' ': (event) => isReady() && !isPressedIn(event, TAKES_SPACE) && void store().replay.toggle(),
-    '.': () => isReady() && void store().clock({ type: 'step' }),
-    ',': () => isReady() && void store().clock({ type: 'next' }),
+    '.': () => isReady() && stepClock('step'),
+    ',': () => isReady() && stepClock('next'),
   });
   useKeyBindings('overlay', { 'mod+k': (event) => !event.shiftKey && actions.palette() });
 }

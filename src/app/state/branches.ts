@@ -12,19 +12,21 @@ import type { GhostLane } from './playback.ts';
 import { wordsOf } from './command-words.ts';
 import { hadNoEffect } from './no-effect.ts';
 
-const GHOST_BUCKETS = 120;
-/** Leases and Events change constantly, so they don't count toward a branch's activity. */
-const QUIET = /^(leases|events)\//;
-
 const keyOf = (entry: LoggedCommand): string => JSON.stringify(withoutExitCode(entry));
 
 const isSame = (a: LoggedCommand, b: LoggedCommand): boolean =>
   a === b || (a.atUs === b.atUs && JSON.stringify(a.command) === JSON.stringify(b.command));
 
-/** The last time at which two logs produce the same state, or Infinity if they are identical. */
-export function commonPastUs(one: readonly LoggedCommand[], other: readonly LoggedCommand[]): number {
+/** How many commands two logs have in common before they differ. */
+export function commonLength(one: readonly LoggedCommand[], other: readonly LoggedCommand[]): number {
   let index = 0;
   while (index < one.length && index < other.length && isSame(one[index]!, other[index]!)) index++;
+  return index;
+}
+
+/** The last time at which two logs produce the same state, or Infinity if they are identical. */
+export function commonPastUs(one: readonly LoggedCommand[], other: readonly LoggedCommand[]): number {
+  const index = commonLength(one, other);
   return Math.min(one[index]?.atUs ?? Infinity, other[index]?.atUs ?? Infinity) - 1;
 }
 
@@ -33,7 +35,7 @@ export function commonPastUs(one: readonly LoggedCommand[], other: readonly Logg
  * is undone with the line that asked for it, as an import's traffic is with the import.
  */
 const ASKS = /^(get|list|watch|connect)$/;
-const isDone = ({ command }: LoggedCommand): boolean =>
+export const isDone = ({ command }: LoggedCommand): boolean =>
   command.type === 'api'
     ? 'verb' in command.request && !ASKS.test(command.request.verb)
     : !['input', 'hang-up', 'fetched'].includes(command.type) && !(command.type === 'traffic' && command.withImport);
@@ -62,6 +64,8 @@ export class Branches {
   private readonly joined = new Set<string>();
   /** The logs that this page has backed up, by the id of the session that they belonged to. */
   private readonly backedUp = new Map<string, (readonly LoggedCommand[])[]>();
+  /** The fork that is being replayed. A command that is given meanwhile runs in the same new branch. */
+  private forking: Promise<void> | undefined;
 
   constructor(store: Store) {
     this.store = store;
@@ -82,10 +86,22 @@ export class Branches {
       this.store.deck.state.setState({ live: true });
       this.store.toPresent();
     }
-    const { session, playback } = this.store;
+    const { playback } = this.store;
     const { playheadUs } = playback.getState();
     playback.setState({ undone: [] });
     if (playheadUs === null) return;
+    if (this.forking) return this.forking;
+    const forget = (): void => {
+      stop();
+      this.forking = undefined;
+    };
+    // A canceled replay never resolves.
+    const stop = playback.subscribe(({ progress }, before) => before.progress && !progress && forget());
+    return (this.forking = this.fork(playheadUs).finally(forget));
+  }
+
+  private async fork(playheadUs: number): Promise<void> {
+    const { session, playback } = this.store;
     const { commands } = await session.whole();
     const ghost = await this.branch(this.ghost(commands, playheadUs), playheadUs);
     this.store.runInNewBranch();
@@ -205,11 +221,11 @@ export class Branches {
   take(futures: readonly SavedBranch[]): void {
     const { playback, session } = this.store;
     const { ghosts: before, undone } = playback.getState();
+    this.forking = undefined;
     const known = (future: SavedBranch): GhostLane | undefined =>
       before.find(({ commands }) => commands === future.commands);
     const ghosts = futures.map(
-      (future) =>
-        known(future) ?? { ...future, id: this.nextId++, density: [], fromUs: partsUs(future, session.file.commands) },
+      (future) => known(future) ?? { ...future, id: this.nextId++, fromUs: partsUs(future, session.file.commands) },
     );
     playback.setState({ ghosts, undone: undone.filter((id) => ghosts.some((ghost) => ghost.id === id)) });
   }
@@ -250,15 +266,6 @@ export class Branches {
   /** Creates the ghost lane for the current branch, before leaving it. */
   private ghost(commands: readonly LoggedCommand[], fromUs: number): GhostLane {
     const { nowUs: toUs } = this.store.playback.getState();
-    return { id: this.nextId++, fromUs, toUs, density: this.density(fromUs, toUs), commands };
-  }
-
-  private density(fromUs: number, toUs: number): readonly number[] {
-    const counts = new Array<number>(GHOST_BUCKETS).fill(0);
-    const widthUs = Math.max(1, (toUs - fromUs) / GHOST_BUCKETS);
-    for (const { atUs, table, key } of this.store.world.between(fromUs, toUs))
-      if (!/^(actors|readings|actions)$/.test(table) && !QUIET.test(key))
-        counts[Math.min(GHOST_BUCKETS - 1, Math.floor((atUs - fromUs) / widthUs))]!++;
-    return counts;
+    return { id: this.nextId++, fromUs, toUs, commands };
   }
 }

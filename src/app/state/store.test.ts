@@ -307,7 +307,6 @@ describe('looking back', () => {
     expect(names(store)).toEqual(['node-1', 'node-2', 'node-new']);
     const [ghost] = store.playback.getState().ghosts;
     expect(ghost).toMatchObject({ fromUs: 20, toUs: 30, commands: [] });
-    expect(ghost!.density.reduce((sum, count) => sum + count)).toBe(1);
   });
 });
 

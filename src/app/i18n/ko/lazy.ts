@@ -8,6 +8,7 @@ export { componentHelp } from './component-help.ts';
 export { explore } from './explore.ts';
 export { fetch } from './fetch.ts';
 export { fields } from './fields.ts';
+export { futures } from './futures.ts';
 export { glossary } from './glossary.ts';
 export { inside } from './inside.ts';
 export { insideFields } from './inside-fields.ts';

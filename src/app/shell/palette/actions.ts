@@ -2,6 +2,7 @@ import type { ClockCommand } from '../../../protocol/index.ts';
 import { viewNames, type ViewName } from '../../../protocol/views.ts';
 import { translate, type useTexts } from '../../i18n/index.ts';
 import { canComparePlatforms, navigate, store, type Settings } from '../../state/index.ts';
+import { stepClock } from '../timeline/close-look.ts';
 import { action, type Choice, type PageActions } from './choice.ts';
 
 type Translate = ReturnType<typeof useTexts<'palette'>>['t'];
@@ -34,8 +35,10 @@ function showView(name: ViewName): void {
 }
 
 function timeChoices(t: Translate): Choice[] {
+  const run = (command: ClockCommand): void =>
+    command.type === 'step' || command.type === 'next' ? stepClock(command.type) : store().clock(command);
   const clock = (id: string, label: string, command: ClockCommand, shortcut?: string): Choice => ({
-    ...action(id, label, () => store().clock(command), ['time', 'clock', id]),
+    ...action(id, label, () => run(command), ['time', 'clock', id]),
     ...(shortcut === undefined ? {} : { shortcut }),
   });
   const { clock: state, playheadUs } = store().playback.getState();

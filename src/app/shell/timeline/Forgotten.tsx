@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { formatVirtual, useTexts } from '../../i18n/index.ts';
+import { clockText, useTexts } from '../../i18n/index.ts';
 import { Icon } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
@@ -9,7 +9,7 @@ const Replay = lazy(() => import('./Replay.tsx').then((module) => module.Replay)
 export function Forgotten({ earliestUs }: { readonly earliestUs: number }) {
   const { t } = useTexts('timeline');
   const [open, setOpen] = useState(false);
-  const text = t('forgotten', { time: formatVirtual(earliestUs) });
+  const text = t('forgotten', { time: clockText(earliestUs) });
   return (
     <>
       <button

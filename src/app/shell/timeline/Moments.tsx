@@ -1,9 +1,10 @@
 import { useState, type FormEvent } from 'react';
 import { useStore } from 'zustand';
-import { formatSpan, formatVirtual, useTexts } from '../../i18n/index.ts';
-import { store, viewUs, type GhostLane } from '../../state/index.ts';
+import { clockText, useTexts } from '../../i18n/index.ts';
+import { store, viewUs } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
+import { FutureList } from './Futures.tsx';
 import { withoutRetries } from './retries.ts';
 import { useBookmarkText } from './useBookmarkText.ts';
 import { useHiddenAfter } from './useHiddenAfter.ts';
@@ -23,11 +24,7 @@ export function Moments({ onClose }: { readonly onClose: () => void }) {
       {ghosts.length > 0 && (
         <section>
           <h3 className="moments__title">{t('otherFutures')}</h3>
-          <ul className="moments__list">
-            {ghosts.toReversed().map((ghost) => (
-              <Ghost key={ghost.id} ghost={ghost} onClose={onClose} />
-            ))}
-          </ul>
+          <FutureList onClose={onClose} />
         </section>
       )}
       <Bookmarks onClose={onClose} />
@@ -45,7 +42,7 @@ function NewBookmark({ onDone }: { readonly onDone: () => void }) {
   const [name, setName] = useState('');
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    store().deck.add({ atUs: Math.round(atUs), name: name.trim() || t('bookmarkAt', { time: formatVirtual(atUs) }) });
+    store().deck.add({ atUs: Math.round(atUs), name: name.trim() || t('bookmarkAt', { time: clockText(atUs) }) });
     onDone();
   };
   return (
@@ -55,7 +52,7 @@ function NewBookmark({ onDone }: { readonly onDone: () => void }) {
         value={name}
         maxLength={120}
         aria-label={t('bookmarkName')}
-        placeholder={t('bookmarkAt', { time: formatVirtual(atUs) })}
+        placeholder={t('bookmarkAt', { time: clockText(atUs) })}
         onChange={(event) => setName(event.target.value)}
       />
       <Button look="primary" type="submit">
@@ -63,36 +60,6 @@ function NewBookmark({ onDone }: { readonly onDone: () => void }) {
         {t('mark')}
       </Button>
     </form>
-  );
-}
-
-function Ghost({
-  ghost: { id, fromUs, toUs, commands },
-  onClose,
-}: {
-  readonly ghost: GhostLane;
-  readonly onClose: () => void;
-}) {
-  const { t } = useTexts('timeline');
-  const { playback, branches } = store();
-  const after = commands.filter(({ atUs }) => atUs > fromUs);
-  const compare = (): void => {
-    if (!store().concealment.refuses('view')) playback.setState({ comparedId: id });
-    onClose();
-  };
-  const go = (): void => (void branches.returnTo(id), onClose());
-  return (
-    <li className="moments__ghost">
-      <span className="moments__what">
-        <b>{t('ghost', { time: formatVirtual(fromUs + 1) })}</b>
-        <span>{t('ghostText', { span: formatSpan(toUs - fromUs), count: after.length })}</span>
-      </span>
-      <Button onClick={compare}>{t('compare')}</Button>
-      <Button onClick={go}>{t('returnTo')}</Button>
-      <IconButton label={t('forget')} onClick={() => branches.forget(id)}>
-        <Icon name="trash" />
-      </IconButton>
-    </li>
   );
 }
 
@@ -113,7 +80,7 @@ function Bookmarks({ onClose }: { readonly onClose: () => void }) {
         {own.map(({ atUs, name }, index) => (
           <li key={`own ${index}`} className="moments__bookmark moments__bookmark--own">
             <button type="button" onClick={() => (void store().deck.show(index), onClose())}>
-              <time>{formatVirtual(atUs)}</time>
+              <time>{clockText(atUs)}</time>
               {titleOf(name, index)}
             </button>
             <IconButton label={`${t('forget')}: ${titleOf(name, index)}`} onClick={() => deleteSlide(store(), index)}>
@@ -127,7 +94,7 @@ function Bookmarks({ onClose }: { readonly onClose: () => void }) {
           .map((bookmark, index) => (
             <li key={index} className="moments__bookmark">
               <button type="button" onClick={() => go(bookmark.atUs + 1_000)}>
-                <time>{formatVirtual(bookmark.atUs)}</time>
+                <time>{clockText(bookmark.atUs)}</time>
                 {textOf(bookmark)}
               </button>
             </li>

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { formatVirtual, useTexts } from '../../i18n/index.ts';
+import { clockText, useTexts } from '../../i18n/index.ts';
 import { store, REMEMBERED_BYTES } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Slider } from '../../ui/index.ts';
@@ -14,7 +14,7 @@ export function Replay({ onClose }: { readonly onClose: () => void }) {
   // Capture the value once, because more history is discarded while the clock runs.
   const [earliestUs] = useState(() => playback.getState().earliestUs);
   const [atUs, setAtUs] = useState(0);
-  const params = { time: formatVirtual(earliestUs), megabytes: Math.round(REMEMBERED_BYTES / 1_048_576) };
+  const params = { time: clockText(earliestUs), megabytes: Math.round(REMEMBERED_BYTES / 1_048_576) };
   const go = (): void => (void branches.replayTo(atUs), onClose());
   return (
     <Dialog
@@ -31,7 +31,7 @@ export function Replay({ onClose }: { readonly onClose: () => void }) {
           max={earliestUs}
           step={MINUTE_US}
           value={atUs}
-          valueText={formatVirtual(atUs)}
+          valueText={clockText(atUs)}
           onChange={setAtUs}
         />
       )}
@@ -39,7 +39,7 @@ export function Replay({ onClose }: { readonly onClose: () => void }) {
         <Button onClick={onClose}>{t('close')}</Button>
         {!session.isServed && (
           <Button look="primary" onClick={go}>
-            {t('replay', { time: formatVirtual(atUs) })}
+            {t('replay', { time: clockText(atUs) })}
           </Button>
         )}
       </div>

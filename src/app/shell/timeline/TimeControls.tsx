@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { formatNumber, formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, useLocked, viewUs } from '../../state/index.ts';
 import { Icon, IconButton, Select, useThrottled } from '../../ui/index.ts';
+import { stepClock, useCloseLook } from './close-look.ts';
 import { paceMeter } from './pace-meter.ts';
 import { useExamining } from './useExamining.ts';
 import './timeline.css';
@@ -17,7 +18,7 @@ export function TimeControls({ hasClock }: { readonly hasClock: boolean }) {
   const [isLocked, isExamining] = [useLocked(), useExamining()];
   const hasSteps = isExamining && !isLocked;
   return (
-    <div className={isExamining ? 'time' : 'time time--running'} role="group" aria-label={t('tempo')}>
+    <div className="time" role="group" aria-label={t('tempo')}>
       {isLocked && <p className="time__locked">{t(paused ? 'teacherPaused' : 'teacherControls')}</p>}
       {!isLocked && hasClock && <PlayPause look="primary" />}
       {!isLocked && <Tempo />}
@@ -65,7 +66,7 @@ function Steps() {
           label={t(type)}
           title={`${t(type)} (${type === 'step' ? '.' : ','}) · ${t(`${type}Hint`)}`}
           disabled={!ready}
-          onClick={() => store().clock({ type })}
+          onClick={() => stepClock(type)}
         >
           <Icon name={type} />
         </IconButton>
@@ -74,7 +75,7 @@ function Steps() {
   );
 }
 
-/** The speed selector. In auto mode, the actual speed varies and is shown next to the clock. */
+/** The speed selector. */
 function Tempo() {
   const { t } = useTexts('timeline');
   const mode = useStore(store().playback, (state) => state.clock.mode);
@@ -105,9 +106,10 @@ export function Clock() {
   const { t } = useTexts('timeline');
   const { playback } = store();
   const past = useStore(playback, isPast);
+  const isClose = useCloseLook();
   return (
     <time
-      className={`time__clock ${past ? 'time__clock--past' : ''}`}
+      className={`time__clock ${past ? 'time__clock--past' : ''} ${isClose ? '' : 'time__clock--seconds'}`}
       role="timer"
       aria-label={t('virtualTime')}
       aria-live="off"
@@ -142,13 +144,15 @@ function Digits() {
   );
 }
 
-/** Shows the clock's current speed, rounded to one significant digit to keep the text stable. */
+/** The measured speed. Auto tempo changes it all the time, so there it's only for those who follow single messages. */
 function Pace() {
   const past = useStore(store().playback, isPast);
   const { t } = useTexts('timeline');
   const [read] = useState(() => paceMeter(() => performance.now()));
   const pace = useThrottled(store().playback, read, 0);
-  if (past || pace === 0) return <span className="time__pace">{t(past ? 'past' : 'virtual')}</span>;
+  const mode = useStore(store().playback, (state) => state.clock.mode);
+  const isShown = useCloseLook() ? mode !== 'fixed' : mode === 'max' && pace > 0;
+  if (past || pace === 0 || !isShown) return <span className="time__pace">{past && t('past')}</span>;
   // A value like 0.0002× is hard to read from a distance, so show how many times slower it is.
   return (
     <span className="time__pace">

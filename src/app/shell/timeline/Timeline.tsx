@@ -1,12 +1,14 @@
-import { useCallback, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Bookmark } from '../../../protocol/index.ts';
-import { formatVirtual, useTexts } from '../../i18n/index.ts';
-import { store, isPast, viewUs, viewUsEvery, type PlaybackState } from '../../state/index.ts';
+import { clockText, formatVirtual, useTexts } from '../../i18n/index.ts';
+import { store, isPast, navigate, pageState, viewUs, viewUsEvery, type PlaybackState } from '../../state/index.ts';
 import { withClusters } from '../../state/slide-clusters.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import { Forgotten } from './Forgotten.tsx';
 import { stepOf } from './axis.ts';
+import { closeLook } from './close-look.ts';
+import { scrubFromMarker, scrubUntilRelease } from './scrub.ts';
 import { withoutRetries } from './retries.ts';
 import { TimeTools } from './TimeTools.tsx';
 import { isOwn, useBookmarkText } from './useBookmarkText.ts';
@@ -21,51 +23,72 @@ const Lanes = lazy(() => import('./Lanes.tsx').then((module) => module.Lanes));
 
 const Moments = lazy(() => import('./Moments.tsx').then((module) => module.Moments));
 
+const Futures = lazy(() => import('./Futures.tsx').then((module) => module.Futures));
+
+declare module '../../state/page-state.ts' {
+  interface DialogNames {
+    moments: true;
+    futures: true;
+  }
+}
+
+const openMoments = (): void => navigate({ dialog: 'moments' });
+const closeDialog = (): void => navigate({ dialog: null });
+
 /** The step for one arrow key press. Shift multiplies it by 10. */
 const STEP_US = 100_000;
-
-/** The maximum factor by which the timeline is extended to show abandoned branches. */
-const MOST_AHEAD = 1.6;
 
 /** Shows the whole run: each lane's activity, the playhead and the bookmarks. Dragging it rewinds. */
 export function Timeline() {
   const { t } = useTexts('timeline');
   const { playback } = store();
   const presentUs = useStore(playback, presentOf);
-  const endUs = useStore(playback, endOf);
   const earliestUs = useStore(playback, (state) => state.earliestUs);
-  const anyGhosts = useStore(playback, (state) => state.ghosts.length > 0);
-  const [open, setOpen] = useState(false);
+  const dialog = useStore(pageState, (state) => state.dialog);
   const field = useRef<HTMLDivElement>(null);
-  const zoom = useZoom({ fromUs: earliestUs, toUs: endUs }, field);
+  const zoom = useZoom({ fromUs: earliestUs, toUs: presentUs }, field);
   const { range, isWhole } = zoom;
   const instruments = useStore(store().settings, (settings) => settings.instruments);
-  const openMoments = useCallback(() => setOpen(true), []);
+  useEffect(() => closeLook.setState({ isZoomed: !isWhole }), [isWhole]);
   useTimeKeys(openMoments);
   return (
-    <section
-      className={`timeline ${instruments ? '' : 'timeline--slim'} ${anyGhosts ? 'timeline--ghosts' : ''}`}
-      aria-label={t('timeline')}
-    >
-      <div className="timeline__names" aria-hidden="true">
-        {(['you', 'nodes', 'pods', 'control'] as const).map((lane) => (
-          <span key={lane}>{t(`lanes.${lane}`)}</span>
-        ))}
-      </div>
-      <div ref={field} className="timeline__field" onKeyDown={zoom.onKeyDown}>
-        {isWhole && endUs > presentUs && (
-          <span className="timeline__ahead" style={{ left: `${percent(presentUs, range)}%` }} title={t('ahead')} />
-        )}
-        {instruments && <Lanes {...range} />}
-        <Bookmarks {...range} />
-        <OwnBookmarks {...range} />
-        <Playhead {...range} presentUs={presentUs} isWhole={isWhole} />
-        {isWhole && earliestUs > 0 && <Forgotten earliestUs={earliestUs} />}
-        {isWhole && <Ghosts {...range} onOpen={openMoments} />}
-      </div>
-      <TimeTools onMoments={openMoments} closer={zoom.closer} wider={zoom.wider} isWhole={isWhole} />
-      {open && <Moments onClose={() => setOpen(false)} />}
-    </section>
+    <>
+      <FuturesButton />
+      <section className={instruments ? 'timeline' : 'timeline timeline--slim'} aria-label={t('timeline')}>
+        <div className="timeline__names" aria-hidden="true">
+          {(['you', 'nodes', 'pods', 'control'] as const).map((lane) => (
+            <span key={lane}>{t(`lanes.${lane}`)}</span>
+          ))}
+        </div>
+        <div
+          ref={field}
+          className="timeline__field"
+          onKeyDown={zoom.onKeyDown}
+          onPointerDown={(event) => scrubFromMarker(event, range)}
+        >
+          {instruments && <Lanes {...range} />}
+          <Bookmarks {...range} />
+          <OwnBookmarks {...range} />
+          <Playhead {...range} presentUs={presentUs} isWhole={isWhole} />
+          {isWhole && earliestUs > 0 && <Forgotten earliestUs={earliestUs} />}
+        </div>
+        <TimeTools onMoments={openMoments} closer={zoom.closer} wider={zoom.wider} isWhole={isWhole} />
+        {dialog === 'moments' && <Moments onClose={closeDialog} />}
+        {dialog === 'futures' && <Futures onClose={closeDialog} />}
+      </section>
+    </>
+  );
+}
+
+/** The only sign of the other futures until the user asks for them. */
+function FuturesButton() {
+  const { t } = useTexts('timeline');
+  const count = useStore(store().playback, (state) => state.ghosts.length);
+  if (count === 0) return null;
+  return (
+    <Button className="time__futures" aria-haspopup="dialog" onClick={() => navigate({ dialog: 'futures' })}>
+      {t('futures', { count })}
+    </Button>
   );
 }
 
@@ -76,15 +99,6 @@ export function Timeline() {
 function presentOf({ nowUs, earliestUs }: PlaybackState): number {
   const stepUs = 200_000 * 2 ** Math.max(0, Math.floor(Math.log2((nowUs - earliestUs) / 200_000_000)));
   return Math.ceil(nowUs / stepUs) * stepUs;
-}
-
-/**
- * Returns the end of the timeline: the present, or the end of the longest abandoned branch, limited by `MOST_AHEAD`.
- */
-function endOf(state: PlaybackState): number {
-  const presentUs = presentOf(state);
-  const furthestUs = Math.max(0, ...state.ghosts.map(({ toUs }) => toUs));
-  return Math.max(presentUs, Math.min(furthestUs, state.earliestUs + (presentUs - state.earliestUs) * MOST_AHEAD));
 }
 
 /** The displayed time for screen readers, updated at most once per virtual second while the clock runs. */
@@ -141,52 +155,6 @@ export function ToPresent() {
 
 const percent = (us: number, { fromUs, toUs }: Range): number => ((us - fromUs) / Math.max(1, toUs - fromUs)) * 100;
 
-/** Draws each abandoned branch as a line that shows where it diverged, how far it ran and its activity. */
-function Ghosts({ onOpen, ...range }: Range & { readonly onOpen: () => void }) {
-  const { t } = useTexts('timeline');
-  const ghosts = useStore(store().playback, (state) => state.ghosts);
-  if (ghosts.length === 0) return null;
-  return (
-    <button
-      type="button"
-      className="timeline__ghosts"
-      aria-label={t('futures', { count: ghosts.length })}
-      title={t('futures', { count: ghosts.length })}
-      onClick={onOpen}
-    >
-      {ghosts.map((ghost, index) => {
-        const left = Math.min(99.5, percent(ghost.fromUs, range));
-        const whole = percent(ghost.toUs, range) - left;
-        const width = Math.max(0.5, Math.min(100 - left, whole));
-        // Clip the overflow instead of scaling it, so that the line stays aligned with the time axis.
-        const shown = whole > width ? (120 * width) / whole : 120;
-        return (
-          <svg
-            key={ghost.id}
-            className="timeline__ghost"
-            style={{
-              left: `${left}%`,
-              width: `${width}%`,
-              top: `${(index / ghosts.length) * 100}%`,
-              height: `${100 / ghosts.length}%`,
-            }}
-            viewBox={`0 0 ${shown} 10`}
-            preserveAspectRatio="none"
-            aria-hidden="true"
-          >
-            <path d={busyPath(ghost.density)} />
-            {shown < 120 && <path className="timeline__on" d={`M${shown * 0.985} 0 ${shown} 5 ${shown * 0.985} 10Z`} />}
-          </svg>
-        );
-      })}
-    </button>
-  );
-}
-
-/** Builds an SVG path that's thicker where there were more changes. */
-const busyPath = (density: readonly number[]): string =>
-  `M0 4.2h120v1.6H0Z${density.map((count, index) => (count === 0 ? '' : `M${index} ${5 - Math.min(4.5, 1 + Math.log2(count + 1))}h1v${2 * Math.min(4.5, 1 + Math.log2(count + 1))}h-1Z`)).join('')}`;
-
 const MAX_BOOKMARKS = 40;
 /** Two bookmarks closer than this would cover each other. */
 const APART_PERCENT = 1.2;
@@ -226,7 +194,7 @@ function BookmarkFlag({ bookmark, left }: { readonly bookmark: Bookmark; readonl
   const textOf = useBookmarkText();
   // Memoized, because the position changes as the run grows but the label doesn't.
   const label = useMemo(
-    () => t('bookmark', { time: formatVirtual(bookmark.atUs), what: textOf(bookmark) }),
+    () => t('bookmark', { time: clockText(bookmark.atUs), what: textOf(bookmark) }),
     [bookmark, t, textOf],
   );
   const own = isOwn(bookmark.key);
@@ -253,7 +221,7 @@ function OwnBookmarks(range: Range) {
     const left = percent(atUs, range);
     // A later slide's title or time could give an answer away.
     if (left < 0 || left > 100 || (shown && index > at) || cluster !== slides[Math.max(0, at)]?.cluster) return null;
-    const label = t('bookmark', { time: formatVirtual(atUs), what: name });
+    const label = t('bookmark', { time: clockText(atUs), what: name });
     return (
       <button
         key={index}
@@ -266,16 +234,4 @@ function OwnBookmarks(range: Range) {
       />
     );
   });
-}
-
-/** The slider doesn't report the end of a drag that returns to where it began, which would leave replays frozen. */
-function scrubUntilRelease(): void {
-  const released = new AbortController();
-  const end = (): void => {
-    released.abort();
-    store().scrub(false);
-  };
-  for (const type of ['pointerup', 'pointercancel', 'keyup'])
-    addEventListener(type, end, { signal: released.signal, capture: true });
-  store().scrub(true);
 }

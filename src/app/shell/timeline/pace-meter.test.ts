@@ -35,3 +35,9 @@ test('the leap to another future is no pace', () => {
   frame(1_000_000, {}, 2);
   expect(Array.from({ length: 60 }, () => frame(1, {}, 2)).at(-1)).toBe(1);
 });
+
+test('slow motion that comes and goes changes the pace at most every three seconds', () => {
+  const frame = meter();
+  const told = Array.from({ length: 500 }, (_, index) => frame([3, 0.001, 0.00005][Math.floor(index / 40) % 3]!));
+  expect(told.filter((pace, index) => index > 0 && pace !== told[index - 1]).length).toBeLessThanOrEqual(4);
+});

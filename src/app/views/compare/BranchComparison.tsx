@@ -1,7 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { formatVirtual, useTexts } from '../../i18n/index.ts';
+import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { Stage } from '../frame/Stage.tsx';
+import { futureName } from '../../shell/timeline/future-name.ts';
 import { AppStoreContext } from '../../registry/components/use-app-store.ts';
 import { store, viewUs, type GhostLane, type Store } from '../../state/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
@@ -20,7 +21,6 @@ export function BranchComparison({ narrow }: { readonly narrow: boolean }) {
 type Side = 'here' | 'there';
 
 function Pair({ ghost, narrow }: { readonly ghost: GhostLane; readonly narrow: boolean }) {
-  const { t } = useTexts('timeline');
   const other = useSibling(ghost);
   const differences = useDifferences(other);
   const [side, setSide] = useState<Side>('there');
@@ -30,7 +30,9 @@ function Pair({ ghost, narrow }: { readonly ghost: GhostLane; readonly narrow: b
       {narrow && <Switch side={side} onChange={setSide} />}
       {(!narrow || side === 'here') && (
         <div className="branch-comparison__side">
-          {!narrow && <p className="branch-comparison__name">{t('here')}</p>}
+          <div className="branch-comparison__name">
+            <Name side="here" ghost={ghost} narrow={narrow} />
+          </div>
           <Stage />
         </div>
       )}
@@ -38,6 +40,16 @@ function Pair({ ghost, narrow }: { readonly ghost: GhostLane; readonly narrow: b
       <Differences differences={differences} />
     </div>
   );
+}
+
+/** What was done in one future and not in the other. On a narrow screen, the switch says which of the two it is. */
+function Name({ side, ghost, narrow }: { readonly side: Side; readonly ghost: GhostLane; readonly narrow: boolean }) {
+  const { t } = useTexts('timeline');
+  const { t: tFutures } = useTexts('futures');
+  const present = useStore(store().playback, () => store().session.file.commands);
+  const [own, other] = side === 'here' ? [present, ghost.commands] : [ghost.commands, present];
+  const name = futureName(own, other, useLanguage());
+  return <span title={name}>{narrow ? name : tFutures('named', { side: t(side), name })}</span>;
 }
 
 /** Switches between the two branches on a narrow screen. */
@@ -82,7 +94,7 @@ function OtherSide({
   return (
     <div className="branch-comparison__side branch-comparison__side--other">
       <div className="branch-comparison__name">
-        <span>{t('ghost', { time: formatVirtual(ghost.fromUs + 1) })}</span>
+        <Name side="there" ghost={ghost} narrow={narrow} />
         <Button onClick={() => void store().branches.returnTo(ghost.id)}>{t('returnTo')}</Button>
         {!narrow && <Close />}
       </div>
