@@ -26,8 +26,8 @@ test('controls appear when they are useful, and the opening ends with its offers
   await captionShows('Kubernetes replaced the pods');
   const labels = [...guide().querySelectorAll('.button:not(.button--icon)')].map(({ textContent }) => textContent);
   expect(labels).toEqual([
-    'Get it to zero',
-    'Pull out something else',
+    'Rewind and get it to zero',
+    'Rewind and stop something else',
     'Watch again',
     'Share this run',
     'More',

@@ -29,7 +29,7 @@ test('after two nodes failed, another try starts with both', async () => {
   await app.advanceBy(3_000);
   await power('power-off', 'node-1');
   await app.advanceBy(450_000);
-  await press('Get it to zero');
+  await press('Rewind and get it to zero');
   await captionShows('Can you power off a node');
   expect(store().world.poweredOff.keys('')).toEqual([]);
 });

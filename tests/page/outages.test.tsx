@@ -92,7 +92,8 @@ test('after a recovery the user can try again, and the ending compares the two r
   expect(document.querySelector('.users__failed')).not.toHaveAttribute('d', '');
   const ending = await region('Cluster status');
   await shows(/The scheduler picks node-[13]/, ending);
-  await press('Get it to zero', ending);
+  expect(ending).not.toHaveTextContent('takes back');
+  await press('Rewind and get it to zero', ending);
   await captionShows(`Last time, ${failed} requests failed`);
   expect(ending).not.toHaveTextContent(/drain|evict/i);
   await press('Hint', ending);
@@ -104,6 +105,7 @@ test('after a recovery the user can try again, and the ending compares the two r
   await powerOffAndWait();
   await captionShows('You did it: no requests failed.');
   await captionShows(`Last time, ${failed} failed.`);
+  await shows(/^Rewinding to 0:5\d also takes back your later changes/, ending);
   await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
   await app.advanceBy(15_000);
   await captionShows('node-2 was Ready again');
@@ -114,7 +116,7 @@ test('after a recovery the user can stop a component of the healthy cluster', as
   await press('Power off node-2');
   await find('button', 'Power on node-2', await region('Cluster status'));
   await app.advanceBy(420_000);
-  await press('Pull out something else');
+  await press('Rewind and stop something else');
   await press('Stop etcd');
   await waitFor(() => expect(store().world.get('actors', 'control-plane/etcd')?.state).toBe('stopped'));
   expect(store().world.get('machines', 'node-2')?.powered).toBe(true);

@@ -14,7 +14,8 @@ test('the guide and the users agree on the share that fails after two outages an
     press Try: A dead node is noticed
     wait 45
     fault stop control-plane/kube-apiserver
-    press Put all back
+    fault start control-plane/etcd
+    fault start control-plane/kube-apiserver
     wait 2
     wait 2
     wait 5

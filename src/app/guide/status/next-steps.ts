@@ -1,5 +1,5 @@
 import type { ActionRecord } from '../../../protocol/index.ts';
-import { translate, type Language } from '../../i18n/index.ts';
+import { clockText, translate, type Language } from '../../i18n/index.ts';
 import { runFault } from '../../registry/faults/index.ts';
 import { arrange } from '../../registry/feature/arrange.ts';
 import type { Ending, MenuAction } from '../../registry/feature/feature.ts';
@@ -65,8 +65,8 @@ export function endingBlocks(
   const { unreplaced } = action.result!;
   const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
   const failed = (action.requests?.failed ?? 0) + (attempt?.failedPreparing ?? 0);
-  const goBack = (goal: 'zero' | 'pull') => () =>
-    void retryFrom(attempt?.atUs ?? firstFailureUs(action.atUs), failed, goal);
+  const backUs = attempt?.atUs ?? firstFailureUs(action.atUs);
+  const goBack = (goal: 'zero' | 'pull') => () => void retryFrom(backUs, failed, goal);
   const offers = compact<Action>(
     failed > 0 && { label: t('ending.retry'), primary: true, run: goBack('zero') },
     stoppable().length > 0 && { label: t('ending.pull'), run: goBack('pull') },
@@ -82,9 +82,12 @@ export function endingBlocks(
   // On a node that still runs, the taint could give a StatefulSet two pods with the same identity.
   const canTaint =
     store().world.get('machines', ending.node)?.powered === false && unreplaced.some(({ isStateful }) => isStateful);
+  const canRewind = offers.length > 0 && unreplaced.length === 0 && !store().session.isServed;
+  const hasChanges = facts.actions.some(({ id, atUs }) => id !== action.id && atUs >= backUs);
   return compact<Block>(
     canTaint && { kind: 'command', line, run: () => store().offerLine(line, true) },
-    offers.length > 0 && unreplaced.length === 0 && !store().session.isServed && { kind: 'actions', actions: offers },
+    canRewind && { kind: 'actions', actions: offers },
+    canRewind && hasChanges && { kind: 'note', text: t('ending.takesBack', { time: clockText(backUs) }) },
     { kind: 'actions', isMinor: true, actions: [replay, ...added.filter(({ isVisible }) => isVisible)], more },
     !!moved && { kind: 'note', text: moved },
   );

@@ -100,8 +100,9 @@ export const status = {
   repairAll: 'Repair all',
   ending: {
     powerOn: 'Power on {{node}}',
-    retry: 'Get it to zero',
-    pull: 'Pull out something else',
+    retry: 'Rewind and get it to zero',
+    pull: 'Rewind and stop something else',
+    takesBack: 'Rewinding to {{time}} also takes back your later changes. You can find them under “Other futures”.',
     compare: 'Compare without Kubernetes',
   },
   retry: {
@@ -114,7 +115,7 @@ export const status = {
   },
   pull: {
     title: 'What else can the cluster lose?',
-    text: "You can also drag out etcd, the API server, the scheduler or the controller manager. A node's menu can stop its kubelet.",
+    text: "The cluster is back to how it was before the failure. You can also drag out etcd, the API server, the scheduler or the controller manager. A node's menu can stop its kubelet.",
     kubelet: 'Stop a kubelet',
     etcd: 'Stop etcd',
     'kube-apiserver': 'Stop the API server',

@@ -102,8 +102,9 @@ export const status: Translation<typeof english> = {
   repairAll: '모두 복구',
   ending: {
     powerOn: '{{node}} 전원 켜기',
-    retry: '실패 0건에 도전',
-    pull: '다른 것도 꺼 보기',
+    retry: '되감고 실패 0건에 도전',
+    pull: '되감고 다른 것도 꺼 보기',
+    takesBack: '{{time}} 시점으로 되감으면 그 뒤의 변경도 취소됩니다. 취소된 변경은 “다른 분기”에 남습니다.',
     compare: '쿠버네티스가 없을 때와 비교',
   },
   retry: {
@@ -116,7 +117,7 @@ export const status: Translation<typeof english> = {
   },
   pull: {
     title: '다른 것이 멈추면 어떻게 될까요?',
-    text: 'etcd, API 서버, 스케줄러, 컨트롤러 매니저도 끌어낼 수 있습니다. kubelet은 노드의 메뉴에도 있습니다.',
+    text: '클러스터를 장애 전으로 되돌렸습니다. etcd, API 서버, 스케줄러, 컨트롤러 매니저도 끌어낼 수 있습니다. kubelet은 노드의 메뉴에도 있습니다.',
     kubelet: 'kubelet 중지',
     etcd: 'etcd 중지',
     'kube-apiserver': 'API 서버 중지',

@@ -19,6 +19,7 @@ import { Button } from '../../../app/ui/index.ts';
 import { componentOf, roles } from '../../roles/logic/roles.ts';
 import { switchRoles } from '../../roles/page/played.ts';
 import { experimentOf } from '../logic/log.ts';
+import { earlierAnswers } from './earlier-answers.ts';
 import { ExperimentRow } from './ExperimentRow.tsx';
 import { experimentsFor } from './experiments.ts';
 import { pulledParts, question, situationOf } from './pulled.ts';
@@ -71,6 +72,37 @@ function actionBlocks(
   return { own: own.flatMap(blocksOf), stops: stops.toReversed().flatMap(blocksOf), first: own[0] ?? stops.at(-1) };
 }
 
+function ExperimentList({ runner, situation }: { readonly runner: Runner; readonly situation: string }) {
+  const { t } = useTexts('experiments');
+  const state = useStore(runner.state);
+  const inPlace = useStore(store().playback, () => runner.leftover && experimentOf(runner.leftover));
+  const results = state.situation === situation ? state.results : {};
+  const earlier = earlierAnswers(state, situation);
+  const rows = experimentsFor(runner.scene).map((id) => (
+    <ExperimentRow
+      key={id}
+      id={id}
+      runner={runner}
+      running={state.running?.id === id ? state.running : undefined}
+      isInPlace={inPlace === id && id !== 'kubectl'}
+      rewinds={inPlace !== undefined || runner.needsSample(id)}
+      result={results[id]}
+      earlier={earlier[id]}
+    />
+  ));
+  return (
+    <div role="group" aria-label={t('title')}>
+      <ul className="experiments">{rows}</ul>
+    </div>
+  );
+}
+
+/** Starts the stopped components, and powers on the nodes that an experiment turned off. */
+function putBack({ nodesLeftOff }: Runner, ids: readonly string[]): void {
+  if (nodesLeftOff.length > 0) strikeAll('power-on', nodesLeftOff);
+  strikeAll('start', ids);
+}
+
 /** The guide while components are stopped: experiments that show what the cluster can do without them. */
 export function ExperimentGuide() {
   const { t } = useTexts('experiments');
@@ -78,7 +110,7 @@ export function ExperimentGuide() {
   const { scene } = runner;
   const state = useStore(runner.state);
   const situation = useStore(store().playback, () => situationOf(store()));
-  const inPlace = useStore(store().playback, () => runner.leftover && experimentOf(runner.leftover));
+  const leftOff = useStore(store().playback, () => runner.nodesLeftOff.join(', '));
   const [facts, language] = [useFacts(false), useLanguage()];
   useTempo(state.running);
   useEffect(showGuide, [situation]);
@@ -92,17 +124,8 @@ export function ExperimentGuide() {
         component === componentOf(role) && scene.down(component)?.other === undefined && !scene.spare(component),
     ),
   );
-  const rows = experimentsFor(scene).map((id) => {
-    const running = state.running?.id === id ? state.running : undefined;
-    const isInPlace = inPlace === id && id !== 'kubectl';
-    return <ExperimentRow key={id} {...{ id, runner, running, isInPlace }} result={results[id]} />;
-  });
-  const list = (
-    <div role="group" aria-label={t('title')}>
-      <ul className="experiments">{rows}</ul>
-    </div>
-  );
   const note = runner.needsSample('users') ? 'sample' : Object.keys(results).length < 2 && 'intro';
+  const hasChanged = state.situation !== situation && Object.keys(earlierAnswers(state, situation)).length > 0;
   const { own, stops, first } = actionBlocks(facts, language);
   useListedAction(facts.isSending || state.running ? undefined : first?.id);
   const hurry = useHurry(facts, first, language);
@@ -118,9 +141,10 @@ export function ExperimentGuide() {
         droppedPodHint(facts, language),
         ...own,
         hurry && { kind: 'actions', isMinor: true, actions: [hurry] },
-        { kind: 'figure', content: list, id: 'experiments' },
+        { kind: 'figure', content: <ExperimentList runner={runner} situation={situation} />, id: 'experiments' },
+        leftOff !== '' && !state.running && { kind: 'note', text: t('leftOff', { name: leftOff }) },
         ...paragraphs(reactionOf(facts, language)),
-        note && { kind: 'note', text: t(note) },
+        note && { kind: 'note', text: t(hasChanged ? 'changed' : note) },
         ...stops,
       ),
     },
@@ -132,7 +156,7 @@ export function ExperimentGuide() {
             run: () => void switchRoles(jobs, true),
           }
         : undefined,
-    next: { label: t('putBack', { count: ids.length }), run: () => strikeAll('start', ids) },
+    next: { label: t(ids.length > 1 || leftOff ? 'putAllBack' : 'putBack'), run: () => putBack(runner, ids) },
   };
   return <DocumentView document={document} />;
 }

@@ -2,6 +2,7 @@ import { createStore } from 'zustand';
 import { mayWrite, isPast, wordsOf, type Store } from '../../../app/state/index.ts';
 import type { CommandResult, LoggedCommand, SavedBranch } from '../../../protocol/index.ts';
 import { experimentOf, SAMPLE, without, withSample } from '../logic/log.ts';
+import { earlierAnswers, type EarlierAnswers } from './earlier-answers.ts';
 import { experiments, type ExperimentId, type Result, type Trial } from './experiments.ts';
 import { pulledParts, question, situationOf } from './pulled.ts';
 import { savedResults, saveResults, type Results } from './saved-results.ts';
@@ -15,6 +16,7 @@ export interface Running {
 
 interface RunnerState extends Results {
   readonly running: Running | undefined;
+  readonly earlier?: EarlierAnswers;
 }
 
 /** A rewind ends at least this long after a stop, because a write fails while etcd elects a new leader. */
@@ -38,9 +40,20 @@ export class Runner {
   get leftover(): LoggedCommand | undefined {
     const entry = this.store.session.file.commands.findLast(experimentOf);
     if (!entry) return undefined;
-    const { atUs, command } = entry;
-    const isOff = command.type === 'fault' && this.store.world.poweredOff.keys('').includes(String(command.target));
-    return isOff || atUs >= (pulledParts(this.store)[0]?.sinceUs ?? Infinity) ? entry : undefined;
+    const isOff = entry.command.type === 'fault' && this.nodesLeftOff.includes(String(entry.command.target));
+    return isOff || entry.atUs >= (pulledParts(this.store)[0]?.sinceUs ?? Infinity) ? entry : undefined;
+  }
+
+  /** The nodes that are off because of an experiment, and not because the user chose them. */
+  get nodesLeftOff(): string[] {
+    const { session, world } = this.store;
+    return world.poweredOff.keys('').filter((node) => {
+      const entry = session.file.commands.findLast(
+        ({ command }) =>
+          command.type === 'fault' && command.fault === 'power-off' && [command.target].flat().includes(node),
+      );
+      return entry !== undefined && experimentOf(entry) !== undefined;
+    });
   }
 
   /** Whether the experiment would add the sample app first. */
@@ -55,13 +68,14 @@ export class Runner {
     if (question.getState().isRewinding) return;
     await store.branches.forkHere();
     const { [id]: _, ...results } = state.getState().situation === situationOf(store) ? state.getState().results : {};
+    const earlier = earlierAnswers(state.getState(), situationOf(store));
     await this.undo();
     const [first] = pulledParts(store);
     if (first && this.needsSample(id)) {
       const replicas = Math.min(MAX_SAMPLE_REPLICAS, store.world.machinesByRole.count('worker'));
       await this.replay(withSample(store.session.file.commands, first.sinceUs, replicas), true);
     }
-    state.setState({ situation: situationOf(store), results });
+    state.setState({ situation: situationOf(store), results, earlier });
     const trial = experiments[id](this.scene);
     if (trial) return this.watch({ id, trial, startUs: this.scene.nowUs });
     const why = id === 'noticed' ? 'noNode' : id === 'users' ? 'noUsers' : 'noPod';

@@ -1,7 +1,7 @@
-import { fireEvent, screen, within } from '@testing-library/react';
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
-import { captionShows, click, find, press } from '../../../../tests/harness/app/find.ts';
+import { captionShows, click, find, press, shows } from '../../../../tests/harness/app/find.ts';
 
 test('a stopped scheduler gets experiments, which can be closed, reopened and left for its role', async () => {
   const app = await openApp({ first: true, hash: '' });
@@ -30,4 +30,19 @@ test("a node's menu stops its kubelet, and restarting the cluster brings the who
   await click('menuitem', 'Restart this cluster');
   await captionShows('What happens when a server dies?');
   expect((await app.state()).nodes).toBe(4);
+});
+
+test("a second fault keeps the answers in sight, and Put all back also powers on an experiment's node", async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await app.command({ type: 'fault', fault: 'stop', target: 'kube-scheduler' });
+  await press('Try: kubectl answers');
+  await find('img', 'Works');
+  await press('Rewind and try: A dead node is noticed');
+  await find('group', 'node-3 (powered off)');
+  await app.command({ type: 'fault', fault: 'stop', target: 'kube-apiserver' });
+  await shows('With kube-scheduler stopped, this worked.');
+  await shows(/node-3 is still powered off from an experiment/);
+  await find('button', 'Undo: A dead node is noticed');
+  await press('Put all back');
+  await waitFor(() => expect(screen.queryByRole('region', { name: 'Power-off tray' })).toBeNull());
 });
