@@ -1,5 +1,6 @@
 import { DropdownMenu as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
+import { MenuScroll } from './MenuScroll.tsx';
 import { portalHost } from './portal-host.ts';
 
 /** A menu entry. `shortcut` is shown on the right, such as `Del`. */
@@ -34,12 +35,17 @@ export function Menu({ items, children, align = 'start', defaultOpen = false }: 
       <Radix.Trigger asChild>{children}</Radix.Trigger>
       <Radix.Portal container={portalHost()}>
         <Radix.Content className="menu" align={align} sideOffset={6} collisionPadding={8}>
-          <MenuItems items={items} />
+          <MenuScroll>
+            <MenuItems items={items} />
+          </MenuScroll>
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>
   );
 }
+
+/** The widest menu, with its margins. */
+const MAX_WIDTH_PX = 352;
 
 /** A context menu at a point on the page. It is open while it is mounted. */
 export function MenuAt({
@@ -67,12 +73,16 @@ export function MenuAt({
         <Radix.Content
           className="menu"
           aria-label={label}
+          // Beside the point, the menu can use the window's whole height.
+          side={innerWidth - at.x > Math.min(at.x, MAX_WIDTH_PX) ? 'right' : 'left'}
           align="start"
-          sideOffset={2}
+          sideOffset={4}
           collisionPadding={8}
           onCloseAutoFocus={(event) => event.preventDefault()}
         >
-          <MenuItems items={items} />
+          <MenuScroll>
+            <MenuItems items={items} />
+          </MenuScroll>
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>

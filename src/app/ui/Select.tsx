@@ -2,6 +2,7 @@ import { Select as Radix } from 'radix-ui';
 import { useState } from 'react';
 import { portalHost } from './portal-host.ts';
 import { Icon } from './Icon.tsx';
+import { MoreLabel } from './MenuScroll.tsx';
 import { styleNonce } from './style-nonce.ts';
 
 export interface SelectOption {
@@ -45,6 +46,9 @@ export function Select({
       {reached && (
         <Radix.Portal container={portalHost()}>
           <Radix.Content className="menu" position="popper" sideOffset={6} collisionPadding={8}>
+            <Radix.ScrollUpButton className="menu__more">
+              <MoreLabel direction="up" />
+            </Radix.ScrollUpButton>
             <Radix.Viewport nonce={styleNonce}>
               {options.map((option) => (
                 <Radix.Item key={option.value} value={option.value} className="menu__item">
@@ -52,6 +56,9 @@ export function Select({
                 </Radix.Item>
               ))}
             </Radix.Viewport>
+            <Radix.ScrollDownButton className="menu__more">
+              <MoreLabel direction="down" />
+            </Radix.ScrollDownButton>
           </Radix.Content>
         </Radix.Portal>
       )}
