@@ -20,6 +20,8 @@ export const terminal = {
   staleReady:
     "The pods on {{nodes}} aren't Ready. READY counts the containers' last reported statuses, not the pod's Ready condition.",
   follow: 'Follow this request',
+  moreRoom: 'Show more output',
+  lessRoom: 'Shrink the terminal',
   emptyCluster: {
     question: 'Following a tutorial?',
     reason: "The demo shop's pods will show up in your results.",

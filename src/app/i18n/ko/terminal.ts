@@ -23,6 +23,8 @@ export const terminal: Translation<typeof english> = {
   staleReady:
     '{{nodes}}의 파드는 Ready가 아닙니다. READY 열은 파드의 Ready 컨디션이 아니라 마지막으로 보고된 컨테이너 상태입니다.',
   follow: '이 요청 따라가 보기',
+  moreRoom: '출력 더 보기',
+  lessRoom: '터미널 줄이기',
   emptyCluster: {
     question: '튜토리얼 실습 중인가요?',
     reason: '데모 쇼핑몰의 파드가 결과에 함께 나옵니다.',

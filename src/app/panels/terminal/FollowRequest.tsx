@@ -11,21 +11,24 @@ export function requestOf(records: readonly OutputRecord[]): number | undefined 
   return records.slice(typed + 1).findLast(({ kind }) => kind === 'request')?.request;
 }
 
-/** A button next to a command's output that replays its request on the stage, and notes about its response. */
+/** A button next to a command's output that replays its request on the stage. */
 export function FollowRequest({ request }: { readonly request: number }) {
   const { t } = useTexts('terminal');
+  if (useConcealed() || request <= 0) return null;
+  return (
+    <Button onClick={() => store().storyPlayer.begin({ id: 'request', about: `packet/${request}` })}>
+      {t('follow')}
+      <Icon name="chevronRight" />
+    </Button>
+  );
+}
+
+/** Says where the response to a request came from, if that isn't what it seems. */
+export function ResponseNotes({ request }: { readonly request: number }) {
+  const { t } = useTexts('terminal');
   const record = useStore(store().transcript, ({ records }) => records.findLast((one) => one.request === request));
-  const isConcealed = useConcealed();
   return (
     <>
-      {!isConcealed && request > 0 && (
-        <div className="terminal__follow">
-          <Button onClick={() => store().storyPlayer.begin({ id: 'request', about: `packet/${request}` })}>
-            {t('follow')}
-            <Icon name="chevronRight" />
-          </Button>
-        </div>
-      )}
       {record?.placeholder && <PlaceholderNote {...record.placeholder} />}
       {record?.isTunneled && (
         <p className="terminal__hint" role="note">

@@ -19,11 +19,9 @@ export function ForwardOffer({ records }: { readonly records: readonly OutputRec
   const address = forwardedAddress(records);
   if (address === undefined) return null;
   return (
-    <div className="terminal__follow">
-      <Button onClick={() => openInBrowser(address)}>
-        {t('openForwarded', { address })}
-        <Icon name="chevronRight" />
-      </Button>
-    </div>
+    <Button onClick={() => openInBrowser(address)}>
+      {t('openForwarded', { address })}
+      <Icon name="chevronRight" />
+    </Button>
   );
 }

@@ -1,17 +1,18 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { useBareStep } from '../../registry/components/use-bare-step.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, isPast, TERMINAL } from '../../state/index.ts';
-import { Button } from '../../ui/index.ts';
-import { PlayButton } from '../PlayButton.tsx';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
 import { VersionNotes } from '../versions/VersionNotes.tsx';
 import { EmptyClusterOffer } from './EmptyClusterOffer.tsx';
 import { ForwardOffer } from './ForwardOffer.tsx';
 import { Emulator } from './emulator.ts';
-import { FollowRequest, requestOf } from './FollowRequest.tsx';
+import { FollowRequest, requestOf, ResponseNotes } from './FollowRequest.tsx';
+import { ClockHint, NextBareStep, PressEnter, Welcome } from './Hints.tsx';
+import { MoreRoom } from './MoreRoom.tsx';
+import { Notes } from './Notes.tsx';
 import { OpenEditor } from './OpenEditor.tsx';
+import type { ScreenSize } from './output-fits.ts';
 import { StaleReadyNote } from './StaleReadyNote.tsx';
 import { Suggestions } from './Suggestions.tsx';
 import { recordsOf, runningCommand, useVisibleRecords } from './tabs.ts';
@@ -19,12 +20,6 @@ import { TouchKeys } from './TouchKeys.tsx';
 import { useAppliedManifests } from './useAppliedManifests.ts';
 import { useCompletion } from './useCompletion.ts';
 import './terminal.css';
-
-const tries = [
-  ['tryGet', 'kubectl get nodes'],
-  ['tryApply', 'kubectl apply -f examples/deployment.yaml'],
-  ['tryWatch', 'kubectl get pods -w'],
-] as const;
 
 interface TerminalPanelProps {
   readonly terminal: string;
@@ -44,11 +39,13 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
   const [waits, setWaits] = useState(false);
   // The request whose follow button is hidden, so that it doesn't cover the next command.
   const [passed, setPassed] = useState<number>();
-  const changed = (): void => (
-    forget(),
-    setWaits(false),
-    setPassed(requestOf(recordsOf(store().transcript.getState().records, terminal)))
-  );
+  const [isTyping, checkTyping] = useTyping(emulator);
+  const changed = (): void => {
+    checkTyping();
+    forget();
+    setWaits(false);
+    setPassed(requestOf(recordsOf(store().transcript.getState().records, terminal)));
+  };
   const calls = useRef({ complete, changed, onInput });
   useEffect(() => {
     calls.current = { complete, changed, onInput };
@@ -74,23 +71,32 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
   }, [label, terminal]);
   const { records, epoch, opened } = useShown(emulator, label, terminal);
   useOffered(emulator, records, setWaits, isActive);
-  const manifests = useAppliedManifests(records);
+  const size = useScreenSize(emulator, label);
   const request = requestOf(records);
   const storyPlayer = useStore(store().storyPlayer.state, ({ story }) => story !== null);
+  const isFollowable = request !== undefined && request !== passed && !storyPlayer;
+  const isBusy = runningCommand(records) !== undefined;
   return (
     <div className="terminal">
-      {waits ? (
-        <PressEnter onEnter={() => emulator.current?.enter()} />
-      ) : (
-        <Hints fresh={records.length === 0 && terminal === TERMINAL} busy={runningCommand(records) !== undefined} />
-      )}
-      <EmptyClusterOffer records={records} />
+      {waits && <PressEnter onEnter={() => emulator.current?.enter()} />}
       {search !== undefined && <p className="terminal__search">{t('search', { what: search })}</p>}
       <div className="terminal__screen" ref={place} data-epoch={epoch} />
-      {request !== undefined && request !== passed && !storyPlayer && <FollowRequest request={request} />}
-      {request === undefined && <ForwardOffer records={records} />}
-      <VersionNotes manifests={manifests} />
-      <StaleReadyNote records={records} />
+      <div className="terminal__overlay">
+        <div className="terminal__corner">
+          {!waits && <ClockHint busy={isBusy} />}
+          {!waits && !isTyping && records.length === 0 && terminal === TERMINAL && <Welcome />}
+          {isFollowable && <FollowRequest request={request} />}
+          {request === undefined && <ForwardOffer records={records} />}
+          {!isTyping && !waits && <MoreRoom records={records} size={size} emulator={emulator} />}
+        </div>
+      </div>
+      <Notes isActive={isActive}>
+        {!waits && !isBusy && <NextBareStep />}
+        <EmptyClusterOffer records={records} />
+        {isFollowable && <ResponseNotes request={request} />}
+        <VersionNotes manifests={useAppliedManifests(records)} />
+        <StaleReadyNote records={records} />
+      </Notes>
       <TouchKeys emulator={emulator} />
       {offer && <Suggestions offer={offer} />}
       {opened && <OpenEditor record={opened} />}
@@ -99,6 +105,25 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
 }
 
 type Records = ReturnType<ReturnType<typeof store>['transcript']['getState']>['records'];
+
+/** Whether there is text at the prompt, which the buttons over the screen give way to, and a function that checks. */
+function useTyping(emulator: React.RefObject<Emulator | null>): readonly [boolean, () => void] {
+  const [isTyping, setTyping] = useState(false);
+  // A key is reported before the line editor gets it.
+  return [isTyping, () => void setTimeout(() => setTyping(!!emulator.current?.line))];
+}
+
+/** The terminal's columns and rows. The emulator is replaced when the `label` changes. */
+function useScreenSize(emulator: React.RefObject<Emulator | null>, label: string): ScreenSize {
+  const [size, setSize] = useState<ScreenSize>({ cols: Infinity, rows: Infinity });
+  useEffect(() => {
+    const { terminal } = emulator.current!;
+    const listener = terminal.onResize(setSize);
+    setSize({ cols: terminal.cols, rows: terminal.rows });
+    return () => listener.dispose();
+  }, [emulator, label]);
+  return size;
+}
 
 /** Writes the records up to the displayed time to the terminal. */
 function useShown(emulator: React.RefObject<Emulator | null>, label: string, terminal: string) {
@@ -139,65 +164,4 @@ function useOffered(
     }, 30);
     return () => clearInterval(timer);
   }, [emulator, offered, runs, records.length, setWaits]);
-}
-
-/** Prompts the user to press Enter, with a button for devices that have no Enter key. */
-function PressEnter({ onEnter }: { readonly onEnter: () => void }) {
-  const { t } = useTexts('terminal');
-  return (
-    <div className="terminal__hint terminal__hint--enter" role="status">
-      <span>{t('pressEnter')}</span>
-      <Button look="primary" onClick={onEnter}>
-        {t('run')}
-      </Button>
-    </div>
-  );
-}
-
-function Hints({ fresh, busy }: { readonly fresh: boolean; readonly busy: boolean }) {
-  const { t } = useTexts('terminal');
-  const paused = useStore(store().playback, (state) => state.clock.paused && state.progress === null && state.ready);
-  const past = useStore(store().playback, isPast);
-  const bare = useBareStep();
-  const learns = useStore(store().lesson, ({ id }) => id !== '');
-  if (past) return <p className="terminal__hint">{t(store().isInClass ? 'pastInClass' : 'past')}</p>;
-  if (busy && paused) {
-    return (
-      <div className="terminal__hint terminal__hint--paused" role="status">
-        <span>{t('paused')}</span>
-        <PlayButton label={t('play')} />
-      </div>
-    );
-  }
-  // Hide the suggestions during a lesson, where they would distract from its instructions or give away its goal.
-  if (learns) return null;
-  if (bare && !busy)
-    return (
-      <div className="terminal__hint">
-        <span>{t('next')}</span>
-        <div className="terminal__tries">
-          <Button title={t('next')} onClick={() => store().offerLine(bare.line, true)}>
-            <code>{bare.line}</code>
-          </Button>
-          {bare.several !== undefined && (
-            <Button title={bare.several} onClick={() => store().offerLine(bare.several, true)}>
-              {t(`highlyAvailable.${bare.step === 'init' ? 'init' : 'join'}`)}
-            </Button>
-          )}
-        </div>
-      </div>
-    );
-  if (!fresh) return null;
-  return (
-    <div className="terminal__hint terminal__hint--welcome">
-      <span>{t('welcome')}</span>
-      <div className="terminal__tries">
-        {tries.map(([key, line]) => (
-          <Button key={key} title={t(key)} onClick={() => store().offerLine(line, true)}>
-            <code>{line}</code>
-          </Button>
-        ))}
-      </div>
-    </div>
-  );
 }
