@@ -1,7 +1,8 @@
 import type { Node, NodeProps } from '@xyflow/react';
-import { memo } from 'react';
+import { memo, type SyntheticEvent } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { splitObjectKey } from '../../state/index.ts';
+import { classNames } from '../class-names.ts';
 import { explain } from '../interactions/actions.ts';
 
 /** An object's name, with its namespace unless that is `default`. */
@@ -12,14 +13,27 @@ export function displayName(key: string): string {
 
 export type MoreText = 'service.more' | 'moreNodes' | 'fleet.more';
 
-/** Counts and lists the objects that have no card. Choosing one selects it. */
-export const MoreNode = memo(function MoreNode({
-  data: { keys, text },
-}: NodeProps<Node<{ readonly keys: readonly string[]; readonly text: MoreText }>>) {
-  const label = useTexts('stage').t(text, { count: keys.length });
+const keepFromCard = (event: SyntheticEvent): void => event.stopPropagation();
+
+interface MoreListProps {
+  readonly keys: readonly string[];
+  readonly label: string;
+  /** Draws it as a link, and not as a card. */
+  readonly isInline?: boolean;
+}
+
+/** Counts and lists the objects that there is no room for. Choosing one selects it. */
+export function MoreList({ keys, label, isInline = false }: MoreListProps) {
   return (
-    <div className="more-list nopan" data-text={label}>
-      <select aria-label={label} value="" onChange={(event) => explain({ kind: 'object', key: event.target.value })}>
+    <div className={classNames('more-list nopan', isInline && 'more-list--inline')} data-text={label}>
+      <select
+        aria-label={label}
+        value=""
+        // The card around it would be selected or dragged.
+        onPointerDown={keepFromCard}
+        onClick={keepFromCard}
+        onChange={(event) => explain({ kind: 'object', key: event.target.value })}
+      >
         <option value="">{label}</option>
         {keys.map((key) => (
           <option key={key} value={key}>
@@ -29,4 +43,10 @@ export const MoreNode = memo(function MoreNode({
       </select>
     </div>
   );
+}
+
+export const MoreNode = memo(function MoreNode({
+  data: { keys, text },
+}: NodeProps<Node<{ readonly keys: readonly string[]; readonly text: MoreText }>>) {
+  return <MoreList keys={keys} label={useTexts('stage').t(text, { count: keys.length })} />;
 });

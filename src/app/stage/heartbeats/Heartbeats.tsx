@@ -5,6 +5,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs, viewUsEvery } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { classNames } from '../class-names.ts';
+import { MoreList } from '../components/MoreNode.tsx';
 import { Countdown } from '../failures/Countdown.tsx';
 import { useNodeFailure } from '../failures/useNodeFailure.ts';
 import { useApiOutage } from '../failures/useOutage.ts';
@@ -64,7 +65,13 @@ export function Heartbeats({ width, height, onlySilent = false }: HeartbeatsProp
           hasWord={width / columns >= 180}
         />
       ))}
-      {hasCount && <span data-text={t('fleet.more', { count: all.length - kept.length })} />}
+      {hasCount && (
+        <MoreList
+          isInline
+          keys={all.filter((node) => !kept.includes(node)).map((node) => `nodes/${node}`)}
+          label={t('fleet.more', { count: all.length - kept.length })}
+        />
+      )}
     </div>
   );
 }

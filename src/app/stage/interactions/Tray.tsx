@@ -3,7 +3,7 @@ import { useContext, useState, type PointerEvent, type Ref } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
-import { Button, Icon } from '../../ui/index.ts';
+import { Button, Icon, Menu } from '../../ui/index.ts';
 import { classNames } from '../class-names.ts';
 import { processName, useStoppedIds } from '../failures/stopped.ts';
 import { MONO_WIDTH } from '../layout/names.ts';
@@ -34,6 +34,7 @@ const HINT_WIDTH = 220;
 
 const isProcess = (name: string): boolean => name.includes('/');
 const labelOf = (name: string): string => (isProcess(name) ? processName(name) : name);
+const putBack = (name: string): void => fault(isProcess(name) ? 'start' : 'power-on', name);
 
 /** Holds the machines that are powered off and the processes that are stopped. It opens while one is dragged. */
 export function Tray({ offer, ref }: TrayProps) {
@@ -50,8 +51,27 @@ export function Tray({ offer, ref }: TrayProps) {
       {shown.map((name) => (
         <TrayItem key={name} name={name} />
       ))}
-      {off.length > shown.length && <span>{t('fleet.more', { count: off.length - shown.length })}</span>}
+      {off.length > shown.length && <MoreItems names={off.slice(shown.length)} />}
     </section>
+  );
+}
+
+/** A menu that puts back what the tray has no room for. */
+function MoreItems({ names }: { readonly names: readonly string[] }) {
+  const { t } = useTexts('stage');
+  const isStorm = useStore(store().playback, voidsStorm('restore'));
+  const items = names.map((name) => ({
+    id: name,
+    label: `${t(isProcess(name) ? 'putBack' : 'powerOn')}: ${labelOf(name)}`,
+    ...(isStorm && !isProcess(name) && { disabled: true, description: t('offInStorm') }),
+    onSelect: () => putBack(name),
+  }));
+  return (
+    <Menu items={items}>
+      <button type="button" className="stage-more nopan">
+        {t('fleet.more', { count: names.length })}
+      </button>
+    </Menu>
   );
 }
 
@@ -91,7 +111,6 @@ function TrayItem({ name }: { readonly name: string }) {
   const { t } = useTexts('stage');
   const [offset, setOffset] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const isLocked = useStore(store().playback, voidsStorm('restore')) && !isProcess(name);
-  const putBack = (): void => fault(isProcess(name) ? 'start' : 'power-on', name);
   const grab = (event: PointerEvent<HTMLElement>): void => {
     if (isLocked || event.button !== 0 || (event.target as Element).closest('button')) return;
     const tray = event.currentTarget.closest('.tray')!;
@@ -101,7 +120,7 @@ function TrayItem({ name }: { readonly name: string }) {
       {
         move: (at) => setOffset({ x: at.clientX - clientX, y: at.clientY - clientY }),
         drop: () => setOffset(null),
-        release: (at) => void (isOutside(tray.getBoundingClientRect(), at) && putBack()),
+        release: (at) => void (isOutside(tray.getBoundingClientRect(), at) && putBack(name)),
       },
     );
   };
@@ -119,7 +138,7 @@ function TrayItem({ name }: { readonly name: string }) {
       {isLocked ? (
         <span>{t('offInStorm')}</span>
       ) : (
-        <Button className="tray__power" onClick={putBack}>
+        <Button className="tray__power" onClick={() => putBack(name)}>
           <Icon name="power" size={14} />
           {t(isProcess(name) ? 'putBack' : 'powerOn')}
         </Button>

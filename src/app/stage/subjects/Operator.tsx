@@ -4,6 +4,7 @@ import type { ApiRequestReading, ObjectRecord } from '../../../protocol/index.ts
 import { useTexts } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
+import { MoreList } from '../components/MoreNode.tsx';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
 import { bottomOf, styleOf } from '../layout/geometry.ts';
 import { useMotion, type Motion } from '../motion.ts';
@@ -81,7 +82,7 @@ function CustomResource({ objectKey, record, world }: CustomResourceProps) {
               pods={Array.from({ length: Math.max(pods.length, workload?.desired ?? 0) }, (_, at) => pods[at])}
             />
           </ObjectCard>
-          {others.length > 0 && <span title={others.join('\n')}>{t('more', { count: others.length })}</span>}
+          {others.length > 0 && <MoreList isInline keys={others} label={t('more', { count: others.length })} />}
         </>
       ) : (
         <span className="operator-store__gap">{t('operator.ownsNothing')}</span>

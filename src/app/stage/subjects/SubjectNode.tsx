@@ -6,6 +6,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs, viewUsEvery } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { classNames } from '../class-names.ts';
+import { MoreList } from '../components/MoreNode.tsx';
 import { useRevision } from '../desired-state/useWorkloads.ts';
 import { bottomOf, styleOf } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
@@ -58,12 +59,20 @@ function Band({ subject, layout }: { readonly subject: DrawnSubject; readonly la
         />
       )}
       {all.length > objects.length && (
-        <span
-          className="subject__more"
-          style={{ left: band.width, top: name === 'operator' ? band.y : bottomOf(band) }}
+        <div
+          className="subject__more" // Under the band's right end are the numbers of an action's steps.
+          style={
+            name === 'operator'
+              ? { left: band.width, top: band.y, translate: '-100%' }
+              : { left: 0, top: bottomOf(band) }
+          }
         >
-          {t('more', { count: all.length - objects.length })}
-        </span>
+          <MoreList
+            isInline
+            keys={all.slice(objects.length).map(([key]) => key)}
+            label={t('more', { count: all.length - objects.length })}
+          />
+        </div>
       )}
     </div>
   );

@@ -93,6 +93,7 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   const context = isNarrow || (control && after === 0) ? 'short' : undefined;
   const time = clockText(currentAction(store)?.atUs ?? 0);
   const earlier = lost > 0 ? tStatus('users.failedEarlier', { count: lost, time, context }) : '';
+  const isUnderText = control !== undefined && after === 0 && (summary.tone !== 'ok' || lost > 0);
   const words = { name, rate, summary, earlier };
   return (
     <div
@@ -105,14 +106,16 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
         className={classNames('users__text', isNarrow && 'users__text--narrow', control && 'users__text--slider')}
         style={{ flexBasis: `${before / FONT_SIZE}em` }}
       >
-        {control ? (
-          <SliderLabel {...words} isAlone={after === 0} isChanging={isChanging} />
-        ) : (
-          <NameAndStatus {...words} isNarrow={isNarrow} />
-        )}
+        {control ? <SliderLabel {...words} isAlone={after === 0} /> : <NameAndStatus {...words} isNarrow={isNarrow} />}
         {control && <LoadSlider control={control} />}
       </div>
-      <Strip marks={marks} width={count * pitch} height={height - 4} rate={rate} isChanging={isChanging} />
+      <Strip
+        marks={marks}
+        width={count * pitch}
+        height={height - (isUnderText ? 4 + FONT_SIZE : 4)}
+        rate={rate}
+        isChanging={isChanging}
+      />
       {after > 0 && (
         <div className="users__text users__text--summary" style={{ flexBasis: `${after / FONT_SIZE}em` }}>
           <Summary {...words} />

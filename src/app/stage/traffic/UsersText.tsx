@@ -43,23 +43,19 @@ function ShortStatus({ tone, text, short }: UsersSummary) {
   );
 }
 
-/** The line above the slider. If it `isAlone` in the row, trouble other than load takes its place except while the rate is changed. */
-export function SliderLabel(props: Words & { readonly isAlone: boolean; readonly isChanging: boolean }) {
-  const { name, rate, summary, earlier, isAlone, isChanging } = props;
+/** The line above the slider. If it `isAlone` in the row, it also says how the requests are doing. */
+export function SliderLabel({ name, rate, summary, earlier, isAlone }: Words & { readonly isAlone: boolean }) {
   const { t } = useTexts('stage');
-  const yields = isAlone && !isChanging;
-  if (yields && summary.tone !== 'ok' && !summary.isLoad) return <ShortStatus {...summary} />;
+  const isShared = isAlone && (summary.tone !== 'ok' || earlier !== '');
   return (
-    <>
-      {yields && earlier ? (
-        <span className="users__earlier">{earlier}</span>
-      ) : (
-        <span className="users__label">
-          <b>{name}</b> <span>{t(isAlone ? 'load.shortRate' : 'load.rate', { rate: formatNumber(rate) })}</span>
-        </span>
-      )}
-      {isAlone && <ShortStatus {...summary} short="" />}
-    </>
+    <span className={isShared ? 'users__line users__line--shared' : 'users__line'}>
+      <span className="users__label">
+        <b>{isShared ? t('users') : name}</b>{' '}
+        <span>{t(isAlone ? 'load.shortRate' : 'load.rate', { rate: formatNumber(rate) })}</span>
+      </span>
+      {isAlone && <ShortStatus {...summary} short={summary.tone === 'ok' ? '' : (summary.shortest ?? summary.short)} />}
+      {isAlone && earlier && <span className="users__earlier">{earlier}</span>}
+    </span>
   );
 }
 

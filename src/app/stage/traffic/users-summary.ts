@@ -9,8 +9,8 @@ export interface UsersSummary {
   readonly text: string;
   /** For a narrow row, or one that already shows the rate. */
   readonly short: string;
-  /** Whether requests are slow, or rejected after a wait, which the rate may explain. */
-  readonly isLoad?: boolean;
+  /** For a line that has the slider's label too. It doesn't say how the requests fail. */
+  readonly shortest?: string;
 }
 
 /** A smaller share is only called "some". */
@@ -25,14 +25,14 @@ export function usersSummary(tallies: readonly TallyRecord[], nowUs: number, rat
   const { latencyUs = 0, isSlow } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - LATELY_US));
   if (outcomes === 'well') {
     const slow = t('fortune.slow', { time: formatSpan(latencyUs) });
-    if (isSlow) return { tone: 'wait', text: slow, short: slow, isLoad: true };
+    if (isSlow) return { tone: 'wait', text: slow, short: slow };
     return { tone: 'ok', text: t('fortune.well', { count: rate }), short: t('fortune.noneFailing') };
   }
   const { timesOut } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - RECENT_US));
-  const how = timesOut ? 'timeOut' : 'fail';
-  const short =
+  const shortOf = (how: 'timeOut' | 'fail'): string =>
     outcomes === 'none' || outcomes === 'most' || (outcomes === 'few' && (!timesOut || share! < LEAST_SHARE))
       ? t(`fortune.${how}.${outcomes}`)
       : t(`fortune.${how}.oneIn`, { total: Math.round(1 / share!) });
-  return { tone: 'bad', text: timesOut ? short : t(`fortune.${outcomes}`), short, isLoad: timesOut && isSlow };
+  const short = shortOf(timesOut ? 'timeOut' : 'fail');
+  return { tone: 'bad', text: timesOut ? short : t(`fortune.${outcomes}`), short, shortest: shortOf('fail') };
 }
