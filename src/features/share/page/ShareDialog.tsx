@@ -53,7 +53,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
       <Take withheld={link.status === 'withheld'} hasEnv={hasEnv} />
       <Clip />
       <Embed seenUs={seenUs} included={included} />
-      <div className="dialog__buttons">
+      <div className="dialog__buttons share__buttons">
         <Button onClick={onClose}>{t('close')}</Button>
       </div>
     </Dialog>
