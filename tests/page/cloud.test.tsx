@@ -33,6 +33,7 @@ test('with the cloud quota used up, the page explains why a pod is Pending, and 
   await shows('4 of 4', await findInspector());
   await press('Raise quota: Machines', await findInspector());
   await shows('4 of 8', await findInspector());
+  await click('tab', 'Build');
   await press('Node');
   await app.advanceBy(60_000);
   await find('button', /^big-/, await card('node-4'));

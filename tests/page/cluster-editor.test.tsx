@@ -77,7 +77,7 @@ test('a file under Sessions is applied as a manifest, started as a cluster, or r
   chooseFile(sessions, 'none.yaml', '# later\n');
   await shows('none.yaml is empty.', sessions);
   chooseFile(sessions, 'blue.yaml', 'apiVersion: v1\nkind: Namespace\nmetadata: {name: blue}\n');
-  await shows('cat blue.yaml | kubectl apply -f -');
+  await shows('You created Namespace blue');
 
   chooseFile(await openSessions(), 'two.yaml', 'nodes: 2\nhollow: true\nzones: [서울, Rack 1]');
   await hasNodes(app, 3);

@@ -15,7 +15,7 @@ test('a file that is dropped on the stage is applied, started or refused, depend
   const app = await openApp();
   await app.command({ type: 'speed', speed: 10 });
   drop('made.yaml', configMap('made'));
-  await shows('cat made.yaml | kubectl apply -f -');
+  await shows('You created ConfigMap made');
   drop('empty.yaml', '\n');
   await alertWith('empty.yaml is empty');
   drop('quiz.json', '{"kubeglass": "quiz"}');
@@ -34,6 +34,6 @@ test('a manifest that is opened in the Sessions dialog is applied to the current
   await app.user.click(await select('[cmdk-item]', 'Saved sessions'));
   const input = await select('input[type=file]', '', await find('dialog', 'Sessions'));
   await app.user.upload(input, new File([configMap('web')], 'web.yaml', { type: 'text/yaml' }));
-  await shows('cat web.yaml | kubectl apply -f -');
+  await shows('You created ConfigMap web');
   expect((await app.state()).nodes).toBe(4);
 });
