@@ -5,7 +5,7 @@ import { openCluster } from '../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../tests/harness/component.ts';
 import { givenBefore, shop } from '../protocol/index.ts';
 import { describeStandIn } from './registry/stand-ins/describe.ts';
-import { FollowRequest } from './panels/terminal/FollowRequest.tsx';
+import { ResponseNotes } from './panels/terminal/FollowRequest.tsx';
 import { PodStandIns } from './registry/stand-ins/PodStandIns.tsx';
 import { imageProblemsOf } from './registry/stand-ins/problems.ts';
 import { PodField } from './stage/nodes/PodField.tsx';
@@ -128,7 +128,7 @@ test.each([
   await type('kubectl port-forward app 8080:80 &');
   await type(line.replace('IP', store.world.object(KEY)!.object['status'].podIP));
   const { request } = store.transcript.getState().records.findLast(({ kind }) => kind === 'request')!;
-  render(<FollowRequest request={request!} />);
+  render(<ResponseNotes request={request!} />);
   expect(screen.getByRole('note')).toHaveTextContent(`Kubeglass doesn't run the real program of ${UNKNOWN}`);
   await userEvent.click(screen.getByRole('button', { name: 'Give it a behavior' }));
   expect(store.selection.getState().selected?.key).toBe(KEY);

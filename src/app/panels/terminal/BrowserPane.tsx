@@ -6,7 +6,7 @@ import { isPast, pageState, setPage, store } from '../../state/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import { PlayButton } from '../PlayButton.tsx';
 import { openInBrowser } from './browse.ts';
-import { FollowRequest } from './FollowRequest.tsx';
+import { FollowRequest, ResponseNotes } from './FollowRequest.tsx';
 import { isHtml, pageDocument } from './page-document.ts';
 import { recordsOf, useVisibleRecords } from './tabs.ts';
 
@@ -29,7 +29,12 @@ export function BrowserPane() {
       <AddressBar url={visit?.text ?? ''} />
       {past && <p className="terminal__hint">{t('past')}</p>}
       {visit ? <Visit visit={visit} /> : <p className="browser__message">{t('empty')}</p>}
-      {request !== undefined && !hasStory && <FollowRequest request={request} />}
+      {request !== undefined && !hasStory && (
+        <>
+          <FollowRequest request={request} />
+          <ResponseNotes request={request} />
+        </>
+      )}
     </div>
   );
 }

@@ -73,9 +73,8 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
   useOffered(emulator, records, setWaits, isActive);
   const size = useScreenSize(emulator, label);
   const request = requestOf(records);
-  const storyPlayer = useStore(store().storyPlayer.state, ({ story }) => story !== null);
-  const isFollowable = request !== undefined && request !== passed && !storyPlayer;
-  const isBusy = runningCommand(records) !== undefined;
+  const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
+  const isFollowable = request !== undefined && request !== passed && !hasStory;
   return (
     <div className="terminal">
       {waits && <PressEnter onEnter={() => emulator.current?.enter()} />}
@@ -83,7 +82,7 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
       <div className="terminal__screen" ref={place} data-epoch={epoch} />
       <div className="terminal__overlay">
         <div className="terminal__corner">
-          {!waits && <ClockHint busy={isBusy} />}
+          {!waits && <ClockHint busy={runningCommand(records) !== undefined} />}
           {!waits && !isTyping && records.length === 0 && terminal === TERMINAL && <Welcome />}
           {isFollowable && <FollowRequest request={request} />}
           {request === undefined && <ForwardOffer records={records} />}
@@ -91,7 +90,7 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
         </div>
       </div>
       <Notes isActive={isActive}>
-        {!waits && !isBusy && <NextBareStep />}
+        {!waits && runningCommand(records) === undefined && <NextBareStep />}
         <EmptyClusterOffer records={records} />
         {isFollowable && <ResponseNotes request={request} />}
         <VersionNotes manifests={useAppliedManifests(records)} />
