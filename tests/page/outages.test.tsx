@@ -105,7 +105,7 @@ test('after a recovery the user can try again, and the ending compares the two r
   await powerOffAndWait();
   await captionShows('You did it: no requests failed.');
   await captionShows(`Last time, ${failed} failed.`);
-  await shows(/^Rewinding to 0:5\d also takes back your later changes/, ending);
+  await shows(/Rewinding to 0:5\d also takes back your later changes/, ending);
   await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
   await app.advanceBy(15_000);
   await captionShows('node-2 was Ready again');

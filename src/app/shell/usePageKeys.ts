@@ -1,7 +1,7 @@
 import { store } from '../state/index.ts';
 import { isPressedIn, useKeyBindings } from '../ui/index.ts';
 import type { PageActions } from './palette/choice.ts';
-import { stepClock } from './timeline/close-look.ts';
+import { stepClock } from '../state/close-look.ts';
 
 /** Space activates or moves these. */
 const TAKES_SPACE =

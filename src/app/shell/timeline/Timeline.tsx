@@ -7,7 +7,7 @@ import { withClusters } from '../../state/slide-clusters.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import { Forgotten } from './Forgotten.tsx';
 import { stepOf } from './axis.ts';
-import { closeLook } from './close-look.ts';
+import { closeLook } from '../../state/close-look.ts';
 import { scrubFromMarker, scrubUntilRelease } from './scrub.ts';
 import { withoutRetries } from './retries.ts';
 import { TimeTools } from './TimeTools.tsx';

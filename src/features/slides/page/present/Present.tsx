@@ -2,9 +2,9 @@ import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useSta
 import { useStore } from 'zustand';
 import { LectureButton } from '../LectureButton.tsx';
 import { useSlide } from '../useSlide.ts';
-import { formatVirtual, useTexts } from '../../../../app/i18n/index.ts';
+import { useTexts } from '../../../../app/i18n/index.ts';
 import { presentedTextSize } from '../../../../app/stage/layout/viewport.ts';
-import { navigate, pageState, store, useCurrentActivity, viewUs, type Pane } from '../../../../app/state/index.ts';
+import { navigate, pageState, store, useCurrentActivity, type Pane } from '../../../../app/state/index.ts';
 import {
   enterFullScreen,
   Icon,
@@ -19,6 +19,7 @@ import { usePresenterKeys } from './usePresenterKeys.ts';
 import { useStillness } from './useStillness.ts';
 import { ColumnToggle } from '../../../../app/shell/column/ColumnToggle.tsx';
 import { closePane } from '../../../../app/shell/column/panes.ts';
+import { Clock } from '../../../../app/shell/timeline/TimeControls.tsx';
 import { findDialog } from '../../../../app/registry/feature/index.ts';
 import { openNotes } from '../notes.ts';
 import './present.css';
@@ -37,7 +38,6 @@ function closeTopmost(panes: readonly Pane[]): void {
 /** The bar below the stage during a presentation: the clock, the pointers and the way out. */
 export function Present({ panes }: { readonly panes: readonly Pane[] }) {
   const { t } = useTexts('present');
-  const { t: tTimeline } = useTexts('timeline');
   const [look, setLook] = useState<PointerLook | null>(null);
   const toggle = useCallback((wanted: PointerLook) => setLook((now) => (now === wanted ? null : wanted)), []);
   const escape = (): void => closeTopmost(panes);
@@ -47,7 +47,6 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
   useMinText();
   // Another window ends the full screen, not the presentation.
   const showNotes = (): void => (stayOnce(), openNotes());
-  const us = useStore(store().playback, viewUs);
   return (
     <>
       <section className="presenter" aria-label={t('region')}>
@@ -56,9 +55,7 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
         <ColumnToggle />
         <SlidePlace />
         <LectureOffer />
-        <time className="time__clock" role="timer" aria-label={tTimeline('virtualTime')} aria-live="off">
-          {formatVirtual(us)}
-        </time>
+        <Clock />
         <IconButton
           label={`${t('spotlight')} (S)`}
           aria-pressed={look === 'spotlight'}

@@ -1,5 +1,5 @@
 import { createStore, useStore } from 'zustand';
-import { store } from '../../state/index.ts';
+import { store } from './page.ts';
 
 /** The ways of following single messages, other than a story. */
 export const closeLook = createStore(() => ({ isStepping: false, isZoomed: false }));
