@@ -31,8 +31,8 @@ async function dragsDeployment(page: Page): Promise<void> {
   await drag(page, thing(page, 'Deployment'), { x: 600, y: 20 });
   await drag(page, thing(page, 'Deployment'), await middle(page.getByRole('group', { name: 'node-1', exact: true })));
   await page
-    .locator('.notice__code')
-    .filter({ hasText: /^kubectl create deployment web --image=nginx:1.27 --replicas=3$/ })
+    .locator('.card__command')
+    .filter({ hasText: /^create deployment web --image=nginx:1.27 --replicas=3$/ })
     .waitFor();
   // Three of web and two of CoreDNS.
   await expect.poll(async () => (await state(page)).pods).toBe(5);
@@ -52,7 +52,10 @@ async function dragsFaults(page: Page): Promise<void> {
   const notices = page.getByRole('region', { name: 'Notices' });
   // A wire is a target too.
   const bay = (await page.getByRole('group', { name: 'node-1', exact: true }).boundingBox())!;
-  await drag(page, thing(page, 'Cut a link'), { x: bay.x + bay.width / 2, y: bay.y - 20 });
+  const wire = await middle(page.locator('[data-wire^="node-1"] .wire__reach').first());
+  // Repair moves to the top of the list, and the other faults follow it.
+  await page.locator('.rail__row:first-child [data-breakage="repair"]').waitFor();
+  await drag(page, thing(page, 'Cut a link'), { x: wire.x, y: bay.y - 20 });
   await notices.getByText('Cut a network link of node-1.').waitFor();
   await drag(page, thing(page, 'Repair'), await middle(page.getByRole('group', { name: 'node-1', exact: true })));
   await notices.getByText('Restored a network link of node-1.').waitFor();
