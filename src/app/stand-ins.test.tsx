@@ -41,8 +41,8 @@ test("the status says that it can't run an unknown image, and its offer makes th
     </>,
   );
   expect(screen.getByRole('heading', { name: "Kubeglass can't run this image." })).toBeVisible();
-  // The diagnosis loads on demand, and then opens the view of the problem.
-  await waitFor(() => expect(store.view.getState().name).toBe('pod'));
+  // The diagnosis loads on demand, and then offers the view of the problem.
+  await screen.findByRole('button', { name: 'Open the Pod view' });
   await userEvent.click(await screen.findByRole('button', OFFER));
   await wait(10);
   const pod = screen.getByRole('button', { name: 'app' });
@@ -53,7 +53,6 @@ test("the status says that it can't run an unknown image, and its offer makes th
   expect(store.playback.getState().upcoming).toEqual([]);
   const { method, about } = store.marks.lastAct(Infinity)!;
   expect(describeStandIn(method, about, 'en')).toBe(`Using a stand-in for ${UNKNOWN}, with a start-up time of 5 s.`);
-  act(() => store.navigate({ view: 'cluster' }));
   render(<StageText onClose={ignore} />);
   expect(await screen.findByRole('list', { name: 'Pods on node-1' })).toHaveTextContent(/app Running · stand-in/);
 });

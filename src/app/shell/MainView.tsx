@@ -30,7 +30,7 @@ function leaveFailedView(isDrawn: boolean): void {
 }
 
 /** The main area of the page: the stage, or the view that replaces it. Manifests can be dropped on it. */
-export function MainView({ isNarrow, hasGuide = true }: { readonly isNarrow: boolean; readonly hasGuide?: boolean }) {
+export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
   const { t } = useTexts('shell');
   const files = useFileDrop();
   const mode = useStore(pageState, (state) => state.mode);
@@ -56,7 +56,7 @@ export function MainView({ isNarrow, hasGuide = true }: { readonly isNarrow: boo
           <View needsStage={hasStory} isNarrow={isNarrow} />
           <Slot name="overStage" />
         </ErrorBoundary>
-        <Progress hasGuide={hasGuide} />
+        <Progress />
         {files.over && <p className="shell__drop">{t('dropFiles')}</p>}
       </div>
       {isRewound && <ToPresent />}

@@ -35,7 +35,10 @@ function useOpenBar() {
     document.querySelector<HTMLElement>('.phone-bar > * > [aria-expanded="true"]')?.focus();
     setOpen(undefined);
   };
-  useKeyBindings('overlay', { Escape: open && leave });
+  useKeyBindings('overlay', {
+    // A list or a menu of the bar closes first.
+    Escape: open && (() => !document.querySelector('[role=listbox], [role=menu]') && leave()),
+  });
   useEffect(() => {
     if (!open) return undefined;
     const close = (): void => setOpen(undefined);

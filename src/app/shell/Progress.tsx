@@ -1,18 +1,19 @@
 import { useStore } from 'zustand';
 import { ProgressBar } from '../guide/status/ProgressBar.tsx';
 import { useTexts } from '../i18n/index.ts';
-import { store } from '../state/index.ts';
+import { pageState, store } from '../state/index.ts';
 import { startShop } from '../state/start-shop.ts';
 import { Button } from '../ui/Button.tsx';
 
 /** Tells of a long operation over the stage. While a cluster loads, a visible guide has the bar and the way out. */
-export function Progress({ hasGuide }: { readonly hasGuide: boolean }) {
+export function Progress() {
   const { t } = useTexts('shell');
   const progress = useStore(store().playback, ({ progress }) => progress?.what);
   const loading = useStore(store().playback, (state) => state.loading);
+  const isGuideShown = useStore(pageState, (state) => state.isGuideShown);
   if (!progress && !loading) return null;
   const label = loading ? t(`loading.${loading}`) : t(progress === 'start' ? 'preparing' : 'replaying');
-  const isInGuide = hasGuide && loading !== null;
+  const isInGuide = isGuideShown && loading !== null;
   return (
     <div className="progress">
       <span>{label}</span>

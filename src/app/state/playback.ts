@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { Bookmark, ClockState, SavedBranch, OwnBookmark, Topology } from '../../protocol/index.ts';
+import type { Bookmark, ClockState, MessageRecord, SavedBranch, OwnBookmark, Topology } from '../../protocol/index.ts';
 
 /** An inactive timeline branch, left when the user acted in the past. Replaying its log restores it. */
 export interface GhostLane extends SavedBranch {
@@ -85,3 +85,7 @@ export const viewUsEvery =
     Math.floor(viewUs(state) / stepUs) * stepUs;
 
 export const isPast = (state: PlaybackState): boolean => state.playheadUs !== null;
+
+/** Whether a message can be dropped only in another future, because it's seen in the past or has arrived. */
+export const rewindsToDrop = (state: PlaybackState, { fate, receivedUs }: MessageRecord): boolean =>
+  fate !== 'held' && (isPast(state) || receivedUs <= state.nowUs);

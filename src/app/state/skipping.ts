@@ -1,3 +1,4 @@
+import { listsActions } from './act-and-notify.ts';
 import type { Notice } from './notices.ts';
 import type { Store } from './store.ts';
 
@@ -49,7 +50,8 @@ export class Skipper {
     const { skipping, store } = this;
     if (!skipping || nowUs < skipping.wait[0] - 1) return;
     this.cancel();
-    store.tell(skipNotice(skipping, nowUs));
+    // The guide's steps say how much time has passed.
+    if (!listsActions(store)) store.tell(skipNotice(skipping, nowUs));
     if (skipping.plays) store.session.clock({ type: 'play' });
   }
 }

@@ -179,6 +179,10 @@ describe('a session', () => {
       playheadUs: 40_000_000,
       commands: [{ atUs: 31_000_000 }],
     });
+    expect([notices(two.store), two.store.playback.getState().loading]).toEqual([[], 'restoring']);
+    two.host().reset(40_000_000);
+    two.host().frame(40_000_000);
+    await settle();
     expect(notices(two.store).map(({ key }) => key)).toEqual(['restored']);
   });
 

@@ -35,7 +35,7 @@ import { Marks, MAX_BOOKMARKS } from './marks.ts';
 import { StageMotion } from './motion.ts';
 import { Navigation } from './navigation.ts';
 import { createNotices, type Notice } from './notices.ts';
-import { createPlayback } from './playback.ts';
+import { createPlayback, rewindsToDrop } from './playback.ts';
 import { Replay } from './replay.ts';
 import { announceRestore } from './restore.ts';
 import { createSelection, type SelectionStore } from './selection.ts';
@@ -312,10 +312,9 @@ export class Store {
   }
 
   /** Drops a message that was in flight at `atUs`. If it has already arrived, rewinds and drops it in a new branch. */
-  async drop({ id, fate, sentUs, receivedUs, method }: MessageRecord, atUs: number): Promise<void> {
-    const { nowUs, playheadUs } = this.playback.getState();
-    if (fate !== 'held' && (playheadUs !== null || receivedUs <= nowUs))
-      this.seek(Math.min(Math.max(atUs, sentUs), receivedUs - 1));
+  async drop(message: MessageRecord, atUs: number): Promise<void> {
+    const { id, sentUs, receivedUs, method } = message;
+    if (rewindsToDrop(this.playback.getState(), message)) this.seek(Math.min(Math.max(atUs, sentUs), receivedUs - 1));
     await this.actAndNotify({ type: 'fault', fault: 'drop', target: String(id) }, `fault drop ${id} # ${method}`);
   }
 

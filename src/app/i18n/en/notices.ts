@@ -38,7 +38,7 @@ export const notices = {
     retry: 'Apply again',
   },
   paused: 'The clock is paused. Select Play to see this take effect.',
-  forked: 'You changed the cluster at {{time}}, so it continues from there. The original run is kept on the timeline.',
+  forked: 'You changed the cluster at {{time}}, so it continues from there. The original run is under “Other futures”.',
   'import-undone': 'The import was undone. Select Redo to get your objects back.',
   undone: 'Your last change was undone. Select Redo to bring it back.',
   'nothing-to-undo': 'There is nothing to undo.',

@@ -292,6 +292,7 @@ export const stage = {
     catchHint: 'Catch a message (M) to read it, trace its causes or drop it',
     follow: 'Follow its causes',
     drop: 'Drop it',
+    dropRewinds: 'Dropping it rewinds the cluster to this moment.',
     next: 'Next',
     release: 'Release it',
     dropHint: 'Release here to drop the message',

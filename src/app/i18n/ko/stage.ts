@@ -306,6 +306,7 @@ export const stage: Translation<typeof english> = {
     catchHint: '메시지를 잡아(M) 내용을 읽거나, 원인을 추적하거나, 폐기합니다',
     follow: '원인 따라가기',
     drop: '폐기',
+    dropRewinds: '폐기하면 클러스터를 이 시점으로 되감습니다.',
     next: '다음',
     release: '계속 전송',
     dropHint: '여기에 놓으면 메시지가 폐기됩니다',

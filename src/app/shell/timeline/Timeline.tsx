@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import type { Bookmark } from '../../../protocol/index.ts';
 import { clockText, formatVirtual, useTexts } from '../../i18n/index.ts';
@@ -17,6 +17,7 @@ import { useTimeKeys } from './useTimeKeys.ts';
 import { useZoom } from './useZoom.ts';
 import type { Range } from './zoom.ts';
 import './timeline.css';
+import { watchSize } from '../../ui/watch-size.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
 const Lanes = lazy(() => import('./Lanes.tsx').then((module) => module.Lanes));
@@ -67,7 +68,7 @@ export function Timeline() {
           onPointerDown={(event) => scrubFromMarker(event, range)}
         >
           {instruments && <Lanes {...range} />}
-          <Bookmarks {...range} />
+          <Bookmarks {...range} field={field} />
           <OwnBookmarks {...range} />
           <Playhead {...range} presentUs={presentUs} isWhole={isWhole} />
           {isWhole && earliestUs > 0 && <Forgotten earliestUs={earliestUs} />}
@@ -156,8 +157,10 @@ export function ToPresent() {
 const percent = (us: number, { fromUs, toUs }: Range): number => ((us - fromUs) / Math.max(1, toUs - fromUs)) * 100;
 
 const MAX_BOOKMARKS = 40;
-/** Two bookmarks closer than this would cover each other. */
-const APART_PERCENT = 1.2;
+/** Of two bookmarks that are closer than this, one would take the other's clicks. */
+const APART_PX = 16;
+/** The timeline's width until it's measured. */
+const WIDEST_PX = 1_400;
 
 /** A new cluster has started by this time. */
 const STARTED_US = 30_000_000;
@@ -172,7 +175,10 @@ function useStartUpUs(): number {
   return Math.max(setUpUs, Math.min(STARTED_US, firstOwnUs - 1));
 }
 
-function Bookmarks(range: Range) {
+function Bookmarks({ field, ...range }: Range & { readonly field: RefObject<HTMLElement | null> }) {
+  const [width, setWidth] = useState(0);
+  useEffect(() => watchSize(field.current!, ([entry]) => setWidth(entry!.contentRect.width)), [field]);
+  const apartPercent = (100 * APART_PX) / (width || WIDEST_PX);
   const all = useStore(store().playback, (state) => state.bookmarks);
   const hiddenAfterUs = useHiddenAfter();
   const startUpUs = useStartUpUs();
@@ -181,7 +187,7 @@ function Bookmarks(range: Range) {
   for (let index = bookmarks.length - 1; index >= 0 && placed.length < MAX_BOOKMARKS; index--) {
     const left = percent(bookmarks[index]!.atUs, range);
     if (bookmarks[index]!.atUs > hiddenAfterUs) continue;
-    if (left < 0 || left > 100 || placed.some((other) => Math.abs(other.left - left) < APART_PERCENT)) continue;
+    if (left < 0 || left > 100 || placed.some((other) => Math.abs(other.left - left) < apartPercent)) continue;
     placed.push({ index, left });
   }
   return placed

@@ -1,7 +1,10 @@
 import { useEffect, useRef, type CSSProperties } from 'react';
+import { useStore } from 'zustand';
 import type { MarkRecord, SpanRecord } from '../../../protocol/index.ts';
 import { formatSpan, useLanguage, useTexts, whyText } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { FieldChange } from '../../state/index.ts';
+import { rewindsToDrop } from '../../state/playback.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
 import type { MarkerPicker, Caught } from './MarkerPicker.ts';
@@ -19,6 +22,7 @@ export function MessageCard({
   const language = useLanguage();
   const { message } = marker;
   const story = useMessageStory(message);
+  const rewinds = useStore(useAppStore().playback, (state) => rewindsToDrop(state, message));
   const time = formatSpan(message.receivedUs - message.sentUs);
   const fate =
     message.fate === 'held'
@@ -56,6 +60,7 @@ export function MessageCard({
         </p>
       )}
       {out && <p className="token-card__out">{t('messages.dropHint')}</p>}
+      {(out || pinned) && rewinds && <p className="token-card__cause">{t('messages.dropRewinds')}</p>}
       {pinned && catcher && <Actions catcher={catcher} />}
     </div>
   );

@@ -30,7 +30,7 @@ function distanceToCurrent(account: HTMLElement, body: HTMLElement): number {
 /** Whether the text above the list asks the user to do something, which matters more than the next step. */
 function hasTaskAbove(account: HTMLElement): boolean {
   for (let block = account.previousElementSibling; block; block = block.previousElementSibling)
-    if (block.matches('.guide__actions, .guide__code, .guide__fold, .guide__question')) return true;
+    if (block.matches('.guide__actions, .guide__code, .guide__fold, .guide__question, [role=group]')) return true;
   return false;
 }
 
