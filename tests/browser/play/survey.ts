@@ -21,7 +21,13 @@ export function survey(): Survey {
   const CONTROLS =
     'button, a[href], input, select, summary, [role=button], [role=tab], [role=slider], [role^=menuitem], [role=option]';
   // These lie over the page until the user closes them, so only their own controls count.
-  const LAYERS = ['[role=menu], [role=listbox]:not([cmdk-list])', '[role=dialog]', '.phone-bar[data-open=top]'];
+  const LAYERS = [
+    '[role=menu], [role=listbox]:not([cmdk-list])',
+    '[role=dialog]',
+    '.phone-bar[data-open=top]',
+    '.shell--phone > .column:has(.inspector:not([data-tab=overview]))',
+    '.shell--present .view-bar:is(:hover, :focus-within)',
+  ];
   const AREAS = '.notices, .guide, .column__pane, .drawer, .time-bar, .view-bar, main, header';
   const layer = LAYERS.map((one) => [...document.querySelectorAll(one)].at(-1)).find(Boolean) ?? document.body;
   const nameOf = (element: Element): string => {
