@@ -268,7 +268,7 @@ test('with the keyboard', async () => {
   // 50 s of silence.
   await page.getByRole('button', { name: /Skip the wait/ }).waitFor();
   await later('w');
-  await page.getByRole('list', { name: 'What happened' }).getByText('NotReady').first().waitFor();
+  await page.getByText(/^Skipped/).waitFor();
   await later(',');
 
   await page.getByRole('slider', { name: 'Timeline' }).focus();

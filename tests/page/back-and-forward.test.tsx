@@ -1,9 +1,9 @@
 // The browser's Back and Forward buttons, the logo, and a reload.
-import { screen, waitFor } from '@testing-library/react';
-import { expect, test, vi } from 'vitest';
+import { screen, waitFor, within } from '@testing-library/react';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { entryIn } from '../../src/app/shell/history/place.ts';
 import { store } from '../../src/app/state/index.ts';
-import { openApp } from '../harness/app.tsx';
+import { openApp, phone } from '../harness/app.tsx';
 import { captionShows, click, find, inspector, press, region, shows } from '../harness/app/find.ts';
 import { InProcessWorker } from '../harness/app/worker.ts';
 
@@ -121,6 +121,46 @@ test('the logo opens the first screen, and Back returns to the saved cluster onl
   await app.wait(300);
   await app.go('back');
   expect([index(), wanted()]).toEqual([1, 4]);
+  await press('Open the previous cluster');
+  await waitFor(() => expect(wanted()).toBe(5));
+});
+
+test("after the logo in a lesson, Back leads through the lesson to the user's cluster", async () => {
+  const app = await openShop();
+  await app.command(scaleTo(5));
+  await click('tab', 'Learn');
+  await press(/^Lesson 1\b/, await region('Chapters'));
+  await shows('1 of 12');
+  await app.wait(1_000);
+  await press('Kubeglass');
+  await captionShows('What happens when a server dies?');
+  await app.go('back');
+  await shows('1 of 12');
+  await app.wait(1_000);
+  await app.go('back');
+  await waitFor(() => expect(wanted()).toBe(5));
+});
+
+test('on a phone, Back closes a menu or the terminal, and typed YAML outlasts its dialog', async () => {
+  const app = await openApp({ first: true, hash: '', size: phone });
+  const media = matchMedia;
+  vi.stubGlobal('matchMedia', (query: string) => (query === '(pointer: coarse)' ? { matches: true } : media(query)));
+  onTestFinished(() => void vi.stubGlobal('matchMedia', media));
+  await press('Menu');
+  await press('More');
+  await screen.findByRole('menu');
+  await app.go('back');
+  expect([index(), screen.queryByRole('menu')]).toEqual([0, null]);
+  expect(await find('button', 'Menu')).toHaveAttribute('aria-expanded', 'false');
+  await click('tab', 'Terminal', document.querySelector<HTMLElement>('.phone-bar')!);
+  await app.go('back');
+  expect([index(), store().settings.getState().drawerOpen]).toEqual([0, false]);
+
+  await press('Try your own YAML');
+  await app.user.type(await within(await screen.findByRole('dialog')).findByRole('textbox'), 'kind: Pod');
+  await app.go('back');
+  await app.go('forward');
+  expect(await within(await screen.findByRole('dialog')).findByRole('textbox')).toHaveValue('kind: Pod');
 });
 
 test("an embedded page doesn't touch the history of the page around it", async () => {

@@ -19,9 +19,8 @@ test('skip a wait, undo the fault, compare the two futures and redo', async () =
   // Until the guide catches up, its button skips the earlier wait for NotReady.
   await shows(/will be evicted \(deleted\)/);
   await press(/Skip the wait/);
-  await shows(/evicts/, await find('list', 'What happened'));
+  await screen.findByText(/^Skipped .*web-/);
   expect((await app.state()).nowMs).toBeGreaterThan(faultMs + 340_000);
-  expect(screen.queryByText(/^Skipped/)).toBeNull();
   await app.command({ type: 'pause' });
 
   await app.user.keyboard('{Control>}z{/Control}');

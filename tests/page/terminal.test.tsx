@@ -2,7 +2,7 @@ import { EditorView } from '@codemirror/view';
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openApp, type App } from '../harness/app.tsx';
-import { find, press, region, shows } from '../harness/app/find.ts';
+import { click, find, press, region, shows } from '../harness/app/find.ts';
 import { openTerminal, pressKey, prompted, terminalShows, terminalText, typeKeys } from '../harness/app/terminal.ts';
 
 async function openAtPrompt(): Promise<App> {
@@ -145,6 +145,9 @@ test("a notice's command can be put at the prompt, where it waits for Enter", as
   const app = await openApp();
   await app.command({ type: 'speed', speed: 20 });
   await app.command({ type: 'kubectl', line: 'create deployment web --image=nginx:1.27' });
+  // While the guide is hidden, a notice confirms the command.
+  await press('More');
+  await click('menuitem', 'Hide the guide');
   (await find('button', /^web-/, await find('region', 'Stage'))).focus();
   await app.user.keyboard('{Delete}');
   await press(/^kubectl delete pod web-/, await region(/^Notices/));

@@ -1,8 +1,9 @@
 import { useStore } from 'zustand';
 import { usePullableNode } from '../guide/status/usePullableNode.ts';
 import { useTexts } from '../i18n/index.ts';
+import { classNames } from '../stage/class-names.ts';
 import { PullHintContext } from '../stage/nodes/PullHint.tsx';
-import { isPast, navigate, pageState, store, useConcealed } from '../state/index.ts';
+import { navigate, pageState, store, useConcealed } from '../state/index.ts';
 import { Button, ErrorBoundary } from '../ui/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { Stage } from '../views/frame/Stage.tsx';
@@ -10,7 +11,7 @@ import { HiddenInChallenge } from './HiddenInChallenge.tsx';
 import { Progress } from './Progress.tsx';
 import { ToPresent } from './timeline/Timeline.tsx';
 import { useFileDrop } from './useFileDrop.ts';
-import { useOpenSources } from '../registry/feature/index.ts';
+import { useIsRewound } from './useIsRewound.ts';
 import { Slot } from '../registry/feature/Slot.tsx';
 
 const Explore = lazy(() => import('../views/explore/Explore.tsx').then((module) => module.Explore));
@@ -30,20 +31,21 @@ function leaveFailedView(isDrawn: boolean): void {
 }
 
 /** The main area of the page: the stage, or the view that replaces it. Manifests can be dropped on it. */
-export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
+export function MainView({ isNarrow, isPhone }: { readonly isNarrow: boolean; readonly isPhone: boolean }) {
   const { t } = useTexts('shell');
   const files = useFileDrop();
   const mode = useStore(pageState, (state) => state.mode);
   const view = useStore(store().view, ({ name }) => name);
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
-  const hasScene = useStore(store().storyPlayer.state, ({ scene }) => scene !== null);
-  const isNarrated = useOpenSources().some(({ role }) => role === 'story');
-  // Stories and slides move through the past by themselves.
-  const isRewound = useStore(store().playback, isPast) && !isNarrated && !hasScene;
+  const isRewound = useIsRewound();
+  // The cluster that is still drawn is about to be replaced.
+  const isLeaving = useStore(store().playback, (now) => now.ready && (now.loading ?? now.progress?.what === 'start'));
   return (
     <main className="shell__stage" {...files.handlers}>
       <Slot name="aboveStage" />
-      <div className={`shell__view ${isRewound ? 'shell__view--past' : ''}`}>
+      <div
+        className={classNames('shell__view', isRewound && 'shell__view--past', !!isLeaving && 'shell__view--leaving')}
+      >
         <ErrorBoundary
           part="stage"
           resetKey={`${mode} ${view}`}
@@ -59,7 +61,7 @@ export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
         <Progress />
         {files.over && <p className="shell__drop">{t('dropFiles')}</p>}
       </div>
-      {isRewound && <ToPresent />}
+      {isRewound && !isPhone && <ToPresent />}
     </main>
   );
 }

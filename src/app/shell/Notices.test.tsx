@@ -152,7 +152,7 @@ test('a confirmation doesn’t hide news, whose time has no milliseconds', async
     store.tell({ tone: 'info', key: 'forked', params: { us: 80_123_000 } });
     store.tell({ tone: 'done', key: 'done', params: {}, code: 'kubectl delete pod web' });
   });
-  expect(screen.getByText(/^You changed the cluster at 1:20, /)).toBeVisible();
+  expect(screen.getByText(/^You ran a command at 1:20, /)).toBeVisible();
 });
 
 test('the notice about a slow download closes when the clock moves again', async () => {

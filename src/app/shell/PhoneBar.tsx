@@ -4,9 +4,12 @@ import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import { navigate, pageState, store, useLocked, viewUsEvery } from '../state/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../ui/index.ts';
+import { openMenus, useOverlay } from '../ui/overlays.ts';
 import { closePane, showGuide } from './column/panes.ts';
 import { Logo } from './Logo.tsx';
 import { Clock, PlayPause } from './timeline/TimeControls.tsx';
+import { ToPresent } from './timeline/Timeline.tsx';
+import { useIsRewound } from './useIsRewound.ts';
 import './phone.css';
 
 /** The bars of a larger screen. A phone shows one of them at a time, when asked. */
@@ -37,8 +40,9 @@ function useOpenBar() {
   };
   useKeyBindings('overlay', {
     // A list or a menu of the bar closes first.
-    Escape: open && (() => !document.querySelector('[role=listbox], [role=menu]') && leave()),
+    Escape: open && (() => openMenus.getState().length <= 1 && leave()),
   });
+  useOverlay(openMenus, open !== undefined, leave);
   useEffect(() => {
     if (!open) return undefined;
     const close = (): void => setOpen(undefined);
@@ -67,6 +71,7 @@ export function PhoneBar({ hasDrawer, children }: PhoneBarProps) {
   const [open, setOpen] = useOpenBar();
   const view = useStore(store().view, ({ name }) => name);
   const isStage = useStore(pageState, ({ mode }) => mode === 'stage');
+  const isRewound = useIsRewound();
   const hasHours = useStore(store().playback, (state) => viewUsEvery(3_600_000_000)(state) > 0);
   const toggle = (bar: Bar) => ({
     'aria-expanded': open === bar,
@@ -80,6 +85,7 @@ export function PhoneBar({ hasDrawer, children }: PhoneBarProps) {
         </IconButton>
         {children}
         <Logo className="phone-bar__brand" />
+        {isRewound && <ToPresent />}
         {isStage ? (
           <Button look="quiet" className="phone-bar__view" aria-description={t('phone.view')} {...toggle('view')}>
             <span>{tViews(`name.${view}`)}</span>

@@ -96,7 +96,7 @@ function Frame() {
       {isPhone ? <PhoneBar hasDrawer={panes.includes('drawer')}>{topBar}</PhoneBar> : topBar}
       <Slot name="belowTopBar" />
       <Column panes={panes} screen={screen} notices={!isCollapsed && notices} />
-      <MainView isNarrow={screen.isNarrow} />
+      <MainView isNarrow={screen.isNarrow} isPhone={isPhone} />
       {isCollapsed && (
         <section className="column-strip" aria-label={t('collapsedColumn')}>
           <GuideLink isCollapsed />

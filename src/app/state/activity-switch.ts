@@ -4,6 +4,7 @@
  */
 import type { SessionFile } from '../../protocol/index.ts';
 import { hasLesson, markCluster, type Activity, type Entry, type OpenCluster } from './activity.ts';
+import type { StartOptions } from './session/index.ts';
 import type { Store } from './store.ts';
 import { startSession, whenLoaded } from './waiting.ts';
 
@@ -105,13 +106,13 @@ async function returnToOwnCluster(store: Store): Promise<void> {
 }
 
 /** Returns to a cluster that was left earlier, including anything that the user has done in it since. */
-export async function returnToCluster(store: Store, cluster: OpenCluster): Promise<void> {
+export async function returnToCluster(store: Store, cluster: OpenCluster, options?: StartOptions): Promise<void> {
   const { session } = store;
   const { place } = cluster;
   if (place === undefined) return store.open('');
   // A session without any work in it isn't kept.
   const isKept = (await session.saved.list()).some(({ id }) => id === place);
-  if (!isKept || !(await session.startSaved(place))) store.start(cluster.session);
+  if (!isKept || !(await session.startSaved(place, options))) session.start(cluster.session, options);
 }
 
 async function reopen(store: Store, { session, place, wasPlaying }: OpenCluster): Promise<boolean> {

@@ -109,7 +109,8 @@ export class Branches {
       [...playback.getState().ghosts, ghost],
       commands.filter(({ atUs }) => atUs <= playheadUs),
     );
-    this.store.tell({ tone: 'info', key: 'forked', params: { us: playheadUs } });
+    const action = { label: 'goBack', run: () => void this.returnTo(ghost.id) } as const;
+    this.store.tell({ tone: 'info', key: 'forked', params: { us: playheadUs }, action });
   }
 
   /** Replays the log to a time that is no longer in the page's history, and keeps the present as another branch. */

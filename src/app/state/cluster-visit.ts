@@ -1,4 +1,4 @@
-// A cluster that the user opens from the page is a place to go back from, until they do something in it.
+// A cluster that the user opens from the page is a place to go back from.
 import { createStore } from 'zustand/vanilla';
 import type { SessionFile } from '../../protocol/index.ts';
 import { markCluster, type OpenCluster } from './activity.ts';
@@ -24,20 +24,31 @@ export function noteVisit(store: Store, to: SessionFile): void {
   if (!store.session.isServed && seed !== to.seed) visits.setState({ [to.seed]: { from: markCluster(store), to } });
 }
 
-/** The seed of the open cluster, if it's visited and the user hasn't done anything in it. */
-export function currentVisit({ session: { wanted } }: Store): string | undefined {
-  const visit = visits.getState()[wanted.seed];
-  return visit && isUnchanged(wanted, visit.to) ? wanted.seed : undefined;
-}
+/** The seed of the open cluster, if the user came to it from another one and hasn't gone back yet. */
+export const currentVisit = ({ session: { wanted } }: Store): string | undefined =>
+  visits.getState()[wanted.seed]?.to.seed;
 
-/** Goes forward to the visit with this seed, or else back from the current one. It never leaves work behind. */
+/**
+ * Goes forward to the visit with this seed, or else back from the current one. A cluster with new work in it stays
+ * open, because leaving it would look like undoing that work. A notice then offers the way back.
+ */
 export async function moveToVisit(store: Store, seed: string | undefined): Promise<void> {
+  const { session } = store;
   const [next, current] = [seed, currentVisit(store)].map((one) => visits.getState()[one ?? '']);
-  if (next && isUnchanged(store.session.wanted, next.from.session)) return store.start(next.to);
+  if (next && isUnchanged(session.wanted, next.from.session)) return store.start(next.to);
   if (!current) return;
   store.forget(({ key }) => key === 'session-kept');
   // The visited cluster may still be starting.
-  if (store.session.saved.present === current.from.place) return store.session.cancel();
+  if (session.saved.present === current.from.place) return session.cancel();
   const { returnToCluster } = await import('./activity-switch.ts');
-  await returnToCluster(store, current.from);
+  const goBack = (): Promise<void> => returnToCluster(store, current.from, { immediate: true });
+  // Saving makes it the user's own cluster again, before a lesson can take its place.
+  if (isUnchanged(session.wanted, current.to)) return goBack().then(() => session.saveNow());
+  visits.setState({ [current.to.seed]: undefined });
+  store.tell({
+    tone: 'info',
+    key: 'cluster-stays',
+    params: {},
+    action: { label: 'openPrevious', run: () => void goBack() },
+  });
 }

@@ -23,6 +23,7 @@ export interface Notice {
       | 'undo'
       | 'goBack'
       | 'open'
+      | 'openPrevious'
       | 'tryAgain'
       | 'import'
       | 'details'

@@ -1,4 +1,5 @@
 import { fullVersion, type HangReport } from '../../protocol/index.ts';
+import { hasLesson } from './activity.ts';
 import { offerUpdate } from './update-offer.ts';
 import type { Session, SessionNotice } from './session/index.ts';
 import type { Notice } from './notices.ts';
@@ -14,6 +15,8 @@ export function notifySessionEvent(notice: SessionNotice, store: Store): void {
     case 'restored':
       return tell({ tone: 'info', key: 'restored', params: { us: notice.atUs } });
     case 'kept': {
+      // Leaving the lesson leads back to that cluster.
+      if (hasLesson(store.activity.current) && !session.keeper.hasFailed) return;
       const run = (): void => void session.startSaved(notice.id);
       const key = session.keeper.hasFailed ? 'session-held' : 'session-kept';
       return tell({ tone: 'info', key, params: {}, action: { label: 'goBack', run } });

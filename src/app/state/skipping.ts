@@ -50,8 +50,8 @@ export class Skipper {
     const { skipping, store } = this;
     if (!skipping || nowUs < skipping.wait[0] - 1) return;
     this.cancel();
-    // The guide's steps say how much time has passed.
-    if (!listsActions(store)) store.tell(skipNotice(skipping, nowUs));
+    // Once the clock runs on, the guide's next step says how much time has passed.
+    if (!skipping.plays || !listsActions(store)) store.tell(skipNotice(skipping, nowUs));
     if (skipping.plays) store.session.clock({ type: 'play' });
   }
 }

@@ -104,7 +104,7 @@ export class Store {
     this.session.follow({
       replaced: () => {
         this.playback.setState({ ghosts: [] });
-        this.forget(({ key, failed }) => key === 'astray' || failed);
+        this.forget(({ key, failed }) => /^(astray|restored|forked|undone|cluster-stays)$/.test(key) || failed);
       },
       loading: (isSaved) => {
         this.playback.setState({ loading: isSaved ? 'restoring' : 'starting', progress: null });

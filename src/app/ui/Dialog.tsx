@@ -1,7 +1,9 @@
 import { Dialog as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { AboveDialogs } from './above-dialogs.ts';
-import { useListedDialog } from './open-dialogs.ts';
+import { IconButton } from './Button.tsx';
+import { Icon } from './Icon.tsx';
+import { openDialogs, useOverlay } from './overlays.ts';
 
 export interface DialogProps {
   readonly open: boolean;
@@ -14,10 +16,13 @@ export interface DialogProps {
   /** As wide as the page allows: for tables. */
   readonly wide?: boolean;
   readonly className?: string;
+  /** Adds a button with this name in the corner, for a dialog that has no other way to close it. */
+  readonly closeLabel?: string;
 }
 
-export function Dialog({ open, onClose, onEscape, title, text, children, wide = false, className = '' }: DialogProps) {
-  useListedDialog(open, onClose);
+export function Dialog(props: DialogProps) {
+  const { open, onClose, onEscape, title, text, children, wide = false, className = '', closeLabel } = props;
+  useOverlay(openDialogs, open, onClose);
   return (
     <Radix.Root open={open} onOpenChange={(next) => next || onClose()}>
       <Radix.Portal>
@@ -30,6 +35,11 @@ export function Dialog({ open, onClose, onEscape, title, text, children, wide = 
           <Radix.Title className="dialog__title">{title}</Radix.Title>
           {text !== undefined && <Radix.Description className="dialog__text">{text}</Radix.Description>}
           {children}
+          {closeLabel && (
+            <IconButton label={closeLabel} className="dialog__close" onClick={onClose}>
+              <Icon name="close" />
+            </IconButton>
+          )}
           <AboveDialogs />
         </Radix.Content>
       </Radix.Portal>

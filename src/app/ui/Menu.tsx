@@ -1,6 +1,7 @@
 import { DropdownMenu as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { MenuScroll } from './MenuScroll.tsx';
+import { openMenus, useMenuState, useOverlay } from './overlays.ts';
 import { portalHost } from './portal-host.ts';
 
 /** A menu entry. `shortcut` is shown on the right, such as `Del`. */
@@ -31,7 +32,7 @@ export interface MenuProps {
 
 export function Menu({ items, children, align = 'start', defaultOpen = false }: MenuProps) {
   return (
-    <Radix.Root modal={false} defaultOpen={defaultOpen}>
+    <Radix.Root modal={false} {...useMenuState(defaultOpen)}>
       <Radix.Trigger asChild>{children}</Radix.Trigger>
       <Radix.Portal container={portalHost()}>
         <Radix.Content className="menu" align={align} sideOffset={6} collisionPadding={8}>
@@ -59,6 +60,7 @@ export function MenuAt({
   readonly label: string;
   readonly onClose: () => void;
 }) {
+  useOverlay(openMenus, true, onClose);
   return (
     <Radix.Root open modal={false} onOpenChange={(open) => open || onClose()}>
       <Radix.Trigger asChild>

@@ -1,5 +1,6 @@
 import { Select as Radix } from 'radix-ui';
 import { useState } from 'react';
+import { useMenuState } from './overlays.ts';
 import { portalHost } from './portal-host.ts';
 import { Icon } from './Icon.tsx';
 import { MoreLabel } from './MenuScroll.tsx';
@@ -35,8 +36,14 @@ export function Select({
   // Each option is a dozen components, so render them only on hover or focus. That is still in time for typeahead.
   const [reached, setReached] = useState(defaultOpen);
   const reach = (): void => setReached(true);
+  const { open, onOpenChange } = useMenuState(defaultOpen);
   return (
-    <Radix.Root defaultOpen={defaultOpen} value={value} onValueChange={onChange} onOpenChange={reach}>
+    <Radix.Root
+      open={open}
+      value={value}
+      onValueChange={onChange}
+      onOpenChange={(next) => (reach(), onOpenChange(next))}
+    >
       <Radix.Trigger className={`button select ${className}`} aria-label={label} onFocus={reach} onPointerEnter={reach}>
         <Radix.Value placeholder={placeholder}>{options.find((option) => option.value === value)?.label}</Radix.Value>
         <Radix.Icon>

@@ -1,6 +1,7 @@
 import { Popover } from 'radix-ui';
 import { Fragment, type ReactNode } from 'react';
 import { useLanguage } from '../../i18n/index.ts';
+import { useMenuState } from '../../ui/overlays.ts';
 import { portalHost } from '../../ui/portal-host.ts';
 import { glossed, type Term } from './terms.ts';
 import './glossary.css';
@@ -32,7 +33,7 @@ export function Glossed({ text, renderText = (plain) => plain }: GlossedProps) {
 
 function Word({ text, term }: { readonly text: string; readonly term: Term }) {
   return (
-    <Popover.Root>
+    <Popover.Root {...useMenuState()}>
       <Popover.Trigger className="term">{text}</Popover.Trigger>
       <Popover.Portal container={portalHost()}>
         <Popover.Content

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { formatVirtual, useTexts } from '../../i18n/index.ts';
+import { clockText, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { hasWork } from '../../state/session/user-work.ts';
 import { startShop } from '../../state/start-shop.ts';
@@ -27,7 +27,7 @@ export function useLoadingStep(isLoading: boolean): GuideDocument['step'] | unde
   const loading = useStore(playback, (state) => state.loading) ?? (store().options.attach ? 'connecting' : 'starting');
   if (!useHasLasted(isLoading, QUIET_MS)) return undefined;
   const isRestoring = loading === 'restoring';
-  const time = formatVirtual(session.file.playheadUs).slice(0, -4);
+  const time = clockText(session.file.playheadUs);
   const startFresh = { label: t('loading.startFresh'), run: () => startShop(store()) };
   const blocks = compact<Block>(
     ...paragraphs(isRestoring ? t('loading.restoringText', { time }) : undefined),

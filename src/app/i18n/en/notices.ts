@@ -38,7 +38,8 @@ export const notices = {
     retry: 'Apply again',
   },
   paused: 'The clock is paused. Select Play to see this take effect.',
-  forked: 'You changed the cluster at {{time}}, so it continues from there. The original run is under “Other futures”.',
+  forked:
+    'You ran a command at {{time}}, so the cluster continues from there. The original run is under “Other futures”.',
   'import-undone': 'The import was undone. Select Redo to get your objects back.',
   undone: 'Your last change was undone. Select Redo to bring it back.',
   'nothing-to-undo': 'There is nothing to undo.',
@@ -60,6 +61,8 @@ export const notices = {
     'progress-deadline': 'Skipped {{span}}: the rollout of {{name}} has reached its deadline.',
   },
   restored: 'Your cluster is back as you left it, with its clock at {{time}}.',
+  'cluster-stays': 'This cluster stays open, because Back never undoes your commands.',
+  openPrevious: 'Open the previous cluster',
   'session-kept': 'Your previous cluster is saved in Sessions.',
   'session-held': 'Your previous cluster stays in Sessions until you close this page.',
   'slides-kept': 'Your previous slides are saved in Sessions as a backup.',

@@ -41,6 +41,8 @@ export class BrowserHistory {
     const { signal } = stopped;
     for (const type of GESTURES) addEventListener(type, () => (this.hasGesture = true), { capture: true, signal });
     addEventListener('popstate', () => this.arrive(), { signal });
+    // Some parts count only in a small window.
+    addEventListener('resize', () => ((this.hasGesture &&= this.awaited !== undefined), this.schedule()), { signal });
     const stops = [
       ...[store().view, pageState].map((source) => source.subscribe(this.schedule)),
       ...this.parts.flatMap(({ name, read, sources }) =>
@@ -71,8 +73,8 @@ export class BrowserHistory {
     const step = this.hasGesture && this.stepTo(here);
     if (step) {
       this.hasGesture = false;
-      // A dialog is a way to somewhere, so that place takes its entry.
-      const replaces = overlay === 'dialog' && here.open['dialog'] !== entry.open['dialog'];
+      // A menu or a dialog is a way to somewhere, so that place takes its entry.
+      const replaces = overlay === 'menu' || (overlay === 'dialog' && here.open[overlay] !== entry.open[overlay]);
       this.write(replaces ? 'replaceState' : 'pushState', { ...here, ...step, index: replaces ? index : index + 1 });
     } else if (isClosed) this.go(index - 1);
     else if (!isSamePlace(here, entry)) this.write('replaceState', { ...entry, ...here });
@@ -84,10 +86,10 @@ export class BrowserHistory {
     const parts = this.parts.filter(({ name }) => changed.includes(name));
     const isNewView = store().navigation.isChosen && !isSameView(here, this.entry) && here.open[DETOUR] === undefined;
     if (isNewView || parts.some(({ isOverlay }) => !isOverlay)) return {};
-    const opened = parts.find(({ name }) => here.open[name] !== undefined);
-    if (!opened) return false;
-    // Selecting one pod after another is one step.
-    return opened.name === 'inspector' && this.entry.open['inspector'] !== undefined ? false : { overlay: opened.name };
+    const opened = parts.find(
+      ({ name, addsEntry }) => here.open[name] !== undefined && (addsEntry?.(this.entry.open[name]) ?? true),
+    );
+    return opened ? { overlay: opened.name } : false;
   }
 
   private write(method: 'pushState' | 'replaceState', entry: Entry): void {

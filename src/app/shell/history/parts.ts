@@ -8,7 +8,8 @@ import {
   type Settings,
   type Target,
 } from '../../state/index.ts';
-import { openDialogs } from '../../ui/open-dialogs.ts';
+import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
+import { closeOverlays, openDialogs, openMenus } from '../../ui/overlays.ts';
 import { closePane, openRail } from '../column/panes.ts';
 import { DETOUR } from './browser-history.ts';
 import type { PlacePart } from './place.ts';
@@ -18,13 +19,28 @@ const flag = (isOpen: boolean): '' | undefined => (isOpen ? '' : undefined);
 /** A slide selects things and starts stories by itself. */
 const showsSlide = (): boolean => store().deck.state.getState().shown;
 
-/** Closes the dialogs above the first `kept`, as their own Close buttons would. */
-const closeDialogs = (kept: number): void =>
-  openDialogs
-    .getState()
-    .slice(kept)
-    .reverse()
-    .forEach((close) => close());
+/** With a mouse, nobody closes a menu with Back, and an entry would take the place of those that Forward leads to. */
+const menu: PlacePart = {
+  name: 'menu',
+  isOverlay: true,
+  addsEntry: () => matchMedia('(pointer: coarse)').matches,
+  sources: () => [openMenus],
+  read: () => flag(openMenus.getState().length > 0),
+  show: () => closeOverlays(openMenus),
+};
+
+/** In a small window, the terminal and the other panels take the guide's place. */
+const drawer: PlacePart = {
+  name: 'drawer',
+  isOverlay: true,
+  sources: () => [store().settings],
+  read: () => (hasRoomUnderStage() ? undefined : flag(store().settings.getState().drawerOpen && !showsSlide())),
+  show: (value) =>
+    hasRoomUnderStage() ||
+    store()
+      .settings.getState()
+      .change({ drawerOpen: value !== undefined }),
+};
 
 /** A dialog that belongs to a component has no name, so Forward can't open it. */
 const dialog: PlacePart = {
@@ -32,7 +48,7 @@ const dialog: PlacePart = {
   isOverlay: true,
   sources: () => [pageState, openDialogs],
   read: () => pageState.getState().dialog ?? flag(openDialogs.getState().length > 0),
-  show: (name) => (closeDialogs(0), navigate({ dialog: name ? (name as DialogName) : null })),
+  show: (name) => (closeOverlays(openDialogs), navigate({ dialog: name ? (name as DialogName) : null })),
 };
 
 const innerDialog: PlacePart = {
@@ -40,7 +56,7 @@ const innerDialog: PlacePart = {
   isOverlay: true,
   sources: () => [openDialogs],
   read: () => flag(openDialogs.getState().length > 1),
-  show: () => closeDialogs(1),
+  show: () => closeOverlays(openDialogs, 1),
 };
 
 const presentation: PlacePart = {
@@ -78,6 +94,8 @@ const comparison: PlacePart = {
 const inspector: PlacePart = {
   name: 'inspector',
   isOverlay: true,
+  // Selecting one pod after another is one step.
+  addsEntry: (before) => before === undefined,
   sources: () => [store().selection],
   read: () => {
     const { selected } = store().selection.getState();
@@ -127,11 +145,13 @@ const visit: PlacePart = {
 
 /** The page's own parts, from the topmost to the lowest. The features' parts lie below them. */
 export const pageParts: readonly PlacePart[] = [
+  menu,
   innerDialog,
   dialog,
   presentation,
   inspector,
   rail,
+  drawer,
   story,
   comparison,
   detour,

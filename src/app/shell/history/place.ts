@@ -6,6 +6,8 @@ export interface PlacePart {
   readonly name: string;
   /** It lies over the page. Closing it removes the entry that opening it added, so Back doesn't open it again. */
   readonly isOverlay?: boolean;
+  /** Whether opening an overlay adds an entry, given what it showed before. By default it does. */
+  readonly addsEntry?: (before: string | undefined) => boolean;
   /** The stores that `read` depends on. */
   readonly sources: () => readonly { subscribe(listener: () => void): () => void }[];
   /** What is open, or undefined if nothing is. */

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { exportFile } from '../../export/exports.ts';
 import type { SavedSession } from '../../state/session/index.ts';
-import { formatVirtual, useLanguage, useTexts } from '../../i18n/index.ts';
+import { clockText, useLanguage, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
@@ -84,7 +84,7 @@ function Facts({
       <strong>{title}</strong>
       <span>
         {present ? t('present') : time} · {t('facts', { count: nodes })} · {t('commands', { count: commands })} ·{' '}
-        <span className="mono">{formatVirtual(playheadUs)}</span>
+        <span className="mono">{clockText(playheadUs)}</span>
       </span>
       {slides.length > 0 && (
         <span className="sessions__detail">{t('slides', { count: slides.length, first: slides[0]! })}</span>

@@ -12,7 +12,7 @@ import './sessions.css';
 
 /** Lists the sessions saved in this browser and lets the user import one from a file. */
 export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
-  const { t } = useTexts('sessions');
+  const [{ t }, { t: tShell }] = [useTexts('sessions'), useTexts('shell')];
   const { saved, keeper } = store().session;
   const isSaving = !keeper.hasFailed && canSaveWork();
   const [list, setList] = useState<readonly SavedSession[]>([]);
@@ -20,7 +20,14 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
   const refresh = useCallback(() => saved.list().then(setList, (error: unknown) => setProblem(String(error))), [saved]);
   useEffect(() => void store().session.saveNow().then(refresh), [refresh]);
   return (
-    <Dialog open onClose={onClose} title={t('title')} text={t(isSaving ? 'text' : 'notSaved')} className="sessions">
+    <Dialog
+      open
+      onClose={onClose}
+      title={t('title')}
+      text={t(isSaving ? 'text' : 'notSaved')}
+      className="sessions"
+      closeLabel={tShell('close')}
+    >
       {problem !== undefined && (
         <p className="sessions__problem" role="alert">
           {t('unreadable', { message: problem })}

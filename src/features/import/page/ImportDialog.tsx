@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { navigate, pageState, store } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { sourcesOf } from '../../../app/ui/dropped-files.ts';
-import { Icon, IconButton } from '../../../app/ui/index.ts';
 import { openImport } from './open.ts';
 import { Preview } from './Preview.tsx';
 import { importText, Start } from './Start.tsx';
@@ -13,6 +13,9 @@ import './import.css';
 
 /** Longer text skips the text field, which would be slow to lay it out. */
 const MAX_FIELD_LENGTH = 50_000;
+
+/** What the user has typed outlasts the dialog, which Back or Escape closes easily. */
+const typedText = createStore<string>()(() => '');
 
 function onDrop(event: DragEvent): void {
   const sources = event.dataTransfer ? sourcesOf(event.dataTransfer) : [];
@@ -45,7 +48,7 @@ export function ImportDialog() {
   const sources = useStore(pageState, (state) => state.droppedFiles);
   const [shown, setShown] = useState({ sources, key: 0 });
   if (shown.sources !== sources) setShown({ sources, key: shown.key + 1 });
-  const [text, setText] = useState('');
+  const text = useStore(typedText);
   const [opener] = useState(document.activeElement);
   useEffect(pauseBehind, []);
   useEffect(() => {
@@ -61,15 +64,19 @@ export function ImportDialog() {
     setTimeout(() => opener instanceof HTMLElement && opener.focus());
   };
   return (
-    <Dialog open onClose={close} title={t('title')} text={sources ? undefined : t('intro')} className="import">
+    <Dialog
+      open
+      onClose={close}
+      title={t('title')}
+      text={sources ? undefined : t('intro')}
+      className="import"
+      closeLabel={t('close')}
+    >
       {sources ? (
         <Preview key={shown.key} runner={runner} sources={sources} onClose={close} />
       ) : (
-        <Start text={text} onText={setText} />
+        <Start text={text} onText={(typed) => typedText.setState(typed, true)} />
       )}
-      <IconButton label={t('close')} className="import__close" onClick={close}>
-        <Icon name="close" />
-      </IconButton>
     </Dialog>
   );
 }

@@ -20,6 +20,8 @@ function distanceToCurrent(account: HTMLElement, body: HTMLElement): number {
   if (!current) return 0;
   const { top, bottom } = body.getBoundingClientRect();
   const title = body.querySelector('.guide__title')?.getBoundingClientRect().bottom ?? top;
+  // The explanation above the list stays in view for as long as the current step does.
+  if (body.scrollTop === 0 && current.getBoundingClientRect().bottom <= bottom) return 0;
   const last = current.nextElementSibling ?? current;
   return distanceTo(
     { top: current.getBoundingClientRect().top, bottom: last.getBoundingClientRect().bottom },

@@ -9,6 +9,7 @@ import { ExamList } from '../exams/ExamList.tsx';
 import { ReviewOffer } from '../review/ReviewOffer.tsx';
 import { OpenLesson } from '../view.ts';
 import { ChapterPicture } from './ChapterPicture.tsx';
+import { allUnfinished } from '../stored-unfinished.ts';
 import { CourseLinks } from './CourseLinks.tsx';
 import { chapterStatus, goToLesson, markOf, useCourse, type Course } from './useCourse.ts';
 import './course-list.css';
@@ -54,7 +55,7 @@ function UpNext({ course: { finished, next } }: { readonly course: Course }) {
   const { t } = useTexts('lesson');
   const language = useLanguage();
   const done = countFinished(lessons, finished);
-  const isNew = done === 0 && next === lessons[0];
+  const isNew = done === 0 && next === lessons[0] && !allUnfinished().some(({ lesson }) => lesson === next?.id);
   return (
     <div className="course__next">
       <p className="course__count">

@@ -11,7 +11,7 @@ export type Moment = Pick<
 /** Decides when to pause and resume the clock during a presentation. */
 export class Stillness {
   /** True if this class paused the clock and it hasn't resumed since. */
-  private stands = false;
+  stands = false;
   /** True if the next resume is caused by a command. */
   private obeys = false;
   private commandUs = 0;
