@@ -1,6 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { markCluster } from '../../src/app/state/activity.ts';
-import { leaveActivity, returnToCluster, stayInCluster } from '../../src/app/state/activity-switch.ts';
+import { leaveActivity, markCluster, returnToCluster, stayInCluster } from '../../src/app/state/activity-switch.ts';
 import type { Activity, Store } from '../../src/app/state/index.ts';
 import { isLoaded, when, whenLoaded } from '../../src/app/state/waiting.ts';
 import { ownSession, showFailure } from '../../src/features/drill/page/visit.ts';

@@ -141,6 +141,20 @@ test("after the logo in a lesson, Back leads through the lesson to the user's cl
   await waitFor(() => expect(wanted()).toBe(5));
 });
 
+test("a reload keeps a story, and the way back from its cluster to the user's", async () => {
+  const app = await openShop();
+  await app.command(scaleTo(5));
+  await click('tab', 'Learn');
+  await press(/^How a rolling update works/);
+  await region('Story');
+  await app.wait(500);
+  await app.reload();
+  await region('Story');
+  expect(document.body).not.toHaveTextContent('back as you left');
+  await app.go('back');
+  await waitFor(() => expect(wanted()).toBe(5));
+});
+
 test('on a phone, Back closes a menu or the terminal, and typed YAML outlasts its dialog', async () => {
   const app = await openApp({ first: true, hash: '', size: phone });
   const media = matchMedia;

@@ -3,10 +3,18 @@
  * its own ID, so no activity can overwrite it. This module isn't part of the first download.
  */
 import type { SessionFile } from '../../protocol/index.ts';
-import { hasLesson, markCluster, type Activity, type Entry, type OpenCluster } from './activity.ts';
+import { hasLesson, type Activity, type Entry } from './activity.ts';
 import type { StartOptions } from './session/index.ts';
 import type { Store } from './store.ts';
 import { startSession, whenLoaded } from './waiting.ts';
+
+/** A cluster that the user can return to, as it was when they left it. */
+export interface OpenCluster {
+  readonly session: SessionFile;
+  /** The ID that it's saved under. Undefined for a served cluster. */
+  readonly place: string | undefined;
+  readonly wasPlaying: boolean;
+}
 
 export interface EnterOptions {
   /** Keeps the activity's clock paused. */
@@ -104,6 +112,13 @@ async function returnToOwnCluster(store: Store): Promise<void> {
     list.find(({ id, guided, origin }) => id !== present && !guided && origin?.kind !== 'backup');
   if (!target || !(await session.startSaved(target.id, { immediate: true }))) stayInCluster(store);
 }
+
+/** Notes the open cluster for `returnToCluster`. */
+export const markCluster = ({ session }: Store): OpenCluster => ({
+  session: session.file,
+  place: session.isServed ? undefined : session.saved.present,
+  wasPlaying: true,
+});
 
 /** Returns to a cluster that was left earlier, including anything that the user has done in it since. */
 export async function returnToCluster(store: Store, cluster: OpenCluster, options?: StartOptions): Promise<void> {

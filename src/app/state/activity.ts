@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
-import { stormDayOf, type SessionFile } from '../../protocol/index.ts';
+import { stormDayOf } from '../../protocol/index.ts';
+import type { OpenCluster } from './activity-switch.ts';
 import { SCRIPTED } from './navigation.ts';
 import type { Store } from './store.ts';
 
@@ -19,21 +20,6 @@ export type Activity<Kind extends keyof ActivityKinds = keyof ActivityKinds> = {
     readonly lesson?: string;
   };
 }[Kind];
-
-/** A cluster that the user can return to, as it was when they left it. */
-export interface OpenCluster {
-  readonly session: SessionFile;
-  /** The ID that it's saved under. Undefined for a served cluster. */
-  readonly place: string | undefined;
-  readonly wasPlaying: boolean;
-}
-
-/** Notes the open cluster for `returnToCluster`. */
-export const markCluster = ({ session }: Store): OpenCluster => ({
-  session: session.file,
-  place: session.isServed ? undefined : session.saved.present,
-  wasPlaying: true,
-});
 
 /** An activity that the user has entered. */
 export interface Entry {

@@ -89,6 +89,7 @@ export class Branches {
     const { playback } = this.store;
     const { playheadUs } = playback.getState();
     playback.setState({ undone: [] });
+    this.store.forget(({ key }) => key === 'undone');
     if (playheadUs === null) return;
     if (this.forking) return this.forking;
     const forget = (): void => {

@@ -7,9 +7,10 @@ const PATIENCE_MS = 350;
 export function notifyIfPaused({ playback, notices }: Store, code: string): { over(): void } {
   let told: number | undefined;
   const timer = setTimeout(() => {
-    const { clock, isLocked } = playback.getState();
+    const { clock, isLocked, loading } = playback.getState();
     const key = isLocked ? 'teacher.paused' : 'paused';
-    if (clock.paused) told = notices.getState().tell({ tone: 'info', key, params: {}, code, plays: !isLocked });
+    if (clock.paused && !loading)
+      told = notices.getState().tell({ tone: 'info', key, params: {}, code, plays: !isLocked });
   }, PATIENCE_MS);
   return {
     over: () => {

@@ -30,7 +30,10 @@ export class BrowserHistory {
   constructor(parts: readonly PlacePart[]) {
     this.parts = parts;
     const stored = entryIn(history.state);
-    if (stored) this.showView(stored);
+    if (stored) {
+      this.showView(stored);
+      for (const { name, resume } of parts.toReversed()) resume?.(stored.open[name]);
+    }
     this.entry = { ...this.here(), index: stored?.index ?? 0 };
     this.write('replaceState', this.entry);
   }

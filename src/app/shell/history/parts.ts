@@ -1,16 +1,18 @@
-import { currentVisit, moveToVisit } from '../../state/cluster-visit.ts';
+import { currentVisit, moveToVisit, recallVisit } from '../../state/cluster-visit.ts';
 import {
   hasLesson,
   navigate,
   pageState,
+  raisePane,
   store,
   type DialogName,
   type Settings,
   type Target,
 } from '../../state/index.ts';
+import { whenLoaded } from '../../state/waiting.ts';
 import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
 import { closeOverlays, openDialogs, openMenus } from '../../ui/overlays.ts';
-import { closePane, openRail } from '../column/panes.ts';
+import { closePane, openPanel, openRail } from '../column/panes.ts';
 import { DETOUR } from './browser-history.ts';
 import type { PlacePart } from './place.ts';
 
@@ -29,17 +31,21 @@ const menu: PlacePart = {
   show: () => closeOverlays(openMenus),
 };
 
-/** In a small window, the terminal and the other panels take the guide's place. */
+/** In a small window, the terminal and the other panels take the guide's place, or share a lesson's. */
 const drawer: PlacePart = {
   name: 'drawer',
   isOverlay: true,
-  sources: () => [store().settings],
-  read: () => (hasRoomUnderStage() ? undefined : flag(store().settings.getState().drawerOpen && !showsSlide())),
-  show: (value) =>
-    hasRoomUnderStage() ||
-    store()
-      .settings.getState()
-      .change({ drawerOpen: value !== undefined }),
+  sources: () => [store().settings, pageState],
+  read: () => {
+    const { paneOrder } = pageState.getState();
+    const isInFront = paneOrder.indexOf('drawer') < paneOrder.indexOf('guide') || hasLesson(store().activity.current);
+    return flag(store().settings.getState().drawerOpen && isInFront && !showsSlide() && !hasRoomUnderStage());
+  },
+  show: (value) => {
+    if (value === undefined) closePane('drawer');
+    else if (!hasRoomUnderStage()) openPanel(store().settings.getState().drawerPanel);
+  },
+  resume: (value) => value === undefined && !hasRoomUnderStage() && raisePane('guide'),
 };
 
 /** A dialog that belongs to a component has no name, so Forward can't open it. */
@@ -80,6 +86,7 @@ const story: PlacePart = {
     const [seed, id, about] = JSON.parse(value) as [string, string, string];
     if (seed === store().session.file.seed) store().storyPlayer.begin({ id, about });
   },
+  resume: (value) => value && whenLoaded(store()).then(() => story.show(value)),
 };
 
 const comparison: PlacePart = {
@@ -116,6 +123,8 @@ const rail: PlacePart = {
   sources: () => [store().settings],
   read: () => store().settings.getState().railTab || undefined,
   show: (tab) => (tab === undefined ? closePane('rail') : openRail(tab as Settings['railTab'])),
+  // The tab is a stored setting, but not that it's in front.
+  resume: (tab) => tab && raisePane('rail'),
 };
 
 const detour: PlacePart = {
@@ -140,7 +149,8 @@ const visit: PlacePart = {
   isOverlay: true,
   sources: () => [store().playback],
   read: () => currentVisit(store()),
-  show: (seed) => moveToVisit(store(), seed),
+  show: (value) => moveToVisit(store(), value),
+  resume: (value) => value && recallVisit(value),
 };
 
 /** The page's own parts, from the topmost to the lowest. The features' parts lie below them. */

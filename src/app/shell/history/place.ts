@@ -14,6 +14,8 @@ export interface PlacePart {
   readonly read: () => string | undefined;
   /** Opens what `read` returned earlier, if that is still possible, or closes the part. It must not undo a command. */
   readonly show: (value: string | undefined) => unknown;
+  /** Called after a reload with what was open, before any cluster is. Without it, the part stays as it starts. */
+  readonly resume?: (value: string | undefined) => unknown;
 }
 
 /** Where the user is: the view, and what is open by the names of the parts. */

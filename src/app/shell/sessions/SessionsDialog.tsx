@@ -4,6 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { canSaveWork } from '../../state/stored-work.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
+import { closePane } from '../column/panes.ts';
 import { BackupSection } from './BackupSection.tsx';
 import { ImportFile } from './ImportFile.tsx';
 import { OtherVersions } from './OtherVersions.tsx';
@@ -19,6 +20,8 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
   const [problem, setProblem] = useState<string>();
   const refresh = useCallback(() => saved.list().then(setList, (error: unknown) => setProblem(String(error))), [saved]);
   useEffect(() => void store().session.saveNow().then(refresh), [refresh]);
+  // A panel may cover the cluster that opens.
+  const leave = (): void => (closePane('rail'), onClose());
   return (
     <Dialog
       open
@@ -41,7 +44,7 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
             session={session}
             present={session.id === saved.present}
             onChanged={() => void refresh()}
-            onOpen={() => void store().session.startSaved(session.id).then(onClose)}
+            onOpen={() => void store().session.startSaved(session.id).then(leave)}
           />
         ))}
       </ul>

@@ -20,8 +20,8 @@ test("the browser's Back button asks before it leaves an exam, and Forward retur
   const { name } = await askedDeployment();
   await app.go('back');
   await shows('Leave this attempt?');
-  await press('Keep working');
-  await app.wait(300);
+  await app.go('back');
+  expect(screen.queryByRole('dialog')).toBeNull();
   await app.go('back');
   await press('Leave', await find('dialog', 'Leave this attempt?'));
   await region('Stage');

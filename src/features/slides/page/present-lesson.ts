@@ -10,8 +10,7 @@ import { insertSlides, MAX_SLIDES } from './edit.ts';
 import { shownFigure } from './figure.ts';
 import { cutAt } from '../../../protocol/slide-audience.ts';
 import { slidesOfLesson, startOfDeck, type MadeSlides, type MakeOptions } from './of-lesson.ts';
-import { markCluster } from '../../../app/state/activity.ts';
-import { returnToCluster } from '../../../app/state/activity-switch.ts';
+import { markCluster, returnToCluster } from '../../../app/state/activity-switch.ts';
 
 /** Something that slides can be made of. */
 export interface SlideSource {

@@ -15,7 +15,21 @@ export function startReadyStory(story: ReadyStory): void {
   const { id, session } = story;
   noteVisit(store(), session);
   void enterActivity(store(), { kind: 'story', id }, session);
-  void subjectWhenLoaded(story).then((about) => store().storyPlayer.begin({ id, about }));
+  void subjectWhenLoaded(story).then((about) => (store().storyPlayer.begin({ id, about }), postponeWayBack()));
+}
+
+/** Moves the notice that leads to the user's cluster to the story's end, where it's needed and hides nothing. */
+function postponeWayBack(): void {
+  const { notices, storyPlayer, session } = store();
+  const kept = notices.getState().notices.find(({ key }) => key === 'session-kept');
+  if (!kept) return;
+  notices.getState().dismiss(kept.id);
+  const { present } = session.saved;
+  const stop = storyPlayer.state.subscribe(({ story }) => {
+    if (story) return;
+    stop();
+    if (session.saved.present === present) store().tell(kept);
+  });
 }
 
 /** Opens a story once its cluster, which a link is already starting, has loaded. */

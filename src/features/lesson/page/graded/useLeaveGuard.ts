@@ -45,7 +45,8 @@ export function useLeaveGuard(run: AttemptController) {
     let isConfirmed = false;
     const holds: LeaveGuard = ({ open }, goOn) => {
       if (isConfirmed || open[ATTEMPT_PART] === run.key || !isRunning(run)) return false;
-      setPending({ proceed: () => ((isConfirmed = true), goOn()) });
+      // Back also closes the question.
+      setPending((asked) => (asked ? undefined : { proceed: () => ((isConfirmed = true), goOn()) }));
       return true;
     };
     leaveGuard.setState({ holds });
