@@ -56,11 +56,11 @@ test('the demo shop: metrics, requests, an Ingress, a Gateway, the key map and t
   await check(page, 'Requests', page.getByRole('complementary', { name: 'What caused this request' }));
   await press(page, 'Close the panel');
 
-  await openTab(page, 'Build');
   for (const [tool, text] of [
     ['Ingress', 'A controller of the class “nginx” handles it.'],
     ['Gateway', 'The Gateway “door” has accepted it.'],
   ]) {
+    await openTab(page, 'Build');
     await press(page, tool);
     await advanceUntil(page, inspector(page).getByText(text));
     await check(page, tool, inspector(page));

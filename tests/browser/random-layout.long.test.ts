@@ -73,9 +73,15 @@ test.each(SEEDS)(
       const step = await nextStep(page, controls, pick, touch);
       const before = await whereabouts(page);
       lines.push(step.line);
-      await step.run();
+      const errors: string[] = [];
+      await step.run().catch((error: Error) => errors.push(error.message));
       const found = await settledSurvey(page);
-      const faults = [...found.faults, ...navigationFaults(step, before, await whereabouts(page)), ...complaints];
+      const faults = [
+        ...errors,
+        ...found.faults,
+        ...navigationFaults(step, before, await whereabouts(page)),
+        ...complaints,
+      ];
       if (faults.length > 0) {
         mkdirSync(PICTURES, { recursive: true });
         await page.screenshot({ path: `${PICTURES}/${seed}.png` });

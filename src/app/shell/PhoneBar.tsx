@@ -84,7 +84,7 @@ export function PhoneBar({ hasDrawer, children }: PhoneBarProps) {
           <MenuIcon size={20} />
         </IconButton>
         {children}
-        <Logo className="phone-bar__brand" />
+        <Logo className="phone-bar__brand" hasRoom={open !== 'time' && !isRewound} />
         {isRewound && <ToPresent />}
         {isStage ? (
           <Button look="quiet" className="phone-bar__view" aria-description={t('phone.view')} {...toggle('view')}>

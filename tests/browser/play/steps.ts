@@ -1,7 +1,8 @@
 // What a user can do next in a real browser. Clicks go to whatever the page shows, so a new control needs no change here.
 import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
 import { entryIn, type Place } from '../../../src/app/shell/history/place.ts';
-import { advanceTo, command, isLoaded, state } from '../steps.ts';
+import { command, isLoaded, state } from '../steps.ts';
 import type { Control } from './survey.ts';
 
 export interface Step {
@@ -67,7 +68,13 @@ function act(page: Page, what: object): Step {
 /** Runs the clock ahead, and then as before. */
 function wait(page: Page, seconds: number): Step {
   const run = async () => {
-    await advanceTo(page, (await stateOf(page)).nowMs + seconds * 1_000);
+    const { nowMs, seed, branch } = await stateOf(page);
+    const toMs = Math.ceil(nowMs) + seconds * 1_000;
+    await command(page, { type: 'advance', toUs: toMs * 1_000 });
+    // A rewind or another cluster that was still on its way ends the wait.
+    const hasEnded = (now: Awaited<ReturnType<typeof state>>) =>
+      now.nowMs >= toMs || now.seed !== seed || now.branch !== branch;
+    await expect.poll(async () => hasEnded(await stateOf(page)), { timeout: 60_000 }).toBe(true);
     await command(page, { type: 'play' });
   };
   return { line: `wait ${seconds} s`, kind: 'other', run };

@@ -21,8 +21,8 @@ export async function openAddress(cause: 'load' | 'hashchange'): Promise<void> {
       if (namesTarget) forget();
       else resume(() => count === linkCount);
     }
-  // The course map would cover what the link opens.
-  if (isLink && cause === 'hashchange' && store().settings.getState().railTab === 'learn') closePane('rail');
+  // The course map, Build or Break would cover what the link opens.
+  if (namesTarget && store().settings.getState().railTab !== 'slides') closePane('rail');
   if (isLink) void arrive(asked, playback.getState().topology);
   if (cause === 'load' || namesTarget) await store().open(asked.opens);
   // An embedded stage isn't saved, so it needs its link again after a reload.

@@ -24,13 +24,19 @@ export interface PlacedNumber extends Point {
 
 const underRight = (rect: Rect, below = 2): Rack => ({ x: rightOf(rect) - 4, y: bottomOf(rect) + below, align: 1 });
 
+/** Beside the users, or else on their icon. The row under them belongs to the tray and the stage's buttons. */
+const usersRack = ({ x, y }: Rect): Rack =>
+  x > 2 * NUMBER_WIDTH ? { x, y: y + 12, align: 1 } : { x: x - 4, y: y + 12, align: 0 };
+
 function nodeRack({ layout }: Routes, machine: string, component: string): Rack | undefined {
   const node = layout.nodes.get(machine);
   if (!node) return undefined;
   if (node.isRow) return { x: node.x + NODE_ROW.plate - 22, y: node.y + 5, align: 0 };
   const { daemons } = nodeRegions(node);
   if (component === 'kube-proxy') return { x: rightOf(node) + 6, y: bottomOf(node) - 2, align: 1 };
-  if (component === '' || !daemons || node.width < ROOMY_NODE) return { x: rightOf(node) - 4, y: node.y - 9, align: 1 };
+  // A zone has its power button above its last node.
+  const right = layout.zones.length > 0 ? centerOf(node).x + NUMBER_WIDTH : rightOf(node) - 4;
+  if (component === '' || !daemons || node.width < ROOMY_NODE) return { x: right, y: node.y - 9, align: 1 };
   return { x: node.x + daemons.x - 4, y: node.y + centerOf(daemons).y + 1, align: 0 };
 }
 
@@ -41,8 +47,7 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
     ? { machine: actor.slice(6), component: '' }
     : placeOf(actor);
   const card = routes.cardOf(component === '' ? `${machine}/kubelet` : actor);
-  if (component === 'traffic' || component === 'you')
-    return users && { x: users.x - 4, y: bottomOf(users) + 6, align: 0 };
+  if (component === 'traffic' || component === 'you') return users && usersRack(users);
   if (card && component === 'kubectl') return { x: card.x - 1, y: centerOf(card).y, align: 1 };
   const gap = servers[0]!.rect.y - (card ? bottomOf(card) : 0);
   const onNode = nodeRack(routes, machine, component);
