@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import { usePullableNode } from '../guide/status/usePullableNode.ts';
 import { useTexts } from '../i18n/index.ts';
-import { classNames } from '../stage/class-names.ts';
 import { PullHintContext } from '../stage/nodes/PullHint.tsx';
 import { navigate, pageState, store, useConcealed } from '../state/index.ts';
 import { Button, ErrorBoundary } from '../ui/index.ts';
@@ -38,14 +37,10 @@ export function MainView({ isNarrow, isPhone }: { readonly isNarrow: boolean; re
   const view = useStore(store().view, ({ name }) => name);
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const isRewound = useIsRewound();
-  // The cluster that is still drawn is about to be replaced.
-  const isLeaving = useStore(store().playback, (now) => now.ready && (now.loading ?? now.progress?.what === 'start'));
   return (
     <main className="shell__stage" {...files.handlers}>
       <Slot name="aboveStage" />
-      <div
-        className={classNames('shell__view', isRewound && 'shell__view--past', !!isLeaving && 'shell__view--leaving')}
-      >
+      <div className={`shell__view ${isRewound ? 'shell__view--past' : ''}`}>
         <ErrorBoundary
           part="stage"
           resetKey={`${mode} ${view}`}

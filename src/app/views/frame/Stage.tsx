@@ -35,10 +35,12 @@ const ClusterButtons = ({ isConcealed }: { readonly isConcealed: boolean }) => (
 export function Stage({ large = false, onlooker }: StageProps) {
   const { t } = useTexts('views');
   const label = useTexts('stage').t('stage');
-  const { view, navigate, selection, concealment, lesson } = useAppStore();
+  const { view, navigate, selection, concealment, lesson, playback } = useAppStore();
   const isConcealed = useStore(concealment.isOn);
   const name = useStore(view, (state) => state.name);
   const isNeeded = useStore(lesson, ({ needsControls }) => needsControls) && name !== 'cluster';
+  // The cluster that is still drawn is about to be replaced.
+  const isLeaving = useStore(playback, (now) => now.ready && (now.loading !== null || now.progress?.what === 'start'));
   const section = useRef<HTMLDivElement>(null);
   const [controls, setControls] = useState<HTMLElement | null>(null);
   useViewChanges(section);
@@ -85,7 +87,7 @@ export function Stage({ large = false, onlooker }: StageProps) {
           <div className="view-bar__controls" ref={setControls} />
           {name === 'cluster' && !isReadOnly && <ClusterButtons isConcealed={isConcealed} />}
         </div>
-        <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1}>
+        <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1} inert={isLeaving}>
           <figure aria-label={t(`figure.${name}`)}>
             {name === 'cluster' ? (
               <ClusterView minText={minText} isReadOnly={isReadOnly} bar={controls} />
