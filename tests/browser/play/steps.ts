@@ -84,6 +84,11 @@ export async function nextStep(page: Page, controls: readonly Control[], pick: P
   const entry = (await entryOf(page))!;
   const isFree = isFreePlay(entry);
   const size = pick(SIZES);
+  const resize: Step = {
+    line: `resize to ${size.width}x${size.height}`,
+    kind: 'other',
+    run: () => page.setViewportSize(size),
+  };
   const clicked = click(page, controls, pick, hasTouch);
   const go = (line: 'back' | 'forward'): Step => ({
     line,
@@ -96,7 +101,8 @@ export async function nextStep(page: Page, controls: readonly Control[], pick: P
     [3, isFree && wait(page, pick([10, 60]))],
     [5, entry.index > 0 && go('back')],
     [2, go('forward')],
-    [3, { line: `resize to ${size.width}x${size.height}`, kind: 'other', run: () => page.setViewportSize(size) }],
+    // A presentation has the full screen.
+    [3, entry.open['presentation'] === undefined && resize],
     [1, { line: 'press Escape', kind: 'request', run: () => page.keyboard.press('Escape') }],
     [1, { line: 'reload', kind: 'history', run: () => page.reload().then(() => waitForCluster(page)) }],
   ];

@@ -26,6 +26,7 @@ export function survey(): Survey {
     '[role=dialog]',
     '.phone-bar[data-open=top]',
     '.shell--phone > .column:has(.inspector:not([data-tab=overview]))',
+    '.column--collapsed:not([data-panes=""])',
     '.shell--present .view-bar:is(:hover, :focus-within)',
   ];
   const AREAS = '.notices, .guide, .column__pane, .drawer, .time-bar, .view-bar, main, header';
