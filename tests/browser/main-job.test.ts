@@ -65,7 +65,7 @@ test('apply a manifest, drag a node into the tray, see its pod replaced, rewind 
   // A command in the past starts a new branch.
   const { branch } = await state(page);
   await command(page, { type: 'kubectl', line: 'scale deployment nginx-deployment --replicas=1' });
-  await page.getByText(/so it continues from there/).waitFor();
+  await page.getByText(/so the cluster continues from there/).waitFor();
   expect((await state(page)).branch).toBeGreaterThan(branch);
   await advanceTo(page, 120_000);
   expect(
