@@ -57,7 +57,9 @@ export { timingFields, type TimingField, type TimingName, type Timings } from '.
 export { unknownFields } from './unknown-fields.ts';
 export { parseViewerMessage, type Question, type ViewerMessage } from './viewer-file.ts';
 export { isServiceIp } from './service-ip.ts';
-export { givenBefore, idleShop, plainShop, shop, shopOf } from './shop.ts';
+export { livePresetIds, livePresets, type LivePresetId } from './live-presets.ts';
+export { addedShop, shopTraffic } from './shop-setup.ts';
+export { givenBefore, idleShop, livePresetOf, plainShop, shop, shopOf } from './shop.ts';
 export {
   PREPARATION_US,
   restoresNodeOrLink,

@@ -21,6 +21,8 @@ const FilesDialog = lazy(() => import('./files/FilesDialog.tsx').then((module) =
   needs: [terminalDialogTexts, slotCode('copiedFiles')],
 });
 
+const ReleaseDialog = lazy(() => import('./ReleaseDialog.tsx').then((module) => module.ReleaseDialog));
+
 const close = (): void => navigate({ dialog: null });
 
 export function OpenDialog({ actions, isNarrow }: { readonly actions: PageActions; readonly isNarrow: boolean }) {
@@ -36,6 +38,8 @@ export function OpenDialog({ actions, isNarrow }: { readonly actions: PageAction
       return <Palette actions={actions} onClose={close} />;
     case 'files':
       return <FilesDialog />;
+    case 'release':
+      return <ReleaseDialog onClose={close} />;
     default: {
       const dialog = findDialog(name);
       return dialog ? <dialog.View narrow={isNarrow} onClose={close} /> : null;

@@ -7,7 +7,7 @@ import { useKubernetesVersion } from '../stage/useKubernetesVersion.ts';
 import { store, useLocked } from '../state/index.ts';
 import { randomSeed } from '../state/start-shop.ts';
 import { useClusterName } from './cluster-editor/cluster-name.ts';
-import { presetIds } from './cluster-editor/presets.ts';
+import { menuGroups } from './cluster-editor/presets.ts';
 import { restartOn, startPreset } from './cluster-editor/start-preset.ts';
 import { Button, Icon, Menu, type MenuItem } from '../ui/index.ts';
 import { withFeatureItems } from './menu-items.ts';
@@ -26,9 +26,15 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
   const items: MenuItem[] = [
     ...(isPhone ? [versionItem] : []),
     { kind: 'label', id: 'begin', label: t(useLocked() ? 'startPrivately' : 'startWith') },
-    { id: 'shop', label: t('clusterNames.presets.shop'), onSelect: () => startPreset('shop') },
-    ...presetIds.map((id) => ({ id, label: t(`clusterNames.presets.${id}`), onSelect: () => startPreset(id) })),
-    { kind: 'separator', id: 'own' },
+    ...menuGroups.flatMap((ids): MenuItem[] => [
+      ...ids.map((id) => ({
+        id,
+        label: t(`clusterNames.presets.${id}`),
+        hint: t(`purposes.${id}`),
+        onSelect: () => startPreset(id),
+      })),
+      { kind: 'separator', id: `after ${ids[0]}` },
+    ]),
     { id: 'build', label: t('buildCluster'), onSelect: actions.cluster },
     { id: 'sessions', label: t('sessions'), onSelect: actions.sessions },
     {

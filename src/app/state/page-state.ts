@@ -13,6 +13,7 @@ export interface DialogNames {
   topology: true;
   sessions: true;
   files: true;
+  release: true;
 }
 export type DialogName = keyof DialogNames;
 

@@ -30,6 +30,8 @@ export interface Settings {
   readonly railTab: '' | 'learn' | 'build' | 'break' | 'slides';
   /** Whether the tour was taken or declined. If so, it isn't offered again. */
   readonly tourSeen: boolean;
+  /** The IDs of the guide's "Try next" offers that the user has done. */
+  readonly tried: readonly string[];
   /** IDs of recent command palette choices, newest first. */
   readonly recentChoices: readonly string[];
 }
@@ -77,6 +79,7 @@ function sanitised(value: Readonly<Record<string, unknown>>, language: Language)
     hiddenMessages: texts(value['hiddenMessages']),
     railTab: oneOf(value['railTab'], ['', 'learn', 'build', 'break', 'slides'], ''),
     tourSeen: flag(value['tourSeen'], false),
+    tried: texts(value['tried'], 40),
     recentChoices: texts(value['recentChoices'], RECENT),
   };
 }

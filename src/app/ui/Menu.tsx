@@ -12,6 +12,8 @@ export type MenuItem =
       readonly label: string;
       /** A second line that says what it does, or why it's disabled. */
       readonly description?: string;
+      /** A few words on the right, in place of a description. */
+      readonly hint?: string;
       readonly shortcut?: string;
       readonly danger?: boolean;
       readonly disabled?: boolean;
@@ -120,7 +122,7 @@ function MenuItems({ items }: { readonly items: readonly MenuItem[] }) {
         disabled={item.disabled === true && item.description === undefined}
         // A disabled item that explains itself still takes the focus, so that a screen reader reads the reason.
         {...(item.disabled && { 'aria-disabled': true, 'data-disabled': '' })}
-        aria-description={item.description}
+        aria-description={item.description ?? item.hint}
         onSelect={item.disabled ? (event) => event.preventDefault() : item.onSelect}
       >
         {item.description === undefined ? (
@@ -133,6 +135,7 @@ function MenuItems({ items }: { readonly items: readonly MenuItem[] }) {
             </small>
           </span>
         )}
+        {item.hint !== undefined && <small className="menu__hint" aria-hidden="true" data-text={item.hint} />}
         {item.shortcut !== undefined && <span className="menu__key">{item.shortcut}</span>}
       </Radix.Item>
     );

@@ -31,6 +31,7 @@ export const importFeature: Feature = {
   menus: {
     scenario: () => [{ ...importAction('scenario'), before: 'sessions' }],
     status: () => [importAction('yaml')],
+    next: () => [{ ...importAction('yaml'), before: 'live-ha' }],
   },
   statusBlocks: warningBlocks,
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.importChoices)),

@@ -1,9 +1,10 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatVirtual, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { runFault, targetLabel } from '../../registry/faults/index.ts';
 import { openRepairs } from '../../registry/faults/repairs.ts';
 import { isTerminalBusy, navigate, store, useLocked } from '../../state/index.ts';
+import { markTried } from '../../state/tried.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
@@ -13,6 +14,9 @@ import { chooseStatus, type ChosenStatus, type Picked } from './choose.ts';
 import type { StatusFacts, Wait } from './facts.ts';
 import { droppedPodHint } from './dropped-pod-hint.ts';
 import { describeDecision } from './news.ts';
+import { invitationOf } from './next/invitations.ts';
+import { addShop } from './next/shop.ts';
+import { triedIn, tryNextBlock } from './next/try-next.ts';
 import { endingBlocks, endingOf, resultBlocks, retryBlocks } from './next-steps.ts';
 import { lastRetry } from './retry.ts';
 import { useDiagnosis } from './useDiagnosis.ts';
@@ -55,6 +59,8 @@ export function Status(props: StatusProps) {
   const { topic, eyebrow, title, action } = status;
   useStore(store().view, ({ name }) => name);
   useStore(lastRetry, (retry) => retry?.showsHint);
+  useStore(store().settings, ({ tried }) => tried);
+  useEffect(() => markTried(store(), triedIn(facts)), [facts]);
   useListedAction(topic === 'loading' ? undefined : action?.id);
   const hurry = useHurry(facts, action, language);
   const loadingStep = useLoadingStep(topic === 'loading');
@@ -134,6 +140,7 @@ function blocksOf(showing: Showing): Block[] {
 }
 
 function afterResult({ status: { action, topic }, facts, language, onComparePlatforms }: Showing): Block[] {
+  if (!action && topic === 'summary' && facts.pods.ready > 0) return compact(tryNextBlock(facts, language));
   if (!action?.result || facts.isPast) return [];
   const isEnding = topic === 'action' && endingOf(action);
   return isEnding ? endingBlocks(action, facts, onComparePlatforms, language) : resultBlocks(action, facts, language);
@@ -203,17 +210,22 @@ function repairAction(language: Language): Action | undefined {
 }
 
 /** The one thing that the user is asked to do, if there is one. */
-function promptOf({ topic }: ChosenStatus, { setup }: StatusFacts, canDrag: boolean, language: Language): Block[] {
+function promptOf({ topic }: ChosenStatus, facts: StatusFacts, canDrag: boolean, language: Language): Block[] {
+  const { setup, preset, actions } = facts;
   const t = translate('status', language);
   const command = (line: string): Block => ({ kind: 'command', line, run: () => store().offerLine(line, true) });
   const values = { node: DEMO_NODE };
+  const button = (action: Action): Block => ({ kind: 'actions', actions: [{ ...action, primary: true }] });
+  if (topic === 'opening' && preset) return compact(invitationOf(preset, actions, language)).map(button);
+  if (topic === 'summary' && facts.canAddShop)
+    return [button({ label: translate('next', language)('addShop'), run: addShop })];
   if (topic === 'opening') {
     const run = (): void => {
       navigate({ view: 'cluster' });
       runFault({ fault: 'power-off', target: DEMO_NODE });
     };
-    const powerOff = { label: t('opening.powerOff', values), primary: true, run };
-    return [...(canDrag ? paragraphs(t('opening.prompt', values)) : []), { kind: 'actions', actions: [powerOff] }];
+    const powerOff = button({ label: t('opening.powerOff', values), run });
+    return [...(canDrag ? paragraphs(t('opening.prompt', values)) : []), powerOff];
   }
   if (!setup || (topic !== 'setup' && topic !== 'news')) return [];
   // The command that is running may be this very step.

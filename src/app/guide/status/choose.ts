@@ -120,8 +120,12 @@ function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyeb
   const summary = (title: string, text: string) => ({ topic: 'summary', title, text }) as const;
   if (users === 'failing' || users === 'down') return { topic: 'news', title: usersSentence(facts, language) };
   if (facts.exploring && pods.total > 0) return summary(t('explore.title'), t('explore.text'));
+  if (cluster === 'demo' && facts.preset) {
+    const tNext = translate('next', language);
+    return { topic: 'opening', title: tNext(`${facts.preset}.title`), text: tNext(`${facts.preset}.text`) };
+  }
   if (cluster === 'demo') return { topic: 'opening', title: t('opening.title'), text: t('opening.text') };
-  if (pods.total === 0) return summary(t('empty.title'), t('empty.text'));
+  if (pods.total === 0) return summary(t('empty.title'), t(facts.canAddShop ? 'empty.text_shop' : 'empty.text'));
   if (pods.ready >= pods.total) return summary(t('allReady.title', { count: pods.total }), t('allReady.text'));
   return summary(t('someReady.title', { ready: pods.ready, count: pods.total }), t('someReady.text'));
 }

@@ -1,5 +1,5 @@
-import { givenBefore, isWorker, nodeNameOf, podCodes, shop } from '../../../protocol/index.ts';
-import type { ActionRecord, MarkRecord, TallyRecord } from '../../../protocol/index.ts';
+import { givenBefore, isWorker, livePresetOf, nodeNameOf, podCodes, shop } from '../../../protocol/index.ts';
+import type { ActionRecord, LivePresetId, MarkRecord, TallyRecord } from '../../../protocol/index.ts';
 import type { BareStep } from '../../registry/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../registry/stand-ins/problems.ts';
 import { runsStandIn } from '../../registry/stand-ins/containers.ts';
@@ -14,6 +14,7 @@ import { controllerTiming } from '../../state/timings.ts';
 import { mayBeChallenge } from './challenge.ts';
 import { forClass } from './class-facts.ts';
 import { isDecision, isStepOf } from './news.ts';
+import { canAddShop } from './next/shop.ts';
 import { lastRetry } from './retry.ts';
 
 /** When a wait ends in virtual µs, its kind, and the key of the object that it is about. */
@@ -42,8 +43,11 @@ interface SilentNode {
 
 /** Everything that the status may talk about, at the moment that is shown. */
 export interface StatusFacts {
-  /** `demo` is the demo shop before the user has done anything. */
+  /** `demo` is the demo shop or a live preset before the user has done anything. */
   readonly cluster: 'loading' | 'demo' | 'other';
+  readonly preset?: LivePresetId | undefined;
+  /** The cluster has none of the user's pods, and the shop can be added to it. */
+  readonly canAddShop?: boolean;
   readonly nowUs: number;
   readonly isPast?: boolean;
   readonly exploring?: boolean;
@@ -108,6 +112,8 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   const facts: StatusFacts = {
     ...given,
     cluster: isLoading ? 'loading' : isDemo ? 'demo' : 'other',
+    canAddShop: pods.total === 0 && canAddShop(store),
+    preset: livePresetOf(file),
     nowUs,
     isPast: isPast(state),
     pods,

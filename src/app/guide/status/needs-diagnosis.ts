@@ -15,14 +15,14 @@ const STARTING_US = 8_000_000;
  * only when it may have something to say.
  */
 export function needsDiagnosis({ world, marks, session, activity, playback }: Store, facts: StatusFacts): boolean {
-  const { nowUs, users, actions, outage } = facts;
+  const { nowUs, users, actions, outage, preset } = facts;
   if (activity.current.kind !== 'sandbox' || playback.getState().topology?.storm) return false;
   // The opening is one node's loss of power, and its steps tell all of it.
   const given = givenBefore(session.file);
   const isOpening =
     actions.length === 0
       ? session.file.commands.length === given
-      : actions.length === 1 && actions[0]!.params['fault'] === 'power-off' && actions[0]!.count === 1;
+      : !preset && actions.length === 1 && actions[0]!.params['fault'] === 'power-off' && actions[0]!.count === 1;
   if (given > 0 && !session.isServed && isOpening && !outage) return false;
   const isSuspect = (record: ObjectRecord): boolean => {
     const { type, involvedObject, metadata, status } = record.object;

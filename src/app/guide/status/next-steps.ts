@@ -9,9 +9,9 @@ import { canComparePlatforms, store } from '../../state/index.ts';
 import { compact, type Action, type Block } from '../document/model.ts';
 import { nameOf, stepOf } from '../../stage/account/names.ts';
 import { newNames } from './account/results.ts';
-import { tryNext } from './account/try-next.ts';
 import { voiceFor } from './choose.ts';
 import type { StatusFacts } from './facts.ts';
+import { tryNextBlock } from './next/try-next.ts';
 import { lastRetry, retryFrom } from './retry.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
 
@@ -34,16 +34,15 @@ const watchAgain = ({ atUs }: ActionRecord, language: Language): Action => ({
 });
 
 /** What the user can do after any result. */
-export function resultBlocks(action: ActionRecord, { actions }: StatusFacts, language: Language): Block[] {
+export function resultBlocks(action: ActionRecord, facts: StatusFacts, language: Language): Block[] {
   const t = translate('account', language);
-  const { session, branches, playback, isInClass } = store();
-  const isLatest = action === actions.at(-1);
+  const { session, branches, playback } = store();
+  const isLatest = action === facts.actions.at(-1);
   const canUndo = isLatest && !session.isServed && playback.getState().done > 0 && !action.params['isStorm'];
-  const next = isLatest && !isInClass && tryNext(action, language);
   const undo = { label: t('undo'), run: () => void branches.undo() };
   return compact<Block>(
     { kind: 'actions', actions: compact(watchAgain(action, language), canUndo && undo) },
-    !!next && { kind: 'menu', label: t('next.label'), actions: [next] },
+    tryNextBlock(facts, language),
   );
 }
 
@@ -88,6 +87,7 @@ export function endingBlocks(
     canTaint && { kind: 'command', line, run: () => store().offerLine(line, true) },
     canRewind && { kind: 'actions', actions: offers },
     canRewind && hasChanges && { kind: 'note', text: t('ending.takesBack', { time: clockText(backUs) }) },
+    tryNextBlock(facts, language, attempt !== undefined && failed === 0 && unreplaced.length === 0),
     { kind: 'actions', isMinor: true, actions: [replay, ...added.filter(({ isVisible }) => isVisible)], more },
     !!moved && { kind: 'note', text: moved },
   );

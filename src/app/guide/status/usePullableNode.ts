@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { givenBefore } from '../../../protocol/index.ts';
+import { givenBefore, livePresetOf } from '../../../protocol/index.ts';
 import { store, isPast } from '../../state/index.ts';
 import { lastRetry } from './retry.ts';
 
@@ -17,7 +17,8 @@ export function usePullableNode(): StoreApi<string> {
       const untouched =
         state.ready && state.done === 0 && !isPast(state) && !state.topology?.storm && givenBefore(session.file) > 0;
       const { id, pulls = '' } = lesson.getState();
-      const wanted = id !== '' ? pulls : untouched && !lastRetry.getState() ? DEMO_NODE : '';
+      const wanted =
+        id !== '' ? pulls : untouched && !livePresetOf(session.file) && !lastRetry.getState() ? DEMO_NODE : '';
       if (hint.getState() !== wanted) hint.setState(wanted, true);
     };
     update();

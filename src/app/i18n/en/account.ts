@@ -28,12 +28,6 @@ export const account = {
   brief: "In a cluster this large, the guide doesn't follow each pod.",
   past: "You're viewing the past.",
   working: 'The cluster is reacting.',
-  next: {
-    label: 'Try next',
-    deletePod: 'Delete a pod',
-    release: 'Release a new version',
-    breakRelease: 'Release a broken version',
-  },
   controller: {
     Deployment: 'Deployment controller',
     ReplicaSet: 'ReplicaSet controller',

@@ -6,6 +6,7 @@ export const actions = {
   label: {
     autoscale: 'Autoscale',
     stopAutoscaling: 'Stop autoscaling',
+    release: 'Release a new version',
     restart: 'Restart',
     rollBack: 'Roll back',
     send: 'Send traffic',
@@ -17,6 +18,7 @@ export const actions = {
   about: {
     autoscale: '{{min}} to {{max}} replicas, with a target of {{percent}}% CPU',
     stopAutoscaling: 'Deletes the autoscaler and keeps the pods',
+    release: 'Changes the image, which starts a rollout',
     restart: 'Replaces the pods with new ones',
     rollBack: 'Returns to the previous revision',
     onDelete: 'With OnDelete, a pod changes only when you delete it',
@@ -27,10 +29,19 @@ export const actions = {
   },
   why: {
     noReplicas: 'Scale up first. Autoscaling is off at 0 replicas.',
-    noRevision: "There's no earlier revision. Changing the image or restarting creates a new one.",
+    noRevision: "There's no earlier revision. A release or a restart creates a new one.",
     paused: 'The rollout is paused. Resume it first.',
     headless: 'A headless Service has no IP address to send to. Clients connect to its pods directly.',
     externalName: 'An ExternalName Service is only a DNS alias, with no IP address to send to.',
+  },
+  release: {
+    title: 'Release a new version of {{name}}',
+    text: "Enter the new version's image. To see a rollout fail, use a tag that doesn't exist, such as nginx:oops.",
+    image: 'Image of the container {{name}} (now {{image}})',
+    invalid: 'Enter an image without spaces, such as nginx:1.28.',
+    same: 'This is the current image. Change its tag, the part after the colon.',
+    run: 'Release',
+    cancel: 'Cancel',
   },
   notice: {
     autoscaled:

@@ -4,6 +4,7 @@ export { components } from './components.ts';
 export { guide } from './guide.ts';
 export { faults } from './faults.ts';
 export { mechanism } from './mechanism.ts';
+export { next } from './next.ts';
 export { notices } from './notices.ts';
 export { palette } from './palette.ts';
 export { results } from './results.ts';

@@ -13,8 +13,9 @@ export const status = {
     label: 'Or start somewhere else',
   },
   empty: {
-    title: 'This cluster has no workloads running.',
+    title: 'None of your pods are running here.',
     text: 'Open **Manifest** and select **Apply** to create a Deployment.',
+    text_shop: 'Add a small online shop and its users, or open **Manifest** to create your own Deployment.',
   },
   allReady: {
     title_one: 'Your pod is Ready.',

@@ -27,12 +27,6 @@ export const account: Translation<typeof english> = {
   brief: '이렇게 큰 클러스터에서는 파드를 하나하나 추적하지 않습니다.',
   past: '과거 시점을 보고 있습니다.',
   working: '클러스터가 반응하고 있습니다.',
-  next: {
-    label: '다음으로 해 볼 것',
-    deletePod: '파드 하나 삭제',
-    release: '새 버전 배포',
-    breakRelease: '잘못된 버전 배포',
-  },
   controller: {
     Deployment: '디플로이먼트 컨트롤러',
     ReplicaSet: '레플리카셋 컨트롤러',

@@ -8,6 +8,7 @@ export const actions: Translation<typeof english> = {
   label: {
     autoscale: '오토스케일링',
     stopAutoscaling: '오토스케일링 중지',
+    release: '새 버전 배포',
     restart: '재시작',
     rollBack: '롤백',
     send: '트래픽 보내기',
@@ -19,6 +20,7 @@ export const actions: Translation<typeof english> = {
   about: {
     autoscale: '레플리카 {{min}}~{{max}}개, 목표 CPU 사용률 {{percent}}%',
     stopAutoscaling: '오토스케일러를 삭제하고 파드는 유지합니다',
+    release: '이미지를 바꿔 롤아웃을 시작합니다',
     restart: '파드를 새 파드로 교체합니다',
     rollBack: '이전 리비전으로 되돌립니다',
     onDelete: 'OnDelete 전략에서는 파드를 직접 삭제해야 반영됩니다',
@@ -29,10 +31,19 @@ export const actions: Translation<typeof english> = {
   },
   why: {
     noReplicas: '레플리카가 0개이면 동작하지 않습니다. 먼저 레플리카를 늘리세요.',
-    noRevision: '이전 리비전이 없습니다. 이미지를 바꾸거나 재시작하면 새 리비전이 생깁니다.',
+    noRevision: '이전 리비전이 없습니다. 새 버전을 배포하거나 재시작하면 새 리비전이 생깁니다.',
     paused: '롤아웃이 일시 중지되었습니다. 먼저 재개하세요.',
     headless: '헤드리스 서비스에는 요청을 보낼 IP 주소가 없습니다. 클라이언트가 파드에 직접 접속합니다.',
     externalName: 'ExternalName 서비스는 DNS 별칭이므로 요청을 보낼 IP 주소가 없습니다.',
+  },
+  release: {
+    title: '{{name}}의 새 버전 배포',
+    text: '새 버전의 이미지를 입력하세요. 롤아웃이 실패하는 모습을 보려면 nginx:oops처럼 없는 태그를 쓰세요.',
+    image: '{{name}} 컨테이너의 이미지(현재 {{image}})',
+    invalid: 'nginx:1.28처럼 공백 없는 이미지를 입력하세요.',
+    same: '현재 이미지와 같습니다. 콜론 뒤의 태그를 바꾸세요.',
+    run: '배포',
+    cancel: '취소',
   },
   notice: {
     autoscaled:

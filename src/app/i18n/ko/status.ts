@@ -15,8 +15,9 @@ export const status: Translation<typeof english> = {
     label: '다른 방법으로 시작하기',
   },
   empty: {
-    title: '실행 중인 워크로드가 없습니다.',
+    title: '실행 중인 내 파드가 없습니다.',
     text: '**매니페스트**를 열고 **적용**을 눌러 디플로이먼트를 만드세요.',
+    text_shop: '작은 쇼핑몰과 사용자를 추가하거나, **매니페스트**를 열어 디플로이먼트를 직접 만드세요.',
   },
   allReady: {
     title_one: '파드 {{count}}개가 모두 Ready 상태입니다.',

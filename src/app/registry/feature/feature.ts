@@ -155,6 +155,8 @@ export interface Menus {
   readonly scenario?: () => Actions;
   /** The list at the end of the status. */
   readonly status?: () => Actions;
+  /** What "Try next" can offer, among the live presets. Each is offered until the user has selected it once. */
+  readonly next?: () => Actions;
   /** What the status offers after a node's failure. `isNext` is the main button, and `isVisible` avoids the menu. */
   readonly ending?: (ending: Ending) => Actions<{ readonly isNext?: boolean; readonly isVisible?: boolean }>;
   /** The buttons at the top of the Learn panel. */

@@ -1,4 +1,4 @@
-import { shop } from '../../../protocol/index.ts';
+import { livePresetIds, livePresets, shop } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { presetIds, presetNames } from './presets.ts';
 
@@ -10,7 +10,9 @@ export function useClusterName(): (name: string) => string {
     const day = /^Storm of \d{4}-(\d\d-\d\d)$/.exec(name)?.[1];
     if (day !== undefined) return t('clusterNames.storm', { day });
     const count = /^(\d+) (workers|nodes)$/.exec(name)?.[1];
-    const known = presetIds.find((id) => presetNames[id] === name);
+    const known =
+      presetIds.find((id) => presetNames[id] === name) ??
+      livePresetIds.find((id) => livePresets[id].topology.name === name);
     if (known !== undefined) return t(`clusterNames.presets.${known}`);
     return count === undefined ? name : t('clusterNames.unnamed', { count: Number(count) });
   };

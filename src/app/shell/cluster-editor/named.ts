@@ -4,6 +4,8 @@ import {
   IMPLIED_VERSION,
   onVersion,
   idleShop,
+  livePresetIds,
+  livePresets,
   plainShop,
   shop,
   type SessionFile,
@@ -15,6 +17,8 @@ function presetNamed(name: string): SessionFile | undefined {
   if (name === 'live-shop') return shop;
   if (name === 'demo') return idleShop;
   if (name === 'shop') return plainShop;
+  const live = livePresetIds.find((known) => known === name);
+  if (live) return livePresets[live];
   if (name === 'empty') return freshSession('1', emptyCluster);
   const id = presetIds.find((known) => known === name);
   return id && freshSession('1', presetOf(id));

@@ -1,5 +1,6 @@
 import {
   LATEST_VERSION,
+  livePresetIds,
   minikubeCluster,
   type NodeSpec,
   onVersion,
@@ -21,6 +22,14 @@ export const presetIds = [
   'fiveThousand',
 ] as const;
 export type PresetId = (typeof presetIds)[number];
+
+/** The clusters in the menu and the palette: those with a running shop, the empty ones, and the large ones. */
+export const menuGroups = [
+  ['shop', ...livePresetIds],
+  ['bare', 'minikube', 'one', 'three'],
+  ['hundred', 'thousand', 'fiveThousand'],
+] as const;
+export type MenuPresetId = (typeof menuGroups)[number][number];
 
 const gpuNode = (index: number): NodeSpec => ({
   name: `gpu-${index}`,

@@ -1,13 +1,23 @@
-import { emptyCluster, type KubernetesVersion, onVersion, shopOf } from '../../../protocol/index.ts';
+import {
+  emptyCluster,
+  type KubernetesVersion,
+  type LivePresetId,
+  livePresets,
+  onVersion,
+  shopOf,
+} from '../../../protocol/index.ts';
 import { navigate, pageState, store } from '../../state/index.ts';
 import { noteVisit } from '../../state/cluster-visit.ts';
 import { freshSession } from '../../state/session/index.ts';
 import { randomSeed, startShop } from '../../state/start-shop.ts';
-import { presetOf, type PresetId } from './presets.ts';
+import { presetOf, type MenuPresetId } from './presets.ts';
+
+const isLive = (id: MenuPresetId): id is LivePresetId => id in livePresets;
 
 /** Replaces the current cluster with a preset. */
-export function startPreset(id: PresetId | 'shop'): void {
+export function startPreset(id: MenuPresetId): void {
   if (id === 'shop') return startShop(store());
+  if (isLive(id)) return startShop(store(), livePresets[id]);
   const session = freshSession(randomSeed(), presetOf(id));
   // A preset has no objects for Explore to show.
   if (pageState.getState().mode !== 'text') navigate({ mode: 'stage' });
@@ -15,7 +25,7 @@ export function startPreset(id: PresetId | 'shop'): void {
   store().start(session);
 }
 
-/** Starts the current cluster's machines again, on another Kubernetes version if given. The demo shop keeps its app. */
+/** Starts the current cluster's machines again, on another Kubernetes version if given. A shop keeps its set-up. */
 export function restartOn(version?: KubernetesVersion): void {
   const { storm, ...machines } = store().playback.getState().topology ?? emptyCluster;
   const demo = storm ? undefined : shopOf(store().session.file);

@@ -1,19 +1,19 @@
 import { termsIn } from '../../guide/glossary/terms.ts';
 import { translate, type Language } from '../../i18n/index.ts';
-import { presetIds, type PresetId } from '../cluster-editor/presets.ts';
+import { menuGroups, type MenuPresetId } from '../cluster-editor/presets.ts';
 import { startPreset } from '../cluster-editor/start-preset.ts';
 import type { Choice } from './choice.ts';
 import { arrange } from '../../registry/feature/arrange.ts';
 import { contributions } from '../../registry/feature/index.ts';
 
-const presetKeywords: Partial<Record<PresetId | 'shop', readonly string[]>> = {
+const presetKeywords: Partial<Record<MenuPresetId, readonly string[]>> = {
   bare: ['kubeadm'],
   minikube: ['minikube', 'Docker Desktop'],
   three: ['node'],
-  zones: ['zone'],
-  ha: ['high availability', 'control plane', 'quorum'],
-  cloud: ['cloud', 'LoadBalancer', 'Cluster Autoscaler'],
-  gpu: ['taint', 'NVIDIA'],
+  'live-zones': ['zone'],
+  'live-ha': ['HA', 'etcd', 'high availability', 'control plane', 'quorum'],
+  'live-cloud': ['cloud', 'LoadBalancer', 'Cluster Autoscaler'],
+  'live-gpu': ['taint', 'NVIDIA'],
 };
 
 /** Glossary terms and cluster presets. */
@@ -28,10 +28,11 @@ export function learningChoices(language: Language, showTerm: (word: string) => 
       words: [english],
       run: () => showTerm(word),
     })),
-    ...(['shop', ...presetIds] as const).map((id): Choice => ({
+    ...menuGroups.flat().map((id): Choice => ({
       id: `preset ${id}`,
       group: 'preset',
       label: tShell(`clusterNames.presets.${id}`),
+      description: tShell(`purposes.${id}`),
       words: ['preset', ...(presetKeywords[id] ?? [])],
       run: () => startPreset(id),
     })),

@@ -9,7 +9,7 @@ import { Forgotten } from './Forgotten.tsx';
 import { stepOf } from './axis.ts';
 import { closeLook } from '../../state/close-look.ts';
 import { scrubFromMarker, scrubUntilRelease } from './scrub.ts';
-import { withoutRetries } from './retries.ts';
+import { withoutDragSteps, withoutRetries } from './retries.ts';
 import { TimeTools } from './TimeTools.tsx';
 import { isOwn, useBookmarkText } from './useBookmarkText.ts';
 import { useHiddenAfter } from './useHiddenAfter.ts';
@@ -182,7 +182,15 @@ function Bookmarks({ field, ...range }: Range & { readonly field: RefObject<HTML
   const all = useStore(store().playback, (state) => state.bookmarks);
   const hiddenAfterUs = useHiddenAfter();
   const startUpUs = useStartUpUs();
-  const bookmarks = useMemo(() => withoutRetries(all.filter(({ atUs }) => atUs > startUpUs)), [all, startUpUs]);
+  const isSliding = useStore(store().playback, (state) => state.sliding);
+  const bookmarks = useMemo(() => {
+    const { session, branches } = store();
+    const { commands } = session.file;
+    // A command joins its gesture only when it has finished.
+    const later = commands.filter((one) => branches.continuesGesture(one) || (isSliding && one === commands.at(-1)));
+    const shown = withoutRetries(all.filter(({ atUs }) => atUs > startUpUs));
+    return withoutDragSteps(shown, new Set(later.map(({ atUs }) => atUs)));
+  }, [all, startUpUs, isSliding]);
   const placed: { index: number; left: number }[] = [];
   for (let index = bookmarks.length - 1; index >= 0 && placed.length < MAX_BOOKMARKS; index--) {
     const left = percent(bookmarks[index]!.atUs, range);

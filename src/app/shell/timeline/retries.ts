@@ -13,3 +13,7 @@ export function withoutRetries(bookmarks: readonly Bookmark[]): Bookmark[] {
     return atUs - previousAtUs > RETRY_US;
   });
 }
+
+/** Keeps only the first bookmark of a slider's drag. `laterUs` has the times of the commands that continued one. */
+export const withoutDragSteps = (bookmarks: readonly Bookmark[], laterUs: ReadonlySet<number>): Bookmark[] =>
+  bookmarks.filter(({ key, atUs }) => key !== 'command' || !laterUs.has(atUs));

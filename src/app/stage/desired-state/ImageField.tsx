@@ -28,7 +28,8 @@ export function ImageField({ workload }: { readonly workload: Workload }) {
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     if (!event.currentTarget.reportValidity()) return;
-    if (draft !== undefined && draft !== container.image) kubectl(setImageCommand(workload, draft));
+    if (draft !== undefined && draft !== container.image)
+      kubectl(setImageCommand(workload.key, [{ name: container.name, image: draft }]));
     close();
   };
   const cancelOnEscape = (event: KeyboardEvent): void => {

@@ -1,4 +1,4 @@
-import { namespaceFlag } from '../../state/index.ts';
+import { namespaceFlag, splitObjectKey } from '../../state/index.ts';
 import type { Workload } from './workloads.ts';
 
 const inNamespace = ({ namespace }: Workload): string => namespaceFlag(namespace);
@@ -10,6 +10,9 @@ export const scaleCommand = (workload: Workload, replicas: number): string =>
 /** The characters of an image reference. None of them means anything to a shell. */
 export const IMAGE_PATTERN = '[A-Za-z0-9][\\w.:@\\/\\-]*';
 
-/** `image` must match `IMAGE_PATTERN`. */
-export const setImageCommand = (workload: Workload, image: string): string =>
-  `kubectl set image ${reference(workload)} ${workload.container.name}=${image}${inNamespace(workload)}`;
+/** Each image must match `IMAGE_PATTERN`. `key` is the workload's. */
+export function setImageCommand(key: string, containers: readonly { name: string; image: string }[]): string {
+  const { resource, namespace, name } = splitObjectKey(key);
+  const images = containers.map((container) => `${container.name}=${container.image}`).join(' ');
+  return `kubectl set image ${resource.slice(0, -1)}/${name} ${images}${namespaceFlag(namespace)}`;
+}

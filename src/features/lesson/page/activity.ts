@@ -1,4 +1,6 @@
 import { navigate, SCRIPTED, store, type Activity } from '../../../app/state/index.ts';
+import { markTried } from '../../../app/state/tried.ts';
+import { CAPSTONE } from '../logic/first-lessons.ts';
 
 declare module '../../../app/state/activity.ts' {
   interface ActivityKinds {
@@ -21,9 +23,10 @@ const lessonActivity = (lesson: string): Activity =>
     : { kind: 'lesson', lesson, isOwn: lesson.startsWith('own:') };
 
 /** Opens a lesson in the guide. Null closes the lesson and leaves its cluster open. */
-export function enterLesson(key: string | null, { activity } = store()): void {
-  if (key === null) activity.endLesson();
-  else activity.enter({ activity: lessonActivity(key) });
+export function enterLesson(key: string | null, page = store()): void {
+  if (key === null) return page.activity.endLesson();
+  if (key === CAPSTONE || key.startsWith('outage-')) markTried(page, [key === CAPSTONE ? 'capstone' : 'outage']);
+  page.activity.enter({ activity: lessonActivity(key) });
 }
 
 /** Opens a lesson, with the stage beside it. */

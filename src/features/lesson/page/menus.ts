@@ -4,7 +4,7 @@ import type { Menus } from '../../../app/registry/feature/feature.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
 import { learnLink } from '../../../app/shell/rail/learn-link.ts';
 import { store } from '../../../app/state/index.ts';
-import { FIRST_LESSON, TOUR } from '../logic/first-lessons.ts';
+import { CAPSTONE, FIRST_LESSON, FIRST_OUTAGE, TOUR } from '../logic/first-lessons.ts';
 import { enterLesson, showLesson } from './activity.ts';
 
 export const startTour = (): void => showLesson(TOUR);
@@ -22,6 +22,10 @@ export const lessonMenus: Menus = {
       { id: 'lessons', label: t('lessons'), run: () => openRail('learn') },
     ];
   },
+  next: () => [
+    { id: 'outage', before: 'live-ha', label: translate('lessonMenu')('outage'), run: () => showLesson(FIRST_OUTAGE) },
+    { id: 'capstone', label: translate('lessonMenu')('capstone'), run: () => showLesson(CAPSTONE) },
+  ],
   ending: () => [{ id: 'course', isNext: true, label: translate('lessonMenu')('firstLesson'), run: startCourse }],
   learn: () =>
     (['lessons', 'challenges'] as const).map((id) => learnLink(id, translate('lesson')(`contents.${id}`), 'stories')),

@@ -1,15 +1,17 @@
 import { formatNumber, type Translate } from '../../../i18n/index.ts';
-import { controllerOf, splitObjectKey, store } from '../../../state/index.ts';
+import { controllerOf, splitObjectKey, store, voidsStorm } from '../../../state/index.ts';
 import { kubectl } from '../actions.ts';
 import { autoscale, autoscalersOf, planAutoscale, replicasOf, stopAutoscaling } from './autoscale.ts';
 import { canChangeLoad, loadSteps, rateTo, streamsOf, USERS, type LoadChange } from './load.ts';
+import { openRelease } from './release.ts';
 import { canDrain, canRemoveNode, removeNode } from './remove-node.ts';
 import { runSteps } from './steps.ts';
 import { referenceOf } from './targets.ts';
 
 /** A menu item that changes the cluster. Its description says what it does, or why it's disabled. */
 export interface ChangeItem {
-  readonly id: 'autoscale' | 'stopAutoscaling' | 'restart' | 'rollBack' | 'send' | LoadChange | 'removeNode';
+  readonly id:
+    'autoscale' | 'stopAutoscaling' | 'release' | 'restart' | 'rollBack' | 'send' | LoadChange | 'removeNode';
   readonly label: string;
   readonly description?: string;
   readonly disabled?: boolean;
@@ -62,7 +64,10 @@ function rolloutItems(key: string, t: Translate<'actions'>): readonly Unlabeled[
     disabled: obstacle !== undefined,
     onSelect: () => kubectl(`kubectl rollout ${verb} ${referenceOf(key)}`),
   });
+  const isLocked = voidsStorm('image')(store().playback.getState()) && object.metadata.name === 'shop';
+  const release = { id: 'release', description: t('about.release'), onSelect: () => openRelease(key) } as const;
   return [
+    ...(isLocked ? [] : [release]),
     item('restart', 'restart', paused),
     item('rollBack', 'undo', revisions.length < 2 ? t('why.noRevision') : paused),
   ];

@@ -1,0 +1,88 @@
+// What each live preset asks the user to try: an invitation, and perhaps a second step.
+import { inspectionOf, shopTraffic, type ActionRecord, type LivePresetId } from '../../../../protocol/index.ts';
+import { translate, type Language } from '../../../i18n/index.ts';
+import { kubectl, strikeAll } from '../../../stage/interactions/actions.ts';
+import { store } from '../../../state/index.ts';
+import type { Action } from '../../document/model.ts';
+import { sendToShop } from './shop.ts';
+
+const ZONE = 'zone-b';
+/** More than the first two nodes' pods can serve at the autoscaler's target, but not enough to overload three pods. */
+const CLOUD_RATE = 300;
+const TRAINER = 'deployments/default/trainer';
+/** One more than the preset has. */
+const TOO_MANY_GPUS = 5;
+
+const TRAINER_MANIFEST = `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: trainer, namespace: default}
+spec:
+  selector:
+    matchLabels: {app: trainer}
+  template:
+    metadata:
+      labels: {app: trainer}
+    spec:
+      tolerations:
+      - {key: nvidia.com/gpu, operator: Exists, effect: NoSchedule}
+      containers:
+      - name: trainer
+        image: busybox:1.37
+        command: [sleep, infinity]
+        resources:
+          limits: {nvidia.com/gpu: 1}
+`;
+
+type Step = (actions: readonly ActionRecord[], language: Language) => Action | false;
+
+const loseZone: Step = (actions, language) => {
+  const { world } = store();
+  const isUp = (name: string): boolean => world.get('machines', name)!.powered;
+  const nodes = world.machinesByRole.keys('worker').filter((name) => world.get('machines', name)!.zone === ZONE);
+  const isDone = actions.some(({ kind, count }) => kind === 'node-failure' && count > 1);
+  const label = translate('next', language)('live-zones.first', { zone: ZONE });
+  return !isDone && nodes.length > 0 && nodes.every(isUp) && { label, run: () => strikeAll('power-off', nodes) };
+};
+
+/** The first to go is the leader, so that there is an election to watch. */
+const loseEtcd: Step = (actions, language) => {
+  const { world } = store();
+  const members = world.machinesByRole.keys('etcd');
+  const up = members.filter((name) => world.get('machines', name)!.powered);
+  const faults = actions.filter(({ subjects }) => subjects.some((subject) => /^etcd-\d/.test(subject))).length;
+  const leader = up.find((name) => inspectionOf(world.get('actors', `${name}/etcd`), 'etcd')?.raft?.role === 'leader');
+  if (faults > 1 || up.length + faults !== members.length || leader === undefined) return false;
+  const label = translate('next', language)(faults === 0 ? 'live-ha.first' : 'live-ha.second');
+  return { label, run: () => strikeAll('power-off', [leader]) };
+};
+
+const changeLoad: Step = (actions, language) => {
+  const t = translate('next', language);
+  const rates = actions.filter(({ kind }) => kind === 'load').map(({ params }) => Number(params['to']));
+  const [hasGrown, rate] = [store().world.machinesByRole.count('worker') > 2, shopTraffic.requestsPerSecond];
+  if (!store().world.object('services/default/shop')) return false;
+  if (!rates.some((one) => one >= CLOUD_RATE) && !hasGrown)
+    return { label: t('live-cloud.first', { rate: CLOUD_RATE }), run: () => sendToShop(CLOUD_RATE) };
+  return hasGrown && rates.at(-1)! > rate && { label: t('live-cloud.second'), run: () => sendToShop(rate) };
+};
+
+const useGpus: Step = (actions, language) => {
+  const t = translate('next', language);
+  const done = actions.filter(({ subjects }) => subjects.includes(TRAINER)).length;
+  const start = (): void =>
+    void store().actAndNotify({ type: 'apply', manifest: TRAINER_MANIFEST }, 'kubectl apply -f trainer.yaml');
+  if (done === 0) return { label: t('live-gpu.first'), run: start };
+  const run = (): void => kubectl(`kubectl scale deployment/trainer --replicas=${TOO_MANY_GPUS} -n default`);
+  return done === 1 && { label: t('live-gpu.second', { count: TOO_MANY_GPUS }), run };
+};
+
+const steps: Readonly<Record<LivePresetId, Step>> = {
+  'live-zones': loseZone,
+  'live-ha': loseEtcd,
+  'live-cloud': changeLoad,
+  'live-gpu': useGpus,
+};
+
+/** The step of a preset's invitation that follows the user's `actions`, or false if none is left or possible. */
+export const invitationOf = (preset: LivePresetId, actions: readonly ActionRecord[], language: Language) =>
+  steps[preset](actions, language);

@@ -1,0 +1,95 @@
+// Chooses the one thing that the guide offers next: the first that is possible now and that this visitor hasn't done.
+import { livePresetIds, livePresets, type ActionRecord } from '../../../../protocol/index.ts';
+import { translate, type Language } from '../../../i18n/index.ts';
+import { runFault } from '../../../registry/faults/index.ts';
+import { arrange } from '../../../registry/feature/arrange.ts';
+import type { MenuAction } from '../../../registry/feature/feature.ts';
+import { menuActions } from '../../../registry/feature/index.ts';
+import { stepOf } from '../../../stage/account/names.ts';
+import { deleteObject, kubectl } from '../../../stage/interactions/actions.ts';
+import { ownsCluster } from '../../../stage/interactions/changes/steps.ts';
+import { controllerOf, isReady, nodeNameOf, store } from '../../../state/index.ts';
+import { startShop } from '../../../state/start-shop.ts';
+import { markTried } from '../../../state/tried.ts';
+import { compact, type Action, type Block } from '../../document/model.ts';
+import type { StatusFacts } from '../facts.ts';
+import { invitationOf } from './invitations.ts';
+import { sendToShop, SHOP } from './shop.ts';
+
+/** Half again as many requests per second as a shop pod can serve. */
+const OVERLOAD_PER_POD = 160;
+
+/** The ID of the offer that an action makes unnecessary. */
+function triedBy(action: ActionRecord): string | false {
+  const { kind, result } = action;
+  if (kind === 'rollout') return stepOf(action, 'stuck') ? 'bad-release' : result?.outcome === 'done' && 'release';
+  if (kind === 'load') return stepOf(action, 'queued') !== undefined && 'overload';
+  return /^(delete-pod|node-failure|stop|import)$/.test(kind) && kind;
+}
+
+/** The IDs of the offers that the user has done in the open cluster, in whichever way. */
+export const triedIn = ({ actions, preset }: StatusFacts): string[] =>
+  compact(...actions.map(triedBy), actions.length > 0 && preset);
+
+/** What can be done to the open cluster, simplest first. */
+function clusterOffers({ users }: StatusFacts, language: Language): MenuAction[] {
+  const t = translate('next', language);
+  const { world, session } = store();
+  const replaceable = world.readyPods
+    .keys('')
+    .map((key) => ({ key, pod: world.object(key)! }))
+    .filter(({ pod }) => controllerOf(pod)?.kind === 'ReplicaSet' && isReady(pod))
+    .filter(({ pod }) => !pod.object.metadata.deletionTimestamp && world.get('machines', nodeNameOf(pod))?.powered);
+  const ofShop = replaceable.filter(({ key }) => key.startsWith('pods/default/shop-'));
+  const first = ofShop[0] ?? replaceable[0];
+  const { name, image = '' } = (ofShop[0] && world.object(SHOP)?.object['spec'].template.spec.containers[0]) ?? {};
+  const release = (tag: string) => (): void => kubectl(`kubectl set image deployment/shop ${name}=nginx:${tag}`);
+  const workers = world.machinesByRole.keys('worker').filter((one) => world.get('machines', one)!.powered);
+  const node = first && workers.length > 1 && workers.find((one) => one === nodeNameOf(first.pod));
+  const feelsLoad = users === 'served' && session.file.commands.some(({ command }) => command.type === 'behavior');
+  const [etcd, rate] = ['control-plane/etcd', OVERLOAD_PER_POD * ofShop.length];
+  const fault = (type: 'power-off' | 'stop', target: string) => (): void => runFault({ fault: type, target });
+  return compact<MenuAction>(
+    first && { id: 'delete-pod', label: t('deletePod'), run: () => deleteObject(first.key) },
+    !!node && { id: 'node-failure', label: t('powerOff', { node }), run: fault('power-off', node) },
+    image === 'nginx:1.27' && { id: 'release', label: t('release'), run: release('1.28') },
+    /^nginx:\d/.test(image) && { id: 'bad-release', label: t('badRelease'), run: release('oops') },
+    feelsLoad && rate > 0 && { id: 'overload', label: t('overload'), run: () => sendToShop(rate) },
+    first && world.get('actors', etcd) && { id: 'stop', label: t('stop'), run: fault('stop', etcd) },
+  );
+}
+
+/** What opens another cluster, a lesson or a dialog. Selecting one counts as having tried it. */
+function offersElsewhere({ preset }: StatusFacts, language: Language): MenuAction[] {
+  const page = store();
+  if (page.session.isServed || page.options.embedded) return [];
+  const presets = livePresetIds.map((id) => ({
+    id,
+    label: translate('next', language)(`${id}.open`),
+    run: () => startShop(page, livePresets[id]),
+  }));
+  return arrange<MenuAction>(presets, menuActions('next'))
+    .filter(({ id }) => id !== preset)
+    .map((offer) => ({ ...offer, run: () => (markTried(page, [offer.id]), offer.run()) }));
+}
+
+/** The open preset's own step comes first. `isSolved`: the user has just lost a node without failing a request. */
+export function tryNext(facts: StatusFacts, language: Language, isSolved = false): Action | undefined {
+  const { actions, preset, users, outage, isPast } = facts;
+  if (store().isInClass || !ownsCluster() || isPast || outage) return undefined;
+  const tried = [...store().settings.getState().tried, ...triedIn(facts)];
+  const isNew = ({ id }: MenuAction): boolean => !tried.includes(id);
+  const elsewhere = offersElsewhere(facts, language);
+  const isCalm = (users === 'none' || users === 'served') && actions.every(({ result }) => result);
+  return (
+    (isSolved && elsewhere.find(({ id }) => id === 'capstone')) ||
+    (preset && invitationOf(preset, actions, language)) ||
+    [...(isCalm ? clusterOffers(facts, language) : []), ...elsewhere].find(isNew)
+  );
+}
+
+export function tryNextBlock(facts: StatusFacts, language: Language, isSolved = false): Block | undefined {
+  const next = tryNext(facts, language, isSolved);
+  const label = translate('next', language)('label');
+  return next && { kind: 'menu', label, actions: [{ ...next, primary: isSolved }] };
+}

@@ -1,0 +1,40 @@
+import type { next as english } from '../en/next.ts';
+import type { Translation } from '../translation.ts';
+
+export const next: Translation<typeof english> = {
+  label: '다음으로 해 볼 것',
+  addShop: '쇼핑몰 추가',
+  deletePod: '파드 하나 삭제',
+  powerOff: '{{node}} 전원 끄기',
+  release: '새 버전 배포',
+  badRelease: '잘못된 버전 배포',
+  overload: '쇼핑몰에 과부하 걸기',
+  stop: 'etcd를 중지하고 되는 기능 확인',
+  'live-zones': {
+    open: '더 큰 쇼핑몰을 열고 영역 하나 끄기',
+    title: '영역 하나가 통째로 멈추면?',
+    text: '영역(zone)은 데이터 센터처럼 함께 장애가 날 수 있는 머신의 묶음입니다. 이 쇼핑몰은 영역 3개에 노드와 파드를 2개씩 두고 있습니다.',
+    first: '{{zone}} 전원 끄기',
+  },
+  'live-ha': {
+    open: '컨트롤 플레인 노드가 3개인 클러스터 열기',
+    title: 'etcd 멤버를 몇 개까지 잃어도 될까요?',
+    text: '고가용성(HA) 클러스터는 컨트롤 플레인 컴포넌트를 3개씩 실행합니다. etcd는 멤버의 과반수인 쿼럼(quorum)이 받은 변경만 저장합니다.',
+    first: 'etcd 리더 전원 끄기',
+    second: '두 번째 etcd 멤버 전원 끄기',
+  },
+  'live-cloud': {
+    open: '클라우드의 클러스터를 열고 키워 보기',
+    title: '노드가 가득 차면 어떻게 될까요?',
+    text: '작은 노드 2개에는 쇼핑몰 파드가 4개까지 들어갑니다. 파드가 바빠지면 오토스케일러가 파드를 늘리고, 다른 오토스케일러가 클라우드에 노드를 요청합니다.',
+    first: '부하를 초당 {{rate}}건으로 올리기',
+    second: '부하를 내리고 줄어드는 과정 보기',
+  },
+  'live-gpu': {
+    open: 'GPU가 있는 클러스터 열기',
+    title: 'GPU 워크로드는 어디에서 실행될까요?',
+    text: 'gpu-1과 gpu-2에는 GPU가 2개씩 있고, 쇼핑몰 파드를 막는 표시인 테인트(taint)가 있습니다. 새 워크로드 `trainer`는 GPU 1개를 요청하고 이 테인트를 허용합니다.',
+    first: 'GPU 워크로드 시작',
+    second: '파드를 {{count}}개로 늘리기',
+  },
+};
