@@ -1,7 +1,7 @@
 import { screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp, type App } from '../harness/app.tsx';
-import { click, press, region, shows } from '../harness/app/find.ts';
+import { click, region, shows } from '../harness/app/find.ts';
 import { card, select } from '../harness/app/select.ts';
 import { openTerminal } from '../harness/app/terminal.ts';
 
@@ -21,9 +21,7 @@ async function runGuideCommand(app: App, line: string): Promise<void> {
 }
 
 test('with three control planes, another scheduler takes over, and the load balancer skips a frozen API server', async () => {
-  const app = await openApp();
-  await press(/^Scenario/);
-  await click('menuitem', /^HA 3\+3 zones/);
+  const app = await openApp({ hash: '#start=ha' });
   const first = await findLeader();
   expect((await app.state()).nodes).toBe(9);
 
@@ -46,6 +44,30 @@ test('with three control planes, another scheduler takes over, and the load bala
   await app.command({ type: 'play' });
   const nodes = await app.command({ type: 'kubectl', line: 'get nodes --no-headers' });
   expect(nodes!.stdout.match(/ Ready /g)).toHaveLength(9);
+});
+
+test("etcd's quorum follows its members, and only the leaders show their work", async () => {
+  const app = await openApp({ hash: '#start=ha' });
+  const plane = await card('Control plane');
+  const leader = await findLeader();
+  await shows('No pods waiting', await card(`${leader}/kube-scheduler`));
+  for (const machine of ['control-plane', 'control-plane-2', 'control-plane-3'].filter((name) => name !== leader))
+    await shows('standby', await card(`${machine}/kube-scheduler`));
+  await shows('External etcd', plane);
+  await waitFor(() => expect(plane).toHaveTextContent(/Quorum: 3 of 3 (members )?up, 2 needed/));
+
+  await app.command({ type: 'fault', fault: 'power-off', target: 'etcd-1' });
+  await waitFor(() => expect(plane).toHaveTextContent(/Quorum: 2 of 3 (members )?up, 2 needed/));
+  expect(await card('etcd-1')).not.toHaveTextContent(/leader|follower/);
+  await app.command({ type: 'fault', fault: 'power-off', target: 'etcd-2' });
+  await waitFor(() => expect(plane).toHaveTextContent(/No quorum: 1 of 3 (members )?up, 2 needed/));
+});
+
+test("minikube says that the control plane's components are its static pods", async () => {
+  const app = await openApp({ hash: '#start=minikube' });
+  await shows('The components above are the static pods on minikube');
+  await app.user.click(await screen.findByRole('button', { name: 'etcd-minikube' }));
+  await shows('The kubelet starts a static pod from a file on its node');
 });
 
 test('the offered kubeadm commands turn bare machines into a cluster', async () => {

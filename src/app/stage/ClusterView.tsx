@@ -10,7 +10,7 @@ import type { LargeClusterOnStage } from './large-cluster/useLargeCluster.ts';
 import { classNames } from './class-names.ts';
 import { MAX_FITTED_NODES } from './layout/layout.ts';
 import type { Routes } from './layout/route.ts';
-import { viewportOf, type Viewport } from './layout/viewport.ts';
+import { CLOSE_UP, REPLICATED, viewportOf, type Viewport } from './layout/viewport.ts';
 import { useStoppedIds } from './failures/stopped.ts';
 import { graphOf, nodeTypes } from './graph.ts';
 import { InteractionsContext } from './interactions/interactions-context.ts';
@@ -86,9 +86,11 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const layers = useLayers();
   const hasOneNode = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length === 1);
   const isCloseUp = useStore(store().highlight, ({ shown }) => hasOneNode && isAboutResources(shown));
+  const isReplicated = useIsSmallAndReplicated();
+  const natural = isCloseUp ? CLOSE_UP : isReplicated ? REPLICATED : undefined;
   const viewport = useMemo(
-    () => size && viewportOf(size, minText, hasButtons, hasFewNodes, isCloseUp),
-    [size, minText, hasButtons, hasFewNodes, isCloseUp],
+    () => size && viewportOf(size, minText, hasButtons, hasFewNodes, natural),
+    [size, minText, hasButtons, hasFewNodes, natural],
   );
   return (
     <div ref={element} className="cluster-view">
@@ -105,6 +107,12 @@ function useHasFewNodes(): boolean {
   const { machinesByRole } = store().world;
   const hasFewWorkers = useStore(machinesByRole.cell('worker'), (names) => names.length <= 4);
   return useStore(machinesByRole.cell('control-plane'), (names) => names.length <= 1) && hasFewWorkers;
+}
+
+function useIsSmallAndReplicated(): boolean {
+  const { machinesByRole } = store().world;
+  const hasOneRow = useStore(machinesByRole.cell('worker'), (names) => names.length <= 6);
+  return useStore(machinesByRole.cell('control-plane'), (names) => names.length > 1) && hasOneRow;
 }
 
 interface SizedProps {

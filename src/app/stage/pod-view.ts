@@ -64,6 +64,9 @@ export function shortImage(reference: string): ShortImage {
   return { name, tag };
 }
 
+/** Whether a pod is the API's mirror of a static pod. */
+export const isStaticPod = (record: ObjectRecord): boolean => controllerOf(record)?.kind === 'Node';
+
 /** Splits a pod's name into its workload's name and the suffix that tells it from its siblings. */
 export function nameParts(record: ObjectRecord): { readonly workload: string; readonly suffix: string } {
   const { name = '', labels } = record.object.metadata;

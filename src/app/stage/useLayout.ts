@@ -6,6 +6,7 @@ import { componentsAt } from '../registry/components/index.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { listedPods, refersTo, useConcealed, type PlaybackState } from '../state/index.ts';
 import { useThrottled } from '../ui/index.ts';
+import { leadsIn } from './components/useActor.ts';
 import { useHasCloud } from './cloud/useCloud.ts';
 import { isExternalEtcd, type ControlPlaneInput } from './layout/control-plane.ts';
 import { layoutStage, type Fold, type LayoutInput } from './layout/layout.ts';
@@ -114,7 +115,7 @@ function useUrgent(services: readonly string[]): readonly string[] {
 
 function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
   const played = usePlayedCards();
-  const { world, settings, highlight } = useAppStore();
+  const { world, settings, highlight, playback } = useAppStore();
   const controlPlanes = useStore(world.machinesByRole.cell('control-plane'));
   const first = controlPlanes[0] ?? '';
   const etcd = useStore(world.machinesByRole.cell('etcd'));
@@ -123,9 +124,15 @@ function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
   const named = useStore(highlight, ({ shown }) =>
     shown.some((name) => name.includes('/') && refersTo(name, `nodes/${first}`)),
   );
+  const leader = useStore(playback, () =>
+    controlPlanes.length > 1
+      ? controlPlanes.findIndex((name) => leadsIn(world.get('actors', `${name}/kube-scheduler`)))
+      : 0,
+  );
   return useMemo(
     () => ({
       controlPlanes,
+      leadingScheduler: played ? 0 : leader,
       machineCards: (detailed || named || controlPlanes.length > 1) && processes.includes(`${first}/kubelet`),
       components: componentsAt('above', first, processes)
         .map(({ id }) => id)
@@ -141,7 +148,7 @@ function useControlPlane(): ControlPlaneInput & Pick<LayoutInput, 'played'> {
         detailed: false,
       }),
     }),
-    [played, controlPlanes, first, etcd, processes, detailed, named],
+    [played, controlPlanes, first, etcd, processes, detailed, named, leader],
   );
 }
 

@@ -5,6 +5,7 @@ export { behavior } from './behavior.ts';
 export { causes } from './causes.ts';
 export { cloud } from './cloud.ts';
 export { componentHelp } from './component-help.ts';
+export { controlPlanes } from './control-planes.ts';
 export { explore } from './explore.ts';
 export { fetch } from './fetch.ts';
 export { fields } from './fields.ts';

@@ -1,7 +1,6 @@
 /** What the stage says about desired state and the components' decisions. */
 export const mechanism = {
   desiredState: 'Desired state',
-  desiredStateInEtcd: 'Desired state in etcd',
   noWorkloads: 'No workloads yet',
   moreWorkloads: '+ {{count}} more. Open the App view.',
   ready: '{{ready}} of {{desired}} ready',

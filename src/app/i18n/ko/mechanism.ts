@@ -3,7 +3,6 @@ import type { Translation } from '../translation.ts';
 
 export const mechanism: Translation<typeof english> = {
   desiredState: '의도한 상태',
-  desiredStateInEtcd: 'etcd에 저장된 의도한 상태',
   noWorkloads: '아직 워크로드 없음',
   moreWorkloads: '외 {{count}}개. 앱 보기에서 모두 확인하세요.',
   ready: '{{desired}}개 중 {{ready}}개 Ready',

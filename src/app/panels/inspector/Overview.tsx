@@ -21,6 +21,7 @@ const PodStandIns = lazy(() => import('../../registry/stand-ins/PodStandIns.tsx'
 const WorkloadBehaviors = lazy(() =>
   import('../../registry/stand-ins/PodBehaviors.tsx').then((module) => module.WorkloadBehaviors),
 );
+const StaticPodNote = lazy(() => import('./StaticPodNote.tsx').then((module) => module.StaticPodNote));
 const ObjectNotes = lazy(() => import('./ObjectNotes.tsx').then((module) => module.ObjectNotes));
 const OpenService = lazy(() => import('../terminal/OpenService.tsx').then((module) => module.OpenService));
 const TrafficInside = traffic.Inside!;
@@ -38,6 +39,7 @@ export function Overview({ target }: { readonly target: Target }) {
     <>
       {target.key === 'users/traffic' ? <TrafficInside actor={target.key} /> : <State target={target} />}
       {target.key.startsWith('services/') && <OpenService objectKey={target.key} />}
+      {target.key.startsWith('pods/') && <StaticPodNote podKey={target.key} />}
       {target.key.startsWith('pods/') && <PodStandIns podKey={target.key} />}
       {/^(deployments|statefulsets|daemonsets)\//.test(target.key) && <WorkloadBehaviors objectKey={target.key} />}
       {target.kind === 'object' && <ObjectNotes objectKey={target.key} />}

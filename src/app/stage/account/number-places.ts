@@ -1,4 +1,5 @@
 // Where the numbers of an action's steps go on the stage.
+import { isExternalEtcd, ROW } from '../layout/control-plane.ts';
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
 import { NODE_ROW, nodeRegions } from '../layout/node-card.ts';
 import { placeOf, type Routes } from '../layout/route.ts';
@@ -14,6 +15,8 @@ const LOW_CARD = 40;
 /** A row of numbers. `align` is the share of it that lies to the left of the point. */
 interface Rack extends Point {
   readonly align: 0 | 1;
+  /** If set, the numbers after the first are in a second row at this height. */
+  readonly nextY?: number;
 }
 
 export interface PlacedNumber extends Point {
@@ -24,20 +27,37 @@ export interface PlacedNumber extends Point {
 
 const underRight = (rect: Rect, below = 2): Rack => ({ x: rightOf(rect) - 4, y: bottomOf(rect) + below, align: 1 });
 
-/** Beside the users, or else on their icon. The row under them belongs to the tray and the stage's buttons. */
-const usersRack = ({ x, y }: Rect): Rack =>
-  x > 2 * NUMBER_WIDTH ? { x, y: y + 12, align: 1 } : { x: x - 4, y: y + 12, align: 0 };
+/** Beside the users, or else on their icon. On a phone, a Service is beside them, and the tray isn't under them. */
+function usersRack({ x, y, height }: Rect, compact: boolean): Rack {
+  if (x <= 2 * NUMBER_WIDTH) return { x: x - 4, y: y + 12, align: 0 };
+  return compact ? { x: x + NUMBER_WIDTH, y: y + height + 10, align: 0 } : { x, y: y + 12, align: 1 };
+}
+
+/** On a row's name plate, so that no number covers a pod. */
+const rowRack = ({ x, y, height }: Rect): Rack => ({
+  x: x + NODE_ROW.plate + 1,
+  y: y + 5,
+  align: 1,
+  ...(height >= NODE_ROW.twoLines && { nextY: y + 5 + NUMBER_WIDTH }),
+});
 
 function nodeRack({ layout }: Routes, machine: string, component: string): Rack | undefined {
   const node = layout.nodes.get(machine);
   if (!node) return undefined;
-  if (node.isRow) return { x: node.x + NODE_ROW.plate - 22, y: node.y + 5, align: 0 };
+  if (node.isRow) return rowRack(node);
   const { daemons } = nodeRegions(node);
-  if (component === 'kube-proxy') return { x: rightOf(node) + 6, y: bottomOf(node) - 2, align: 1 };
+  if (component === 'kube-proxy')
+    return { x: rightOf(node) + 6, y: bottomOf(node) + (node.width < ROOMY_NODE ? 4 : -2), align: 1 };
   // A zone has its power button above its last node.
   const right = layout.zones.length > 0 ? centerOf(node).x + NUMBER_WIDTH : rightOf(node) - 4;
   if (component === '' || !daemons || node.width < ROOMY_NODE) return { x: right, y: node.y - 9, align: 1 };
   return { x: node.x + daemons.x - 4, y: node.y + centerOf(daemons).y + 1, align: 0 };
+}
+
+/** Among several control planes, cards are stacked without gaps. The numbers go where a card's right edge has no text. */
+function replicaRack(card: Rect, component: string): Rack {
+  const free = component === 'kube-controller-manager' ? card.y + 32 : bottomOf(card) - 10;
+  return { x: rightOf(card) + 12, y: card.height <= ROW ? card.y - 4 : card.height < 72 ? card.y + 6 : free, align: 1 };
 }
 
 /** `actor` is an actor's ID, or the key of a node. */
@@ -47,11 +67,13 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
     ? { machine: actor.slice(6), component: '' }
     : placeOf(actor);
   const card = routes.cardOf(component === '' ? `${machine}/kubelet` : actor);
-  if (component === 'traffic' || component === 'you') return users && usersRack(users);
+  if (component === 'traffic' || component === 'you') return users && usersRack(users, compact);
   if (card && component === 'kubectl') return { x: card.x - 1, y: centerOf(card).y, align: 1 };
   const gap = servers[0]!.rect.y - (card ? bottomOf(card) : 0);
   const onNode = nodeRack(routes, machine, component);
   if (onNode) return onNode;
+  if (card && isExternalEtcd(machine)) return underRight(card, 7);
+  if (card && servers.length > 1) return replicaRack(card, component);
   // A low card is one of a stack, and has room only on its right edge.
   if (card && card.height <= LOW_CARD) return { x: rightOf(card) + 10, y: centerOf(card).y, align: 1 };
   if (card && compact) return { x: rightOf(card) + 10, y: card.y + 9, align: 1 };
@@ -61,6 +83,9 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
   if (folded && (server ?? component === 'kubectl')) return underRight(bar, 4);
   return component === 'kube-apiserver' && server ? underRight(server.rect, 4) : undefined;
 }
+
+const inRow = ({ x, y, align }: Rack, numbers: readonly Omit<PlacedNumber, 'x' | 'y'>[]): PlacedNumber[] =>
+  numbers.map((one, at) => ({ ...one, x: x + (at + 0.5 - align * numbers.length) * NUMBER_WIDTH, y }));
 
 /** Takes each step's actors, and puts its number beside those that are drawn. An actor's numbers are in a row, in order. */
 export function placeNumbers(routes: Routes, steps: readonly (readonly string[])[]): PlacedNumber[] {
@@ -74,8 +99,10 @@ export function placeNumbers(routes: Routes, steps: readonly (readonly string[])
       rows.set(key, row);
     }
   }
-  const placed = [...rows.values()].flatMap(({ rack: { x, y, align }, numbers }) =>
-    numbers.map((one, at) => ({ ...one, x: x + (at + 0.5 - align * numbers.length) * NUMBER_WIDTH, y })),
+  const placed = [...rows.values()].flatMap(({ rack, numbers }) =>
+    rack.nextY === undefined
+      ? inRow(rack, numbers)
+      : [...inRow(rack, numbers.slice(0, 1)), ...inRow({ ...rack, y: rack.nextY }, numbers.slice(1))],
   );
   return placed.sort((a, b) => a.number - b.number);
 }

@@ -52,12 +52,17 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   return (
     <div className={classNames('api-server', `api-server--${look}`, selected && 'is-selected')}>
       <b className={rect.width >= 480 ? 'card__title--large' : undefined}>
-        {rect.width < 170 && (!running || version) ? 'API' : 'kube-apiserver'}
+        {rect.width < 170 && (state !== 'running' || refusal || version) ? 'API' : 'kube-apiserver'}
       </b>
       {version && (refusal || (running && stages.length === 0)) && <VersionTag of="kube-apiserver" version={version} />}
       {failure ? <ComponentFailureStatus outage={failure} /> : state !== 'running' && <span>{t(state)}</span>}
       {refusal && <Refusal mark={refusal} />}
-      {cause && !refusal && <EtcdStatus outage={cause} isBrief={rect.width < 480} />}
+      {cause && !refusal && (
+        // The load balancer under several narrow bars says it once for all of them.
+        <span className={replicated && rect.width < 250 ? 'visually-hidden' : 'api-server__cause'}>
+          <EtcdStatus outage={cause} isBrief={rect.width < 480} />
+        </span>
+      )}
       {running &&
         stages.length === 0 &&
         !replicated &&

@@ -67,13 +67,3 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
     </div>
   );
 }
-
-/** Marks the elected leader among several instances. */
-export function Crown() {
-  const { t } = useTexts('stage');
-  return (
-    <span className="card__crown" role="img" aria-label={t('leader')} title={t('leader')}>
-      ♛
-    </span>
-  );
-}

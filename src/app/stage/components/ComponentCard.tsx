@@ -18,7 +18,7 @@ import { DesiredState } from '../desired-state/DesiredState.tsx';
 import { pendingHeightIn } from '../layout/layout.ts';
 import { textWidth } from '../layout/names.ts';
 import { placeOf } from '../layout/route.ts';
-import { Card, CARD_HEAD, Crown, ROOMY, TWO_LINES } from './Card.tsx';
+import { Card, CARD_HEAD, ROOMY, TWO_LINES } from './Card.tsx';
 import { useActorState } from './useActor.ts';
 import { useActorVersion, VERSION_TAG_WIDTH, VersionTag } from './VersionTag.tsx';
 import { Slot } from '../../registry/feature/Slot.tsx';
@@ -28,8 +28,6 @@ export interface ComponentCardProps {
   readonly actor: string;
   readonly width: number;
   readonly height: number;
-  /** Whether there are several instances, one of which is the leader. */
-  readonly replicated?: boolean;
   /** Whether the control plane is wide enough for large titles. */
   readonly isWide?: boolean;
 }
@@ -70,18 +68,16 @@ export const ComponentCard = (props: ComponentCardProps) =>
 
 /** A client of the API server: its name, its role and what it is doing. */
 const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
-  const { actor, width, height, replicated, isWide = false } = props;
+  const { actor, width, height, isWide = false } = props;
   const component = componentOf(placeOf(actor).component)!;
   const { id, Aside } = component;
   const { role, short = id } = wordsOf(component, useLanguage());
   const state = useActorState(actor);
-  const leads = useLeads(actor);
   const detailed = useStore(useAppStore().settings, ({ instruments }) => instruments);
   const outage = useOutage(actor);
-  const failure = !replicated && height >= TWO_LINES ? outage : undefined;
+  const failure = height >= TWO_LINES ? outage : undefined;
   const problem = useLeaseProblem(actor);
-  const elected = replicated ? leads : undefined;
-  const sharesHead = useHasPending(id === 'kube-scheduler' && !replicated && pendingHeightIn(height) === 0);
+  const sharesHead = useHasPending(id === 'kube-scheduler' && pendingHeightIn(height) === 0);
   const isStore = id === 'etcd';
   const isBeside =
     isStore && !failure && state === 'running' && height < (width >= 280 ? 100 : 76) && width >= BESIDE_WIDTH;
@@ -89,8 +85,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const hasText = height >= TWO_LINES || width >= 200;
   const version = useActorVersion(actor);
   const hasTag = version && !sharesHead && textWidth(short) + SIDES + VERSION_TAG_WIDTH <= width;
-  const titleWidth =
-    width - SIDES - (failure?.untilUs && !problem ? 38 : elected ? 14 : 0) - (hasTag ? VERSION_TAG_WIDTH : 0);
+  const titleWidth = width - SIDES - (failure?.untilUs && !problem ? 38 : 0) - (hasTag ? VERSION_TAG_WIDTH : 0);
   const title =
     textWidth(id) <= titleWidth + 4 && !sharesHead && (failure || state === 'running' || component.always) ? id : short;
   const hasRole = bodyHeight >= WITH_ROLE;
@@ -105,16 +100,11 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
       width={width}
       height={height}
       icon={isStore && !isBeside && <Database size={16} aria-hidden="true" />}
-      className={classNames(
-        elected !== undefined && (elected ? 'card--leader' : 'card--standby'),
-        isBeside && 'card--beside',
-        id === 'kubectl' && 'card--client',
-      )}
+      className={classNames(isBeside && 'card--beside', id === 'kubectl' && 'card--client')}
       aside={
         <>
-          {elected && <Crown />}
           {isStore && !isBeside && !hasRole && width >= 240 && <EtcdWrite actor={actor} role={role} narrow />}
-          {!elected && !hasTag && detailed && Aside && !isBeside && width >= 300 && <Aside actor={actor} />}
+          {!hasTag && detailed && Aside && !isBeside && width >= 300 && <Aside actor={actor} />}
           {hasTag && <VersionTag of={id} version={version} />}
         </>
       }
@@ -129,15 +119,13 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
           height={bodyHeight - (hasRole && !isBeside ? ROLE_HEIGHT : 0)}
         />
       )}
-      {!failure && !isStore && hasText && !replicated && (
-        <Work actor={actor} role={role} width={width - SIDES} height={bodyHeight} />
-      )}
+      {!failure && !isStore && hasText && <Work actor={actor} role={role} width={width - SIDES} height={bodyHeight} />}
     </Card>
   );
 });
 
 /** A component's decisions, or else a line about what it does. */
-function Work(props: BodyProps) {
+export function Work(props: BodyProps) {
   const { actor, role } = props;
   const { id, Now } = componentOf(placeOf(actor).component)!;
   const state = useActorState(actor);
@@ -156,10 +144,3 @@ export const ComponentNode = ({ data }: NodeProps<Node<Omit<ComponentCardProps, 
 /** Whether there are pods without a node, if that matters. A small scheduler card has them beside its name. */
 const useHasPending = (matters: boolean): boolean =>
   useStore(useAppStore().world.podsByNode.cell(''), (keys) => matters && keys.length > 0);
-
-/** Whether an instance holds the leader Lease. Undefined if the component has no leader election. */
-const useLeads = (actor: string): boolean | undefined =>
-  useStore(useAppStore().world.cell('actors', actor), (record) => {
-    const { inspection } = record ?? {};
-    return inspection && 'leader' in inspection ? inspection.leader === true : undefined;
-  });

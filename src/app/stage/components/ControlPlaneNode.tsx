@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useInspection } from '../../registry/components/use-inspection.ts';
+import { lazy } from '../../ui/lazy.tsx';
 import { classNames } from '../class-names.ts';
 import { LatestDecision } from '../decisions/LatestDecision.tsx';
 import { useIsEtcdDown } from '../failures/useOutage.ts';
@@ -18,11 +19,15 @@ import { InvolvedContext } from '../involved.ts';
 import { FoldContext } from '../useFold.ts';
 import { useHidden } from '../useHidden.ts';
 import { ApiServerBar } from './ApiServerBar.tsx';
-import { DesiredState } from '../desired-state/DesiredState.tsx';
-import { Card, CARD_HEAD } from './Card.tsx';
 import { ComponentCard } from './ComponentCard.tsx';
-import { EtcdMemberCard } from './EtcdMemberCard.tsx';
 import { useIsHighlighted, useSelected } from './useActor.ts';
+
+const loadReplicated = () => import('./replicated.ts');
+const EtcdGroup = lazy(async () => (await loadReplicated()).EtcdGroup);
+const EtcdMemberCard = lazy(async () => (await loadReplicated()).EtcdMemberCard);
+const ReplicaCard = lazy(async () => (await loadReplicated()).ReplicaCard);
+const ServerLinks = lazy(async () => (await loadReplicated()).ServerLinks);
+const Quorum = lazy(async () => (await loadReplicated()).Quorum);
 
 const BALANCER = 'outside/load-balancer';
 
@@ -67,7 +72,11 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
         style={styleOf(frame)}
         {...(folded ? { onClick: toggle } : { onDoubleClick: openView })}
       >
-        {folded && <LatestDecision left={rightOf(title)} pendingWidth={pending.width} />}
+        {folded && (
+          <LatestDecision left={rightOf(title)} pendingWidth={pending.width}>
+            {servers.length > 1 && <Quorum width={frame.width - title.width - 20} hasName />}
+          </LatestDecision>
+        )}
       </div>
       {machines.map((rect) => (
         <div key={rect.x} className="control-plane__machine" style={styleOf(rect)} />
@@ -99,17 +108,20 @@ function onSecondClick(action: () => void): void {
   addEventListener('click', listener, { capture: true, once: true });
 }
 
-function Components({ layout: { cards, servers, balancer, desiredState, width } }: { readonly layout: Layout }) {
+function Components({ layout }: { readonly layout: Layout }) {
+  const { cards, servers, balancer, etcdGroup, width } = layout;
   const replicated = servers.length > 1;
   const inside = [...cards].filter(([id]) => !['kubectl', 'control-plane'].includes(parseCardId(id).process));
   return (
     <>
+      {etcdGroup && <EtcdGroup group={etcdGroup} />}
+      {replicated && <ServerLinks layout={layout} />}
       {inside.map(([id, rect]) => {
         const actor = actorOf(id, servers);
-        const View = isExternalEtcd(id) || (replicated && isEtcd(id)) ? EtcdMemberCard : ComponentCard;
+        const View = etcdGroup && isEtcd(id) ? EtcdMemberCard : replicated ? ReplicaCard : ComponentCard;
         return (
           <Actor key={id} id={actor} label={replicated && !isExternalEtcd(id) ? actor : id} rect={rect}>
-            <View actor={actor} width={rect.width} height={rect.height} replicated={replicated} isWide={width >= 640} />
+            <View actor={actor} width={rect.width} height={rect.height} isWide={width >= 640} />
           </Actor>
         );
       })}
@@ -121,7 +133,6 @@ function Components({ layout: { cards, servers, balancer, desiredState, width } 
           </Actor>
         );
       })}
-      {desiredState && <DesiredStateCard rect={desiredState} />}
       {balancer && (
         <Actor id={BALANCER} label="load-balancer" rect={balancer}>
           <LoadBalancer />
@@ -158,18 +169,6 @@ export function Actor({ id, label, rect, children }: ActorProps) {
       {...targetAttribute({ kind: 'actor', key: id })}
     >
       {children}
-    </div>
-  );
-}
-
-/** Lists the desired state when etcd has several members, which all store it. */
-function DesiredStateCard({ rect: { x, y, width, height } }: Pick<ActorProps, 'rect'>) {
-  const { t } = useTexts('mechanism');
-  return (
-    <div className="control-plane__actor" style={{ left: x, top: y }} role="group" aria-label={t('desiredState')}>
-      <Card subject="" title={t('desiredStateInEtcd')} width={width} height={height} className="card--list">
-        <DesiredState width={width} height={height - CARD_HEAD} />
-      </Card>
     </div>
   );
 }

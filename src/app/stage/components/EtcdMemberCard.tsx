@@ -1,3 +1,4 @@
+import { PowerOff } from 'lucide-react';
 import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
@@ -6,38 +7,48 @@ import { useInspection } from '../../registry/components/use-inspection.ts';
 import { classNames } from '../class-names.ts';
 import { isExternalEtcd } from '../layout/control-plane.ts';
 import { placeOf } from '../layout/route.ts';
-import { Card, Crown, TWO_LINES } from './Card.tsx';
+import { Card } from './Card.tsx';
 import type { ComponentCardProps } from './ComponentCard.tsx';
+import { LeaderTag } from './ReplicaCard.tsx';
 import { useActorState } from './useActor.ts';
 
-/** One of several etcd members, with its Raft role. */
+/** One of several etcd members, with its Raft role. An external one is a machine, so it has a machine's name bar. */
 export const EtcdMemberCard = memo(function EtcdMemberCard({ actor, width, height }: ComponentCardProps) {
-  const { t } = useTexts('stage');
+  const { t } = useTexts('controlPlanes');
+  const stage = useTexts('stage');
   const { machine } = placeOf(actor);
   const state = useActorState(actor);
   const { role, term, members = [] } = useInspection(actor, 'etcd')?.raft ?? {};
   const off = useStore(useAppStore().world.cell('machines', machine), (record) => record?.powered === false);
   const isLearner = members.some((member) => member.machine === machine && member.is === 'learner');
-  const roleText = role && t(isLearner ? 'learner' : role === 'leader' || role === 'follower' ? role : 'candidate');
-  const name = isExternalEtcd(machine) ? machine : 'etcd';
-  const fits = height >= TWO_LINES ? width >= 56 : width >= 130;
+  const isRunning = state === 'running';
+  const isLeader = isRunning && role === 'leader';
+  const roleText = role && t(isLearner ? 'learner' : role === 'follower' ? role : 'candidate');
+  const isExternal = isExternalEtcd(machine);
   return (
     <Card
       subject={actor}
-      title={width < 52 ? name.replace('etcd-', '') : name}
+      title={!isExternal ? 'etcd' : width < 48 ? machine.replace('etcd-', '') : machine}
+      icon={off && isExternal && width >= 70 && <PowerOff size={12} aria-hidden="true" />}
       state={state}
-      explainsState={width < 110}
+      explainsState
       width={width}
       height={height}
-      className={classNames('card--member', role === 'leader' && 'card--leader', off && 'card--lost')}
-      aside={role === 'leader' && <Crown />}
+      className={classNames(
+        isExternal ? 'card--member' : 'card--replica',
+        width < 48 ? 'card--tiny' : width < 70 && 'card--narrow',
+        isLeader && 'card--leader',
+      )}
     >
-      <p
-        className={fits ? 'card__line' : 'visually-hidden'}
-        title={term === undefined ? undefined : `${t('term')} ${term}`}
-      >
-        {roleText}
-      </p>
+      {isRunning ? (
+        <p className="card__line" title={term === undefined ? undefined : t('term', { term })}>
+          {isLeader ? <LeaderTag /> : roleText}
+        </p>
+      ) : (
+        <p className="card__state" aria-hidden={!off}>
+          {off ? t('off') : stage.t(state)}
+        </p>
+      )}
     </Card>
   );
 });

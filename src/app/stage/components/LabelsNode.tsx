@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
+import { lazy } from '../../ui/lazy.tsx';
 import { ActionLayer } from '../account/ActionLayer.tsx';
 import { NodeLabel } from '../decisions/NodeLabel.tsx';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
@@ -11,6 +12,8 @@ import { bottomOf } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { isNameless, SharedGridContext } from '../nodes/shared-grid.ts';
 import { WorkloadLegend } from '../nodes/WorkloadLegend.tsx';
+
+const StaticPodsNote = lazy(() => import('./StaticPodsNote.tsx').then((module) => module.StaticPodsNote));
 
 const LINE = 18;
 /** Text starts on the right of the wires to lower rows. */
@@ -41,18 +44,25 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
   const { poweredOff, linkFaults } = useAppStore().world;
   const faults = useStore(poweredOff.cell('')).length + useStore(linkFaults.cell('')).length;
   const hasHeading = (hasRows || faults === 0) && (left === ROW_INSET || (zones.length === 0 && nodes.size <= 3));
-  const areWorkers = !store()
+  const host = store()
     .world.machinesByRole.keys('control-plane')
-    .some((name) => nodes.has(name));
+    .find((name) => nodes.has(name));
+  const nextWire = Math.min(
+    lane.width,
+    ...[...nodes.keys()].map((name) => layout.wires.get(name)![0]!.x).filter((x) => x > left),
+  );
   return (
     <>
       {hasLegend && (
         <WorkloadLegend style={{ left: ROW_INSET, top: lane.y, width: lane.width - ROW_INSET, height: lane.height }} />
       )}
-      {headings && !hasLegend && !grid && hasHeading && areWorkers && (
+      {headings && !hasLegend && !grid && hasHeading && !host && (
         <span className="stage-label" style={{ left, top }}>
           {t('workers')}
         </span>
+      )}
+      {headings && !hasLegend && hasHeading && host && !layout.folded && (
+        <StaticPodsNote node={host} left={left} top={top} width={nextWire - left - 6} />
       )}
       {nodes.size <= MAX_LABELED &&
         !layout.subject &&

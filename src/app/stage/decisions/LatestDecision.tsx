@@ -1,4 +1,4 @@
-import { useContext } from 'react';
+import { useContext, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -14,13 +14,15 @@ interface LatestDecisionProps {
   /** Where the text can start, and how much of that space the pending pods take if there are any, in pixels. */
   readonly left: number;
   readonly pendingWidth: number;
+  /** What to say while no decision has been made, in place of the components' names. */
+  readonly children?: ReactNode;
 }
 
 /** What the bar says while no decision has been made. */
 const COMPONENTS = 'kube-apiserver · etcd · kube-scheduler · kube-controller-manager';
 
 /** The newest decision of the controllers, the scheduler or the API server, for the folded control plane. */
-export function LatestDecision({ left, pendingWidth }: LatestDecisionProps) {
+export function LatestDecision({ left, pendingWidth, children }: LatestDecisionProps) {
   const { t } = useTexts('mechanism');
   const language = useLanguage();
   const { world } = useAppStore();
@@ -52,7 +54,7 @@ export function LatestDecision({ left, pendingWidth }: LatestDecisionProps) {
           <b>→ {text.action.replace(prefix, '')}</b>
         </>
       ) : (
-        <span className="latest-decision__cause mono">{COMPONENTS}</span>
+        children || <span className="latest-decision__cause mono">{COMPONENTS}</span>
       )}
     </p>
   );

@@ -107,6 +107,14 @@ function outageOf(world: World, component: Component, nowUs: number, elections: 
   return found && { ...found, ...few, waiting };
 }
 
+/** etcd's number of voting members, its quorum, and its number of healthy members. */
+export function quorumOf(world: World): NonNullable<Outage['few']> {
+  const members = membersOf(world, 'etcd');
+  const voters = votersOf(members) ?? members.map(({ machine }) => machine);
+  const well = members.filter((member) => voters.includes(member.machine) && !stateOf(world, member));
+  return { voters: voters.length, quorum: (voters.length >> 1) + 1, there: well.length };
+}
+
 /**
  * The machines of etcd's voting members, according to the most up-to-date member. Includes members that were never
  * started, but not those that were removed.

@@ -1,3 +1,4 @@
+import { layoutEtcdGroup, type EtcdGroup } from './etcd-group.ts';
 import { bottomOf, centerOf, equal, rightOf, splitColumns, splitRows, type Point, type Rect } from './geometry.ts';
 import { USUAL_SPACING, type Spacing } from './spacing.ts';
 
@@ -16,6 +17,8 @@ export interface ControlPlaneInput {
   readonly components: readonly string[];
   /** The machines of an external etcd cluster. Empty if etcd runs on the control plane machines. */
   readonly etcd: readonly string[];
+  /** The index of the machine whose scheduler is the leader, among several. */
+  readonly leadingScheduler?: number;
   /** Whether to show details such as zones and the API server's request stages. */
   readonly detailed: boolean;
 }
@@ -30,6 +33,9 @@ export interface ApiServer {
   readonly store: Point;
   /** One rectangle for each of `requestStages`, or none if they aren't shown. */
   readonly stages: readonly Rect[];
+  /** Among several: its link to the load balancer, and to the line that joins the external etcd members. */
+  readonly toBalancer?: readonly Point[];
+  readonly toEtcd?: readonly Point[];
 }
 
 export interface ControlPlane {
@@ -41,8 +47,8 @@ export interface ControlPlane {
   readonly cards: ReadonlyMap<CardId, Rect>;
   /** The points of each card's wire, from the API server to the card. */
   readonly cardWires: ReadonlyMap<CardId, readonly Point[]>;
-  /** Where the desired state is listed if no single etcd card can hold it. */
-  readonly desiredState?: Rect;
+  /** Takes the place of a single etcd card. */
+  readonly etcdGroup?: EtcdGroup;
   /** The band under the folded bar, in which a subject such as a disruption budget is drawn. */
   readonly subject?: Rect;
   readonly servers: readonly ApiServer[];
@@ -116,19 +122,19 @@ export const straightWire = (bar: Rect, card: Rect, x: number): Point[] => [
   { x, y: bottomOf(card) },
 ];
 
+/** Under the scheduler, the controller manager gets the room for its heartbeats. */
+const heightsIn = ({ height }: Rect, ids: readonly CardId[]): number[] =>
+  ids.length === 2 && ids[0] === 'kube-scheduler' && height >= 88 ? [33, height - 33 - ROW_GAP] : equal(ids.length);
+
 /** Stacks cards in a column. The lowest one is wired straight down, and the others along the column's right side. */
 export function stackCards(
   ids: readonly CardId[],
   column: Rect,
   bar: Rect,
+  heights = heightsIn(column, ids),
 ): { readonly id: CardId; readonly rect: Rect; readonly wire: readonly Point[] }[] {
   const x = rightOf(column) + WIRE_LANE / 2;
-  // Under the scheduler, the controller manager gets the room for its heartbeats.
-  const weights =
-    ids.length === 2 && ids[0] === 'kube-scheduler' && column.height >= 88
-      ? [33, column.height - 33 - ROW_GAP]
-      : equal(ids.length);
-  return splitRows(column, weights, ROW_GAP).map((rect, index) => {
+  return splitRows(column, heights, ROW_GAP).map((rect, index) => {
     const center = centerOf(rect);
     const beside = [
       { x, y: bar.y },
@@ -159,7 +165,7 @@ export function layoutControlPlane(
   const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
   const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [23, 35, 20][index]!);
   const columns = splitColumns(row, [...weights, compact ? 5 : 39], WIRE_LANE);
-  const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar, compact);
+  const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar);
   const cards = [
     ...stacks.flatMap((ids, index) => stackCards(ids, columns[index]!, bar)),
     ...etcd.cards,
@@ -176,7 +182,7 @@ export function layoutControlPlane(
     title: header.title,
     cards: new Map(cards.map(({ id, rect }) => [id, rect])),
     cardWires: new Map(cards.map(({ id, wire }) => [id, wire])),
-    ...(etcd.desiredState && { desiredState: etcd.desiredState }),
+    ...(etcd.group && { etcdGroup: etcd.group }),
     servers: [{ machine: input.controlPlanes[0]!, rect: bar, store, stages }],
     bar,
   };
@@ -201,15 +207,11 @@ export function layoutFolded({ controlPlanes }: ControlPlaneInput, width: number
 /** The first two components get a column each. Any others share a third one. */
 const stacksOf = (ids: readonly CardId[]): (readonly CardId[])[] => [ids.slice(0, 1), ids.slice(1, 2), ids.slice(2)];
 
-/** One card, or the desired state above a row of external members. */
-function layoutEtcd(members: readonly string[], column: Rect, bar: Rect, compact: boolean) {
-  if (members.length === 0) return { cards: stackCards(['etcd'], column, bar), desiredState: undefined };
-  const height = compact ? ROW : 40;
-  const row = { ...column, y: bottomOf(column) - height, height };
-  return {
-    cards: splitColumns(row, equal(members.length), 2).flatMap((rect, at) => stackCards([members[at]!], rect, bar)),
-    desiredState: { ...column, height: column.height - height - ROW_GAP },
-  };
+/** One card, or a group of external members. */
+function layoutEtcd(members: readonly string[], column: Rect, bar: Rect) {
+  if (members.length === 0) return { cards: stackCards(['etcd'], column, bar), group: undefined };
+  const group = layoutEtcdGroup(column, members.length);
+  return { cards: group.members.flatMap((rect, at) => stackCards([members[at]!], rect, bar)), group };
 }
 
 /** The machine's name bar is on top of the frame. Its wire runs down on the right of the first column. */

@@ -5,85 +5,150 @@ import {
   stackCards,
   straightWire,
   WIRE_LANE,
+  type ApiServer,
   type CardId,
   type ControlPlane,
   type ControlPlaneInput,
 } from './control-plane.ts';
-import { bottomOf, centerOf, equal, rightOf, splitColumns } from './geometry.ts';
+import { etcdBandHeight, etcdGroupWidth, layoutEtcdGroup } from './etcd-group.ts';
+import { bottomOf, centerOf, clamp, equal, rightOf, splitColumns, type Point, type Rect } from './geometry.ts';
 
-/** Wide enough for `control-plane-3` and a wire beside it. */
-const MIN_COLUMN = 116;
-const ROOMY_COLUMN = 140;
-const DESIRED_STATE_WIDTH = 250;
+/** Wide enough for `control-plane-3`. */
+const MIN_COLUMN = 114;
+/** Wide enough for `kube-controller-manager`. */
+const ROOMY_COLUMN = 186;
+const COLUMN_GAP = 6;
+const MIN_ETCD_WIDTH = 258;
 const BALANCER_HEIGHT = 22;
 /** The space between a machine's outline and its cards. */
 const INSET = 3;
+/** A card with its name, and `leader` or `standby` under it. */
+const LOW_CARD = 32;
+/** The heights up to which the cards grow, in turn. The second pair has room for a queue and three heartbeats. */
+const CARD_STEPS = [
+  { scheduler: 50, controllers: 50 },
+  { scheduler: 72, controllers: 94 },
+  { scheduler: 96, controllers: 110 },
+];
 
-/** Lays out several control planes: each machine as a node with its cards above its API server, and one load balancer under them all. */
-export function layoutControlPlanes(input: ControlPlaneInput, available: number, tight: boolean): ControlPlane {
-  const machines = input.controlPlanes;
-  const padding = tight ? 4 : 8;
+/**
+ * Lays out several control planes: each machine as a node with its cards above its API server, and one load balancer
+ * under them all. etcd's group is beside the machines, or above them on a narrow stage. The cards grow by up to
+ * `spare` pixels.
+ */
+export function layoutControlPlanes(
+  input: ControlPlaneInput,
+  available: number,
+  tight: boolean,
+  spare = 0,
+): ControlPlane {
+  const { controlPlanes: machines, etcd } = input;
+  const padding = tight ? 4 : 6;
   const sides = 2 * padding + WIRE_LANE;
-  const width = Math.max(available, sides + machines.length * (MIN_COLUMN + ROW_GAP) - ROW_GAP);
-  const listsState = width - sides - DESIRED_STATE_WIDTH >= machines.length * ROOMY_COLUMN;
-  const stacks = machines.map((_, index) => cardsOf(input, index));
-  const heightOf = (rows: number): number => rows * (ROW + ROW_GAP) - ROW_GAP;
-  const top = ROW;
-  // External etcd members are machines of their own, so they are stacked above the name bar, outside the outline.
-  const hasTopBar = input.machineCards && input.etcd.length === 0;
-  const nameHeight = hasTopBar ? ROW + INSET : 0;
-  const cardsHeight = nameHeight + heightOf(Math.max(...stacks.map((ids) => ids.length)));
-  const stateWidth = listsState ? Math.max(DESIRED_STATE_WIDTH, Math.round(width * 0.34)) : 0;
-  const serverRow = { x: padding, y: top + padding + cardsHeight + 6, width: width - sides - stateWidth, height: ROW };
-  const box = { ...serverRow, y: top + padding, height: cardsHeight + 6 + ROW + INSET };
-  const outlines = splitColumns(box, equal(machines.length), ROW_GAP);
-  const sections = outlines.map(({ x, width: whole }) => ({ ...serverRow, x: x + INSET, width: whole - 2 * INSET }));
-  const balancer = {
-    x: padding,
-    y: bottomOf(box) + ROW_GAP,
-    width: width - 2 * padding,
-    height: BALANCER_HEIGHT,
+  const width = Math.max(available, sides + machines.length * (MIN_COLUMN + COLUMN_GAP) - COLUMN_GAP);
+  const inner = { x: padding, y: ROW + padding, width: width - sides };
+  const etcdWidth = Math.max(MIN_ETCD_WIDTH, etcdGroupWidth(etcd.length), Math.round(width * 0.29));
+  const isBeside = inner.width - etcdWidth >= machines.length * (ROOMY_COLUMN + COLUMN_GAP) + ROW_GAP;
+  const isRoomy = inner.width >= machines.length * (ROOMY_COLUMN + COLUMN_GAP) - COLUMN_GAP;
+  const band = { ...inner, height: etcdBandHeight(etcd.length) };
+  const heights = heightsOf(input, isRoomy ? spare : 0);
+  const nameHeight = input.machineCards ? ROW + INSET : INSET;
+  const stackHeight = Math.max(
+    0,
+    heights.reduce((sum, height) => sum + height + ROW_GAP, -ROW_GAP),
+  );
+  const box = {
+    x: inner.x,
+    y: isBeside ? inner.y : bottomOf(band) + 8,
+    width: inner.width - (isBeside ? etcdWidth + COLUMN_GAP + ROW_GAP : 0),
+    height: Math.max(band.height, nameHeight + stackHeight + 6 + ROW + INSET),
   };
+  const gap = isBeside ? 16 : 5;
+  const balancer = { x: padding, y: bottomOf(box) + gap, width: width - 2 * padding, height: BALANCER_HEIGHT };
+  const group = layoutEtcdGroup(
+    isBeside ? { ...box, x: inner.x + inner.width - etcdWidth, width: etcdWidth } : band,
+    etcd.length,
+  );
+  const busY = bottomOf(group.frame) + (isBeside ? gap / 2 : 4);
+  const outlines = splitColumns(box, equal(machines.length), COLUMN_GAP);
+  const servers = outlines.map((outline, at) => serverIn(outline, machines[at]!, balancer, etcd.length > 0 && busY));
   const { title, kubectl } = headerOf(width, true);
   const cards = [
-    ...sections.flatMap((section, index) => {
-      const height = heightOf(stacks[index]!.length);
-      const column = { x: section.x, y: section.y - 6 - height, width: section.width - WIRE_LANE, height };
-      const rect = { ...outlines[index]!, height: ROW };
-      const wire = straightWire(section, rect, rightOf(section) - WIRE_LANE / 2);
-      const nameBar = hasTopBar ? [{ id: idOf('control-plane', index), rect, wire }] : [];
-      return [...nameBar, ...stackCards(stacks[index]!, column, section)];
+    ...outlines.flatMap((outline, index) => cardsIn(outline, servers[index]!.rect, index, input, heights, stackHeight)),
+    ...group.members.map((rect, at) => {
+      const { x } = centerOf(rect);
+      return { id: etcd[at]!, rect, wire: straightWire({ ...rect, y: busY }, rect, x) };
     }),
     { id: 'kubectl', rect: kubectl, wire: straightWire(balancer, kubectl, rightOf(balancer) - WIRE_LANE / 2) },
   ];
-  const state = { x: rightOf(serverRow) + 6, y: top + padding, width: stateWidth - 6, height: box.height };
   return {
     folded: false,
-    machines: outlines.flatMap((outline, index) => {
-      const y = cards.find(({ id }) => id === idOf('control-plane', index))?.rect.y;
-      return y === undefined ? [] : { ...outline, y, height: bottomOf(outline) - y };
-    }),
-    frame: { x: 0, y: top, width, height: bottomOf(balancer) + padding - top },
+    machines: input.machineCards ? outlines : [],
+    frame: { x: 0, y: ROW, width, height: bottomOf(balancer) + padding - ROW },
     title,
     cards: new Map(cards.map(({ id, rect }) => [id, rect])),
     cardWires: new Map(cards.map(({ id, wire }) => [id, wire])),
-    ...(listsState && { desiredState: state }),
-    servers: sections.map((rect, index) => ({
-      machine: machines[index]!,
-      rect,
-      store: { x: centerOf(rect).x, y: rect.y },
-      stages: [],
-    })),
+    etcdGroup: group,
+    servers,
     balancer,
     bar: balancer,
   };
 }
 
-const idOf = (process: string, index: number): CardId => (index === 0 ? process : `${process}:${index}`);
+/** The ID of a component's card on the control plane with this index. */
+export const cardIdOf = (process: string, index: number): CardId => (index === 0 ? process : `${process}:${index}`);
 
-/** The cards of one column, from the top. External etcd members are spread over the columns. */
-function cardsOf({ controlPlanes, machineCards, components, etcd }: ControlPlaneInput, index: number): CardId[] {
-  const own = (process: string): CardId => idOf(process, index);
-  const members = etcd.length === 0 ? [own('etcd')] : etcd.filter((_, at) => at % controlPlanes.length === index);
-  return [...members, ...(machineCards && etcd.length > 0 ? [own('control-plane')] : []), ...components.map(own)];
+/** The components of one machine, from the top. */
+const stackOf = ({ components, etcd }: ControlPlaneInput): readonly string[] =>
+  etcd.length === 0 ? ['etcd', ...components] : components;
+
+/** The height of each card of `stackOf`. A card is as high on a standby as on the leader, so a takeover moves nothing. */
+function heightsOf(input: ControlPlaneInput, spare: number): number[] {
+  let [scheduler, controllers] = [LOW_CARD, LOW_CARD];
+  for (const step of CARD_STEPS) {
+    const left = (): number => spare + 2 * LOW_CARD - scheduler - controllers;
+    scheduler = clamp(scheduler + left(), scheduler, step.scheduler);
+    controllers = clamp(controllers + left(), controllers, step.controllers);
+  }
+  return stackOf(input).map((id) =>
+    id === 'kube-scheduler' ? scheduler : id === 'kube-controller-manager' ? controllers : LOW_CARD,
+  );
+}
+
+/** An API server at the bottom of its machine. `busY` is the level of the line that external etcd members hang on. */
+function serverIn(outline: Rect, machine: string, balancer: Rect, busY: number | false): ApiServer {
+  const rect = {
+    x: outline.x + INSET,
+    y: bottomOf(outline) - INSET - ROW,
+    width: outline.width - 2 * INSET,
+    height: ROW,
+  };
+  const { x, y } = centerOf(rect);
+  const down = (at: number, to: number): Point[] => [bottomOf(rect), to].map((level) => ({ x: at, y: level }));
+  const side = rightOf(outline) + COLUMN_GAP / 2;
+  const up = (to: number): Point[] => [
+    { x: rightOf(rect), y },
+    { x: side, y },
+    { x: side, y: to },
+  ];
+  return {
+    machine,
+    rect,
+    store: { x, y: rect.y },
+    stages: [],
+    toBalancer: down(x, balancer.y),
+    ...(busY !== false && { toEtcd: busY > y ? down(rightOf(rect) - 30, busY) : up(busY) }),
+  };
+}
+
+/** A machine's name bar and the cards of its components. */
+function cardsIn(outline: Rect, bar: Rect, index: number, input: ControlPlaneInput, heights: number[], height: number) {
+  const column = { x: bar.x, y: bar.y - 6 - height, width: bar.width - WIRE_LANE, height };
+  const rect = { ...outline, height: ROW };
+  const wire = straightWire(bar, rect, rightOf(bar) - WIRE_LANE / 2);
+  const ids = stackOf(input).map((process) => cardIdOf(process, index));
+  return [
+    ...(input.machineCards ? [{ id: cardIdOf('control-plane', index), rect, wire }] : []),
+    ...stackCards(ids, column, bar, heights),
+  ];
 }

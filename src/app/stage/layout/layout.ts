@@ -8,7 +8,7 @@ import {
   type ControlPlane,
   type ControlPlaneInput,
 } from './control-plane.ts';
-import { layoutControlPlanes } from './control-planes.ts';
+import { cardIdOf, layoutControlPlanes } from './control-planes.ts';
 import { bottomOf, clamp, rightOf, type Rect, type Size } from './geometry.ts';
 import type { HeldNode } from './held-node.ts';
 import { compareNames } from './names.ts';
@@ -107,6 +107,11 @@ export function layoutStage(input: LayoutInput): Layout {
     (fold !== 'if-needed' || first.hasRows) &&
     [...first.nodes.values()].some(({ height }) => height < least);
   if (!isCramped && first.height <= size.height) return withSpacing(input, first);
+  // In a new cluster, several control planes are the subject, so a phone's nodes give up their rows for them.
+  if (fold === 'if-needed' && first.hasRows && first.balancer && input.workers.length <= PHONE_COLUMNS) {
+    const open = arrange(input, { folded: false, isLow: true, hasFewServices: true, hidden: [], hasColumns: true });
+    if (open.height <= size.height && open.width <= size.width) return open;
+  }
   const folded = fold !== 'open';
   for (const level of levelsOf(input, folded)) {
     const layout = arrange(input, level);
@@ -119,7 +124,7 @@ export function layoutStage(input: LayoutInput): Layout {
 function withSpacing(input: LayoutInput, layout: Layout): Layout {
   if (layout.folded || layout.compact || layout.balancer || input.played) return layout;
   const spacing = spacingIn({
-    cards: layout.bar.y - USUAL_SPACING.wires - (layout.desiredState ?? layout.cards.get('etcd')!).y,
+    cards: layout.bar.y - USUAL_SPACING.wires - (layout.etcdGroup?.frame ?? layout.cards.get('etcd')!).y,
     leastCards: cardHeights(input, false).min,
     nodes: [...layout.nodes.values()],
     podLines: input.podLines ?? 0,
@@ -187,7 +192,7 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, spacing, 
     pending:
       input.played?.['kube-scheduler'] && !folded
         ? playedQueue(controlPlane.cards.get('kube-scheduler')!)
-        : pendingOf(controlPlane, lane),
+        : pendingOf(controlPlane, lane, input.leadingScheduler),
     networkY: workersBottom + networkGap / 2,
     wires: wiresOf(controlPlane, workers, traffic, input),
     ...controlPlane,
@@ -207,15 +212,17 @@ function controlPlaneOf(input: LayoutInput, height: number, spacing: Spacing | u
   const [compact, tight] = [isCompact(input.size), isTight(input.size)];
   if (spacing) return layoutControlPlane(input, width, spacing.cards, compact, spacing);
   if (input.played) return layoutPlayed(input, input.played, width, height);
-  if (input.controlPlanes.length > 1) return layoutControlPlanes(input, width, tight);
-  const { min, max } = cardHeights(input, compact);
-  const smallest = bottomOf(layoutControlPlane(input, width, min, compact).frame);
   const count = input.workers.length;
   const wanted =
     count > MAX_DETAILED_NODES
       ? Infinity
       : Math.max(preferredHeight(count, width, compact, hasZones(input)), isPhone(input) ? count * (ROOMY_ROW + 3) : 0);
-  const spare = height - smallest - wanted;
+  if (input.controlPlanes.length > 1) {
+    const least = bottomOf(layoutControlPlanes(input, width, tight).frame);
+    return layoutControlPlanes(input, width, tight, Math.max(0, height - least - wanted));
+  }
+  const { min, max } = cardHeights(input, compact);
+  const spare = height - bottomOf(layoutControlPlane(input, width, min, compact).frame) - wanted;
   // Once the cards are whole, the nodes get room for more pods, and then two thirds of the rest.
   const cardHeight =
     Math.min(min + spare, FULL_CARD) + Math.max(0, min + spare - FULL_CARD - (count > 4 ? 130 : 60)) / 3;
@@ -225,11 +232,14 @@ function controlPlaneOf(input: LayoutInput, height: number, spacing: Spacing | u
 /** The width of the scheduler's short name, with the card's padding. */
 const SCHEDULER_NAME = 80;
 
-/** Pending pods wait in the scheduler's card: at its bottom, or beside its name. With several schedulers, or none drawn, beside the title. */
-function pendingOf({ folded, frame, cards, servers, title }: ControlPlane, lane: Rect): Rect {
+/**
+ * Pending pods wait in the leading scheduler's card: at its bottom, or beside its name. They are beside the title if
+ * several schedulers have low cards or no leader.
+ */
+function pendingOf({ folded, frame, cards, servers, title }: ControlPlane, lane: Rect, leader = 0): Rect {
   if (folded) return { x: rightOf(title), y: 3, width: Math.min(330, Math.round(frame.width * 0.3)), height: 24 };
-  const card = cards.get('kube-scheduler');
-  if (servers.length > 1)
+  const card = cards.get(cardIdOf('kube-scheduler', leader));
+  if (servers.length > 1 && pendingHeightIn(card?.height ?? 0) === 0)
     return { ...title, x: rightOf(title) + 4, width: cards.get('kubectl')!.x - rightOf(title) - 10 };
   if (!card) return lane;
   const height = pendingHeightIn(card.height);

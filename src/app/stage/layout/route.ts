@@ -121,7 +121,23 @@ export class Routes {
         : [];
     // Ending under etcd's card would look like a message to etcd, so the path ends where the wire meets the bar.
     if (this.layout.folded || (stages.length === 0 && this.layout.servers.length === 1)) return [...wire, ...inNode];
+    const link = this.linkTo(actor, client);
+    if (link.length > 0) return [...link, ...wire, ...inNode];
     return [store, { x, y: store.y }, { x, y: exit.y }, ...wire, ...inNode];
+  }
+
+  /**
+   * The way from one of several API servers to the start of a client's wire: along etcd's line, or through the load
+   * balancer. Empty if the wire starts on that server.
+   */
+  linkTo(server: string, client: string): readonly Point[] {
+    const { rect, toBalancer, toEtcd } = this.server(server);
+    const start = this.wireOf(client)?.[0];
+    if (!toBalancer || !start) return [];
+    if (toEtcd && isExternalEtcd(client)) return toEtcd;
+    if (start.y === rect.y && start.x >= rect.x && start.x <= rightOf(rect)) return [];
+    const { y } = centerOf(this.layout.bar);
+    return [...toBalancer, { x: toBalancer[0]!.x, y }, { x: start.x, y }];
   }
 
   /** Whether a message can go on from the end of a node's wire to its components without covering its name. */

@@ -20,7 +20,9 @@ const NATURAL = { width: 1060, height: 790 };
 export const NATURAL_FOR_FEW = { width: 790, height: 496 };
 export const MAX_ZOOM_FOR_FEW = 2;
 /** One node under a folded control plane. */
-const CLOSE_UP = { width: 540, height: 330 };
+export const CLOSE_UP = { width: 540, height: 330 };
+/** Three control plane nodes beside etcd, above one row of worker nodes. */
+export const REPLICATED = { width: 920, height: 584 };
 const PRESENTED = { width: 720, height: 560 };
 
 /** The space between the view's tabs and the content, in CSS pixels. */
@@ -48,18 +50,19 @@ const STRIP = { buttons: 28, text: 16 };
 /**
  * `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. A phone's
  * strip is low unless it `hasButtons`. A wider one keeps room for the tray, so that nothing moves when a node fails.
+ * `natural` is the size that a special picture needs at zoom 1.
  */
 export function viewportOf(
   { width, height }: Size,
   minText: number | undefined,
   hasButtons = true,
   hasFewNodes = false,
-  isCloseUp = false,
+  natural?: Size,
 ): Viewport {
-  const base = isCloseUp ? CLOSE_UP : minText ? PRESENTED : hasFewNodes ? NATURAL_FOR_FEW : NATURAL;
+  const base = natural ?? (minText ? PRESENTED : hasFewNodes ? NATURAL_FOR_FEW : NATURAL);
   const zoom = Math.max(
     leastZoom(minText),
-    Math.min(width / base.width, height / base.height, minText ? 3 : hasFewNodes ? MAX_ZOOM_FOR_FEW : 1.5),
+    Math.min(width / base.width, height / base.height, minText ? 3 : hasFewNodes || natural ? MAX_ZOOM_FOR_FEW : 1.5),
   );
   const margin = width < 560 ? 6 : 10;
   const toolbar = height < 170 ? 0 : width < 560 && !hasButtons ? STRIP.text : STRIP.buttons;

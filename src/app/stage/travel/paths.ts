@@ -11,6 +11,7 @@ export class Lane {
   /** Where a traveler waits for the API server: under etcd's wire. */
   readonly station: Point;
   private readonly routes: Routes;
+  private readonly server: string;
   private readonly size: Size;
 
   /** `server` is an actor ID, and `size` that of the traveler. */
@@ -18,6 +19,7 @@ export class Lane {
     const { servers } = routes.layout;
     const { machine } = placeOf(server);
     this.routes = routes;
+    this.server = server;
     this.size = size;
     this.rect = (servers.find((one) => one.machine === machine) ?? servers[0]!).rect;
     this.station = this.restAt(routes.wireOf(`${machine}/etcd`)?.[0]!.x ?? this.rect.x + this.rect.width * 0.75);
@@ -38,7 +40,9 @@ export class Lane {
     const [start, { bar }] = [wire[0]!, this.routes.layout];
     const touches = start.y <= bottomOf(rect) && start.x >= rect.x && start.x <= rightOf(rect);
     const outward = wire.toReversed();
-    // A node's wire can end on the load balancer in front of several API servers.
+    const link = this.routes.linkTo(this.server, actor);
+    if (link[0]) return [...outward, ...link.toReversed(), { x: link[0].x, y: station.y }, station];
+    // A wire can start beside the bar, or under a folded one.
     if (!touches)
       return [...outward, { x: start.x, y: centerOf(bar).y }, { x: station.x, y: centerOf(bar).y }, station];
     // The way runs along the lane's edge until it's past the name.

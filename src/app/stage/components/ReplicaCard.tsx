@@ -1,0 +1,119 @@
+import { memo } from 'react';
+import { useStore } from 'zustand';
+import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { componentOf, wordsOf } from '../../registry/components/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useConcealed } from '../../state/index.ts';
+import { classNames } from '../class-names.ts';
+import { ROLE_HEIGHT } from '../decisions/body.tsx';
+import { LeaseStatus, type LeaseProblem } from '../failures/AffectedStatus.tsx';
+import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
+import { useHasLostLease } from '../failures/lost-lease.ts';
+import { useApiOutage, useOutage } from '../failures/useOutage.ts';
+import { textWidth } from '../layout/names.ts';
+import { placeOf } from '../layout/route.ts';
+import { Card, CARD_HEAD, ROOMY } from './Card.tsx';
+import { Work, type ComponentCardProps } from './ComponentCard.tsx';
+import { leadsIn, useActorState } from './useActor.ts';
+import { useActorVersion, VERSION_TAG_WIDTH, VersionTag } from './VersionTag.tsx';
+
+/** The widths of a card's padding, the leader's tag, a grip and a countdown, in pixels. */
+const [SIDES, TAG_WIDTH, GRIP_WIDTH, COUNTDOWN_WIDTH] = [16, 62, 14, 38];
+/** The height of a card with three lines under its name. */
+const HIGH = 84;
+
+/** The word for an elected leader. */
+export function LeaderTag() {
+  const { t } = useTexts('controlPlanes');
+  return (
+    <span className="leader-tag" role="img" aria-label={t('leader')}>
+      <span>♛</span>
+      <span>{t('leader')}</span>
+    </span>
+  );
+}
+
+/** One of several instances of a component. The leader shows its work, and the others say that they wait. */
+export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: ComponentCardProps) {
+  const { t } = useTexts('stage');
+  const component = componentOf(placeOf(actor).component)!;
+  const { id } = component;
+  const { role, short = id } = wordsOf(component, useLanguage());
+  const [state, isConcealed] = [useActorState(actor), useConcealed()];
+  const leads = useStore(useAppStore().world.cell('actors', actor), leadsIn);
+  const [outage, apiOutage, hasLostLease] = [useOutage(actor), useApiOutage(), useHasLostLease(actor)];
+  // Without the API, no standby can take over.
+  const problem = hasLostLease
+    ? 'lostLease'
+    : apiOutage && state === 'running' && leads === false
+      ? 'noLease'
+      : undefined;
+  const title = textWidth(id) + SIDES <= width + 2 ? id : short;
+  const free = width - SIDES - textWidth(title);
+  const hasLongName = free < COUNTDOWN_WIDTH;
+  // A lost leader counts down to the takeover. Once another instance leads, one word says enough.
+  const failure =
+    height >= (hasLongName ? HIGH : ROOMY) && outage?.untilUs !== undefined && !problem ? outage : undefined;
+  const isWorking = state === 'running' && !problem && !failure;
+  const version = useActorVersion(actor);
+  const isLeader = isWorking && leads === true && !isConcealed;
+  const isStandby = isWorking && leads === false && !isConcealed;
+  const hasTagInHead = isLeader && free >= TAG_WIDTH;
+  const bodyHeight = height - (height < ROOMY ? 17 : CARD_HEAD) - (isLeader && !hasTagInHead ? ROLE_HEIGHT : 0);
+  return (
+    <Card
+      subject={actor}
+      title={title}
+      state={state}
+      explainsState={!isWorking}
+      hasGrip={!version && free - (hasTagInHead ? TAG_WIDTH : 0) >= GRIP_WIDTH}
+      isAffected={problem !== undefined}
+      width={width}
+      height={height}
+      className={classNames(
+        'card--replica',
+        hasLongName && 'card--long-name',
+        isLeader && 'card--leader',
+        isStandby && 'card--standby',
+      )}
+      aside={
+        <>
+          {hasTagInHead && <LeaderTag />}
+          {version && free - (hasTagInHead ? TAG_WIDTH : 0) >= VERSION_TAG_WIDTH && (
+            <VersionTag of={id} version={version} />
+          )}
+        </>
+      }
+    >
+      {problem && <Problem problem={problem} isBrief={height < HIGH} />}
+      {failure && <ComponentFailureStatus outage={failure} />}
+      {state !== 'running' && !problem && !failure && (
+        <p className="card__state" aria-hidden="true">
+          {t(state)}
+        </p>
+      )}
+      {isLeader && !hasTagInHead && <LeaderTag />}
+      {isStandby && <Standby isBrief={height < ROOMY} />}
+      {isWorking && !isStandby && bodyHeight >= 15 && (
+        <Work actor={actor} role={role} width={width - SIDES} height={bodyHeight} />
+      )}
+    </Card>
+  );
+});
+
+/** Unlike a single instance, a standby lacks the Lease without having restarted. */
+function Problem({ problem, isBrief }: { readonly problem: LeaseProblem; readonly isBrief: boolean }) {
+  const { t } = useTexts('controlPlanes');
+  if (isBrief || problem === 'lostLease') return <LeaseStatus problem={problem} isBrief={isBrief} />;
+  return <p className="failure-status__plain tone--wait">{t('noLease')}</p>;
+}
+
+function Standby({ isBrief }: { readonly isBrief: boolean }) {
+  const { t } = useTexts('controlPlanes');
+  return (
+    <p className="card__line" title={t('standbyHelp')}>
+      <b>{t('standby')}</b>
+      {!isBrief && <span>{t('standbyBrief')}</span>}
+    </p>
+  );
+}
