@@ -3,11 +3,11 @@ import { useAppStore } from '../registry/components/use-app-store.ts';
 import { AttachmentsContext, useAttachments } from './attachments/useAttachments.ts';
 import { useVerdicts, VerdictsContext } from './decisions/useVerdicts.ts';
 import type { Layout } from './layout/layout.ts';
-import { createPodPorts, linesFor, TrafficContext, useBackends } from './traffic/backends.ts';
+import { createPodPorts, TrafficContext, useBackends } from './traffic/backends.ts';
 import { useEntries } from './traffic/entries.ts';
 import { PodNotesContext, usePodNotes } from './travel/pod-notes.ts';
 import { ColorsContext, useAssignedColors } from './workload-colors.ts';
-import { isNameless, SharedGridContext, useSharedGrid } from './nodes/shared-grid.ts';
+import { SharedGridContext, useSharedGrid } from './nodes/shared-grid.ts';
 
 /** Computes what several cards need, once: workload colors, the pods' size, the scheduler's verdicts, traffic and attachments. */
 export function StageContexts({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
@@ -19,8 +19,7 @@ export function StageContexts({ layout, children }: { readonly layout: Layout; r
   const notes = usePodNotes();
   const [ports] = useState(createPodPorts);
   const shared = useSharedGrid(layout);
-  const lines = linesFor(layout, backends, isNameless(shared));
-  const traffic = useMemo(() => ({ backends, entries, ports, lines }), [backends, entries, ports, lines]);
+  const traffic = useMemo(() => ({ backends, entries, ports }), [backends, entries, ports]);
   return (
     <ColorsContext value={colors}>
       <VerdictsContext value={verdicts}>

@@ -45,7 +45,7 @@ const ROOMY_WIDTH = 190;
 /** A label above a node: the scheduler's verdict, or else what the kubelet is doing if the card can't show that. */
 export function NodeLabel({ node, rect }: { readonly node: string; readonly rect: Rect & CardShape }) {
   const verdict = useContext(VerdictsContext)?.byNode.get(node);
-  const kubelet = useKubeletText(node);
+  const kubelet = useKubeletText(node, rect.isRow);
   const text = useVerdictText(verdict, rect.width >= ROOMY_WIDTH && !rect.isRow);
   const activity = nodeRegions(rect).daemons || rect.width < 100 ? undefined : kubelet;
   // A replayed message has a label of its own, and only the scheduler's work is about the verdicts.

@@ -27,8 +27,11 @@ function useAwaitsReadiness(mark: MarkRecord | undefined): boolean {
   });
 }
 
-/** What a node's kubelet is doing, in a few words. Undefined while it is idle. */
-export function useKubeletText(node: string): { readonly text: string; readonly bad: boolean } | undefined {
+/** What a node's kubelet is doing, in a few words. Undefined while it is idle. A brief text fits a narrow node. */
+export function useKubeletText(
+  node: string,
+  isBrief = false,
+): { readonly text: string; readonly bad: boolean } | undefined {
   const { t } = useTexts('mechanism');
   const mark = useDecision('kubelet', node);
   const running = useStore(
@@ -39,7 +42,7 @@ export function useKubeletText(node: string): { readonly text: string; readonly 
   if (!mark || !running) return undefined;
   if (awaitsReadiness) return { text: t('kubelet.waits-for-readiness'), bad: false };
   const { method, params } = mark;
-  const step = method.slice('kubelet.'.length);
+  const step = isBrief && method.endsWith('back-off') ? 'back-off' : method.slice('kubelet.'.length);
   if (step === 'probe')
     return { text: t('kubelet.probe', { probe: String(params['probe']).toLowerCase() }), bad: true };
   const restarted = step === 'started-container' && Number(params['restart']) > 0;

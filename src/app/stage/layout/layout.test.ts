@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { graphOf } from '../graph.ts';
-import { exitOf, podLine } from '../nodes/pod-line.ts';
+import { exitOf, serviceLines } from '../nodes/pod-line.ts';
 import { gridFor, placeAt, visibleSlots } from '../nodes/slots.ts';
 import { entryLine, usersLine } from '../traffic/traffic-lines.ts';
 import { layoutTraffic } from './traffic.ts';
@@ -64,7 +64,8 @@ const boxesOf = (layout: Layout): Rect[] =>
     ...layout.outside.values(),
     layout.title,
     layout.balancer,
-    layout.desiredState,
+    layout.etcdGroup?.summary,
+    layout.etcdGroup?.desiredState,
     ...[layout.moreServices, layout.moreEntries, layout.moreNodes].map((more) => more?.rect),
     layout.users,
   ].filter((rect) => rect !== undefined);
@@ -203,10 +204,9 @@ describe('any cluster in any size', () => {
         ...pods,
         ...Object.values(texts).map((one) => ({ ...one, x: one.x - field.x, y: one.y - field.y })),
       ];
-      const lines = slots.flatMap((slot) =>
-        segments(
-          podLine({ grid, taken: slots, height: field.height }, slot, exitOf(card, blockedRangeOf(contents)), slot),
-        ),
+      const exit = exitOf(card, blockedRangeOf(contents));
+      const lines = [slots, ...slots.map((slot) => [slot])].flatMap((endpoints, service) =>
+        serviceLines({ grid, taken: slots, height: field.height }, endpoints, exit, service).own.flatMap(segments),
       );
       const drawn = lines.map((line) =>
         line.width === 0 && line.height > 0 ? { ...line, x: line.x - 1, width: 2 } : line,
@@ -280,7 +280,11 @@ describe('any cluster in any size', () => {
         for (const client of [...input.components!.map((id) => `${machine}/${id}`), 'users/kubectl']) {
           const server = layout.servers.find((one) => one.machine === machine)!;
           const isDirect = layout.servers.length === 1 && server.stages.length === 0;
-          const end = isDirect ? layout.wires.get(client.split('/')[1]!)![0] : server.store;
+          const end = isDirect
+            ? layout.wires.get(client.split('/')[1]!)![0]
+            : client === 'users/kubectl' && server.toBalancer
+              ? server.toBalancer[0]
+              : server.store;
           expect(routes.between(client, `${machine}/kube-apiserver`)!.points.at(-1)).toEqual(end);
         }
       for (const name of layout.nodes.keys()) expect(routes.between(API, `${name}/kubelet`)).toBeDefined();

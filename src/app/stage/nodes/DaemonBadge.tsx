@@ -52,13 +52,16 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
   );
 });
 
+/** A narrower node would cut off a back-off's seconds. */
+const BRIEF_WIDTH = 140;
+
 /** The kubelet's badge, which says what it is doing. */
 export function KubeletBadge({ machine, nodeWidth }: { readonly machine: string; readonly nodeWidth: number }) {
   const numbers = useStageValue((store) => {
     const action = nodeWidth >= ROOMY_NODE && shownAction(store, 'steps');
     return action ? listedSteps(action).filter(({ actors }) => actors.includes(`${machine}/kubelet`)).length : 0;
   });
-  const activity = useKubeletText(machine);
+  const activity = useKubeletText(machine, nodeWidth < BRIEF_WIDTH);
   // The text would hide the runtime's badge on a narrow card.
   const isRuntimeNamed = useIsHighlighted(`${machine}/containerd`);
   const isRuntimeCalled = useStore(useAppStore().storyPlayer.state, ({ scene }) => scene?.message.kind === 'cri');

@@ -6,8 +6,9 @@ import { refersTo, type Cell, type World } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useWorkloadStyle, versionOf } from '../workload-colors.ts';
 import { targetAttribute } from '../interactions/targets.ts';
-import { belongsTo, describePod, podView } from '../pod-view.ts';
-import { NewBadge, PodFace, type Translate } from './PodFace.tsx';
+import { belongsTo, describePod, isStaticPod, podView } from '../pod-view.ts';
+import { NewBadge } from './NewBadge.tsx';
+import { PodFace, type Translate } from './PodFace.tsx';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { Tone } from '../../ui/index.ts';
 import { useMotion, type Motion } from '../motion.ts';
@@ -33,9 +34,8 @@ export interface PodButtonProps {
   readonly y: number;
   readonly width: number;
   readonly height: number;
-  /** The free height under it, for its queue, and where its line to a Service starts. */
+  /** The free height under it, for its queue. */
   readonly below?: number;
-  readonly lineX?: number;
   readonly lost: Lost;
   /** Whether it has been deleted and is only fading out. */
   readonly gone: boolean;
@@ -104,12 +104,12 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         tabIndex={first ? 0 : -1}
         aria-label={view.name}
         aria-description={describePod(view) + notes}
-        title={`${view.name} · ${view.status}${notes}${mark ? ` · ${mark.text}` : ''}${staleReadyLine(record, world, t)}`}
+        title={`${view.name} · ${view.status}${notes}${mark ? ` · ${mark.text}` : ''}${staleReadyLine(record, world, t)}${isStaticPod(record) ? `\n${t('pod.staticHelp')}` : ''}`}
         {...targetAttribute({ kind: 'object', key: podKey })}
       >
         <PodFace {...props} record={record} lost={lost !== false} load={load} />
         {load && <PodLoad {...props} load={load} />}
-        {hasBadges && <NewBadge record={record} isReplacement={note?.isNew === true} t={t} />}
+        {hasBadges && <NewBadge {...props} record={record} isReplacement={note?.isNew === true} isBusy={!!load} />}
         {hasBadges && isTerminating && note?.replacement && (
           <span className="pod__replaced" data-text={replacedText(note.replacement, props)} />
         )}

@@ -5,15 +5,15 @@ import type { LoadReading, ObjectRecord } from '../../../protocol/index.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { controllerOf, parseTime, viewUs } from '../../state/index.ts';
+import { viewUs } from '../../state/index.ts';
 import { Sign } from '../../ui/index.ts';
 import { PodMarkBadge } from '../attachments/PodMarkBadge.tsx';
 import { LayersContext } from '../layers/layers.ts';
-import { textWidth } from '../layout/names.ts';
-import { nameParts, podView, type PodView } from '../pod-view.ts';
+import { MONO_WIDTH, textWidth } from '../layout/names.ts';
+import { isStaticPod, nameParts, podView, type PodView } from '../pod-view.ts';
 import { NamesContext } from '../useNames.ts';
-import { cpuText } from './pod-load.ts';
-import { detailsOf, statusLines } from './pod-texts.ts';
+import { cpuText, queueText } from './pod-load.ts';
+import { detailsOf, fitsIn, statusLines } from './pod-texts.ts';
 import { podHeightFor, type PodSize } from './slots.ts';
 import { readLabels, shortKey, type ReadLabel } from '../subjects/read-labels.ts';
 import { SubjectContext } from '../subjects/useSubject.ts';
@@ -31,6 +31,8 @@ interface FaceProps {
   readonly lost: boolean;
   readonly mark: PodMark | undefined;
   readonly load?: LoadReading | undefined;
+  /** The free height under it. */
+  readonly below?: number;
   readonly t: Translate;
 }
 
@@ -39,6 +41,11 @@ const [PADDING, SUFFIX_WIDTH, COUNTER_WIDTH] = [12, 40, 28];
 /** The pixels that a tile needs for each character of its name and namespace, with their padding. */
 const CHARACTER_WIDTH = 8;
 const CPU_BAR_HEIGHT = 9;
+const ICON_WIDTH = 15;
+/** The color tells this many workloads apart, so a pod that has room for only one part of its name shows its suffix. */
+const FEW_WORKLOADS = 4;
+
+const suffixWidth = (suffix: string): number => suffix.length * MONO_WIDTH + 3;
 
 /**
  * Names the namespace of a user's pod outside `default`, if it fits into `room` characters. An add-on's pod usually
@@ -61,20 +68,29 @@ export function PodFace(props: FaceProps) {
   const { selectors = [] } = useContext(SubjectContext) ?? {};
   const view = podView(record);
   if (size === 'dot') return height >= 18 && view.tone === 'bad' ? <Sign tone={view.tone} /> : null;
-  const { workload } = nameParts(record);
+  const { workload, suffix } = nameParts(record);
+  // An ordinal such as a StatefulSet's says too little by itself.
+  const brief = suffix.length < 5 ? labelOf(workload, width - PADDING - suffixWidth(suffix)) + `-${suffix}` : suffix;
+  const ownName = suffix !== '' && count <= FEW_WORKLOADS && !props.podKey.startsWith('pods/kube-') ? brief : undefined;
   const reason = kubeletReason(record);
   if (reason && (size === 'suffix' || size === 'tile')) return <span className="pod__workload" data-text={reason} />;
-  if (size === 'suffix' && (count > 1 || props.podKey.startsWith('pods/kube-')))
+  if (size === 'suffix' && !ownName && (count > 1 || props.podKey.startsWith('pods/kube-')))
     return <span className="pod__workload" data-text={labelOf(workload, width)} />;
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
   const Face = size === 'tile' ? TileFace : CardFace;
   const labels = readLabels(selectors, record.object.metadata.labels);
   // A mark that is only text would repeat the labels.
   const mark = labels.length > 0 && !props.mark?.icon ? undefined : props.mark;
-  return <Face {...props} mark={mark} labels={labels} label={labelOf(workload, width - PADDING)} />;
+  return <Face {...props} mark={mark} labels={labels} ownName={ownName} label={labelOf(workload, width - PADDING)} />;
 }
 
-type LabeledProps = FaceProps & { readonly label: string; readonly labels: readonly ReadLabel[] };
+interface LabeledProps extends FaceProps {
+  /** Its workload's name. */
+  readonly label: string;
+  /** What replaces `label` if the suffix has no other place. */
+  readonly ownName: string | undefined;
+  readonly labels: readonly ReadLabel[];
+}
 
 /** The pod's icon and its workload's name, in type of up to `most` pixels. The icon gives way to a long name. */
 function Title({
@@ -93,8 +109,19 @@ function Title({
   );
 }
 
-function TileFace({ record, label, width, mark: given }: LabeledProps) {
+function TileFace({ record, label, ownName, width, mark: given, t }: LabeledProps) {
   const { suffix } = nameParts(record);
+  const view = podView(record);
+  if (ownName && (view.tone === 'bad' || textWidth(label) + PADDING + suffixWidth(suffix) > width)) {
+    const free = width - PADDING - textWidth(ownName);
+    const [status] = view.tone === 'bad' ? statusLines(statusText(view, t), free - 8, 1).filter(fitsIn(free - 4)) : [];
+    return (
+      <span className="pod__line">
+        <Title label={ownName} record={record} width={width - (status ? textWidth(status) : 0)} />
+        {status && <span className="pod__status" data-text={status} />}
+      </span>
+    );
+  }
   const room = width - PADDING - textWidth(label);
   // A mark never shortens the name.
   const mark = [given, namespaceMark(record, (room - SUFFIX_WIDTH) / CHARACTER_WIDTH)].find(
@@ -102,46 +129,58 @@ function TileFace({ record, label, width, mark: given }: LabeledProps) {
   );
   const markWidth = !mark ? 0 : mark.icon ? COUNTER_WIDTH : textWidth(mark.text);
   // The suffix tells a pod from its siblings, so it matters more than the icon.
-  const hasSuffix = suffix !== '' && markWidth + SUFFIX_WIDTH <= room;
+  const hasSuffix = suffix !== '' && markWidth + suffixWidth(suffix) <= room;
   return (
     <span className="pod__line">
-      <Title label={label} record={record} width={width - markWidth - (hasSuffix ? SUFFIX_WIDTH : 0)} />
+      <Title label={label} record={record} width={width - markWidth - (hasSuffix ? suffixWidth(suffix) : 0)} />
       {hasSuffix && <span className="pod__suffix" data-text={suffix} />}
       {mark && <PodMarkBadge mark={mark} small />}
     </span>
   );
 }
 
-/** The name, and under it the most important of the status, the mark, the layers and the suffix. */
-function CardFace({ podKey, record, label, labels, width, height, lost, mark, load, t }: LabeledProps) {
+/** Shares the lines under a pod's name among its status, labels, mark, queue, layers and CPU use, in that order. */
+function useLines(props: LabeledProps, keepsSuffixLine: boolean) {
+  const { record, labels, width, height, lost, mark, load, t } = props;
   const layers = useContext(LayersContext);
   const view = podView(record);
-  const { suffix } = nameParts(record);
   const room = [4, 3, 2].find((lines) => podHeightFor(lines) + (load ? CPU_BAR_HEIGHT : 0) <= height) ?? 1;
   // The fill already says that a pod is Ready.
   const isWell = view.ready && view.status === 'Running' && !lost;
   const status = isWell ? [] : statusLines(kubeletReason(record) ?? statusText(view, t), width - PADDING, room);
   const read = labels.slice(0, room - status.length);
-  const free = room - status.length - read.length;
-  const hasMarkLine = mark !== undefined && free > 0;
-  const details = [
-    ...detailsOf(record, layers, width - PADDING, labels.length > 0),
-    ...(load ? [cpuText(load, width - PADDING)] : []),
-  ]
+  const hasMarkLine = mark !== undefined && room > status.length + read.length;
+  const free = room - status.length - read.length - Number(hasMarkLine);
+  const queue = load && [queueText(load, props)].filter(fitsIn(width - PADDING)).find(Boolean);
+  const needed = [...(queue ? [queue] : []), ...detailsOf(record, layers, width - PADDING, labels.length > 0)]
     .filter((text) => text !== mark?.text)
-    .slice(0, free - Number(hasMarkLine));
-  const spare = free - Number(hasMarkLine) - details.length;
+    .slice(0, free);
+  const hasCpuLine = load && free - needed.length > Number(keepsSuffixLine);
+  const details = hasCpuLine ? [...needed, cpuText(load, width - PADDING)] : needed;
+  return { room, status, read, hasMarkLine, details, spare: free - details.length };
+}
+
+/** The name and the lines under it. The suffix gets a line that is left, or stands beside the name, or replaces it. */
+function CardFace(props: LabeledProps) {
+  const { podKey, record, ownName, width, height, lost, mark, load, t } = props;
+  const view = podView(record);
+  const { suffix } = nameParts(record);
+  // The cross of a failing pod is its only sign apart from the color.
+  const bothWidth = textWidth(props.label) + PADDING + suffixWidth(suffix) + (view.tone === 'bad' ? ICON_WIDTH : 0);
+  const { room, status, read, hasMarkLine, details, spare } = useLines(props, suffix !== '' && bothWidth > width);
   const hasCounters = view.restarts > 0 || (lost && view.evictedAtUs !== undefined);
   const icon = !hasMarkLine && mark?.icon && <PodMarkBadge mark={mark} small />;
   const counters = hasCounters && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />;
+  const isOwn = ownName !== undefined && spare === 0 && bothWidth + (counters || icon ? COUNTER_WIDTH : 0) > width;
+  const label = isOwn ? ownName : props.label;
   // A counter never shortens the name. It takes the suffix's line instead.
   const beside = textWidth(label) + PADDING + COUNTER_WIDTH <= width && (counters || icon);
   const below = spare > 0 && !beside && counters;
   const titleWidth = width - (beside ? COUNTER_WIDTH : 0);
-  const isInline =
-    !load && spare < Math.min(2, room) && suffix !== '' && textWidth(label) + PADDING + SUFFIX_WIDTH <= titleWidth;
+  const isInline = !isOwn && spare < (load ? 1 : Math.min(2, room)) && suffix !== '' && bothWidth <= titleWidth;
   const note =
-    spare > Number(suffix !== '') && (view.isStandIn ? t('pod.standIn') : namespaceMark(record, Infinity)?.text);
+    spare > Number(suffix !== '') &&
+    (view.isStandIn ? t('pod.standIn') : isStaticPod(record) ? t('pod.static') : namespaceMark(record, Infinity)?.text);
   const most = height < 40 ? 12 : spare > 1 || height - podHeightFor(room) >= 4 ? 18 : 15;
   return (
     <>
@@ -149,8 +188,8 @@ function CardFace({ podKey, record, label, labels, width, height, lost, mark, lo
         <Title
           label={label}
           record={record}
-          most={note || (load && height < 50 && most > 15) ? 15 : most}
-          width={titleWidth - (isInline ? SUFFIX_WIDTH : 0)}
+          most={isOwn ? 12 : note || (load && height < 50 && most > 15) ? 15 : most}
+          width={titleWidth - (isInline ? suffixWidth(suffix) : 0)}
         />
         {isInline && <span className="pod__suffix" data-text={suffix} />}
         {beside}
@@ -163,7 +202,7 @@ function CardFace({ podKey, record, label, labels, width, height, lost, mark, lo
         <span key={text} className="pod__word" data-text={text} />
       ))}
       <Labels labels={read} t={t} />
-      {hasMarkLine && (
+      {hasMarkLine && mark && (
         <span className="pod__line">
           <PodMarkBadge mark={mark} small={false} />
         </span>
@@ -220,35 +259,4 @@ function EvictionCountdown({ podKey, t }: { readonly podKey: string; readonly t:
   if (seconds === 0) return null;
   const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
   return <span className="pod__countdown" title={t('pod.evictedIn', { time })} data-text={time} />;
-}
-
-/** A pod is marked as new for this long, in virtual time. */
-const NEW_US = 30_000_000;
-
-/** Marks a pod that was created a moment ago for a ReplicaSet or other owner that existed before. A replacement stays marked. */
-export function NewBadge({
-  record,
-  isReplacement,
-  t,
-}: Pick<FaceProps, 'record' | 't'> & { readonly isReplacement: boolean }) {
-  const { world, playback, highlight, marks } = useAppStore();
-  const { namespace, name, creationTimestamp } = record.object.metadata;
-  const owner = controllerOf(record);
-  const parent = owner && world.object(`${owner.kind.toLowerCase()}s/${namespace}/${owner.name}`);
-  const createdUs = parseTime(creationTimestamp);
-  const isLater = createdUs - parseTime(parent?.object.metadata.creationTimestamp) > 5_000_000;
-  const isNew = useStore(playback, (state) => isLater && viewUs(state) - createdUs < NEW_US);
-  const isFromEarlierSlide = useStore(highlight, ({ previousSlideUs }) => {
-    if (!isNew || previousSlideUs === undefined) return false;
-    // The timestamp has only whole seconds.
-    const first = marks.about(`pods/${namespace}/${name}`).find(({ atUs }) => atUs >= createdUs);
-    return (first?.atUs ?? createdUs) <= previousSlideUs;
-  });
-  const isFromEarlierAction = useStore(
-    highlight,
-    ({ listedAction }) => isNew && createdUs + 1_000_000 <= (world.get('actions', String(listedAction))?.atUs ?? 0),
-  );
-  return isReplacement || (isNew && !isFromEarlierSlide && !isFromEarlierAction) ? (
-    <span className="pod__new" data-text={t('pod.new')} />
-  ) : null;
 }

@@ -7,7 +7,7 @@ import { AttachmentsContext } from '../attachments/useAttachments.ts';
 import { EndpointStubs } from '../traffic/EndpointStubs.tsx';
 import { MorePods, useVisibleSlots } from './MorePods.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';
-import { podLine, type LineExit } from './pod-line.ts';
+import { serviceLines, type LineExit } from './pod-line.ts';
 import { PodTrace } from './PodTrace.tsx';
 import { placeAt, type Occupancy } from './slots.ts';
 import { useGrid } from './useGrid.ts';
@@ -44,11 +44,9 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
   const slots = useVisibleSlots(occupancy.slots, grid);
   useReportedPlaces(node, grid, slots);
   const hidden = keys.filter((key) => !slots.has(key)).length;
-  const lineOf = useCallback(
-    (pod: string, service: number) =>
-      exit && slots.has(pod)
-        ? podLine({ grid, taken: [...slots.values()], height }, slots.get(pod)!, exit, service)
-        : undefined,
+  const linesOf = useCallback(
+    (endpoints: readonly number[], service: number) =>
+      serviceLines({ grid, taken: [...slots.values()], height }, endpoints, exit!, service),
     [grid, slots, height, exit],
   );
   const shown = [...occupancy.keys, ...occupancy.leaving.keys()].filter((key) => slots.has(key));
@@ -66,7 +64,6 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
             key={key}
             {...place}
             note={notes[key]}
-            lineX={hasRoom ? (lineOf(key, 0)?.[0]?.x ?? x) - x : 0}
             below={hasRoom ? height - y - grid.height : 0}
             lost={lost}
             gone={occupancy.leaving.has(key)}
@@ -80,7 +77,7 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
         <span className="pod-field__empty" data-text={t('noPods')} />
       )}
       {hidden > 0 && <MorePods node={node} count={hidden} />}
-      {exit && <EndpointStubs node={node} lineOf={lineOf} lost={lost === 'dead'} />}
+      {exit && <EndpointStubs node={node} slots={slots} linesOf={linesOf} lost={lost === 'dead'} />}
     </div>
   );
 });

@@ -2,6 +2,7 @@ import type { LoadReading } from '../../../protocol/index.ts';
 import { formatNumber } from '../../i18n/index.ts';
 import { classNames } from '../class-names.ts';
 import { percentOf } from '../../state/traffic.ts';
+import { hasPileRoom } from './pod-load.ts';
 import type { Translate } from './PodFace.tsx';
 import './pod-load.css';
 
@@ -9,9 +10,8 @@ interface PodLoadProps {
   readonly load: LoadReading;
   readonly width: number;
   readonly height: number;
-  /** The free height under the pod, and the distance of its line from its left edge. */
+  /** The free height under the pod. */
   readonly below?: number;
-  readonly lineX?: number;
   readonly t: Translate;
 }
 
@@ -22,14 +22,12 @@ const QUEUE_WIDTH = 68;
 const [COLUMNS, MAX_ROWS] = [3, 5];
 /** A lower pod has its bar on its bottom edge. */
 const ROOMY_HEIGHT = 50;
-/** A narrower pod has no room for a number. */
-const NUMBERED_WIDTH = 64;
 
-/** A busy pod's CPU bar and its waiting requests: a pile under it, or their number on its corner, or only an amber bar. */
-export function PodLoad({ load, width, height, below = 0, lineX = 0, t }: PodLoadProps) {
+/** A busy pod's CPU bar and the pile of its waiting requests, if there is room under it. */
+export function PodLoad({ load, width, height, below = 0, t }: PodLoadProps) {
   const { waiting } = load;
   const rows = Math.min(MAX_ROWS, Math.floor((below - 2) / PITCH));
-  const hasPile = waiting > 0 && rows >= 2 && width >= NUMBERED_WIDTH;
+  const hasPile = waiting > 0 && hasPileRoom({ width, below });
   // The pile grows ever more slowly, because a queue can have thousands of requests.
   const dots = Math.min(rows * COLUMNS, Math.ceil(Math.sqrt(waiting)));
   return (
@@ -40,7 +38,7 @@ export function PodLoad({ load, width, height, below = 0, lineX = 0, t }: PodLoa
         <i style={{ width: `${Math.min(100, percentOf(load))}%` }} />
       </span>
       {hasPile && (
-        <span className="pod-queue" style={{ left: Math.min(lineX - 14, width - QUEUE_WIDTH) }}>
+        <span className="pod-queue" style={{ left: Math.min(width / 2 - 12, width - QUEUE_WIDTH) }}>
           <span className="pod-queue__dots">
             {Array.from({ length: dots }, (_, index) => (
               <i key={index} />
@@ -48,15 +46,9 @@ export function PodLoad({ load, width, height, below = 0, lineX = 0, t }: PodLoa
           </span>
           <span className="pod-queue__text">
             <b data-text={formatNumber(waiting)} />
-            {below >= 30 && width >= 74 && <span data-text={t('load.queue')} />}
+            <span data-text={t('load.queue')} />
           </span>
         </span>
-      )}
-      {waiting > 0 && !hasPile && width >= NUMBERED_WIDTH && height >= 35 && (
-        <b
-          className="pod-queue__count"
-          data-text={formatNumber(waiting) + (width >= 100 && height >= ROOMY_HEIGHT ? ` ${t('load.queue')}` : '')}
-        />
       )}
     </>
   );

@@ -5,6 +5,8 @@ export interface Way {
   readonly what: HTMLElement;
   readonly x: number;
   readonly y: number;
+  /** Whether it fades in at its final position instead. */
+  readonly fades: boolean;
 }
 
 const GLIDE_MS = 240;
@@ -14,8 +16,10 @@ const GLIDE_MS = 240;
  */
 const LONGEST_STEP_MS = 34;
 
-const move = ({ what, x, y }: Way, left: number): void =>
-  void (what.style.translate = left === 0 ? '' : `${x * left}px ${y * left}px`);
+function move({ what: { style }, x, y, fades }: Way, left: number): void {
+  if (fades) style.opacity = left === 0 ? '' : String(1 - left);
+  else style.translate = left === 0 ? '' : `${x * left}px ${y * left}px`;
+}
 
 /** Returns a function that puts every element in its place at once. `onEnd` is still called. */
 export function glide(ways: readonly Way[], onEnd: () => void): () => void {

@@ -1,4 +1,4 @@
-import { clamp, type Point } from '../layout/geometry.ts';
+import type { Point } from '../layout/geometry.ts';
 import { nodeRegions, type CardShape } from '../layout/node-card.ts';
 import { lineStart, placeAt, type Grid } from './slots.ts';
 
@@ -25,36 +25,65 @@ export function exitOf(card: CardShape, [from, to]: LineExit['text']): LineExit 
   };
 }
 
-/** How far under the pods a line turns, if there is room, and the distance between two Services' lines. */
-const [DROP, PITCH] = [12, 3];
-/** The distance that a line keeps from text, and from the corners of its pod. */
+/** How far under the pods a line turns, if there is room, and the distances between two Services' lines. */
+const [DROP, PITCH, SIDE_BY_SIDE] = [7, 2, 12];
+/** The distance that a line keeps from text, and from the corners of a pod. */
 const CLEARANCE = 10;
 
-/** The line from the pod in `slot` to the card's bottom edge. It runs straight down, or around text in its Service's lane. */
-export function podLine(
-  { grid, taken, height }: { readonly grid: Grid; readonly taken: readonly number[]; readonly height: number },
-  slot: number,
-  { depth, lanes, isRow, text: [from, to] }: LineExit,
-  service: number,
-): Point[] {
-  const { x, y, isBeside } = lineStart(grid, slot, taken);
-  const lane = service % lanes.length;
-  if (isRow)
-    return [
-      { x, y },
-      { x, y: height + 1 },
-      { x: grid.field.width + 2, y: height + 1 },
-      { x: grid.field.width + 2, y: depth - 2 },
-      { x: lanes[0]!, y: depth - 2 },
-      { x: lanes[0]!, y: Math.round(depth / 2) },
-    ];
-  const start = isBeside ? [{ x: x - grid.gutter / 2, y }] : [];
-  const reach = isBeside ? 0 : Math.max(0, grid.width / 2 - CLEARANCE);
-  const clear = [x, from - CLEARANCE, to + CLEARANCE]
-    .map((at) => clamp(at, x - reach, x + reach))
-    .find((at) => at < from - 2 || at > to + 2);
-  if (clear !== undefined) return [...start, { x: clear, y }, { x: clear, y: depth }];
+interface Pods {
+  readonly grid: Grid;
+  readonly taken: readonly number[];
+  /** The height of the pod field. */
+  readonly height: number;
+}
+
+/** The lines of one Service inside a node. All run toward the card's edge. */
+export interface ServiceLines {
+  /** The part that all of its endpoints share, from under the pods. Empty in a row, which has no room for it. */
+  readonly shared: readonly Point[];
+  /** The whole line of each endpoint, in the order of their slots. */
+  readonly own: readonly (readonly Point[])[];
+}
+
+/** Where a Service's line enters: under one of its endpoints, or else beside the text that is in the way. */
+function entryX({ grid, taken }: Pods, slots: readonly number[], exit: LineExit, lane: number): number {
+  const [from, to] = exit.text;
+  const lowest = slots.filter((slot) => !lineStart(grid, slot, taken).isBeside);
+  const column = Math.min(...(lowest.length > 0 ? lowest : slots).map((slot) => slot % grid.columns));
+  // An arrow under another pod would seem to mean that one, so it points between two columns instead.
+  const middle =
+    lowest.length > 0 || grid.columns === 1
+      ? Math.round(placeAt(grid, column).x + grid.width / 2)
+      : placeAt(grid, Math.max(1, column)).x - grid.gutter / 2;
+  const offset = lane * SIDE_BY_SIDE;
+  const isClear = (x: number): boolean =>
+    x >= 0 && x <= grid.field.width && (x <= from - CLEARANCE || x >= to + CLEARANCE);
+  return (
+    [middle - offset, middle + offset, from - CLEARANCE - offset].find(isClear) ?? exit.lanes[lane % exit.lanes.length]!
+  );
+}
+
+/** From the corner of a row's pods to the middle of its right edge, under anything that is beside them. */
+function rowEnding(corner: Point, { depth, lanes: [edge = 0] }: LineExit): Point[] {
+  const [side, middle] = [edge - 2, Math.round(depth / 2)];
+  const detour = corner.x < side ? [corner.x, side].map((x) => ({ x, y: depth - 2 })) : [];
+  return [corner, ...detour, { x: side, y: middle }, { x: edge, y: middle }];
+}
+
+/** The lines to the endpoints in `slots`. `service` counts the Services that have a line to this node, from 0. */
+export function serviceLines(pods: Pods, slots: readonly number[], exit: LineExit, service: number): ServiceLines {
+  const { grid, taken, height } = pods;
+  const { isRow } = exit;
+  const lane = service % 3;
   const under = placeAt(grid, Math.max(...taken)).y + grid.height;
-  const turn = under + Math.max(1, Math.min(DROP, Math.ceil((height - under) / 2)) - lane * PITCH);
-  return [...start, { x, y }, { x, y: turn }, { x: lanes[lane]!, y: turn }, { x: lanes[lane]!, y: depth }];
+  const turn = isRow ? height + 1 : under + Math.max(1, Math.min(DROP, Math.ceil((height - under) / 2)) - lane * PITCH);
+  const entry = isRow ? grid.field.width + 2 : entryX(pods, slots, exit, lane);
+  const ending = isRow ? rowEnding({ x: entry, y: turn }, exit) : [turn, exit.depth].map((y) => ({ x: entry, y }));
+  const own = slots.map((slot) => {
+    const { x, y, isBeside } = lineStart(grid, slot, taken);
+    if (isBeside) return [{ x: x - grid.gutter / 2, y }, { x, y }, { x, y: turn }, ...ending];
+    const down = Math.abs(entry - x) <= grid.width / 2 - CLEARANCE ? entry : x;
+    return [{ x: down, y }, { x: down, y: turn }, ...ending];
+  });
+  return { shared: isRow ? [] : ending, own };
 }

@@ -1,4 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
 import { ownLabels } from '../../registry/attachments/index.ts';
 import type { Layers } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
@@ -6,17 +7,39 @@ import { podView } from '../pod-view.ts';
 import { shorten } from '../short-names.ts';
 
 /** A pod's lines are set tightly, so they are narrower than the estimate. */
-const fitsIn =
+export const fitsIn =
   (width: number) =>
   (text: string): boolean =>
     textWidth(text) * 0.88 <= width;
 
-/** A status such as `ContainerCreating`, in two lines if it needs them and there are that many. */
+/** How far a line can reach into its pod's padding, in pixels. */
+const OVERHANG = 4;
+
+/** The statuses that have a short text under `pod.short`. The first match applies. */
+const SHORT_STATUSES = [
+  ['pull', /ErrImage|ImagePull|InvalidImage/],
+  ['crash', /CrashLoop/],
+  ['config', /ConfigError/],
+  ['memory', /OOMKilled/],
+  ['error', /Error|ExitCode|Signal|CannotRun|Deadline/],
+  ['creating', /ContainerCreating/],
+  ['init', /Init/],
+  ['stopping', /Terminating/],
+  ['unknown', /Unknown/],
+] as const;
+
+/**
+ * A status such as `ContainerCreating`, in two lines if it needs them and there are that many. One that still doesn't
+ * fit gets a short text, because many statuses start alike.
+ */
 export function statusLines(status: string, width: number, lines: number): string[] {
   const words = status.split(/(?<=[a-z:])(?=[A-Z])/);
-  if (fitsIn(width)(status) || lines < 2 || words.length < 2) return [status];
   const half = Math.ceil(words.length / 2);
-  return [words.slice(0, half).join(''), words.slice(half).join('')];
+  const halves = [words.slice(0, half).join(''), words.slice(half).join('')];
+  if (fitsIn(width)(status)) return [status];
+  if (lines > 1 && halves.every(fitsIn(width + OVERHANG)) && words.length > 1) return halves;
+  const [short] = SHORT_STATUSES.find(([, pattern]) => pattern.test(status)) ?? [];
+  return [short && !fitsIn(width + OVERHANG)(status) ? translate('stage')(`pod.short.${short}`) : status];
 }
 
 /** The lines that the layers add to a pod. The end of an image or an address tells pods apart, so it's kept. */

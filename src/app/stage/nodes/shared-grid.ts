@@ -1,4 +1,4 @@
-import { createContext, useContext, useLayoutEffect, useMemo, useState } from 'react';
+import { createContext, useContext, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -28,6 +28,9 @@ interface SharedGrid {
 /** A longer name is shortened instead of widening every pod. In pixels. */
 const WIDEST_TEXT = 108;
 
+/** Pods take the room that was kept for more of them after their number has been steady this long. */
+const SETTLED_MS = 3_000;
+
 export const SharedGridContext = createContext<SharedGrid | undefined>(undefined);
 
 /** Whether pods are too small for the names of their workloads. */
@@ -54,6 +57,12 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   const [before, setGrid] = useState(() => gridFor(Math.max(most, reserved), field));
   const grid = nextGrid(before, most, field, reserved);
   if (grid !== before) setGrid(grid);
+  const canGrow = gridFor(Math.max(most, reserved), field).level < grid.level;
+  useEffect(() => {
+    if (!canGrow) return undefined;
+    const timer = setTimeout(() => setGrid((now) => gridFor(Math.max(most, reserved), now.field)), SETTLED_MS);
+    return () => clearTimeout(timer);
+  }, [canGrow, most, reserved]);
   const isCrowded = most > reserved;
   const tallestPods = heightOf(grid, most);
   return useMemo(

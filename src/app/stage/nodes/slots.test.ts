@@ -4,6 +4,7 @@ import {
   assignSlots,
   closeGaps,
   reservedIn,
+  glidesFreely,
   gridFor,
   nextGrid,
   occupy,
@@ -43,7 +44,7 @@ test('nothing new, same map', () => {
 
 test('the more pods there are, the less of each is drawn', () => {
   const field = { width: 230, height: 90 };
-  const sizes = [4, 6, 8, 16, 17].map((places) => gridFor(places, field).size);
+  const sizes = [4, 6, 8, 20, 21].map((places) => gridFor(places, field).size);
   expect(sizes).toEqual(['large', 'card', 'tile', 'suffix', 'dot']);
 });
 
@@ -114,4 +115,19 @@ test('pods keep their size within the reserved slots, and get it back after a cr
   expect(isUsual).toEqual([true, true, true, false, true]);
   const thinned = settle(occupy(occupy(vacant, [...'abcdefg']), ['c', 'g']), 2);
   expect(Object.fromEntries(closeGaps(thinned, 4).slots)).toEqual({ c: 2, g: 0 });
+});
+
+test('the pods that are visible while their size changes never overlap', () => {
+  const field = { width: 236, height: 106 };
+  const counts = fc.integer({ min: 1, max: 30 });
+  const property = fc.property(counts, counts, (from, to) => {
+    const [before, after] = [gridFor(from, field), gridFor(to, field)];
+    const starts = Array.from({ length: Math.min(from, to) }, (_, slot) => slot)
+      .filter((slot) => glidesFreely(before, after, slot))
+      .map((slot) => placeAt(before, slot));
+    for (const [at, a] of starts.entries())
+      for (const b of starts.slice(at + 1))
+        expect(Math.abs(a.x - b.x) >= after.width || Math.abs(a.y - b.y) >= after.height).toBe(true);
+  });
+  fc.assert(property, { seed: 24 });
 });

@@ -71,6 +71,8 @@ const sizes: readonly {
   { size: 'tile', width: 84, maxWidth: 150, height: 24, gap: 3 },
   { size: 'tile', width: 84, maxWidth: 150, height: 19, gap: 2 },
   { size: 'suffix', width: 44, maxWidth: 70, height: 19, gap: 2 },
+  { size: 'suffix', width: 44, maxWidth: 70, height: 16, gap: 1 },
+  { size: 'suffix', width: 43, maxWidth: 43, height: 16, gap: 1 },
   { size: 'dot', width: 18, maxWidth: 18, height: 18, gap: 3 },
   { size: 'dot', width: 12, maxWidth: 12, height: 12, gap: 2 },
   { size: 'dot', width: 7, maxWidth: 7, height: 7, gap: 2 },
@@ -187,6 +189,14 @@ export const placeAt = (
   x: (slot % columns) * (width + gutter),
   y: Math.floor(slot / columns) * (height + gap),
 });
+
+/** Whether a pod that already has its new size can move from one grid to the next without passing over another. */
+export function glidesFreely(before: Grid, after: Grid, slot: number): boolean {
+  const isInFirstRow = slot < Math.min(before.columns, after.columns);
+  const isNarrower = after.width <= before.width;
+  if (isInFirstRow) return slot === 0 || isNarrower;
+  return before.columns === after.columns && isNarrower && after.height <= before.height;
+}
 
 /** The inverse of `placeAt`. */
 export const slotAt = (

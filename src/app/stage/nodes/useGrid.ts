@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { glide, type Way } from './glide.ts';
-import { gridFor, isSameField, nextGrid, placeAt, slotAt, type Field, type Grid } from './slots.ts';
+import { glidesFreely, gridFor, isSameField, nextGrid, placeAt, slotAt, type Field, type Grid } from './slots.ts';
 
 /**
  * The grid for a field's pods. When a change in their number changes their size, each pod is animated to its new
@@ -32,19 +32,21 @@ export function useGrid(
   return { grid, ref };
 }
 
-/** The offset of each pod's old position from its new one. New pods aren't animated. */
+/** The offset of each pod's old position from its new one. If any would pass over another, those that move fade in. */
 function waysOf(
   { children }: HTMLElement,
   before: { readonly grid: Grid; readonly places: number },
   grid: Grid,
 ): Way[] {
-  return ([...children] as HTMLElement[])
+  const pods = ([...children] as HTMLElement[])
     .filter((child) => child.matches('.pod__place'))
-    .flatMap((pod) => {
-      const [x, y] = [parseFloat(pod.style.marginLeft), parseFloat(pod.style.marginTop)];
-      const slot = slotAt(grid, { x, y });
-      if (slot >= before.places) return [];
-      const from = placeAt(before.grid, slot);
-      return [{ what: pod, x: from.x - x, y: from.y - y }];
+    .map((what) => {
+      const slot = slotAt(grid, { x: parseFloat(what.style.marginLeft), y: parseFloat(what.style.marginTop) });
+      return { what, slot };
     });
+  const isFree = pods.every(({ slot }) => slot < before.places && glidesFreely(before.grid, grid, slot));
+  return pods.map(({ what, slot }) => {
+    const [from, to] = [placeAt(before.grid, slot), placeAt(grid, slot)];
+    return { what, x: from.x - to.x, y: from.y - to.y, fades: !isFree && slot > 0 };
+  });
 }

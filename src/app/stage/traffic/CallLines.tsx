@@ -19,7 +19,7 @@ const LABELED_WIDTH = 340;
 /** Draws calls from their pods to the Service that they ask. If it is missing, the caller's Service gets the label. */
 export function CallLines({ layout, calls }: { readonly layout: Layout; readonly calls: readonly DrawnCall[] }) {
   const { t } = useTexts('stage');
-  const { backends, ports, lines } = useContext(TrafficContext);
+  const { backends, ports } = useContext(TrafficContext);
   const known = useStore(ports);
   const labeled = new Set<string>();
   return calls.map(({ from, service, host, pods, fails }) => {
@@ -32,14 +32,13 @@ export function CallLines({ layout, calls }: { readonly layout: Layout; readonly
       layout,
       callers.map((one) => ({ ...one, service: key })),
       known,
-      lines === 'pods',
     );
     // One line stands for a node's callers. It reaches the nearest one if no other pod is in the way.
     const nearestLast = paths.toSorted((a, b) => a.inside.at(-1)!.y - b.inside.at(-1)!.y);
     const routes = [...new Map(nearestLast.map((path) => [path.backend.node, path])).values()].map(
       ({ line, inside }) => {
         const isStraight = inside.every(({ x }) => x === inside[0]!.x);
-        const rest = [...line.slice(2), ...(lines === 'pods' && isStraight ? inside : [])];
+        const rest = [...line.slice(2), ...(isStraight ? inside : [])];
         const beside = layout.hasRows ? rest : rest.map(({ x, y }) => ({ x: x + OFFSET, y }));
         return pathOf([end, { x: end.x, y: line[1]!.y }, ...beside]);
       },

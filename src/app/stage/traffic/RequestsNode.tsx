@@ -24,16 +24,13 @@ const DETACH_MS = 600;
 const idOf = ({ backend }: EndpointPath): string => `${backend.service} ${backend.pod}`;
 const nodeIdOf = ({ backend }: EndpointPath): string => `${backend.service} ${backend.node}`;
 
-/** The lines from Services to their pods, the requests that travel on them, and a cross where requests fail. */
+/** The lines from Services to their endpoints' nodes, the requests that travel on them, and a cross where requests fail. */
 export const RequestsNode = memo(function RequestsNode({
   data: { layout },
 }: NodeProps<Node<{ readonly layout: Layout }>>) {
-  const { backends, entries, ports, lines } = useContext(TrafficContext);
+  const { backends, entries, ports } = useContext(TrafficContext);
   const known = useStore(ports);
-  const endpoints = useMemo(
-    () => endpointPaths(layout, backends, known, lines === 'pods'),
-    [layout, backends, known, lines],
-  );
+  const endpoints = useMemo(() => endpointPaths(layout, backends, known), [layout, backends, known]);
   const calls = useCalls().drawn;
   const detached = useDetached(endpoints);
   const { tallies } = useTallies(RECENT_US);
@@ -56,10 +53,9 @@ export const RequestsNode = memo(function RequestsNode({
       return from && to ? [[pathOf(entryLine(layout, from, to)), works] as const] : [];
     }),
   );
-  const lined = lines === 'none' ? [] : [...endpoints, ...detached].filter(({ backend }) => backend.hasLine);
-  const keyOf = lines === 'pods' ? idOf : nodeIdOf;
+  const lined = [...endpoints, ...detached].filter(({ backend }) => backend.hasLine);
   // Of the paths that share a line, the first one is drawn, so the line stays while any of them is attached.
-  const drawn = new Map(lined.toReversed().map((path) => [keyOf(path), path]));
+  const drawn = new Map(lined.toReversed().map((path) => [nodeIdOf(path), path]));
   const failures = [
     ...requests.filter(({ version }) => version === undefined).map(({ points }) => points.at(-1)!),
     ...endpoints.filter(({ backend }) => backend.dead).map(({ line }) => line.at(-1)!),
@@ -104,7 +100,7 @@ function EndpointLine({
       d={pathOf(line)}
       pathLength={1}
       style={{ stroke: backend.dead ? 'var(--bad-fill)' : cssColor(color) }}
-      data-endpoint={attached ? backend.pod : undefined}
+      data-endpoint={attached ? backend.node : undefined}
     />
   );
 }

@@ -6,7 +6,7 @@ import { useInspection } from '../../registry/components/use-inspection.ts';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { textWidth } from '../layout/names.ts';
 import { clockText, translate, useTexts } from '../../i18n/index.ts';
-import { MARK_US, marksOf, sumOf } from './request-outcomes.ts';
+import { MARK_US, marksOf, sinceFirstRequest, sumOf } from './request-outcomes.ts';
 import { sincePowerOff, withFailuresKept } from './earlier-failures.ts';
 import { currentAction } from '../account/useShownAction.ts';
 import { useTallies } from './useTallies.ts';
@@ -80,7 +80,7 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   useStore(store.highlight, ({ listedAction }) => listedAction);
   const outage = sincePowerOff(store, nowUs);
   const [colors, versions] = [useContext(ColorsContext), versionsByIp(world, topology.getState())];
-  const marks = withFailuresKept(marksOf(tallies, nowUs, count), outage).map((mark) => ({
+  const marks = sinceFirstRequest(withFailuresKept(marksOf(tallies, nowUs, count), outage)).map((mark) => ({
     ...mark,
     byColor: answersByVersion(mark.tallies, versions).map(
       ([one, answers]) => [cssColor(colors.get(one)), answers] as const,

@@ -4,12 +4,14 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { inspectionOf } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { isHighlighted, type World } from '../../state/index.ts';
+import { isHighlighted, useConcealed, type World } from '../../state/index.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
 import type { Layout, Point } from '../layout/layout.ts';
 import { versionOf } from '../workload-colors.ts';
 import { endpointsOf } from '../../state/endpoints.ts';
 import type { Entry } from './entries.ts';
+import { useCalls } from './useCalls.ts';
+import { useTallies } from './useTallies.ts';
 
 /** A pod that a Service sends requests to. */
 export interface Backend {
@@ -21,23 +23,22 @@ export interface Backend {
   readonly version: string;
   /** Whether its node has no power, so that it can't respond. */
   readonly dead: boolean;
-  /** Whether a line from its Service is drawn. Requests travel to it either way. */
+  /** Whether a line from its Service to its node is drawn. Requests travel to it either way. */
   readonly hasLine?: boolean;
+  /** Why that line goes on to the pod itself, if it does. */
+  readonly ownLine?: 'fails' | 'selected' | undefined;
 }
 
 /** With more endpoints, finding their paths would slow the page down. */
 const MAX_BACKENDS = 100;
-/** With more endpoints, lines to each would hide the pods. With more nodes, lines would fill the gaps between rows. */
-const [MAX_LINED_PODS, MAX_LINED_NODES] = [12, 12];
+/** With more nodes, lines would fill the gaps between their rows. */
+const MAX_LINED_NODES = 12;
+/** A pod keeps its line this long after a failed request, because it may get none for a few seconds. */
+const FAILING_US = 4_000_000;
 
-/** Where the lines from Services end. */
-type Lines = 'pods' | 'nodes' | 'none';
-
-/** Lines reach the pods if these are few and large, and all nodes are directly above the Services. */
-export function linesFor({ nodes, hasRows }: Layout, backends: readonly Backend[], arePodsSmall: boolean): Lines {
+function hasRoomForLines({ nodes, hasRows }: Layout): boolean {
   const cards = [...nodes.values()];
-  if (hasRows || cards.some(({ y }) => y !== cards[0]!.y)) return nodes.size > MAX_LINED_NODES ? 'none' : 'nodes';
-  return arePodsSmall || backends.filter(({ hasLine }) => hasLine).length > MAX_LINED_PODS ? 'nodes' : 'pods';
+  return nodes.size <= MAX_LINED_NODES || !(hasRows || cards.some(({ y }) => y !== cards[0]!.y));
 }
 
 /** With more Services, only those that are pointed at, selected, named by the guide or in use get lines. */
@@ -57,6 +58,13 @@ export function backendsOf(world: World, services: readonly string[]): Backend[]
   });
 }
 
+/** The addresses of the pods whose latest requests failed. In a challenge, they would give the cause away. */
+function useFailingIps(): ReadonlySet<string> {
+  const [{ tallies }, isConcealed] = [useTallies(FAILING_US), useConcealed()];
+  const latest = new Map(tallies.flatMap(({ targets = [] }) => targets.map(({ ip, failed }) => [ip, failed] as const)));
+  return new Set(isConcealed ? [] : [...latest.keys()].filter((ip) => latest.get(ip)! > 0));
+}
+
 /** The backends of the Services on the stage. The same array is returned until one of them changes. */
 export function useBackends(layout: Layout): readonly Backend[] {
   const { world, highlight, selection } = useAppStore();
@@ -65,14 +73,20 @@ export function useBackends(layout: Layout): readonly Backend[] {
     highlight,
     useShallow((state) => keys.filter((key) => isHighlighted(state, key))),
   );
-  const selected = useStore(selection, (state) => keys.find((key) => key === state.selected?.key));
+  const selected = useStore(selection, (state) => state.selected?.key);
+  const failing = useFailingIps();
+  const { called } = useCalls();
   useRevision();
   useStore(world.poweredOff.cell(''));
   const { streams = [] } = inspectionOf(world.get('actors', 'users/traffic'), 'traffic') ?? {};
   const isUsed = (key: string): boolean => streams.some(({ service }) => key === `services/${service}`);
-  const wanted = keys.filter(
-    (key) => keys.length <= MAX_LINED_SERVICES || key === selected || pointed.includes(key) || isUsed(key),
-  );
+  const isSelected = (key: string): boolean =>
+    key === selected || (selected !== undefined && endpointsOf(world, key).some(({ pod }) => pod === selected));
+  // The lines of a Service that only pods call would run into those of the calls.
+  const isUsual = (key: string): boolean =>
+    keys.length <= MAX_LINED_SERVICES && !(keys.length > 1 && called.includes(key));
+  const wanted = keys.filter((key) => isUsual(key) || pointed.includes(key) || isUsed(key) || isSelected(key));
+  const hasRoom = hasRoomForLines(layout);
   // A line from the second row would cross the first.
   const isInFirstRow = (key: string): boolean => layout.services.get(key)!.y === layout.services.get(keys[0]!)!.y;
   const all = layout.grid ? [] : backendsOf(world, keys);
@@ -80,7 +94,8 @@ export function useBackends(layout: Layout): readonly Backend[] {
   const json = JSON.stringify(
     backends.map((backend) => ({
       ...backend,
-      hasLine: wanted.includes(backend.service) && isInFirstRow(backend.service),
+      hasLine: hasRoom && wanted.includes(backend.service) && isInFirstRow(backend.service),
+      ownLine: failing.has(backend.ip) ? 'fails' : backend.pod === selected ? 'selected' : undefined,
     })),
   );
   return useMemo(() => JSON.parse(json) as Backend[], [json]);
@@ -94,12 +109,10 @@ interface TrafficContextValue {
   readonly backends: readonly Backend[];
   readonly entries: readonly Entry[];
   readonly ports: PodPorts;
-  readonly lines: Lines;
 }
 
 export const TrafficContext = createContext<TrafficContextValue>({
   backends: [],
   entries: [],
   ports: createPodPorts(),
-  lines: 'none',
 });

@@ -38,6 +38,12 @@ export function marksOf(tallies: readonly TallyRecord[], nowUs: number, count: n
   return marks;
 }
 
+/** Leaves out the spans before the first request, so that the others fill the chart. At least a third are kept. */
+export function sinceFirstRequest<T extends Mark>(marks: readonly T[]): readonly T[] {
+  const first = marks.findIndex(({ answered, failed }) => answered + failed > 0);
+  return marks.slice(Math.min(Math.max(0, first), Math.floor((2 * marks.length) / 3)));
+}
+
 /** An outage is over after this long without a failed request. */
 const OVER_US = 3_000_000;
 /** It is over sooner if the run of successful requests would be less likely than this at the current failure rate. */

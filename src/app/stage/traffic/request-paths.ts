@@ -1,5 +1,5 @@
 import type { TallyRecord, TargetTally, TrafficStreamInspection } from '../../../protocol/index.ts';
-import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
+import { bottomOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import type { Backend } from './backends.ts';
@@ -25,12 +25,14 @@ export interface RequestPath {
   readonly version: string | undefined;
 }
 
+/** The distance between a node and a line that runs along its bottom edge, in pixels. */
+const UNDER_NODE = 3;
+
 /** Finds the path of each backend whose pod has reported its port. */
 export function endpointPaths(
   layout: Layout,
   backends: readonly Backend[],
   ports: ReadonlyMap<string, readonly Point[]>,
-  reachesPods = true,
 ): EndpointPath[] {
   const services = [...layout.services.keys()];
   return backends.flatMap((backend) => {
@@ -43,7 +45,7 @@ export function endpointPaths(
     const { pods } = nodeRegions(node);
     // The card's border is 1 px wide.
     const inside = port.map((at) => ({ x: node.x + 1 + pods.x + at.x, y: node.y + 1 + pods.y + at.y })).reverse();
-    const exit = reachesPods || node.isRow ? inside[0]! : centerOf(node);
+    const exit = inside[0]!;
     const y = layout.networkY + ((services.indexOf(backend.service) + 1) % 3) * 3 - 3;
     if (node.isRow) {
       const [start, edge] = [rightOf(service) - INSET, rightOf(node)];
@@ -65,11 +67,12 @@ export function endpointPaths(
     const around = hasNodeBelow
       ? [
           { x: side, y },
-          { x: side, y: bottomOf(node) },
+          { x: side, y: bottomOf(node) + UNDER_NODE },
+          { x: exit.x, y: bottomOf(node) + UNDER_NODE },
         ]
       : [{ x: exit.x, y }];
     const from = clamp(hasNodeBelow ? side : exit.x, service.x + INSET, rightOf(service) - INSET);
-    const end = { x: hasNodeBelow ? rightOf(node) - INSET : exit.x, y: bottomOf(node) };
+    const end = { x: exit.x, y: bottomOf(node) };
     return [{ backend, inside, line: [{ x: from, y: service.y }, { x: from, y }, ...around, end] }];
   });
 }

@@ -1,0 +1,51 @@
+import { useContext } from 'react';
+import { useStore } from 'zustand';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { controllerOf, parseTime, viewUs } from '../../state/index.ts';
+import { LayersContext } from '../layers/layers.ts';
+import type { Translate } from './PodFace.tsx';
+
+interface NewBadgeProps {
+  readonly record: ObjectRecord;
+  readonly isReplacement: boolean;
+  /** The pod's size. */
+  readonly width: number;
+  readonly height: number;
+  readonly isBusy: boolean;
+  readonly t: Translate;
+}
+
+/** A pod is marked as new for this long, in virtual time. */
+const NEW_US = 30_000_000;
+
+/** Marks a pod that was created a moment ago for a ReplicaSet or other owner that existed before. A replacement stays marked. */
+export function NewBadge({ record, isReplacement, width, height, isBusy, t }: NewBadgeProps) {
+  const { world, playback, highlight, marks } = useAppStore();
+  const { namespace, name, creationTimestamp } = record.object.metadata;
+  const owner = controllerOf(record);
+  const parent = owner && world.object(`${owner.kind.toLowerCase()}s/${namespace}/${owner.name}`);
+  const createdUs = parseTime(creationTimestamp);
+  const isLater = createdUs - parseTime(parent?.object.metadata.creationTimestamp) > 5_000_000;
+  const isNew = useStore(playback, (state) => isLater && viewUs(state) - createdUs < NEW_US);
+  const isFromEarlierSlide = useStore(highlight, ({ previousSlideUs }) => {
+    if (!isNew || previousSlideUs === undefined) return false;
+    // The timestamp has only whole seconds.
+    const first = marks.about(`pods/${namespace}/${name}`).find(({ atUs }) => atUs >= createdUs);
+    return (first?.atUs ?? createdUs) <= previousSlideUs;
+  });
+  const isFromEarlierAction = useStore(
+    highlight,
+    ({ listedAction }) => isNew && createdUs + 1_000_000 <= (world.get('actions', String(listedAction))?.atUs ?? 0),
+  );
+  // The word would cover the name of a small pod, or the suffix that a line of CPU use or an image has moved beside it.
+  const hasLine = useContext(LayersContext).images || isBusy;
+  const isSmall = height < 42 || (height < 58 && (width < 100 || hasLine));
+  return isReplacement || (isNew && !isFromEarlierSlide && !isFromEarlierAction) ? (
+    <span
+      className={isSmall ? 'pod__new pod__new--small' : 'pod__new'}
+      title={t('pod.new')}
+      data-text={isSmall ? '+' : t('pod.new')}
+    />
+  ) : null;
+}
