@@ -167,6 +167,18 @@ test('many deleted pods share one row, which opens', async () => {
   expect(rows(true)).toHaveLength(21);
 });
 
+test('rows that are too thin for text still name their pods', async () => {
+  await kubectl('kubectl create deployment thin --image=nginx --replicas=30');
+  await wait(40);
+  const figure = historyFigure(store.world, read('deployments/default/thin'));
+  const drawing = fitEverywhere(figure, rooms.projector);
+  const suffixes = itemsOf(drawing, 'pod').map(({ name }) => name.slice(-5));
+  expect(suffixes).toHaveLength(30);
+  expect(textsOf(drawing)).toEqual(expect.arrayContaining(suffixes));
+  await kubectl('kubectl delete deployment thin');
+  await wait(20);
+});
+
 test("a pod's outcome is written after its run", async () => {
   const spec = `{restartPolicy: Never, containers: [{name: a, image: busybox, command: [sleep, '20']}]}`;
   await apply(

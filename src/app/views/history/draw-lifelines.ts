@@ -1,8 +1,10 @@
+import { X } from 'lucide-react';
 import { clockText, translate } from '../../i18n/index.ts';
 import { nameParts, podView } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Paint, Rect, Style } from '../drawing/model.ts';
+import type { Sheet } from '../drawing/sheet.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { ownerKeyOf } from '../drawing/recording.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
@@ -118,6 +120,26 @@ function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane
   return ending ? [...words, `${clockText(endUs)} ${ending}`] : words;
 }
 
+/** A lower row has no room for a name. */
+const NAMED_ROW = 18;
+
+/** The label of a thin row. The labels alternate between two columns, so each is as high as two rows. */
+function staggered(sheet: Sheet, row: Rect, pitch: number, index: number): Rect {
+  const [width, height] = [row.width / 2 - 1, Math.min(NAMED_ROW, 2 * pitch - 2)];
+  const middle = row.y + row.height / 2;
+  const x = index % 2 === 0 ? 0 : row.width - width;
+  const leader = [x + width, row.width + 8].map((at) => ({ x: at, y: middle }));
+  sheet.line(leader, { stroke: 'edge-strong', strokeWidth: 1 });
+  return { x, y: middle - height / 2, width, height };
+}
+
+function drawBriefName(sheet: Sheet, name: string, { x, y, width, height }: Rect, isFailing: boolean): void {
+  const inset = isFailing && width >= 60 ? 12 : 0;
+  if (inset > 0) sheet.icon(X, { x: x + 5, y: y + height / 2 - 6 }, 12);
+  const center = { x: x + (width + inset) / 2, y: y + height / 2 - 8.5 };
+  sheet.text(name, { ...center, align: 'center', size: 12, mono: true, maxWidth: width - inset });
+}
+
 /** Draws each pod at the left, and its life on the time axis. */
 export function drawRows(
   chart: TimeChart,
@@ -128,7 +150,9 @@ export function drawRows(
 ): void {
   const t = translate('history');
   const { sheet } = chart;
-  const pitch = lane.height / rows.length;
+  // Staggered labels reach beyond their rows.
+  const margin = lane.height / rows.length - 2 < NAMED_ROW ? 4 : 0;
+  const pitch = (lane.height - 2 * margin) / rows.length;
   const height = pitch - (pitch >= 24 ? 4 : 2);
   const width = chart.left - 8;
   const fits = (text: string): boolean => sheet.widthOf(text, { bold: true }) <= width - 30;
@@ -137,12 +161,16 @@ export function drawRows(
   const labels = names.every(fits) ? names : pods.map((pod, at) => nameParts(pod).suffix || names[at]!);
   const short = shortNames(labels, fits);
   rows.forEach((row, at) => {
-    const y = lane.y + pitch * at;
+    const y = lane.y + margin + pitch * at;
     const { key, pod } = row.at(-1)!;
     const current = world.object(key);
-    chart.claim({ x: 0, y, width, height });
+    const place = { x: 0, y, width, height };
+    const box = height < NAMED_ROW ? staggered(sheet, place, pitch, at) : place;
+    const draw = (): void =>
+      drawBriefName(sheet, nameParts(pod).suffix || names[at]!, box, !!current && podView(current).tone === 'bad');
+    chart.claim(box);
     const options = { label: short.get(labels[at]!)!, detail: '', ...(!current && ({ state: 'gone' } as const)) };
-    drawPod(sheet, world, current ?? pod, { x: 0, y, width, height }, options);
+    drawPod(sheet, world, current ?? pod, box, box === place ? options : { ...options, draw });
     const words = row.flatMap((one) => drawLifeline(chart, one, facts, { y, height }, one === row.at(-1)));
     const { name, restarts } = podView(pod);
     const count = restarts > 0 ? t('restarts', { count: restarts }) : '';

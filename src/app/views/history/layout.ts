@@ -16,7 +16,7 @@ import type { Lifeline } from './lifelines.ts';
 const GAP = 8;
 const TITLE = 18;
 /** The height of a pod's row: the least, the least with text, and the most. */
-const [THIN_ROW, TEXT_ROW, TALL_ROW] = [9, 20, 44];
+const [THIN_ROW, TEXT_ROW, TALL_ROW] = [10, 20, 44];
 /** More rows would be slow to draw, so the title counts the rest. */
 const MAX_ROWS = 100;
 const STAGES = ['starting', 'ready', 'failing', 'terminating'] as const;
@@ -181,7 +181,7 @@ export function historyFigure(
       },
     });
     const fewest = Number(needsChart);
-    // Rows lose their text only if that brings many pods into sight.
+    // Bars lose their text only if that brings many pods into sight.
     const thin = most > 6 ? [level(2, THIN_ROW), level(fewest, THIN_ROW)] : [];
     return [
       ...[3, 2, 1].map((charts) => level(charts, TEXT_ROW)),
