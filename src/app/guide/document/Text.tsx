@@ -48,8 +48,8 @@ function SpanView({ text, code, bold, italic, href }: Span) {
         <code>{withWholeFlags(text)}</code>
       </ObjectName>
     );
-  else if (!bold && href === undefined)
-    content = hasGlossary ? <Glossed text={text} renderText={withObjectNames} /> : withObjectNames(text);
+  else if (href === undefined)
+    content = hasGlossary && !bold ? <Glossed text={text} renderText={withObjectNames} /> : withObjectNames(text);
   if (bold) content = <b>{content}</b>;
   if (italic) content = <i>{content}</i>;
   if (href === undefined) return content;

@@ -44,6 +44,8 @@ const NAME_SCALE = 13 / 12;
 /** Whether a workload's namespace and kind fit on its line, and the width that is left for its slots. */
 function divideLine({ workload, detail, namesKind, narrow, width, nameWidth }: WorkloadRowsProps, scalable: boolean) {
   let room = width - BESIDE_SLOTS - nameWidth * NAME_SCALE + (scalable ? 0 : 60) + (narrow ? 8 : 0);
+  // A count of more than two digits widens the scale buttons.
+  if (scalable) room -= 10 * Math.max(0, String(workload.desired).length - 2);
   const takes = (text: string): boolean => {
     const rest = room - textWidth(text, { bold: false }) - 10;
     if (rest < (detail === 'sets' ? -10 : LEAST_SLOTS)) return false;

@@ -22,7 +22,7 @@ export interface NodeFailure {
   /** The configured node monitor grace period, and the shortest `tolerationSeconds` of the node's pods. */
   readonly graceUs: number;
   readonly tolerationUs: number;
-  /** How many of the node's pods the API lists as Running, without DaemonSet pods and static pods. */
+  /** How many of the node's pods the API lists as Running, without terminating, DaemonSet and static pods. */
   readonly running: number;
   /** The node's status in the API. */
   readonly believed: 'Ready' | 'Unknown' | 'NotReady';
@@ -86,7 +86,8 @@ export function nodeFailureOf(world: World, node: string, graceUs: number): Node
     ...(isIsolated(world, node) && { isolated: true }),
     graceUs,
     tolerationUs: Number.isFinite(tolerationUs) ? tolerationUs : DEFAULT_TOLERATION_US,
-    running: pods.filter(({ object }) => object['status']?.phase === 'Running').length,
+    running: pods.filter(({ object }) => object['status']?.phase === 'Running' && !object.metadata.deletionTimestamp)
+      .length,
     believed,
   } as const;
   // A controller manager counts from when it became the leader, however old the last heartbeat is.

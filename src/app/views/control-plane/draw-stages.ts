@@ -32,7 +32,7 @@ const INKS: Readonly<Record<StageState, Paint>> = {
   idle: 'ink-soft',
 };
 const COMMAND_HEIGHT = 26;
-const TITLE_HEIGHT = 28;
+const TITLE_HEIGHT = 31;
 const ROW_HEIGHT = 25;
 
 /** Draws the command line as a terminal's prompt, leaving `reserved` pixels free at its end. Returns its bottom. */
@@ -175,7 +175,15 @@ function drawTitle(sheet: Sheet, request: LatestRequest, box: Rect, detail: Deta
   const target = server && ({ kind: 'actor', key: server.id } as const);
   const width = sheet.widthOf('kube-apiserver', { mono: true, bold: true }) + 16;
   sheet.thing(
-    { x: 2, y: box.y + 2, width, height: 25, name: 'kube-apiserver', description: outcome, ...(target && { target }) },
+    {
+      x: 5,
+      y: box.y + 3,
+      width: width - 6,
+      height: 24,
+      name: 'kube-apiserver',
+      description: outcome,
+      ...(target && { target }),
+    },
     () => {
       sheet.text('kube-apiserver', { x: 10, y, mono: true, bold: true, paint: 'accent' });
     },
@@ -190,8 +198,8 @@ function drawTitle(sheet: Sheet, request: LatestRequest, box: Rect, detail: Deta
         drawGate(sheet, stage, stageState(report, stage), { x: mark.x + 10, y: y + 9 }, 20),
       );
     });
-  const maxWidth = right - marksWidth - width - 12;
-  if (maxWidth > 100) sheet.text(action, { x: width + 6, y: y + 1, maxWidth, mono: true, size: 12 });
+  const maxWidth = right - marksWidth - width - 16;
+  if (maxWidth > 100) sheet.text(action, { x: width + 10, y: y + 1, maxWidth, mono: true, size: 12 });
   sheet.say(`kube-apiserver: ${[action, outcome].filter(Boolean).join(', ')}`);
 }
 
