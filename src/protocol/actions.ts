@@ -47,7 +47,8 @@ export type StepKind =
   | 'relisted'
   | 'rules'
   | 'balancer'
-  /** A node's life. `reported`: the first heartbeat after a repair. */
+  /** A node's life. `requested`: the cluster autoscaler asked for nodes. `reported`: the first heartbeat after a repair. */
+  | 'requested'
   | 'registered'
   | 'reported'
   | 'node-ready'

@@ -92,7 +92,7 @@ export const traffic = z.object({
   path: z.optional(text(2_000)),
   /** The Host header, for an ingress controller: `shop.example`. If absent, users connect by address. */
   host: z.optional(text(253)),
-  /** An import started this traffic, so it isn't a change of the user's, and is undone with the import. */
+  /** It came with an imported app or the added shop, so it isn't a change of its own, and is undone with that. */
   withImport: z.optional(z.boolean()),
 });
 /** Sends end users' HTTP requests to a Service at an even rate, until another traffic command changes it. */

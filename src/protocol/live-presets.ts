@@ -2,7 +2,7 @@
 import { LATEST_VERSION } from '../simulation/versions/names.ts';
 import { CURRENT_REVISION } from './revision.ts';
 import type { SessionFile } from './session-file.ts';
-import { liveSetupOf, type Details } from './shop-setup.ts';
+import { liveSetupOf, outsideZoneB, type Details } from './shop-setup.ts';
 import { workers, type NodeSpec, type Topology, type WorkersOptions } from './topology.ts';
 
 export const livePresetIds = ['live-zones', 'live-ha', 'live-cloud', 'live-gpu'] as const;
@@ -24,18 +24,18 @@ function shopOn(topology: Topology, details: Partial<Details> = {}): SessionFile
 }
 
 /** Gives each zone its share of the pods, but lets replacements start when a zone is lost. */
-const spreadOf = (app: string) => ({
+const spread = {
   topologySpreadConstraints: [
     {
       maxSkew: 1,
       topologyKey: 'topology.kubernetes.io/zone',
       whenUnsatisfiable: 'DoNotSchedule',
       nodeTaintsPolicy: 'Honor',
-      labelSelector: { matchLabels: { app } },
+      labelSelector: { matchLabels: { app: 'shop' } },
       matchLabelKeys: ['pod-template-hash'],
     },
   ],
-});
+};
 
 const autoscaler = {
   group: 'autoscaling',
@@ -64,12 +64,12 @@ const gpuNode = (node: NodeSpec, index: number): NodeSpec => ({
 const withGpus = cluster({ name: 'A shop with GPUs', count: 2, zones: ['zone-a'] });
 
 export const livePresets: Readonly<Record<LivePresetId, SessionFile>> = {
-  'live-zones': shopOn(cluster({ name: 'A shop in three zones', count: 6 }), {
+  'live-zones': shopOn(cluster({ name: 'A shop in 3 zones', count: 6 }), {
     replicas: 6,
-    shopPod: spreadOf('shop'),
-    cartPod: spreadOf('cart'),
+    shopPod: spread,
+    cartPod: outsideZoneB,
   }),
-  'live-ha': shopOn(cluster({ name: 'A highly available shop', count: 3, replicas: 3 })),
+  'live-ha': shopOn(cluster({ name: 'An HA shop', count: 3, replicas: 3 })),
   // A node fits three shop pods, or two beside a cart, so the fifth needs a third node.
   'live-cloud': shopOn(
     cluster({

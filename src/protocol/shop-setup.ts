@@ -114,6 +114,15 @@ const shopBehavior: Behavior = {
   calls: [{ address: 'cart:6379', keepAlive: true }],
 };
 
+const preference = {
+  matchExpressions: [{ key: 'topology.kubernetes.io/zone', operator: 'NotIn', values: ['zone-b'] }],
+};
+
+/** For the cart's pods. The user is asked to power off zone-b or its node, which should cost only pods of the shop. */
+export const outsideZoneB = {
+  affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] } },
+};
+
 /** The shop that feels load and calls its cart. Its cart is small enough for any of the presets. */
 const liveDetails: Details = {
   shop: {
@@ -133,8 +142,14 @@ export const liveSetupOf = (fromUs: number, details: Partial<Details>): readonly
   ...setupOf(fromUs, { ...liveDetails, ...details }),
 ];
 
+/** kube-proxy has rules for a pod that has been Ready this long, so an Available Deployment can take requests. */
+const MIN_READY_SECONDS = 3;
+
 /** What adds the shop to a running cluster. Without DNS, it couldn't find its cart, so it doesn't call it. */
-export const addedShop = (hasDns: boolean): { readonly behavior: Behavior; readonly manifest: string } => ({
-  behavior: hasDns ? shopBehavior : { ...shopBehavior, calls: [] },
-  manifest: JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objectsOf(liveDetails).map(({ body }) => body) }),
-});
+export function addedShop(hasDns: boolean): { readonly behavior: Behavior; readonly manifest: string } {
+  const items = objectsOf(liveDetails).map(({ body }) =>
+    body.kind === 'Deployment' ? { ...body, spec: { ...body.spec, minReadySeconds: MIN_READY_SECONDS } } : body,
+  );
+  const manifest = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+  return { behavior: hasDns ? shopBehavior : { ...shopBehavior, calls: [] }, manifest };
+}

@@ -1,7 +1,7 @@
 import { livePresetIds, livePresets, type LivePresetId } from './live-presets.ts';
 import { CURRENT_REVISION } from './revision.ts';
 import type { SessionFile } from './session-file.ts';
-import { liveSetupOf, requesting, setupOf } from './shop-setup.ts';
+import { liveSetupOf, outsideZoneB, requesting, setupOf } from './shop-setup.ts';
 import { PREPARATION_US } from './storm.ts';
 import { emptyCluster } from './topology.ts';
 
@@ -29,11 +29,6 @@ export const plainShop: SessionFile = {
   playheadUs: 48_000_000,
 };
 
-/** The opening powers off node-2, which should cost the shop one pod of three and nothing else. */
-const preference = {
-  matchExpressions: [{ key: 'topology.kubernetes.io/zone', operator: 'NotIn', values: ['zone-b'] }],
-};
-
 /**
  * The session of a first visit: a small shop that runs on three nodes and gets 12 requests per second. Users enter
  * through a node port, because a load balancer would add a cloud and its own health checks to the opening's story.
@@ -42,9 +37,7 @@ export const shop: SessionFile = {
   ...idleShop,
   commands: liveSetupOf(8_000_000, {
     cart: requesting('750m', '2Gi'),
-    cartPod: {
-      affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] } },
-    },
+    cartPod: outsideZoneB,
   }),
 };
 

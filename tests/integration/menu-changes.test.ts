@@ -54,7 +54,7 @@ test("a student in a class can't change the load, remove a node or install metri
 });
 
 test('Roll back needs an earlier revision', async () => {
-  expect(offered(WEB)).toEqual(['Autoscale', 'Restart']);
+  expect(offered(WEB)).toEqual(['Autoscale', 'Release a new version', 'Restart']);
   await choose(WEB, 'Restart');
   expect(offered(WEB)).toContain('Roll back');
   await choose(WEB, 'Roll back');

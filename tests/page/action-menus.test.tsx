@@ -18,3 +18,18 @@ test("a workload's menu opens from its button and from the inspector", async () 
   await press('Actions', await inspector());
   await find('menuitem', 'Stop autoscaling');
 });
+
+test("a workload's menu releases a new version, and refuses an image that isn't one", async () => {
+  const app = await openApp({ hash: '#start=demo@1.37' });
+  await press('Actions for shop');
+  await click('menuitem', /^Release a new version/);
+  const image = await find('textbox', /^Image of the container shop/);
+  expect(image).toHaveValue('nginx:1.28');
+  await app.user.type(image, '; ls');
+  await shows('Enter an image without spaces');
+  expect(await find('button', 'Release')).toBeDisabled();
+  await app.user.clear(image);
+  await app.user.type(image, 'nginx:1.29{Enter}');
+  await app.advanceBy(60_000);
+  await shows('kubectl sets the image to nginx:1.29');
+});

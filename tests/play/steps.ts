@@ -168,7 +168,7 @@ export const sources: Readonly<Record<string, Source>> = {
   // The larger presets take too long to replay.
   preset: {
     weight: 1,
-    steps: () => general(/^preset (shop|minikube|one|three|zones|ha|cloud|gpu)$/).map(withFixedSeed),
+    steps: () => general(/^preset (shop|minikube|one|three|live-.*)$/).map(withFixedSeed),
   },
   close: {
     weight: 100,

@@ -1,5 +1,6 @@
-import type { TrafficInspection } from '../../protocol/index.ts';
+import { givenBefore, type TrafficInspection } from '../../protocol/index.ts';
 import type { RunningSession } from '../../simulation/cluster/running-session.ts';
+import { nodeScaling } from './node-scaling.ts';
 
 /** Long enough for a queue to fill or drain. */
 const QUEUE_US = 13_000_000;
@@ -19,10 +20,12 @@ export function loadPhase(run: RunningSession): 'adapting' | 'steady' | undefine
   const { cluster, observer, log } = run;
   const { nowUs, topology } = cluster;
   const last = log.at(-1);
-  if (!last || last.command.type === 'fault' || topology.storm || topology.autoscaler) return undefined;
+  if (!last || last.command.type === 'fault' || topology.storm) return undefined;
+  if (log.length === givenBefore({ commands: log, topology })) return 'steady';
   const autoscalers = cluster.objects('horizontalpodautoscalers');
   if ((autoscalers.length === 0 && last.command.type !== 'traffic') || !hasUsers(run)) return undefined;
-  const sinceUs = nowUs - last.atUs;
+  const [sinceUs, nodes] = [nowUs - last.atUs, nodeScaling(run)];
+  if (nodes === 'growing') return 'adapting';
   if (sinceUs < (autoscalers.length > 0 ? FIRST_DECISION_US : QUEUE_US)) return 'adapting';
   const waitsToScaleDown = autoscalers.some(
     ({ spec, status }) =>
@@ -32,6 +35,6 @@ export function loadPhase(run: RunningSession): 'adapting' | 'steady' | undefine
   if (waitsToScaleDown || observer.waits.upcoming(nowUs).some(([, kind]) => kind !== 'progress-deadline'))
     return undefined;
   if (autoscalers.length > 0 && sinceUs < LAST_DECISION_US) return 'adapting';
-  const isWaiting = cluster.hasBusyTerminal || observer.waits.hasSilentNode(nowUs);
+  const isWaiting = nodes === 'waiting' || cluster.hasBusyTerminal || observer.waits.hasSilentNode(nowUs);
   return isWaiting || observer.pendingWork.isProgressing(nowUs, 'horizontalpodautoscalers') ? undefined : 'steady';
 }

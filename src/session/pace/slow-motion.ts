@@ -21,7 +21,9 @@ export function isOpeningUnnoticed(run: RunningSession): boolean {
   if (cluster.topology.storm || observer.highlights.latest?.kind === 'why' || !isOpening(run)) return false;
   const { atUs, command } = log.at(-1)!;
   if (cluster.nowUs - atUs > UNNOTICED_US || command.type !== 'fault') return false;
-  return !cluster.object(`nodes/${String(command.target)}`)?.spec?.unschedulable;
+  // An etcd member's machine is no node, so there is nothing to notice.
+  const node = cluster.object(`nodes/${[command.target].flat()[0]}`);
+  return !!node && !node.spec?.unschedulable;
 }
 
 /** Limits how long a command's effects play slower than 1× in free play. The opening has no limit. */

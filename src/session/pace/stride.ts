@@ -2,6 +2,7 @@ import { isFleet } from '../../protocol/index.ts';
 import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import type { Pace, Traffic } from './pace.ts';
 import { loadPhase } from './load.ts';
+import { nodeScaling } from './node-scaling.ts';
 import { hasSettled } from './settled.ts';
 import { isOpeningUnnoticed } from './slow-motion.ts';
 
@@ -29,8 +30,8 @@ const ACTIVITY_SPEED = 15;
 const MAX_STRETCHES = 6;
 const CHUNK_EVENTS = 2_000;
 
-const isPending = ({ observer, cluster }: RunningSession): boolean =>
-  observer.pendingWork.exists(cluster.nowUs) || cluster.hasBusyTerminal || cluster.topology.autoscaler !== undefined;
+const isPending = (run: RunningSession): boolean =>
+  run.observer.pendingWork.exists(run.cluster.nowUs) || run.cluster.hasBusyTerminal || nodeScaling(run) !== undefined;
 
 const hasNoWait = ({ observer, cluster }: RunningSession): boolean =>
   observer.waits.upcoming(cluster.nowUs).length === 0;

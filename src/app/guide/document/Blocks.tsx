@@ -48,7 +48,13 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
       );
     case 'menu':
       return (
-        <div className="guide__menu" role="group" aria-label={block.label} data-optional={block.optional}>
+        <div
+          className="guide__menu"
+          role="group"
+          aria-label={block.label}
+          data-optional={block.optional}
+          data-pinned={block.isPinned}
+        >
           <p aria-hidden="true">{block.label}</p>
           {block.actions.map(actionButton)}
         </div>

@@ -82,8 +82,14 @@ export type Block =
       readonly more?: readonly Action[];
       readonly isMinor?: boolean;
     }
-  /** An `optional` menu is left out when another panel takes most of the column. */
-  | { readonly kind: 'menu'; readonly label: string; readonly actions: readonly Action[]; readonly optional?: boolean }
+  /** An `optional` menu is left out when another panel takes most of the column. A pinned one stays in sight. */
+  | {
+      readonly kind: 'menu';
+      readonly label: string;
+      readonly actions: readonly Action[];
+      readonly optional?: boolean;
+      readonly isPinned?: boolean;
+    }
   /** A figure with an `id` keeps its state when the blocks before it change. */
   | { readonly kind: 'figure'; readonly content: ReactNode; readonly id?: string }
   | Question

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { formatVirtual, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { runFault, targetLabel } from '../../registry/faults/index.ts';
 import { openRepairs } from '../../registry/faults/repairs.ts';
+import { strikeAll } from '../../stage/interactions/actions.ts';
 import { isTerminalBusy, navigate, store, useLocked } from '../../state/index.ts';
 import { markTried } from '../../state/tried.ts';
 import { lazy } from '../../ui/lazy.tsx';
@@ -14,10 +15,10 @@ import { chooseStatus, type ChosenStatus, type Picked } from './choose.ts';
 import type { StatusFacts, Wait } from './facts.ts';
 import { droppedPodHint } from './dropped-pod-hint.ts';
 import { describeDecision } from './news.ts';
-import { invitationOf } from './next/invitations.ts';
+import { answerOf, invitationOf } from './next/invitations.ts';
 import { addShop } from './next/shop.ts';
 import { triedIn, tryNextBlock } from './next/try-next.ts';
-import { endingBlocks, endingOf, resultBlocks, retryBlocks } from './next-steps.ts';
+import { endingBlocks, endingOf, isSolved, resultBlocks, retryBlocks } from './next-steps.ts';
 import { lastRetry } from './retry.ts';
 import { useDiagnosis } from './useDiagnosis.ts';
 import { useFacts } from './useFacts.ts';
@@ -119,6 +120,7 @@ function blocksOf(showing: Showing): Block[] {
     // The hint says all that a deleted pod's result would.
     ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : isHintEnough ? undefined : text),
     hint,
+    ...paragraphs((topic === 'action' && facts.preset && answerOf(facts.preset, facts.actions, language)) || undefined),
     ...noticesOf(status, facts, language),
     ...promptOf(status, facts, view === 'cluster', language),
     ...loadBlocks(status, hasPanels),
@@ -134,13 +136,18 @@ function blocksOf(showing: Showing): Block[] {
     view !== 'cluster' && !exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
     !!countdown && { kind: 'note', text: countdown },
     ...(hasPanels && !isFailure ? contributions('statusBlocks').flatMap((blocks) => blocks()) : []),
+    hasPanels && hasNext(status, facts) && tryNextBlock(facts, language, isSolved(action, facts)),
     otherActionsBlock('earlier', status.earlier, others),
     hasPanels && !isBusy && (status.earlier.length === 0 || isFromLesson()) && menuOf(language),
   );
 }
 
+/** Whether there is nothing left to watch: the action has a result or is stuck, or an untouched cluster runs. */
+const hasNext = ({ action, topic }: ChosenStatus, { pods, retry }: StatusFacts): boolean =>
+  (!retry || retry.action !== undefined) &&
+  (action ? !!action.result || action.wait?.obstacle === 'unschedulable' : topic === 'summary' && pods.ready > 0);
+
 function afterResult({ status: { action, topic }, facts, language, onComparePlatforms }: Showing): Block[] {
-  if (!action && topic === 'summary' && facts.pods.ready > 0) return compact(tryNextBlock(facts, language));
   if (!action?.result || facts.isPast) return [];
   const isEnding = topic === 'action' && endingOf(action);
   return isEnding ? endingBlocks(action, facts, onComparePlatforms, language) : resultBlocks(action, facts, language);
@@ -206,7 +213,17 @@ function repairAction(language: Language): Action | undefined {
   if (!first) return undefined;
   const own = first.fault === 'power-on' ? t('ending.powerOn', { node: first.target }) : t('repair');
   const description = repairs.map((repair) => targetLabel('repair', repair)).join(', ');
-  return { label: repairs.length > 1 ? t('repairAll') : own, description, run: () => repairs.forEach(runFault) };
+  // Machines come back together, as one action.
+  const machines = repairs.filter(({ fault }) => fault === 'power-on');
+  const run = (): void => {
+    if (machines.length > 0)
+      strikeAll(
+        'power-on',
+        machines.map(({ target }) => target),
+      );
+    repairs.filter((repair) => !machines.includes(repair)).forEach(runFault);
+  };
+  return { label: repairs.length > 1 ? t('repairAll') : own, description, run };
 }
 
 /** The one thing that the user is asked to do, if there is one. */

@@ -159,10 +159,11 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
   if (facts.isSending) return { topic: 'sending', eyebrow, title: translate('account', language)('sending') };
   if (own && picked.action === action.id && !problem) return own;
   const isMeasuring = action?.wait?.kind === 'measure' && Number(action.params['to']) > 0 && !stepOf(action, 'queued');
+  const needsNode = !!problem && action?.wait?.obstacle === 'unschedulable' && !!stepOf(action, 'requested');
   const isLoadLeading =
     action?.kind === 'scale' ||
     !action ||
-    (isAboutLoad(action) && (load?.isStrained || (!action.result && !isMeasuring)));
+    (isAboutLoad(action) && (load?.isStrained || (!action.result && !isMeasuring && !needsNode)));
   if (load && isLoadLeading && !picked.problem && picked.action === undefined)
     return { topic: 'load', eyebrow: action ? name : load.eyebrow, title: load.title, text: load.text };
   if (problem) {

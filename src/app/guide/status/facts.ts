@@ -150,7 +150,10 @@ function isUntouched({ session: { file }, playback, world }: Store): boolean {
   const given = givenBefore(file);
   if (given === 0 || state.topology?.storm) return false;
   const hasRunAll = state.ready && !isPast(state) && state.nowUs >= file.commands.at(-1)!.atUs;
-  return file.commands.length === given || (hasRunAll && !world.isConcealed && file.seed === shop.seed);
+  return (
+    file.commands.length === given ||
+    (hasRunAll && !world.isConcealed && (file.seed === shop.seed || !!livePresetOf(file)))
+  );
 }
 
 function isSending(store: Store, nowUs: number): boolean {

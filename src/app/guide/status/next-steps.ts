@@ -11,7 +11,6 @@ import { nameOf, stepOf } from '../../stage/account/names.ts';
 import { newNames } from './account/results.ts';
 import { voiceFor } from './choose.ts';
 import type { StatusFacts } from './facts.ts';
-import { tryNextBlock } from './next/try-next.ts';
 import { lastRetry, retryFrom } from './retry.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
 
@@ -40,10 +39,7 @@ export function resultBlocks(action: ActionRecord, facts: StatusFacts, language:
   const isLatest = action === facts.actions.at(-1);
   const canUndo = isLatest && !session.isServed && playback.getState().done > 0 && !action.params['isStorm'];
   const undo = { label: t('undo'), run: () => void branches.undo() };
-  return compact<Block>(
-    { kind: 'actions', actions: compact(watchAgain(action, language), canUndo && undo) },
-    tryNextBlock(facts, language),
-  );
+  return [{ kind: 'actions', actions: compact(watchAgain(action, language), canUndo && undo) }];
 }
 
 /** The ending of a node's failure, if the action is one that has run its course. */
@@ -51,6 +47,14 @@ export function endingOf(action: ActionRecord | undefined): Ending | undefined {
   if (action?.kind !== 'node-failure' || action.result?.outcome !== 'done') return undefined;
   return { node: nameOf(action.subjects[0]), evicted: stepOf(action, 'evicted')?.count ?? 0 };
 }
+
+/** Whether the action ended the user's try to lose a node without failing a request, and none failed. */
+export const isSolved = (action: ActionRecord | undefined, { retry }: StatusFacts): boolean =>
+  !!endingOf(action) &&
+  retry?.action === action!.id &&
+  retry.failedPreparing === 0 &&
+  action!.requests?.failed === 0 &&
+  action!.result!.unreplaced.length === 0;
 
 /** What the user can do after a node's failure. */
 export function endingBlocks(
@@ -66,10 +70,9 @@ export function endingBlocks(
   const failed = (action.requests?.failed ?? 0) + (attempt?.failedPreparing ?? 0);
   const backUs = attempt?.atUs ?? firstFailureUs(action.atUs);
   const goBack = (goal: 'zero' | 'pull') => () => void retryFrom(backUs, failed, goal);
-  const offers = compact<Action>(
-    failed > 0 && { label: t('ending.retry'), primary: true, run: goBack('zero') },
-    stoppable().length > 0 && { label: t('ending.pull'), run: goBack('pull') },
-  );
+  const canRewind = unreplaced.length === 0 && !store().session.isServed;
+  const retry = canRewind && failed > 0 && { label: t('ending.retry'), primary: true, run: goBack('zero') };
+  const pull = canRewind && stoppable().length > 0 && { label: t('ending.pull'), run: goBack('pull') };
   const moved = newNames(action, voiceFor(action, facts, language));
   const added = menuActions('ending', ending).filter(({ isNext }) => !isNext);
   const replay = watchAgain(action, language);
@@ -81,14 +84,17 @@ export function endingBlocks(
   // On a node that still runs, the taint could give a StatefulSet two pods with the same identity.
   const canTaint =
     store().world.get('machines', ending.node)?.powered === false && unreplaced.some(({ isStateful }) => isStateful);
-  const canRewind = offers.length > 0 && unreplaced.length === 0 && !store().session.isServed;
   const hasChanges = facts.actions.some(({ id, atUs }) => id !== action.id && atUs >= backUs);
   return compact<Block>(
     canTaint && { kind: 'command', line, run: () => store().offerLine(line, true) },
-    canRewind && { kind: 'actions', actions: offers },
-    canRewind && hasChanges && { kind: 'note', text: t('ending.takesBack', { time: clockText(backUs) }) },
-    tryNextBlock(facts, language, attempt !== undefined && failed === 0 && unreplaced.length === 0),
-    { kind: 'actions', isMinor: true, actions: [replay, ...added.filter(({ isVisible }) => isVisible)], more },
+    retry && { kind: 'actions', actions: [retry] },
+    {
+      kind: 'actions',
+      isMinor: true,
+      actions: compact<Action>(pull, replay, ...added.filter(({ isVisible }) => isVisible)),
+      more,
+    },
+    (retry || pull) && hasChanges && { kind: 'note', text: t('ending.takesBack', { time: clockText(backUs) }) },
     !!moved && { kind: 'note', text: moved },
   );
 }

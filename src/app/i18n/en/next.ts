@@ -19,6 +19,7 @@ export const next = {
     title: 'How many etcd members can a cluster lose?',
     text: 'This cluster is highly available (HA): each control plane component runs three times. etcd stores a change only when a quorum (a majority) of its members has it.',
     first: 'Power off the etcd leader',
+    answer: 'Two of three members are still a quorum, so the cluster can keep storing changes.',
     second: 'Power off a second etcd member',
   },
   'live-cloud': {
@@ -33,6 +34,7 @@ export const next = {
     title: 'Where does a GPU workload run?',
     text: "gpu-1 and gpu-2 have two GPUs each. Their taint (a mark on a node) keeps the shop's pods away. A new workload, `trainer`, asks for one GPU and tolerates that taint.",
     first: 'Start the GPU workload',
-    second: 'Scale it to {{count}} pods',
+    answer: 'It runs on {{node}}. Only the two GPU nodes have what it asks for, and it tolerates their taint.',
+    second: 'Scale trainer to {{count}} pods',
   },
 } as const;

@@ -63,6 +63,7 @@ export const results = {
   podsThen_one: 'It had {{count}} Ready pod by then.',
   podsThen_other: 'It had {{count}} Ready pods by then.',
   rescaled: 'The autoscaler went from {{from}} to {{to}} replicas.',
+  grown: "The pods didn't all fit, so the cluster autoscaler had the cloud add {{nodes}}.",
   unscaled: 'The autoscaler saw no need to scale.',
   superseded: 'A later action took over.',
   superseded_stuck: 'It was stuck until a later action took over.',

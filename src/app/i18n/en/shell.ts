@@ -5,8 +5,8 @@ export const shell = {
     unnamed_other: '{{count}} workers',
     presets: {
       shop: 'A small shop',
-      'live-zones': 'A shop in three zones',
-      'live-ha': 'A highly available shop',
+      'live-zones': 'A shop in 3 zones',
+      'live-ha': 'An HA shop',
       'live-cloud': 'A shop in a cloud',
       'live-gpu': 'A shop with GPUs',
       minikube: 'minikube',

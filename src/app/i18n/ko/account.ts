@@ -76,6 +76,7 @@ export const account: Translation<typeof english> = {
   fault: {
     'add-node': '**{{name}}**의 전원이 켜집니다.',
     'power-off': '**{{name}}**의 전원이 꺼집니다.',
+    'power-off_zone': '**{{name}}**의 전원이 꺼져 {{nodes}}의 하트비트가 끊깁니다.',
     'power-off_node': '**{{name}}**의 전원이 꺼져 하트비트가 끊깁니다.',
     shutdown: '**{{name}}**이(가) 정상 종료를 시작합니다.',
     'delete-machine': '**{{name}}**이(가) 삭제를 위해 종료됩니다.',
@@ -147,6 +148,7 @@ export const account: Translation<typeof english> = {
     rules: '**kube-proxy**가 {{nodes}}의 라우팅 규칙을 갱신합니다.',
     rules_many: '**kube-proxy**가 각 노드의 라우팅 규칙을 갱신합니다.',
     balancer: '**클라우드 컨트롤러 매니저**가 로드 밸런서 주소 {{address}}을(를) 보고합니다.',
+    requested: '{{pods}}이(가) 들어갈 노드가 없어 **클러스터 오토스케일러**가 클라우드에 노드를 요청합니다.',
     registered: '**kubelet**이 {{nodes}}을(를) API 서버에 등록합니다.',
     reported: '**kubelet**이 하트비트를 보냅니다.',
     'node-ready': '**kubelet**이 {{nodes}}을(를) Ready로 보고합니다.',
@@ -275,6 +277,8 @@ export const account: Translation<typeof english> = {
     calming: '대기열이 방금 비워졌습니다.',
     staysEmpty: '대기열이 계속 비어 있는지 지켜봅니다.',
     noticeAt: '**{{time}} 뒤,** 늦어도 그로부터 {{period}} 안에 **노드 컨트롤러**가 NotReady로 표시할 예정입니다.',
+    noticeAt_named:
+      '**{{time}} 뒤,** 늦어도 그로부터 {{period}} 안에 **노드 컨트롤러**가 {{node}}을(를) NotReady로 표시할 예정입니다.',
     evictAt: '**{{time}} 뒤,** {{pods}}이(가) 축출(삭제)될 예정입니다.',
     bootAt: '**{{time}} 뒤,** 다시 시작될 예정입니다.',
     stopping: '전원이 꺼지기 전에 kubelet이 파드를 종료합니다.',

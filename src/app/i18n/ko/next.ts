@@ -2,7 +2,7 @@ import type { next as english } from '../en/next.ts';
 import type { Translation } from '../translation.ts';
 
 export const next: Translation<typeof english> = {
-  label: '다음으로 해 볼 것',
+  label: '다음 실험',
   addShop: '쇼핑몰 추가',
   deletePod: '파드 하나 삭제',
   powerOff: '{{node}} 전원 끄기',
@@ -21,6 +21,7 @@ export const next: Translation<typeof english> = {
     title: 'etcd 멤버를 몇 개까지 잃어도 될까요?',
     text: '고가용성(HA) 클러스터는 컨트롤 플레인 컴포넌트를 3개씩 실행합니다. etcd는 멤버의 과반수인 쿼럼(quorum)이 받은 변경만 저장합니다.',
     first: 'etcd 리더 전원 끄기',
+    answer: '멤버 3개 중 2개면 아직 쿼럼이므로 클러스터는 계속 변경을 저장할 수 있습니다.',
     second: '두 번째 etcd 멤버 전원 끄기',
   },
   'live-cloud': {
@@ -35,6 +36,7 @@ export const next: Translation<typeof english> = {
     title: 'GPU 워크로드는 어디에서 실행될까요?',
     text: 'gpu-1과 gpu-2에는 GPU가 2개씩 있고, 쇼핑몰 파드를 막는 표시인 테인트(taint)가 있습니다. 새 워크로드 `trainer`는 GPU 1개를 요청하고 이 테인트를 허용합니다.',
     first: 'GPU 워크로드 시작',
-    second: '파드를 {{count}}개로 늘리기',
+    answer: '{{node}}에서 실행됩니다. GPU는 GPU 노드 2개에만 있고, 이 파드는 그 노드의 테인트를 허용합니다.',
+    second: 'trainer 파드를 {{count}}개로 조정',
   },
 };

@@ -65,6 +65,7 @@ export const results: Translation<typeof english> = {
   podsThen_one: '그때 Ready 파드는 {{count}}개였습니다.',
   podsThen_other: '그때 Ready 파드는 {{count}}개였습니다.',
   rescaled: '오토스케일러가 레플리카를 {{from}}개에서 {{to}}개로 조정했습니다.',
+  grown: '파드가 다 들어가지 않아 클러스터 오토스케일러가 클라우드에 요청해 {{nodes}}을(를) 추가했습니다.',
   unscaled: '오토스케일러가 레플리카 수를 그대로 두었습니다.',
   superseded: '이후의 작업이 이어받았습니다.',
   superseded_stuck: '진행되지 못하던 중에 이후의 작업이 이어받았습니다.',

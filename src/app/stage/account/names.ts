@@ -83,8 +83,9 @@ export function faultTargetOf(action: ActionRecord, voice: Voice): string {
 /** What was done, as a label. Undefined for a fault that has no more to say than its headline. */
 export function actionName(action: ActionRecord, voice: Voice): string | undefined {
   const { kind, params } = action;
-  const { fault, verb, from, to, objectKind } = params;
+  const { fault, verb, from, to, objectKind, wholeZone } = params;
   if (kind === 'fault') return undefined;
+  if (wholeZone !== undefined) return say(voice, `name.${fault}`, { name: wholeZone });
   if (fault !== undefined && action.count > 1) return faultSentenceOf(action, voice).slice(0, -1);
   if (fault !== undefined) return say(voice, `name.${fault}`, { name: faultTargetOf(action, voice) });
   const context = kind === 'load' ? (Number(to) > Number(from) ? 'up' : 'down') : verb;

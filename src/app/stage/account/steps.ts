@@ -164,10 +164,13 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
 function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
   const { kind, params, actors, objects, related, count } = step;
   if (kind === 'stored') return storedText(action, step, voice);
+  const { fault, wholeZone: name } = action.params;
+  if (kind === 'fault' && name !== undefined)
+    return say(voice, `fault.${fault}`, { name, nodes: nodesIn(objects, voice), context: 'zone' });
   if (kind === 'fault' && action.count > 1) return faultSentenceOf(action, voice);
   if (kind === 'fault') {
     const context = action.kind === 'node-failure' ? 'node' : undefined;
-    return say(voice, `fault.${action.params['fault']}`, { name: faultTargetOf(action, voice), context });
+    return say(voice, `fault.${fault}`, { name: faultTargetOf(action, voice), context });
   }
   const [key, values] = variantOf(action, step, voice);
   return say(voice, `step.${key}`, {
@@ -184,7 +187,7 @@ function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
 }
 
 /** The words that have a capital only at the start of a sentence. */
-const ORDINARY = /^(\*\*)?(The|A|You|Users|Requests)\b/;
+const ORDINARY = /^(\*\*)?(The|A|No|You|Users|Requests)\b/;
 
 /** Whether a rollout goes through its steps for several pods. Their totals would suggest the wrong order. */
 export const isInRounds = ({ kind, steps }: ActionRecord): boolean =>

@@ -8,6 +8,7 @@ import type { Attempt } from '../facts.ts';
 import {
   faultSentenceOf,
   faultTargetOf,
+  nodesIn,
   podsIn,
   say,
   sayOf,
@@ -207,5 +208,7 @@ export function resultSentences(action: ActionRecord, result: ActionResult, voic
   if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
   const { failed = 0, isShared = false } = action.requests ?? {};
   const context = isShared && !stepOf(action, 'caught-up') ? 'shared' : undefined;
-  return compact(...ownSentences(telling), failed > 0 && t('meanwhile', { count: failed, context }));
+  const added = stepOf(action, 'requested') && stepOf(action, 'registered');
+  const growth = added && t('grown', { nodes: nodesIn(added.objects, voice) });
+  return compact(...ownSentences(telling), growth, failed > 0 && t('meanwhile', { count: failed, context }));
 }

@@ -116,7 +116,12 @@ function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, vo
   }
   const notice = kind === 'notice' && noticeOf(action, facts);
   if (notice)
-    return say(voice, 'wait.noticeAt', { time: after(notice.dueUs), period: timeInWords(notice.periodUs, voice) });
+    return say(voice, 'wait.noticeAt', {
+      time: after(notice.dueUs),
+      period: timeInWords(notice.periodUs, voice),
+      context: action.count > 1 ? 'named' : undefined,
+      node: notice.node,
+    });
   if (dueUs !== undefined && (kind === 'evict' || kind === 'boot'))
     return compact(
       say(voice, `wait.${kind}At`, { ...values, time: after(dueUs) }),

@@ -96,11 +96,14 @@ function variantOf(problem: Problem, { actions, imageProblems, isPast, outage }:
 /** The scheduler's reasons, and what the cluster autoscaler is doing about them. */
 function schedulingText({ obstacles, detail = '', key }: PodSigns, { store, facts, language }: Context): string[] {
   if (!obstacles) return [];
-  const kinds = parseSchedulerMessage(detail).reasons.map(({ kind }) => kind);
+  const all = parseSchedulerMessage(detail).reasons;
+  const kinds = all.map(({ kind }) => kind);
+  const extended = all.find(({ resource }) => resource?.includes('/'))?.resource;
   const rule = (['antiAffinity', 'spread'] as const).find((kind) => kinds.includes(kind)) ?? 'affinity';
   const reasons = obstacles.slice(0, 3).map(({ what, count }) => {
     const nodes = textOf(language, 'nodes', { count });
-    return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes });
+    const context = what === 'resources' && extended ? 'extended' : undefined;
+    return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes, extended, context });
   });
   const mark = store.marks
     .about(key)

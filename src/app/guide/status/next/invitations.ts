@@ -1,6 +1,7 @@
 // What each live preset asks the user to try: an invitation, and perhaps a second step.
 import { inspectionOf, shopTraffic, type ActionRecord, type LivePresetId } from '../../../../protocol/index.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
+import { nodesIn, stepOf } from '../../../stage/account/names.ts';
 import { kubectl, strikeAll } from '../../../stage/interactions/actions.ts';
 import { store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
@@ -10,8 +11,7 @@ const ZONE = 'zone-b';
 /** More than the first two nodes' pods can serve at the autoscaler's target, but not enough to overload three pods. */
 const CLOUD_RATE = 300;
 const TRAINER = 'deployments/default/trainer';
-/** One more than the preset has. */
-const TOO_MANY_GPUS = 5;
+const GPUS = 4;
 
 const TRAINER_MANIFEST = `apiVersion: apps/v1
 kind: Deployment
@@ -44,12 +44,14 @@ const loseZone: Step = (actions, language) => {
   return !isDone && nodes.length > 0 && nodes.every(isUp) && { label, run: () => strikeAll('power-off', nodes) };
 };
 
+const isEtcd = ({ subjects }: ActionRecord): boolean => subjects.some((key) => /^(nodes\/)?etcd-\d/.test(key));
+
 /** The first to go is the leader, so that there is an election to watch. */
 const loseEtcd: Step = (actions, language) => {
   const { world } = store();
   const members = world.machinesByRole.keys('etcd');
   const up = members.filter((name) => world.get('machines', name)!.powered);
-  const faults = actions.filter(({ subjects }) => subjects.some((subject) => /^etcd-\d/.test(subject))).length;
+  const faults = actions.filter(isEtcd).length;
   const leader = up.find((name) => inspectionOf(world.get('actors', `${name}/etcd`), 'etcd')?.raft?.role === 'leader');
   if (faults > 1 || up.length + faults !== members.length || leader === undefined) return false;
   const label = translate('next', language)(faults === 0 ? 'live-ha.first' : 'live-ha.second');
@@ -63,7 +65,8 @@ const changeLoad: Step = (actions, language) => {
   if (!store().world.object('services/default/shop')) return false;
   if (!rates.some((one) => one >= CLOUD_RATE) && !hasGrown)
     return { label: t('live-cloud.first', { rate: CLOUD_RATE }), run: () => sendToShop(CLOUD_RATE) };
-  return hasGrown && rates.at(-1)! > rate && { label: t('live-cloud.second'), run: () => sendToShop(rate) };
+  const isOver = hasGrown && actions.every(({ result }) => result);
+  return isOver && rates.at(-1)! > rate && { label: t('live-cloud.second'), run: () => sendToShop(rate) };
 };
 
 const useGpus: Step = (actions, language) => {
@@ -72,8 +75,10 @@ const useGpus: Step = (actions, language) => {
   const start = (): void =>
     void store().actAndNotify({ type: 'apply', manifest: TRAINER_MANIFEST }, 'kubectl apply -f trainer.yaml');
   if (done === 0) return { label: t('live-gpu.first'), run: start };
-  const run = (): void => kubectl(`kubectl scale deployment/trainer --replicas=${TOO_MANY_GPUS} -n default`);
-  return done === 1 && { label: t('live-gpu.second', { count: TOO_MANY_GPUS }), run };
+  const replicas = store().world.object(TRAINER)?.object['spec'].replicas;
+  const count = replicas > GPUS ? GPUS : GPUS + 1;
+  const run = (): void => kubectl(`kubectl scale deployment/trainer --replicas=${count} -n default`);
+  return (replicas > GPUS || (replicas === 1 && done === 1)) && { label: t('live-gpu.second', { count }), run };
 };
 
 const steps: Readonly<Record<LivePresetId, Step>> = {
@@ -86,3 +91,14 @@ const steps: Readonly<Record<LivePresetId, Step>> = {
 /** The step of a preset's invitation that follows the user's `actions`, or false if none is left or possible. */
 export const invitationOf = (preset: LivePresetId, actions: readonly ActionRecord[], language: Language) =>
   steps[preset](actions, language);
+
+/** The answer to a preset's question, if its invitation was the user's only action and went as described. */
+export function answerOf(preset: LivePresetId, actions: readonly ActionRecord[], language: Language): string | false {
+  const t = translate('next', language);
+  const [action] = actions;
+  if (actions.length !== 1 || action?.result?.outcome !== 'done') return false;
+  if (preset === 'live-ha')
+    return action.kind === 'stop' && action.count === 1 && isEtcd(action) && t('live-ha.answer');
+  const nodes = nodesIn(stepOf(action, 'scheduled')?.related ?? [], { language });
+  return action.subjects[0] === TRAINER && /^gpu-\d$/.test(nodes) && t('live-gpu.answer', { node: nodes });
+}

@@ -30,7 +30,7 @@ export function addShop(): void {
     scripted({ type: 'behavior', behaviors: [behavior] }),
     { command: { type: 'apply', manifest }, line: 'kubectl apply -f shop.yaml' } as const,
     kubectlStep('kubectl wait -n default --for=condition=Available deployment/shop deployment/cart --timeout=10m'),
-    scripted(shopTraffic),
+    scripted({ ...shopTraffic, withImport: true }),
   ];
   void runSteps(steps, true);
 }

@@ -84,12 +84,12 @@ export function tryNext(facts: StatusFacts, language: Language, isSolved = false
   return (
     (isSolved && elsewhere.find(({ id }) => id === 'capstone')) ||
     (preset && invitationOf(preset, actions, language)) ||
-    [...(isCalm ? clusterOffers(facts, language) : []), ...elsewhere].find(isNew)
+    (isCalm ? [...clusterOffers(facts, language), ...elsewhere].find(isNew) : undefined)
   );
 }
 
 export function tryNextBlock(facts: StatusFacts, language: Language, isSolved = false): Block | undefined {
   const next = tryNext(facts, language, isSolved);
   const label = translate('next', language)('label');
-  return next && { kind: 'menu', label, actions: [{ ...next, primary: isSolved }] };
+  return next && { kind: 'menu', isPinned: true, label, actions: [{ ...next, primary: isSolved }] };
 }

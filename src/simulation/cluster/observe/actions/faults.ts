@@ -65,6 +65,14 @@ function kindOf(type: string, nodes: readonly string[], processes: readonly Acto
   return 'fault';
 }
 
+/** The zone whose workers are exactly these, if they are several and the cluster has others. */
+function wholeZoneOf({ cluster: { assembly } }: Ledger, nodes: readonly string[]): string | undefined {
+  const workers = nodes.length > 1 ? [...assembly.hosts.values()].filter(({ role }) => role === 'worker') : [];
+  const zone = assembly.hosts.get(nodes[0] ?? '')?.machine.zone;
+  const isWhole = workers.every(({ machine }) => (machine.zone === zone) === nodes.includes(machine.name));
+  return isWhole && workers.length > nodes.length ? zone : undefined;
+}
+
 /** Records a fault that has just been applied, unless it changed nothing. */
 export function onFault(ledger: Ledger, { type, before, params, ...fault }: Fault): void {
   const { assembly, topology } = ledger.cluster;
@@ -81,7 +89,9 @@ export function onFault(ledger: Ledger, { type, before, params, ...fault }: Faul
   );
   const kind = type === 'add-node' && (ledger.isLarge || topology.bare) ? 'fault' : kindOf(type, nodes, processes);
   const zone = type === 'add-node' && assembly.hosts.get(targets[0]!)?.machine.zone;
-  const action = ledger.begin(kind, { ...params, fault: type, targets: targets.join(), ...(zone && { zone }) });
+  const wholeZone = wholeZoneOf(ledger, nodes);
+  const where = { ...(zone && { zone }), ...(wholeZone && type.startsWith('power-') && { wholeZone }) };
+  const action = ledger.begin(kind, { ...params, fault: type, targets: targets.join(), ...where });
   for (const target of targets) {
     const process = processOf(ledger, target);
     const node = process?.machine.name ?? target;

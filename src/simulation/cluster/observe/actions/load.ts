@@ -101,13 +101,15 @@ function autoscalerWait(ledger: Ledger, action: Action): ActionWait | undefined 
   const reading = ledger.calculations.get(autoscaler);
   const obstacle = ledger.components.obstacleOf('kube-controller-manager');
   const rescaled = action.step('rescaled')?.params;
-  if (rescaled && Number(rescaled['to']) < Number(rescaled['from']) && rescaled['to'] === reading?.replicas)
-    return undefined;
+  const isShrinking = rescaled !== undefined && Number(rescaled['to']) < Number(rescaled['from']);
+  // A recommendation from while the load was falling makes it scale down in two steps.
+  if (isShrinking && rescaled['to'] === reading?.replicas && !reading.window) return undefined;
   // After scaling up it may do so again, once the new pods have metrics.
   const lagUs = action.kind === 'load' || rescaled ? METRICS_LAG_US : 0;
   if (!reading || reading.atUs <= action.atUs || ledger.nowUs < action.changedUs + lagUs)
     return waitFor('metrics', [autoscaler], obstacle);
-  if (reading.window && !rescaled) return waitFor('stabilization', [autoscaler], obstacle, reading.window.toUs);
+  if (reading.window && (!rescaled || isShrinking))
+    return waitFor('stabilization', [autoscaler], obstacle, reading.window.toUs);
   return reading.replicas === reading.current ? undefined : waitFor('metrics', [autoscaler], obstacle);
 }
 

@@ -25,7 +25,8 @@ export function onNodeWrite(ledger: Ledger, { key, object, before, actor, span }
   // A kubelet reports its node's status as a heartbeat, which has no request in the trace.
   const effect = { actor: actor || `${nameOf(key)}/kubelet`, object: key, span };
   if (!object) return ledger.credit(breaks, { ...effect, kind: 'node-deleted' });
-  if (!before) ledger.credit(repairs, { ...effect, kind: 'registered' });
+  const requesters = repairs.length > 0 ? [] : ledger.open((action) => action.step('requested'));
+  if (!before) ledger.credit([...repairs, ...requesters], { ...effect, kind: 'registered' });
   const isReady = isTrue(object, 'Ready');
   if (isReady !== isTrue(before, 'Ready'))
     ledger.credit(isReady ? repairs : breaks, { ...effect, kind: isReady ? 'node-ready' : 'not-ready' });
@@ -100,6 +101,9 @@ export function onNodeReason(ledger: Ledger, { method, actor, about, params, id 
       params: values,
       span: id,
     });
+  } else if (method === 'cluster-autoscaler.scaled-up') {
+    const causes = ledger.open(({ newPods }) => newPods.has(about));
+    ledger.credit(causes, { kind: 'requested', actor, object: about, span: id });
   } else if (method === 'garbagecollector.deleted' && about.startsWith('leases/kube-node-lease/')) {
     const causes = onNode(ledger, nameOf(about), ({ kind }) => kind === 'remove-node');
     ledger.credit(causes, { kind: 'collected', actor, object: about, span: id });

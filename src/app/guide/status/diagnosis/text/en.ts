@@ -59,6 +59,7 @@ export const diagnosis = {
     cpu: "There isn't enough CPU on {{nodes}}.",
     memory: "There isn't enough memory on {{nodes}}.",
     resources: "There isn't enough capacity on {{nodes}}.",
+    resources_extended: "There isn't enough free `{{extended}}` on {{nodes}}.",
     cordon: 'Scheduling is disabled on {{nodes}}.',
     taint: "A taint that the pod doesn't tolerate rules out {{nodes}}.",
     unhealthy: 'A condition such as NotReady or resource pressure rules out {{nodes}}.',

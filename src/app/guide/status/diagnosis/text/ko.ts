@@ -61,6 +61,7 @@ export const diagnosis: Translation<typeof english> = {
     cpu: '{{nodes}}는 CPU가 부족합니다.',
     memory: '{{nodes}}는 메모리가 부족합니다.',
     resources: '{{nodes}}는 리소스가 부족합니다.',
+    resources_extended: '{{nodes}}는 남은 `{{extended}}` 리소스가 부족합니다.',
     cordon: '{{nodes}}는 코든(cordon) 상태입니다.',
     taint: '{{nodes}}에는 파드가 허용하지 않는 테인트가 있습니다.',
     unhealthy: '{{nodes}}는 NotReady이거나 리소스 압박 등의 문제가 있습니다.',
