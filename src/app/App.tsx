@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { changeLanguage } from './i18n/index.ts';
 import { Shell } from './shell/Shell.tsx';
+import { watchNamespaceFilter } from './state/choose-namespace.ts';
 import { navigate, store } from './state/index.ts';
 import { applyTheme } from './theme.ts';
 import { AboveDialogsContext } from './ui/above-dialogs.ts';
@@ -17,6 +18,7 @@ export function App() {
   const { theme, language, motion } = useStore(store().settings);
   useEffect(() => applyTheme(theme, motion), [theme, motion]);
   useEffect(() => void changeLanguage(language), [language]);
+  useEffect(() => watchNamespaceFilter(store()), []);
   useTakeover();
   const hasWarnings = useStore(store().notices, ({ notices }) => notices.some(({ unsaved }) => unsaved));
   return (

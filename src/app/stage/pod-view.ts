@@ -1,7 +1,7 @@
 import type { ObjectRecord, PodFamily } from '../../protocol/index.ts';
 import { usesObject } from '../registry/attachments/index.ts';
 import { runsStandIn } from '../registry/stand-ins/containers.ts';
-import { controllerOf, store, isReady, matches } from '../state/index.ts';
+import { controllerOf, store, isReady, matches, type World } from '../state/index.ts';
 import { statusTone, type Tone } from '../ui/index.ts';
 
 /** What a pod's card shows. */
@@ -80,6 +80,10 @@ export function nameParts(record: ObjectRecord): { readonly workload: string; re
   const stem = name.slice(0, dash);
   return { workload: stem.endsWith(hash) ? stem.slice(0, -hash.length) : stem, suffix: name.slice(dash + 1) };
 }
+
+/** The name of a pod's workload, with its namespace if another workload has the same. */
+export const workloadLabel = ({ filter }: Pick<World, 'filter'>, pod: ObjectRecord): string =>
+  filter.labelOf(pod.object.metadata.namespace ?? '', nameParts(pod).workload);
 
 /** The owner at the top of a pod's chain, as `namespace/kind/name`: a Deployment rather than its ReplicaSet. */
 export function ownersOf(record: ObjectRecord, world = store().world): { readonly root: string } | undefined {

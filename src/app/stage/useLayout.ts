@@ -1,7 +1,7 @@
 import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { inspectionOf, MAX_DETAILED_NODES } from '../../protocol/index.ts';
+import { MAX_DETAILED_NODES } from '../../protocol/index.ts';
 import { componentsAt } from '../registry/components/index.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { listedPods, refersTo, useConcealed, type PlaybackState } from '../state/index.ts';
@@ -19,6 +19,7 @@ import { troubledServices } from '../state/endpoints.ts';
 import { rulesFor, useEntries } from './traffic/entries.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
 import { usePlayedCards } from './played-cards.ts';
+import { streamsIn } from '../state/traffic.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
 export function useLayout(
@@ -39,7 +40,7 @@ export function useLayout(
   const isConcealed = useConcealed();
   const runsPods = useStore(
     world.podsByNode.cell(first),
-    (keys) => listedPods(keys, isConcealed).some(isDrawn) && first !== '' && !second,
+    (keys) => listedPods(keys, { isConcealed, filter: world.filter }).some(isDrawn) && first !== '' && !second,
   );
   const { subjects, failed } = useSubjectNodes();
   const { podLines = 0 } = useContext(LayersContext);
@@ -164,7 +165,7 @@ function useTraffic(detailed: boolean): TrafficInput {
   );
   const services = useStore(
     world.byResource.cell('services'),
-    useShallow((keys) => keys.filter((key) => !SYSTEM_SERVICE.test(key))),
+    useShallow((keys) => keys.filter((key) => !SYSTEM_SERVICE.test(key) && world.filter.shows(key))),
   );
   const actors = useStore(world.actorsByMachine.cell('outside'));
   const entries = useEntries();
@@ -177,11 +178,10 @@ function useTraffic(detailed: boolean): TrafficInput {
   const hasClaims = useStore(world.byResource.cell('persistentvolumeclaims'), (keys) => keys.length > 0);
   const used = useStore(
     world.cell('actors', 'users/traffic'),
-    useShallow((actor) => (inspectionOf(actor, 'traffic')?.streams ?? []).map(({ service }) => `services/${service}`)),
+    useShallow(() => streamsIn(world).map(({ service }) => `services/${service}`)),
   );
-  const direct = useStore(world.cell('actors', 'users/traffic'), (actor) => {
-    const { streams = [] } = inspectionOf(actor, 'traffic') ?? {};
-    const stream = streams.find((one) => one.requestsPerSecond > 0 && rulesFor(entries, one).length === 0);
+  const direct = useStore(world.cell('actors', 'users/traffic'), () => {
+    const stream = streamsIn(world).find((one) => one.requestsPerSecond > 0 && rulesFor(entries, one).length === 0);
     return stream && `services/${stream.service}`;
   });
   return useMemo(() => {
@@ -198,12 +198,14 @@ function useTraffic(detailed: boolean): TrafficInput {
       used,
       direct,
       hasCloud,
-      expectsUsers: session.file.commands.some(({ command }) => command.type === 'traffic'),
+      expectsUsers:
+        world.filter.namespace === '' && session.file.commands.some(({ command }) => command.type === 'traffic'),
       outside: componentsAt('outside', 'outside', actors).filter(
         ({ id }) => id !== 'cloud' && (detailed || named.includes(id) || isRelevant(id)),
       ),
     };
   }, [
+    world,
     session,
     services,
     quiet,

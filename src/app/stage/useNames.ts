@@ -1,9 +1,9 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../registry/components/use-app-store.ts';
-import type { World } from '../state/index.ts';
+import { splitObjectKey, type World } from '../state/index.ts';
 import { fitsIn, textWidth } from './layout/names.ts';
-import { nameParts } from './pod-view.ts';
+import { workloadLabel } from './pod-view.ts';
 import { type Fits, sharedPrefix, shorten, shortNames } from './short-names.ts';
 
 /** How the Cluster view shortens the names of workloads. */
@@ -37,13 +37,15 @@ export const NamesContext = createContext(namesOf([]));
 
 const SYSTEM = /^[a-z]+\/(kube-(system|flannel)\/|default\/kubernetes$)/;
 
-const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
-
 /** The sorted names of the user's objects of one resource, as one string. A pod has the name of its workload. */
 function useJoined(world: World, resource: string): string {
   return useStore(world.byResource.cell(resource), (keys) => {
-    const own = keys.filter((key) => !SYSTEM.test(key));
-    const names = own.map((key) => (resource === 'pods' ? nameParts(world.object(key)!).workload : nameOf(key)));
+    const own = keys.filter((key) => !SYSTEM.test(key) && world.filter.shows(key));
+    const labelOf = (key: string): string => {
+      const { namespace, name } = splitObjectKey(key);
+      return resource === 'services' ? name : world.filter.labelOf(namespace, name);
+    };
+    const names = own.map((key) => (resource === 'pods' ? workloadLabel(world, world.object(key)!) : labelOf(key)));
     return [...new Set(names)].sort().join(' ');
   });
 }

@@ -30,9 +30,7 @@ interface Trouble {
 function troubleIn(world: World): (state: PlaybackState) => Trouble {
   const isUnhealthy = (name: string): boolean =>
     ['bad', 'lost'].includes(nodeView(world.object(`nodes/${name}`)).tone) ||
-    listedPods(world.podsByNode.keys(name), world.isConcealed).some(
-      (key) => podView(world.object(key)!).tone === 'bad',
-    );
+    listedPods(world.podsByNode.keys(name), world).some((key) => podView(world.object(key)!).tone === 'bad');
   let [revision, unhealthy]: [number, string[]] = [-1, []];
   const names = (): readonly string[] =>
     world.machinesByRole.count('worker') > MAX_FITTED_NODES ? [] : world.machinesByRole.keys('worker');

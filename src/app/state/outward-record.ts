@@ -1,11 +1,14 @@
 import type { ActorRecord, MachineRecord, TableName, TableRecord } from '../../protocol/index.ts';
+import type { World } from './world.ts';
 
 /** The processes whose state anyone can see: users know their own results, and `kubectl top` prints the metrics. */
 const PUBLIC = /^(traffic|metrics-server)$/;
 
 /** The pods that the stage lists. In a challenge, the cluster's own would point to the broken component. */
-export const listedPods = (keys: readonly string[], isConcealed: boolean): readonly string[] =>
-  isConcealed ? keys.filter((key) => !key.startsWith('pods/kube-')) : keys;
+export function listedPods(keys: readonly string[], { isConcealed, filter }: Pick<World, 'isConcealed' | 'filter'>) {
+  const isListed = (key: string): boolean => filter.shows(key) && !(isConcealed && key.startsWith('pods/kube-'));
+  return isConcealed || filter.namespace !== '' ? keys.filter(isListed) : keys;
+}
 
 /**
  * A record without what only someone logged in to its machine could find out. Processes and machines keep their place,

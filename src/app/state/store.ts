@@ -58,7 +58,7 @@ export class Store {
   readonly largeCluster = new LargeCluster();
   readonly messages = new Messages();
   readonly marks = new Marks();
-  readonly tallies = new Tallies();
+  readonly tallies = new Tallies(this.world.filter.showsUsers);
   readonly trips = new Trips();
   readonly motion: StageMotion;
   readonly playback = createPlayback();

@@ -9,6 +9,11 @@ export class Tallies {
   private all: TallyRecord[] = [];
   /** Increases whenever the records change. */
   readonly version = createStore<number>()(() => 0);
+  private readonly passes: (tally: TallyRecord) => boolean;
+
+  constructor(passes: Tallies['passes'] = () => true) {
+    this.passes = passes;
+  }
 
   take(tallies: readonly TallyRecord[]): void {
     if (tallies.length === 0) return;
@@ -17,9 +22,9 @@ export class Tallies {
     this.tell();
   }
 
-  /** Records with atUs in (fromUs, toUs], oldest first. */
+  /** The records that pass, with atUs in (fromUs, toUs], oldest first. */
   between(fromUs: number, toUs: number): readonly TallyRecord[] {
-    return this.all.slice(indexAfter(this.all, fromUs), indexAfter(this.all, toUs));
+    return this.all.slice(indexAfter(this.all, fromUs), indexAfter(this.all, toUs)).filter(this.passes);
   }
 
   /** Removes records after `us`. */

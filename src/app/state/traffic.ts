@@ -1,7 +1,11 @@
-import type { LoadReading, TrafficStreamInspection } from '../../protocol/index.ts';
+import { inspectionOf, type LoadReading, type TrafficStreamInspection } from '../../protocol/index.ts';
 import type { SliderAction } from './slider-gesture.ts';
 import type { Store } from './store.ts';
 import type { World } from './world.ts';
+
+/** The users' streams that the namespace filter shows. */
+export const streamsIn = (world: World): readonly TrafficStreamInspection[] =>
+  (inspectionOf(world.get('actors', 'users/traffic'), 'traffic')?.streams ?? []).filter(world.filter.showsUsers);
 
 /** The command that changes a stream's rate and keeps its address. */
 export function rateCommand(

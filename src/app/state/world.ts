@@ -19,6 +19,7 @@ import { History } from './history.ts';
 import { ChangeTimes } from './change-times.ts';
 import { controllerUid, isOwnPod, isReady, isRunning, nodeNameOf } from './objects.ts';
 import { outwardRecord } from './outward-record.ts';
+import { NamespaceFilter } from './namespace-filter.ts';
 
 const BOTH_ROLES = ['control-plane', 'worker'];
 
@@ -83,6 +84,8 @@ export class World {
   readonly byOwner = new BucketIndex<ObjectRecord>((record) => controllerUid(record));
   /** Object keys by resource, such as `deployments`. */
   readonly byResource = new BucketIndex<ObjectRecord>((record) => record.resource);
+  /** What the views and the guide are limited to. The tables and the indexes ignore it. */
+  readonly filter = new NamespaceFilter(this.byResource);
   /** Machine names by role: `worker`, `control-plane`, `outside`. minikube's first node has two roles. */
   readonly machinesByRole = new BucketIndex<MachineRecord>((record) =>
     record.isAlsoWorker ? BOTH_ROLES : record.role,

@@ -14,6 +14,7 @@ import { useHurry, useListedAction } from './account/on-stage.ts';
 import { chooseStatus, type ChosenStatus, type Picked } from './choose.ts';
 import type { StatusFacts, Wait } from './facts.ts';
 import { droppedPodHint } from './dropped-pod-hint.ts';
+import { filterBlocks } from './filtered.ts';
 import { describeDecision } from './news.ts';
 import { answerOf, invitationOf } from './next/invitations.ts';
 import { addShop } from './next/shop.ts';
@@ -123,6 +124,7 @@ function blocksOf(showing: Showing): Block[] {
     ...paragraphs((topic === 'action' && facts.preset && answerOf(facts.preset, facts.actions, language)) || undefined),
     ...noticesOf(status, facts, language),
     ...promptOf(status, facts, view === 'cluster', language),
+    ...filterBlocks(status, facts, language),
     ...loadBlocks(status, hasPanels),
     ...(isStandInLater ? leading : [...standIns, ...leading]),
     otherActionsBlock('open', status.open, others),

@@ -60,10 +60,11 @@ const isPassedValue = (action: ActionRecord, next: ActionRecord | undefined): bo
 /** In a class, an action on a node affects the pods of every student. */
 export const voiceFor = (
   { subjects, params }: ActionRecord,
-  { hidesNames }: StatusFacts,
+  { hidesNames, twins }: StatusFacts,
   language: Language,
 ): Voice => ({
   language,
+  twins,
   hidesNames: hidesNames && (params['fault'] !== undefined || subjects[0]?.startsWith('nodes/')),
 });
 
@@ -125,6 +126,7 @@ function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyeb
     return { topic: 'opening', title: tNext(`${facts.preset}.title`), text: tNext(`${facts.preset}.text`) };
   }
   if (cluster === 'demo') return { topic: 'opening', title: t('opening.title'), text: t('opening.text') };
+  if (pods.total === 0 && facts.filtered) return summary(t('filter.empty', facts.filtered), '');
   if (pods.total === 0) return summary(t('empty.title'), t(facts.canAddShop ? 'empty.text_shop' : 'empty.text'));
   if (pods.ready >= pods.total) return summary(t('allReady.title', { count: pods.total }), t('allReady.text'));
   return summary(t('someReady.title', { ready: pods.ready, count: pods.total }), t('someReady.text'));
@@ -153,7 +155,7 @@ interface Candidates {
 function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candidates, language: Language): Headline {
   const t = translate('status', language);
   const eyebrow = t('eyebrow');
-  const name = (action && actionName(action, { language })) ?? eyebrow;
+  const name = (action && actionName(action, { language, twins: facts.twins })) ?? eyebrow;
   const own = action && ({ topic: 'action', eyebrow: name, ...wordsOfAction(action, facts, language) } as const);
   if (facts.cluster === 'loading') return { topic: 'loading', eyebrow, title: '' };
   if (facts.isSending) return { topic: 'sending', eyebrow, title: translate('account', language)('sending') };

@@ -48,6 +48,10 @@ export interface StatusFacts {
   readonly preset?: LivePresetId | undefined;
   /** The cluster has none of the user's pods, and the shop can be added to it. */
   readonly canAddShop?: boolean;
+  /** Set while the namespace filter is on. The pods, users and news are then that namespace's. */
+  readonly filtered?: { readonly namespace: string; readonly hiddenPods: number } | undefined;
+  /** The names that workloads in several namespaces have. */
+  readonly twins?: ReadonlySet<string>;
   readonly nowUs: number;
   readonly isPast?: boolean;
   readonly exploring?: boolean;
@@ -112,7 +116,8 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   const facts: StatusFacts = {
     ...given,
     cluster: isLoading ? 'loading' : isDemo ? 'demo' : 'other',
-    canAddShop: pods.total === 0 && canAddShop(store),
+    ...filterFacts(store, pods.total),
+    canAddShop: pods.total === 0 && world.filter.namespace === '' && canAddShop(store),
     preset: livePresetOf(file),
     nowUs,
     isPast: isPast(state),
@@ -170,7 +175,7 @@ function newsOf(
   nowUs: number,
   stays: boolean,
 ): MarkRecord | undefined {
-  const mark = marks.lastBefore(nowUs, isDecision);
+  const mark = marks.lastBefore(nowUs, (one) => isDecision(one) && world.filter.shows(one.about));
   if (!mark || mark.atUs <= Math.max(stays ? 0 : nowUs - NEWS_US, actions.at(-1)?.atUs ?? 0)) return undefined;
   if (stays && mark.method === 'job.finished') return undefined;
   // The taint eviction controller also deletes a pod that is already Terminating, which changes nothing.
@@ -215,14 +220,21 @@ function retryFacts(
 
 /** The user's pods that run or are pending. A large cluster sends only their states, and doesn't tell system pods apart. */
 function countPods({ world, largeCluster }: Store): StatusFacts['pods'] {
+  const shown = (index: typeof world.ownPods): number => index.keys('').filter(world.filter.shows).length;
   if (!largeCluster.exists)
-    return { ready: world.readyPods.count(''), total: world.ownPods.count('') + world.pendingPods.count('') };
+    return { ready: shown(world.readyPods), total: shown(world.ownPods) + shown(world.pendingPods) };
   const { ready, pending, creating, notReady, failing } = podCodes;
   const count = (code: number): number => largeCluster.seats.tally[code]!;
   return {
     ready: count(ready),
     total: [ready, pending, creating, notReady, failing].reduce((sum, code) => sum + count(code), 0),
   };
+}
+
+function filterFacts({ world }: Store, shownPods: number): Pick<StatusFacts, 'filtered' | 'twins'> {
+  const { namespace, twins } = world.filter;
+  const hiddenPods = world.ownPods.count('') + world.pendingPods.count('') - shownPods;
+  return { twins, filtered: namespace === '' ? undefined : { namespace, hiddenPods } };
 }
 
 /** Looking at every pod of a busy cluster several times a second would slow the page down. */
@@ -232,7 +244,7 @@ function standInFacts(store: Store): Pick<StatusFacts, 'imageProblems' | 'hasSta
   const { world } = store;
   const running = world.ownPods.keys('').slice(-MAX_EXAMINED_PODS);
   const keys = [...running, ...world.pendingPods.keys('').slice(-MAX_EXAMINED_PODS)].filter(
-    (key) => !store.isInClass || !key.startsWith('pods/student-'),
+    (key) => world.filter.shows(key) && (!store.isInClass || !key.startsWith('pods/student-')),
   );
   return {
     imageProblems: allowsStandIns(store) ? imageProblemsOf(store, keys) : [],
@@ -250,9 +262,9 @@ function usersOf({ tallies }: Store, nowUs: number): StatusFacts['users'] {
   return last.some(isDown) ? 'down' : 'failing';
 }
 
-/** The timers that the user waits for. A system pod may not be drawn, so its timer counts only if an action needs it. */
+/** The timers that the user waits for. A system or filtered pod may not be drawn, so its timer counts only if an action needs it. */
 function upcomingOf({ playback, world }: Store, actions: readonly ActionRecord[]): Wait[] {
-  const isSystem = (key: string): boolean => key.startsWith('pods/kube-system/');
+  const isSystem = (key: string): boolean => key.startsWith('pods/kube-system/') || !world.filter.shows(key);
   const awaited = actions.flatMap(({ subjects, wait }) => [
     ...subjects,
     ...(wait?.objects.every(isSystem) ? wait.objects : []),

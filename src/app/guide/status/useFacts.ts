@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { useStore } from 'zustand';
 import { legAt } from '../../../protocol/index.ts';
 import { useBareStep } from '../../registry/components/use-bare-step.ts';
 import { useStageValue } from '../../stage/account/useShownAction.ts';
@@ -24,8 +25,9 @@ export function useFacts(exploring: boolean): StatusFacts {
   const moment = useStageValue(momentOf);
   const setup = useBareStep();
   const hasCourses = useCourses();
+  const namespace = useStore(store().world.filter.state);
   return useMemo(() => {
-    void [tick, moment, hasCourses];
+    void [tick, moment, hasCourses, namespace];
     return readFacts(store(), { exploring, setup });
-  }, [tick, moment, hasCourses, exploring, setup]);
+  }, [tick, moment, hasCourses, namespace, exploring, setup]);
 }

@@ -17,6 +17,14 @@ export const status = {
     text: 'Open **Manifest** and select **Apply** to create a Deployment.',
     text_shop: 'Add a small online shop and its users, or open **Manifest** to create your own Deployment.',
   },
+  filter: {
+    only: 'Only the namespace `{{namespace}}` is shown.',
+    hides_one: 'Only the namespace `{{namespace}}` is shown. {{count}} of your pods is hidden.',
+    hides_other: 'Only the namespace `{{namespace}}` is shown. {{count}} of your pods are hidden.',
+    elsewhere: 'This action is in the namespace `{{namespace}}`, which the filter hides.',
+    empty: 'No pods are running in {{namespace}}.',
+    showAll: 'Show all namespaces',
+  },
   allReady: {
     title_one: 'Your pod is Ready.',
     title_other: 'All {{count}} pods are Ready.',

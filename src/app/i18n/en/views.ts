@@ -1,5 +1,6 @@
 export const views = {
   tabs: 'View',
+  namespace: { label: 'Namespace', all: 'All namespaces', one: 'Namespace {{name}}' },
   name: {
     cluster: 'Cluster',
     app: 'App',

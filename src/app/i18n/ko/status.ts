@@ -19,6 +19,14 @@ export const status: Translation<typeof english> = {
     text: '**매니페스트**를 열고 **적용**을 눌러 디플로이먼트를 만드세요.',
     text_shop: '작은 쇼핑몰과 사용자를 추가하거나, **매니페스트**를 열어 디플로이먼트를 직접 만드세요.',
   },
+  filter: {
+    only: '`{{namespace}}` 네임스페이스만 표시합니다.',
+    hides_one: '`{{namespace}}` 네임스페이스만 표시합니다. 내 파드 {{count}}개는 숨겼습니다.',
+    hides_other: '`{{namespace}}` 네임스페이스만 표시합니다. 내 파드 {{count}}개는 숨겼습니다.',
+    elsewhere: '이 작업의 대상은 필터로 숨긴 `{{namespace}}` 네임스페이스에 있습니다.',
+    empty: '{{namespace}}에서 실행 중인 파드가 없습니다.',
+    showAll: '모든 네임스페이스 표시',
+  },
   allReady: {
     title_one: '파드 {{count}}개가 모두 Ready 상태입니다.',
     title_other: '파드 {{count}}개가 모두 Ready 상태입니다.',

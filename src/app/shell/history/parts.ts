@@ -15,6 +15,7 @@ import { closeOverlays, openDialogs, openMenus } from '../../ui/overlays.ts';
 import { closePane, openPanel, openRail } from '../column/panes.ts';
 import { DETOUR } from './browser-history.ts';
 import type { PlacePart } from './place.ts';
+import { chooseNamespace } from '../../state/choose-namespace.ts';
 
 const flag = (isOpen: boolean): '' | undefined => (isOpen ? '' : undefined);
 
@@ -144,6 +145,14 @@ const nestedActivity: PlacePart = {
   show: async (kind) => kind ?? (await import('../../state/activity-switch.ts')).leaveActivity(store()),
 };
 
+const namespace: PlacePart = {
+  name: 'namespace',
+  sources: () => [store().world.filter.state],
+  read: () => store().world.filter.namespace || undefined,
+  show: (name = '') => chooseNamespace(store(), name),
+  resume: (name) => name && whenLoaded(store()).then(() => namespace.show(name)),
+};
+
 const visit: PlacePart = {
   name: 'visit',
   isOverlay: true,
@@ -167,4 +176,5 @@ export const pageParts: readonly PlacePart[] = [
   detour,
   nestedActivity,
   visit,
+  namespace,
 ];

@@ -10,6 +10,8 @@ export interface Voice {
   readonly language: Language;
   /** Objects are counted instead of named, because students chose some of the names. */
   readonly hidesNames?: boolean | undefined;
+  /** The names that need their namespace, because workloads in several have them. */
+  readonly twins?: ReadonlySet<string> | undefined;
 }
 
 /** The keys are built from a record's kinds, so their type can't be checked. `tests/guide/accounts.test.ts` does that. */
@@ -66,7 +68,8 @@ export const controllerIn = (kind: unknown, voice: Voice): string =>
 export function subjectOf({ kind, subjects, count }: ActionRecord, voice: Voice): string {
   const [first = ''] = subjects;
   const isProcess = (kind === 'stop' || kind === 'start') && !first.startsWith('nodes/');
-  const name = isProcess ? processName(first) : first.startsWith('pods/') ? shortPodName(nameOf(first)) : nameOf(first);
+  const own = voice.twins?.has(nameOf(first)) ? first.slice(first.indexOf('/') + 1) : nameOf(first);
+  const name = isProcess ? processName(first) : first.startsWith('pods/') ? shortPodName(nameOf(first)) : own;
   if (count === 1) return name;
   if (count > 2 || (!isProcess && !subjects.every((key) => key.startsWith('nodes/'))))
     return say(voice, 'more', { name, count: count - 1 });

@@ -15,7 +15,7 @@ interface ScaleButtonsProps {
 export function ScaleButtons({ workload }: ScaleButtonsProps) {
   const { t } = useTexts('mechanism');
   const store = useAppStore();
-  const { name, desired } = workload;
+  const { label: name, desired } = workload;
   // A second click can come before etcd has the first one, so it counts from what was last asked for.
   const requested = useRef<number>(undefined);
   const [asked, setAsked] = useState<number>();

@@ -52,7 +52,8 @@ function divideLine({ workload, detail, namesKind, narrow, width, nameWidth }: W
     room = rest;
     return true;
   };
-  const hasNamespace = workload.namespace !== 'default' && takes(workload.namespace);
+  const hasNamespace =
+    workload.namespace !== 'default' && workload.label === workload.name && takes(workload.namespace);
   const hasKind = namesKind && takes(workload.kind);
   return { room, hasNamespace, hasKind };
 }
@@ -64,7 +65,7 @@ export const WorkloadRows = memo(
     const { labelOf } = useContext(NamesContext);
     const { t } = useTexts('mechanism');
     const { readOnly } = useInteractions();
-    const { key, kind, name, namespace, desired, ready, autoscaler } = workload;
+    const { key, kind, name, label, namespace, desired, ready, autoscaler } = workload;
     const detail = isBrief ? undefined : props.detail;
     // etcd has a Deployment's new count before its controller has scaled the ReplicaSet.
     const sets = workload.sets.map((set, _, all) =>
@@ -77,7 +78,7 @@ export const WorkloadRows = memo(
       <div
         className={classNames('workload', isBrief && 'workload--brief')}
         role="group"
-        aria-label={`${kind} ${name}`}
+        aria-label={`${kind} ${label}`}
         aria-description={t(kind === 'Job' ? 'completed' : 'ready', { ready, desired })}
         tabIndex={0}
         {...targetAttribute({ kind: 'object', key })}
@@ -88,7 +89,7 @@ export const WorkloadRows = memo(
             style={isBrief ? undefined : { minWidth: nameWidth * NAME_SCALE }}
             title={`${kind} ${namespace}/${name}`}
           >
-            {labelOf(name, nameWidth)}
+            {labelOf(label, nameWidth)}
           </b>
           {detail !== 'sets' &&
             sets.map((set, at) => (

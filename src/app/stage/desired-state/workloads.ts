@@ -29,6 +29,8 @@ export interface Workload {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
+  /** Its name, with its namespace if another workload has the same. */
+  readonly label: string;
   readonly desired: number;
   readonly ready: number;
   /** The first container of its template. */
@@ -82,7 +84,7 @@ const childrenOf = (world: World, { object }: ObjectRecord, resource: string): O
 export function workloadsOf(world: World): Workload[] {
   const autoscalers = autoscalersOf(world);
   return RESOURCES.flatMap((resource) => world.byResource.keys(resource))
-    .filter((key) => !SYSTEM.test(key))
+    .filter((key) => !SYSTEM.test(key) && world.filter.shows(key))
     .map((key) => world.object(key)!)
     .filter((record) => !LISTED_OWNER.test(controllerOf(record)?.kind ?? ''))
     .sort((a, b) => byAge(a, b) || positionOf(world, a) - positionOf(world, b))
@@ -99,6 +101,7 @@ export function workloadsOf(world: World): Workload[] {
         kind,
         namespace,
         name,
+        label: world.filter.labelOf(namespace, name),
         ...counts,
         container,
         sets,

@@ -16,8 +16,10 @@ export const PendingNode = memo(function PendingNode({
   data: { width, height },
 }: NodeProps<Node<Pick<Size, keyof Size>>>) {
   const { t } = useTexts('stage');
-  const drawn = useStore(useAppStore().world.podsByNode.cell(''), (keys) => keys.length);
-  const count = Math.max(drawn, useWaiting());
+  const { world } = useAppStore();
+  const all = useStore(world.podsByNode.cell(''));
+  const drawn = all.filter(world.filter.shows).length;
+  const count = Math.max(all.length, useWaiting());
   const isStrip = width >= 220 && height <= 26;
   // Inside the scheduler's card, the title is only shown if some of the pods aren't.
   const titleWidth = isStrip || (count > drawn && width >= 120) ? TITLE_WIDTH : 0;

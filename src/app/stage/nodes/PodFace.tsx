@@ -10,7 +10,7 @@ import { Sign } from '../../ui/index.ts';
 import { PodMarkBadge } from '../attachments/PodMarkBadge.tsx';
 import { LayersContext } from '../layers/layers.ts';
 import { MONO_WIDTH, textWidth } from '../layout/names.ts';
-import { isStaticPod, nameParts, podView, type PodView } from '../pod-view.ts';
+import { isStaticPod, nameParts, podView, workloadLabel, type PodView } from '../pod-view.ts';
 import { NamesContext } from '../useNames.ts';
 import { cpuText, queueText } from './pod-load.ts';
 import { detailsOf, fitsIn, statusLines } from './pod-texts.ts';
@@ -66,9 +66,10 @@ export function PodFace(props: FaceProps) {
   const { record, size, width, height } = props;
   const { labelOf, count } = useContext(NamesContext);
   const { selectors = [] } = useContext(SubjectContext) ?? {};
+  const { world } = useAppStore();
   const view = podView(record);
   if (size === 'dot') return height >= 18 && view.tone === 'bad' ? <Sign tone={view.tone} /> : null;
-  const { workload, suffix } = nameParts(record);
+  const [workload, { suffix }] = [workloadLabel(world, record), nameParts(record)];
   // An ordinal such as a StatefulSet's says too little by itself.
   const brief = suffix.length < 5 ? labelOf(workload, width - PADDING - suffixWidth(suffix)) + `-${suffix}` : suffix;
   const ownName = suffix !== '' && count <= FEW_WORKLOADS && !props.podKey.startsWith('pods/kube-') ? brief : undefined;

@@ -31,7 +31,7 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
   const { t } = useTexts('stage');
   const { world } = useAppStore();
   const [all, isConcealed] = [useStore(world.podsByNode.cell(node)), useConcealed()];
-  const keys = useMemo(() => listedPods(all, isConcealed), [all, isConcealed]);
+  const keys = useMemo(() => listedPods(all, { isConcealed, filter: world.filter }), [all, isConcealed, world]);
   const notes = useContext(PodNotesContext);
   const traces = useTraces(node, keys, notes);
   const occupancy = usePodSlots(
@@ -87,7 +87,7 @@ function useTraces(node: string, pods: readonly string[], notes: PodNotes): read
   const { world } = useAppStore();
   const { rows = 0, columns = 0 } = useContext(SharedGridContext)?.grid ?? {};
   const keys = Object.keys(notes)
-    .filter((key) => notes[key]!.lostOn === node && !world.object(key))
+    .filter((key) => notes[key]!.lostOn === node && !world.object(key) && world.filter.shows(key))
     .slice(0, Math.max(0, rows * columns - pods.length))
     .join();
   return useMemo(() => (keys === '' ? [] : keys.split(',')), [keys]);

@@ -38,7 +38,7 @@ function Legend({ style, zoom = 1 }: LegendProps) {
   const room = (useStageSize(element)?.width ?? Infinity) / zoom;
   const all = useWorkloads().filter((workload) => podsOf(workload).length > 0);
   const widthOf = (list: readonly Workload[], most: number): number =>
-    list.reduce((sum, one) => sum + versionsOf(one).length * SAMPLE + textWidth(labelOf(one.name, most)) + GAP, 0);
+    list.reduce((sum, one) => sum + versionsOf(one).length * SAMPLE + textWidth(labelOf(one.label, most)) + GAP, 0);
   const fitting = NAME_WIDTHS.find((most) => widthOf(all, most) <= room);
   const nameWidth = fitting ?? NAME_WIDTHS.at(-1)!;
   const largest = all.toSorted((a, b) => podsOf(b).length - podsOf(a).length);
@@ -56,7 +56,7 @@ function Legend({ style, zoom = 1 }: LegendProps) {
       {all
         .filter((one) => largest.indexOf(one) < count)
         .map((workload) => (
-          <Entry key={workload.key} workload={workload} label={labelOf(workload.name, nameWidth)} />
+          <Entry key={workload.key} workload={workload} label={labelOf(workload.label, nameWidth)} />
         ))}
       {count < all.length && <MoreWorkloads count={all.length - count} />}
     </div>

@@ -41,7 +41,7 @@ export const isNameless = (shared: SharedGrid | undefined): boolean =>
 export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   const { world } = useAppStore();
   const [places] = useState(() => createStore<Places>()(() => ({})));
-  const countOn = (node: string): number => listedPods(world.podsByNode.keys(node), world.isConcealed).length;
+  const countOn = (node: string): number => listedPods(world.podsByNode.keys(node), world).length;
   const most = useStore(places, (all) => Math.max(1, ...[...nodes.keys()].map((node) => all[node] ?? countOn(node))));
   const fields = [...nodes.values()].map((card) => nodeRegions(card).pods);
   const hasCards = fields.length > 0;

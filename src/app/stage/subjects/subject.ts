@@ -29,7 +29,9 @@ const CHANGE_US = 120_000_000;
 const REFUSAL_US = 30_000_000;
 
 const ownKeys = (world: World, ...resources: string[]): string[] =>
-  resources.flatMap((resource) => world.byResource.keys(resource)).filter((key) => !key.includes('/kube-system/'));
+  resources
+    .flatMap((resource) => world.byResource.keys(resource))
+    .filter((key) => !key.includes('/kube-system/') && world.filter.shows(key));
 
 /** A Service has only labels, and selects nothing without them. */
 export function selectorOf(record: ObjectRecord | undefined): Selector | undefined {

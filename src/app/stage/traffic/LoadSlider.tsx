@@ -3,13 +3,13 @@ import { useStore } from 'zustand';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { useInspection } from '../../registry/components/use-inspection.ts';
 import { useSliderGesture } from '../../registry/components/use-slider-gesture.ts';
 import { hasLesson, useConcealed } from '../../state/index.ts';
 import { latestStream, rateCommand } from '../../state/traffic.ts';
 import { Slider } from '../../ui/index.ts';
 import { rangeFor, snapRate } from './load-range.ts';
 import './load-slider.css';
+import { useStreams } from './useStreams.ts';
 
 /** Long enough for a new rate to show in the pods and the chart. */
 const EFFECT_US = 3_000_000;
@@ -21,7 +21,7 @@ export interface LoadControl extends ReturnType<typeof useSliderGesture> {
 /** Controls the stream whose rate was set last. Undefined if there is none, and outside free play. */
 export function useLoadControl(): LoadControl | undefined {
   const store = useAppStore();
-  const stream = latestStream(store, useInspection('users/traffic', 'traffic')?.streams ?? []);
+  const stream = latestStream(store, useStreams());
   const isFree = useStore(store.activity.state, (activity) => activity.kind === 'sandbox' && !hasLesson(activity));
   const isGiven = useStore(store.playback, ({ isLocked, topology }) => isLocked || !!topology?.storm);
   const isConcealed = useConcealed();

@@ -1,7 +1,6 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useContext, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { useInspection } from '../../registry/components/use-inspection.ts';
 import { useConcealed } from '../../state/index.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import type { Layout } from '../layout/layout.ts';
@@ -14,6 +13,7 @@ import { entryLine } from './traffic-lines.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { useCalls } from './useCalls.ts';
 import { useTallies } from './useTallies.ts';
+import { useStreams } from './useStreams.ts';
 
 const CallLines = lazy(() => import('./CallLines.tsx').then((module) => module.CallLines));
 
@@ -35,7 +35,7 @@ export const RequestsNode = memo(function RequestsNode({
   const detached = useDetached(endpoints);
   const { tallies } = useTallies(RECENT_US);
   const latest = [...new Map(tallies.map((tally) => [`${tally.service}:${tally.port}`, tally])).values()];
-  const { streams = [] } = useInspection('users/traffic', 'traffic') ?? {};
+  const streams = useStreams();
   // Users know that a request failed, but not where.
   const requests = requestPaths(layout, endpoints, useConcealed() ? [] : latest, (tally) =>
     legsOf(

@@ -2,7 +2,6 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { Users } from 'lucide-react';
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
-import { useInspection } from '../../registry/components/use-inspection.ts';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { textWidth } from '../layout/names.ts';
 import { clockText, translate, useTexts } from '../../i18n/index.ts';
@@ -21,6 +20,7 @@ import { LoadSlider, useLoadControl, type LoadControl } from './LoadSlider.tsx';
 import { usersSummary } from './users-summary.ts';
 import { NameAndStatus, SliderLabel, Summary } from './UsersText.tsx';
 import './traffic.css';
+import { useStreams } from './useStreams.ts';
 
 type Size = { readonly width: number; readonly height: number };
 
@@ -63,7 +63,7 @@ function textWidths(width: number, name: string, rate: number, hasSlider: boolea
 export const UsersBar = memo(function UsersBar({ width, height, control }: UsersBarProps) {
   const { t } = useTexts('stage');
   const { t: tStatus } = useTexts('status');
-  const { streams = [] } = useInspection('users/traffic', 'traffic') ?? {};
+  const streams = useStreams();
   const selected = useSelected('users/traffic');
   const isChanging = control?.dragged !== undefined;
   const change = isChanging ? control.dragged! - control.stream.requestsPerSecond : 0;

@@ -2,7 +2,6 @@ import { createContext, useMemo } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { inspectionOf } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isHighlighted, useConcealed, type World } from '../../state/index.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
@@ -12,6 +11,7 @@ import { endpointsOf } from '../../state/endpoints.ts';
 import type { Entry } from './entries.ts';
 import { useCalls } from './useCalls.ts';
 import { useTallies } from './useTallies.ts';
+import { streamsIn } from '../../state/traffic.ts';
 
 /** A pod that a Service sends requests to. */
 export interface Backend {
@@ -78,7 +78,7 @@ export function useBackends(layout: Layout): readonly Backend[] {
   const { called } = useCalls();
   useRevision();
   useStore(world.poweredOff.cell(''));
-  const { streams = [] } = inspectionOf(world.get('actors', 'users/traffic'), 'traffic') ?? {};
+  const streams = streamsIn(world);
   const isUsed = (key: string): boolean => streams.some(({ service }) => key === `services/${service}`);
   const isSelected = (key: string): boolean =>
     key === selected || (selected !== undefined && endpointsOf(world, key).some(({ pod }) => pod === selected));

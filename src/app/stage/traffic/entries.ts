@@ -151,7 +151,10 @@ export function rulesFor(
 /** The entries at the moment that is shown. The same array is returned until one of them changes. */
 export function useEntries(): readonly Entry[] {
   const { world, playback } = useAppStore();
-  const read = useCallback(() => JSON.stringify(entriesOf(world)), [world]);
+  const read = useCallback(
+    () => JSON.stringify(entriesOf(world).filter(({ key }) => world.filter.shows(key))),
+    [world],
+  );
   const json = useThrottled(playback, read, 200);
   return useMemo(() => JSON.parse(json) as Entry[], [json]);
 }

@@ -31,6 +31,7 @@ export function stageCalls(world: World, atUs: number, selected = ''): StageCall
     selected !== '' &&
     (service === selected || [...pods, ...endpointsOf(world, service).map(({ pod }) => pod)].some(isSelectedPod));
   const drawn = all
+    .filter(({ from, service = from }) => world.filter.shows(from) && world.filter.shows(service))
     .filter((call) => call.isDeclared && (isFailingCall(call) || isSelected(call)))
     .map(({ from, service, host, pods, failingPods }) => {
       const fails = failingPods.length > 0;

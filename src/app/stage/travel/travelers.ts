@@ -54,7 +54,7 @@ export const messagesOf = ({ legs, deliveries }: TripRecord): MessageRecord[] =>
 export function shownTrips(store: Store): TripRecord[] {
   const { trips, motion, highlight, storyPlayer } = store;
   if (!motion.drawn.trips || store.isInClass || store.world.isConcealed) return [];
-  const moving = trips.at(travelUs(store));
+  const moving = trips.at(travelUs(store)).filter(({ key }) => store.world.filter.shows(key));
   if (moving.length === 0) return moving;
   const { awaitsAnswer, isAsking, previousSlideUs } = highlight.getState();
   const { scene, story } = storyPlayer.state.getState();

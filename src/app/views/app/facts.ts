@@ -1,4 +1,3 @@
-import { inspectionOf } from '../../../protocol/index.ts';
 import { milliValue } from '../../../simulation/apimachinery/quantity.ts';
 import { sharedPrefix } from '../../stage/short-names.ts';
 import { entriesOf, routeOf, type Entry } from '../../stage/traffic/entries.ts';
@@ -20,6 +19,7 @@ import {
 } from './model.ts';
 import { NO_NODE, placesOf, type Place } from './places.ts';
 import { isSystem, ownKeys, rowsOf } from './rows.ts';
+import { streamsIn } from '../../state/traffic.ts';
 
 const named = (key: string) => ({ key, name: splitObjectKey(key).name });
 
@@ -49,7 +49,7 @@ export function grantOf(world: World, key: string): Grant {
 }
 
 function usersOf({ world, tallies, atUs }: Snapshot, entries: readonly Entry[]): Users | undefined {
-  const streams = inspectionOf(world.get('actors', 'users/traffic'), 'traffic')?.streams ?? [];
+  const streams = streamsIn(world);
   if (streams.length + entries.length === 0) return undefined;
   const pathsOf = (isInternal: boolean) =>
     streams
@@ -115,13 +115,13 @@ export function appFacts(snapshot: Snapshot): AppFacts | undefined {
   const { world, atUs } = snapshot;
   const places = placesOf(snapshot);
   const rows = inCallOrder(snapshot, rowsOf(snapshot, places));
-  const entries = entriesOf(world);
+  const entries = entriesOf(world).filter(({ key }) => world.filter.shows(key));
   const rank = ({ name, rows: own }: Namespace): number =>
     own.some(({ isSubject }) => isSubject) ? 0 : ADD_ON.test(name) ? 3 : own.length > 0 ? 0 : 2;
   const namespaces = world.byResource
     .keys('namespaces')
     .map((key) => splitObjectKey(key).name)
-    .filter((name) => !isSystem(name))
+    .filter((name) => !isSystem(name) && ['', name].includes(world.filter.namespace))
     .map((name) => namespaceOf(world, name, rows, entries))
     .filter((one) => one.name !== 'default' || [one.rows, one.routers, one.quotas, one.grants].flat().length > 0)
     .sort((a, b) => rank(a) - rank(b));

@@ -25,7 +25,7 @@ const STARTING_US = 45_000_000;
 
 export const isSystem = (namespace: string): boolean => /^kube-(system|public|node-lease|flannel)$/.test(namespace);
 export const ownKeys = (world: World, resource: string): string[] =>
-  world.byResource.keys(resource).filter((key) => !isSystem(splitObjectKey(key).namespace));
+  world.byResource.keys(resource).filter((key) => !isSystem(splitObjectKey(key).namespace) && world.filter.shows(key));
 
 const isOver = ({ object }: ObjectRecord): boolean => /^(Succeeded|Failed)$/.test(String(object['status']?.phase));
 const isDeleted = ({ object }: ObjectRecord): boolean => object.metadata.deletionTimestamp !== undefined;

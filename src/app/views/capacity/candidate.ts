@@ -28,7 +28,10 @@ export const isActive = ({ object }: ObjectRecord): boolean => !/^(Succeeded|Fai
 export function candidatesOf(world: World): ObjectRecord[] {
   const rank = (pod: ObjectRecord): string => `${nodeNameOf(pod) ? 0 : 1}${pod.object.metadata.creationTimestamp}`;
   return recordsOf(world, 'pods')
-    .filter((pod) => isOwnPod(pod) && isActive(pod) && !pod.object.metadata.deletionTimestamp)
+    .filter(
+      (pod) =>
+        isOwnPod(pod) && world.filter.shows(keyOf(pod)) && isActive(pod) && !pod.object.metadata.deletionTimestamp,
+    )
     .filter((pod) => controllerOf(pod)?.kind !== 'Node')
     .sort((a, b) => (rank(a) > rank(b) ? -1 : rank(a) < rank(b) ? 1 : 0));
 }

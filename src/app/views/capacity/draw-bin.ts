@@ -1,7 +1,7 @@
 import { ArrowUp, Ban, Cpu, Key, Magnet, MapPin, Tag, Trash2, type LucideIcon } from 'lucide-react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts } from '../../stage/pod-view.ts';
+import { workloadLabel } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import { BADGE_HEIGHT, drawBadge, drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
@@ -44,7 +44,7 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
   const { pod, request, used, relation } = block;
   const text = (amount: number): string => amountText(amount, facts.resource);
   const { x, y, width, height } = box;
-  const { workload } = nameParts(pod);
+  const workload = workloadLabel(world, pod);
   const label = labelOf(workload);
   const whole = label.includes('…') ? workload : label;
   const icon = pod === facts.subject?.pod && facts.subject.decision ? MapPin : relation && relationIcons[relation];
@@ -91,6 +91,18 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
   drawPod(sheet, world, pod, box, { label, note: note.filter(Boolean).join(', '), ...(face && { draw: face }) });
 }
 
+/** Draws what the namespace filter hides as one block at the bottom, and returns the space above it. */
+function drawHidden({ sheet, scale, facts }: Scene, { hidden }: Bin, space: Rect): Rect {
+  const height = Math.min(hidden * scale, space.height);
+  if (height === 0) return space;
+  const box = { ...space, y: space.y + space.height - height, height: Math.max(1, height - 1) };
+  sheet.shape('box', box, { fill: 'edge', radius: 4 });
+  const at = { x: box.x + 7, y: box.y + Math.min(5, (height - 17) / 2), size: 12, maxWidth: box.width - 14 } as const;
+  if (height >= LABELED - 2)
+    sheet.text(translate('capacity')('hidden', { amount: amountText(hidden, facts.resource) }), at);
+  return { ...space, height: space.height - height };
+}
+
 /** Stacks the blocks in a space. A top shelf that is too low for labels gets a caption, if `headroom` allows. */
 function drawStack(scene: Scene, blocks: readonly Block[], space: Rect, headroom: number): void {
   const { x, y: ceiling, width, height: room } = space;
@@ -122,14 +134,17 @@ function drawStack(scene: Scene, blocks: readonly Block[], space: Rect, headroom
   const top = shelves.at(-1);
   if (!top || heightOf(top) >= LABELED - 1 || headroom < 3 * LINE) return;
   const caption = top
-    .map(({ pod, request }) => `${scene.labelOf(nameParts(pod).workload)} ${amountText(request, scene.facts.resource)}`)
+    .map(
+      ({ pod, request }) =>
+        `${scene.labelOf(workloadLabel(scene.world, pod))} ${amountText(request, scene.facts.resource)}`,
+    )
     .join(', ');
   scene.sheet.text(caption, { x: x + 3, y: floor - LINE - 2, size: 12, bold: true, maxWidth: width - 6 });
 }
 
 /** The room that deferred resizes are waiting for, as an outline on top of the pods. `box` is all that is requested. */
-function drawDeferred({ sheet, scale }: Scene, { blocks, requested }: Bin, box: Rect): void {
-  const held = blocks.reduce((sum, { request }) => sum + request, 0);
+function drawDeferred({ sheet, scale }: Scene, { blocks, hidden, requested }: Bin, box: Rect): void {
+  const held = blocks.reduce((sum, { request }) => sum + request, hidden);
   const height = box.height - held * scale - 1;
   if (requested > held && height > 0)
     sheet.shape(
@@ -140,7 +155,7 @@ function drawDeferred({ sheet, scale }: Scene, { blocks, requested }: Bin, box: 
 }
 
 /** The subject as it would sit on this node's pods. It sticks out of a node that is too full. */
-function drawGhost({ sheet, facts, scale, labelOf }: Scene, verdict: Verdict, space: Rect, rim: number): void {
+function drawGhost({ sheet, world, facts, scale, labelOf }: Scene, verdict: Verdict, space: Rect, rim: number): void {
   const { request, pod } = facts.subject!;
   const height = Math.min(space.height, Math.max(4, request * scale));
   const box = { ...space, y: space.y + space.height - height, height };
@@ -149,7 +164,7 @@ function drawGhost({ sheet, facts, scale, labelOf }: Scene, verdict: Verdict, sp
   if (height < LABELED) return;
   const isCut = request * scale > height + 1;
   if (isCut) sheet.icon(ArrowUp, { x: box.x + 4, y: box.y + 3 }, 14, tone);
-  const label = `${labelOf(nameParts(pod).workload)}?`;
+  const label = `${labelOf(workloadLabel(world, pod))}?`;
   // The node's rim runs through a pod that doesn't fit, so the label goes above or below it.
   const y = verdict.fits ? box.y + height / 2 - 8 : rim - box.y >= LABELED || rim < box.y ? box.y + 2 : rim + 2;
   if (y + LINE > box.y + height + 1) return;
@@ -263,7 +278,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   const hasGhost = verdict && facts.subject!.isLifted && (verdict.fits || verdict.isFull) && facts.subject!.request > 0;
   const hasLid = bin.taints.length > 0;
   drawDeferred(scene, bin, { ...inside, y: level, height: floor - level });
-  drawStack(scene, bin.blocks, inside, hasGhost ? 0 : level - rim);
+  drawStack(scene, bin.blocks, drawHidden(scene, bin, inside), hasGhost ? 0 : level - rim);
   const ceiling = y + (hasLid ? LID_HEIGHT : 0);
   if (hasGhost) drawGhost(scene, verdict, { ...inside, y: ceiling, height: Math.max(0, level - ceiling) }, rim);
   // The node's own processes use memory too.

@@ -1,7 +1,7 @@
 import { Ban, MapPin } from 'lucide-react';
 import { nodeNameOf } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts, podView, shortPodName } from '../../stage/pod-view.ts';
+import { podView, shortPodName, workloadLabel } from '../../stage/pod-view.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { LINE, type Scene } from './draw-bin.ts';
@@ -18,7 +18,7 @@ function headingOf({ pod, isLifted, isTrial }: Subject): string {
 function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, box: Rect): void {
   const { pod, request, isTrial } = subject;
   const t = translate('capacity');
-  const label = labelOf(nameParts(pod).workload);
+  const label = labelOf(workloadLabel(world, pod));
   const amount = amountText(request, facts.resource) + { cpu: ' CPU', memory: '', [GPU]: ' GPU' }[facts.resource];
   const size = request > 0 ? t('requests', { request: amount }) : t('noRequest');
   const { x, y, width, height } = box;

@@ -1,9 +1,10 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts } from '../../stage/pod-view.ts';
+import { workloadLabel } from '../../stage/pod-view.ts';
 import type { Point } from '../drawing/model.ts';
 import { BADGE_HEIGHT, drawBadge } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
+import type { World } from '../../state/index.ts';
 import type { Bin, Capacity } from './facts.ts';
 import { resizeText } from './resources.ts';
 
@@ -19,9 +20,15 @@ export const resizingOf = ({ blocks }: Bin): ObjectRecord[] =>
 export function drawResizes(
   {
     sheet,
+    world,
     facts,
     labelOf,
-  }: { readonly sheet: Sheet; readonly facts: Capacity; readonly labelOf: (name: string) => string },
+  }: {
+    readonly sheet: Sheet;
+    readonly world: World;
+    readonly facts: Capacity;
+    readonly labelOf: (name: string) => string;
+  },
   pods: readonly ObjectRecord[],
   { x, y, width }: Point & { readonly width: number },
 ): void {
@@ -38,7 +45,7 @@ export function drawResizes(
   const name = t('resize.of', { name: shown.object.metadata.name });
   const middle = { x: x + width / 2, align: 'center', maxWidth: width } as const;
   const change = resizeText(shown, facts.resource) + (pods.length > 1 ? ` +${pods.length - 1}` : '');
-  const whole = `${labelOf(nameParts(shown).workload)} ${change}`.trim();
+  const whole = `${labelOf(workloadLabel(world, shown))} ${change}`.trim();
   sheet.thing({ x, y: y + 4, width, height: RESIZE_ROW - 4, name, description: sentences.join(' ') }, () => {
     drawBadge(sheet, t(`resize.${state}`), tones[state], { ...middle, y: y + 4 });
     const text = sheet.widthOf(whole, { size: 12 }) <= width ? whole : change;

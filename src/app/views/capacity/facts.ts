@@ -33,7 +33,9 @@ export interface Bin {
   readonly allocatable: number;
   /** From bottom to top. */
   readonly blocks: readonly Block[];
-  /** The blocks' total, plus what deferred resizes ask for. */
+  /** What the pods request that the namespace filter hides. It lies under the blocks. */
+  readonly hidden: number;
+  /** The total of those and the blocks, plus what deferred resizes ask for. */
   readonly requested: number;
   readonly taints: readonly string[];
   /** The labels that the subject's rules ask about, or else those without a prefix, as `key=value`. */
@@ -122,6 +124,8 @@ function binOf(
       used: usage.get(`${pod.object.metadata.namespace}/${pod.object.metadata.name}`),
       relation: subject && relationOf(pod, subject),
     }));
+  // A pod that affects the subject is a cause, so the filter doesn't hide it.
+  const isShown = ({ pod, relation }: Block): boolean => world.filter.shows(keyOf(pod)) || relation !== undefined;
   const taints: readonly Readonly<Record<string, string>>[] = node.object['spec']?.taints ?? [];
   const asked = subject?.decision ? labelKeysOf(subject.pod).filter((key) => key in labels) : [];
   const shown = asked.length > 0 ? asked : Object.keys(labels).filter((key) => !key.includes('/'));
@@ -129,7 +133,8 @@ function binOf(
     name,
     zone: labels['topology.kubernetes.io/zone'] ?? '',
     allocatable: allocatableOf(node, resource),
-    blocks,
+    blocks: blocks.filter(isShown),
+    hidden: blocks.reduce((sum, block) => sum + (isShown(block) ? 0 : block.request), 0),
     requested: blocks.reduce((sum, { pod }) => sum + requestOf(pod, resource), 0),
     taints: taints.map(
       ({ key = '', value, effect }) => `${key.replace('node.kubernetes.io/', '')}${value ? `=${value}` : ''}:${effect}`,

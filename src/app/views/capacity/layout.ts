@@ -1,5 +1,5 @@
 import { translate } from '../../i18n/index.ts';
-import { nameParts } from '../../stage/pod-view.ts';
+import { nameParts, workloadLabel } from '../../stage/pod-view.ts';
 import { sharedPrefix, shortNames } from '../../stage/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
@@ -33,15 +33,15 @@ const chunks = <T>(all: readonly T[], size: number): T[][] =>
   Array.from({ length: Math.ceil(all.length / size) }, (_, at) => all.slice(at * size, (at + 1) * size));
 
 /** Short names for the workloads and the nodes, and the note that says which prefix they leave out. */
-function labelsOf(sheet: Sheet, { bins, subject }: Capacity, binWidth: number) {
+function labelsOf(sheet: Sheet, world: Scene['world'], { bins, subject }: Capacity, binWidth: number) {
   const pods = [...bins.flatMap(({ blocks }) => blocks.map(({ pod }) => pod)), ...(subject ? [subject.pod] : [])];
   const own = pods.filter(({ object }) => object.metadata.namespace !== 'kube-system');
-  const prefix = sharedPrefix(own.map((pod) => nameParts(pod).workload));
+  const prefix = sharedPrefix(own.map((pod) => workloadLabel(world, pod)));
   const nodes = bins.map(({ name }) => name);
   const within = (width: number, mono: boolean) => (text: string) => sheet.widthOf(text, { bold: true, mono }) <= width;
   const labels = new Map([
     ...shortNames(
-      pods.map((pod) => nameParts(pod).workload),
+      pods.map((pod) => workloadLabel(world, pod)),
       within(binWidth - (binWidth >= 178 ? 120 : 60), false),
       prefix,
     ),
@@ -142,7 +142,7 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
     // At least three lines, so that the floor stays where it is while the slider moves.
     verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE * Math.min(detail.reasons, Math.max(3, lines)) : 0,
   };
-  const { prefix, labelOf } = labelsOf(sheet, facts, width);
+  const { prefix, labelOf } = labelsOf(sheet, world, facts, width);
   const note = detail.queue !== 'line' && prefix && translate('views')('prefix', { prefix });
   let top = note
     ? sheet.text(note, { x: room.width, y: 0, align: 'end', size: 12, paint: 'ink-soft', maxWidth: room.width })

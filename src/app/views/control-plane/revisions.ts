@@ -77,7 +77,9 @@ export function keyHistories(snapshot: Snapshot, wanted: readonly string[], coun
   const { byKey } = indexOf(snapshot);
   const isPast = ({ atUs }: Version): boolean => atUs <= snapshot.atUs;
   const recent = [...byKey]
-    .flatMap(([key, versions]) => (INCIDENTAL.test(key) ? [] : (versions.findLast(isPast) ?? [])))
+    .flatMap(([key, versions]) =>
+      INCIDENTAL.test(key) || !snapshot.world.filter.shows(key) ? [] : (versions.findLast(isPast) ?? []),
+    )
     .sort((a, b) => b.atUs - a.atUs || b.revision - a.revision);
   const keys = [
     ...wanted.filter((key) => byKey.get(key)?.some(isPast)),

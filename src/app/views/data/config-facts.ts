@@ -184,7 +184,10 @@ const usedBy = (world: World, pod: ObjectRecord): readonly string[] => config.fi
 
 /** The user's ConfigMaps and Secrets, and those that pods refer to in vain. */
 export function configKeys(world: World): string[] {
-  const own = ['configmaps', 'secrets'].flatMap((resource) => world.byResource.keys(resource)).filter(isOwnConfig);
+  const own = ['configmaps', 'secrets']
+    .flatMap((resource) => world.byResource.keys(resource))
+    .filter(isOwnConfig)
+    .filter(world.filter.shows);
   return [...new Set([...own, ...userPods(world).flatMap((pod) => usedBy(world, pod))])];
 }
 

@@ -2,7 +2,7 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { isReady, type World } from '../../state/index.ts';
 import { createdUs, isInKubeSystem } from '../drawing/records.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, lineageOf, objectsOf } from '../drawing/workloads.ts';
+import { keyOf, lineageOf, objectsOf, shownOf } from '../drawing/workloads.ts';
 
 /** `kubectl apply` stores the file that it sent in this annotation. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -56,7 +56,7 @@ function fileOf({ object }: ObjectRecord): Declared | undefined {
 
 export const workloadKeys = (world: World): string[] =>
   ['deployments', 'statefulsets']
-    .flatMap((resource) => objectsOf(world, resource))
+    .flatMap((resource) => shownOf(world, resource))
     .filter((record) => !isInKubeSystem(record))
     .map(keyOf);
 

@@ -29,7 +29,9 @@ export function lastContentsOf(world: World, ending: Ending): Contents {
 }
 
 export const userPods = (world: World): ObjectRecord[] =>
-  world.byResource.keys('pods').flatMap((key) => (key.startsWith('pods/kube-system/') ? [] : world.object(key)!));
+  world.byResource
+    .keys('pods')
+    .flatMap((key) => (key.startsWith('pods/kube-system/') || !world.filter.shows(key) ? [] : world.object(key)!));
 
 /**
  * Picks a view's subject from `keys`: one that is named in `subjects`, or else one that a named pod or workload uses,

@@ -69,7 +69,7 @@ export function storageKeys(world: World): string[] {
   const bound = new Set(own.map((key) => volumeKeyOf(world.object(key))));
   const wanted = userPods(world).flatMap((pod) => claims.find(pod.object, world));
   return [
-    ...new Set([...own, ...wanted]),
+    ...new Set([...own.filter(world.filter.shows), ...wanted]),
     ...world.byResource.keys('persistentvolumes').filter((key) => !bound.has(key)),
   ];
 }

@@ -3,7 +3,7 @@ import { Box, Check, Clock, PowerOff, Trash2, X, type LucideIcon } from 'lucide-
 import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { nodeView } from '../../stage/node-view.ts';
-import { describePod, nameParts, podView } from '../../stage/pod-view.ts';
+import { describePod, nameParts, podView, workloadLabel } from '../../stage/pod-view.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
@@ -40,8 +40,8 @@ export interface PodOptions {
 /** Draws a pod with as much of its icon, label and detail as its box has room for. */
 export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: Rect, options: PodOptions = {}): void {
   const view = podView(record);
-  const { workload, suffix } = nameParts(record);
-  const { state = podStateOf(world, record), isOpen = false, label = workload } = options;
+  const { suffix } = nameParts(record);
+  const { state = podStateOf(world, record), isOpen = false, label = workloadLabel(world, record) } = options;
   const { detail = view.tone === 'ok' || view.status === 'Running' ? suffix : view.status } = options;
   const { x, y, width, height } = box;
   const face = (): void => {

@@ -43,7 +43,7 @@ export function snapshotOf(store: Store): Snapshot {
   const subjects = keysNamed(world, [...(subject ? [subject] : []), ...shown]);
   const { topology } = playback;
   const atUs = viewUs(playback);
-  const changed = lastChanged(store, atUs);
+  const changed = lastChanged(store, atUs).filter(world.filter.shows);
   return {
     world,
     marks,

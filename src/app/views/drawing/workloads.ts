@@ -7,6 +7,10 @@ export { keyOf };
 export const objectsOf = (world: World, resource: string): ObjectRecord[] =>
   world.byResource.keys(resource).map((key) => world.object(key)!);
 
+/** The objects of a resource that the namespace filter shows. */
+export const shownOf = (world: World, resource: string): ObjectRecord[] =>
+  world.byResource.keys(resource).flatMap((key) => (world.filter.shows(key) ? world.object(key)! : []));
+
 /** An object's key, followed by those of its owners. */
 export function lineageOf(world: World, record: ObjectRecord): string[] {
   const owner = world.object(ownerKeyOf(record) ?? '');

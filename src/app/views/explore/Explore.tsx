@@ -14,6 +14,7 @@ import { useArrangement, type Position } from './useArrangement.ts';
 import { useExploreGraph } from './useExploreGraph.ts';
 import type { Box, ExploreGraph, Filters as Values } from './view.ts';
 import './explore.css';
+import { NamespaceSelect } from '../../registry/components/NamespaceSelect.tsx';
 
 const nodeTypes = { object: ObjectNode };
 const own: Values = {
@@ -30,7 +31,11 @@ const own: Values = {
 export function Explore() {
   const [{ t }, { t: tShell }] = [useTexts('explore'), useTexts('shell')];
   const [filters, setFilters] = useState(own);
-  const graph = useExploreGraph(filters);
+  const namespace = useStore(store().world.filter.state);
+  // The choice among all objects has its own list of namespaces, which includes Kubernetes' own.
+  const graph = useExploreGraph(
+    useMemo(() => (filters.own && namespace ? { ...filters, namespaces: [namespace] } : filters), [filters, namespace]),
+  );
   const isLoading = useIsLoading(store());
   const selected = useStore(store().selection, (state) =>
     state.selected?.kind === 'object' ? state.selected.key : '',
@@ -44,12 +49,15 @@ export function Explore() {
         </Button>
         {/* The view of the user's own objects is already explained by the headline. */}
         <p>{!filters.own && t('allText')}</p>
+        {filters.own && <NamespaceSelect />}
         <OpenView name="app" subject={selected || undefined} />
         <Button
           look="quiet"
           role="switch"
           aria-checked={!filters.own}
-          onClick={() => setFilters({ ...own, own: !filters.own })}
+          onClick={() =>
+            setFilters({ ...own, own: !filters.own, namespaces: filters.own && namespace ? [namespace] : [] })
+          }
         >
           <i className="explore__switch" />
           {t('everything')}

@@ -12,6 +12,7 @@ import { ControlsContext } from '../drawing/Controls.tsx';
 import { DataButtons } from './DataButtons.tsx';
 import { useViewChanges } from './useViewChanges.ts';
 import './frame.css';
+import { NamespaceSelect } from '../../registry/components/NamespaceSelect.tsx';
 
 const DrawnView = lazy(() => import('./DrawnView.tsx').then((module) => module.DrawnView));
 
@@ -35,7 +36,9 @@ const ClusterButtons = ({ isConcealed }: { readonly isConcealed: boolean }) => (
 export function Stage({ large = false, onlooker }: StageProps) {
   const { t } = useTexts('views');
   const label = useTexts('stage').t('stage');
-  const { view, navigate, selection, concealment, lesson, playback } = useAppStore();
+  const { view, navigate, selection, concealment, lesson, playback, world } = useAppStore();
+  // Everything in a view depends on the filter, so it starts over.
+  const namespace = useStore(world.filter.state);
   const isConcealed = useStore(concealment.isOn);
   const name = useStore(view, (state) => state.name);
   const isNeeded = useStore(lesson, ({ needsControls }) => needsControls) && name !== 'cluster';
@@ -82,13 +85,14 @@ export function Stage({ large = false, onlooker }: StageProps) {
               </Tabs.Trigger>
             ))}
           </Tabs.List>
+          {!isReadOnly && <NamespaceSelect />}
           {isConcealed && <p className="view-bar__note">{t(concealment.isChallenge ? 'concealed' : 'inRole')}</p>}
           {isCloserLook && <strong className="view-bar__look">{t(`name.${name}`)}</strong>}
           <div className="view-bar__controls" ref={setControls} />
           {name === 'cluster' && !isReadOnly && <ClusterButtons isConcealed={isConcealed} />}
         </div>
         <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1} inert={isLeaving}>
-          <figure aria-label={t(`figure.${name}`)}>
+          <figure key={namespace} aria-label={t(`figure.${name}`)}>
             {name === 'cluster' ? (
               <ClusterView minText={minText} isReadOnly={isReadOnly} bar={controls} />
             ) : (

@@ -1,11 +1,11 @@
 import { useStore } from 'zustand';
-import { inspectionOf } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { targetAttribute } from '../../stage/interactions/targets.ts';
 import { useLoadControl } from '../../stage/traffic/LoadSlider.tsx';
 import { UsersBar } from '../../stage/traffic/UsersNode.tsx';
 import { hasLesson } from '../../state/index.ts';
+import { streamsIn } from '../../state/traffic.ts';
 
 const [BAR_HEIGHT, MARGIN] = [32, 6];
 /** The height of the strip at zoom 1. */
@@ -15,10 +15,8 @@ export const STRIP_HEIGHT = BAR_HEIGHT + MARGIN;
 export function useHasTraffic(): boolean {
   const { world, activity } = useAppStore();
   const isInLesson = useStore(activity.state, hasLesson);
-  return useStore(world.cell('actors', 'users/traffic'), (actor) =>
-    (inspectionOf(actor, 'traffic')?.streams ?? []).some(
-      ({ requestsPerSecond }) => requestsPerSecond > 0 || !isInLesson,
-    ),
+  return useStore(world.cell('actors', 'users/traffic'), () =>
+    streamsIn(world).some(({ requestsPerSecond }) => requestsPerSecond > 0 || !isInLesson),
   );
 }
 

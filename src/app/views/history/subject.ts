@@ -1,10 +1,11 @@
-import { inspectionOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { type ObjectRecord } from '../../../protocol/index.ts';
 import { podView } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
 import { ownerKeyOf, recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, lineageOf, objectsOf, scaledBy, selects } from '../drawing/workloads.ts';
+import { keyOf, lineageOf, shownOf, scaledBy, selects } from '../drawing/workloads.ts';
 import { isInKubeSystem } from '../drawing/records.ts';
+import { streamsIn } from '../../state/traffic.ts';
 
 const RESOURCES = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'cronjobs', 'jobs', 'pods'];
 /** Of workloads that last changed within this time of each other, the one with users is shown. */
@@ -12,7 +13,7 @@ const USED_LEAD_US = 10_000_000;
 
 /** The workloads that nothing else owns, including bare pods, with the user's first. */
 export const workloadsOf = (world: World): ObjectRecord[] =>
-  RESOURCES.flatMap((resource) => objectsOf(world, resource))
+  RESOURCES.flatMap((resource) => shownOf(world, resource))
     .filter((record) => !ownerKeyOf(record) && !(record.resource === 'pods' && isInKubeSystem(record)))
     .sort((a, b) => Number(isInKubeSystem(a)) - Number(isInKubeSystem(b)));
 
@@ -38,7 +39,7 @@ export function subjectOf({ world, subjects, changed, atUs }: Snapshot): ObjectR
     if (workload) return workload;
   }
   const recording = recordingOf(world);
-  const { streams = [] } = inspectionOf(world.get('actors', 'users/traffic'), 'traffic') ?? {};
+  const streams = streamsIn(world);
   const used = streams.flatMap(({ service }) => world.object(`services/${service}`) ?? []);
   const rank = (workload: ObjectRecord): number => {
     const latest = recording.lives(keyOf(workload), atUs).map(({ versions }) => versions.at(-1)!);

@@ -88,6 +88,7 @@ function Fields({ world, draft, onChange, onSend }: FieldsProps) {
   const matching = suggestions.filter((one) => isListed || `${one.address} ${one.label}`.includes(address.trim()));
   const pods = world.ownPods
     .keys('')
+    .filter(world.filter.shows)
     .slice(0, MAX_PODS)
     .map((value) => ({ value, label: value.replace(/^pods\/(default\/)?/, '') }));
   const submit = (event: SyntheticEvent): void => {

@@ -6,7 +6,7 @@ import { isInCidr } from '../../../simulation/apimachinery/cidr.ts';
 import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
 import { endpointsOf } from '../../state/endpoints.ts';
 import type { World } from '../../state/index.ts';
-import { objectsOf } from '../drawing/workloads.ts';
+import { objectsOf, shownOf } from '../drawing/workloads.ts';
 import { portsOf, servicesOf } from './services.ts';
 import { selects } from './tables.ts';
 
@@ -45,7 +45,7 @@ function portNumber({ object }: ObjectRecord, port: number | string): number | u
 
 export const clientsOf = (world: World): ObjectRecord[] =>
   distinct(
-    objectsOf(world, 'pods').filter(
+    shownOf(world, 'pods').filter(
       (pod) => isOwn(pod) && pod.object['status']?.phase === 'Running' && !pod.object['spec']?.hostNetwork,
     ),
   );

@@ -36,7 +36,9 @@ export interface Routing {
 }
 
 export const routersOf = (world: World): string[] =>
-  ['ingresses', 'gateways', 'httproutes'].flatMap((resource) => world.byResource.keys(resource));
+  ['ingresses', 'gateways', 'httproutes'].flatMap((resource) =>
+    world.byResource.keys(resource).filter(world.filter.shows),
+  );
 
 function backendsOf(record: ObjectRecord, world: World): Backend[] {
   const t = translate('networkView');

@@ -26,7 +26,7 @@ export const hasDns = (world: World): boolean => world.object('services/kube-sys
 
 /** The user's Services, and then the cluster's own. */
 export function servicesOf(world: World): string[] {
-  const all = world.byResource.keys('services');
+  const all = world.byResource.keys('services').filter((key) => world.filter.shows(key) || SYSTEM.test(key));
   return [...all.filter((key) => !SYSTEM.test(key)), ...all.filter((key) => SYSTEM.test(key))];
 }
 

@@ -22,7 +22,9 @@ export function useFollowing(snapshot: Snapshot, prefersOverview: boolean) {
       // If the host disconnects before it answers, the next host's first frame asks again.
       const recent = await detailsOf(session, 'traffic', 'users/traffic', `recent/${now.atUs}`).catch(() => null);
       isAsking = false;
-      if (isWanted) setFollowing((before) => follow(before, recent ?? [], now, prefers));
+      const { shows, showsUsers } = now.world.filter;
+      const shown = (recent ?? []).filter(({ by, service }) => (service ? showsUsers({ service }) : shows(by)));
+      if (isWanted) setFollowing((before) => follow(before, shown, now, prefers));
     };
     void ask();
     const timer = setInterval(() => void ask(), ASK_AGAIN_MS);

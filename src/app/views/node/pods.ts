@@ -83,6 +83,7 @@ export function readPods(snapshot: Snapshot, machine: Machine): { manifests: Man
     if (!pod.record || podView(pod.record).tone === 'bad') return 1;
     return pod.id.startsWith('kube-') ? 3 : 2;
   };
-  const others = pods.filter(({ file }) => file === undefined).sort((a, b) => rank(a) - rank(b));
+  const isShown = ({ id }: LocalPod): boolean => snapshot.world.filter.shows(`pods/${id}`);
+  const others = pods.filter((pod) => pod.file === undefined && isShown(pod)).sort((a, b) => rank(a) - rank(b));
   return { manifests, others };
 }

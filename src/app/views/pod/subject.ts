@@ -4,7 +4,7 @@ import type { World } from '../../state/index.ts';
 import { recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { SECOND_US } from '../drawing/time-range.ts';
-import { keyOf, lineageOf, objectsOf, scaledBy, selects } from '../drawing/workloads.ts';
+import { keyOf, lineageOf, shownOf, scaledBy, selects } from '../drawing/workloads.ts';
 import { isInKubeSystem } from '../drawing/records.ts';
 import { specsOf } from './spec.ts';
 
@@ -13,7 +13,7 @@ const LINGER_US = 60 * SECOND_US;
 
 /** All pods, with the user's first. */
 export const podsOf = (world: World): ObjectRecord[] =>
-  objectsOf(world, 'pods').sort((a, b) => Number(isInKubeSystem(a)) - Number(isInKubeSystem(b)));
+  shownOf(world, 'pods').sort((a, b) => Number(isInKubeSystem(a)) - Number(isInKubeSystem(b)));
 
 /** The pods that an object is, owns, scales, selects or is read by. */
 function podsFor(world: World, key: string): ObjectRecord[] {

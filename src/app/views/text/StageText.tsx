@@ -15,13 +15,15 @@ import { causeOf, componentState, nodeState, podState } from './actual-state.ts'
 import { DrawnViewText } from './DrawnViewText.tsx';
 import { LargeClusterText } from './LargeClusterText.tsx';
 import './text.css';
+import { NamespaceSelect } from '../../registry/components/NamespaceSelect.tsx';
 
 const MAX_PODS = 100;
 
 /** The stage's current view as headings and lists, for screen readers and large type. */
 export function StageText({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('textView');
-  const { view } = store();
+  const { view, world } = store();
+  const namespace = useStore(world.filter.state);
   const isLoading = useIsLoading(store());
   const name = useStore(view, (state) => state.name);
   return (
@@ -29,9 +31,11 @@ export function StageText({ onClose }: { readonly onClose: () => void }) {
       <header>
         <h2>{t('title')}</h2>
         <ViewSelect value={name} onChange={(next) => navigate({ view: next, subject: view.getState().subject })} />
+        <NamespaceSelect />
         <Button onClick={onClose}>{t('close')}</Button>
       </header>
-      {!isLoading && (name === 'cluster' ? <ClusterText /> : <DrawnViewText key={name} name={name} />)}
+      {!isLoading &&
+        (name === 'cluster' ? <ClusterText /> : <DrawnViewText key={`${name} ${namespace}`} name={name} />)}
     </section>
   );
 }
@@ -47,7 +51,7 @@ function ClusterText() {
   // The renew deadline only affects countdowns, which aren't shown.
   const outages = outagesOf(world, viewUs(playback.getState()), { renewDeadlineUs: 0 });
   const controlPlane = [...world.machinesByRole.keys('control-plane'), ...world.machinesByRole.keys('etcd')];
-  const unscheduled = world.podsByNode.keys('');
+  const unscheduled = listedPods(world.podsByNode.keys(''), world);
   const zones = new Map<string, string[]>();
   for (const name of largeCluster.exists ? [] : world.machinesByRole.keys('worker')) {
     const zone = world.get('machines', name)?.zone ?? '';
@@ -109,11 +113,7 @@ function Machine({ name, level: Heading, outages }: MachineProps) {
           );
         })}
       </ul>
-      <Pods
-        title={t('pods', { name })}
-        keys={listedPods(world.podsByNode.keys(name), world.isConcealed)}
-        cause={cause}
-      />
+      <Pods title={t('pods', { name })} keys={listedPods(world.podsByNode.keys(name), world)} cause={cause} />
     </article>
   );
 }

@@ -64,7 +64,7 @@ function versionOf(snapshot: Snapshot, machine: string, component: string): Vers
 export const ownPodsOn = (world: World, name: string): ObjectRecord[] =>
   world.podsByNode
     .keys(name)
-    .filter((key) => !key.startsWith('pods/kube-'))
+    .filter((key) => !key.startsWith('pods/kube-') && world.filter.shows(key))
     .map((key) => world.object(key)!)
     .filter(isOwnPod);
 

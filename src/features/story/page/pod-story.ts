@@ -7,7 +7,10 @@ import { store, type StoryRef } from '../../../app/state/index.ts';
 function withNewestPod(callback: (story: StoryRef) => void): void {
   const { world } = store();
   const created = (key: string): string => world.object(key)?.object.metadata.creationTimestamp ?? '';
-  const about = world.ownPods.keys('').reduce((newest, key) => (created(key) > created(newest) ? key : newest), '');
+  const about = world.ownPods
+    .keys('')
+    .filter(world.filter.shows)
+    .reduce((newest, key) => (created(key) > created(newest) ? key : newest), '');
   if (about !== '') callback({ id: 'birth', about });
 }
 

@@ -41,7 +41,7 @@ export function otherActionsBlock(
 ): Block | false {
   const others = actions.map((action) => ({
     id: action.id,
-    name: actionName(action, { language }),
+    name: actionName(action, { language, twins: facts.twins }),
     title: wordsOfAction(action, facts, language).title,
   }));
   const label = translate('account', language)(which);

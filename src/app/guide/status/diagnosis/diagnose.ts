@@ -160,6 +160,12 @@ function ranked(problems: readonly Problem[], facts: StatusFacts): Problem[] {
     .sort((a, b) => rankOf(a) - rankOf(b) || (rankOf(a) === 0 ? 0 : sinceUs(b) - sinceUs(a)));
 }
 
+/** Whether the namespace filter shows something that the problem affects. Its cause may be anywhere. */
+function isShown({ keys, requests }: Problem, { filter }: Moment['world']): boolean {
+  if (!requests) return keys.some(filter.shows);
+  return !('by' in requests) || filter.shows(requests.by);
+}
+
 /** Finds what is wrong at the time of the facts, the most important problem first. */
 export async function diagnose(store: Store, facts: StatusFacts): Promise<Problem[]> {
   const failures = await failuresOf(store, facts);
@@ -178,5 +184,5 @@ export async function diagnose(store: Store, facts: StatusFacts): Promise<Proble
     .flatMap((failure) => requestProblems(moment, failure, others))
     // A pod that retries until its peer has started is normal.
     .filter((problem) => !problem.isQuiet || 'share' in problem.requests!);
-  return ranked([...requests, ...others].filter(isFirstOfRoot), facts);
+  return ranked([...requests, ...others].filter((one) => isShown(one, world)).filter(isFirstOfRoot), facts);
 }

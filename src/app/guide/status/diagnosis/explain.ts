@@ -3,7 +3,7 @@ import { parseSchedulerMessage } from '../../../../protocol/scheduler-message.ts
 import { fillIn, translate, whyText, type Language } from '../../../i18n/index.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
-import { namespaceFlag, type Store } from '../../../state/index.ts';
+import { namespaceFlag, splitObjectKey, type Store } from '../../../state/index.ts';
 import { nameOf } from '../../../views/network/requests.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
@@ -182,7 +182,23 @@ function isOwnLimit({ because, signs }: Problem, { store, facts }: Context): boo
   return facts.imageProblems?.some(({ image, detail }) => detail !== undefined && images.includes(image)) ?? false;
 }
 
+/** Names the cause's namespace if the filter hides it, or if a name could mean a workload in another one. */
+function namespaceText(problem: Problem, { store: { world }, language }: Context): string | false {
+  const { cause, signs } = problem.because ?? problem;
+  const { filter } = world;
+  const { namespace, name } = splitObjectKey(signs.key);
+  if (!filter.shows(signs.key)) return textOf(language, 'namespace.hidden', { namespace });
+  if (filter.namespace !== '') return cause.id === 'resources' && textOf(language, 'namespace.capacity');
+  const isAmbiguous = [...filter.twins].some((twin) => `${name}-`.startsWith(`${twin}-`));
+  return isAmbiguous && namespace !== '' && textOf(language, 'namespace.named', { namespace });
+}
+
 export function explain(problem: Problem, context: Context): Explanation {
+  const explanation = explainCause(problem, context);
+  return { ...explanation, text: compact(explanation.text, namespaceText(problem, context)).join(' ') };
+}
+
+function explainCause(problem: Problem, context: Context): Explanation {
   const explanation = explainInCluster(problem, context);
   const command = outdatedPodFix(context.store.world, problem.because ?? problem);
   if (command)

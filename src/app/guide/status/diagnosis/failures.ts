@@ -121,7 +121,8 @@ let lastCalls: { readonly moment: string; readonly requests: Promise<readonly Fo
 async function callFailures(store: Store, { nowUs, users }: StatusFacts): Promise<Failure[]> {
   const { world, playback } = store;
   const calls = users === 'failing' || users === 'down' ? [] : workloadCalls(world, nowUs);
-  const by = calls.find(({ isDeclared, state }) => isDeclared && state === 'failing')?.failingPods[0];
+  const by = calls.find(({ isDeclared, state, from }) => isDeclared && state === 'failing' && world.filter.shows(from))
+    ?.failingPods[0];
   if (!by) return [];
   const { seed, branch } = playback.getState();
   const moment = `${seed} ${branch} ${Math.floor(nowUs / SECOND_US)} ${by}`;

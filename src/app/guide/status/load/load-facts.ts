@@ -1,10 +1,10 @@
-import { givenBefore, inspectionOf } from '../../../../protocol/index.ts';
+import { givenBefore } from '../../../../protocol/index.ts';
 import type { LoadReading, ObjectRecord, TallyRecord, TrafficStreamInspection } from '../../../../protocol/index.ts';
 import { endpointsOf } from '../../../state/endpoints.ts';
 import { entriesOf, rulesFor } from '../../../stage/traffic/entries.ts';
 import { LATELY_US, responseTimesOf, type ResponseTimes } from '../../../stage/traffic/response-times.ts';
 import { conditionOf, isReady, nodeNameOf, parseTime, type Store, type World } from '../../../state/index.ts';
-import { latestStream, loadKeyOf, loadOf, rateChanges } from '../../../state/traffic.ts';
+import { latestStream, loadKeyOf, loadOf, rateChanges, streamsIn } from '../../../state/traffic.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
 import { keyOf, lineageOf, objectsOf, scaledBy } from '../../../views/drawing/workloads.ts';
 
@@ -41,7 +41,9 @@ const rootOf = (world: World, pod: ObjectRecord): string => lineageOf(world, pod
 function workloadOf(world: World, stream: TrafficStreamInspection): ObjectRecord | undefined {
   const service = rulesFor(entriesOf(world), stream)[0]?.service ?? `services/${stream.service}`;
   const served = endpointsOf(world, service).map(({ pod }) => pod);
-  const queued = [...served, ...world.ownPods.keys('')].find((pod) => loadOf(world, pod)?.waiting);
+  const queued = [...served, ...world.ownPods.keys('').filter(world.filter.shows)].find(
+    (pod) => loadOf(world, pod)?.waiting,
+  );
   const pod = world.object(queued ?? served[0] ?? '');
   return pod && world.object(rootOf(world, pod));
 }
@@ -75,7 +77,7 @@ function gesturesOf(store: Store, stream: TrafficStreamInspection, nowUs: number
 /** Undefined if no workload serves users. */
 export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
   const { world, tallies } = store;
-  const stream = latestStream(store, inspectionOf(world.get('actors', 'users/traffic'), 'traffic')?.streams ?? []);
+  const stream = latestStream(store, streamsIn(world));
   const workload = stream && workloadOf(world, stream);
   if (!workload) return undefined;
   const [key, rate] = [keyOf(workload), stream.requestsPerSecond];

@@ -37,6 +37,7 @@ function clusterOffers({ users }: StatusFacts, language: Language): MenuAction[]
   const { world, session } = store();
   const replaceable = world.readyPods
     .keys('')
+    .filter(world.filter.shows)
     .map((key) => ({ key, pod: world.object(key)! }))
     .filter(({ pod }) => controllerOf(pod)?.kind === 'ReplicaSet' && isReady(pod))
     .filter(({ pod }) => !pod.object.metadata.deletionTimestamp && world.get('machines', nodeNameOf(pod))?.powered);

@@ -1,7 +1,8 @@
-import { inspectionOf, type TrafficStreamInspection } from '../../../../protocol/index.ts';
+import { type TrafficStreamInspection } from '../../../../protocol/index.ts';
 import { store, voidsStorm } from '../../../state/index.ts';
 import { ownsCluster, type Step } from './steps.ts';
 import { qualifiedName } from './targets.ts';
+import { streamsIn } from '../../../state/traffic.ts';
 
 export const USERS = 'users/traffic';
 /** The requests per second of new traffic. */
@@ -17,7 +18,7 @@ export const canChangeLoad = (): boolean => ownsCluster() && !voidsStorm('traffi
 /** The running streams to the Service with this key, or to any for `USERS`. Without one, the stream to start. */
 export function streamsOf(key: string): readonly Stream[] {
   const { world } = store();
-  const { streams = [] } = inspectionOf(world.get('actors', USERS), 'traffic') ?? {};
+  const streams = streamsIn(world);
   const all = streams.filter(({ service }) => key === USERS || key === `services/${service}`);
   const running = all.filter(({ requestsPerSecond }) => requestsPerSecond > 0);
   if (running.length > 0) return running;

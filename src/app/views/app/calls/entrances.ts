@@ -1,9 +1,10 @@
-import { inspectionOf, type TrafficStreamInspection } from '../../../../protocol/index.ts';
+import { type TrafficStreamInspection } from '../../../../protocol/index.ts';
 import { entriesOf, routeOf } from '../../../stage/traffic/entries.ts';
 import { countOf, LATELY_US, responseTimesOf } from '../../../stage/traffic/response-times.ts';
 import { splitObjectKey } from '../../../state/index.ts';
 import type { Snapshot } from '../../drawing/snapshot.ts';
 import { USERS, type Edge, type Result } from './model.ts';
+import { streamsIn } from '../../../state/traffic.ts';
 
 const OUTCOMES = { answered: 'ok', failed: 'status', refused: 'refused', lost: 'timeout' } as const;
 
@@ -29,7 +30,7 @@ function resultOf({ tallies, atUs }: Snapshot, stream: TrafficStreamInspection, 
 
 /** The edges from the users and from each Ingress and Gateway. They end at a router or a Service, and can repeat. */
 export function entranceEdges(snapshot: Snapshot): Edge[] {
-  const streams = inspectionOf(snapshot.world.get('actors', 'users/traffic'), 'traffic')?.streams ?? [];
+  const streams = streamsIn(snapshot.world);
   const entries = entriesOf(snapshot.world);
   const routers = entries.filter(({ kind }) => kind !== 'LoadBalancer');
   const used = streams.flatMap((stream): Edge[] => {

@@ -20,13 +20,14 @@ function cardOfRow(world: World, row: Row): Card {
     .filter((one) => one.waiting > 0 || percentOf(one) >= BUSY)
     .sort((a, b) => b.waiting - a.waiting || percentOf(b) - percentOf(a));
   const isStandIn = row.pods.some(({ key }) => podView(world.object(key)!).isStandIn);
-  return { type: 'row', key: row.key, name: row.name, row, isStandIn, load };
+  return { type: 'row', key: row.key, name: world.filter.labelOf(row.namespace, row.name), row, isStandIn, load };
 }
 
 function cardOfAddress(world: World, key: string): Card {
   if (key === USERS) return { type: 'users', key, name: '' };
   if (key.startsWith(HOST)) return { type: 'host', key, name: key.slice(HOST.length) };
-  return { type: world.object(key) ? 'host' : 'missing', key, name: splitObjectKey(key).name };
+  const { namespace, name } = splitObjectKey(key);
+  return { type: world.object(key) ? 'host' : 'missing', key, name: world.filter.labelOf(namespace, name) };
 }
 
 /** What a call without a Service goes to: a pod's workload, a Service that doesn't exist, or some other host. */

@@ -33,6 +33,7 @@ export const capacity = {
   requests: 'requests {{request}}',
   unsized: '{{amount}} with no request',
   priority: 'priority {{value}}',
+  hidden: 'Other namespaces {{amount}}',
   noRequest: 'no request',
   limit: 'limit {{limit}}',
   using: 'using {{used}}',

@@ -53,6 +53,11 @@ export const diagnosis = {
   sent: { pod: 'A request from {{pod}} failed.', you: 'Your request failed.' },
   pending_one: '{{who}} is Pending because no node can run it.',
   pending_other: '{{who}} are Pending because no node can run them.',
+  namespace: {
+    hidden: 'That is in the namespace `{{namespace}}`, which the filter hides.',
+    named: 'That is in the namespace `{{namespace}}`.',
+    capacity: 'The requests of pods in other namespaces count too.',
+  },
   nodes_one: '{{count}} node',
   nodes_other: '{{count}} nodes',
   obstacle: {

@@ -57,6 +57,11 @@ export const diagnosis: Translation<typeof english> = {
   pending_other: '{{who}}는 실행할 노드가 없어 Pending 상태입니다.',
   nodes_one: '노드 {{count}}개',
   nodes_other: '노드 {{count}}개',
+  namespace: {
+    hidden: '원인은 필터로 숨긴 `{{namespace}}` 네임스페이스에 있습니다.',
+    named: '원인은 `{{namespace}}` 네임스페이스에 있습니다.',
+    capacity: '다른 네임스페이스에 있는 파드의 요청도 함께 계산합니다.',
+  },
   obstacle: {
     cpu: '{{nodes}}는 CPU가 부족합니다.',
     memory: '{{nodes}}는 메모리가 부족합니다.',

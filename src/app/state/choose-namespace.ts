@@ -1,0 +1,31 @@
+import { hasLesson } from './activity.ts';
+import { SCRIPTED } from './navigation.ts';
+import type { Store } from './store.ts';
+
+/** A lesson or a slide names what it shows, a storm counts every request, and a large cluster's pods are only counts. */
+export const canFilter = ({ activity, deck, largeCluster }: Store): boolean =>
+  !hasLesson(activity.current) &&
+  activity.current.kind !== 'storm' &&
+  !deck.state.getState().shown &&
+  !largeCluster.exists;
+
+/** Sets the namespace filter, or clears it with ''. The view and the inspector let go of what it hides. */
+export function chooseNamespace(store: Store, namespace: string): void {
+  const { world, view, selection, navigate } = store;
+  world.filter.set(canFilter(store) ? namespace : '');
+  if (!world.filter.shows(view.getState().subject ?? '')) navigate({ subject: undefined }, SCRIPTED);
+  const { selected, select } = selection.getState();
+  if (selected?.kind === 'object' && !world.filter.shows(selected.key)) select(null);
+}
+
+/** Clears the filter when another cluster, a lesson or a slide opens. Returns a function that stops this. */
+export function watchNamespaceFilter(store: Store): () => void {
+  const { playback, activity, deck, world } = store;
+  const check = (): void => void (canFilter(store) || world.filter.set(''));
+  const stops = [
+    playback.subscribe(({ seed }, before) => seed !== before.seed && world.filter.set('')),
+    activity.state.subscribe(check),
+    deck.state.subscribe(check),
+  ];
+  return () => stops.forEach((stop) => stop());
+}
