@@ -31,6 +31,7 @@ test('controls appear when they are useful, and the opening ends with its offers
     'Watch again',
     'Share this run',
     'More',
+    'Delete a pod',
     'Power on node-2',
     'Start the first lesson',
   ]);

@@ -32,12 +32,12 @@ test('a stopped scheduler shows its actual state, what Kubernetes believes, and 
 test("another of three schedulers takes over when the leader's Lease expires, and the caption names it", async () => {
   const app = await openApp();
   await press(/^Scenario/);
-  await click('menuitem', /^HA 3\+3 zones/);
+  await click('menuitem', /^An HA shop/);
   const leader = await waitFor(() => {
     const schedulers = screen.getAllByLabelText(/\/kube-scheduler$/);
     return schedulers.find((scheduler) => within(scheduler).queryByLabelText('leader'))!.getAttribute('aria-label')!;
   });
-  expect((await app.state()).nodes).toBe(9);
+  expect((await app.state()).nodes).toBe(6);
   await app.command({ type: 'fault', fault: 'stop', target: leader });
   await press("Show the cluster's status");
   await captionShows(/Lease is still valid. When it expires, control-plane\S* can take over/);
