@@ -47,6 +47,17 @@ test('a replacement fills the slot that the lost pod left, and hovering over it 
   expect(store.highlight.getState().hovered).toBe(pods()[1]);
 });
 
+test('the list takes spare height only if that brings every line into sight', async () => {
+  const { kubectl, wait } = await open();
+  await kubectl('autoscale deployment web --min=3 --max=5');
+  await wait(1);
+  const heightWith = (spareHeight: number) =>
+    render(<DesiredState width={320} height={44} spareHeight={spareHeight} />).container.querySelector<HTMLElement>(
+      '.desired-state',
+    )!.style.height;
+  expect([0, 3, 4, 40].map(heightWith)).toEqual(['24px', '24px', '48px', '48px']);
+});
+
 test('a pod that a quota prevents is an empty slot', async () => {
   const { kubectl, wait, slots } = await open();
   await kubectl('create quota few --hard=pods=3');

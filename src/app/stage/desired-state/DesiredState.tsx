@@ -9,7 +9,7 @@ import { LayersContext } from '../layers/layers.ts';
 import type { Size } from '../layout/layout.ts';
 import { textWidth } from '../layout/names.ts';
 import { MoreWorkloads } from '../MoreWorkloads.tsx';
-import { arrange, type Arrangement } from './arrange.ts';
+import { arrange, plainLines, type Arrangement } from './arrange.ts';
 import { useOutOfSight } from './useOutOfSight.ts';
 import { useWorkloads } from './useWorkloads.ts';
 import { WorkloadRows } from './WorkloadRows.tsx';
@@ -39,13 +39,20 @@ function heldOutline(held: Outline | undefined, latest: Outline): Outline {
   return { ...held, attached: Object.fromEntries(attached) };
 }
 
+/** What a workload's height depends on. */
+const shapeOf = ({ key, sets, autoscaler }: Workload, { details, attached }: Outline): string =>
+  [key, details.get(key), sets.length, autoscaler?.key, attached[key]?.length].join();
+
 interface DesiredStateProps extends Size {
   /** Whether it's beside its card's name, which leaves little room for the count of hidden workloads. */
   readonly isBeside?: boolean;
+  /** The height that it may take from its card's role and padding, if that brings every workload into sight. */
+  readonly spareHeight?: number;
 }
 
 /** The user's workloads as etcd stores them, oldest first, with one slot for each desired pod. */
-export const DesiredState = memo(function DesiredState({ width, height, isBeside = false }: DesiredStateProps) {
+export const DesiredState = memo(function DesiredState(props: DesiredStateProps) {
+  const { width, height, isBeside = false, spareHeight = 0 } = props;
   const { t } = useTexts('mechanism');
   const shown = useStore(useAppStore().highlight, (state) => state.shown);
   const selected = useStore(useAppStore().selection, (state) => state.selected?.key);
@@ -58,21 +65,17 @@ export const DesiredState = memo(function DesiredState({ width, height, isBeside
     [one, one.autoscaler, ...one.sets].some((part) => part && shown.some((name) => refersTo(name, part.key)));
   const latest = { ...arrange(all, lines, { layers, isSelected, isNamed, attachments }), attached: current, selected };
   const [held, hold] = useState<Outline>();
-  const { details, subject, attached } = heldOutline(held, latest);
+  const outline = heldOutline(held, latest);
+  const { details, subject, attached } = outline;
+  const wanted = plainLines(all, ({ key }) => attached[key]?.length ?? 0);
+  const isTall = wanted > lines && wanted * LINE <= height + spareHeight;
   const workloads = all.filter(({ key }, index) => index < MAX_WORKLOADS || key === subject);
   const narrow = width < NARROW_WIDTH;
   const isDense = !narrow && all.length >= MANY_WORKLOADS && all.length > lines;
   const isBrief = (one: Workload): boolean => isDense && !isSelected(one) && !isNamed(one);
-  const shape = workloads.map((one) => [
-    one.key,
-    details.get(one.key),
-    one.sets.length,
-    isBrief(one),
-    one.autoscaler?.key,
-    attached[one.key]?.length,
-  ]);
+  const shape = workloads.map((one) => [shapeOf(one, outline), isBrief(one)]);
   const subjectAt = workloads.findIndex(({ key }) => key === subject);
-  const { ref, count, measure } = useOutOfSight(`${width} ${height} ${shape.join()}`, subjectAt);
+  const { ref, count, measure } = useOutOfSight(`${width} ${height} ${isTall} ${shape.join()}`, subjectAt);
   const hidden = count + all.length - workloads.length;
   if (all.length === 0) return <p className="card__well">{t('noWorkloads')}</p>;
   const nameWidth = Math.min(Math.max(50, width - 174), Math.max(...workloads.map(({ name }) => textWidth(name))));
@@ -89,9 +92,10 @@ export const DesiredState = memo(function DesiredState({ width, height, isBeside
           'desired-state nowheel nopan nopan-by-finger',
           narrow && 'desired-state--narrow',
           isDense && 'desired-state--dense',
+          isTall && 'desired-state--tall',
         )}
         // No line is cut in half.
-        style={{ height: workloads.every(isBrief) ? height - (height % DENSE_LINE) : lines * LINE }}
+        style={{ height: workloads.every(isBrief) ? height - (height % DENSE_LINE) : (isTall ? wanted : lines) * LINE }}
       >
         {workloads.map((workload) => (
           <WorkloadRows

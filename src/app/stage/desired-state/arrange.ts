@@ -21,6 +21,10 @@ export interface Interests {
 const isFailing = ({ sets }: Workload): boolean =>
   sets.some(({ pods }) => pods.some(({ state }) => state === 'failing'));
 
+/** The number of lines that the workloads take without any details. `attached` counts the lines attached to one. */
+export const plainLines = (workloads: readonly Workload[], attached: (workload: Workload) => number): number =>
+  workloads.reduce((sum, one) => sum + (one.autoscaler ? 2 : 1) + attached(one), 0);
+
 /** Gives the spare lines of a list to the workloads that matter most. It never changes their order. */
 export function arrange(workloads: readonly Workload[], lines: number, interests: Interests): Arrangement {
   const { layers, isSelected, isNamed, attachments } = interests;
@@ -29,7 +33,7 @@ export function arrange(workloads: readonly Workload[], lines: number, interests
   const urgent = reasons.flatMap((reason) => workloads.filter(reason));
   const hasNamed = workloads.some(isNamed);
   const details = new Map<string, Detail>();
-  let spare = workloads.reduce((rest, one) => rest - (one.autoscaler ? 2 : 1) - attachments(one).length, lines);
+  let spare = lines - plainLines(workloads, (one) => attachments(one).length);
   for (const one of new Set([...urgent, ...workloads])) {
     // The first one may push the others out of sight.
     const room = one === urgent[0] ? Math.max(spare, lines - (one.autoscaler ? 2 : 1) - causesOf(one)) : spare;
