@@ -17,10 +17,12 @@ export const components = {
   'cloud-controller-manager': {
     short: 'cloud-controller',
     role: 'Connects the cluster to the cloud',
+    shortRole: 'Calls the cloud',
   },
   'cluster-autoscaler': {
-    short: 'scaler',
+    short: 'node autoscaler',
     role: 'Adds and removes nodes',
+    shortRole: 'Scales the nodes',
   },
   kubectl: {
     role: 'Sends your commands',

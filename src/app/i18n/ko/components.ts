@@ -19,10 +19,12 @@ export const components: Translation<typeof english> = {
   'cloud-controller-manager': {
     short: '클라우드 컨트롤러',
     role: '클러스터를 클라우드와 연동합니다',
+    shortRole: '클라우드 연동',
   },
   'cluster-autoscaler': {
-    short: '스케일러',
+    short: '노드 오토스케일러',
     role: '노드를 추가하고 제거합니다',
+    shortRole: '노드 수 조정',
   },
   kubectl: {
     role: '명령을 보냅니다',

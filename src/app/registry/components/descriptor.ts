@@ -8,6 +8,8 @@ export interface ComponentText {
   /** A short name for narrow cards. Defaults to the id. */
   readonly short?: string;
   readonly role: string;
+  /** The role on a card that has no room for all of it. */
+  readonly shortRole?: string;
 }
 
 export interface InsideProps {

@@ -62,7 +62,7 @@ function replicaRack(card: Rect, component: string): Rack {
 
 /** `actor` is an actor's ID, or the key of a node. */
 function rackOf(routes: Routes, actor: string): Rack | undefined {
-  const { users, servers, folded, bar, compact } = routes.layout;
+  const { users, servers, folded, bar, compact, cloud } = routes.layout;
   const { machine, component } = actor.startsWith('nodes/')
     ? { machine: actor.slice(6), component: '' }
     : placeOf(actor);
@@ -80,7 +80,9 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
   // Without a gap under it, a card has room only in the corner that its text doesn't reach.
   if (card) return gap < NUMBER_WIDTH ? underRight(card, -4) : { x: card.x + 6, y: bottomOf(card) + 10, align: 0 };
   const server = servers.find((one) => one.machine === machine);
-  if (folded && (server ?? component === 'kubectl')) return underRight(bar, 4);
+  // The cloud's API is under the right end of the bar.
+  if (folded && (server ?? component === 'kubectl'))
+    return cloud?.band ? { x: cloud.api.x - 2, y: centerOf(cloud.api).y, align: 1 } : underRight(bar, 4);
   return component === 'kube-apiserver' && server ? underRight(server.rect, 4) : undefined;
 }
 

@@ -10,7 +10,7 @@ import { classNames } from '../class-names.ts';
 import { LeaseStatus, useLeaseProblem } from '../failures/AffectedStatus.tsx';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useOutage } from '../failures/useOutage.ts';
-import { ROLE_HEIGHT, type BodyProps } from '../decisions/body.tsx';
+import { phraseWidth, ROLE_HEIGHT, type BodyProps } from '../decisions/body.tsx';
 import { ControllerBody } from '../decisions/ControllerBody.tsx';
 import { EtcdWrite } from '../decisions/EtcdWrite.tsx';
 import { SchedulerBody } from '../decisions/SchedulerBody.tsx';
@@ -34,6 +34,12 @@ export interface ComponentCardProps {
 
 /** The width that a card's padding and border take, in pixels. */
 const SIDES = 20;
+/** The same for a low card. */
+const LOW_SIDES = 14;
+/** From this height, a low card has two lines under its name. */
+const WRAPS = 46;
+/** A roomy card's padding above its name and under its body, together. */
+const PADDING = 6;
 /** The height in which etcd has room for its role and three lines. */
 const WITH_ROLE = 72 + ROLE_HEIGHT;
 /** The height of a card that has room for its name and a failure's status. */
@@ -85,7 +91,8 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const hasText = height >= TWO_LINES || width >= 200;
   const version = useActorVersion(actor);
   const hasTag = version && !sharesHead && textWidth(short) + SIDES + VERSION_TAG_WIDTH <= width;
-  const titleWidth = width - SIDES - (failure?.untilUs && !problem ? 38 : 0) - (hasTag ? VERSION_TAG_WIDTH : 0);
+  const innerWidth = width - (height < ROOMY ? LOW_SIDES : SIDES);
+  const titleWidth = innerWidth - (failure?.untilUs && !problem ? 38 : 0) - (hasTag ? VERSION_TAG_WIDTH : 0);
   const title =
     textWidth(id) <= titleWidth + 4 && !sharesHead && (failure || state === 'running' || component.always) ? id : short;
   const hasRole = bodyHeight >= WITH_ROLE;
@@ -100,7 +107,11 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
       width={width}
       height={height}
       icon={isStore && !isBeside && <Database size={16} aria-hidden="true" />}
-      className={classNames(isBeside && 'card--beside', id === 'kubectl' && 'card--client')}
+      className={classNames(
+        isBeside && 'card--beside',
+        id === 'kubectl' && 'card--client',
+        height >= WRAPS && 'card--wraps',
+      )}
       aside={
         <>
           {isStore && !isBeside && !hasRole && width >= 240 && <EtcdWrite actor={actor} role={role} narrow />}
@@ -115,6 +126,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
       {!failure && isStore && (
         <DesiredState
           isBeside={isBeside}
+          spareHeight={isBeside || hasTag || detailed || height < ROOMY ? 0 : PADDING + (hasRole ? ROLE_HEIGHT : 0)}
           width={isBeside ? width - 40 : width}
           height={bodyHeight - (hasRole && !isBeside ? ROLE_HEIGHT : 0)}
         />
@@ -126,8 +138,11 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
 
 /** A component's decisions, or else a line about what it does. */
 export function Work(props: BodyProps) {
-  const { actor, role } = props;
-  const { id, Now } = componentOf(placeOf(actor).component)!;
+  const { actor } = props;
+  const component = componentOf(placeOf(actor).component)!;
+  const { id, Now } = component;
+  const { shortRole = props.role } = wordsOf(component, useLanguage());
+  const role = props.height < ROOMY && phraseWidth(props.role) > props.width ? shortRole : props.role;
   const state = useActorState(actor);
   // While decisions are concealed, the card's body would wrongly report a healthy state.
   const isConcealed = useConcealed();

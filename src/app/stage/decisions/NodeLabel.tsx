@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { parseReason } from '../../../protocol/scheduler-message.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { ROOMY_NODE } from '../account/number-places.ts';
 import { classNames } from '../class-names.ts';
 import type { Rect } from '../layout/layout.ts';
 import { NODE_ROW, nodeRegions, type CardShape } from '../layout/node-card.ts';
@@ -39,14 +40,15 @@ const SCORES = [
   'TaintToleration',
 ] as const;
 
-/** A card of this width has room for a whole phrase above it. */
-const ROOMY_WIDTH = 190;
+/** Above a narrower node, a centered label would be under a step's number. */
+const NARROW_NODE = 170;
 
 /** A label above a node: the scheduler's verdict, or else what the kubelet is doing if the card can't show that. */
 export function NodeLabel({ node, rect }: { readonly node: string; readonly rect: Rect & CardShape }) {
   const verdict = useContext(VerdictsContext)?.byNode.get(node);
   const kubelet = useKubeletText(node, rect.isRow);
-  const text = useVerdictText(verdict, rect.width >= ROOMY_WIDTH && !rect.isRow);
+  // A narrower node has its step numbers above it too, which leaves no room for a whole phrase.
+  const text = useVerdictText(verdict, rect.width >= ROOMY_NODE && !rect.isRow);
   const activity = nodeRegions(rect).daemons || rect.width < 100 ? undefined : kubelet;
   // A replayed message has a label of its own, and only the scheduler's work is about the verdicts.
   const isCovered = useStore(
@@ -59,6 +61,7 @@ export function NodeLabel({ node, rect }: { readonly node: string; readonly rect
     <div
       className={classNames(
         'node-label',
+        !rect.isRow && rect.width < NARROW_NODE && 'node-label--narrow',
         rect.isRow && (rect.height >= NODE_ROW.twoLines ? 'node-label--plate' : 'node-label--row'),
       )}
       style={{

@@ -75,7 +75,7 @@ export function layoutCloud(
   { top, padding, side }: CloudSpace,
 ): Cloud {
   const { width } = lane;
-  const y = lane.y - Math.min(10, top - 4);
+  const y = lane.y - (band ? Math.min(10, top - 4) : top / 2);
   const bottom = Math.max(workersBottom, ...[...traffic.services.values(), ...traffic.entries.values()].map(bottomOf));
   const column = { x: width - padding - side + GAP, width: side - GAP };
   const api = {

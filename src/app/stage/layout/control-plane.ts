@@ -163,7 +163,7 @@ export function layoutControlPlane(
   const row = { x: padding, y: top + padding, width: width - 2 * padding - WIRE_LANE, height: cardHeight };
   const bar = { x: padding, y: bottomOf(row) + spacing.wires, width: width - 2 * padding, height: barHeight };
   const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
-  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [23, 35, 20][index]!);
+  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [23, 35, 20.5][index]!);
   const columns = splitColumns(row, [...weights, compact ? 5 : 39], WIRE_LANE);
   const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar);
   const cards = [
