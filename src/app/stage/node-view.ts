@@ -1,4 +1,5 @@
 import type { Amounts, MachineRecord, ObjectRecord } from '../../protocol/index.ts';
+import { GPU } from '../registry/attachments/index.ts';
 import { conditionOf, pressuresOf } from '../state/index.ts';
 import type { Tone } from '../ui/index.ts';
 
@@ -15,6 +16,7 @@ export interface NodeView {
   readonly pressures: readonly string[];
   /** The resources that are available to pods. */
   readonly allocatable: Amounts;
+  readonly gpus: number;
 }
 
 const nothing: Amounts = { cpuMillicores: 0, memoryBytes: 0 };
@@ -27,6 +29,7 @@ const joining: NodeView = {
   taints: [],
   pressures: [],
   allocatable: nothing,
+  gpus: 0,
 };
 const known = new WeakMap<ObjectRecord, NodeView>();
 
@@ -50,6 +53,7 @@ function makeView(record: ObjectRecord): NodeView {
     taints: taintsByKey(object['spec']?.taints ?? []),
     pressures: pressuresOf(record),
     allocatable: node?.allocatable ?? nothing,
+    gpus: Number(object['status']?.allocatable?.[GPU] ?? 0),
   };
 }
 

@@ -1,4 +1,4 @@
-import { bottomOf, centerOf, rightOf, type Rect } from './geometry.ts';
+import { bottomOf, centerOf, rightOf, splitColumns, type Rect } from './geometry.ts';
 import { nodeRegions, type CardShape } from './node-card.ts';
 
 /** What a node has to show now, apart from its pods. */
@@ -43,6 +43,9 @@ export function nodeContents(card: CardShape, needs: NodeNeeds): NodeContents {
   };
   if (needs.meters && !needs.status) place('meters', needs.tallestPods);
   if (needs.marks === 'needed' || (needs.marks && hasSpareLine(needs.podsHeight))) place('marks', needs.podsHeight);
+  // A row with only one spare line has its marks beside its meter.
+  if (card.isRow && needs.marks === 'needed' && !contents.marks && contents.meters && contents.meters.width >= WIDE)
+    [contents.marks, contents.meters] = splitColumns(contents.meters, [1, 1], 6) as [Rect, Rect];
   return contents;
 }
 

@@ -2,7 +2,7 @@ import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
 import { type Amounts, inspectionOf, type ObjectRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { GPU, gpusOf } from '../../registry/attachments/index.ts';
+import { gpusOf } from '../../registry/attachments/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { requestsOf } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
@@ -91,7 +91,7 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
       value: `${percent(bar.used)}%`,
     };
   });
-  const gpus = Number(record.object['status']?.allocatable?.[GPU] ?? 0);
+  const { gpus } = nodeView(record);
   // There is room for two bars, or for one. GPUs come first where a node has any.
   const room = count - (gpus > 0 ? 1 : 0);
   const shown = room === 2 ? bars : [bars[lacksMemory ? 1 : 0]!].slice(0, room);

@@ -51,7 +51,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const contents = nodeContents(data, {
     status: failure !== undefined,
     hint: hinted,
-    meters: useContext(LayersContext).meters === true,
+    meters: useContext(LayersContext).meters === true || view.gpus > 0,
     marks: named.length > 0 || marks.some(({ isStatus }) => !isStatus) ? 'needed' : marks.length > 0 && 'optional',
     ...usePodsHeights(name),
   });
