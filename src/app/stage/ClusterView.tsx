@@ -215,6 +215,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
 
 function trayOffer(nodes: DraggedNodes | null, part: DraggedPart | null): TrayOffer | undefined {
   if (nodes) return { hint: nodes.over ? 'powersOff' : 'node', over: nodes.over };
+  if (part?.outcome === 'stayOn' || part?.outcome === 'powerOff') return { hint: 'node', over: false };
   return part?.outcome === 'stay' || part?.outcome === 'stop' ? { hint: 'process', over: false } : undefined;
 }
 

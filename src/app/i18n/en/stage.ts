@@ -261,6 +261,8 @@ export const stage = {
     stay: 'Drag farther to stop {{name}}',
     stop: 'Release to stop {{name}}',
     start: 'Release to start {{name}}',
+    stayOn: 'Drag farther to power off {{name}}',
+    powerOff: 'Release to power off {{name}}',
     keep: 'Drag out of the node to delete',
     delete: 'Release to delete {{name}}',
     move: "Pods can't move. Release to delete {{name}}",

@@ -240,7 +240,8 @@ export const stage: Translation<typeof english> = {
     replacedBy: '대체 파드: {{name}}',
     replaced: '대체됨',
     static: '스태틱 파드',
-    staticHelp: '스태틱 파드(static pod)는 kubelet이 스케줄러나 API 서버 없이 노드에 있는 파일을 읽어 시작하는 파드입니다.',
+    staticHelp:
+      '스태틱 파드(static pod)는 kubelet이 스케줄러나 API 서버 없이 노드에 있는 파일을 읽어 시작하는 파드입니다.',
     standIn: '모의 프로그램',
     notReady: 'Ready 아님',
     short: {
@@ -275,6 +276,8 @@ export const stage: Translation<typeof english> = {
     stay: '더 끌면 {{name}} 중지',
     stop: '놓으면 {{name}} 중지',
     start: '놓으면 {{name}} 시작',
+    stayOn: '더 끌면 {{name}} 전원 끄기',
+    powerOff: '놓으면 {{name}} 전원 끄기',
     keep: '노드 밖으로 끌면 삭제',
     delete: '놓으면 {{name}} 삭제',
     move: '파드는 옮길 수 없습니다. 놓으면 {{name}} 삭제',

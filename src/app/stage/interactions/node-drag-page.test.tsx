@@ -78,6 +78,18 @@ test('outside the tray, a short drag changes nothing and a long one powers the n
   expect(await faults(app)).toEqual(['power-off node-1']);
 });
 
+test('dragging an external etcd member to the tray powers its machine off, and a short drag changes nothing', async () => {
+  const app = await openStage({ hash: '#start=ha' });
+  const member = await card('etcd-2');
+  pull(member, above(500), above(480))();
+  expect(await faults(app)).toEqual([]);
+  const release = pull(member, above(500), IN_TRAY);
+  expect(tray()).toHaveTextContent('Drop here to power off');
+  release();
+  expect(await faults(app)).toEqual(['power-off etcd-2']);
+  await find('group', 'etcd-2 (powered off)', tray()!);
+});
+
 test("a held node's wire follows it, and snaps when it's released", async () => {
   const app = await openStage();
   const wire = document.querySelector('[data-wire="node-2"]')!;

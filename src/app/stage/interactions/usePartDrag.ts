@@ -1,6 +1,8 @@
 import { useCallback, useState } from 'react';
 import { splitObjectKey, type Target } from '../../state/index.ts';
 import { processName } from '../failures/stopped.ts';
+import { isExternalEtcd } from '../layout/control-plane.ts';
+import { placeOf } from '../layout/route.ts';
 import { deleteObject, fault, processSwitch } from './actions.ts';
 import { startDrag, type DragStart, type Spot } from './drag.ts';
 import { droppedPod } from './dropped-pod.ts';
@@ -8,11 +10,12 @@ import { played } from '../played-cards.ts';
 import { targetAt } from './targets.ts';
 
 /**
- * What releasing a part would do. `stay` (a process) and `keep` (a pod) do nothing. `move` and `bind` are a pod over
- * another node, which deletes a scheduled pod and leaves a Pending one alone. While the user is the scheduler, a Pending
- * pod has `assign` over a node, and `aim` anywhere else.
+ * What releasing a part would do. `stay` (a process), `stayOn` (a machine) and `keep` (a pod) do nothing. `move` and
+ * `bind` are a pod over another node, which deletes a scheduled pod and leaves a Pending one alone. While the user is
+ * the scheduler, a Pending pod has `assign` over a node, and `aim` anywhere else.
  */
-type Outcome = 'stay' | 'stop' | 'start' | 'keep' | 'delete' | 'move' | 'bind' | 'aim' | 'assign';
+type Outcome =
+  'stay' | 'stop' | 'start' | 'stayOn' | 'powerOff' | 'keep' | 'delete' | 'move' | 'bind' | 'aim' | 'assign';
 
 /** A pod or a process in the user's hand. */
 export interface DraggedPart {
@@ -48,18 +51,23 @@ function podOutcome(element: HTMLElement, graph: Element | null): (at: Spot) => 
 
 function processOutcome(target: Target, from: Spot): (at: Spot) => Outcome {
   if (processSwitch(target) === 'start') return () => 'start';
-  return (at) => (Math.hypot(at.clientX - from.clientX, at.clientY - from.clientY) > STOP_DISTANCE ? 'stop' : 'stay');
+  const [near, far]: [Outcome, Outcome] = isExternalEtcd(target.key) ? ['stayOn', 'powerOff'] : ['stay', 'stop'];
+  return (at) => (Math.hypot(at.clientX - from.clientX, at.clientY - from.clientY) > STOP_DISTANCE ? far : near);
 }
 
 function release({ key }: Target, outcome: Outcome, node: Element | undefined): void {
   if (outcome === 'assign') played.getState().bind?.(key, splitObjectKey(targetAt(node!)!.target.key).name);
   if (outcome === 'stop' || outcome === 'start') fault(outcome, key);
+  if (outcome === 'powerOff') fault('power-off', placeOf(key).machine);
   if (outcome !== 'delete' && outcome !== 'move') return;
   droppedPod.setState(outcome === 'move' ? splitObjectKey(key).name : '', true);
   deleteObject(key);
 }
 
-/** Dragging a pod out of its node deletes it. Dragging a process away stops it, or starts it if it was stopped. */
+/**
+ * Dragging a pod out of its node deletes it. Dragging a process away stops it, or starts it if it was stopped. Dragging
+ * an external etcd member away powers its machine off.
+ */
 export function usePartDrag(): { readonly part: DraggedPart | null; readonly takePart: TakePart } {
   const [part, setPart] = useState<DraggedPart | null>(null);
   const takePart: TakePart = useCallback((from, target, element) => {
