@@ -29,6 +29,7 @@ export const controlPlanes = {
     shortest: 'No quorum: {{up}} of {{of}} up',
   },
   quorumHelp: 'etcd can store a change only while a quorum (a majority of its members) is up.',
+  proxyPod: 'The kube-proxy pod runs the kube-proxy process below',
   staticPods: {
     long: 'The components above are the static pods on {{node}}',
     short: "Above: this node's static pods",

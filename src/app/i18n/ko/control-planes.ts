@@ -31,6 +31,7 @@ export const controlPlanes: Translation<typeof english> = {
     shortest: '쿼럼 상실: {{of}}개 중 {{up}}개 정상',
   },
   quorumHelp: 'etcd는 쿼럼(멤버의 과반수)이 정상일 때만 변경 사항을 저장할 수 있습니다.',
+  proxyPod: '아래 kube-proxy 프로세스는 같은 이름의 파드가 실행합니다',
   staticPods: {
     long: '위 컴포넌트는 {{node}}의 스태틱 파드입니다',
     short: '위: 이 노드의 스태틱 파드',

@@ -28,3 +28,17 @@ export function StaticPodsNote({ node, left, top, width }: StaticPodsNoteProps) 
     </span>
   );
 }
+
+/** Says that the node's kube-proxy pod and its kube-proxy badge are the same process. */
+export function ProxyPodNote({ node, left, top, width }: StaticPodsNoteProps) {
+  const text = useTexts('controlPlanes').t('proxyPod');
+  const isDrawn = useStore(useAppStore().world.podsByNode.cell(node), (keys) =>
+    keys.some((key) => key.startsWith('pods/kube-system/kube-proxy-')),
+  );
+  if (useConcealed() || !isDrawn || phraseWidth(text, 12.5) > width) return null;
+  return (
+    <span className="stage-label" style={{ left, top }}>
+      {text}
+    </span>
+  );
+}
