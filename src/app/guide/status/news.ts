@@ -34,6 +34,7 @@ export const isDecision = (mark: MarkRecord): boolean => keyOf(mark) !== undefin
 const STEPS: Readonly<Record<string, StepKind>> = {
   joined: 'registered',
   rescaled: 'rescaled',
+  addsNodes: 'requested',
   leader: 'leader',
   evicted: 'evicted',
 };

@@ -25,9 +25,11 @@ export const next = {
   'live-cloud': {
     open: 'Open a cluster in a cloud, and make it grow',
     title: 'What happens when the nodes are full?',
-    text: 'This shop runs on two small nodes, which have room for four of its pods. One autoscaler adds pods when they get busy, and another asks the cloud for nodes.',
+    text: 'This shop runs on two small nodes, which have room for four of its pods. Its autoscaler (HPA) adds pods when they get busy. The cluster autoscaler asks the cloud for nodes.',
     first: 'Raise the load to {{rate}} per second',
     second: 'Lower the load, and watch it shrink',
+    waiting: "The cluster autoscaler removes a node only when it hasn't been needed for 10 minutes.",
+    shrunk: 'The cluster is back to two nodes.',
   },
   'live-gpu': {
     open: 'Open a cluster with GPUs',

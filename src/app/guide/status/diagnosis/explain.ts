@@ -66,12 +66,27 @@ type Words = Pick<Explanation, 'title' | 'text'>;
 const textOf = (language: Language, key: string, values: object = {}): string =>
   translate('diagnosis', language)(key as 'others', { ...values });
 
+/** The cluster autoscaler's latest decision about a pod. */
+const autoscalerMark = (key: string, { store, facts }: Context) =>
+  store.marks
+    .about(key)
+    .findLast(({ method, atUs }) => method.startsWith('cluster-autoscaler.') && atUs <= facts.nowUs);
+
+/** The extended resource, such as a GPU, that the scheduler found too little of. */
+const extendedIn = (message: string | undefined): string | undefined =>
+  parseSchedulerMessage(message).reasons.find(({ resource }) => resource?.includes('/'))?.resource;
+
 /** Which variant of a cause's text applies. */
-function variantOf(problem: Problem, { actions, imageProblems, isPast, outage }: StatusFacts): string | undefined {
+function variantOf(problem: Problem, context: Context): string | undefined {
+  const { actions, imageProblems, isPast, outage } = context.facts;
   const { cause, signs } = problem;
   const { values } = signs;
   const { stop } = signs as Partial<RequestSigns>;
   const variants: Partial<Record<CauseId, unknown>> = {
+    resources:
+      autoscalerMark(signs.key, context)?.method === 'cluster-autoscaler.scaled-up'
+        ? 'growing'
+        : extendedIn(signs.detail) && 'extended',
     proxyDown: values['proxy'] === 'running' && 'cut',
     // The offer of a stand-in has the advice.
     image: !isPast && imageProblems?.some(({ image }) => image === values['image']) && 'brief',
@@ -94,20 +109,18 @@ function variantOf(problem: Problem, { actions, imageProblems, isPast, outage }:
 }
 
 /** The scheduler's reasons, and what the cluster autoscaler is doing about them. */
-function schedulingText({ obstacles, detail = '', key }: PodSigns, { store, facts, language }: Context): string[] {
+function schedulingText({ obstacles, detail = '', key }: PodSigns, context: Context): string[] {
   if (!obstacles) return [];
-  const all = parseSchedulerMessage(detail).reasons;
-  const kinds = all.map(({ kind }) => kind);
-  const extended = all.find(({ resource }) => resource?.includes('/'))?.resource;
+  const { language } = context;
+  const kinds = parseSchedulerMessage(detail).reasons.map(({ kind }) => kind);
+  const extended = extendedIn(detail);
   const rule = (['antiAffinity', 'spread'] as const).find((kind) => kinds.includes(kind)) ?? 'affinity';
   const reasons = obstacles.slice(0, 3).map(({ what, count }) => {
     const nodes = textOf(language, 'nodes', { count });
-    const context = what === 'resources' && extended ? 'extended' : undefined;
-    return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes, extended, context });
+    const variant = what === 'resources' && extended ? 'extended' : undefined;
+    return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes, extended, context: variant });
   });
-  const mark = store.marks
-    .about(key)
-    .findLast(({ method, atUs }) => method.startsWith('cluster-autoscaler.') && atUs <= facts.nowUs);
+  const mark = autoscalerMark(key, context);
   return compact(...reasons, mark && whyText(language, mark.method, mark.params, mark));
 }
 
@@ -125,7 +138,7 @@ function wordsOf(problem: Problem, context: Context): Words {
     ...(signs as Partial<PodSigns>).cpu,
     count,
     who,
-    context: variantOf(problem, facts),
+    context: variantOf(problem, context),
   };
   const { phase, evicted, extent } = signs.values;
   const isPending = cause.view === 'capacity' && cause.id !== 'contended';

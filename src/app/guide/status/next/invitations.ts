@@ -10,6 +10,7 @@ import { sendToShop } from './shop.ts';
 const ZONE = 'zone-b';
 /** More than the first two nodes' pods can serve at the autoscaler's target, but not enough to overload three pods. */
 const CLOUD_RATE = 300;
+const CLOUD_NODES = 2;
 const TRAINER = 'deployments/default/trainer';
 const GPUS = 4;
 
@@ -61,7 +62,7 @@ const loseEtcd: Step = (actions, language) => {
 const changeLoad: Step = (actions, language) => {
   const t = translate('next', language);
   const rates = actions.filter(({ kind }) => kind === 'load').map(({ params }) => Number(params['to']));
-  const [hasGrown, rate] = [store().world.machinesByRole.count('worker') > 2, shopTraffic.requestsPerSecond];
+  const [hasGrown, rate] = [store().world.machinesByRole.count('worker') > CLOUD_NODES, shopTraffic.requestsPerSecond];
   if (!store().world.object('services/default/shop')) return false;
   if (!rates.some((one) => one >= CLOUD_RATE) && !hasGrown)
     return { label: t('live-cloud.first', { rate: CLOUD_RATE }), run: () => sendToShop(CLOUD_RATE) };
@@ -92,10 +93,16 @@ const steps: Readonly<Record<LivePresetId, Step>> = {
 export const invitationOf = (preset: LivePresetId, actions: readonly ActionRecord[], language: Language) =>
   steps[preset](actions, language);
 
-/** The answer to a preset's question, if its invitation was the user's only action and went as described. */
+const isLowered = ({ kind, params, result }: ActionRecord): boolean =>
+  kind === 'load' && params['to'] === shopTraffic.requestsPerSecond && result?.outcome === 'done';
+
+/** The answer to a preset's question, if the user has only followed its invitation, and that went as described. */
 export function answerOf(preset: LivePresetId, actions: readonly ActionRecord[], language: Language): string | false {
   const t = translate('next', language);
-  const [action] = actions;
+  const [action, second] = actions;
+  const { machinesByRole } = store().world;
+  if (preset === 'live-cloud' && actions.length === 2 && stepOf(action!, 'registered') && isLowered(second!))
+    return t(machinesByRole.count('worker') > CLOUD_NODES ? 'live-cloud.waiting' : 'live-cloud.shrunk');
   if (actions.length !== 1 || action?.result?.outcome !== 'done') return false;
   if (preset === 'live-ha')
     return action.kind === 'stop' && action.count === 1 && isEtcd(action) && t('live-ha.answer');

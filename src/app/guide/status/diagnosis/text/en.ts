@@ -114,7 +114,11 @@ export const diagnosis = {
       title: "{{who}} can't start without a volume.",
       text: "The PersistentVolumeClaim `{{claim}}` doesn't exist or isn't bound. It needs a matching volume, or a StorageClass that can create one.",
     },
-    resources: { text: 'The scheduler counts resource requests, not actual use. Lower the requests or add a node.' },
+    resources: {
+      text: 'The scheduler counts resource requests, not actual use. Lower the requests or add a node.',
+      text_growing: 'Waiting pods can start once the new node is Ready.',
+      text_extended: "Pods can't share it, even while they're idle. Run fewer of them, or add a node that has it.",
+    },
     cordon: { text: 'Run `kubectl uncordon` on a node to allow new pods there.' },
     noNodes: {
       text: 'The cluster has no worker nodes. Add one, or restart the kubelet of a deleted node so that it registers again.',

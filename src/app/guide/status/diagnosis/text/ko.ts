@@ -116,7 +116,12 @@ export const diagnosis: Translation<typeof english> = {
       title: '{{who}}는 볼륨이 없어 시작할 수 없습니다.',
       text: '`{{claim}}` PVC가 없거나 바인딩되지 않았습니다. 조건에 맞는 볼륨이나, 볼륨을 만들 수 있는 스토리지클래스가 필요합니다.',
     },
-    resources: { text: '스케줄러는 실제 사용량이 아니라 리소스 요청을 계산합니다. 요청을 줄이거나 노드를 추가하세요.' },
+    resources: {
+      text: '스케줄러는 실제 사용량이 아니라 리소스 요청을 계산합니다. 요청을 줄이거나 노드를 추가하세요.',
+      text_growing: '새 노드가 Ready 상태가 되면 대기 중인 파드를 시작할 수 있습니다.',
+      text_extended:
+        '이 리소스는 쓰지 않는 동안에도 다른 파드와 나눠 쓸 수 없습니다. 파드 수를 줄이거나 이 리소스가 있는 노드를 추가하세요.',
+    },
     cordon: { text: '새 파드를 받을 노드에 `kubectl uncordon`을 실행하세요.' },
     noNodes: {
       text: '클러스터에 워커 노드가 없습니다. 노드를 추가하거나, 삭제한 노드의 kubelet을 재시작해 다시 등록하세요.',
