@@ -142,14 +142,8 @@ export const liveSetupOf = (fromUs: number, details: Partial<Details>): readonly
   ...setupOf(fromUs, { ...liveDetails, ...details }),
 ];
 
-/** kube-proxy has rules for a pod that has been Ready this long, so an Available Deployment can take requests. */
-const MIN_READY_SECONDS = 3;
-
 /** What adds the shop to a running cluster. Without DNS, it couldn't find its cart, so it doesn't call it. */
-export function addedShop(hasDns: boolean): { readonly behavior: Behavior; readonly manifest: string } {
-  const items = objectsOf(liveDetails).map(({ body }) =>
-    body.kind === 'Deployment' ? { ...body, spec: { ...body.spec, minReadySeconds: MIN_READY_SECONDS } } : body,
-  );
-  const manifest = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
-  return { behavior: hasDns ? shopBehavior : { ...shopBehavior, calls: [] }, manifest };
-}
+export const addedShop = (hasDns: boolean): { readonly behavior: Behavior; readonly manifest: string } => ({
+  behavior: hasDns ? shopBehavior : { ...shopBehavior, calls: [] },
+  manifest: JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objectsOf(liveDetails).map(({ body }) => body) }),
+});

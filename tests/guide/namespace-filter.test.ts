@@ -75,10 +75,15 @@ test("the guide leaves out another namespace's problem, but names a cause in it"
   expect(text).toContain('That is in the namespace `default`, which the filter hides.');
 });
 
-test('another cluster opens without the filter', async () => {
-  const { store, until } = cluster;
+test('the filter ends with its namespace, and with its cluster', async () => {
+  const { store, until, kubectl, wait } = cluster;
   const stop = watchNamespaceFilter(store);
   chooseNamespace(store, 'staging');
+  await kubectl('delete namespace staging --wait=false');
+  await wait(60);
+  expect(store.world.filter.namespace).toBe('');
+  expect((await statusOf(store)).facts.twins).toContain('shop');
+  chooseNamespace(store, 'default');
   store.start({ ...shop, seed: 'another' });
   await until(() => store.playback.getState().seed === 'another');
   expect(store.world.filter.namespace).toBe('');

@@ -106,7 +106,7 @@ test('each result leads to something new, and a second visit skips what was done
     markTried(again.store, [id]);
   }
   expect(labels.join('\n')).toMatch(/lose a zone\n.*outage\n.*YAML\n.*control plane.*\n.*cloud.*\n.*GPUs\nCapstone/);
-  expect(await again.offer()).toBeUndefined();
+  expect((await again.offer())?.label).toBe('Delete a pod');
   expect((await again.offer(true))?.label).toMatch(/^Capstone/);
 }, 60_000);
 
@@ -115,14 +115,32 @@ test.each([presetOf('one'), presetOf('minikube'), defaultTopology])(
   async (topology) => {
     const { store, status, wait, until } = await open(freshSession('1', topology));
     expect((await status()).facts.canAddShop).toBe(true);
-    addShop();
+    void addShop();
     for (let second = 0; second < 45; second++) await wait(1);
     const { facts, headline } = await status();
     expect(facts).toMatchObject({ canAddShop: false, users: 'served', pods: { ready: 5, total: 5 } });
     expect(headline.title).toMatch(/^5 new pods were serving/);
+    expect((await status()).status.earlier).toEqual([]);
     expect(store.tallies.between(0, Infinity).filter(({ failed }) => failed > 0)).toEqual([]);
     void store.branches.undo();
     await until(() => store.playback.getState().ghosts.length > 0);
     expect(store.session.file.commands).toEqual([]);
   },
 );
+
+test('more pods than fit are offered a node, and a release among them is not called stuck', async () => {
+  const { kubectl, wait, status } = await open(shop);
+  await kubectl('scale deployment/shop --replicas=20');
+  await wait(30);
+  await kubectl('set image deployment/shop shop=nginx:1.28');
+  for (let second = 0; second < 60; second += 3) {
+    await wait(3);
+    expect(JSON.stringify(await status().then(({ headline, blocks }) => [headline, blocks]))).not.toMatch(/stuck|undo/);
+  }
+  const [add] = (await status()).blocks.flatMap((block) => (block.kind === 'actions' ? block.actions : []));
+  expect(add?.label).toBe('Add a node');
+  add!.run!();
+  await wait(0.1);
+  await wait(90);
+  expect((await status()).facts.pods).toEqual({ ready: 22, total: 22 });
+}, 60_000);

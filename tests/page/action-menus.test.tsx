@@ -1,4 +1,6 @@
+import { fireEvent } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { click, find, inspector, press, shows } from '../harness/app/find.ts';
 
@@ -32,4 +34,15 @@ test("a workload's menu releases a new version, and refuses an image that isn't 
   await app.user.type(image, 'nginx:1.29{Enter}');
   await app.advanceBy(60_000);
   await shows('kubectl sets the image to nginx:1.29');
+});
+
+test("the second click on a dialog's button doesn't land on the stage", async () => {
+  await openApp({ hash: '#start=demo@1.37' });
+  await press('Actions for shop');
+  await click('menuitem', /^Release a new version/);
+  await press('Cancel');
+  const node = await find('group', 'node-1');
+  fireEvent.click(node, { detail: 2 });
+  fireEvent.doubleClick(node, { detail: 2 });
+  expect([store().view.getState().name, store().selection.getState().selected]).toEqual(['cluster', null]);
 });

@@ -14,7 +14,8 @@ interface Container {
   readonly image: string;
 }
 
-const IMAGE = new RegExp(`^${IMAGE_PATTERN}$`);
+/** A version by itself would be taken for the name of an image. */
+const IMAGE = new RegExp(`^(?!v?[\\d.]+$)${IMAGE_PATTERN}$`);
 
 /** Asks for the new images of a workload's containers, and runs `kubectl set image`. */
 export function ReleaseDialog({ onClose }: { readonly onClose: () => void }) {
@@ -31,6 +32,7 @@ export function ReleaseDialog({ onClose }: { readonly onClose: () => void }) {
   const changed = wanted.filter(({ image }, index) => image !== containers[index]!.image);
   const isValid = wanted.every(({ image }) => IMAGE.test(image));
   const line = isValid && changed.length > 0 ? setImageCommand(key, changed) : undefined;
+  const { namespace, name: workload } = splitObjectKey(key);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (line === undefined) return;
@@ -41,7 +43,7 @@ export function ReleaseDialog({ onClose }: { readonly onClose: () => void }) {
     <Dialog
       open
       onClose={onClose}
-      title={t('release.title', { name: splitObjectKey(key).name })}
+      title={t('release.title', { name: store().world.filter.labelOf(namespace, workload) })}
       text={t('release.text')}
     >
       <form className="release" onSubmit={submit}>

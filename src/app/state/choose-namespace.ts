@@ -1,5 +1,6 @@
 import { hasLesson } from './activity.ts';
 import { SCRIPTED } from './navigation.ts';
+import { isPast } from './playback.ts';
 import type { Store } from './store.ts';
 
 /** A lesson or a slide names what it shows, a storm counts every request, and a large cluster's pods are only counts. */
@@ -18,12 +19,20 @@ export function chooseNamespace(store: Store, namespace: string): void {
   if (selected?.kind === 'object' && !world.filter.shows(selected.key)) select(null);
 }
 
-/** Clears the filter when another cluster, a lesson or a slide opens. Returns a function that stops this. */
+/** Clears the filter when its namespace is deleted, or another cluster, a lesson or a slide opens. Returns a function that stops this. */
 export function watchNamespaceFilter(store: Store): () => void {
   const { playback, activity, deck, world } = store;
   const check = (): void => void (canFilter(store) || world.filter.set(''));
+  const namespaces = world.byResource.cell('namespaces');
+  // A replay starts without any namespaces, and the past may lie before this one.
+  const checkNamespace = (): void => {
+    const keys = namespaces.getState();
+    const isGone = keys.length > 0 && !keys.includes(`namespaces/${world.filter.namespace}`);
+    if (isGone && !isPast(playback.getState())) world.filter.set('');
+  };
   const stops = [
     playback.subscribe(({ seed }, before) => seed !== before.seed && world.filter.set('')),
+    namespaces.subscribe(checkNamespace),
     activity.state.subscribe(check),
     deck.state.subscribe(check),
   ];

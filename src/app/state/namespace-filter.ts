@@ -51,7 +51,7 @@ export class NamespaceFilter {
     return isClear || !isOwn(namespace) ? name : `${namespace}/${name}`;
   }
 
-  /** The namespaces to choose from, by name. The chosen one stays after it's deleted. */
+  /** The namespaces to choose from, by name. The chosen one is there even at a time when it didn't exist. */
   get choices(): readonly string[] {
     const names = this.byResource.keys('namespaces').map((key) => splitObjectKey(key).name);
     return [...new Set([...names.filter(isOwn), this.namespace])].filter(Boolean).sort();

@@ -1,5 +1,5 @@
 import { Dialog as Radix } from 'radix-ui';
-import type { ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { AboveDialogs } from './above-dialogs.ts';
 import { IconButton } from './Button.tsx';
 import { Icon } from './Icon.tsx';
@@ -20,9 +20,21 @@ export interface DialogProps {
   readonly closeLabel?: string;
 }
 
+const DOUBLE_CLICK_MS = 500;
+
+/** Keeps the rest of a double click on a dialog's button from landing on whatever was behind the dialog. */
+function dropSecondClick(): void {
+  const stop = new AbortController();
+  const drop = (event: UIEvent): void => void (event.detail > 1 && event.stopPropagation());
+  for (const type of ['click', 'dblclick'] as const)
+    addEventListener(type, drop, { capture: true, signal: stop.signal });
+  setTimeout(() => stop.abort(), DOUBLE_CLICK_MS);
+}
+
 export function Dialog(props: DialogProps) {
   const { open, onClose, onEscape, title, text, children, wide = false, className = '', closeLabel } = props;
   useOverlay(openDialogs, open, onClose);
+  useEffect(() => (open ? dropSecondClick : undefined), [open]);
   return (
     <Radix.Root open={open} onOpenChange={(next) => next || onClose()}>
       <Radix.Portal>

@@ -42,7 +42,7 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
     case 'actions':
       return (
         <div className="guide__actions" data-minor={block.isMinor}>
-          {block.actions.map(actionButton)}
+          {block.actions.map((action) => actionButton(action))}
           {block.more?.[0] && <MoreActions actions={block.more} />}
         </div>
       );
@@ -56,7 +56,7 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
           data-pinned={block.isPinned}
         >
           <p aria-hidden="true">{block.label}</p>
-          {block.actions.map(actionButton)}
+          {block.actions.map((action) => actionButton(action, block.isPinned))}
         </div>
       );
     case 'verdict':
@@ -66,13 +66,14 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
   }
 }
 
-const actionButton = ({ label, run, primary, focus, prefetch }: Action) => (
+/** With `isOnce`, the second click of a double click does nothing. */
+const actionButton = ({ label, run, primary, focus, prefetch }: Action, isOnce = primary) => (
   <Button
     key={label}
     look={primary ? 'primary' : 'plain'}
     disabled={!run}
     data-focus={focus || undefined}
-    onClick={() => run?.()}
+    onClick={({ detail }) => (isOnce && detail > 1) || run?.()}
     {...(prefetch && whenNear(prefetch))}
   >
     {label}

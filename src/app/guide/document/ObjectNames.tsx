@@ -23,7 +23,7 @@ const RESOURCES = [
 ];
 
 /** A name in quotes, or one with a hyphen such as node-2. A plain word could be an ordinary noun. */
-const NAME = /("[a-z][a-z0-9.-]*"|\b[a-z][a-z0-9]*(?:-[a-z0-9]+)+\b)/;
+const NAME = /("[a-z][a-z0-9.-]*"|\([a-z][a-z0-9]*(?:-[a-z0-9]+)+\)|\b[a-z][a-z0-9]*(?:-[a-z0-9]+)+\b)/;
 
 /** The key of the user's object with this name. The text before the name may say which kind it is. */
 function keyOf(name: string, before: string): string | undefined {
@@ -69,7 +69,7 @@ export const withObjectNames = (text: string): ReactNode =>
     index % 2 === 0 ? (
       part
     ) : (
-      <ObjectName key={index} name={part.replaceAll('"', '')} before={parts[index - 1]!}>
+      <ObjectName key={index} name={part.replace(/["()]/g, '')} before={parts[index - 1]!}>
         {part}
       </ObjectName>
     ),

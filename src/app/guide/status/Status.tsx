@@ -237,7 +237,7 @@ function promptOf({ topic }: ChosenStatus, facts: StatusFacts, canDrag: boolean,
   const button = (action: Action): Block => ({ kind: 'actions', actions: [{ ...action, primary: true }] });
   if (topic === 'opening' && preset) return compact(invitationOf(preset, actions, language)).map(button);
   if (topic === 'summary' && facts.canAddShop)
-    return [button({ label: translate('next', language)('addShop'), run: addShop })];
+    return [button({ label: translate('next', language)('addShop'), run: () => void addShop() })];
   if (topic === 'opening') {
     const run = (): void => {
       navigate({ view: 'cluster' });

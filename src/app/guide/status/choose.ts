@@ -49,13 +49,18 @@ export interface Picked {
   readonly problem?: string;
 }
 
+const SAME_GESTURE_US = 2_000_000;
+
 const isAboutLoad = (action: ActionRecord | undefined): boolean => /^(load|autoscale)$/.test(action?.kind ?? '');
 const isAboutNode = ({ kind }: ActionRecord): boolean => /^(node-failure|node-repair|add-node)$/.test(kind);
 const isAboutProcess = ({ kind }: ActionRecord): boolean => kind === 'stop' || kind === 'start';
 
-/** Whether it's a load that a slider only passed through on its way to the `next`. */
-const isPassedValue = (action: ActionRecord, next: ActionRecord | undefined): boolean =>
-  action.kind === 'load' && next?.kind === 'load' && !stepOf(action, 'timed-out') && !stepOf(action, 'rescaled');
+/** Whether it only led up to the `next` action: a load that a slider passed, or the behavior of a new app. */
+function isPassed(action: ActionRecord, next: ActionRecord | undefined): boolean {
+  if (action.params['standIn'] !== undefined)
+    return next?.kind === 'create' && next.atUs - action.atUs < SAME_GESTURE_US;
+  return action.kind === 'load' && next?.kind === 'load' && !stepOf(action, 'timed-out') && !stepOf(action, 'rescaled');
+}
 
 /** In a class, an action on a node affects the pods of every student. */
 export const voiceFor = (
@@ -234,7 +239,7 @@ export function chooseStatus(
     ...headline,
     action,
     open: others.filter(({ result }) => !result),
-    earlier: others.filter((one) => one.result && !isPassedValue(one, actions[actions.indexOf(one) + 1])),
+    earlier: others.filter((one) => one.result && !isPassed(one, actions[actions.indexOf(one) + 1])),
     problem: offered,
     isOwnProblem: !!action && !!offered && action.kind !== 'fault' && concerns(offered, action),
     otherProblems: problems.filter(

@@ -9,7 +9,15 @@ import { readOutages } from '../../stage/failures/useOutage.ts';
 import { failingShare, RECENT_US, requestOutcomesOf, sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { shownTrips } from '../../stage/travel/travelers.ts';
 import { actionsOf, isJustImported } from '../../state/actions.ts';
-import { currentNamespace, isPast, isWorthSkipping, parseTime, viewUs, type Store } from '../../state/index.ts';
+import {
+  currentNamespace,
+  isPast,
+  isWorthSkipping,
+  parseTime,
+  splitObjectKey,
+  viewUs,
+  type Store,
+} from '../../state/index.ts';
 import { controllerTiming } from '../../state/timings.ts';
 import { mayBeChallenge } from './challenge.ts';
 import { forClass } from './class-facts.ts';
@@ -116,7 +124,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   const facts: StatusFacts = {
     ...given,
     cluster: isLoading ? 'loading' : isDemo ? 'demo' : 'other',
-    ...filterFacts(store, pods.total),
+    ...filterFacts(store, pods.total, actions),
     canAddShop: pods.total === 0 && world.filter.namespace === '' && canAddShop(store),
     preset: livePresetOf(file),
     nowUs,
@@ -231,8 +239,17 @@ function countPods({ world, largeCluster }: Store): StatusFacts['pods'] {
   };
 }
 
-function filterFacts({ world }: Store, shownPods: number): Pick<StatusFacts, 'filtered' | 'twins'> {
-  const { namespace, twins } = world.filter;
+function filterFacts(
+  { world }: Store,
+  shownPods: number,
+  actions: readonly ActionRecord[],
+): Pick<StatusFacts, 'filtered' | 'twins'> {
+  const { namespace } = world.filter;
+  // A deleted workload's results must not seem to be about the one that is left.
+  const hasTwin = (key: string): boolean =>
+    /^deployments\/(?!default\/)/.test(key) && !!world.object(`deployments/default/${splitObjectKey(key).name}`);
+  const gone = actions.flatMap(({ subjects }) => subjects.filter(hasTwin).map((key) => splitObjectKey(key).name));
+  const twins = new Set([...world.filter.twins, ...gone]);
   const hiddenPods = world.ownPods.count('') + world.pendingPods.count('') - shownPods;
   return { twins, filtered: namespace === '' ? undefined : { namespace, hiddenPods } };
 }

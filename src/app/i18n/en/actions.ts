@@ -38,7 +38,7 @@ export const actions = {
     title: 'Release a new version of {{name}}',
     text: "Enter the new version's image. To see a rollout fail, use a tag that doesn't exist, such as nginx:oops.",
     image: 'Image of the container {{name}} (now {{image}})',
-    invalid: 'Enter an image without spaces, such as nginx:1.28.',
+    invalid: 'Enter an image without spaces: its name and its tag, such as nginx:1.28.',
     same: 'This is the current image. Change its tag, the part after the colon.',
     run: 'Release',
     cancel: 'Cancel',

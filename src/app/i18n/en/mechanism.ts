@@ -2,6 +2,7 @@
 export const mechanism = {
   desiredState: 'Desired state',
   noWorkloads: 'No workloads yet',
+  noneInNamespace: 'No workloads in this namespace',
   moreWorkloads: '+ {{count}} more. Open the App view.',
   ready: '{{ready}} of {{desired}} ready',
   completed: '{{ready}} of {{desired}} completed',

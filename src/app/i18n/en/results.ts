@@ -23,6 +23,8 @@ export const results = {
   rollout: 'The rollout finished after {{time}}.',
   rollback: 'The rollback finished after {{time}}.',
   rounds: 'It replaced the pods gradually, not all at once.',
+  stoppedEarly:
+    'An old pod can stop before every node has stopped sending it requests. A `preStop` hook can delay that.',
   oldPodsKept: 'The pods of that revision were still running, so none had to be created.',
   cordoned: '{{name}} was cordoned.',
   cordoned_many: '{{name}} were cordoned.',

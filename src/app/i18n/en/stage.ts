@@ -206,6 +206,7 @@ export const stage = {
   moreNodes_one: '+ {{count}} more node',
   moreNodes_other: '+ {{count}} more nodes',
   noPods: 'No pods',
+  hiddenPods: '{{count}} hidden',
   morePods: '+{{count}} more pods',
   showMore: 'Show more below',
   waiting: '{{count}} unscheduled',

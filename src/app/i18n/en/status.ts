@@ -23,6 +23,7 @@ export const status = {
     hides_other: 'Only the namespace `{{namespace}}` is shown. {{count}} of your pods are hidden.',
     elsewhere: 'This action is in the namespace `{{namespace}}`, which the filter hides.',
     empty: 'No pods are running in {{namespace}}.',
+    nothing: 'This view has nothing to show in the namespace {{namespace}}.',
     showAll: 'Show all namespaces',
   },
   allReady: {

@@ -40,7 +40,7 @@ export const actions: Translation<typeof english> = {
     title: '{{name}}의 새 버전 배포',
     text: '새 버전의 이미지를 입력하세요. 롤아웃이 실패하는 모습을 보려면 nginx:oops처럼 없는 태그를 쓰세요.',
     image: '{{name}} 컨테이너의 이미지(현재 {{image}})',
-    invalid: 'nginx:1.28처럼 공백 없는 이미지를 입력하세요.',
+    invalid: 'nginx:1.28처럼 이미지의 이름과 태그를 공백 없이 입력하세요.',
     same: '현재 이미지와 같습니다. 콜론 뒤의 태그를 바꾸세요.',
     run: '배포',
     cancel: '취소',

@@ -4,6 +4,7 @@ import type { Translation } from '../translation.ts';
 export const mechanism: Translation<typeof english> = {
   desiredState: '의도한 상태',
   noWorkloads: '아직 워크로드 없음',
+  noneInNamespace: '이 네임스페이스에는 워크로드 없음',
   moreWorkloads: '외 {{count}}개. 앱 보기에서 모두 확인하세요.',
   ready: '{{desired}}개 중 {{ready}}개 Ready',
   completed: '{{desired}}개 중 {{ready}}개 완료',

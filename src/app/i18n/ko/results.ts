@@ -25,6 +25,8 @@ export const results: Translation<typeof english> = {
   rollout: '롤아웃이 {{time}} 만에 끝났습니다.',
   rollback: '롤백이 {{time}} 만에 끝났습니다.',
   rounds: '파드를 한꺼번에 바꾸지 않고 차례로 교체했습니다.',
+  stoppedEarly:
+    '노드가 아직 요청을 보내는 동안 이전 파드가 먼저 종료될 수 있습니다. `preStop` 훅으로 종료를 늦출 수 있습니다.',
   oldPodsKept: '그 리비전의 파드가 계속 실행 중이어서 새로 만들 필요가 없었습니다.',
   cordoned: '{{name}}을(를) 코든했습니다.',
   cordoned_many: '{{name}}을(를) 코든했습니다.',

@@ -220,6 +220,7 @@ export const stage: Translation<typeof english> = {
   moreNodes_one: '노드 {{count}}개 더',
   moreNodes_other: '노드 {{count}}개 더',
   noPods: '파드 없음',
+  hiddenPods: '{{count}}개 숨김',
   morePods: '파드 {{count}}개 더',
   showMore: '아래 내용 보기',
   waiting: '스케줄 대기 {{count}}개',

@@ -25,6 +25,7 @@ export const status: Translation<typeof english> = {
     hides_other: '`{{namespace}}` 네임스페이스만 표시합니다. 내 파드 {{count}}개는 숨겼습니다.',
     elsewhere: '이 작업의 대상은 필터로 숨긴 `{{namespace}}` 네임스페이스에 있습니다.',
     empty: '{{namespace}}에서 실행 중인 파드가 없습니다.',
+    nothing: '{{namespace}} 네임스페이스에는 이 보기에 표시할 것이 없습니다.',
     showAll: '모든 네임스페이스 표시',
   },
   allReady: {

@@ -1,6 +1,7 @@
 import type { SimulationCommand } from '../../../protocol/index.ts';
 import { freeName } from '../../state/free-name.ts';
 import { currentNamespace, splitObjectKey, store, type Target, voidsStorm } from '../../state/index.ts';
+import { addNodeStep } from '../../stage/interactions/changes/add-node.ts';
 import { autoscale, planAutoscale } from '../../stage/interactions/changes/autoscale.ts';
 import { loadSteps } from '../../stage/interactions/changes/load.ts';
 import { ownersOf } from '../../stage/pod-view.ts';
@@ -81,7 +82,7 @@ export const iconOf = (id: BuildActionId): IconName => icons[id];
 export function buildAction(id: BuildActionId, at?: Target): BuildAction | undefined {
   switch (id) {
     case 'node':
-      return node();
+      return addNodeStep();
     case 'deployment':
       return line(`kubectl create deployment ${free('deployments', 'web')} --image=nginx:1.27 --replicas=3`);
     case 'pod':
@@ -107,12 +108,6 @@ export function buildAction(id: BuildActionId, at?: Target): BuildAction | undef
     case 'networkpolicy':
       return networkPolicy(at);
   }
-}
-
-/** Adds a machine that joins the cluster automatically. */
-function node(): BuildAction {
-  const target = freeName(new Set(store().world.tables.machines.keys()), 'node', 1);
-  return { command: { type: 'fault', fault: 'add-node', target }, line: `fault add-node ${target}` };
 }
 
 /** Starts traffic to a Service, or doubles it. */

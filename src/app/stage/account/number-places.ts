@@ -49,7 +49,8 @@ function nodeRack({ layout }: Routes, machine: string, component: string): Rack 
   if (component === 'kube-proxy')
     return { x: rightOf(node) + 6, y: bottomOf(node) + (node.width < ROOMY_NODE ? 4 : -2), align: 1 };
   // A zone has its power button above its last node.
-  const right = layout.zones.length > 0 ? centerOf(node).x + NUMBER_WIDTH : rightOf(node) - 4;
+  const isLast = layout.zones.some(({ nodes }) => nodes.at(-1) === machine);
+  const right = isLast ? centerOf(node).x + NUMBER_WIDTH : rightOf(node) - 4;
   if (component === '' || !daemons || node.width < ROOMY_NODE) return { x: right, y: node.y - 9, align: 1 };
   return { x: node.x + daemons.x - 4, y: node.y + centerOf(daemons).y + 1, align: 0 };
 }
@@ -70,7 +71,8 @@ function rackOf(routes: Routes, actor: string): Rack | undefined {
   if (component === 'traffic' || component === 'you') return users && usersRack(users, compact);
   if (card && component === 'kubectl') return { x: card.x - 1, y: centerOf(card).y, align: 1 };
   const gap = servers[0]!.rect.y - (card ? bottomOf(card) : 0);
-  const onNode = nodeRack(routes, machine, component);
+  // A control plane's machine may have a node card too, but its components have their own.
+  const onNode = !/^(etcd|kube-(?!proxy)|cloud-|cluster-)/.test(component) && nodeRack(routes, machine, component);
   if (onNode) return onNode;
   if (card && isExternalEtcd(machine)) return underRight(card, 7);
   if (card && servers.length > 1) return replicaRack(card, component);

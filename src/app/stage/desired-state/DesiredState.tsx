@@ -54,8 +54,9 @@ interface DesiredStateProps extends Size {
 export const DesiredState = memo(function DesiredState(props: DesiredStateProps) {
   const { width, height, isBeside = false, spareHeight = 0 } = props;
   const { t } = useTexts('mechanism');
-  const shown = useStore(useAppStore().highlight, (state) => state.shown);
-  const selected = useStore(useAppStore().selection, (state) => state.selected?.key);
+  const { world, highlight, selection } = useAppStore();
+  const shown = useStore(highlight, (state) => state.shown);
+  const selected = useStore(selection, (state) => state.selected?.key);
   const [all, layers, { lines: current }] = [useWorkloads(), useContext(LayersContext), useContext(AttachmentsContext)];
   const lines = Math.max(1, Math.floor(height / LINE));
   const attachments = ({ key }: Workload) => current[key] ?? [];
@@ -77,7 +78,8 @@ export const DesiredState = memo(function DesiredState(props: DesiredStateProps)
   const subjectAt = workloads.findIndex(({ key }) => key === subject);
   const { ref, count, measure } = useOutOfSight(`${width} ${height} ${isTall} ${shape.join()}`, subjectAt);
   const hidden = count + all.length - workloads.length;
-  if (all.length === 0) return <p className="card__well">{t('noWorkloads')}</p>;
+  if (all.length === 0)
+    return <p className="card__well">{t(world.filter.namespace ? 'noneInNamespace' : 'noWorkloads')}</p>;
   const nameWidth = Math.min(Math.max(50, width - 174), Math.max(...workloads.map(({ label }) => textWidth(label))));
   return (
     <>

@@ -74,7 +74,10 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
         );
       })}
       {shown.length + hidden === 0 && node !== '' && !isConcealed && (
-        <span className="pod-field__empty" data-text={t('noPods')} />
+        <span
+          className="pod-field__empty"
+          data-text={t(all.length > 0 ? 'hiddenPods' : 'noPods', { count: all.length })}
+        />
       )}
       {hidden > 0 && <MorePods node={node} count={hidden} />}
       {exit && <EndpointStubs node={node} slots={slots} linesOf={linesOf} lost={lost === 'dead'} />}

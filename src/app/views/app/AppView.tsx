@@ -8,7 +8,7 @@ import { runScale } from '../../stage/interactions/scale.ts';
 import { replicasIn } from '../../stage/zone-replicas.ts';
 import { namespaceFlag, useLocked, type Store } from '../../state/index.ts';
 import { Button, Menu } from '../../ui/index.ts';
-import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
+import { Controls, EmptyNamespace, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import { callsFigure } from './calls/figure.ts';
@@ -122,11 +122,11 @@ export function AppView({ room }: ViewProps) {
   }, [json, store, scale, isLocked, language]);
   if (!figure)
     return (
-      <EmptyView text={t('empty')}>
+      <EmptyNamespace text={t('empty')}>
         <Button look="primary" onClick={() => kubectl('kubectl create deployment web --image=nginx:1.27 --replicas=3')}>
           {t('create')}
         </Button>
-      </EmptyView>
+      </EmptyNamespace>
     );
   return (
     <>

@@ -2,7 +2,7 @@ import { useMemo, useState, type FormEvent } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { Button, Select } from '../../ui/index.ts';
-import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
+import { Controls, EmptyNamespace, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { CONFIG_EXAMPLE, patchCommand, restartCommand } from './commands.ts';
 import { configFacts, configKeys, type ConfigFacts } from './config-facts.ts';
@@ -61,9 +61,9 @@ export function ConfigView({ room }: ViewProps) {
   const figure = useMemo(() => facts && configFigure(facts, world), [facts, world]);
   if (!facts || !figure)
     return (
-      <EmptyView text={t('config.empty')}>
+      <EmptyNamespace text={t('config.empty')}>
         <ExampleButton label={t('config.create')} manifest={CONFIG_EXAMPLE} />
-      </EmptyView>
+      </EmptyNamespace>
     );
   const restart = restartCommand(world, facts);
   return (

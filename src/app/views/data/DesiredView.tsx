@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
+import { Controls, EmptyNamespace, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
@@ -18,9 +18,9 @@ export function DesiredView({ room }: ViewProps) {
   const figure = useMemo(() => desiredViewFigure(snapshot), [snapshot]);
   if (!figure)
     return (
-      <EmptyView text={t('desired.empty')}>
+      <EmptyNamespace text={t('desired.empty')}>
         <ExampleButton label={t('desired.create')} manifest={CONFIG_EXAMPLE} />
-      </EmptyView>
+      </EmptyNamespace>
     );
   return (
     <>

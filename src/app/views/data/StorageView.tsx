@@ -3,7 +3,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { navigate } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
-import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
+import { Controls, EmptyNamespace, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { STORAGE_EXAMPLE, writeCommand } from './commands.ts';
 import { ExampleButton, ObjectSelect } from './DataControls.tsx';
@@ -20,9 +20,9 @@ export function StorageView({ room }: ViewProps) {
   const figure = useMemo(() => facts && storageFigure(facts, world), [facts, world]);
   if (!facts || !figure)
     return world.byResource.count('storageclasses') > 0 ? (
-      <EmptyView text={t('storage.empty')}>
+      <EmptyNamespace text={t('storage.empty')}>
         <ExampleButton label={t('storage.create')} manifest={STORAGE_EXAMPLE} />
-      </EmptyView>
+      </EmptyNamespace>
     ) : (
       <EmptyView text={t('storage.noClass')}>
         <Button onClick={() => navigate({ dialog: 'topology' })}>{t('storage.edit')}</Button>

@@ -1,8 +1,10 @@
 import { createContext, useContext, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { Select, type SelectOption } from '../../ui/index.ts';
+import { Button, Select, type SelectOption } from '../../ui/index.ts';
 import type { Room } from './model.ts';
+import { useTexts } from '../../i18n/index.ts';
+import { chooseNamespace } from '../../state/choose-namespace.ts';
 
 export interface ViewProps {
   readonly room: Room;
@@ -37,5 +39,18 @@ export function EmptyView({ text, children }: { readonly text: string; readonly 
       <p>{text}</p>
       {children}
     </div>
+  );
+}
+
+/** An `EmptyView` of objects that are in namespaces. Its example would be created out of sight while the filter is on. */
+export function EmptyNamespace(props: Parameters<typeof EmptyView>[0]) {
+  const { t } = useTexts('status');
+  const store = useAppStore();
+  const { namespace } = store.world.filter;
+  if (namespace === '') return <EmptyView {...props} />;
+  return (
+    <EmptyView text={t('filter.nothing', { namespace })}>
+      <Button onClick={() => chooseNamespace(store, '')}>{t('filter.showAll')}</Button>
+    </EmptyView>
   );
 }

@@ -6,7 +6,7 @@ import { useSliderGesture } from '../../registry/components/use-slider-gesture.t
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { store, useLocked, voidsStorm } from '../../state/index.ts';
 import { Button, Slider } from '../../ui/index.ts';
-import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
+import { Controls, EmptyNamespace, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
@@ -40,11 +40,11 @@ export function HistoryView({ room }: ViewProps) {
   }, [snapshot.world, snapshot.period, facts, isWhole, isUnfolded, t]);
   if (!facts || !figure)
     return (
-      <EmptyView text={t('empty')}>
+      <EmptyNamespace text={t('empty')}>
         <Button onClick={() => kubectl('kubectl create deployment web --image=nginx --replicas=3')}>
           {t('create')}
         </Button>
-      </EmptyView>
+      </EmptyNamespace>
     );
   const key = keyOf(facts.workload);
   if (key !== kept) setKept(key);

@@ -6,7 +6,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isRouter } from '../../registry/routing/status.ts';
 import { refersTo, store } from '../../state/index.ts';
 import { Button, Select } from '../../ui/index.ts';
-import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
+import { Controls, EmptyNamespace, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import type { Figure } from '../drawing/model.ts';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
@@ -135,9 +135,9 @@ function Network({ room }: ViewProps) {
       ) : figure ? (
         <FittedPicture figure={figure} room={room} />
       ) : (
-        <EmptyView text={t('empty')}>
+        <EmptyNamespace text={t('empty')}>
           <Button onClick={() => void createExample()}>{t('createExample')}</Button>
-        </EmptyView>
+        </EmptyNamespace>
       )}
     </>
   );

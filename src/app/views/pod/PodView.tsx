@@ -6,7 +6,7 @@ import { fault, kubectl } from '../../stage/interactions/actions.ts';
 import { shortPodName } from '../../stage/pod-view.ts';
 import { useLocked } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
-import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
+import { Controls, EmptyNamespace, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
@@ -36,9 +36,9 @@ export function PodView({ room }: ViewProps) {
         <Button onClick={() => store.navigate({ view: 'cluster' })}>{t('toCluster')}</Button>
       </EmptyView>
     ) : (
-      <EmptyView text={t('empty')}>
+      <EmptyNamespace text={t('empty')}>
         <Button onClick={() => kubectl('kubectl run web --image=nginx')}>{t('create')}</Button>
-      </EmptyView>
+      </EmptyNamespace>
     );
   const key = keyOf(facts.pod);
   if (key !== kept) setKept(key);

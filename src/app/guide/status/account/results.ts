@@ -132,13 +132,14 @@ function nodeSentences(telling: Telling): Sentences {
 }
 
 /** Tells a process's start apart from the wait for a Lease, which takes much longer. */
-function startSentences({ action, voice, t, timeOf }: Telling): Sentences {
+function startSentences({ action, result, voice, t, timeOf }: Telling): Sentences {
   const name = faultTargetOf(action, voice);
   if (action.steps.length <= 1) return [t('running', { name })];
   if (stepOf(action, 'candidate')) return [t('working', { name }), t('waitedForLease')];
   const elections = action.steps.filter(({ kind, params }) => kind === 'leader' && params['controller'] !== 'etcd');
   if (!stepOf(action, 'serving') || elections.length === 0) return [t('working', { name })];
-  return [t('working', { name, ...timeOf('serving') }), elections.length > 1 && t('leadersBack')];
+  const isLater = result.atUs - stepOf(action, 'serving')!.atUs > 1_000_000;
+  return [t('working', { name, ...timeOf('serving') }), elections.length > 1 && isLater && t('leadersBack')];
 }
 
 function processSentences(telling: Telling): Sentences {
@@ -195,6 +196,13 @@ function ownSentences(telling: Telling): Sentences {
   return [...podSentences(telling), ...unreplacedSentences(telling)];
 }
 
+/** Whether a rollout finished, and had a new pod in the Service before it deleted an old one. */
+const isSmoothRollout = (action: ActionRecord): boolean =>
+  action.kind === 'rollout' &&
+  action.result?.outcome === 'done' &&
+  !stepOf(action, 'stuck') &&
+  (stepOf(action, 'listed')?.atUs ?? Infinity) - (stepOf(action, 'deleted')?.atUs ?? -Infinity) < 1_000_000;
+
 /** The sentences of an action's result, the headline first. `attempt` is the user's try to lose no requests in it. */
 export function resultSentences(action: ActionRecord, result: ActionResult, voice: Voice, attempt?: Attempt): string[] {
   const about = { name: subjectOf(action, voice), time: timeInWords(result.atUs - action.atUs, voice) };
@@ -210,5 +218,10 @@ export function resultSentences(action: ActionRecord, result: ActionResult, voic
   const context = isShared && !stepOf(action, 'caught-up') ? 'shared' : undefined;
   const added = stepOf(action, 'requested') && stepOf(action, 'registered');
   const growth = added && t('grown', { nodes: nodesIn(added.objects, voice) });
-  return compact(...ownSentences(telling), growth, failed > 0 && t('meanwhile', { count: failed, context }));
+  return compact(
+    ...ownSentences(telling),
+    growth,
+    failed > 0 && t('meanwhile', { count: failed, context }),
+    failed > 0 && !isShared && isSmoothRollout(action) && t('stoppedEarly'),
+  );
 }

@@ -41,6 +41,8 @@ export interface Explanation {
   /** The key of a pod whose failing call is a guess. */
   readonly guesser?: string | undefined;
   readonly view: { readonly name: ViewName; readonly subject: string | undefined };
+  /** Whether another node like the first one would have room for its pods. */
+  readonly needsNode?: boolean;
   readonly lesson: string;
   readonly isQuiet: boolean;
   /** Whether a real cluster may not have it. The offer of a stand-in then says why. */
@@ -66,15 +68,25 @@ type Words = Pick<Explanation, 'title' | 'text'>;
 const textOf = (language: Language, key: string, values: object = {}): string =>
   translate('diagnosis', language)(key as 'others', { ...values });
 
-/** The cluster autoscaler's latest decision about a pod. */
-const autoscalerMark = (key: string, { store, facts }: Context) =>
-  store.marks
-    .about(key)
-    .findLast(({ method, atUs }) => method.startsWith('cluster-autoscaler.') && atUs <= facts.nowUs);
+/** The cluster autoscaler's latest decision about the first of the pods for which it has made one. */
+const autoscalerMark = ({ keys }: Problem, { store, facts }: Context) =>
+  keys
+    .map((key) =>
+      store.marks
+        .about(key)
+        .findLast(({ method, atUs }) => method.startsWith('cluster-autoscaler.') && atUs <= facts.nowUs),
+    )
+    .find(Boolean);
 
 /** The extended resource, such as a GPU, that the scheduler found too little of. */
 const extendedIn = (message: string | undefined): string | undefined =>
   parseSchedulerMessage(message).reasons.find(({ resource }) => resource?.includes('/'))?.resource;
+
+function fitsEmptyNode({ pod, detail }: PodSigns, { store: { world } }: Context): boolean {
+  const room = world.object(`nodes/${world.machinesByRole.keys('worker')[0]}`)?.node?.allocatable;
+  const { cpuMillicores, memoryBytes } = pod.pod!.requests;
+  return !extendedIn(detail) && !!room && cpuMillicores <= room.cpuMillicores && memoryBytes <= room.memoryBytes;
+}
 
 /** Which variant of a cause's text applies. */
 function variantOf(problem: Problem, context: Context): string | undefined {
@@ -84,7 +96,7 @@ function variantOf(problem: Problem, context: Context): string | undefined {
   const { stop } = signs as Partial<RequestSigns>;
   const variants: Partial<Record<CauseId, unknown>> = {
     resources:
-      autoscalerMark(signs.key, context)?.method === 'cluster-autoscaler.scaled-up'
+      autoscalerMark(problem, context)?.method === 'cluster-autoscaler.scaled-up'
         ? 'growing'
         : extendedIn(signs.detail) && 'extended',
     proxyDown: values['proxy'] === 'running' && 'cut',
@@ -109,7 +121,8 @@ function variantOf(problem: Problem, context: Context): string | undefined {
 }
 
 /** The scheduler's reasons, and what the cluster autoscaler is doing about them. */
-function schedulingText({ obstacles, detail = '', key }: PodSigns, context: Context): string[] {
+function schedulingText(problem: Problem, context: Context): string[] {
+  const { obstacles, detail = '' } = problem.signs as PodSigns;
   if (!obstacles) return [];
   const { language } = context;
   const kinds = parseSchedulerMessage(detail).reasons.map(({ kind }) => kind);
@@ -120,7 +133,7 @@ function schedulingText({ obstacles, detail = '', key }: PodSigns, context: Cont
     const variant = what === 'resources' && extended ? 'extended' : undefined;
     return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes, extended, context: variant });
   });
-  const mark = autoscalerMark(key, context);
+  const mark = autoscalerMark(problem, context);
   return compact(...reasons, mark && whyText(language, mark.method, mark.params, mark));
 }
 
@@ -144,7 +157,7 @@ function wordsOf(problem: Problem, context: Context): Words {
   const isPending = cause.view === 'capacity' && cause.id !== 'contended';
   const stale = (phase !== undefined || cause.id === 'proxyDown') && servedByStaleRules(context.store, facts.nowUs);
   const sentences = compact(
-    ...(isPending ? schedulingText(signs as PodSigns, context) : []),
+    ...(isPending ? schedulingText(problem, context) : []),
     textOf(language, `cause.${cause.id}.text`, values),
     phase !== undefined && cause.id !== 'returning' && textOf(language, `${extent ? 'phases' : 'phase'}.${phase}`),
     !!stale && textOf(language, 'servedByStaleRules', { name: nameOf(stale) }),
@@ -257,6 +270,7 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
     edit: /^(targetPort|servicePort)$/.test(cause.id) ? signs.key : undefined,
     view: { name: cause.view, subject: subjectOf(root) },
     lesson: rollout?.resource === 'deployments' && cause.id === 'image' ? 'deployment' : cause.lesson,
+    needsNode: cause.id === 'resources' && fitsEmptyNode(signs as PodSigns, context),
     isQuiet: problem.isQuiet,
     isNodeFailure,
     isOutage,

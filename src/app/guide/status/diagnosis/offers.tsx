@@ -1,6 +1,10 @@
+import { usesKubeadm } from '../../../../protocol/index.ts';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
 import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
+import { addNodeStep } from '../../../stage/interactions/changes/add-node.ts';
+import { ownsCluster, runSteps } from '../../../stage/interactions/changes/steps.ts';
+import { actionsOf } from '../../../state/actions.ts';
 import { compact, type Action, type Block } from '../../document/model.ts';
 import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';
@@ -34,6 +38,13 @@ function editAction(key: string, language: Language): Action {
   };
 }
 
+/** Whether a node would join by itself, and none is about to. */
+function canAddNode(): boolean {
+  const { topology, world } = store();
+  const isJoining = actionsOf(world).some(({ kind, result }) => kind === 'add-node' && !result);
+  return ownsCluster() && !isJoining && !topology.getState()?.autoscaler && !usesKubeadm(topology.getState());
+}
+
 /** The commands, the view and the lesson for a problem. */
 export function offersOf(explanation: Explanation, { isPast }: StatusFacts, language: Language): Block[] {
   const views = translate('views', language);
@@ -41,6 +52,13 @@ export function offersOf(explanation: Explanation, { isPast }: StatusFacts, lang
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
     !!edit && !isPast && editAction(edit, language),
+    !!explanation.needsNode &&
+      !isPast &&
+      canAddNode() && {
+        label: translate('diagnosis', language)('addNode'),
+        primary: true,
+        run: () => void runSteps([addNodeStep()]),
+      },
     !!guesser &&
       !isPast &&
       allowsStandIns(store()) && {

@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { conditionOf, isReady, namespaceFlag, type World } from '../../../state/index.ts';
+import { conditionOf, isReady, namespaceFlag, nodeNameOf, type World } from '../../../state/index.ts';
 import { lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
 import { isLost } from '../../../state/objects.ts';
 import type { Problem } from './diagnose.ts';
@@ -31,6 +31,12 @@ function belongsTo(revision: ObjectRecord, pod: ObjectRecord): boolean {
   return hash !== undefined && revision.object.metadata.name!.endsWith(hash);
 }
 
+/** The resources of a revision's containers, for comparing. */
+function sizeOf({ object }: ObjectRecord): string {
+  const { containers = [] } = (object['spec'] ?? object['data']?.spec)?.template?.spec ?? {};
+  return JSON.stringify((containers as readonly { readonly resources?: object }[]).map(({ resources }) => resources));
+}
+
 function isRollingOut(workload: ObjectRecord): boolean {
   const { spec, status = {} } = workload.object;
   if (spec?.paused || spec?.updateStrategy?.type === 'OnDelete') return false;
@@ -42,18 +48,26 @@ function isRollingOut(workload: ObjectRecord): boolean {
 }
 
 /** The rollout that a problem holds up. Undefined if there is none, or no working revision to go back to. */
-export function stuckRolloutOf(world: World, { signs: { group }, keys, isQuiet }: Problem): StuckRollout | undefined {
+export function stuckRolloutOf(world: World, problem: Problem): StuckRollout | undefined {
+  const {
+    signs: { group },
+    keys,
+    isQuiet,
+    cause,
+  } = problem;
   const workload = world.object(group);
   if (isQuiet || !workload || !isRollingOut(workload)) return undefined;
   const [latest, ...earlier] = revisionsOf(world, workload);
   const isHeldUp = (one?: ObjectRecord) => one === workload || (one && belongsTo(latest!, one) && !isReady(one));
   if (!latest || !keys.some((key) => isHeldUp(world.object(key)))) return undefined;
-  const old = objectsOf(world, 'pods').filter(
-    (pod) => lineageOf(world, pod).at(-1) === group && !isLost(pod) && !belongsTo(latest, pod),
-  );
+  const pods = objectsOf(world, 'pods').filter((pod) => lineageOf(world, pod).at(-1) === group && !isLost(pod));
+  const old = pods.filter((pod) => !belongsTo(latest, pod));
   const oldPods = old.filter(isReady);
   const target = earlier.find((revision) => old.length === 0 || oldPods.some((pod) => belongsTo(revision, pod)));
   if (!target) return undefined;
+  // New pods of the same size as the old ones take their places, so the rollout goes on, and undoing it makes no room.
+  const hasRoom = pods.some((pod) => belongsTo(latest, pod) && nodeNameOf(pod) !== '');
+  if (cause.id === 'resources' && hasRoom && sizeOf(target) === sizeOf(latest)) return undefined;
   const { resource } = workload;
   const { name, namespace } = namesOf(workload);
   const to = target === earlier[0] ? '' : ` --to-revision=${numberOf(target)}`;

@@ -81,11 +81,15 @@ export function tryNext(facts: StatusFacts, language: Language, isSolved = false
   const tried = [...store().settings.getState().tried, ...triedIn(facts)];
   const isNew = ({ id }: MenuAction): boolean => !tried.includes(id);
   const elsewhere = offersElsewhere(facts, language);
+  const here = clusterOffers(facts, language);
+  // Someone who has done everything can repeat it in this cluster, or pick a lesson.
+  const isNewHere = ({ id }: MenuAction): boolean => !triedIn(facts).includes(id);
+  const lessons = menuActions('status').find(({ id }) => id === 'lessons');
   const isCalm = (users === 'none' || users === 'served') && actions.every(({ result }) => result);
   return (
     (isSolved && elsewhere.find(({ id }) => id === 'capstone')) ||
     (preset && invitationOf(preset, actions, language)) ||
-    (isCalm ? [...clusterOffers(facts, language), ...elsewhere].find(isNew) : undefined)
+    (isCalm ? ([...here, ...elsewhere].find(isNew) ?? here.find(isNewHere) ?? lessons) : undefined)
   );
 }
 

@@ -49,14 +49,14 @@ export const load = {
   cpu: 'CPU',
   memory: 'memory',
   hpa: {
-    noMetrics: "Your autoscaler is waiting for the pods' metrics from metrics-server.",
+    noMetrics: "The autoscaler (HPA) is waiting for the pods' metrics from metrics-server.",
     noServer:
-      "Your autoscaler is waiting for metrics. It needs metrics-server, which wasn't available when it last checked.",
+      "The autoscaler (HPA) is waiting for metrics. It needs metrics-server, which wasn't available when it last checked.",
     unready:
-      "Your autoscaler is waiting for metrics. It ignores the CPU use of new pods until they've been Ready for a while.",
-    noRequest: "Your autoscaler can't calculate a percentage, because a container has no resource request.",
-    percent: 'Your autoscaler measured {{measured}} of the requested {{metric}}, and its target is {{target}}.',
-    amount: 'Your autoscaler measured {{measured}} of {{metric}} per pod, and its target is {{target}}.',
+      "The autoscaler (HPA) is waiting for metrics. It ignores the CPU use of new pods until they've been Ready for a while.",
+    noRequest: "The autoscaler (HPA) can't calculate a percentage, because a container has no resource request.",
+    percent: 'The autoscaler (HPA) measured {{measured}} of the requested {{metric}}, and its target is {{target}}.',
+    amount: 'The autoscaler (HPA) measured {{measured}} of {{metric}} per pod, and its target is {{target}}.',
     up_one: 'It asked for {{count}} pod.',
     up_other: 'It asked for {{count}} pods.',
     down_one: 'It scaled down to {{count}} pod.',
