@@ -31,10 +31,17 @@ function belongsTo(revision: ObjectRecord, pod: ObjectRecord): boolean {
   return hash !== undefined && revision.object.metadata.name!.endsWith(hash);
 }
 
-/** The resources of a revision's containers, for comparing. */
+interface Container {
+  readonly resources?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+}
+
+/** The requests and limits of a revision's containers, in a form that can be compared. */
 function sizeOf({ object }: ObjectRecord): string {
-  const { containers = [] } = (object['spec'] ?? object['data']?.spec)?.template?.spec ?? {};
-  return JSON.stringify((containers as readonly { readonly resources?: object }[]).map(({ resources }) => resources));
+  const containers: readonly Container[] = (object['spec'] ?? object['data']?.spec)?.template?.spec.containers ?? [];
+  const amounts = containers.flatMap(({ resources = {} }) =>
+    Object.entries(resources).flatMap(([kind, all]) => Object.entries(all).map((one) => `${kind} ${one.join()}`)),
+  );
+  return amounts.sort().join();
 }
 
 function isRollingOut(workload: ObjectRecord): boolean {
