@@ -12,7 +12,7 @@ async function openUsers(): Promise<{ app: App; users: HTMLElement; strip: HTMLE
   return { app, users, strip: await find('slider', 'Recent requests', users) };
 }
 
-test("the users' card shows the request rate, and its strip starts when the run did", async () => {
+test("the users' card shows the request rate, and its strip starts with the first request", async () => {
   const { app, users, strip } = await openUsers();
   await shows('12 requests per second, none failing', users);
   await waitFor(() =>
@@ -20,7 +20,7 @@ test("the users' card shows the request rate, and its strip starts when the run 
   );
   strip.focus();
   await app.user.keyboard('{Home}');
-  await shows('00:00:00 – 00:00:02', await card());
+  await shows('00:00:24 – 00:00:26', await card());
 });
 
 test('after a node fails, the strip explains a failed and a successful request, and one can be followed', async () => {

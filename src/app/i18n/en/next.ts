@@ -9,7 +9,7 @@ export const next = {
   overload: 'Overload the shop',
   stop: 'Stop etcd, and see what still works',
   'live-zones': {
-    open: 'Open a bigger shop, and lose a zone',
+    open: 'Open a shop in 3 zones, and lose a zone',
     title: 'What happens when a whole zone fails?',
     text: 'A zone is a group of machines that can fail together, such as one data center. This shop has two nodes and two pods in each of three zones.',
     first: 'Power off {{zone}}',
