@@ -118,7 +118,7 @@ async function guideSources(tab: Tab): Promise<void> {
   await showsIn('Story', /2 of 9/);
   await click(tab, 'button', 'Leave the story');
   await click(tab, 'button', 'Power off node-2');
-  await showsIn('Cluster status', /0:00\s+node-2 loses power/);
+  await showsIn('Cluster status', /1\s*node-2 loses power/);
   expect(await complaints(tab)).toEqual([]);
 
   await open('#lesson=first-visit');

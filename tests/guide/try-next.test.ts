@@ -84,13 +84,17 @@ test('the GPU workload runs on a GPU node, until there are no GPUs left', async 
 
 test('each result leads to something new, and a second visit skips what was done', async () => {
   const { store, select, offer, run, kubectl, wait } = await open(shop);
-  await select('Delete a pod', 20);
-  await select(/^Power off node-\d/, 420);
+  await select('Delete a pod', 3);
+  expect((await select(/^Power off node-\d/, 420)).headline.title).toMatch(/^\d+ requests failed.$/);
   await select('Release a new version', 60);
-  await select('Release a broken version', 20);
-  expect(await offer()).toBeUndefined();
-  await kubectl('rollout undo deployment/shop');
+  const { fix } = (await select('Release a broken version', 20)).status.problem!;
+  expect([fix?.label, await offer()]).toEqual(['Roll back', undefined]);
+  fix!.run!();
+  await wait(0.1);
+  await kubectl('cordon -l kubernetes.io/hostname=node-2');
   await wait(60);
+  expect((await select('Bring node-2 back', 60)).headline.text).toContain('no new pods on a cordoned node');
+  await select('Uncordon node-2', 5);
   expect((await select('Overload the shop', 20)).status.load?.isStrained).toBe(true);
   await run({ type: 'traffic', service: 'shop', requestsPerSecond: 12 });
   await wait(40);
@@ -137,7 +141,7 @@ test('more pods than fit are offered a node, and a release among them is not cal
     await wait(3);
     expect(JSON.stringify(await status().then(({ headline, blocks }) => [headline, blocks]))).not.toMatch(/stuck|undo/);
   }
-  const [add] = (await status()).blocks.flatMap((block) => (block.kind === 'actions' ? block.actions : []));
+  const add = (await status()).status.problem?.fix;
   expect(add?.label).toBe('Add a node');
   add!.run!();
   await wait(0.1);

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { resourceOfKind } from '../../protocol/stage-subjects.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
+import { lastAction } from '../state/actions.ts';
 import type { World } from '../state/index.ts';
 import { useHasCloud, useIsCloudSubject } from './cloud/useCloud.ts';
 import { useHasOutage } from './failures/useOutage.ts';
@@ -74,7 +75,10 @@ export function useFold(workloads: number, height: number, drawn?: string): read
   const isPlayed = usePlayedCards() !== undefined;
   const isInStep = useStore(highlight, (state) => state.step?.some(needsCards) === true);
   const isNamed = isInStep || shown.some(needsCards);
-  const isSubject = isPlayed || isSelected || isTold || isBeingBuilt || isBroken || isNamed;
+  const isLastAction = useStore(playback, () => /^(stop|start)$/.test(lastAction(world)?.kind ?? ''));
+  const isReplicated = useStore(topology, (cluster) => (cluster?.controlPlane.replicas ?? 1) > 1);
+  const isSubject =
+    (isLastAction && isReplicated) || isPlayed || isSelected || isTold || isBeingBuilt || isBroken || isNamed;
   const situation = `${seed} ${step} ${height < LOW_STAGE} ${isSubject} ${drawn} ${shown.join()}`;
   const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));
   const isInTheWay = drawn !== undefined || isAboutCloud || isAboutResources(shown) || workloads >= MANY_WORKLOADS;

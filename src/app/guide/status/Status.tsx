@@ -18,8 +18,8 @@ import { filterBlocks } from './filtered.ts';
 import { describeDecision } from './news.ts';
 import { answerOf, invitationOf } from './next/invitations.ts';
 import { addShop } from './next/shop.ts';
-import { triedIn, tryNextBlock } from './next/try-next.ts';
-import { endingBlocks, endingOf, isSolved, resultBlocks, retryBlocks } from './next-steps.ts';
+import { triedIn, tryNext, tryNextBlock } from './next/try-next.ts';
+import { endingBlocks, endingOf, isSolved, resultBlocks, retryBlocks, challengeBlocks } from './next-steps.ts';
 import { lastRetry } from './retry.ts';
 import { useDiagnosis } from './useDiagnosis.ts';
 import { useFacts } from './useFacts.ts';
@@ -85,7 +85,7 @@ export function Status(props: StatusProps) {
     next:
       hurry ??
       skipAction(isLocked ? undefined : facts.wait, language) ??
-      (ending && menuActions('ending', ending).find(({ isNext }) => isNext)),
+      (ending && !isSolved(action, facts) ? menuActions('ending', ending).find(({ isNext }) => isNext) : undefined),
   };
   return <DocumentView document={document} />;
 }
@@ -128,6 +128,7 @@ function blocksOf(showing: Showing): Block[] {
     ...loadBlocks(status, hasPanels),
     ...(isStandInLater ? leading : [...standIns, ...leading]),
     otherActionsBlock('open', status.open, others),
+    ...(topic === 'action' && !facts.isPast ? challengeBlocks(action, facts, language) : []),
     ...(action ? stepBlocks(action, facts, language, status.eyebrow) : []),
     ...afterResult(showing),
     picked.action !== undefined && { kind: 'actions', isMinor: true, actions: [back] },
@@ -138,16 +139,23 @@ function blocksOf(showing: Showing): Block[] {
     view !== 'cluster' && !exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
     !!countdown && { kind: 'note', text: countdown },
     ...(hasPanels && !isFailure ? contributions('statusBlocks').flatMap((blocks) => blocks()) : []),
-    hasPanels && hasNext(status, facts) && tryNextBlock(facts, language, isSolved(action, facts)),
+    hasPanels && tryNextBlock(nextOf(showing), language),
     otherActionsBlock('earlier', status.earlier, others),
     hasPanels && !isBusy && (status.earlier.length === 0 || isFromLesson()) && menuOf(language),
   );
 }
 
-/** Whether there is nothing left to watch: the action has a result or is stuck, or an untouched cluster runs. */
-const hasNext = ({ action, topic }: ChosenStatus, { pods, retry }: StatusFacts): boolean =>
-  (!retry || retry.action !== undefined) &&
-  (action ? !!action.result || action.wait?.obstacle === 'unschedulable' : topic === 'summary' && pods.ready > 0);
+/** A problem's fix, or else something new once there is nothing left to watch. */
+function nextOf({ status: { action, topic, problem }, facts, language }: Showing): Action | undefined {
+  const { pods, retry } = facts;
+  if (topic === 'problem' && problem?.fix) return problem.fix;
+  const isOver = action
+    ? !!action.result || action.wait?.obstacle === 'unschedulable'
+    : topic === 'summary' && pods.ready > 0;
+  return isOver && (!retry || retry.action !== undefined)
+    ? tryNext(facts, language, isSolved(action, facts))
+    : undefined;
+}
 
 function afterResult({ status: { action, topic }, facts, language, onComparePlatforms }: Showing): Block[] {
   if (!action?.result || facts.isPast) return [];

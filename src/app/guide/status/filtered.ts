@@ -15,9 +15,12 @@ export function filterBlocks({ action }: ChosenStatus, { filtered }: StatusFacts
   const text = store().world.filter.shows(subject)
     ? t(count > 0 ? 'filter.hides' : 'filter.only', { namespace, count })
     : t('filter.elsewhere', { namespace: splitObjectKey(subject).namespace });
+  const waiting = action?.wait?.objects ?? [];
+  const isWaitHidden =
+    store().world.filter.shows(subject) && waiting.length > 0 && !waiting.some(store().world.filter.shows);
   const showAll = { label: t('filter.showAll'), run: () => chooseNamespace(store(), '') };
   return [
-    { kind: 'note', text },
+    { kind: 'note', text: isWaitHidden ? `${text} ${t('filter.waiting')}` : text },
     { kind: 'actions', isMinor: true, actions: [showAll] },
   ];
 }

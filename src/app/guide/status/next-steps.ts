@@ -56,7 +56,31 @@ export const isSolved = (action: ActionRecord | undefined, { retry }: StatusFact
   action!.requests?.failed === 0 &&
   action!.result!.unreplaced.length === 0;
 
-/** What the user can do after a node's failure. */
+/** The two ways back to before a node's failure, and the note that says what else they take back. */
+function rewindsOf(action: ActionRecord, facts: StatusFacts, language: Language) {
+  const t = translate('status', language);
+  const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
+  const failed = (action.requests?.failed ?? 0) + (attempt?.failedPreparing ?? 0);
+  const backUs = attempt?.atUs ?? firstFailureUs(action.atUs);
+  const goBack = (goal: 'zero' | 'pull') => () => void retryFrom(backUs, failed, goal);
+  const canRewind = action.result!.unreplaced.length === 0 && !store().session.isServed;
+  const hasChanges = facts.actions.some(({ id, atUs }) => id !== action.id && atUs >= backUs);
+  const note: Block = { kind: 'note', text: t('ending.takesBack', { time: clockText(backUs) }) };
+  return {
+    retry: canRewind && failed > 0 && { label: t('ending.retry'), primary: true, run: goBack('zero') },
+    pull: canRewind && stoppable().length > 0 && { label: t('ending.pull'), run: goBack('pull') },
+    note: hasChanges && note,
+  };
+}
+
+/** The challenge that follows a node's failure. It goes above the steps, which would push it out of sight. */
+export function challengeBlocks(action: ActionRecord | undefined, facts: StatusFacts, language: Language): Block[] {
+  if (!action || !endingOf(action)) return [];
+  const { retry, note } = rewindsOf(action, facts, language);
+  return retry ? compact<Block>({ kind: 'actions', actions: [retry] }, note) : [];
+}
+
+/** What else the user can do after a node's failure. */
 export function endingBlocks(
   action: ActionRecord,
   facts: StatusFacts,
@@ -66,13 +90,7 @@ export function endingBlocks(
   const t = translate('status', language);
   const ending = endingOf(action)!;
   const { unreplaced } = action.result!;
-  const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
-  const failed = (action.requests?.failed ?? 0) + (attempt?.failedPreparing ?? 0);
-  const backUs = attempt?.atUs ?? firstFailureUs(action.atUs);
-  const goBack = (goal: 'zero' | 'pull') => () => void retryFrom(backUs, failed, goal);
-  const canRewind = unreplaced.length === 0 && !store().session.isServed;
-  const retry = canRewind && failed > 0 && { label: t('ending.retry'), primary: true, run: goBack('zero') };
-  const pull = canRewind && stoppable().length > 0 && { label: t('ending.pull'), run: goBack('pull') };
+  const { retry, pull, note } = rewindsOf(action, facts, language);
   const moved = newNames(action, voiceFor(action, facts, language));
   const added = menuActions('ending', ending).filter(({ isNext }) => !isNext);
   const replay = watchAgain(action, language);
@@ -84,17 +102,15 @@ export function endingBlocks(
   // On a node that still runs, the taint could give a StatefulSet two pods with the same identity.
   const canTaint =
     store().world.get('machines', ending.node)?.powered === false && unreplaced.some(({ isStateful }) => isStateful);
-  const hasChanges = facts.actions.some(({ id, atUs }) => id !== action.id && atUs >= backUs);
   return compact<Block>(
     canTaint && { kind: 'command', line, run: () => store().offerLine(line, true) },
-    retry && { kind: 'actions', actions: [retry] },
     {
       kind: 'actions',
       isMinor: true,
       actions: compact<Action>(pull, replay, ...added.filter(({ isVisible }) => isVisible)),
       more,
     },
-    (retry || pull) && hasChanges && { kind: 'note', text: t('ending.takesBack', { time: clockText(backUs) }) },
+    pull && !retry && note,
     !!moved && { kind: 'note', text: moved },
   );
 }

@@ -21,6 +21,7 @@ export const status = {
     only: 'Only the namespace `{{namespace}}` is shown.',
     hides_one: 'Only the namespace `{{namespace}}` is shown. {{count}} of your pods is hidden.',
     hides_other: 'Only the namespace `{{namespace}}` is shown. {{count}} of your pods are hidden.',
+    waiting: 'This action waits for some of them.',
     elsewhere: 'This action is in the namespace `{{namespace}}`, which the filter hides.',
     empty: 'No pods are running in {{namespace}}.',
     nothing: 'This view has nothing to show in the namespace {{namespace}}.',

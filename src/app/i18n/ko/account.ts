@@ -5,7 +5,7 @@ export const account: Translation<typeof english> = {
   label: '일어난 일',
   after: '**{{time}} 뒤,** {{step}}',
   after_repeated: '**{{time}} 뒤부터** {{step}}',
-  instant: '0.1초 미만',
+  instant: '0.1초도 안 되는 시간',
   pods_one: '파드 {{count}}개',
   pods_other: '파드 {{count}}개',
   objects: '오브젝트 {{count}}개',

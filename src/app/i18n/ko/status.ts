@@ -23,6 +23,7 @@ export const status: Translation<typeof english> = {
     only: '`{{namespace}}` 네임스페이스만 표시합니다.',
     hides_one: '`{{namespace}}` 네임스페이스만 표시합니다. 내 파드 {{count}}개는 숨겼습니다.',
     hides_other: '`{{namespace}}` 네임스페이스만 표시합니다. 내 파드 {{count}}개는 숨겼습니다.',
+    waiting: '이 작업은 숨긴 파드를 기다리고 있습니다.',
     elsewhere: '이 작업의 대상은 필터로 숨긴 `{{namespace}}` 네임스페이스에 있습니다.',
     empty: '{{namespace}}에서 실행 중인 파드가 없습니다.',
     nothing: '{{namespace}} 네임스페이스에는 이 보기에 표시할 것이 없습니다.',

@@ -98,8 +98,9 @@ function drawHidden({ sheet, scale, facts }: Scene, { hidden }: Bin, space: Rect
   const box = { ...space, y: space.y + space.height - height, height: Math.max(1, height - 1) };
   sheet.shape('box', box, { fill: 'edge', radius: 4 });
   const at = { x: box.x + 7, y: box.y + Math.min(5, (height - 17) / 2), size: 12, maxWidth: box.width - 14 } as const;
-  if (height >= LABELED - 2)
-    sheet.text(translate('capacity')('hidden', { amount: amountText(hidden, facts.resource) }), at);
+  const values = { amount: amountText(hidden, facts.resource) };
+  const [long, short] = [translate('capacity')('hidden', values), translate('capacity')('hiddenShort', values)];
+  if (height >= LABELED - 2) sheet.text(sheet.widthOf(long, { size: 12 }) <= at.maxWidth ? long : short, at);
   return { ...space, height: space.height - height };
 }
 

@@ -122,7 +122,10 @@ function nodeSentences(telling: Telling): Sentences {
       ];
     default: {
       const kept = Number(action.params['pods']);
-      const pods = kept > 0 ? t('kept', { count: kept }) : t(count > 0 ? 'scheduled' : 'empty');
+      const pods =
+        kept > 0
+          ? t('kept', { count: kept })
+          : t(action.params['isCordoned'] ? 'cordonText' : count > 0 ? 'scheduled' : 'empty');
       return [
         stepOf(action, 'node-ready') ? t('returned', timeOf('node-ready')) : t('reported', timeOf('reported')),
         pods,

@@ -1,20 +1,22 @@
 // Says why requests fail or pods are in trouble. It loads with its text when `needsDiagnosis` first finds something.
 import type { Language } from '../../../i18n/index.ts';
 import { currentNamespace, store } from '../../../state/index.ts';
-import type { Block } from '../../document/model.ts';
+import type { Action, Block } from '../../document/model.ts';
 import { mayBeChallenge } from '../challenge.ts';
 import { isOthers } from '../class-facts.ts';
 import type { StatusFacts } from '../facts.ts';
 import { isOverloadEffect, loadStatus, type LoadStatus } from '../load/load-status.ts';
 import { diagnose, type Problem } from './diagnose.ts';
 import { explain, type Explanation } from './explain.ts';
-import { offersOf, showView } from './offers.tsx';
+import { fixOf, offersOf, showView } from './offers.tsx';
 
 /** A problem, with what the status needs to rank it and to show it. */
 export interface KnownProblem extends Explanation {
   readonly isOverloadEffect: boolean;
   /** Its commands, its view and its lesson. */
   readonly offers: readonly Block[];
+  /** What "Try next" offers. */
+  readonly fix?: Action | undefined;
   /** Whether a stand-in wouldn't fix it. Its offers then come before that of a stand-in. */
   readonly comesFirst: boolean;
   /** Opens its view. */
@@ -40,6 +42,7 @@ export async function diagnosisOf(facts: StatusFacts, language: Language): Promi
       ...one,
       isOverloadEffect: isOverloadEffect(one),
       offers: offersOf(one, facts, language),
+      fix: facts.isPast ? undefined : fixOf(one, language),
       comesFirst: !one.isOwnLimit && (one.cause !== 'image' || !!one.undo) && one.cause !== 'unknownImage',
       show: () => showView(one),
     }));

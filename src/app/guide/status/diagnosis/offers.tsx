@@ -2,6 +2,7 @@ import { usesKubeadm } from '../../../../protocol/index.ts';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
 import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
+import { kubectl } from '../../../stage/interactions/actions.ts';
 import { addNodeStep } from '../../../stage/interactions/changes/add-node.ts';
 import { ownsCluster, runSteps } from '../../../stage/interactions/changes/steps.ts';
 import { actionsOf } from '../../../state/actions.ts';
@@ -45,6 +46,13 @@ function canAddNode(): boolean {
   return ownsCluster() && !isJoining && !topology.getState()?.autoscaler && !usesKubeadm(topology.getState());
 }
 
+/** The change that ends a problem, if there is a plain one. Unlike a command, it leaves the guide on a phone's screen. */
+export function fixOf({ undo, needsNode }: Explanation, language: Language): Action | undefined {
+  const t = translate('next', language);
+  if (undo) return { label: t('rollBack'), run: () => kubectl(undo) };
+  return needsNode && canAddNode() ? { label: t('addNode'), run: () => void runSteps([addNodeStep()]) } : undefined;
+}
+
 /** The commands, the view and the lesson for a problem. */
 export function offersOf(explanation: Explanation, { isPast }: StatusFacts, language: Language): Block[] {
   const views = translate('views', language);
@@ -52,13 +60,6 @@ export function offersOf(explanation: Explanation, { isPast }: StatusFacts, lang
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
     !!edit && !isPast && editAction(edit, language),
-    !!explanation.needsNode &&
-      !isPast &&
-      canAddNode() && {
-        label: translate('diagnosis', language)('addNode'),
-        primary: true,
-        run: () => void runSteps([addNodeStep()]),
-      },
     !!guesser &&
       !isPast &&
       allowsStandIns(store()) && {

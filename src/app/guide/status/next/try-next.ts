@@ -31,6 +31,17 @@ function triedBy(action: ActionRecord): string | false {
 export const triedIn = ({ actions, preset }: StatusFacts): string[] =>
   compact(...actions.map(triedBy), actions.length > 0 && preset);
 
+/** The pods that cure an overload need room, so a node that the user took out comes back first. */
+function regainNode(language: Language): Omit<MenuAction, 'id'> | undefined {
+  const t = translate('next', language);
+  const { world } = store();
+  const nodes = world.machinesByRole.keys('worker').filter((node) => world.object(`nodes/${node}`));
+  const off = nodes.find((node) => !world.get('machines', node)!.powered);
+  if (off) return { label: t('powerOn', { node: off }), run: () => runFault({ fault: 'power-on', target: off }) };
+  const node = nodes.find((one) => world.object(`nodes/${one}`)!.object['spec']?.unschedulable);
+  return node ? { label: t('uncordon', { node }), run: () => kubectl(`kubectl uncordon ${node}`) } : undefined;
+}
+
 /** What can be done to the open cluster, simplest first. */
 function clusterOffers({ users }: StatusFacts, language: Language): MenuAction[] {
   const t = translate('next', language);
@@ -55,7 +66,11 @@ function clusterOffers({ users }: StatusFacts, language: Language): MenuAction[]
     !!node && { id: 'node-failure', label: t('powerOff', { node }), run: fault('power-off', node) },
     image === 'nginx:1.27' && { id: 'release', label: t('release'), run: release('1.28') },
     /^nginx:\d/.test(image) && { id: 'bad-release', label: t('badRelease'), run: release('oops') },
-    feelsLoad && rate > 0 && { id: 'overload', label: t('overload'), run: () => sendToShop(rate) },
+    feelsLoad &&
+      rate > 0 && {
+        id: 'overload',
+        ...(regainNode(language) ?? { label: t('overload'), run: () => sendToShop(rate) }),
+      },
     first && world.get('actors', etcd) && { id: 'stop', label: t('stop'), run: fault('stop', etcd) },
   );
 }
@@ -93,8 +108,5 @@ export function tryNext(facts: StatusFacts, language: Language, isSolved = false
   );
 }
 
-export function tryNextBlock(facts: StatusFacts, language: Language, isSolved = false): Block | undefined {
-  const next = tryNext(facts, language, isSolved);
-  const label = translate('next', language)('label');
-  return next && { kind: 'menu', isPinned: true, label, actions: [{ ...next, primary: isSolved }] };
-}
+export const tryNextBlock = (next: Action | undefined, language: Language): Block | undefined =>
+  next && { kind: 'menu', isPinned: true, label: translate('next', language)('label'), actions: [next] };

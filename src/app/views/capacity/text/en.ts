@@ -34,6 +34,7 @@ export const capacity = {
   unsized: '{{amount}} with no request',
   priority: 'priority {{value}}',
   hidden: 'Other namespaces {{amount}}',
+  hiddenShort: 'Hidden {{amount}}',
   noRequest: 'no request',
   limit: 'limit {{limit}}',
   using: 'using {{used}}',

@@ -37,6 +37,7 @@ export const capacity: Translation<typeof en> = {
   unsized: '요청 없는 파드 {{amount}}개',
   priority: '우선순위 {{value}}',
   hidden: '다른 네임스페이스 {{amount}}',
+  hiddenShort: '숨김 {{amount}}',
   noRequest: '요청 없음',
   limit: '제한 {{limit}}',
   using: '사용 {{used}}',

@@ -130,7 +130,8 @@ function follow(ledger: Ledger, action: Action, nodes: readonly string[], proces
   for (const stop of ledger.open((one) => one.kind === 'stop' && processes.some((own) => one.processes.has(own))))
     endOutage(ledger, stop, processes);
   const pods = all.flatMap((node) => ledger.objects.movableOn(node)).length;
-  action.params = { ...action.params, pods };
+  const isCordoned = all.length > 0 && all.every((node) => ledger.objects.get(`nodes/${node}`)?.spec?.unschedulable);
+  action.params = { ...action.params, pods, ...(isCordoned && { isCordoned }) };
   for (const node of all) {
     const kubelet = ledger.cluster.assembly.actors.get(`${node}/kubelet`);
     if (kubelet && !isUp(kubelet)) action.processes.add(kubelet);

@@ -13,6 +13,10 @@ const isHarmful = ({ kind, wasOverloaded }: Action): boolean => /^(node-failure|
 /** Whether it has done something that can fail a request, such as stopping a Ready pod. */
 const isRisky = ({ riskUs }: Action): boolean => riskUs > -Infinity;
 
+/** Whether `other` had its result before a node failed. The node explains the failed requests from then on. */
+const isOverBefore = (other: Action, { kind, atUs }: Action): boolean =>
+  kind === 'node-failure' && (other.result?.atUs ?? Infinity) <= atUs;
+
 export function countRequests(ledger: Ledger, { atUs, answered, failed, example }: TallyRecord): void {
   ledger.talliedUs = atUs;
   const risky = [...ledger.unclosed].filter(isRisky);
@@ -22,7 +26,7 @@ export function countRequests(ledger: Ledger, { atUs, answered, failed, example 
     const hasOtherCause = (): boolean =>
       ledger.open((other) => other !== action && isHarmful(other)).length > 0 ||
       action.hasRiskySuccessor ||
-      (!isRisky(action) && risky.length > 0) ||
+      (!isRisky(action) && risky.some((other) => !isOverBefore(other, action))) ||
       // Requests that were failing before the action aren't its effect.
       example.askedUs < action.atUs - QUIET_US / 2;
     action.requests = {

@@ -17,7 +17,6 @@ export const diagnosis = {
   },
   ownLimit: 'The cause may be a limit of Kubeglass.',
   edit: 'Edit {{name}}',
-  addNode: 'Add a node',
   chain: {
     title: '{{symptom}}, because {{because}}.',
     share: {

@@ -19,7 +19,6 @@ export const diagnosis: Translation<typeof english> = {
   },
   ownLimit: 'Kubeglass의 한계가 원인일 수 있습니다.',
   edit: '{{name}} 편집',
-  addNode: '노드 추가',
   chain: {
     title: '{{because}} {{symptom}}.',
     share: {
