@@ -125,7 +125,8 @@ test('zoom to a pod, drag a node to the tray, move with the keyboard, and power 
   await dragNodeToTray(page);
   await command(page, { type: 'fault', fault: 'power-on', target: 'node-1' });
   await page.getByRole('group', { name: 'node-1 (powered off)' }).waitFor({ state: 'detached' });
-  await page.getByRole('complementary', { name: 'Inspector' }).getByRole('button', { name: 'Close' }).click();
+  // An action on the stage puts the guide back in the inspector's place.
+  await page.getByRole('region', { name: 'Cluster status' }).waitFor();
   await moveWithKeyboard(page);
   await powerOffInFrame(page);
   expect(complaints).toEqual([]);
