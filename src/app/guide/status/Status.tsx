@@ -147,11 +147,10 @@ function blocksOf(showing: Showing): Block[] {
 
 /** A problem's fix, or else something new once there is nothing left to watch. */
 function nextOf({ status: { action, topic, problem }, facts, language }: Showing): Action | undefined {
-  const { pods, retry } = facts;
-  if (topic === 'problem' && problem?.fix) return problem.fix;
-  const isOver = action
-    ? !!action.result || action.wait?.obstacle === 'unschedulable'
-    : topic === 'summary' && pods.ready > 0;
+  const { pods, retry, preset, actions, isPast } = facts;
+  if (topic === 'problem')
+    return problem?.fix ?? (preset && !isPast ? invitationOf(preset, actions, language) || undefined : undefined);
+  const isOver = action ? !!action.result : topic === 'summary' && pods.ready > 0;
   return isOver && (!retry || retry.action !== undefined)
     ? tryNext(facts, language, isSolved(action, facts))
     : undefined;

@@ -105,3 +105,10 @@ describe.each([
     }
   });
 });
+
+test("a component's number stays at its card when the control plane's machine has a node card too", () => {
+  const workers = ['control-plane', 'node-1'].map((name) => ({ name, zone: 'zone-a' }));
+  const routes = routesFor(1_000, 620, { workers, machineCards: false });
+  const [number] = placeNumbers(routes, [[SCHEDULER]]);
+  expect(number!.y).toBeLessThan(routes.layout.servers[0]!.rect.y);
+});
