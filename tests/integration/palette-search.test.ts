@@ -71,7 +71,7 @@ describe.each<[Language, Language]>([
     ['라벨, 레이블', 'lesson lost-label', 'term label'],
     ['PDB', 'lesson stuck-drain'],
     ['kubeadm, 설치', 'preset bare'],
-    ['고가용성, HA', 'preset ha'],
+    ['고가용성, HA', 'preset live-ha'],
     ['nerdctl, 컨테이너 런타임', 'lesson nine-steps', 'term containerd'],
     ['ECS, 앤서블, 도커', 'lesson push-once'],
   ])('%s', (queries, ...expected) => {

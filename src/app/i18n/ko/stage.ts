@@ -249,7 +249,7 @@ export const stage: Translation<typeof english> = {
       pull: '받기 실패',
       crash: '크래시',
       config: '설정 오류',
-      memory: 'OOM',
+      memory: '메모리 초과',
       error: '오류',
       creating: '생성 중',
       init: '초기화 중',
