@@ -6,6 +6,7 @@ import { leaveActivity } from '../../../app/state/activity-switch.ts';
 import { when } from '../../../app/state/waiting.ts';
 import { enterLesson } from './activity.ts';
 import { concealEarly } from './conceal-early.ts';
+import { questionHash } from './question-hash.ts';
 
 /** The position in a lesson, which is restored after a reload. */
 export interface LessonPlace {
@@ -13,11 +14,21 @@ export interface LessonPlace {
   readonly lesson: string;
   /** The seed of its cluster. */
   readonly seed: string;
-  /** The lesson's revision. The position means nothing in another one, or if it was stored without one. */
+  /** The lesson's revision. The visits mean nothing in another one, or if they were stored without one. */
   readonly revision: string;
   readonly visits: readonly Visit[];
   /** The index of the submitted choice, by step ID. */
   readonly answers: Readonly<Record<string, number>>;
+  /** The ID of the latest step. Releases up to 664ef999 stored neither this nor `questions`. */
+  readonly step?: string | undefined;
+  /** The `questionHash` of each answered step. */
+  readonly questions?: readonly string[] | undefined;
+}
+
+export function placeOf(lesson: LoadedLesson, visits: readonly Visit[], answers: LessonPlace['answers']): LessonPlace {
+  const { key, session, revision, steps } = lesson;
+  const questions = steps.flatMap(({ id }, index) => (id in answers ? questionHash(lesson, index) : []));
+  return { lesson: key, seed: session.seed, revision, visits, answers, step: steps[visits.length - 1]?.id, questions };
 }
 
 const KEY = 'kubeglass.lesson';
@@ -34,7 +45,7 @@ const areVisits = (all: unknown): all is readonly Visit[] =>
 /** Returns undefined if the text names no lesson. A damaged or older position has no visits. */
 export function readPlace(text: string): LessonPlace | undefined {
   try {
-    const { lesson, seed, revision, visits, answers } = JSON.parse(text) as Partial<LessonPlace>;
+    const { lesson, seed, revision, visits, answers, step, questions } = JSON.parse(text) as Partial<LessonPlace>;
     if (typeof lesson !== 'string') return undefined;
     return {
       lesson,
@@ -42,6 +53,8 @@ export function readPlace(text: string): LessonPlace | undefined {
       revision: revision ?? '',
       visits: areVisits(visits) ? visits : [],
       answers: isObject(answers) ? answers : {},
+      step: typeof step === 'string' ? step : undefined,
+      questions: Array.isArray(questions) ? questions : undefined,
     };
   } catch {
     return undefined;

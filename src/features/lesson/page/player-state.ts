@@ -61,6 +61,8 @@ export interface PlayerState {
   readonly restarted: boolean;
   /** The step at which an unfinished lesson was opened again. */
   readonly continuedAt: number | undefined;
+  /** The step at which a lesson that has changed since the learner left it continued, in a new cluster. */
+  readonly updatedAt: number | undefined;
   /** The user opened another cluster. */
   readonly left: boolean;
 }
@@ -84,6 +86,7 @@ export const initialState: PlayerState = {
   answers: {},
   restarted: false,
   continuedAt: undefined,
+  updatedAt: undefined,
   left: false,
 };
 

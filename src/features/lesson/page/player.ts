@@ -7,18 +7,18 @@ import type { Action } from '../logic/schema.ts';
 import { fillAll } from '../logic/values.ts';
 import type { LoadedLesson } from './course/load.ts';
 import { mayWrite, isPast, isTerminalBusy, wordsOf, type PlaybackState, type Store } from '../../../app/state/index.ts';
-import { isClusterReady, isOvertaken, isUntouched } from './cluster-start.ts';
+import { isClusterReady, isOvertaken } from './cluster-start.ts';
 import { viewOf } from './cluster-view.ts';
 import { takeLinkedGoal } from './linked-goal.ts';
+import { Opening } from './opening.ts';
 import { performQuietly } from './perform.ts';
-import { keepPlace, placeIn, type LessonPlace } from './place.ts';
+import { keepPlace, placeOf, type LessonPlace } from './place.ts';
 import { feedbackOf, identityOf, initialState, stepStart, taskStart, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
 import { labelSession, StepSetup } from './step-setup.ts';
-import type { Unfinished } from './stored-unfinished.ts';
 import { loadChecklists } from './task-tests/load.ts';
 import type { TaskTests } from './task-tests/task-tests.ts';
-import { findUnfinished, isBegun, openUnfinished, recordUnfinished } from './unfinished.ts';
+import { recordUnfinished } from './unfinished.ts';
 
 /** An action gets this long to take effect. Then a task says what is missing. */
 const EFFECT_US = 12_000_000;
@@ -42,13 +42,13 @@ export class Player {
   private action: { readonly atUs: number; readonly changes: boolean } | undefined;
   private asksForCheck = false;
   private isRewinding = false;
-  /** The unfinished lesson whose cluster is being opened. */
-  private reopening: Unfinished | undefined;
+  private readonly opening: Opening;
   private tests: TaskTests | undefined;
 
   constructor(store: Store, lesson: LoadedLesson) {
     this.store = store;
     this.lesson = lesson;
+    this.opening = new Opening(store, this);
     this.setup = new StepSetup(store);
     this.speed = new LessonSpeed(store);
     this.playthrough = new Playthrough(lesson);
@@ -64,7 +64,8 @@ export class Player {
     // A link has loaded the cluster before its setup commands were known as such.
     this.store.countCommands();
     const isLinked = this.resume(takeLinkedGoal()) === 'resumed';
-    if (!isLinked) this.open();
+    // A player that begins again has released the clock.
+    if (!isLinked && this.opening.open() && this.step) this.speed.stepShown(this.playthrough);
     const stops = [this.store.playback.subscribe(() => this.update()), this.state.subscribe(() => this.keep())];
     stops.push(
       this.state.subscribe(() => this.conceal()),
@@ -75,36 +76,12 @@ export class Player {
     this.keep();
     this.update();
     return () => {
-      this.reopening = undefined;
+      this.opening.cancel();
       for (const stop of stops) stop();
       if (this.keepsPlace) keepPlace(undefined);
       this.tests?.close();
       this.speed.release();
     };
-  }
-
-  private open(): void {
-    const { store, lesson } = this;
-    const [unfinished, isFresh] = [findUnfinished(store, lesson), isUntouched(store, lesson.session)];
-    const place = placeIn(lesson, this.keepsPlace);
-    // After a link or a restore, the open cluster may have none of the learner's work.
-    const resumption = unfinished && (isFresh || !isBegun(store, lesson, place)) ? 'none' : this.resume(place);
-    if (resumption === 'resumed') return;
-    if (unfinished?.revision === lesson.revision) return void this.reopen(unfinished);
-    if (!isFresh || !isClusterReady(store, lesson.session)) this.startOver();
-    // A player that begins again has released the clock.
-    else if (this.step) this.speed.stepShown(this.playthrough);
-    if (unfinished || resumption === 'outdated') this.state.setState({ restarted: true });
-  }
-
-  private async reopen(unfinished: Unfinished): Promise<void> {
-    this.reopening = unfinished;
-    const outcome = await openUnfinished(this.store, this.lesson, unfinished, () => this.reopening === unfinished);
-    if (this.reopening !== unfinished) return;
-    this.reopening = undefined;
-    if (outcome === 'canceled') this.state.setState({ left: true });
-    else if (outcome === 'damaged' || this.resume(unfinished) !== 'resumed') this.startOver();
-    else this.state.setState(({ at }) => ({ continuedAt: at }));
   }
 
   private conceal(): void {
@@ -113,20 +90,20 @@ export class Player {
   }
 
   /** An embedded lesson must not overwrite where the reader is in a lesson of their own. */
-  private get keepsPlace(): boolean {
+  get keepsPlace(): boolean {
     return !this.store.options.embedded;
   }
 
   get place(): LessonPlace {
-    const { key, revision, session } = this.lesson;
-    return { lesson: key, seed: session.seed, revision, visits: this.visits, answers: this.state.getState().answers };
+    return placeOf(this.lesson, this.visits, this.state.getState().answers);
   }
 
   private keep(): void {
     if (this.state.getState().at >= 0 && this.keepsPlace) keepPlace(this.place);
   }
 
-  private resume(place: LessonPlace | undefined): 'resumed' | 'outdated' | 'none' {
+  /** Continues at a place, if it belongs to the open cluster and to this revision of the lesson. */
+  resume(place: LessonPlace | undefined): 'resumed' | 'outdated' | 'none' {
     const { seed, nowUs, ready } = this.store.playback.getState();
     if (!ready || place?.lesson !== this.lesson.key || seed !== place.seed) return 'none';
     if (place.revision !== this.lesson.revision) return 'outdated';
@@ -143,7 +120,8 @@ export class Player {
 
   startOver(): void {
     this.playthrough = new Playthrough(this.lesson);
-    [this.hasLeft, this.setup.pending, this.reopening] = [false, 0, undefined];
+    [this.hasLeft, this.setup.pending] = [false, 0];
+    this.opening.cancel();
     this.state.setState(initialState);
     this.store.start(this.lesson.session, 'lesson');
   }
@@ -300,7 +278,7 @@ export class Player {
   private update(): void {
     const state = this.store.playback.getState();
     const { at, waiting, stuck, isSolved } = this.state.getState();
-    if (this.isRewinding || this.reopening) return;
+    if (this.isRewinding || this.opening.isPending) return;
     if (at < 0 && waiting === 'no' && !stuck) {
       if (isOvertaken(this.store, this.lesson.session)) return this.state.setState({ left: true });
       this.done = state.done;
