@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isExam, loadLesson, type LoadedLesson } from '../../src/features/lesson/page/course/load.ts';
-import { replacedSteps } from '../../src/features/lesson/page/course/released-steps.ts';
+import { releasedLesson } from '../../src/features/lesson/page/course/released-places.ts';
+import { numberedSteps, replacedSteps } from '../../src/features/lesson/page/course/released-steps.ts';
 import { linkedStepIndex } from '../../src/features/lesson/page/course/step-links.ts';
 import { samplesOf } from './artefacts.ts';
 
@@ -38,7 +39,15 @@ describe.each(keys.filter((key) => !isExam(key)))('%s', (key) => {
       numbered.map((_, at) => linkedStepIndex(lesson, String(at + 1))),
       `Released numbers open other steps. The lesson's row in numberedSteps (${TABLES}) must be "${numbered.join(' ')}"`,
     ).toEqual(numbered.map((id) => linkedStepIndex(lesson, id)));
+    expect(numberedSteps[key]?.split(' '), 'A number without an entry moves with every edit').toHaveLength(
+      numbered.length,
+    );
   });
+});
+
+test('the positions in the places of 664ef999 name the steps of that release', () => {
+  const lessons = [...stepsOf('664ef999')].filter(([key]) => !isExam(key));
+  expect(lessons.map(([key]) => [key, releasedLesson(key)?.steps])).toEqual(lessons);
 });
 
 test.each(Object.entries(replacedSteps))("%s doesn't reuse a removed step's ID", async (key, replaced) => {

@@ -2,7 +2,7 @@
 
 /**
  * By lesson, the IDs of the steps that the numbers 1, 2, 3… name in a link. Don't change a row when you edit its lesson.
- * The order is that of release bce8a69d. Where a lesson was longer in f19bb757, that release's last numbers follow.
+ * The order is that of release bce8a69d. Numbers and lessons that only f19bb757 or 664ef999 had follow that release.
  */
 export const numberedSteps: Readonly<Record<string, string>> = {
   'first-visit': 'apply running power-off replaced power-on step-6',
@@ -13,30 +13,32 @@ export const numberedSteps: Readonly<Record<string, string>> = {
   'api-server': 'authentication authorization validation predict admission refused question goal summary summary',
   watch: 'poll predict open scale events question goal summary summary',
   'etcd-remembers': 'change old predict compacted question goal summary summary',
-  'container-runtime': 'runtimes build predict run push pull start question goal summary',
+  'container-runtime': 'runtimes build predict run push pull start question goal summary summary',
   'be-the-control-plane':
     'schedule replicas heartbeats predict all-roles failure your-result quiet back question its-failure its-cut ' +
     'compare summary',
   'push-once': 'predict power-off failing noticed replaced orchestrators question goal summary',
-  'pod-dies': 'predict-delete delete replaced predict-crash crash restarted bare-pod try adopted quarantine summary',
+  'pod-dies':
+    'predict-delete delete replaced predict-crash crash restarted bare-pod try adopted quarantine summary summary',
   deployment: 'order update rolling unavailable predict-typo undo trigger no-surge summary',
   'multi-container': 'init request share logs predict-crash together add-sidecar summary summary',
   probes: 'predict-hang hang liveness hang-again restarted crash-loop startup summary summary',
-  jobs: 'predict-done parallel complete predict-retries failed overlap cron six-items summary',
+  jobs: 'predict-done parallel complete predict-retries failed overlap cron six-items summary summary',
   'scale-out': 'predict-up load percent target predict-down scaled-down spike summary summary',
   'who-goes-where': 'filter predict-node create score question steer summary stayed question summary',
   pending: 'predict-fit scale describe what-helps fit another summary summary',
-  'requests-limits': 'predict-room shrink predict-limits killed throttled qos above-request oom summary',
+  'requests-limits': 'predict-room shrink predict-limits killed throttled qos above-request oom summary summary',
   'gpu-nodes': 'predict-taint taint scale predict-toleration deploy selector-only selector summary summary',
-  affinity: 'predict-fourth scale prefer preferred together ignored spread survive zones summary',
-  'names-stay': 'call lookup scale predict followed which expose summary',
+  affinity: 'predict-fourth scale prefer preferred together ignored spread survive zones summary summary',
+  'names-stay': 'call lookup scale predict followed which expose summary summary',
   'kube-proxy': 'rules packet predict delete start modes which-mode repair summary',
   doors: 'predict curl load-balancer external-ip ingress retired gateway paths summary',
-  'network-policies': 'open ingress blocked predict try no-dns allow-dns database summary',
+  'network-policies': 'open ingress blocked predict try no-dns allow-dns database summary summary',
   settings: 'predict change scale restart encrypted secret summary encrypted summary',
-  volumes: 'claim write predict drain survived keep-drafts summary summary',
+  volumes: 'claim write predict drain survived keep-drafts summary summary summary',
   statefulsets: 'scale delete same predict power-off stuck taint recovered summary',
   namespaces: 'predict scale refused role test network grant summary summary',
+  helm: 'install predict upgrade forget image rollback both summary',
   'node-dies': 'when power-off silent not-ready evicted moved shorten errors faster summary',
   'line-cut': 'how-many cut not-ready four reach force heal question summary',
   draining: 'budget effect cordon cordoned drain protects uncordon summary summary',
@@ -44,7 +46,8 @@ export const numberedSteps: Readonly<Record<string, string>> = {
   'high-availability': 'stop-leader took-over snapshot why-backup restore second-member quorum question deploy summary',
   kubeadm: 'machines init remove bring-back delete mirror network join last question summary',
   upgrade: 'plan versions apply first-kubelet worker last question summary',
-  'cloud-controller': 'request call balancer deleted delete removed blog question summary',
+  'cloud-controller': 'request call balancer deleted delete removed blog question summary summary',
+  operator: 'predict create stored run permit delete predict-stop stop stopped restart change summary',
   'whole-cluster':
     'release outage design-failure design-release design-drain test-drain test-failure test-release summary',
   'lost-label': 'repair cause method',
@@ -73,13 +76,19 @@ export const numberedSteps: Readonly<Record<string, string>> = {
   'kubectl-refused': 'repair cause method',
   'unknown-hosts': 'repair cause method',
   'deleted-namespace': 'repair cause method',
+  'outage-probes': 'predict change spread loop cause prevent source summary',
+  'outage-priority': 'change predict trigger spread cause prevent source summary',
+  'outage-cronjob': 'predict change spread blocked cause prevent source summary',
+  'outage-neighbor': 'predict change spread cause prevent source summary',
+  'outage-dns': 'predict change spread cause prevent source summary',
+  'outage-webhook': 'predict change spread stuck cause prevent source summary',
   lecture:
     'cluster control-plane nodes desired-state predict-created api-server etcd controllers scheduler kubelet ' +
-    'running predict-delete control-loop predict-fit pending service kube-proxy predict-node heartbeats not-ready ' +
-    'evicted timeline predict-outage serving no-recovery summary',
+    'running predict-delete control-loop predict-fit pending service kube-proxy predict-node heartbeats not-ready' +
+    ' evicted timeline predict-outage serving no-recovery summary predict-outage serving no-recovery summary',
 };
 
-/** By lesson, the ID of each removed step, and the ID of the current step that is nearest in content. */
+/** By lesson, the ID of each removed step, and the ID of the step nearest in content, which may be removed too. */
 export const replacedSteps: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'say-it-once': { 'run-twice': 'again', imperative: 'again', unchanged: 'again' },
   'first-manifest': { read: 'stored' },

@@ -14,11 +14,17 @@ export function stepLinkName({ steps }: LoadedLesson, index: number): string {
  * The index of the step that a link names by its ID or its number, counted from 1. Undefined if there is none. In a
  * built-in lesson, a released number follows its step when that moves, and a removed step leads to its replacement.
  */
-export function linkedStepIndex({ key, steps }: LoadedLesson, name: string): number | undefined {
+export function linkedStepIndex(lesson: LoadedLesson, name: string): number | undefined {
+  const { key, steps } = lesson;
   const at = Number(name) - 1;
   const named = isNumber(name) ? (entryOf(numberedSteps, key)?.split(' ')[at] ?? steps[at]?.id) : name;
-  if (named === undefined) return undefined;
-  const current = entryOf(entryOf(replacedSteps, key) ?? {}, named) ?? named;
-  const index = steps.findIndex(({ id }) => id === current);
+  return named === undefined ? undefined : currentStepIndex(lesson, named);
+}
+
+/** The index of the step with this ID, or of the one that replaced it. */
+export function currentStepIndex(lesson: LoadedLesson, id: string): number | undefined {
+  const replacement = entryOf(entryOf(replacedSteps, lesson.key) ?? {}, id);
+  if (replacement !== undefined) return currentStepIndex(lesson, replacement);
+  const index = lesson.steps.findIndex((step) => step.id === id);
   return index < 0 ? undefined : index;
 }
