@@ -138,7 +138,7 @@ function ShownMessage({ message }: { readonly message: MessageRecord }) {
 export function lessonDocument(player: Player, props: LessonProps, language: Language): GuideDocument {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
   const { lesson, step } = player;
-  const { at, waiting, stuck, restarted, continuedAt, isSolved } = player.state.getState();
+  const { at, waiting, stuck, restarted, continuedAt, updatedAt, isSolved } = player.state.getState();
   const { title, summary, steps } = textIn(lesson, language);
   const total = steps.filter((text) => text.title.length > 0).length;
   const current = Math.min(Math.max(0, at) + 1, total);
@@ -167,6 +167,7 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
   const notice = compact<Block>(
     restarted && at === 0 && { kind: 'note', text: t('restarted') },
     at === continuedAt && { kind: 'note', text: t('continued') },
+    at === updatedAt && { kind: 'note', text: t('updated.note') },
   );
   const shown = { ...text, blocks: [...notice, ...text.blocks, ...stepControls(player, step, language)] };
   if (player.isAtEnding) return { ...frame, ...endingOf(player, shown, props, language) };

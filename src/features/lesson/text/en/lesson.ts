@@ -10,6 +10,11 @@ export const lesson = {
   },
   editor: { saved: '(saved in the editor)', closed: '(closed the editor)' },
   continued: 'This is where you left off.',
+  updated: {
+    note: 'This lesson was updated, so you continue in a new cluster. Your earlier one is in Sessions.',
+    session: 'Lesson: {{title}} (before the update)',
+    failed: "The updated lesson couldn't be prepared. Your place is kept. Reload the page and try again.",
+  },
   unfinished_one: 'Step {{step}} · {{count}} command',
   unfinished_other: 'Step {{step}} · {{count}} commands',
   restarted:
@@ -99,6 +104,9 @@ export const lesson = {
     exams: 'Practice exams',
     examsText: "Timed tasks in the terminal. They aren't affiliated with the real exams.",
     curriculum: 'CKA and CKAD curriculum',
+    inProgress: 'Also in progress',
+    step: 'Step {{step}}',
+    stepOf: 'Step {{step}} of {{total}}',
     started: 'Started',
     start: 'Start',
     continue: 'Continue',

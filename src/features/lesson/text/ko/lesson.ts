@@ -12,6 +12,11 @@ export const lesson: Translation<typeof english> = {
   },
   editor: { saved: '(편집기에서 저장)', closed: '(편집기 닫음)' },
   continued: '지난번에 멈춘 곳부터 이어서 진행합니다.',
+  updated: {
+    note: '레슨이 업데이트되어 새 클러스터에서 이어서 진행합니다. 이전 클러스터는 세션 목록에 있습니다.',
+    session: '레슨: {{title}} (업데이트 전)',
+    failed: '업데이트된 레슨을 준비하지 못했습니다. 진도는 그대로 있습니다. 페이지를 새로 고친 뒤 다시 시도하세요.',
+  },
   unfinished_one: '{{step}}단계 · 명령 {{count}}개',
   unfinished_other: '{{step}}단계 · 명령 {{count}}개',
   restarted:
@@ -100,6 +105,9 @@ export const lesson: Translation<typeof english> = {
     exams: '모의고사',
     examsText: '제한 시간 안에 터미널로 푸는 문제입니다. 실제 시험 기관과는 관련이 없습니다.',
     curriculum: 'CKA·CKAD 출제 범위',
+    inProgress: '진행 중인 다른 레슨',
+    step: '{{step}}단계',
+    stepOf: '{{step}}/{{total}}단계',
     started: '응시 중',
     challengesText: '고장 난 클러스터의 원인을 찾아 복구하세요.',
     start: '시작',
