@@ -1,9 +1,11 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { concealsAt } from '../logic/challenge.ts';
 import { isTask, viewOfStep, type Step } from '../logic/lesson.ts';
 import { fillAll, type Values } from '../logic/values.ts';
 import { textIn } from './course/load.ts';
 import type { Language } from '../../../app/i18n/index.ts';
+import { usePlayedCards } from '../../../app/stage/played-cards.ts';
 import { navigate, SCRIPTED, store, useConcealed } from '../../../app/state/index.ts';
 import { textAt } from './document.ts';
 import type { Player } from './player.ts';
@@ -45,9 +47,10 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   );
   const values = visit?.values;
   const isWaiting = useStore(player.state, ({ waiting }) => waiting !== 'no');
-  const isConcealed = useConcealed();
-  // The step after a challenge's task names the cause.
-  const staged = isWaiting && !isConcealed && canStage(lesson.steps[at + 1]!, values) ? at + 1 : at;
+  // The step after a challenge's task or a role's round names the cause. `useConcealed` would make a loop here,
+  // because in a role it depends on the staged step.
+  const hidesNext = usePlayedCards() !== undefined || concealsAt(lesson, at);
+  const staged = isWaiting && !hidesNext && canStage(lesson.steps[at + 1]!, values) ? at + 1 : at;
   const recoveredUs = recoveryUs(lesson.steps, player.visits, at);
   const sinceUs = chartStartUs(lesson.steps, player.visits, at) ?? recoveredUs;
   const stepFromUs = stepStartUs(lesson.steps, player.visits, at);

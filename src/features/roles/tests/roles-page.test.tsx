@@ -84,3 +84,18 @@ test('a timed round starts paused, and later steps say and draw what happened in
   expect(await screen.findByRole('group', { name: 'You' })).toHaveTextContent(/0:10 Evicted0:1\d New web Ready/);
   expect(screen.getByRole('group', { name: 'Kubernetes' })).toHaveTextContent('No node marked');
 });
+
+test('the wait after a step that shows a link keeps its picture while the learner still has a role', async () => {
+  const source = webLesson(
+    ['Revealed', 'show: [link]\nsetup: {fault: stop, target: kube-scheduler, takeOver: true}'],
+    ['Hidden again', 'show: [control-plane]\nwait: [{get: cm/go}]'],
+  );
+  const app = await openApp({ hash: `#md=${packText(source)}` });
+  await screen.findByRole('heading', { name: 'Revealed' });
+  await screen.findByRole('button', { name: 'kube-scheduler: You' });
+  await app.user.click(screen.getByRole('button', { name: 'Next' }));
+  expect([store().highlight.getState().shown, store().world.isConcealed]).toEqual([['link'], false]);
+  await app.command({ type: 'kubectl', line: 'create configmap go' });
+  await screen.findByRole('heading', { name: 'Hidden again' });
+  expect(store().world.isConcealed).toBe(true);
+});
