@@ -39,3 +39,16 @@ test('the error goes away when the part shows something else', () => {
   rerender(panel('events'));
   expect(screen.getByText('Three pods')).toBeVisible();
 });
+
+test('one "Try again" brings back every part that failed', async () => {
+  let isBroken = true;
+  const parts = (['guide', 'stage'] as const).map((part) => (
+    <ErrorBoundary key={part} part={part}>
+      <Part isBroken={() => isBroken} />
+    </ErrorBoundary>
+  ));
+  render(parts, quietly);
+  isBroken = false;
+  await userEvent.click(screen.getAllByRole('button', { name: 'Try again' })[0]!);
+  expect(screen.getAllByText('Three pods')).toHaveLength(2);
+});

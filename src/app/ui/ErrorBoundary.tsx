@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import { ErrorBoundary as Boundary, getErrorMessage } from 'react-error-boundary';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { useTexts } from '../i18n/index.ts';
 import { Button } from './Button.tsx';
 
@@ -15,19 +17,23 @@ interface ErrorBoundaryProps {
   readonly children: ReactNode;
 }
 
+/** Counts the presses of "Try again". One error can break several parts, so each press retries them all. */
+const retries = createStore<number>()(() => 0);
+
 /** Keeps an error in one part of the page, such as a failed download, from removing the rest. */
 export function ErrorBoundary({ part, resetKey, onRetry, actions, children }: ErrorBoundaryProps) {
   const { t } = useTexts('shell');
+  const retry = useStore(retries);
   return (
     <Boundary
-      resetKeys={[resetKey]}
+      resetKeys={[resetKey, retry]}
       onReset={onRetry}
-      fallbackRender={({ error, resetErrorBoundary }) => (
+      fallbackRender={({ error }) => (
         <div className="failed-part" role="alert">
           <strong>{t(`failedPart.${part}`)}</strong>
           <p>{t('failedPart.advice')}</p>
           <div className="failed-part__actions">
-            <Button look="primary" onClick={() => resetErrorBoundary()}>
+            <Button look="primary" onClick={() => retries.setState(retry + 1, true)}>
               {t('failedPart.retry')}
             </Button>
             {actions}
