@@ -264,6 +264,9 @@ export function trimOutput(records: readonly OutputRecord[], limit: number): Out
 /** The `terminal` of the browser's records. */
 export const BROWSER = 'page-browser';
 
+/** The terminal in which a lesson runs its own commands. The learner doesn't see it, and its marks have `isSetup`. */
+export const SETUP_TERMINAL = 'lesson';
+
 /** Why the browser has no page to show. */
 export type VisitError = 'address' | 'unresolved' | 'refused' | 'no-route' | 'timeout' | 'empty' | 'tls' | 'redirects';
 

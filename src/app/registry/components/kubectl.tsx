@@ -19,8 +19,8 @@ function Now({ role }: NowProps) {
     const action = world.get('actions', String(listed));
     const isNumbered = action?.steps[0]?.actors[0] === 'users/kubectl';
     const mark = state.done > 0 ? marks.lastAct(isNumbered ? action.atUs : nowUs) : undefined;
-    const isRecent =
-      mark && mark.actor !== STORM_ACTOR && mark.atUs >= fromUs && (isNumbered || nowUs - mark.atUs < RECENT_US);
+    const isOwn = mark && mark.actor !== STORM_ACTOR && !mark.params['isSetup'];
+    const isRecent = isOwn && mark.atUs >= fromUs && (isNumbered || nowUs - mark.atUs < RECENT_US);
     return isRecent ? (/^(?:kubectl|k) (.*)/.exec(mark.method)?.[1] ?? '') : '';
   });
   const isNoticed = useStore(notices, (state) => state.notices.some(({ code }) => code === `kubectl ${last}`));

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { region } from '../../../../tests/harness/app/find.ts';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
+import { store } from '../../../app/state/index.ts';
 import { enterLesson } from '../page/activity.ts';
 import { addOwnLesson } from '../page/course/own-lessons.ts';
 import { clickInLesson, lessonShows, pressInLesson, says } from './lesson-page.ts';
@@ -36,4 +37,15 @@ test("a step shows its own decisions, and neither an earlier step's nor its setu
     await app.wait(300);
     expect(stage).not.toHaveTextContent(/created web|chose node|scale deploy/);
   }
+});
+
+test("a setup's command that runs after its step has appeared isn't shown as the learner's", async () => {
+  const app = await openApp({ hash: '#start=shop' });
+  const setup = 'setup: sleep 20; kubectl create configmap late\nwait: [{get: pods}]';
+  act(() => void enterLesson(addOwnLesson('web', { source: webLesson(['Early', `${SHOW}\n${setup}`], ['End']) })));
+  await says('Early');
+  await app.command({ type: 'advance', toUs: store().playback.getState().nowUs + 25_000_000 });
+  await waitFor(() => expect(store().world.object('configmaps/default/late')).toBeDefined());
+  await app.wait(300);
+  expect(await region('Stage')).toHaveTextContent('Sends your commands');
 });

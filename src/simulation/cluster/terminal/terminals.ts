@@ -6,7 +6,7 @@ import type {
   WriteFilesCommand,
 } from '../../../protocol/commands.ts';
 import { type FollowedRequest } from '../../../protocol/index.ts';
-import { BROWSER, type OutputRecord } from '../../../protocol/records.ts';
+import { BROWSER, type OutputRecord, SETUP_TERMINAL } from '../../../protocol/records.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { packetLogOf } from '../../linux/index.ts';
 import {
@@ -371,8 +371,11 @@ export class Terminals {
     const line = commandLine(words);
     const { engine } = this.callers.kubectl;
     const typed = by.history.length;
-    if (this.marked?.line !== line || this.marked.typed !== typed || this.marked.by !== by)
-      this.marked = { line, typed, by, span: engine.trace.mark(0, 'command', 'users/you', line, '', engine.nowUs).id };
+    if (this.marked?.line !== line || this.marked.typed !== typed || this.marked.by !== by) {
+      const params = by === this.terminals.get(SETUP_TERMINAL) ? { isSetup: true } : undefined;
+      const { id } = engine.trace.mark(0, 'command', 'users/you', line, '', engine.nowUs, params);
+      this.marked = { line, typed, by, span: id };
+    }
     this.callers.origins.addRoot(this.marked.span);
     return this.marked.span;
   }
