@@ -8,6 +8,7 @@ import {
   fillAll,
   isTask,
   type Lesson,
+  isSameCommand,
   SETUP_TERMINAL,
   type Step,
   type Visit,
@@ -116,12 +117,6 @@ export const setupAfter = ({ steps }: Lesson, visits: readonly Visit[], step: nu
   fillAll(steps[step + 1]?.setup ?? [], visits[step]?.values ?? {}).flatMap(
     (action) => commandOf(action, SETUP_TERMINAL) ?? [],
   );
-
-const canonical = (command: SimulationCommand): string =>
-  JSON.stringify({ ...command, copiedFrom: undefined }, Object.keys(command).sort());
-
-export const isSameCommand = (a: SimulationCommand, b: SimulationCommand): boolean =>
-  a.type === b.type && canonical(a) === canonical(b);
 
 /** The steps that can have been current at a time, in order. There are several if a step began at that very time. */
 function stepsAt(visits: readonly Visit[], atUs: number): number[] {

@@ -1,8 +1,9 @@
 import type { StepRecord } from './hand-in.ts';
-import { isSameCommand, setupAfter } from './means.ts';
+import { setupAfter } from './means.ts';
 import type { Note } from './result.ts';
 import {
   type Condition,
+  isSameCommand,
   isTask,
   type Lesson,
   Playthrough,

@@ -2,8 +2,7 @@ import type { SimulationCommand } from '../../../protocol/index.ts';
 import type { CodeBlock } from './lesson.ts';
 import type { Action } from './schema.ts';
 
-/** The terminal in which a lesson runs its own commands. The learner doesn't see it. */
-export const SETUP_TERMINAL = 'lesson';
+export { SETUP_TERMINAL } from '../../../protocol/index.ts';
 
 /** The terminal in which a task's tests run their commands, in a copy of the cluster. */
 export const TEST_TERMINAL = 'test';
@@ -17,6 +16,12 @@ export function commandOf(action: Action, terminal: string): SimulationCommand |
   const { traffic: service, ...rest } = action;
   return { type: 'traffic', service, ...rest };
 }
+
+const canonical = (command: SimulationCommand): string =>
+  JSON.stringify({ ...command, copiedFrom: undefined }, Object.keys(command).sort());
+
+export const isSameCommand = (a: SimulationCommand, b: SimulationCommand): boolean =>
+  a.type === b.type && canonical(a) === canonical(b);
 
 /** An action as text, for reports and notices. */
 export function describeAction(action: Action): string {

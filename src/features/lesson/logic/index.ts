@@ -1,5 +1,5 @@
 // What other features may use to read a lesson and follow its steps, without a page or a simulation.
-export { actionOf, commandOf, describeAction, SETUP_TERMINAL, TEST_TERMINAL } from './actions.ts';
+export { actionOf, commandOf, describeAction, isSameCommand, SETUP_TERMINAL, TEST_TERMINAL } from './actions.ts';
 export type { ClusterView } from './conditions/view.ts';
 export { containingText, continuesLog, hasAnswersOf } from './contained-work.ts';
 export { isTranslation, splitFile } from './format/file.ts';

@@ -97,13 +97,16 @@ export class Playthrough {
     return this.visits.at(-1)?.values ?? {};
   }
 
-  /** Starts the wait for the next step. Returns that step's setup actions, which the caller must perform. */
-  leave(nowUs: number): readonly Action[] {
-    this.leftUs = nowUs;
+  /**
+   * Starts the wait for the next step, or continues one that started at `leftUs`. Returns that step's setup actions,
+   * which the caller must perform.
+   */
+  leave(nowUs: number, leftUs = nowUs): readonly Action[] {
+    this.leftUs = leftUs;
     this.timers.clear();
     this.forgetAfter(nowUs);
-    const passedUs = this.index >= 0 && isTask(this.lesson.steps[this.index]!) ? undefined : nowUs;
-    this.change({ leftUs: nowUs, passedUs: this.visits.at(-1)?.passedUs ?? passedUs });
+    const passedUs = this.index >= 0 && isTask(this.lesson.steps[this.index]!) ? undefined : leftUs;
+    this.change({ leftUs, passedUs: this.visits.at(-1)?.passedUs ?? passedUs });
     return fillAll(this.lesson.steps[this.index + 1]!.setup, this.values);
   }
 

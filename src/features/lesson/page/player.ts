@@ -16,15 +16,13 @@ import { keepPlace, placeOf, type LessonPlace } from './place.ts';
 import { feedbackOf, identityOf, initialState, stepStart, taskStart, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
 import { labelSession, StepSetup } from './step-setup.ts';
+import { suspend, takeSuspended } from './suspension.ts';
 import { loadChecklists } from './task-tests/load.ts';
 import type { TaskTests } from './task-tests/task-tests.ts';
 import { recordUnfinished } from './unfinished.ts';
 
 /** An action gets this long to take effect. Then a task says what is missing. */
 const EFFECT_US = 12_000_000;
-
-/** Each rewind to a step moves its start back by 1 µs. This leaves room for many. */
-const REWIND_US = 50;
 
 /** Plays a lesson in the page: it drives a Playthrough from the store, and sets the speed of the clock. */
 export class Player {
@@ -56,7 +54,7 @@ export class Player {
 
   /**
    * Starts the lesson's cluster, unless a link already has or a reload restored it. Returns a function that ends the
-   * lesson and leaves the cluster running at normal speed.
+   * lesson and leaves the cluster running at normal speed, or suspends the lesson if it's still the user's activity.
    */
   begin(): () => void {
     const { session } = this.lesson;
@@ -64,12 +62,13 @@ export class Player {
     // A link has loaded the cluster before its setup commands were known as such.
     this.store.countCommands();
     const isLinked = this.resume(takeLinkedGoal()) === 'resumed';
+    const isResumed = isLinked || this.resume(takeSuspended(this.store)) === 'resumed';
+    const { entry } = this.store.activity;
     // A player that begins again has released the clock.
-    if (!isLinked && this.opening.open() && this.step) this.speed.stepShown(this.playthrough);
+    if (!isResumed && this.opening.open() && this.step) this.speed.stepShown(this.playthrough);
     const stops = [this.store.playback.subscribe(() => this.update()), this.state.subscribe(() => this.keep())];
     stops.push(
       this.state.subscribe(() => this.conceal()),
-      () => this.store.concealment.set(undefined),
       recordUnfinished(this.store, this, isLinked),
     );
     this.conceal();
@@ -78,10 +77,18 @@ export class Player {
     return () => {
       this.opening.cancel();
       for (const stop of stops) stop();
-      if (this.keepsPlace) keepPlace(undefined);
       this.tests?.close();
-      this.speed.release();
+      if (!this.step || entry?.activity.lesson !== this.lesson.key || entry !== this.store.activity.entry)
+        return this.end();
+      this.speed.hold();
+      suspend(this.store, this.place, () => this.end());
     };
+  }
+
+  private end(): void {
+    this.store.concealment.set(undefined);
+    if (this.keepsPlace) keepPlace(undefined);
+    this.speed.release();
   }
 
   private conceal(): void {
@@ -113,8 +120,9 @@ export class Player {
     this.done = this.store.playback.getState().done;
     labelSession(this.store, this.lesson);
     this.enter(place.answers);
-    // The next step's setup may already have changed what the task checks.
-    if (isTask(this.step!) && (visits.at(-1)!.leftUs ?? Infinity) <= nowUs) this.next();
+    // The step's text may no longer be true once the wait for the next one has begun.
+    const { leftUs = Infinity } = visits.at(-1)!;
+    if (leftUs <= nowUs && !this.isAtEnding) this.wait(leftUs);
     return 'resumed';
   }
 
@@ -158,11 +166,19 @@ export class Player {
     if (this.isBehind) return this.show(this.state.getState().at + 1);
     this.store.storyPlayer.over();
     this.store.toPresent();
-    const setup = this.playthrough.leave(this.store.playback.getState().nowUs);
+    const interruptedUs = this.state.getState().stuck && this.setup.interruptedUs;
+    if (interruptedUs) void this.repeatWait(interruptedUs - 1);
+    else this.wait();
+  }
+
+  /** Starts the wait for the next step, or continues the one that started at `leftUs`. */
+  private wait(leftUs?: number): void {
+    const visit = this.visits.at(-1);
+    const setup = this.playthrough.leave(this.store.playback.getState().nowUs, leftUs);
     const isSetUp = this.hasLeft;
     this.hasLeft = true;
     if (this.playthrough.index < 0) labelSession(this.store, this.lesson);
-    if (!isSetUp) this.setup.start(setup);
+    if (!isSetUp) this.setup.start(setup, visit);
     if (this.approach()) return;
     this.state.setState({ ...stepStart, waiting: 'watching' });
     this.speed.waitStarted(this.playthrough, this.setup.deadlineUs);
@@ -218,6 +234,21 @@ export class Player {
   /** Rewinds to the start of a step. What happened since stays on the timeline as another branch. */
   async rewindTo(index: number): Promise<void> {
     const us = this.playthrough.untouchedUs(index);
+    await this.replayTo(us);
+    this.returnTo(index, us);
+  }
+
+  /** Undoes what the learner did during a wait, and lets it go on from there. */
+  private async repeatWait(us: number): Promise<void> {
+    if (this.isRewinding) return;
+    const [{ answers }, { leftUs = us }] = [this.state.getState(), this.visits.at(-1)!];
+    await this.replayTo(us);
+    this.returnTo(this.playthrough.index, us);
+    this.state.setState({ answers });
+    if (!isTask(this.step!) || this.visits.at(-1)!.passedUs !== undefined) this.wait(Math.min(leftUs, us));
+  }
+
+  private async replayTo(us: number): Promise<void> {
     this.isRewinding = true;
     try {
       this.store.storyPlayer.over();
@@ -225,7 +256,6 @@ export class Player {
     } finally {
       this.isRewinding = false;
     }
-    this.returnTo(index, us);
   }
 
   /** Forgets the steps after a time, because another branch has replaced the commands that led to them. */
@@ -327,23 +357,14 @@ export class Player {
 
   /** Returns whether the wait is over, because the next step was reached or can't be. */
   private approach(): boolean {
-    if (this.setup.delays(this.lesson.steps[this.playthrough.index + 1]!) || this.isAtLastCommand()) return false;
+    if (this.setup.delays(this.playthrough)) return false;
     const approach = this.playthrough.approach(viewOf(this.store));
     if (approach.state === 'reached') this.enter(this.state.getState().answers);
     if (approach.state !== 'stuck') return approach.state === 'reached';
+    this.setup.noteStuck(this.visits.at(-1));
     this.state.setState({ ...stepStart, stuck: approach.failure });
     this.speed.rest();
     return true;
-  }
-
-  /** A step must start after its setup and after what completed the task before it, or a rewind would undo them. */
-  private isAtLastCommand(): boolean {
-    const { index } = this.playthrough;
-    const [from, to] = [this.lesson.steps[index], this.lesson.steps[index + 1]!];
-    const lastUs = this.store.session.file.commands.at(-1)?.atUs ?? -Infinity;
-    return (
-      (to.setup.length > 0 || (!!from && isTask(from))) && this.store.playback.getState().nowUs < lastUs + REWIND_US
-    );
   }
 
   private watchTask(): void {

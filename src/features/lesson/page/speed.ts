@@ -54,6 +54,12 @@ export class LessonSpeed {
     this.play();
   }
 
+  /** Stops the clock while no player follows it. */
+  hold(): void {
+    this.direct(null);
+    if (!this.store.session.isServed) this.pause();
+  }
+
   /** Leaves the clock running without a direction. */
   release(): void {
     this.direct(null);
