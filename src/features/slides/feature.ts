@@ -69,6 +69,7 @@ export const slidesFeature: Feature = {
   mergeWork: lazyModule(() => import('./page/presenter/saved-notes.ts').then((module) => module.mergeNotes)),
   loadSlidePlayer,
   presentLesson,
+  playToStep: lazyModule(() => import('./page/play-to-step.ts').then((module) => module.playToStep)),
   lessonEditorAction: {
     label: () => translate('slides')('fromEditor'),
     run: ({ play }) => play((key) => (navigate({ dialog: null }), void presentLesson(key))),

@@ -22,6 +22,13 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
   useEffect(() => void store().session.saveNow().then(refresh), [refresh]);
   // A panel may cover the cluster that opens.
   const leave = (): void => (closePane('rail'), onClose());
+  const open = async (id: string): Promise<void> => {
+    const { session, activity } = store();
+    await session.startSaved(id);
+    // A lesson would take an earlier cluster with its seed for a rewind, and overwrite the learner's place.
+    if (session.next?.session.seed === session.file.seed && activity.current.kind === 'lesson') activity.endLesson();
+    leave();
+  };
   return (
     <Dialog
       open
@@ -44,7 +51,7 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
             session={session}
             present={session.id === saved.present}
             onChanged={() => void refresh()}
-            onOpen={() => void store().session.startSaved(session.id).then(leave)}
+            onOpen={() => void open(session.id)}
           />
         ))}
       </ul>

@@ -1,6 +1,9 @@
 // What other features can add to lessons, in their descriptors.
 import type { ComponentType } from 'react';
 import type { Language } from '../../../app/i18n/index.ts';
+import type { Store } from '../../../app/state/index.ts';
+import type { LazyModule } from '../../../app/ui/lazy.tsx';
+import type { SlideCluster } from '../../../protocol/index.ts';
 import type { Visit } from '../logic/playthrough.ts';
 import type { LoadedLesson } from './course/load.ts';
 import type { OwnLesson } from './course/own-lessons.ts';
@@ -22,8 +25,20 @@ declare module '../../../app/registry/feature/feature.ts' {
     readonly HandInPage?: ComponentType<{ readonly run: AttemptController }>;
     /** Opens a lesson file that is written as a deck. Resolves to true if it did. */
     readonly presentLesson?: (key: string) => Promise<boolean | undefined>;
+    readonly playToStep?: LazyModule<PlayToStep>;
   }
 }
+
+/**
+ * Plays a lesson out of sight with its solutions, up to a step or the last one before it that can be reached. Rejects if
+ * the signal is aborted or the simulation can't run.
+ */
+export type PlayToStep = (
+  store: Store,
+  lesson: LoadedLesson,
+  index: number,
+  signal: AbortSignal,
+) => Promise<{ readonly visits: readonly Visit[]; readonly cluster: SlideCluster } | undefined>;
 
 /** A lesson that one student works on, in a cluster of their own. */
 export interface Assignment extends OwnLesson {

@@ -1,9 +1,12 @@
 import type { Store } from '../../../app/state/index.ts';
+import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { isClusterReady, isUntouched } from './cluster-start.ts';
 import { placeIn } from './place.ts';
 import type { Player } from './player.ts';
 import type { Unfinished } from './stored-unfinished.ts';
 import { findUnfinished, isBegun, openUnfinished } from './unfinished.ts';
+
+const updatePlace = lazyAction(() => import('./updated/index.ts').then((module) => module.updatePlace));
 
 /** Brings a player to where the learner left its lesson, or else to the start. */
 export class Opening {
@@ -35,21 +38,30 @@ export class Opening {
     // After a link or a restore, the open cluster may have none of the learner's work.
     const resumption = unfinished && (isFresh || !isBegun(store, lesson, place)) ? 'none' : player.resume(place);
     if (resumption === 'resumed') return false;
-    if (unfinished?.revision === lesson.revision) return (void this.reopen(unfinished), false);
+    // Homework must not get steps solved for the student.
+    const isMovable = resumption === 'outdated' && !lesson.assignment;
+    const left = unfinished ?? (isMovable ? { ...place!, cluster: { ...store.session.file } } : undefined);
+    if (left) return (void this.reopen(left), false);
     const isAtStart = isFresh && isClusterReady(store, lesson.session);
     if (!isAtStart) player.startOver();
-    if (unfinished || resumption === 'outdated') player.state.setState({ restarted: true });
+    if (resumption === 'outdated') player.state.setState({ restarted: true });
     return isAtStart;
   }
 
-  private async reopen(unfinished: Unfinished): Promise<void> {
+  private async reopen(left: Unfinished): Promise<void> {
     const { store, player } = this;
     const { signal } = (this.pending = new AbortController());
-    const outcome = await openUnfinished(store, player.lesson, unfinished, () => !signal.aborted);
+    const { lesson, state } = player;
+    const isUpdated = left.revision !== lesson.revision;
+    const place = isUpdated ? ((await updatePlace(store, lesson, left, signal)) ?? 'canceled') : left;
+    const outcome =
+      typeof place === 'string' ? place : await openUnfinished(store, lesson, place, () => !signal.aborted);
     if (signal.aborted) return;
     this.pending = undefined;
-    if (outcome === 'canceled') player.state.setState({ left: true });
-    else if (outcome === 'damaged' || player.resume(unfinished) !== 'resumed') player.startOver();
-    else player.state.setState(({ at }) => ({ continuedAt: at }));
+    if (outcome === 'canceled') return state.setState({ left: true });
+    if (outcome === 'opened' && typeof place !== 'string' && player.resume(place) === 'resumed')
+      return state.setState(({ at }) => (isUpdated ? { updatedAt: at } : { continuedAt: at }));
+    player.startOver();
+    state.setState({ restarted: isUpdated });
   }
 }

@@ -63,7 +63,7 @@ export const progressText = ({ finished, review }: Progress): string =>
   `${JSON.stringify({ version: 1, finished, review }, null, 2)}\n`;
 
 const best = (one: Finish | undefined, other: Finish): Finish =>
-  one && one.right * other.of >= other.right * one.of ? one : other;
+  one && one.of > 0 && one.right * other.of >= other.right * one.of ? one : other;
 
 /** Keeps the better result for each lesson, and the later attempt at each question. */
 function joined(one: Progress, other: Progress): Progress {

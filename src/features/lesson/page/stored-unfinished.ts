@@ -10,6 +10,8 @@ export interface Unfinished extends LessonPlace {
   readonly cluster: Readonly<Record<string, unknown>> | undefined;
   /** A lesson that isn't built in, so that it can be continued without its file or link. */
   readonly own?: (OwnLesson & { readonly title: string }) | undefined;
+  /** How many steps the lesson showed. Releases up to 664ef999 didn't store it. */
+  readonly total?: number | undefined;
 }
 
 const PREFIX = 'kubeglass.unfinished:';
@@ -20,9 +22,9 @@ export const unfinishedKey = (lesson: string) => `${PREFIX}${progressKeyOf(lesso
 export function unfinishedAt(key: string, text = ''): Unfinished | undefined {
   const place = key.startsWith(PREFIX) ? readPlace(text) : undefined;
   if (!place) return undefined;
-  const { cluster, own } = JSON.parse(text) as Unfinished;
+  const { cluster, own, total } = JSON.parse(text) as Unfinished;
   const hasOwn = [own?.title, own?.source, own?.translation ?? ''].every((field) => typeof field === 'string');
-  return { ...place, cluster, own: hasOwn ? own : undefined };
+  return { ...place, cluster, own: hasOwn ? own : undefined, total: Number.isInteger(total) ? total : undefined };
 }
 
 export const allUnfinished = (): Unfinished[] => workKeys().flatMap((key) => unfinishedAt(key, workText(key)) ?? []);

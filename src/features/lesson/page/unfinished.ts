@@ -4,6 +4,7 @@ import { foundSaved } from '../../../app/state/session/found.ts';
 import { StorageWarning } from '../../../app/state/storage-warning.ts';
 import { StoredWork } from '../../../app/state/stored-work.ts';
 import { startSession, whenLoaded } from '../../../app/state/waiting.ts';
+import { lazyModule } from '../../../app/ui/lazy.tsx';
 import { TOUR } from '../logic/first-lessons.ts';
 import type { LoadedLesson } from './course/load.ts';
 import { findOwnLesson } from './course/own-lessons.ts';
@@ -11,6 +12,8 @@ import { wasPlayed } from './editor/played.ts';
 import type { LessonPlace } from './place.ts';
 import type { Player } from './player.ts';
 import { isFurther, unfinishedAt, unfinishedKey, type Unfinished } from './stored-unfinished.ts';
+
+const earlierClusters = lazyModule(() => import('./updated/earlier-cluster.ts'));
 
 /** The tour, an embedded lesson and an author's trial always start from the beginning. Homework has its own storage. */
 const continues = ({ options }: Store, { key, assignment }: LoadedLesson): boolean =>
@@ -39,7 +42,10 @@ export function recordUnfinished(store: Store, player: Player, isLinked: boolean
   const own = files && { ...files, title: lesson.text.title };
   const warning = new StorageWarning((notice) => store.tell(notice));
   const earlier = isLinked ? findUnfinished(store, lesson) : undefined;
+  const total = lesson.text.steps.filter(({ title }) => title.length > 0).length;
   let isLeaving = false;
+  /** A place from another revision stays until its cluster is in Sessions. */
+  let isHeld = earlier !== undefined && earlier.revision !== lesson.revision;
   const isAhead = (otherText: string, text: string): boolean => {
     const other = unfinishedAt(key, otherText);
     return other !== undefined && (isLeaving || isFurther(other, unfinishedAt(key, text)!));
@@ -48,17 +54,25 @@ export function recordUnfinished(store: Store, player: Player, isLinked: boolean
   const record = (): void => {
     const { at, left } = state.getState();
     // The lesson is about to continue from what is stored, or to start over in spite of it.
-    if (at < 0) return void stored.read();
+    if (at < 0 || isHeld) return void stored.read();
     const { seed, revision, commands, playheadUs } = store.session.file;
     const { place } = player;
     const isOwnCluster = !left && seed === place.seed && !store.playback.getState().progress;
     if (!isOwnCluster || !continues(store, lesson) || playheadUs < (place.visits.at(-1)?.us ?? 0)) return;
-    const unfinished: Unfinished = { ...place, cluster: { revision, commands, playheadUs }, own };
+    const unfinished: Unfinished = { ...place, cluster: { revision, commands, playheadUs }, own, total };
     if (earlier && isFurther(earlier, unfinished)) return;
     if (isBegun(store, lesson, place) && place.visits.length < lesson.steps.length)
       warning.report(stored.write(() => JSON.stringify(unfinished)) === 'failed', { key: 'work-not-saved' });
     else if (place.visits.length === lesson.steps.length || !stored.hasChanged()) stored.remove();
   };
+  if (isHeld)
+    earlierClusters
+      .load()
+      .then(({ keepEarlierCluster }) => keepEarlierCluster(store, lesson, earlier!))
+      .then(
+        () => (isHeld = false),
+        () => warning.report(true, { key: 'work-not-saved' }),
+      );
   record();
   const stops = [
     state.subscribe(record),

@@ -128,7 +128,7 @@ test('a lesson whose stored cluster is damaged starts again', async () => {
   tab.close();
 });
 
-test('a lesson whose steps changed starts again', async () => {
+test('a changed lesson starts again if it was left at a step without an ID', async () => {
   const before = await openTab();
   await atTask(before);
   const after = await reload(before);

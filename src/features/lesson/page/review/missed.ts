@@ -16,6 +16,14 @@ export interface MissedQuestion {
 
 const lessonOf = (key: string): string => key.split('/')[0]!;
 
+/** The names of the lesson's values that a step's text uses. */
+const valuesUsed = ({ text, translation }: LoadedLesson, at: number): string[] =>
+  placeholdersIn(JSON.stringify([text.steps[at], translation?.steps[at]]));
+
+/** A question that was rewritten may use a value that wasn't stored with the answer. */
+const canFill = (lesson: LoadedLesson, at: number, values: Values): boolean =>
+  valuesUsed(lesson, at).every((name) => name in values || !lesson.steps.some((step) => step.values?.[name]));
+
 function record(key: string, missed: boolean, values: Values = {}): void {
   // The latest record wins a merge, even if another device's clock was ahead.
   const atMs = Math.max(Date.now(), (progress().getState().review?.[key]?.atMs ?? 0) + 1);
@@ -27,7 +35,7 @@ export function recordAnswer(lesson: LoadedLesson, at: number, isCorrect: boolea
   if (!findEntry(lesson.key)) return;
   const key = `${lesson.key}/${lesson.steps[at]!.id}`;
   if (isCorrect) return void (progress().getState().review?.[key]?.missed && record(key, false));
-  const used = placeholdersIn(JSON.stringify([lesson.text.steps[at], lesson.translation?.steps[at]]));
+  const used = valuesUsed(lesson, at);
   record(key, true, Object.fromEntries(Object.entries(values).filter(([name]) => used.includes(name))));
 }
 
@@ -39,13 +47,14 @@ export const dueQuestions = ({ review = {} }: Progress, openLesson: string | und
     .slice(0, REVIEW_LENGTH)
     .map(([key]) => key);
 
-/** Loads the questions, and forgets those that their lessons no longer ask. Rejects if a download fails. */
+/** Loads the questions, and forgets those that can no longer be asked. Rejects if a download fails. */
 export async function loadQuestions(keys: readonly string[]): Promise<MissedQuestion[]> {
   const lessons = await Promise.all(keys.map((key) => loadLesson(lessonOf(key))));
   return keys.flatMap((key, index) => {
     const lesson = lessons[index];
     const at = lesson?.steps.findIndex(({ id, choices }) => choices && key === `${lesson.key}/${id}`) ?? -1;
-    if (lesson && at >= 0) return { key, lesson, at, values: progress().getState().review?.[key]?.values ?? {} };
+    const values = progress().getState().review?.[key]?.values ?? {};
+    if (lesson && at >= 0 && canFill(lesson, at, values)) return { key, lesson, at, values };
     record(key, false);
     return [];
   });

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { readHandIns } from '../../src/features/homework/logic/hand-in.ts';
+import { graded } from '../../src/features/homework/tests/student.ts';
+import { catalog } from '../../src/features/lesson/page/course/catalog.ts';
+import { earlierSource } from '../../src/features/lesson/page/course/earlier-lessons.ts';
+import { releasedLesson } from '../../src/features/lesson/page/course/released-places.ts';
+import { placeOf, readPlace } from '../../src/features/lesson/page/place.ts';
+import { movedPlace } from '../../src/features/lesson/page/updated/moved-place.ts';
+import '../../src/session/preload.ts';
+import { builtInLesson, lessonFrom, webLesson } from '../harness/lessons.ts';
+import { samplesOf } from './artefacts.ts';
+
+const { textOf, jsonOf } = samplesOf('664ef999');
+const place = readPlace(jsonOf<Record<string, string>>('place.json')['kubeglass.unfinished:nine-steps']!)!;
+const nineSteps = lessonFrom((await earlierSource('nine-steps', place.revision))!);
+
+test('the released text of every changed lesson is kept', async () => {
+  const commands: string[] = [];
+  for (const { id, path } of catalog) {
+    const revision = releasedLesson(id)?.revision;
+    if (revision === undefined) continue;
+    const source = await earlierSource(id, revision);
+    const file = `src/features/lesson/page/course/earlier/${id}.${revision}.txt`;
+    if (source) expect(lessonFrom(source).revision, `The revision of ${file} must never change`).toBe(revision);
+    else if (builtInLesson(id).revision !== revision)
+      commands.push(`git show 664ef999:${path.replaceAll('../', '')} > ${file}`);
+  }
+  expect(commands, `Hand-ins and saved clusters need these files:\n${commands.join('\n')}\n`).toEqual([]);
+});
+
+test('a hand-in for a built-in lesson keeps its marks', () => {
+  const [read] = readHandIns(textOf('nine-steps-Bo.json'));
+  expect(read!.ok && graded(nineSteps, read!.value).grade).toMatchObject({
+    steps: { passed: 13, total: 13 },
+    tasks: { passed: 2, total: 2 },
+    answers: { passed: 1, total: 1 },
+  });
+});
+
+test("a released place keeps the answers to unchanged questions, and an unknown revision's doesn't", () => {
+  const answered = { ...place, answers: { predict: 1, question: 0 } };
+  expect(movedPlace(nineSteps, answered).answers).toEqual(answered.answers);
+  expect(movedPlace(nineSteps, { ...answered, revision: 'older' }).answers).toEqual({});
+});
+
+const step = (id: string) => [id, `id: ${id}`] as const;
+const question = (id: string, wrong = 'B') =>
+  [id, `id: ${id}\nchoices: [{text: A, correct: true}, {text: ${wrong}}]`] as const;
+const before = lessonFrom(webLesson(question('one'), question('two'), step('here'), step('end')));
+const left = readPlace(JSON.stringify(placeOf(before, place.visits.slice(0, 3), { one: 1, two: 1 })))!;
+
+test('a place follows its step, without the answers whose choices changed', () => {
+  const after = lessonFrom(webLesson(step('new'), question('two', 'C'), question('one'), step('here'), step('end')));
+  expect(movedPlace(after, left)).toEqual({ index: 3, answers: { one: 1 } });
+});
+
+test('a place whose step is unknown continues at the last answered question', () => {
+  expect([undefined, 'gone'].map((id) => movedPlace(before, { ...left, step: id }).index)).toEqual([1, 1]);
+});
+
+test('a removed step leads to its replacement, but never finishes the lesson', () => {
+  const lesson = builtInLesson('api-server');
+  expect(movedPlace(lesson, { ...left, step: 'stored' }).index).toBe(lesson.steps.length - 2);
+});
