@@ -52,7 +52,7 @@ test('a returning user finds their lesson, sessions, slides and progress, and sc
 
   await page.locator('#rail-learn').click();
   await page.locator('.course__stop').first().waitFor();
-  expect(await page.locator('.course__stop.is-done').count()).toBe(1);
+  expect(await page.locator('.course .course__stop.is-done').count()).toBe(1);
 });
 
 const LISTENER = `<script>

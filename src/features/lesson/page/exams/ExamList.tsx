@@ -42,12 +42,11 @@ export function ExamList() {
 }
 
 /** The practice exams on the course map. */
-export function ExamCard() {
+export function ExamLinks() {
   const { t } = useTexts('lesson');
   const language = useLanguage();
   return (
-    <div className="course-map__exams">
-      <h3>{t('course.exams')}</h3>
+    <div role="group" aria-label={t('course.exams')} className="course-map__exams">
       {exams.map((exam) => (
         <button key={exam.id} type="button" className="link" title={exam.summary[language]} onClick={() => open(exam)}>
           {exam.title[language]}

@@ -1,7 +1,7 @@
 import { Fragment, useEffect } from 'react';
 import { TOUR } from '../../logic/first-lessons.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { Button, whenNear } from '../../../../app/ui/index.ts';
+import { Button } from '../../../../app/ui/index.ts';
 import { course as lessons, type CatalogEntry } from '../course/catalog.ts';
 import { challenges, chapters, countFinished, entriesOf } from '../course/chapters.ts';
 import { prefetchLesson } from '../course/load.ts';
@@ -9,9 +9,9 @@ import { ExamList } from '../exams/ExamList.tsx';
 import { ReviewOffer } from '../review/ReviewOffer.tsx';
 import { OpenLesson } from '../view.ts';
 import { ChapterPicture } from './ChapterPicture.tsx';
-import { allUnfinished } from '../stored-unfinished.ts';
 import { CourseLinks } from './CourseLinks.tsx';
-import { chapterStatus, goToLesson, markOf, useCourse, type Course } from './useCourse.ts';
+import { Stop } from './Stop.tsx';
+import { chapterStatus, goToLesson, statusOf, useCourse, type Course } from './useCourse.ts';
 import './course-list.css';
 
 const others = challenges.filter((entry) => chapters.every(({ challenge }) => challenge !== entry));
@@ -21,6 +21,7 @@ export function CourseList() {
   const { t } = useTexts('lesson');
   const course = useCourse();
   const nextId = course.next?.id;
+  const alsoStarted = [...course.started.keys()].filter((entry) => entry !== course.next);
   // Prepare the lesson that the user is most likely to open.
   useEffect(() => {
     if (nextId) prefetchLesson(nextId);
@@ -29,10 +30,16 @@ export function CourseList() {
   return (
     <section id="learn-lessons" tabIndex={-1} className="course" aria-label={t('course.label')}>
       <UpNext course={course} />
+      {alsoStarted.length > 0 && (
+        <div role="group" aria-labelledby="course-started" className="course__started">
+          <h3 id="course-started">{t('course.inProgress')}</h3>
+          <Entries entries={alsoStarted} course={course} />
+        </div>
+      )}
       <ReviewOffer />
       {chapters.map((chapter) => (
         <Fragment key={chapter.id}>
-          <header id={`chapter-${chapter.id}`} tabIndex={-1} className="course__chapter">
+          <header className="course__chapter">
             <h3>{`${chapter.number}. ${t(`course.chapters.${chapter.id}`)}`}</h3>
             <p>{chapterStatus(chapter, course, t)}</p>
             <ChapterPicture chapter={chapter.id} />
@@ -51,11 +58,12 @@ export function CourseList() {
   );
 }
 
-function UpNext({ course: { finished, next } }: { readonly course: Course }) {
+function UpNext({ course }: { readonly course: Course }) {
+  const { finished, started, next } = course;
   const { t } = useTexts('lesson');
   const language = useLanguage();
   const done = countFinished(lessons, finished);
-  const isNew = done === 0 && next === lessons[0] && !allUnfinished().some(({ lesson }) => lesson === next?.id);
+  const isNew = done + countFinished(challenges, finished) + started.size === 0;
   return (
     <div className="course__next">
       <p className="course__count">
@@ -66,13 +74,16 @@ function UpNext({ course: { finished, next } }: { readonly course: Course }) {
         <>
           <p>{`${next.summary[language]} ${t('course.about', { count: next.minutes })}`}</p>
           <Button look="primary" aria-description={next.title[language]} onClick={() => goToLesson(next.id)}>
-            {t(isNew ? 'course.start' : 'course.continue')}
+            {t(isNew && next === lessons[0] ? 'course.start' : 'course.continue')}
           </Button>
+          {started.has(next) && <span className="soft">{statusOf(next, course, t)}</span>}
         </>
       )}
-      <button type="button" className="link" onClick={() => goToLesson(TOUR)}>
-        {t('course.tour')}
-      </button>
+      {isNew && (
+        <button type="button" className="link" onClick={() => goToLesson(TOUR)}>
+          {t('course.tour')}
+        </button>
+      )}
     </div>
   );
 }
@@ -83,27 +94,11 @@ function Entries({ entries, course }: { readonly entries: readonly CatalogEntry[
   return (
     <ol>
       {entries.map((entry) => {
-        const { id, title, summary, minutes, chapter } = entry;
-        return (
-          <li key={id} className={`course__stop ${markOf(entry, course)}`}>
-            <button
-              type="button"
-              title={summary[language]}
-              onClick={() => goToLesson(id)}
-              {...whenNear(() => prefetchLesson(id))}
-            >
-              <i className="course__mark" />
-              <b>
-                {chapter === 'challenges' && entries !== others
-                  ? t('course.challenge', { title: title[language] })
-                  : title[language]}
-              </b>
-              <span className="course__note">
-                {course.finished[id] ? t('course.completed') : t('course.minutes', { count: minutes })}
-              </span>
-            </button>
-          </li>
-        );
+        const name = entry.title[language];
+        const title =
+          entry.chapter === 'challenges' && entries !== others ? t('course.challenge', { title: name }) : name;
+        const note = statusOf(entry, course, t) ?? t('course.minutes', { count: entry.minutes });
+        return <Stop key={entry.id} {...{ entry, course, title, note }} />;
       })}
     </ol>
   );

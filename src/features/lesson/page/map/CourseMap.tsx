@@ -1,17 +1,20 @@
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, type CSSProperties } from 'react';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { closePane } from '../../../../app/shell/column/panes.ts';
 import { showLearnSection } from '../../../../app/shell/rail/learn-link.ts';
 import { useScreen } from '../../../../app/shell/useScreen.ts';
-import { Button, Icon, useKeyBindings, whenNear } from '../../../../app/ui/index.ts';
-import { course as lessons, type CatalogEntry } from '../course/catalog.ts';
+import { Button, Icon, useKeyBindings } from '../../../../app/ui/index.ts';
+import { course as lessons } from '../course/catalog.ts';
 import { challenges, chapters, countFinished, entriesOf, type CourseChapter } from '../course/chapters.ts';
-import { prefetchLesson } from '../course/load.ts';
-import { ExamCard } from '../exams/ExamList.tsx';
+import { ExamLinks } from '../exams/ExamList.tsx';
 import { ChapterPicture } from './ChapterPicture.tsx';
-import { chapterStatus, goToLesson, markOf, useCourse, type Course } from './useCourse.ts';
+import { Stop } from './Stop.tsx';
+import { chapterStatus, useCourse, type Course } from './useCourse.ts';
 import './course-list.css';
 import './course-map.css';
+
+/** Each has about as many lessons. */
+const columns = [chapters.slice(0, 2), chapters.slice(2, 5), chapters.slice(5)];
 
 const close = (): void => closePane('rail');
 
@@ -33,83 +36,55 @@ function Chapters() {
   const solved = { done: countFinished(challenges, course.finished), total: challenges.length };
   return (
     <section ref={ref} className="course-map" aria-label={t('course.map')}>
-      {chapters.map((chapter) => (
-        <ChapterCard key={chapter.id} chapter={chapter} course={course} />
+      {columns.map((column, index) => (
+        <div key={index} className="course-map__column">
+          {column.map((chapter) => (
+            <ChapterCard key={chapter.id} chapter={chapter} course={course} />
+          ))}
+        </div>
       ))}
-      <div className="course-map__card course-map__challenges">
-        <h3>
-          <button type="button" onClick={() => showLearnSection('learn-challenges')}>
-            {t('course.allChallenges')}
-          </button>
-        </h3>
-        <Marks entries={challenges} course={course} status={t('course.solved', solved)} />
+      <div className="course-map__more">
+        <button
+          type="button"
+          className="link"
+          title={t('course.solved', solved)}
+          onClick={() => showLearnSection('learn-challenges')}
+        >{`${t('course.allChallenges')} (${solved.done}/${solved.total})`}</button>
+        <ExamLinks />
+        <Button className="course-map__close" onClick={close}>
+          <Icon name="close" />
+          {t('course.close')}
+        </Button>
       </div>
-      <ExamCard />
-      <Button className="course-map__close" onClick={close}>
-        <Icon name="close" />
-        {t('course.close')}
-      </Button>
     </section>
   );
 }
 
 function ChapterCard({ chapter, course }: { readonly chapter: CourseChapter; readonly course: Course }) {
   const { t } = useTexts('lesson');
+  const language = useLanguage();
   const entries = entriesOf(chapter);
   return (
     <div
-      data-chapter={chapter.id}
       className={`course-map__card ${entries.some((entry) => entry === course.next) ? 'is-current' : ''}`}
+      style={{ '--rows': entries.length } as CSSProperties}
     >
-      <ChapterPicture chapter={chapter.id} />
-      <h3>
-        <button type="button" onClick={() => showLearnSection(`chapter-${chapter.id}`)}>
-          {`${chapter.number}. ${t(`course.chapters.${chapter.id}`)}`}
-        </button>
-      </h3>
-      <Marks entries={entries} course={course} status={chapterStatus(chapter, course, t)} />
-    </div>
-  );
-}
-
-interface MarksProps {
-  readonly entries: readonly CatalogEntry[];
-  readonly course: Course;
-  /** Shown above the marks, except while one of them is pointed at or focused. */
-  readonly status: string;
-}
-
-function Marks({ entries, course, status }: MarksProps) {
-  const { t } = useTexts('lesson');
-  const language = useLanguage();
-  const [pointed, setPointed] = useState<CatalogEntry>();
-  const nameOf = (entry: CatalogEntry): string =>
-    entry.chapter === 'challenges'
-      ? t('course.challenge', { title: entry.title[language] })
-      : t('course.lesson', { number: lessons.indexOf(entry) + 1, title: entry.title[language] });
-  return (
-    <>
-      <p className={pointed && 'is-pointed'}>{pointed ? pointed.title[language] : status}</p>
-      <ol onPointerLeave={() => setPointed(undefined)} onBlur={() => setPointed(undefined)}>
-        {entries.map((entry) => (
-          <li
-            key={entry.id}
-            className={markOf(entry, course)}
-            onPointerEnter={() => setPointed(entry)}
-            onFocus={() => setPointed(entry)}
-          >
-            <button
-              type="button"
-              aria-label={nameOf(entry)}
-              aria-description={course.finished[entry.id] && t('course.completed')}
-              onClick={() => goToLesson(entry.id)}
-              {...whenNear(() => prefetchLesson(entry.id))}
-            >
-              <i className="course__mark" />
-            </button>
-          </li>
-        ))}
+      <header title={chapterStatus(chapter, course, t)}>
+        <h3>{`${chapter.number}. ${t(`course.chapters.${chapter.id}`)}`}</h3>
+        <ChapterPicture chapter={chapter.id} />
+      </header>
+      <ol>
+        {entries.map((entry) => {
+          const [name, position] = [entry.title[language], course.started.get(entry)];
+          const isChallenge = entry === chapter.challenge;
+          const title = isChallenge ? t('course.challenge', { title: name }) : name;
+          const label = isChallenge ? title : t('course.lesson', { number: lessons.indexOf(entry) + 1, title });
+          const note = position?.total
+            ? `${position.step}/${position.total}`
+            : position && t('course.step', { step: position.step });
+          return <Stop key={entry.id} {...{ entry, course, title, label, note }} />;
+        })}
       </ol>
-    </>
+    </div>
   );
 }

@@ -2,21 +2,49 @@ import { useStore } from 'zustand';
 import type { Translate } from '../../../../app/i18n/index.ts';
 import { closePane } from '../../../../app/shell/column/panes.ts';
 import { store, useCurrentActivity } from '../../../../app/state/index.ts';
+import { unsavedWork } from '../../../../app/state/stored-work.ts';
 import { showLesson } from '../activity.ts';
-import { findEntry, type CatalogEntry } from '../course/catalog.ts';
+import { catalog, findEntry, type CatalogEntry } from '../course/catalog.ts';
 import { countFinished, entryToContinue, type CourseChapter } from '../course/chapters.ts';
+import { releasedLesson } from '../course/released-places.ts';
 import { progress, type Progress } from '../progress.ts';
+import { allUnfinished } from '../stored-unfinished.ts';
+
+/** Where the learner left a lesson, counted from 1. Early releases' places have no total. */
+interface Position {
+  readonly step: number;
+  readonly total: number | undefined;
+}
 
 export interface Course extends Pick<Progress, 'finished'> {
-  /** The lesson that is open and unfinished, or else the one to take next. */
+  /** The lesson that is open and unfinished, or else one that was begun, or else the one to take next. */
   readonly next: CatalogEntry | undefined;
+  /** The lessons that were begun and never finished, in the catalog's order. */
+  readonly started: ReadonlyMap<CatalogEntry, Position>;
+}
+
+function startedLessons(finished: Course['finished']): Course['started'] {
+  const places = allUnfinished();
+  const started = new Map<CatalogEntry, Position>();
+  for (const entry of catalog) {
+    const place = places.find(({ lesson }) => lesson === entry.id);
+    if (!place || finished[entry.id]) continue;
+    const released = releasedLesson(entry.id);
+    const total = place.total ?? (released?.revision === place.revision ? released.steps.length : undefined);
+    started.set(entry, { step: Math.max(1, place.visits.length), total });
+  }
+  return started;
 }
 
 export function useCourse(): Course {
   const { finished } = useStore(progress());
+  // Restoring a backup adds places, and so does the open lesson.
+  useStore(unsavedWork);
   const open = findEntry(useCurrentActivity().lesson ?? '');
   const isUnderway = open && open.chapter !== 'tour' && !finished[open.id];
-  return { finished, next: isUnderway ? open : entryToContinue(finished) };
+  const [started, following] = [startedLessons(finished), entryToContinue(finished)];
+  const begun = following && started.has(following) ? following : [...started.keys()][0];
+  return { finished, started, next: isUnderway ? open : (begun ?? following) };
 }
 
 /** Closes the course, and starts a lesson or returns to it. */
@@ -25,9 +53,13 @@ export function goToLesson(id: string): void {
   if (store().activity.current.lesson !== id) showLesson(id);
 }
 
-/** The class of a lesson's mark. */
-export const markOf = (entry: CatalogEntry, { finished, next }: Course): string =>
-  `${entry.chapter === 'challenges' ? 'is-challenge' : ''} ${finished[entry.id] ? 'is-done' : entry === next ? 'is-next' : ''}`;
+/** How far the learner is in a lesson. Undefined if they haven't begun it. */
+export function statusOf(entry: CatalogEntry, { finished, started }: Course, t: Translate<'lesson'>) {
+  const position = started.get(entry);
+  if (!position) return finished[entry.id] && t('course.completed');
+  const { step, total } = position;
+  return total ? t('course.stepOf', { step, total }) : t('course.step', { step });
+}
 
 export function chapterStatus({ lessons, challenge }: CourseChapter, { finished }: Course, t: Translate<'lesson'>) {
   const [done, total] = [countFinished(lessons, finished), lessons.length];
