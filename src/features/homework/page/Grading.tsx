@@ -9,6 +9,7 @@ import { Button, Icon } from '../../../app/ui/index.ts';
 import { FileButton } from '../../../app/ui/FileButton.tsx';
 import { canRetry, isWaiting, type Entry } from './grader.ts';
 import { original } from './original.ts';
+import { OtherVersion } from './OtherVersion.tsx';
 import { grader } from './page-grader.ts';
 import { byName, Results } from './Results.tsx';
 import type { TeacherInput } from './useTeacherInput.ts';
@@ -46,6 +47,7 @@ export function Grading({ input }: { readonly input: TeacherInput }) {
         </div>
       </form>
       {entries.length > 0 && <Toolbar entries={entries} onClear={clear} />}
+      <OtherVersion entries={entries} />
       {entries.length > 0 && <Results entries={entries} lesson={lesson} />}
       {entries.length === 0 && undo && (
         <div className="homework__row">

@@ -1,15 +1,24 @@
 import { useEffect, useState } from 'react';
-import { exams, findEntry, loadLesson, sourcesOf } from '../../lesson/page/index.ts';
+import type { LessonFiles } from '../../lesson/page/editor/index.ts';
+import { earlierSource, exams, findEntry, loadLesson, sourcesOf } from '../../lesson/page/index.ts';
 import { choiceOf, examHomework } from '../logic/exam-homework.ts';
 import type { Original } from './original.ts';
 
-async function loadExam(id: string): Promise<Original> {
+async function loadBuiltIn(id: string): Promise<Original> {
   const { source, translation = '' } = (await sourcesOf(id))!;
   return { files: { source, translation }, lesson: (await loadLesson(id))! };
 }
 
 /** Rejects if a download fails. */
-export const loadExams = (): Promise<Original[]> => Promise.all(exams.map(({ id }) => loadExam(id)));
+export const loadExams = (): Promise<Original[]> => Promise.all(exams.map(({ id }) => loadBuiltIn(id)));
+
+/** A built-in lesson's files in this revision, if Kubeglass has them. Rejects if a download fails. */
+export async function builtInVersion(id: string, revision: string): Promise<LessonFiles | undefined> {
+  const current = findEntry(id) && (await loadBuiltIn(id));
+  if (current?.lesson.revision === revision) return current.files;
+  const source = await earlierSource(id, revision);
+  return source === undefined ? undefined : { source, translation: '' };
+}
 
 /** Whether the original says that it's a built-in lesson, or made of the exams' tasks. It may have been edited. */
 const seemsBuiltIn = (original: Original): boolean => !!(findEntry(original.lesson.id) ?? choiceOf(original));

@@ -133,6 +133,8 @@ export const homework = {
     resume: 'Continue grading',
     retry: 'Try again',
     clear: 'Clear',
+    otherVersion: 'Some hand-ins were made with another version of this built-in lesson.',
+    useVersion: 'Grade with that version',
     undoClear: 'Bring the table back',
     format: 'CSV format',
     spreadsheet: 'For a spreadsheet',

@@ -131,6 +131,8 @@ export const homework: Translation<typeof english> = {
     resume: '채점 계속',
     retry: '다시 시도',
     clear: '비우기',
+    otherVersion: '이 기본 레슨의 다른 버전으로 푼 제출물이 있습니다.',
+    useVersion: '해당 버전으로 채점',
     undoClear: '표 복원',
     csv: 'CSV 내려받기',
     note: '각 제출물은 이 브라우저에서 원본으로부터 다시 실행됩니다. 명령이 동작한다는 것은 확인하지만 누가 작성했는지는 알 수 없습니다. 힌트와 시간은 학생의 브라우저가 기록한 값입니다.',
