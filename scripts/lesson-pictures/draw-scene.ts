@@ -36,11 +36,14 @@ import { versionsTexts } from '../../src/app/views/versions/text/index.ts';
 import type { ViewName } from '../../src/protocol/views.ts';
 import { drawCluster } from './draw-cluster.ts';
 import type { Scene } from './scene.ts';
+import { creationTexts } from '../../src/app/views/creation/text/index.ts';
+import { creationFigure } from '../../src/app/views/creation/draw.ts';
 
 export const viewTexts = [
   appViewTexts,
   capacityTexts,
   controlPlaneTexts,
+  creationTexts,
   dataViewTexts,
   historyTexts,
   networkTexts,
@@ -71,6 +74,7 @@ const views: Readonly<Record<Exclude<ViewName, 'cluster'>, (scene: Scene) => Fig
     return facts && appFigure(facts, snapshot.world, {});
   },
   versions: ({ snapshot }) => versionsFigure(snapshot),
+  creation: ({ snapshot }) => creationFigure(snapshot),
   capacity: ({ snapshot }) => capacityFigure(snapshot.world, readCapacity(snapshot)),
   history({ snapshot }) {
     const facts = readHistory(snapshot, false);

@@ -43,9 +43,14 @@ const DETAIL =
 /** `KIND`, `KIND/NAME` or `KIND/NAMESPACE/NAME`. A name that ends in `*` matches by prefix. */
 const OBJECT = /^([a-z]+)(?:(?:\/[a-z0-9][a-z0-9-]*)?\/(?:[a-z0-9][a-z0-9.-]*\*?|\*))?$/;
 
+/** The parts of pictures that a choice's `object` can name, besides objects and components. */
+export type StagePart =
+  'computer' | 'registry' | 'file' | 'etcd' | `${'stage' | 'step' | 'value' | 'platform'}/${string}`;
+
+const FILE = /^file\/\w[\w./-]*$/;
 const USER = /^user\/[^\s/]+$/;
 const HIDDEN =
-  /^hide\/(kubectl|kube-apiserver|etcd|kube-scheduler|kube-controller-manager|kubelet|containerd|kube-proxy)$/;
+  /^hide\/(kubectl|kube-apiserver|etcd|kube-scheduler|kube-controller-manager|kubelet|containerd|kube-proxy|service)$/;
 
 /** The components that a step's `show` leaves out of the Cluster view, as `hide/COMPONENT`. */
 export const hiddenComponents = (show: readonly string[]): string[] =>
@@ -59,7 +64,7 @@ export const stageNames = (): string[] => [
 
 /** Whether the stage knows this name: an object as kubectl names it, a component or a detail. */
 export const isStageSubject = (name: string): boolean =>
-  [COMPONENT, DAEMON, DETAIL, USER, HIDDEN].some((pattern) => pattern.test(name)) ||
+  [COMPONENT, DAEMON, DETAIL, FILE, USER, HIDDEN].some((pattern) => pattern.test(name)) ||
   resourceByKind.has(OBJECT.exec(name)?.[1] ?? '');
 
 /** The details and resources that only one view draws. */

@@ -11,6 +11,7 @@ export const viewNames = [
   'config',
   'desired',
   'versions',
+  'creation',
 ] as const;
 export type ViewName = (typeof viewNames)[number];
 

@@ -11,12 +11,13 @@ import { isCloudClient } from './layout/cloud.ts';
 import { isAboutResources } from './layers/layers.ts';
 import type { Fold } from './layout/layout.ts';
 import { usePlayedCards } from './played-cards.ts';
+import { useIsAboutPods } from './close-up.ts';
 
 /** The resources that are listed in etcd's card. */
 const LISTED =
   /^(deployments|replicasets|statefulsets|daemonsets|jobs|cronjobs|horizontalpodautoscalers|poddisruptionbudgets)$/;
 const COMPONENT =
-  /^(control-plane|kubectl|watch|leader|etcd|kube-(apiserver|scheduler|controller-manager)|cloud-controller-manager|cluster-autoscaler|metrics-server|load-balancer)$/;
+  /^(control-plane|steps|kubectl|watch|leader|etcd|kube-(apiserver|scheduler|controller-manager)|cloud-controller-manager|cluster-autoscaler|metrics-server|load-balancer)$/;
 
 /** With this many, etcd's card can't list them with their slots, and their pods need the room. */
 const MANY_WORKLOADS = 10;
@@ -74,14 +75,16 @@ export function useFold(workloads: number, height: number, drawn?: string): read
   const seed = useStore(playback, (state) => state.seed);
   const isPlayed = usePlayedCards() !== undefined;
   const isInStep = useStore(highlight, (state) => state.step?.some(needsCards) === true);
-  const isNamed = isInStep || shown.some(needsCards);
+  const isAboutPods = useIsAboutPods();
+  const isNamed = isInStep || (!isAboutPods && shown.some(needsCards));
   const isLastAction = useStore(playback, () => /^(stop|start)$/.test(lastAction(world)?.kind ?? ''));
   const isReplicated = useStore(topology, (cluster) => (cluster?.controlPlane.replicas ?? 1) > 1);
   const isSubject =
     (isLastAction && isReplicated) || isPlayed || isSelected || isTold || isBeingBuilt || isBroken || isNamed;
   const situation = `${seed} ${step} ${height < LOW_STAGE} ${isSubject} ${drawn} ${shown.join()}`;
   const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));
-  const isInTheWay = drawn !== undefined || isAboutCloud || isAboutResources(shown) || workloads >= MANY_WORKLOADS;
+  const isInTheWay =
+    drawn !== undefined || isAboutCloud || isAboutPods || isAboutResources(shown) || workloads >= MANY_WORKLOADS;
   const fold =
     chosen ??
     (isSubject ? 'open' : isInTheWay ? 'folded' : shown.length > 0 ? 'aside' : isFresh ? 'if-needed' : 'auto');

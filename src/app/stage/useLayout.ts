@@ -20,6 +20,7 @@ import { rulesFor, useEntries } from './traffic/entries.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
 import { usePlayedCards } from './played-cards.ts';
 import { streamsIn } from '../state/traffic.ts';
+import { useHidden } from './useHidden.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
 export function useLayout(
@@ -163,9 +164,10 @@ function useTraffic(detailed: boolean): TrafficInput {
   const shownQuiet = useStore(highlight, ({ shown }) =>
     quiet.some((key) => shown.some((name) => name.includes('/') && refersTo(name, key))),
   );
+  const isHidden = useHidden();
   const services = useStore(
     world.byResource.cell('services'),
-    useShallow((keys) => keys.filter((key) => !SYSTEM_SERVICE.test(key) && world.filter.shows(key))),
+    useShallow((keys) => keys.filter((key) => !SYSTEM_SERVICE.test(key) && world.filter.shows(key) && !isHidden(key))),
   );
   const actors = useStore(world.actorsByMachine.cell('outside'));
   const entries = useEntries();

@@ -17,6 +17,8 @@ export interface HighlightState {
   readonly hovered: string | null;
   /** What the guide's step is about, as kubectl names it: `configmap/greeting`, or `configmap` for all of them. */
   readonly shown: readonly string[];
+  /** The names in `shown` that are there only as a question's choices. */
+  readonly offered?: readonly string[];
   /** The ID of the action that the guide lists, or null if it lists none. Undefined while the guide shows something else. */
   readonly listedAction?: number | null | undefined;
   /** The step that the user has selected, in "What happened" or on the stage. */
@@ -31,6 +33,8 @@ export interface HighlightState {
   readonly previousSlideUs?: number | undefined;
   /** When the events that a lesson's step is about began. */
   readonly stepFromUs?: number | undefined;
+  /** Set if the step explains what has happened since this time. The stage keeps what was deleted or replaced since. */
+  readonly explainsFromUs?: number | undefined;
   /** When the lesson's latest setup ended. It's Infinity while one runs. */
   readonly setupUntilUs?: number | undefined;
   /** A slide has asked for a prediction, so the stage doesn't announce what will happen. */
@@ -83,15 +87,22 @@ export function refersTo(reference: string, key: string): boolean {
 export const isHighlighted = ({ hovered, shown, step }: HighlightState, key: string): boolean =>
   hovered === key || step?.includes(key) || shown.some((reference) => refersTo(reference, key));
 
+/** Whether the step names an actor. Being a choice doesn't count, because its decisions could give the answer away. */
+export const keepsDecisionsOf = (
+  actor: string,
+  { shown, offered }: Pick<HighlightState, 'shown' | 'offered'>,
+): boolean => shown.some((name) => refersTo(name, actor) && !offered?.includes(name));
+
 /**
  * Whether something that an actor did belongs to an earlier step or slide, so that the stage leaves it out. A step that
  * names the actor keeps it, and so does a look at the time before the step.
  */
 export function isFromEarlierStep(
   { atUs, actor }: { readonly atUs: number; readonly actor: string },
-  { previousSlideUs = -1, stepFromUs = 0, shown }: Pick<HighlightState, 'previousSlideUs' | 'stepFromUs' | 'shown'>,
+  state: Pick<HighlightState, 'previousSlideUs' | 'stepFromUs' | 'shown' | 'offered'>,
   nowUs: number,
 ): boolean {
+  const { previousSlideUs = -1, stepFromUs = 0 } = state;
   const isEarlier = atUs <= previousSlideUs || (atUs < stepFromUs && stepFromUs <= nowUs);
-  return isEarlier && !shown.some((name) => refersTo(name, actor));
+  return isEarlier && !keepsDecisionsOf(actor, state);
 }

@@ -6,6 +6,8 @@ export interface RunningLesson {
   readonly step: number;
   /** The machine that the step asks the user to unplug. */
   readonly pulls?: string | undefined;
+  /** The kinds of fault that the step's task is solved with. */
+  readonly faults?: readonly string[];
   /** The number of steps before the ending. */
   readonly steps: number;
   /** The step is a task with no control of its own, so the view's controls must be in sight. */

@@ -13,6 +13,8 @@ export const guide = {
   question: 'Question',
   correct: 'Correct',
   incorrect: 'Incorrect',
+  showAnswer: 'Show the answer',
+  solution: 'The correct answer is marked ✓.',
   retry: 'Not quite. Try another answer.',
   votes_one: '{{count}} answer',
   votes_other: '{{count}} answers',

@@ -249,6 +249,7 @@ export const mechanism = {
     status: 'Report status of {{name}}',
     bind: 'Assign {{name}} to a node',
     assigned: 'Pod {{name}} assigned',
+    endpoints: "The Service's pods changed",
     store: 'Store {{name}}',
     ADDED: 'Added: {{object}}',
     MODIFIED: 'Changed: {{object}}',

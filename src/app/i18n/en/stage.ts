@@ -4,6 +4,7 @@ export const stage = {
   balancer: 'Load balancer',
   balancerUp: '{{up}} of {{of}} API servers healthy',
   balancerNoQuorum: 'No API server can answer without etcd',
+  controlPlanePurpose: 'Decides what runs on which node',
   controlPlane: 'Control plane',
   fold: {
     open: 'Show the components',

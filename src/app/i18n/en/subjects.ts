@@ -4,6 +4,7 @@ export const subjects = {
   more_other: '+{{count}} more',
   selectors: {
     selects: 'selects',
+    found: 'found {{found}}',
     finds: 'finds {{found}} of {{desired}}',
     findsPods_one: 'finds {{count}} pod',
     findsPods_other: 'finds {{count}} pods',

@@ -14,6 +14,7 @@ export const views = {
     config: 'Configuration',
     desired: 'Desired state',
     versions: 'Versions',
+    creation: 'Pod creation',
   },
   figure: {
     cluster: 'Cluster view',
@@ -28,6 +29,7 @@ export const views = {
     config: 'Configuration view',
     desired: 'Desired state view',
     versions: 'Versions view',
+    creation: 'Pod creation view',
   },
   shows: {
     app: 'The **App** view shows each workload with its pods, and where its requests come from.',
@@ -41,6 +43,7 @@ export const views = {
     config: 'The **Configuration** view shows a ConfigMap or Secret, and the values that each pod sees.',
     desired: "The **Desired state** view compares a workload's last applied manifest, its spec and its pods.",
     versions: 'The **Versions** view shows the version of each control plane component and kubelet, and their skew.',
+    creation: 'The **Pod creation** view numbers the steps from the request for a pod to its running container.',
   },
   open: 'Open the {{figure}}',
   inRole: 'You see only API objects and what users get.',

@@ -15,6 +15,8 @@ export const guide: Translation<typeof english> = {
   question: '질문',
   correct: '정답',
   incorrect: '오답',
+  showAnswer: '정답 보기',
+  solution: '정답에 ✓ 표시를 했습니다.',
   retry: '정답이 아닙니다. 다른 답을 골라 보세요.',
   votes_one: '응답 {{count}}건',
   votes_other: '응답 {{count}}건',

@@ -242,6 +242,7 @@ export const mechanism: Translation<typeof english> = {
     status: '{{name}} 상태 보고',
     bind: '{{name}} 노드 할당',
     assigned: '파드 {{name}} 할당됨',
+    endpoints: '서비스의 파드 변경됨',
     store: '{{name}} 저장',
     ADDED: '추가됨: {{object}}',
     MODIFIED: '변경됨: {{object}}',

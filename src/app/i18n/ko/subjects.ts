@@ -6,6 +6,7 @@ export const subjects: Translation<typeof english> = {
   more_other: '외 {{count}}개',
   selectors: {
     selects: '셀렉터',
+    found: '직전 {{found}}개',
     finds: '일치 {{found}}/{{desired}}',
     findsPods_one: '일치 {{count}}',
     findsPods_other: '일치 {{count}}',

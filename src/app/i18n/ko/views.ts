@@ -17,6 +17,7 @@ export const views: Translation<typeof en> = {
     config: '설정',
     desired: '의도한 상태',
     versions: '버전',
+    creation: '파드 생성',
   },
   figure: {
     cluster: '클러스터 보기',
@@ -31,6 +32,7 @@ export const views: Translation<typeof en> = {
     config: '설정 보기',
     desired: '의도한 상태 보기',
     versions: '버전 보기',
+    creation: '파드 생성 보기',
   },
   shows: {
     app: '**앱** 보기는 각 워크로드의 파드와 요청이 들어오는 경로를 보여 줍니다.',
@@ -44,6 +46,7 @@ export const views: Translation<typeof en> = {
     config: '**설정** 보기는 컨피그맵이나 시크릿의 내용과 각 파드에 전달된 값을 보여 줍니다.',
     desired: '**의도한 상태** 보기는 워크로드에 마지막으로 적용한 매니페스트, spec, 파드를 비교합니다.',
     versions: '**버전** 보기는 각 컨트롤 플레인 컴포넌트와 kubelet의 버전, 그리고 버전 차이를 보여 줍니다.',
+    creation: '**파드 생성** 보기는 파드를 요청한 때부터 컨테이너가 실행될 때까지의 과정을 번호순으로 보여 줍니다.',
   },
   open: '{{figure}} 열기',
   inRole: 'API 오브젝트와 사용자의 결과만 보입니다.',

@@ -90,9 +90,16 @@ export function actionLabel({ fault, target }: FaultAction): string {
   return name === '' ? commandText({ fault, target }) : `${name}: ${target.replace(/^default\//, '')}`;
 }
 
-/** The context menu items that break or repair a target. */
+/**
+ * The context menu items that break or repair a target. If a lesson's task is solved by one kind of fault, a component
+ * offers only that one.
+ */
 export function faultMenuItems(target: Target): readonly MenuItem[] {
   const subject = subjectOf(target);
+  const { faults: taught = [] } = store().lesson.getState();
+  const asked = available().filter(
+    (type) => target.kind === 'actor' && taught.includes(type) && actionsOf(type, 'inject', subject).length > 0,
+  );
   return available().flatMap((type) => {
     const { danger = false, shortcut } = faults[type];
     const item = (part: 'menu' | 'repair', actions: readonly FaultAction[]): MenuItem => {
@@ -106,9 +113,10 @@ export function faultMenuItems(target: Target): readonly MenuItem[] {
         onSelect: () => actions.forEach(runFault),
       };
     };
+    const injections = asked.length === 0 || asked.includes(type) ? actionsOf(type, 'inject', subject) : [];
     const repairs = actionsOf(type, 'repair', subject);
     return [
-      ...actionsOf(type, 'inject', subject).map((action) => item('menu', [action])),
+      ...injections.map((action) => item('menu', [action])),
       ...(repairs.length > 0 ? [item('repair', repairs)] : []),
     ];
   });

@@ -28,6 +28,13 @@ export function currentAction({ highlight, world }: Store): ActionRecord | undef
 export const shownAction = (store: Store, remains: Remains): ActionRecord | undefined =>
   showsRemains(store, remains) ? currentAction(store) : undefined;
 
+/** The action whose deleted pods leave traces. A lesson's step gets those of the events that it explains. */
+export function tracedAction(store: Store): ActionRecord | undefined {
+  const { explainsFromUs } = store.highlight.getState();
+  const action = explainsFromUs === undefined ? undefined : currentAction(store);
+  return action?.steps.some(({ untilUs }) => untilUs >= explainsFromUs!) ? action : shownAction(store, 'traces');
+}
+
 /** Renders again whenever something that the stage's motion depends on changes what `read` returns. */
 export function useStageValue<T>(read: (store: Store) => T): T {
   const store = useAppStore();

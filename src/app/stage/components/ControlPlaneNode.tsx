@@ -70,8 +70,10 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
       <div
         className={classNames('control-plane__frame', named && 'is-named')}
         style={styleOf(frame)}
+        data-part="control-plane"
         {...(folded ? { onClick: toggle } : { onDoubleClick: openView })}
       >
+        {!folded && <Purpose layout={layout} />}
         {folded && (
           <LatestDecision left={rightOf(title)} pendingWidth={pending.width}>
             {servers.length > 1 && <Quorum width={frame.width - title.width - 20} hasName />}
@@ -97,6 +99,13 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
     </div>
   );
 });
+
+/** Fills the frame while a step hides everything in it. */
+function Purpose({ layout: { cards, servers } }: { readonly layout: Layout }) {
+  const { t } = useTexts('stage');
+  const actors = ['kube-apiserver', ...cards.keys()].filter((id) => id !== 'kubectl').map((id) => actorOf(id, servers));
+  return actors.every(useHidden()) && <p className="control-plane__purpose">{t('controlPlanePurpose')}</p>;
+}
 
 /** Runs `action` if the next click completes a double-click. The first one has changed what is under the pointer. */
 function onSecondClick(action: () => void): void {

@@ -3,10 +3,11 @@ import { useStore } from 'zustand';
 import { startOf, type MarkRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isJustImported } from '../../state/actions.ts';
-import { refersTo, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
+import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { showsRemains, useStageValue } from '../account/useShownAction.ts';
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
+import { keepsDecisionsOf } from '../../state/highlight.ts';
 
 const REFRESH_MS = 120;
 /** While nothing is recorded, decisions are searched again after this much virtual time, because they expire. */
@@ -83,7 +84,7 @@ export function useNews(
   const latest = useDecision(of);
   const current = useIsCurrent(latest);
   const hasActed = useStore(playback, ({ done }) => done > 0);
-  const isNamed = useStore(highlight, ({ shown }) => shown.some((name) => refersTo(name, actor)));
+  const isNamed = useStore(highlight, (state) => keepsDecisionsOf(actor, state));
   const isSelected = useStore(selection, ({ selected }) => selected?.key === actor);
   const isSetup = useStore(
     highlight,

@@ -6,6 +6,7 @@ import { runScale } from '../interactions/scale.ts';
 import { openMenuFrom } from '../interactions/useContextMenu.ts';
 import { scaleCommand } from './commands.ts';
 import type { Workload } from './workloads.ts';
+import { useEarlier } from '../useEarlier.ts';
 
 interface ScaleButtonsProps {
   readonly workload: Workload;
@@ -16,6 +17,7 @@ export function ScaleButtons({ workload }: ScaleButtonsProps) {
   const { t } = useTexts('mechanism');
   const store = useAppStore();
   const { label: name, desired } = workload;
+  const before: number = useEarlier(workload.key)?.object['spec'].replicas ?? desired;
   // A second click can come before etcd has the first one, so it counts from what was last asked for.
   const requested = useRef<number>(undefined);
   const [asked, setAsked] = useState<number>();
@@ -45,6 +47,7 @@ export function ScaleButtons({ workload }: ScaleButtonsProps) {
     <span className="workload__controls">
       {button(-1)}
       <b className="workload__replicas" title={t('desiredReplicas')}>
+        {before !== desired && <s className="workload__before" data-text={before} />}
         {desired}
         {asked !== undefined && asked !== desired && (
           <span className="workload__asked" title={t('askedReplicas')} data-text={`${desired} → ${asked}`} />

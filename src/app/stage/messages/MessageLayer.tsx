@@ -1,7 +1,7 @@
 import { useStoreApi } from '@xyflow/react';
 import { useContext, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { Routes } from '../layout/route.ts';
+import { placeOf, Routes } from '../layout/route.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { messageColours } from '../../registry/components/message-symbols.tsx';
 import { everyFrame } from '../../ui/frames.ts';
@@ -33,7 +33,11 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
   const [caught, setCaught] = useState<Caught | null>(null);
   const flow = useStoreApi();
   const store = useAppStore();
-  const hasVerdicts = useContext(VerdictsContext) !== undefined && !routes.layout.hasRows;
+  // On the API server's bar, the label of a message to or within a node would name the wrong sender.
+  const isAtNode = useStore(store.storyPlayer.state, ({ scene }) =>
+    routes.layout.nodes.has(placeOf(scene?.message.to ?? '').machine),
+  );
+  const hasVerdicts = useContext(VerdictsContext) !== undefined && !routes.layout.hasRows && !isAtNode;
   const isHidden = useHidden();
   const theme = useTheme();
   const showsAll = useShowsAllMessages();

@@ -31,6 +31,7 @@ export function labelOf({ method, about, to }: MessageRecord, t: Translate<'mech
   if (method === 'etcd Txn') return t('message.store', { name });
   if (method === 'create pods/binding') return t('message.bind', { name });
   if (method === 'ADDED pods' && to.endsWith('/kubelet')) return t('message.assigned', { name });
+  if (method.startsWith('MODIFIED endpointslices') && to.endsWith('/kube-proxy')) return t('message.endpoints');
   const [, verb, resource = '', subresource] = WRITE.exec(method) ?? WATCH.exec(method) ?? [];
   if (verb === undefined) return method;
   const object = name === '' ? resource : `${resource}/${name}`;

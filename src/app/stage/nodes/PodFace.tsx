@@ -104,7 +104,7 @@ function Title({
   const size = [18, 15].find((one) => one <= most && textWidth(label, { size: one }) + PADDING <= width) ?? 12;
   return (
     <>
-      {textWidth(label, { size }) + PADDING + size + 4 <= width && <Icon size={size} aria-hidden="true" />}
+      {textWidth(label, { size }) + PADDING + size * 1.4 <= width && <Icon size={size} aria-hidden="true" />}
       <b className="pod__name" style={{ fontSize: size }} data-text={label} />
     </>
   );

@@ -1,3 +1,4 @@
+import { useContext } from 'react';
 import { nameOf } from '../account/names.ts';
 import { textWidth } from '../layout/names.ts';
 import { useMotion, type Motion } from '../motion.ts';
@@ -5,6 +6,8 @@ import { shortPodName, suffixOf } from '../pod-view.ts';
 import type { PodButtonProps } from './PodButton.tsx';
 import type { Translate } from './PodFace.tsx';
 import { podHeightFor } from './slots.ts';
+import { useEarlier } from '../useEarlier.ts';
+import { LayersContext } from '../layers/layers.ts';
 
 const fadeIn = (_: true, before: true | undefined): Motion | undefined => (before ? undefined : 'nudge');
 
@@ -28,6 +31,9 @@ export function PodTrace({ podKey, size, x, y, width, height, note, t }: TracePr
   const name = shortPodName(nameOf(podKey));
   const replacement = note?.replacement;
   const state = replacement ? t('pod.replacedBy', { name: shortPodName(nameOf(replacement)) }) : t('pod.deleted');
+  const lines = linesOf(replacement, width, height, t);
+  const address: string | undefined = useEarlier(podKey)?.object['status']?.podIP;
+  const hasAddress = useContext(LayersContext).addresses && address && height >= podHeightFor(lines.length + 1);
   return (
     <span className="pod__place" style={{ width, height, marginLeft: x, marginTop: y }}>
       <span
@@ -38,7 +44,8 @@ export function PodTrace({ podKey, size, x, y, width, height, note, t }: TracePr
         title={`${name} · ${state}`}
       >
         {size !== 'dot' && <s data-text={textWidth(name, { bold: false }) + 8 <= width ? name : suffixOf(podKey)} />}
-        {linesOf(replacement, width, height, t).map((text) => (
+        {hasAddress && <s data-text={address} />}
+        {lines.map((text) => (
           <span key={text} data-text={text} />
         ))}
       </span>

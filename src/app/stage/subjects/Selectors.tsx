@@ -1,21 +1,25 @@
 import { useContext, type CSSProperties } from 'react';
+import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { requirementsOf } from '../../state/label-selector.ts';
 import { keyOf } from '../../state/objects.ts';
 import { countsOf } from '../desired-state/workloads.ts';
 import { bottomOf, clamp, rightOf, splitColumns, styleOf } from '../layout/geometry.ts';
 import { ColorsContext, cssColor, versionOf } from '../workload-colors.ts';
-import { selectedPods } from './facts.ts';
+import { countedSince, selectedPods } from './facts.ts';
 import { ObjectCard, PodLink, type LayerProps } from './parts.tsx';
 import { shortKey } from './read-labels.ts';
 import { selectorOf } from './subject.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
 
 /** In pixels. A card that is narrower than `WHOLE_KEYS` shortens the keys of its labels. */
 const [WIDEST, WHOLE_KEYS] = [540, 420];
 
 /** Each object's selector, with a line to every pod that it finds. A Service's lines are under the nodes already. */
-export function Selectors({ moment: { world }, area, objects, reach }: LayerProps) {
+export function Selectors({ moment, area, objects, reach }: LayerProps) {
   const { t } = useTexts('subjects');
+  const { world } = moment;
+  const fromUs = useStore(useAppStore().highlight, (state) => state.explainsFromUs);
   const colors = useContext(ColorsContext);
   const width = Math.min(area.width, WIDEST * objects.length);
   // A controller has a longer name than a Service, and usually one more label.
@@ -26,6 +30,7 @@ export function Selectors({ moment: { world }, area, objects, reach }: LayerProp
     const [count, { desired }] = [pods.length, countsOf(record)];
     const color = isService ? 'var(--ok)' : cssColor(pods[0] && colors.get(versionOf(pods[0])));
     const isAsDesired = isService ? count > 0 : count === desired;
+    const counted = (fromUs === undefined ? undefined : countedSince(moment, record, fromUs)) ?? count;
     const lined = isService && objects.length > 1 ? [] : pods.map(keyOf);
     return (
       <div key={key} style={{ '--subject': color } as CSSProperties}>
@@ -38,6 +43,9 @@ export function Selectors({ moment: { world }, area, objects, reach }: LayerProp
         </svg>
         <ObjectCard objectKey={key} record={record} className="selector-card" style={styleOf(rect)}>
           <b className={isAsDesired ? 'subject-card__verdict' : 'subject-card__verdict subject-card__verdict--wait'}>
+            {counted !== count && (
+              <span className="subject-card__verdict--wait">{t('selectors.found', { found: counted })} → </span>
+            )}
             {isService ? t('selectors.findsPods', { count }) : t('selectors.finds', { found: count, desired })}
           </b>
           <span className="selector-card__labels">

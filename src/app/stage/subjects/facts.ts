@@ -88,3 +88,13 @@ export function operatorRequests({ world, nowUs }: Moment): { pod: string; reque
   const requests = all.filter(({ about, atUs }) => about === pod && nowUs - atUs < RECENT_US);
   return { pod, requests: requests.sort((a, b) => rank(a) - rank(b)) };
 }
+
+/** How many pods a ReplicaSet had when its controller first created or deleted one after `fromUs`. */
+export function countedSince({ marks, nowUs }: Moment, { object }: ObjectRecord, fromUs: number): number | undefined {
+  const decision = marks
+    .between(fromUs - 1, nowUs)
+    .find(
+      ({ method, params }) => /^replicaset\.\w+-pod$/.test(method) && params['replicaset'] === object.metadata.name,
+    );
+  return decision && Number(decision.params['actual']);
+}

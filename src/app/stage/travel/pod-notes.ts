@@ -2,7 +2,7 @@
 import { createContext, useMemo } from 'react';
 import type { Store } from '../../state/index.ts';
 import { stepOf } from '../account/names.ts';
-import { shownAction, useStageValue } from '../account/useShownAction.ts';
+import { tracedAction, useStageValue } from '../account/useShownAction.ts';
 import { isCrowded } from '../nodes/crowd.ts';
 import { shownTrips, travelUs } from './travelers.ts';
 
@@ -31,7 +31,7 @@ function notesOf(store: Store): PodNotes {
   if (isCrowded(store.world)) return NONE;
   const notes: Record<string, PodNote> = {};
   const add = (key: string, note: PodNote): void => void (notes[key] = { ...notes[key], ...note });
-  const action = shownAction(store, 'traces');
+  const action = tracedAction(store);
   const started = action && stepOf(action, 'started');
   if (action && !action.result && !stepOf(action, 'stuck'))
     for (const key of started?.objects ?? []) add(key, { isStarted: true });

@@ -58,7 +58,7 @@ export function shownTrips(store: Store): TripRecord[] {
   if (moving.length === 0) return moving;
   const { awaitsAnswer, isAsking, previousSlideUs } = highlight.getState();
   const { scene, story } = storyPlayer.state.getState();
-  if (awaitsAnswer || isAsking) return [];
+  if (awaitsAnswer || (isAsking && !scene)) return [];
   if (scene) return moving.filter((trip) => messagesOf(trip).some(({ id }) => id === scene.message.id));
   // A slide is about the state at its moment.
   const isOnSlide = previousSlideUs !== undefined && !store.replay.playing.getState();

@@ -23,9 +23,20 @@ interface Card {
 
 function cardsOf(history: KeyHistory, selected: Version | undefined, compactRevision: number): Card[] {
   const isPod = history.key.startsWith('pods/');
-  return history.versions.map((version, at, all) => {
+  // A pod's card has only its node and its phase, which many of its writes don't change.
+  const faces = history.versions.map(
+    (version) =>
+      version.record &&
+      mainFieldsOf(history, version)
+        .map(({ value }) => value)
+        .join(),
+  );
+  const versions = history.versions.filter(
+    (_, at, all) => !isPod || at === all.length - 1 || faces[at] !== faces[at - 1],
+  );
+  return versions.map((version, at, all) => {
     const next = all[at + 1];
-    const isGone = isCompacted(history, version, compactRevision);
+    const isGone = isCompacted({ ...history, versions }, version, compactRevision);
     const state = !version.record ? 'deleted' : isGone ? 'compacted' : next ? 'old' : 'current';
     const range =
       state === 'old' ? [Math.max(version.revision, compactRevision), next!.revision - 1] : [version.revision];
@@ -49,7 +60,7 @@ function drawCard(sheet: Sheet, keys: Keys, { version, state, revisions, isOpen 
   const description = `${t(`history.${state}`)}. ${note || values}`;
   const name = t('etcd.version', { key: history.path, revision: revisions });
   const press = { isPressed: version === keys.selected, onPress: () => keys.onSelect(version) };
-  sheet.thing({ ...box, name, description, ...press }, () => {
+  sheet.thing({ ...box, name, description, part: `value/${state}`, ...press }, () => {
     const paint = isCurrent ? 'accent' : 'ink-soft';
     const at = { x: box.x + 7, maxWidth: box.width - 12 };
     const fits = (text: string, size: 12 | 15 | 18, mono: boolean): boolean =>

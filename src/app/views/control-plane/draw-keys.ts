@@ -41,7 +41,14 @@ export function drawDisk(sheet: Sheet, { members, store, quorum }: Etcd, box: Re
     const note = { size: 12, paint: store ? 'ink-soft' : 'bad' } as const;
     const x = box.x + box.width / 2 - (isSmall ? 0 : sheet.widthOf(summary, note) / 2 + 4);
     const name = sheet.text('etcd', { x, y: box.y + 1.5, align: 'center', mono: true, bold: true });
-    if (isSmall) sheet.paragraph(summary, { x, y: box.y + 34, align: 'center', maxWidth: box.width - 16, ...note });
+    if (isSmall)
+      sheet.paragraph(summary, {
+        x,
+        y: box.y + Math.min(34, box.height - 24),
+        align: 'center',
+        maxWidth: box.width - 16,
+        ...note,
+      });
     else sheet.text(summary, { x: name.x + name.width + 8, y: box.y + 2, ...note });
   });
   sheet.say(`etcd: ${summary}`);

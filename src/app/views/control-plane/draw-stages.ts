@@ -100,7 +100,10 @@ function explained(sheet: Sheet, report: RequestReport | undefined, stage: Reque
   const plugins = stage === 'mutating' ? (report?.mutatedBy.join(', ') ?? '') : '';
   const result = plugins ? t('result.changedBy', { plugins }) : resultOf(report, stage);
   const name = t(`stage.${stage}`);
-  sheet.thing({ ...box, name, description: `${t(`question.${stage}`)} ${result}`.trim() }, draw);
+  sheet.thing(
+    { ...box, name, part: `stage/${stage}`, description: `${t(`question.${stage}`)} ${result}`.trim() },
+    draw,
+  );
   if (result) sheet.say(`${name}: ${result}`);
 }
 

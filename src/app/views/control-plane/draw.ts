@@ -193,7 +193,8 @@ function drawStored(sheet: Sheet, { snapshot: { world }, request: { report } }: 
   const isWritten = report?.code !== undefined && !isRead(report) && !hasFailed(report) && !report.isDryRun;
   const record = isWritten && world.object(objectKeyOf(report));
   if (!record) return;
-  const box = { x: disk.x - 220, y: disk.y + 14, width: 180, height: 52 };
+  const [x, height] = [Math.max(1, disk.x - 220), Math.min(52, disk.height)];
+  const box = { x, y: disk.y + (disk.height - height) / 2, width: Math.min(180, disk.x - x - 12), height };
   const detail = report.resource === 'pods' ? podView(record).status : String(record.object['kind']);
   sheet.line(
     [disk.x, box.x + box.width].map((x) => ({ x, y: box.y + box.height / 2 })),
@@ -213,12 +214,14 @@ function reasonLevels(facts: Facts): Level[] {
   const level = (isNarrow: boolean, stages: Detail, lines: number): Level =>
     levelOf(isNarrow, 0, 0, (sheet) => {
       const bottom = drawRequest(sheet, facts, stages);
-      const disk = { x: sheet.room.width - 200, y: bottom + 34, width: 198, height: 80 };
+      const [width, link, height] = isNarrow ? [170, 18, 44] : [198, 34, 80];
+      const disk = { x: sheet.room.width - width - 2, y: bottom + link, width, height };
+      const hasDisk = !isNarrow || (!hasReason(report) && lines === Infinity);
       if (hasReason(report))
         drawReason(sheet, report, { x: 0, y: bottom + 10, width: isNarrow ? sheet.room.width : disk.x - 16 }, lines);
-      else if (!isNarrow) drawStored(sheet, facts, disk);
-      if (isNarrow) return;
-      drawStorageLink(sheet, facts.request, { x: disk.x + 36, y: bottom }, 36);
+      else if (hasDisk) drawStored(sheet, facts, disk);
+      if (!hasDisk) return;
+      drawStorageLink(sheet, facts.request, { x: disk.x + 36, y: bottom }, link + 2);
       drawDisk(sheet, facts.etcd, disk);
     });
   return [

@@ -9,13 +9,15 @@ import { ExampleButton, ObjectSelect } from './DataControls.tsx';
 import { workloadKeys } from './desired-facts.ts';
 import { desiredViewFigure } from './draw-desired.ts';
 import { barePods } from './manifest-facts.ts';
+import { useSourceFile } from './useSourceFile.ts';
 
 /** The last applied file of a workload or a bare pod, beside what is stored and what runs. */
 export function DesiredView({ room }: ViewProps) {
   const { t } = useTexts('dataView');
   const snapshot = useSnapshot();
   const { world } = snapshot;
-  const figure = useMemo(() => desiredViewFigure(snapshot), [snapshot]);
+  const source = useSourceFile(snapshot);
+  const figure = useMemo(() => desiredViewFigure(snapshot, source), [snapshot, source]);
   if (!figure)
     return (
       <EmptyNamespace text={t('desired.empty')}>

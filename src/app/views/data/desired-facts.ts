@@ -3,6 +3,8 @@ import { isReady, type World } from '../../state/index.ts';
 import { createdUs, isInKubeSystem } from '../drawing/records.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { keyOf, lineageOf, objectsOf, shownOf } from '../drawing/workloads.ts';
+import { earlierVersion } from '../../state/earlier.ts';
+import { recordingOf } from '../drawing/recording.ts';
 
 /** `kubectl apply` stores the file that it sent in this annotation. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -11,6 +13,11 @@ export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 export interface Declared {
   readonly replicas: number | undefined;
   readonly images: readonly string[];
+}
+
+export interface SourceFile {
+  readonly name: string;
+  readonly isDeleted: boolean;
 }
 
 export interface DesiredFacts {
@@ -27,6 +34,12 @@ export interface DesiredFacts {
   /** The Ready pods that run the desired images. */
   readonly ready: number;
   readonly isReconciled: boolean;
+  /** In a step that explains a change: the desired state before it, and the pods that it deleted and created. */
+  readonly before: Declared | undefined;
+  readonly gone: readonly ObjectRecord[];
+  readonly created: readonly string[];
+  /** The file that a step names. */
+  readonly source: SourceFile | undefined;
 }
 
 interface Spec {
@@ -62,8 +75,31 @@ export const workloadKeys = (world: World): string[] =>
 
 const isTerminating = ({ object }: ObjectRecord): boolean => object.metadata.deletionTimestamp !== undefined;
 
+/** Whether a pod runs other images than the desired ones. */
+export const isOutdated = (pod: ObjectRecord, { images }: Declared): boolean =>
+  String(imagesOf(pod.object['spec'])) !== String(images);
+
+/** A rollout of many pods would fill the picture with outlines. */
+const MAX_GONE = 6;
+
+function changesOf(
+  { world, atUs, explainsFromUs }: Snapshot,
+  key: string,
+): Pick<DesiredFacts, 'before' | 'gone' | 'created'> {
+  if (explainsFromUs === undefined) return { before: undefined, gone: [], created: [] };
+  const earlier = earlierVersion(world, key, explainsFromUs);
+  const lives = recordingOf(world).lives(key, atUs);
+  const ended = lives.filter(({ versions }) => !versions.at(-1)!.record && versions.at(-1)!.atUs >= explainsFromUs);
+  return {
+    before: earlier && declaredIn(earlier.object['spec']),
+    gone: ended.slice(-MAX_GONE).map(({ versions }) => versions.at(-2)!.record!),
+    created: lives.filter(({ versions }) => versions[0]!.atUs >= explainsFromUs).map((life) => life.key),
+  };
+}
+
 /** Compares a workload's last applied file, its spec and its pods. Undefined if there is no workload. */
-export function desiredFacts({ world, subjects, changed }: Snapshot): DesiredFacts | undefined {
+export function desiredFacts(snapshot: Snapshot, source?: SourceFile): DesiredFacts | undefined {
+  const { world, subjects, changed } = snapshot;
   const keys = workloadKeys(world);
   const asked = [...subjects, ...changed].flatMap((subject) => {
     const record = world.object(subject);
@@ -77,9 +113,7 @@ export function desiredFacts({ world, subjects, changed }: Snapshot): DesiredFac
     .filter((pod) => lineageOf(world, pod).includes(key) && !/Failed|Succeeded/.test(pod.object['status']?.phase))
     .sort((a, b) => Number(isTerminating(a)) - Number(isTerminating(b)) || createdUs(a) - createdUs(b));
   const staying = pods.filter((pod) => !isTerminating(pod));
-  const ready = staying.filter(
-    (pod) => isReady(pod) && String(imagesOf(pod.object['spec'])) === String(desired.images),
-  ).length;
+  const ready = staying.filter((pod) => isReady(pod) && !isOutdated(pod, desired)).length;
   return {
     key,
     kind: String(record.object['kind']),
@@ -90,6 +124,8 @@ export function desiredFacts({ world, subjects, changed }: Snapshot): DesiredFac
       (field) => file?.[field] !== undefined && String(file[field]) !== String(desired[field]),
     ),
     pods,
+    source,
+    ...changesOf(snapshot, key),
     ready,
     isReconciled: ready === desired.replicas && staying.length === ready,
   };

@@ -2,19 +2,23 @@ import { Equal, EqualNot } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Paint, Point, Rect, Room } from '../drawing/model.ts';
-import { drawPod } from '../drawing/parts.ts';
+import { drawPod, type PodOptions } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { desiredFacts, type Declared, type DesiredFacts } from './desired-facts.ts';
+import { desiredFacts, type Declared, type DesiredFacts, type SourceFile, isOutdated } from './desired-facts.ts';
 import { manifestFigure } from './draw-manifest.ts';
 import { drawHeadline, SOFT } from './draw-parts.ts';
 import { manifestFacts } from './manifest-facts.ts';
+import { podView, shortPodName } from '../../stage/pod-view.ts';
+import { keyOf } from '../drawing/workloads.ts';
+import { type ObjectRecord } from '../../../protocol/index.ts';
 
 const [TITLE_HEIGHT, NARROW_TITLE_HEIGHT, LID, GAP] = [42, 22, 20, 8];
 const [SUMMARY_HEIGHT, SLOT, LINE] = [30, 24, 22];
 /** The width of the gap for an arrow, with and without its words. */
 const [LINK, NARROW_LINK] = [104, 36];
+const WORDY_POD = { width: 136, height: 42 };
 /** `replicas` can be in the billions. The summary above the slots has the real number. */
 const MAX_EMPTY_SLOTS = 200;
 
@@ -32,17 +36,25 @@ interface Line {
   readonly field?: keyof Declared;
 }
 
-const linesOf = ({ kind, name }: DesiredFacts, { replicas, images }: Declared): Line[] => [
+const changeOf = <T extends string | number>(before: T | undefined, now: T): string =>
+  (before ?? now) === now ? String(now) : `${before} → ${now}`;
+
+const linesOf = ({ kind, name }: DesiredFacts, { replicas, images }: Declared, before?: Declared): Line[] => [
   { text: `kind: ${kind}` },
   { text: `name: ${name}` },
-  ...(replicas === undefined ? [] : [{ text: `replicas: ${replicas}`, field: 'replicas' as const }]),
-  ...images.map((image): Line => ({ text: `image: ${image}`, field: 'images' })),
+  ...(replicas === undefined
+    ? []
+    : [{ text: `replicas: ${changeOf(before?.replicas, replicas)}`, field: 'replicas' as const }]),
+  ...images.map((image, at): Line => ({ text: `image: ${changeOf(before?.images[at], image)}`, field: 'images' })),
 ];
 
 const slotsAcross = (width: number): number => Math.floor((width - 2 * GAP + 4) / SLOT);
 
-function headlineOf({ kind, name, file, drifted, desired, isReconciled }: DesiredFacts): [string, Paint] {
+function headlineOf({ kind, name, file, drifted, desired, isReconciled, source, pods }: DesiredFacts): [string, Paint] {
   const t = translate('dataView');
+  if (source?.isDeleted) return [t('desired.withoutFile', { name: source.name }), 'ink'];
+  const failing = pods.map(podView).find(({ tone }) => tone === 'bad');
+  if (failing) return [t('desired.failing', { name: shortPodName(failing.name), status: failing.status }), 'bad'];
   if (drifted.length > 0) return [t('desired.drifted', { kind, name }), 'wait'];
   if (!isReconciled) return [t('desired.unreconciled', { kind, name, count: desired.replicas ?? 0 }), 'wait'];
   return [t(file ? 'desired.allAgree' : 'desired.agree'), 'ink'];
@@ -60,7 +72,7 @@ function drawTitle(sheet: Sheet, column: 'file' | 'etcd' | 'pods', box: Rect, { 
 
 /** Draws the compared fields as YAML, with a mark on those that differ. Returns them as a sentence. */
 function drawFields(sheet: Sheet, facts: DesiredFacts, declared: Declared, box: Rect, limit: number): string {
-  const all = linesOf(facts, declared);
+  const all = linesOf(facts, declared, declared === facts.desired ? facts.before : undefined);
   const rank = ({ field }: Line): number => (!field ? 2 : facts.drifted.includes(field) ? 0 : 1);
   const kept = all.toSorted((a, b) => rank(a) - rank(b)).slice(0, limit);
   const lines = all.filter((line) => kept.includes(line));
@@ -69,10 +81,11 @@ function drawFields(sheet: Sheet, facts: DesiredFacts, declared: Declared, box: 
   const pitch = Math.min(isRoomy ? 36 : 26, box.height / lines.length);
   for (const [at, { text, field }] of lines.entries()) {
     const y = box.y + (box.height - pitch * lines.length) / 2 + pitch * at;
-    const size = !isRoomy ? 13 : field === 'replicas' ? 18 : 15;
+    const size = !isRoomy ? 13 : field === 'replicas' && !text.includes('→') ? 18 : 15;
     if (field && facts.drifted.includes(field))
       sheet.shape('box', { x: box.x, y, width: box.width, height: pitch - 2 }, { fill: 'wait-soft', stroke: 'wait' });
-    const font = { mono: true, size, bold: field === 'replicas', paint: field ? 'ink' : 'ink-soft' } as const;
+    const paint = text.includes('→') ? 'accent' : field ? 'ink' : 'ink-soft';
+    const font = { mono: true, size, bold: field === 'replicas', paint } as const;
     sheet.text(text, { x: box.x + GAP, y: y + (pitch - size - 6) / 2, maxWidth: box.width - 2 * GAP, ...font });
   }
   return lines.map(({ text }) => text).join(', ');
@@ -85,16 +98,33 @@ const inset = ({ x, y, width, height }: Rect, top: number, bottom = GAP): Rect =
   height: height - top - bottom,
 });
 
+const fileIn = ({ file, source }: DesiredFacts): Declared | undefined => (source?.isDeleted ? undefined : file);
+
 function drawFile(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Detail): void {
   const t = translate('dataView');
-  const { file } = facts;
+  const { source } = facts;
+  const file = fileIn(facts);
+  const absence = source?.isDeleted ? t('desired.deletedFile', { name: source.name }) : t('desired.noFile');
   const box = drawTitle(sheet, 'file', column, detail);
   const name = t('desired.title.file');
-  sheet.thing({ ...box, name, description: t(file ? 'desired.aboutFile' : 'desired.noFile') }, () => {
-    sheet.shape('document', box, { fill: 'card', stroke: file ? 'ink' : 'ink-faint', strokeWidth: 2, dashed: !file });
+  sheet.thing({ ...box, name, part: 'file', description: file ? t('desired.aboutFile') : absence }, () => {
+    sheet.shape('document', box, {
+      strokeWidth: 2,
+      ...(file ? { fill: 'card', stroke: 'ink' } : { stroke: 'ink-faint', dashed: true }),
+    });
     const inner = inset(box, LID);
-    if (!file) sheet.paragraph(t('desired.noFile'), { ...inner, maxWidth: inner.width, ...SOFT });
-    sheet.say(`${name}: ${file ? drawFields(sheet, facts, file, inner, detail.lines) : t('desired.noFile')}`);
+    const line = { x: inner.x + GAP, maxWidth: inner.width - 2 * GAP };
+    if (source) sheet.text(source.name, { ...line, y: box.y + 4, mono: true, bold: true, struck: source.isDeleted });
+    if (source?.isDeleted)
+      sheet.text(t('desired.deleted'), {
+        ...line,
+        y: inner.y + inner.height / 2 - 11,
+        size: 18,
+        bold: true,
+        paint: 'bad',
+      });
+    else if (!file) sheet.paragraph(absence, { ...inner, maxWidth: inner.width, ...SOFT });
+    sheet.say(`${name}: ${file ? drawFields(sheet, facts, file, inner, detail.lines) : absence}`);
   });
 }
 
@@ -108,24 +138,38 @@ function drawStored(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Det
   });
 }
 
-/** Draws each pod, and an empty slot for each that is missing. */
+/** Says how a pod differs from the others. */
+function lookOf(pod: ObjectRecord, { gone, created, desired }: DesiredFacts): PodOptions {
+  const noted = (word: 'deleted' | 'oldImage' | 'created'): PodOptions => {
+    const note = translate('dataView')(`desired.${word}`);
+    return { label: shortPodName(pod.object.metadata.name!), detail: note, note };
+  };
+  if (gone.includes(pod)) return { ...noted('deleted'), state: 'gone' };
+  if (podView(pod).tone !== 'ok') return {};
+  return isOutdated(pod, desired) ? noted('oldImage') : created.includes(keyOf(pod)) ? noted('created') : {};
+}
+
+/** Draws each pod, an empty slot for each that is missing, and the outline of each that was just deleted. */
 function drawPods(sheet: Sheet, world: World, facts: DesiredFacts, column: Rect, detail: Detail): void {
   const t = translate('dataView');
   const { pods, ready, desired } = facts;
   const box = drawTitle(sheet, 'pods', column, detail);
   const grid = inset(box, SUMMARY_HEIGHT, 0);
   const shown = detail.slots;
-  const columns = Math.max(2, Math.ceil(shown / Math.floor(grid.height / SLOT)));
+  // A status such as ImagePullBackOff needs the whole width of a column.
+  const least = grid.width < 2 * WORDY_POD.width && shown * WORDY_POD.height <= grid.height ? 1 : 2;
+  const columns = Math.max(least, Math.ceil(shown / Math.floor(grid.height / SLOT)));
   const pitch = { x: (grid.width + 4) / columns, y: Math.min(54, grid.height / Math.ceil(shown / columns)) };
-  const summary = t('desired.ready', { ready, count: desired.replicas ?? 0 });
+  const hasOutdated = pods.some((pod) => isOutdated(pod, desired));
+  const summary = t(hasOutdated ? 'desired.updated' : 'desired.ready', { ready, count: desired.replicas ?? 0 });
   sheet.shape('box', box, { fill: 'well', stroke: 'edge-strong' });
   sheet.text(summary, { x: grid.x, y: box.y + 7, bold: true, maxWidth: grid.width });
   sheet.say(`${t('desired.title.pods')}: ${summary}`);
   for (let at = 0; at < shown; at++) {
     const [x, y] = [grid.x + (at % columns) * pitch.x, grid.y + Math.floor(at / columns) * pitch.y];
     const slot = { x, y, width: pitch.x - 4, height: pitch.y - 4 };
-    const pod = pods[at];
-    if (pod) drawPod(sheet, world, pod, slot);
+    const pod = pods[at] ?? facts.gone[at - Math.max(pods.length, desired.replicas ?? 0)];
+    if (pod) drawPod(sheet, world, pod, slot, lookOf(pod, facts));
     else sheet.shape('box', slot, { stroke: 'ink-faint', dashed: true, radius: 6 });
   }
 }
@@ -182,7 +226,7 @@ function drawDesired(sheet: Sheet, facts: DesiredFacts, world: World, detail: De
     { x, y: pods.y + 20 },
   ];
   drawFile(sheet, facts, file, detail);
-  drawLink(sheet, 'kubectl apply', facts.file && facts.drifted.length === 0, ...between(file, stored));
+  drawLink(sheet, 'kubectl apply', fileIn(facts) && facts.drifted.length === 0, ...between(file, stored));
   drawStored(sheet, facts, stored, detail);
   const controllers = translate('dataView')('desired.controllers');
   drawLink(sheet, controllers, facts.isReconciled, ...(detail.isNarrow ? down : between(stored, pods)));
@@ -193,7 +237,7 @@ function drawDesired(sheet: Sheet, facts: DesiredFacts, world: World, detail: De
 /** A workload's file, its desired state and its actual state. The last field to remain is one that differs. */
 export function desiredFigure(facts: DesiredFacts, world: World): Figure {
   const { file, desired, pods } = facts;
-  const wanted = Math.max(pods.length, desired.replicas ?? 0);
+  const wanted = Math.max(pods.length, desired.replicas ?? 0) + facts.gone.length;
   const most = Math.min(wanted, pods.length + MAX_EMPTY_SLOTS);
   const all = Math.max(linesOf(facts, desired).length, linesOf(facts, file ?? desired).length);
   const level = (isNarrow: boolean, limit: number, hasHeadline = true): Level => ({
@@ -211,9 +255,9 @@ export function desiredFigure(facts: DesiredFacts, world: World): Figure {
 }
 
 /** The view's figure, whose subject is the key of a bare pod or a workload. Undefined if there is neither. */
-export function desiredViewFigure(snapshot: Snapshot): Figure | undefined {
+export function desiredViewFigure(snapshot: Snapshot, source?: SourceFile): Figure | undefined {
   const pod = manifestFacts(snapshot);
   if (pod) return manifestFigure(pod, snapshot.world);
-  const workload = desiredFacts(snapshot);
+  const workload = desiredFacts(snapshot, source);
   return workload && desiredFigure(workload, snapshot.world);
 }

@@ -47,14 +47,19 @@ function drawDocuments(sheet: Sheet, facts: ManifestFacts, first: Rect): void {
   const pitch = (first.height - TITLE_HEIGHT - LID - GAP) / rowsOf(facts);
   const [file, object] = [t('manifest.file'), t('manifest.object')];
   const page = drawTitle(sheet, file, t(wasApplied ? 'manifest.applied' : 'manifest.derived'), first);
-  sheet.shape('document', page, { fill: 'card', stroke: 'ink', strokeWidth: 2 });
-  drawYaml(sheet, manifest, page, pitch);
+  sheet.thing({ ...page, name: file, part: 'file' }, () => {
+    sheet.shape('document', page, { fill: 'card', stroke: 'ink', strokeWidth: 2 });
+    drawYaml(sheet, manifest, page, pitch);
+  });
   drawArrow(sheet, first, true);
   const disk = drawTitle(sheet, object, `/registry/${key}`, { ...first, x: first.x + first.width + LINK });
-  sheet.thing({ ...disk, name: object, description: t('manifest.added'), target: objectTarget(key) }, () => {
-    sheet.shape('disk', disk, { fill: 'card', stroke: 'accent', strokeWidth: 2 });
-    drawYaml(sheet, stored, disk, pitch);
-  });
+  sheet.thing(
+    { ...disk, name: object, part: 'etcd', description: t('manifest.added'), target: objectTarget(key) },
+    () => {
+      sheet.shape('disk', disk, { fill: 'card', stroke: 'accent', strokeWidth: 2 });
+      drawYaml(sheet, stored, disk, pitch);
+    },
+  );
   const inWords = (lines: readonly YamlLine[]): string => lines.map(({ text }) => text.trimStart()).join(' ');
   sheet.say(`${file}: ${inWords(manifest)}`);
   sheet.say(`${object}, /registry/${key}: ${inWords(stored)}`);

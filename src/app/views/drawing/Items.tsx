@@ -110,6 +110,7 @@ function Thing({ item, origin }: Placed<ThingItem>) {
     style: place(item, origin),
     'aria-label': name,
     'aria-description': description,
+    'data-part': item.part,
     children: <Items items={item.children} origin={item} isInButton={onPress !== undefined} />,
   };
   if (onPress) return <button type="button" aria-pressed={isPressed} onClick={onPress} {...shared} />;

@@ -4,6 +4,7 @@ import type { LucideIcon } from 'lucide-react';
 import type { Point, Rect } from '../../stage/layout/geometry.ts';
 import type { Target } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
+import { type StagePart } from '../../../protocol/stage-subjects.ts';
 
 export type { Point, Rect };
 
@@ -100,6 +101,8 @@ export interface Thing extends Rect {
   readonly description?: string;
   /** What a click selects, and what its context menu acts on. */
   readonly target?: Target;
+  /** What a lesson's choice calls it, if it's neither an object nor a component. */
+  readonly part?: StagePart;
   readonly onPress?: (event: { readonly currentTarget: Element }) => void;
   /** For a button that toggles. */
   readonly isPressed?: boolean;

@@ -30,6 +30,8 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
   readonly sinceUs?: number | undefined;
   /** When the events that a lesson's step is about began. */
   readonly stepFromUs?: number | undefined;
+  /** Set if the step explains what has happened since this time, so that a view keeps what that replaced. */
+  readonly explainsFromUs?: number | undefined;
   /** Whether something that an actor did belongs to an earlier step or slide. */
   readonly isFromEarlierStep?: (atUs: number, actor: string) => boolean;
 }
@@ -59,6 +61,7 @@ export function snapshotOf(store: Store): Snapshot {
     sinceUs,
     isSolved,
     stepFromUs: highlight.stepFromUs,
+    explainsFromUs: highlight.explainsFromUs,
     isFromEarlierStep: (us, actor) => isFromEarlierStep({ atUs: us, actor }, highlight, atUs),
   };
 }

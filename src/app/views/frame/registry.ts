@@ -11,6 +11,7 @@ import { nodeTexts } from '../node/text/index.ts';
 import { historyTexts } from '../history/text/index.ts';
 import { podTexts } from '../pod/text/index.ts';
 import { versionsTexts } from '../versions/text/index.ts';
+import { creationTexts } from '../creation/text/index.ts';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
 export const drawnViews: Record<Exclude<ViewName, 'cluster'>, ComponentType<ViewProps>> = {
@@ -38,6 +39,9 @@ export const drawnViews: Record<Exclude<ViewName, 'cluster'>, ComponentType<View
   }),
   versions: lazy(() => import('../versions/VersionsView.tsx').then((module) => module.VersionsView), {
     needs: [versionsTexts],
+  }),
+  creation: lazy(() => import('../creation/CreationView.tsx').then((module) => module.CreationView), {
+    needs: [creationTexts],
   }),
   pod: lazy(() => import('../pod/PodView.tsx').then((module) => module.PodView), { needs: [podTexts] }),
 };

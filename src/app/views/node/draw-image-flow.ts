@@ -27,6 +27,7 @@ interface Detail {
 }
 
 interface Place {
+  readonly part: 'computer' | 'registry';
   readonly name: string;
   readonly icon: LucideIcon;
   readonly images: readonly string[];
@@ -53,11 +54,13 @@ function drawList(
 }
 
 function drawPlace(sheet: Sheet, place: Place, box: Rect): void {
-  sheet.shape('box', box, { fill: 'card', stroke: 'ink-soft' });
-  sheet.icon(place.icon, { x: box.x + 8, y: box.y + 6 }, 16, 'ink');
-  sheet.text(place.name, { x: box.x + 29, y: box.y + 5, bold: true, maxWidth: box.width - 33 });
-  const list = { x: box.x + 9, y: box.y + 26, width: box.width - 14, height: box.height - 30 };
-  sheet.say(`${place.name}: ${drawList(sheet, place, place.images, list)}`);
+  sheet.thing({ ...box, name: place.name, part: place.part }, () => {
+    sheet.shape('box', box, { fill: 'card', stroke: 'ink-soft' });
+    sheet.icon(place.icon, { x: box.x + 8, y: box.y + 6 }, 16, 'ink');
+    sheet.text(place.name, { x: box.x + 29, y: box.y + 5, bold: true, maxWidth: box.width - 33 });
+    const list = { x: box.x + 9, y: box.y + 26, width: box.width - 14, height: box.height - 30 };
+    sheet.say(`${place.name}: ${drawList(sheet, place, place.images, list)}`);
+  });
 }
 
 const nameOf = ({ component }: ActorRecord): string => RUNTIMES[component] ?? component;
@@ -144,8 +147,16 @@ export function imageFlowFigure(snapshot: Snapshot): Figure {
       const detail = { isBrief, images: most(nodes.map(imagesOn)), pods: most(nodes.map(podsOn)) };
       const computer = { x: 1, y: 1, width: room.width * 0.42, height: 30 + most([built, pushed]) * ROW };
       const registry = { ...computer, x: room.width - computer.width - 1 };
-      drawPlace(sheet, { name: t('flow.computer'), icon: Laptop, images: built, none: t('flow.noImages') }, computer);
-      drawPlace(sheet, { name: t('registry.name'), icon: Warehouse, images: pushed, none: t('flow.public') }, registry);
+      drawPlace(
+        sheet,
+        { part: 'computer', name: t('flow.computer'), icon: Laptop, images: built, none: t('flow.noImages') },
+        computer,
+      );
+      drawPlace(
+        sheet,
+        { part: 'registry', name: t('registry.name'), icon: Warehouse, images: pushed, none: t('flow.public') },
+        registry,
+      );
       if (pushed.length > 0) {
         const points = [computer.width + 1, registry.x].map((x) => ({ x, y: 30 }));
         sheet.line(points, { stroke: 'accent', strokeWidth: 2, arrow: true });

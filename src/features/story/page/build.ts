@@ -2,14 +2,22 @@ import type { SchedulingDecision as Decision, SpanRecord } from '../../../protoc
 import { messagesOf, type Language } from '../../../app/i18n/index.ts';
 import type { Scene, StoryRef } from '../../../app/state/index.ts';
 import { aboutArrival, arrival, arrivalFacts } from './arrival.ts';
-import { podCreation, podCreationFacts } from './pod-creation.ts';
+import { podCreationFacts } from './pod-creation.ts';
 import { byWhoChose, choice, choiceFacts } from './choice.ts';
 import { leader, leaderFacts, aboutLeader } from './leader.ts';
 import { aboutLoss, loss, lossFacts } from './loss.ts';
 import { requestFacts, requestSteps, type RequestPath } from './request.ts';
 import { aboutRollout, rollout, rolloutFacts } from './rollout.ts';
-import { componentOf, machineOf, stepsOf, type StepSpec, type Facts, type Step } from './story-steps.ts';
+import {
+  componentOf,
+  machineOf,
+  stepsOf,
+  type StepSpec,
+  type Facts,
+  type Step,
+} from '../../../app/state/story-steps.ts';
 import { fillTemplate, type Template } from './template.ts';
+import { podCreation } from '../../../app/state/pod-creation.ts';
 
 /** The steps of a story that really happened, and the facts for their text. */
 export interface LoadedStory {

@@ -1,5 +1,13 @@
 import type { MarkRecord, MessageRecord, SpanRecord } from '../../../protocol/index.ts';
-import { componentOf, isMessage, machineOf, reasonIn, type StepSpec, type Facts, type Step } from './story-steps.ts';
+import {
+  componentOf,
+  isMessage,
+  machineOf,
+  reasonIn,
+  type StepSpec,
+  type Facts,
+  type Step,
+} from '../../../app/state/story-steps.ts';
 
 /** The steps of a leader failover, from the old leader's last Lease renewal to the new leader's first action. */
 export const leader: readonly StepSpec[] = [

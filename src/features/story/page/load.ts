@@ -2,7 +2,7 @@ import type { FollowedRequest, Question, SchedulingDecision as Decision, SpanRec
 import { conditionOf, detailsOf, parseTime, type Store, type StoryRef } from '../../../app/state/index.ts';
 import { firstChoice, takeover } from './leader.ts';
 import { mainOf, placesOf, ruleFor, type RequestPath } from './request.ts';
-import { isMessage } from './story-steps.ts';
+import { isMessage } from '../../../app/state/story-steps.ts';
 import { buildStory, buildRequestStory, type LoadedStory } from './build.ts';
 
 /** The spans of a story, oldest first, and the scheduler's decision. */

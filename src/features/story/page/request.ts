@@ -1,5 +1,5 @@
 import type { FollowedPacket, FollowedRequest, MessageRecord, PacketHop } from '../../../protocol/index.ts';
-import { componentOf, type StepSpec, type Facts, type Step } from './story-steps.ts';
+import { componentOf, type StepSpec, type Facts, type Step } from '../../../app/state/story-steps.ts';
 
 /** A request, with what the page knows about the hops on its path. */
 export interface RequestPath {

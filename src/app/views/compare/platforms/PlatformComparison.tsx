@@ -9,6 +9,7 @@ import { useFirstNodeFailure } from '../../../stage/failures/useNodeFailure.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../../../ui/index.ts';
 import type { ComparisonResult } from './comparison-result.ts';
 import { usePlatforms, type Box, type Platforms, type Standing } from './usePlatforms.ts';
+import { type StagePart } from '../../../../protocol/stage-subjects.ts';
 import '../../../stage/traffic/traffic.css';
 import './platforms.css';
 
@@ -73,6 +74,7 @@ function Comparison({ onClose, ...platforms }: Platforms & { readonly onClose: (
       </header>
       <div className="ways__cards">
         <Way
+          part="platform/compose"
           name={t('ways.compose.name')}
           how={t('ways.compose.how')}
           knows={t(`ways.compose.${state}.knows`)}
@@ -81,6 +83,7 @@ function Comparison({ onClose, ...platforms }: Platforms & { readonly onClose: (
           {...compose}
         />
         <Way
+          part="platform/script"
           name={t('ways.script.name')}
           how={t('ways.script.how')}
           knows={t(`ways.script.${state}.knows`)}
@@ -89,6 +92,7 @@ function Comparison({ onClose, ...platforms }: Platforms & { readonly onClose: (
           {...script}
         />
         <Way
+          part="platform/kubernetes"
           name={t('ways.kubernetes.name')}
           how={t('ways.kubernetes.how')}
           knows={t(`ways.kubernetes.${recoveryPhase}.knows`, values)}
@@ -106,6 +110,7 @@ function Comparison({ onClose, ...platforms }: Platforms & { readonly onClose: (
 }
 
 interface WayProps extends Standing {
+  readonly part: StagePart;
   readonly name: string;
   readonly how: string;
   readonly knows: string;
@@ -113,13 +118,13 @@ interface WayProps extends Standing {
   readonly rate: number;
 }
 
-function Way({ name, how, knows, acts, rate, boxes, marks, lost }: WayProps) {
+function Way({ part, name, how, knows, acts, rate, boxes, marks, lost }: WayProps) {
   const { t } = useTexts('timeline');
   const { t: tStage } = useTexts('stage');
   const outcomes = requestOutcomesOf(shareOf(marks));
   const well = outcomes === 'well' || outcomes === 'quiet';
   return (
-    <article className="way" aria-label={name}>
+    <article className="way" aria-label={name} data-part={part}>
       <h3>{name}</h3>
       <p className="way__how">{how}</p>
       <ul className="way__machines">

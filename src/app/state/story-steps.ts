@@ -1,4 +1,4 @@
-import type { MarkRecord, MessageRecord, SpanRecord } from '../../../protocol/index.ts';
+import type { MarkRecord, MessageRecord, SpanRecord } from '../../protocol/index.ts';
 
 /** The values for placeholders. A sentence that needs an undefined one isn't shown. */
 export type Facts = Readonly<Record<string, string | number | undefined>>;

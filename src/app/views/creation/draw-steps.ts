@@ -1,0 +1,91 @@
+// The numbered arrows.
+import { translate } from '../../i18n/index.ts';
+import { bottomOf, centerOf, rightOf } from '../../stage/layout/geometry.ts';
+import { componentOf } from '../../state/story-steps.ts';
+import { lineHeight } from '../drawing/measure.ts';
+import type { Point, Rect } from '../drawing/model.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import type { CreationFacts, CreationStep } from './facts.ts';
+import type { Plan } from './plan.ts';
+
+interface Arrow {
+  readonly from: Point;
+  readonly to: Point;
+  /** The width of its words. */
+  readonly room: number;
+}
+
+const LABEL = { size: 12, bold: true } as const;
+
+function arrowOf({ id, message }: CreationStep, plan: Plan, node: string): Arrow | undefined {
+  const { server, scheduler, etcd, isWide } = plan;
+  /** The arrow in one of `of` equal columns of a card. */
+  const link = (card: Rect, column: number, of: number, direction: 'in' | 'out'): Arrow => {
+    const pitch = card.width / of;
+    const x = card.x + pitch * column + (isWide ? 16 : pitch / 2);
+    const [own, bar] = card.y < server.y ? [bottomOf(card), server.y] : [card.y, bottomOf(server)];
+    const [from, to] = direction === 'in' ? [bar, own] : [own, bar];
+    return { from: { x, y: from }, to: { x, y: to }, room: pitch - 30 };
+  };
+  if (id === 'asked')
+    return { ...link(message.from.endsWith('-manager') ? plan.controllers : plan.kubectl, 0, 1, 'out'), room: 100 };
+  if (id === 'seen' || id === 'chosen')
+    return link(scheduler, Number(id === 'chosen'), 2, id === 'seen' ? 'in' : 'out');
+  const write = ['stored', 'bound', 'kept'].indexOf(id);
+  if (write >= 0) return link(etcd, write, 3, 'in');
+  const { kubelet, runtime } = plan.nodes.find(({ name }) => name === node) ?? {};
+  if (!kubelet || !runtime) return undefined;
+  const { y } = centerOf(kubelet);
+  if (id === 'started') return { from: { x: rightOf(kubelet), y }, to: { x: runtime.x, y }, room: 70 };
+  const ends = isWide ? { ...kubelet, width: 2 * kubelet.width - 64 } : kubelet;
+  return id === 'told' ? link(ends, 0, 2, 'in') : { ...link(ends, 1, 2, 'out'), room: 150 };
+}
+
+function around(a: Rect, b: Rect): Rect {
+  const [x, y] = [Math.min(a.x, b.x), Math.min(a.y, b.y)];
+  return { x, y, width: Math.max(rightOf(a), rightOf(b)) - x, height: Math.max(bottomOf(a), bottomOf(b)) - y };
+}
+
+function drawStep(
+  sheet: Sheet,
+  step: CreationStep,
+  { from, to, room }: Arrow,
+  look: { node: string; isWide: boolean; isLatest: boolean },
+): void {
+  const t = translate('creationView');
+  const { number, message, share } = step;
+  const words = message.method === 'list pods' ? 'listed' : step.id;
+  const values = { node: look.node, from: componentOf(message.from), to: componentOf(message.to) };
+  const along = (part: number): Point => ({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part });
+  const [paint, size] = [look.isLatest ? 'accent' : 'ink', look.isWide ? 24 : 20] as const;
+  const { x, y } = along(0.4);
+  const badge = { x: x - size / 2, y: y - size / 2, width: size, height: size };
+  const description = t(`step.${words}`, values);
+  const lines = look.isWide ? sheet.wrap(t(`label.${words}`, values), room, LABEL) : [];
+  const [width, height] = [
+    Math.max(0, ...lines.map((line) => sheet.widthOf(line, LABEL))),
+    lines.length * lineHeight(LABEL),
+  ];
+  const label = {
+    width,
+    height,
+    ...(from.y === to.y ? { x: x - width / 2, y: y + size / 2 } : { x: x + size / 2 + 4, y: y - height / 2 }),
+  };
+  const box = look.isWide ? around(badge, label) : badge;
+  sheet.line([from, along(share)], { stroke: paint, strokeWidth: look.isWide ? 2.5 : 2, arrow: true });
+  sheet.thing({ ...box, name: t('name', { number }), description, part: `step/${number}` }, () => {
+    sheet.shape('pill', badge, { fill: paint });
+    sheet.text(String(number), { x, y: y - lineHeight({}) / 2, align: 'center', bold: true, paint: 'card' });
+    lines.forEach((line, at) => sheet.text(line, { ...LABEL, x: label.x, y: label.y + at * lineHeight(LABEL), paint }));
+  });
+  sheet.say(`${number}. ${description}`);
+}
+
+/** Draws each step that has begun. The latest stands out until the pod has been through all of them. */
+export function drawSteps(sheet: Sheet, { steps, node }: CreationFacts, plan: Plan): void {
+  for (const step of steps) {
+    const arrow = arrowOf(step, plan, node);
+    const isLatest = step === steps.at(-1) && (step.id !== 'kept' || step.share < 1);
+    if (arrow) drawStep(sheet, step, arrow, { node, isWide: plan.isWide, isLatest });
+  }
+}

@@ -1,0 +1,170 @@
+import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
+import { bottomOf, centerOf } from '../../stage/layout/geometry.ts';
+import { podView, shortPodName } from '../../stage/pod-view.ts';
+import type { World } from '../../state/index.ts';
+import { componentOf, machineOf } from '../../state/story-steps.ts';
+import { lineHeight } from '../drawing/measure.ts';
+import type { Figure, Level, Rect, Style } from '../drawing/model.ts';
+import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { Sheet } from '../drawing/sheet.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { drawSteps } from './draw-steps.ts';
+import { creationFacts, type CreationFacts } from './facts.ts';
+import { planOf, type NodePlan, type Plan } from './plan.ts';
+import { readMachine } from '../node/machine.ts';
+
+interface Scene {
+  readonly sheet: Sheet;
+  readonly snapshot: Snapshot;
+  readonly world: World;
+  readonly facts: CreationFacts;
+  readonly plan: Plan;
+}
+
+/** A lower pod has only its label. */
+const TWO_LINES = 38;
+const STOPPED: Style = { fill: 'bad-soft', stroke: 'bad-fill', dashed: true };
+
+const isStopped = (world: World, id: string): boolean =>
+  !id.startsWith('users/') &&
+  (world.get('actors', id)?.state !== 'running' || world.get('machines', machineOf(id))?.powered === false);
+
+/** Draws a component's card. A name that doesn't fit loses its `kube-`, and then breaks at a hyphen. */
+function drawComponent({ sheet, world, plan }: Scene, id: string, box: Rect, name = componentOf(id)): void {
+  const [component, isDown] = [componentOf(id), isStopped(world, id)];
+  const isServer = component === 'kube-apiserver';
+  const font = { size: plan.isWide ? 15 : 12, bold: true } as const;
+  const lines =
+    sheet.widthOf(component, font) <= box.width - 4 ? [component] : component.replace('kube-', '').split('-');
+  const state = translate('creationView')('stopped');
+  sheet.thing({ ...box, name, ...(isDown && { description: state }), target: { kind: 'actor', key: id } }, () => {
+    sheet.shape(
+      isServer ? 'pill' : 'box',
+      box,
+      isDown ? STOPPED : { fill: 'card', stroke: isServer ? 'accent' : 'edge-strong' },
+    );
+    const { x, y } = centerOf(box);
+    const paint = isDown ? 'bad' : isServer ? 'accent' : 'ink';
+    lines.forEach((line, at) => {
+      const top = y + (at - lines.length / 2) * lineHeight(font);
+      sheet.text(line, { ...font, x, y: top, align: 'center', maxWidth: box.width, paint, struck: isDown });
+    });
+  });
+  if (isDown) sheet.say(`${name}: ${state}`);
+}
+
+/** Draws kubectl, under what it has printed. */
+function drawKubectl(scene: Scene): void {
+  const {
+    sheet,
+    facts,
+    plan: { kubectl, etcd },
+  } = scene;
+  drawComponent(scene, 'users/kubectl', kubectl);
+  if (!facts.isConfirmed || !facts.pod) return;
+  const [output, font] = [`pod/${facts.pod.object.metadata.name} created`, { size: 12, mono: true }] as const;
+  const width = Math.min(sheet.widthOf(output, font) + 12, etcd.x - kubectl.x - 8);
+  const box = { x: kubectl.x, y: kubectl.y - 22, width, height: 18 };
+  sheet.shape('box', box, { fill: 'machine', radius: 5 });
+  sheet.text(output, { ...font, x: box.x + 6, y: box.y + 1, maxWidth: width - 10, paint: 'on-machine' });
+  sheet.say(`kubectl: ${output}`);
+}
+
+/** Draws the stored pod's node and phase, each after the value that it had at first if there is room. */
+function drawRecord({ sheet, facts, plan: { isWide } }: Scene, pod: ObjectRecord, box: Rect): void {
+  const fields: Readonly<Record<string, (record: ObjectRecord) => string>> = {
+    nodeName: (record) => nodeNameOf(record) || translate('creationView')('none'),
+    phase: (record) => podView(record).phase,
+  };
+  const [pitch, font] = [Math.min(22, box.height / 3), { size: isWide ? 13 : 12, mono: true }] as const;
+  const title = `Pod ${shortPodName(pod.object.metadata.name!)}`;
+  sheet.text(title, { ...font, x: box.x, y: box.y, bold: true, maxWidth: box.width });
+  Object.entries(fields).forEach(([field, read], at) => {
+    const [before, now, y] = [read(facts.first!), read(pod), box.y + (at + 1) * pitch];
+    let x = box.x + sheet.text(`${field}:`, { ...font, x: box.x, y, paint: 'ink-soft' }).width + 6;
+    if (before !== now && sheet.widthOf(`${field}: ${before} ${now}`, font) <= box.width)
+      x += sheet.text(before, { ...font, x, y, paint: 'ink-soft', struck: true }).width + 6;
+    sheet.text(now, {
+      ...font,
+      x,
+      y,
+      bold: true,
+      maxWidth: box.x + box.width - x,
+      paint: before === now ? 'ink' : 'accent',
+    });
+    sheet.say(`etcd, ${title}, ${field}: ${now}`);
+  });
+}
+
+function drawEtcd(scene: Scene, id: string): void {
+  const { sheet, world, facts, plan } = scene;
+  const [box, pad] = [plan.etcd, plan.isWide ? 16 : 6];
+  const center = centerOf(box);
+  sheet.thing({ ...box, name: 'etcd', target: { kind: 'actor', key: id } }, () => {
+    sheet.shape('disk', box, isStopped(world, id) ? STOPPED : { fill: 'card', stroke: 'ink-soft' });
+    sheet.text('etcd', { x: center.x, y: box.y + 1, align: 'center', bold: true, size: plan.isWide ? 15 : 12 });
+    const top = plan.isWide ? 24 : 19;
+    if (facts.pod)
+      drawRecord(scene, facts.pod, {
+        x: box.x + pad,
+        y: box.y + top,
+        width: box.width - 2 * pad,
+        height: box.height - top - 6,
+      });
+  });
+}
+
+/** A node has the pod once its kubelet knows of it, and shows what has really happened there. */
+function drawNode(scene: Scene, { name, frame, kubelet, runtime, pod: box }: NodePlan): void {
+  const { sheet, world } = scene;
+  const { pod, node, steps, container } = scene.facts;
+  const runtimeId = readMachine(scene.snapshot, name)?.runtime.id ?? `${name}/containerd`;
+  sheet.shape('box', frame, { fill: 'well', stroke: 'machine', radius: 8 });
+  drawNodeHeader(sheet, world, name, { ...frame, y: bottomOf(frame) - NODE_HEADER_HEIGHT });
+  drawComponent(scene, `${name}/kubelet`, kubelet, `kubelet (${name})`);
+  drawComponent(scene, runtimeId, runtime, `${componentOf(runtimeId)} (${name})`);
+  if (!pod || node !== name) return;
+  const { tone, phase, status } = podView(pod);
+  if (!pod.object['status']?.startTime && !steps.some(({ id, share }) => id === 'told' && share === 1)) return;
+  const isAhead = container !== undefined && phase === 'Pending' && tone !== 'bad';
+  const detail = isAhead ? translate('creationView')(`container.${container}`) : status;
+  const label = shortPodName(pod.object.metadata.name!);
+  const state = isAhead && container === 'started' && ({ state: 'ok' } as const);
+  drawPod(sheet, world, pod, box, { label: box.height < TWO_LINES ? `${label} · ${detail}` : label, detail, ...state });
+  sheet.say(`${name}, ${label}: ${detail}`);
+}
+
+/** The nine steps of one pod's creation, as far as they have happened. Undefined if there is no control plane. */
+export function creationFigure(snapshot: Snapshot): Figure | undefined {
+  const { world } = snapshot;
+  const [first] = world.machinesByRole.keys('control-plane');
+  if (first === undefined) return undefined;
+  const facts = creationFacts(snapshot);
+  const nodes = [...new Set([facts.node, ...world.machinesByRole.keys('worker')])].filter(Boolean).slice(0, 2).sort();
+  // Of several replicas of a component, the one that took part is drawn.
+  const actors = [...facts.steps.flatMap(({ message }) => [message.from, message.to]), ...world.tables.actors.keys()];
+  const idOf = (component: string): string =>
+    actors.find((id) => componentOf(id) === component) ?? `${first}/${component}`;
+  const level = (isWide: boolean): Level => ({
+    minWidth: isWide ? 660 : 0,
+    draw(room) {
+      const [sheet, plan] = [new Sheet(room), planOf(room, nodes, isWide)];
+      const scene = { sheet, snapshot, world, facts, plan };
+      drawKubectl(scene);
+      drawComponent(scene, idOf('kube-controller-manager'), plan.controllers);
+      drawComponent(scene, idOf('kube-scheduler'), plan.scheduler);
+      drawEtcd(scene, idOf('etcd'));
+      drawComponent(scene, idOf('kube-apiserver'), plan.server);
+      for (const node of plan.nodes) drawNode(scene, node);
+      drawSteps(sheet, facts, plan);
+      if (facts.pod && facts.steps.length === 0) {
+        const note = translate('creationView')('forgotten');
+        sheet.text(note, { x: room.width / 2, y: plan.server.y - 26, align: 'center', size: 12, paint: 'ink-soft' });
+        sheet.say(note);
+      }
+      return sheet.finish();
+    },
+  });
+  return { subject: facts.key ?? '', levels: [level(true), level(false)] };
+}
