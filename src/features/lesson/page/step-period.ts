@@ -33,3 +33,14 @@ export function chartStartUs(steps: readonly Step[], visits: readonly Visit[], a
   if (step.keep.some(({ permanent }) => permanent)) return visits[at]?.us;
   return step.reveal && step.setup.length > 0 ? stepStartUs(steps, visits, at) : undefined;
 }
+
+/** When the events began that a step explains. Undefined if it replays a message, or only asks for something new. */
+export function explainedFromUs(steps: readonly Step[], visits: readonly Visit[], at: number): number | undefined {
+  const step = steps[at];
+  if (!step || step.message || at === steps.length - 1) return undefined;
+  if (!step.reveal && (isTask(step) || step.choices)) return undefined;
+  // During the wait for it, the step has no visit yet.
+  const all = visits[at] ? visits : [...visits, { us: Infinity, values: {} }];
+  const fromUs = stepStartUs(steps, all, at)!;
+  return fromUs < all[at]!.us ? fromUs : undefined;
+}

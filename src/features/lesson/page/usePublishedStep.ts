@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { concealsAt } from '../logic/challenge.ts';
 import { isTask, viewOfStep, type Step } from '../logic/lesson.ts';
@@ -9,7 +9,9 @@ import { usePlayedCards } from '../../../app/stage/played-cards.ts';
 import { navigate, SCRIPTED, store, useConcealed } from '../../../app/state/index.ts';
 import { textAt } from './document.ts';
 import type { Player } from './player.ts';
-import { chartStartUs, recoveryUs, setupEndUs, stepStartUs } from './step-period.ts';
+import { chartStartUs, explainedFromUs, recoveryUs, setupEndUs, stepStartUs } from './step-period.ts';
+import { usePanels } from './usePanels.ts';
+import { type HighlightState } from '../../../app/state/highlight.ts';
 
 /** The node that the step asks the learner to power off. */
 function nodeToPull(player: Player): string | undefined {
@@ -35,6 +37,7 @@ export function usePublishedStep(player: Player, at: number, language: Language)
       steps: lesson.steps.length - 1,
       titles,
       pulls: nodeToPull(player),
+      faults: faultsOf(player),
       awaitsRound: lesson.steps[step + 1]?.countdown !== undefined && !isTask(lesson.steps[step]!),
       comparesRuns: lesson.steps[at]?.runs !== undefined,
       needsControls: at >= 0 && needsControls(player, at),
@@ -42,7 +45,14 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   }, [player, lesson, at, language]);
   useEffect(
     () => () =>
-      store().lesson.setState({ id: '', step: 0, pulls: undefined, needsControls: false, awaitsRound: false }),
+      store().lesson.setState({
+        id: '',
+        step: 0,
+        pulls: undefined,
+        faults: [],
+        needsControls: false,
+        awaitsRound: false,
+      }),
     [],
   );
   const values = visit?.values;
@@ -51,29 +61,7 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   // because in a role it depends on the staged step.
   const hidesNext = usePlayedCards() !== undefined || concealsAt(lesson, at);
   const staged = isWaiting && !hidesNext && canStage(lesson.steps[at + 1]!, values) ? at + 1 : at;
-  const recoveredUs = recoveryUs(lesson.steps, player.visits, at);
-  const sinceUs = chartStartUs(lesson.steps, player.visits, at) ?? recoveredUs;
-  const stepFromUs = stepStartUs(lesson.steps, player.visits, at);
-  const setupUntilUs =
-    isWaiting && lesson.steps[at + 1]?.setup.length ? Infinity : setupEndUs(lesson.steps, player.visits, at);
-  useEffect(() => {
-    const { highlight } = store();
-    highlight.setState({
-      shown: fillAll(lesson.steps[staged]?.show ?? [], values ?? {}).filter(isKnown),
-      sinceUs,
-      recoveredUs,
-      stepFromUs,
-      setupUntilUs,
-    });
-    return () =>
-      highlight.setState({
-        shown: [],
-        sinceUs: undefined,
-        recoveredUs: undefined,
-        stepFromUs: undefined,
-        setupUntilUs: undefined,
-      });
-  }, [lesson, staged, values, sinceUs, recoveredUs, stepFromUs, setupUntilUs]);
+  useHighlight(player, at, staged, isWaiting);
   const isSolved = useStore(player.state, (state) => state.isSolved) && !isWaiting && !player.isBehind;
   const isAsking = lesson.steps[at]?.choices !== undefined && !isWaiting;
   useEffect(() => {
@@ -81,8 +69,42 @@ export function usePublishedStep(player: Player, at: number, language: Language)
     return () => store().highlight.setState({ isSolved: false, isAsking: false });
   }, [isSolved, isAsking]);
   useView(player, staged, values);
-  usePanel(player, at);
+  usePanels(lesson, at, isWaiting);
 }
+
+/** The names that the stage has to draw for a step, including what its choices stand for. */
+function namesIn(step: Step | undefined, values: Values = {}): Pick<HighlightState, 'shown' | 'offered'> {
+  const objects = step?.choices?.flatMap(({ object }) => object ?? []);
+  const [named = [], chosen = []] = [step?.show, objects].map((names = []) => fillAll(names, values).filter(isKnown));
+  const offered = chosen.filter((name) => !named.includes(name));
+  return { shown: [...named, ...offered], offered };
+}
+
+/** Tells the stage what the `staged` step is about, and which period belongs to the step at `at`. */
+function useHighlight({ lesson: { steps }, visits }: Player, at: number, staged: number, isWaiting: boolean): void {
+  const [step, values] = [steps[staged], visits[at]?.values];
+  const recoveredUs = recoveryUs(steps, visits, at);
+  const sinceUs = chartStartUs(steps, visits, at) ?? recoveredUs;
+  const stepFromUs = stepStartUs(steps, visits, at);
+  const explainsFromUs = explainedFromUs(steps, visits, isWaiting ? at + 1 : at);
+  const setupUntilUs = isWaiting && steps[at + 1]?.setup.length ? Infinity : setupEndUs(steps, visits, at);
+  useEffect(() => {
+    const { highlight } = store();
+    const times = { sinceUs, recoveredUs, stepFromUs, explainsFromUs, setupUntilUs };
+    highlight.setState({ ...times, ...namesIn(step, values) });
+    return () =>
+      highlight.setState({
+        ...Object.fromEntries(Object.keys(times).map((name) => [name, undefined])),
+        ...namesIn(undefined),
+      });
+  }, [step, values, sinceUs, recoveredUs, stepFromUs, explainsFromUs, setupUntilUs]);
+}
+
+/** The kinds of fault that solve the step. A challenge's would give its cause away. */
+const faultsOf = ({ lesson, solution }: Player): string[] =>
+  lesson.isChallenge
+    ? []
+    : solution.flatMap((action) => (typeof action === 'object' && 'fault' in action ? action.fault : []));
 
 function needsControls({ lesson }: Player, at: number): boolean {
   const hasButton = lesson.text.steps[at]?.blocks.some((block) => block.kind === 'code' && block.button);
@@ -110,26 +132,4 @@ function useView({ lesson }: Player, at: number, values: Values | undefined): vo
     [step, subject, isConcealed],
   );
   useEffect(() => (step.compare === 'open' ? store().navigation.borrow({ mode: 'platforms' }) : undefined), [step]);
-}
-
-/** Opens the step's panel. A panel that was closed before the lesson closes again for a step that doesn't need one. */
-function usePanel({ lesson }: Player, at: number): void {
-  const wasOpen = useRef<boolean>(undefined);
-  useEffect(() => {
-    const { change, drawerOpen } = store().settings.getState();
-    // The learner may open a panel while the cluster is being set up.
-    if (at >= 0) wasOpen.current ??= drawerOpen;
-    const types = (index: number): boolean =>
-      lesson.text.steps[index]?.blocks.some((block) => block.kind === 'code' && block.button === 'run') === true;
-    const [step, previous] = [lesson.steps[at], lesson.steps[at - 1]];
-    if (step?.panel) return change({ drawerOpen: true, drawerPanel: step.panel });
-    // The output of the previous task stays, because this step may refer to it.
-    const wasTyped = previous?.solution.some((action) => typeof action === 'string');
-    // A question needs the space, unless the task was to read that output.
-    const hasOutput =
-      wasTyped &&
-      !(step?.message ?? step?.manifest) &&
-      (!step?.choices || previous!.check.some(({ command, output }) => command ?? output));
-    if (step && !wasOpen.current && !hasOutput && !types(at)) change({ drawerOpen: false });
-  }, [lesson, at]);
 }

@@ -1,4 +1,5 @@
-import { Fragment, useState } from 'react';
+import { Fragment } from 'react';
+import { useStore } from 'zustand';
 import type { Action, Block, GuideStep } from '../../../../app/guide/document/model.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
@@ -30,7 +31,9 @@ export function manifestBlock(player: Player, hint: Action | undefined): Block {
 
 function Changes({ player }: { readonly player: Player }) {
   const { t } = useTexts('goal');
-  const [objects] = useState(() => changedObjects(store().world.between(player.visits.at(-1)!.us, Infinity)));
+  // The learner can go on changing the cluster.
+  useStore(store().playback, ({ revision }) => revision);
+  const objects = changedObjects(store().world.between(player.visits.at(-1)!.us, Infinity));
   const language = useLanguage();
   const faults = store().session.file.commands.flatMap(({ atUs, command }) =>
     atUs >= player.visits.at(-1)!.us && command.type === 'fault' ? actionText(command, language) : [],

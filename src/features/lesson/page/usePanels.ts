@@ -1,0 +1,28 @@
+import { useEffect, useRef } from 'react';
+import { store } from '../../../app/state/index.ts';
+import type { Lesson } from '../logic/lesson.ts';
+import { keepsPanel } from './step-panel.ts';
+
+/** The time to read a command's confirmation, before the stage takes the terminal's room to show its effect. */
+const CONFIRMATION_MS = 1_200;
+
+const closeDrawer = (): void => store().settings.getState().change({ drawerOpen: false });
+
+/** Opens the step's panel, and closes the inspector and a panel that were about an earlier step. */
+export function usePanels(lesson: Lesson, at: number, isWaiting: boolean): void {
+  const shown = useRef(-1);
+  useEffect(() => {
+    // What is open at first is the learner's choice, or a link's.
+    const hasMoved = shown.current >= 0 && shown.current !== at;
+    const panel = lesson.steps[at]?.panel;
+    shown.current = at;
+    if (hasMoved) store().selection.getState().select(null);
+    if (panel) store().settings.getState().change({ drawerOpen: true, drawerPanel: panel });
+    else if (hasMoved && !keepsPanel(lesson, at)) closeDrawer();
+  }, [lesson, at]);
+  useEffect(() => {
+    if (!isWaiting || at < 0 || keepsPanel(lesson, at + 1)) return undefined;
+    const timer = setTimeout(closeDrawer, CONFIRMATION_MS);
+    return () => clearTimeout(timer);
+  }, [lesson, at, isWaiting]);
+}
