@@ -9,6 +9,7 @@ import { lesson as korean } from '../../src/features/lesson/text/ko/lesson.ts';
 import { pressIfShown, waitForGuide } from './guide.ts';
 import { perform } from './perform.ts';
 import type { Storyboard } from './storyboard.ts';
+import { letterOf } from '../../src/app/guide/document/model.ts';
 
 const texts = { en: { ...english, solved: englishGoal.solved }, ko: { ...korean, solved: koreanGoal.solved } };
 
@@ -23,7 +24,7 @@ export async function playLesson(board: Storyboard, { steps }: Lesson, language:
   for (const [index, step] of steps.entries()) {
     await reach(board, index, language);
     await board.capture(`Step ${index + 1} (${step.id})`);
-    if (index < steps.length - 1) await complete(board.page, step, index);
+    if (index < steps.length - 1) await complete(board, step, index);
   }
 }
 
@@ -47,13 +48,23 @@ async function finishComparison(page: Page): Promise<void> {
     await page.locator(busy).first().waitFor({ state: 'detached', timeout: 60_000 });
 }
 
-async function complete(page: Page, step: Step, index: number): Promise<void> {
+/** Rejects if a choice that names something has no outline on the stage. */
+async function findTargets(page: Page, { choices = [] }: Step): Promise<void> {
+  const letters = await page.locator('.stage-choices__target').allTextContents();
+  const missing = choices.find(({ object }, index) => object && !letters.includes(letterOf(index)));
+  if (missing) throw new Error(`The picture doesn't draw the choice ${missing.object}.`);
+}
+
+async function complete(board: Storyboard, step: Step, index: number): Promise<void> {
+  const { page } = board;
   if (step.choices) {
+    await findTargets(page, step);
     const correct = step.choices.findIndex((choice) => choice.correct);
     await page.locator('.guide__choices input').nth(Math.max(0, correct)).check();
     await page.locator('.guide__next').click();
     // Submitting a prediction also leaves its step.
     if (step.predict) return;
+    if (step.choices[correct]?.object) await board.capture(`Step ${index + 1}, answered`);
   }
   if (!isTask(step)) return page.locator('.guide__next').click();
   if (step.countdown) await page.locator('.guide__next').click();

@@ -4,11 +4,12 @@ import { Button, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
 import { BlockView } from './Blocks.tsx';
 import { useBodyBounds } from './body-bounds.ts';
 import { useHeadline } from './headline.ts';
-import type { Action, Block, GuideDocument, GuideStep, Question } from './model.ts';
+import type { Action, Block, GuideDocument } from './model.ts';
 import { QuestionForm } from './QuestionForm.tsx';
 import { GlossaryContext, Text } from './Text.tsx';
 import { focusTracking, useFocus } from './useFocus.ts';
 import { useScroll } from './useScroll.ts';
+import { useQuestion } from './useQuestion.ts';
 import './guide.css';
 
 interface DocumentViewProps {
@@ -26,20 +27,19 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
   const teaches = source === 'lesson' || source === 'story';
   // The status loads the glossary only for those who point at it, to keep it out of the first download.
   const [hovered, setHovered] = useState(false);
-  const { question, selected, select } = useQuestion(step);
-  const isOpen = question?.canRetry ? selected !== undefined && selected !== question.answer : !question?.answer;
-  const check = question?.onAnswer && isOpen && (selected !== undefined || !question.optional);
-  const next: Action | undefined = check
-    ? { label: t('check'), run: selected === undefined ? undefined : () => question.onAnswer!(selected) }
-    : document.next;
+  const { question, selected, select, action: next = document.next } = useQuestion(step);
   useGuideKeys({ ...document, next });
   useFocus(root, step.id, teaches && !loading);
-  useScroll(body, step.id, teaches ? `${step.blocks.map(({ kind }) => kind).join()} ${question?.answer}` : '');
+  useScroll(
+    body,
+    step.id,
+    teaches ? `${step.blocks.map(({ kind }) => kind).join()} ${question?.answer} ${question?.correct}` : '',
+  );
   // Another action's buttons are new ones, so that a click that has begun can't land on them.
   const scope = source === 'status' ? step.id : '';
   const render = (block: Block, index: number) =>
     block.kind === 'question' ? (
-      <QuestionForm key={step.id} question={block} selected={selected} onSelect={select} />
+      <QuestionForm key={step.id} question={question!} selected={selected} onSelect={select} />
     ) : (
       <BlockView key={(block.kind === 'figure' && block.id) || `${scope} ${block.kind} ${index}`} block={block} />
     );
@@ -83,17 +83,6 @@ const SPOKEN: readonly Block['kind'][] = ['paragraph', 'hint', 'verdict', 'list'
 function splitAtControls(blocks: readonly Block[]): [readonly Block[], readonly Block[]] {
   const index = blocks.findIndex(({ kind }) => !SPOKEN.includes(kind));
   return index < 0 ? [blocks, []] : [blocks.slice(0, index), blocks.slice(index)];
-}
-
-/** The step's question, and the choice that is selected but not submitted yet. */
-function useQuestion({ id, blocks }: GuideStep) {
-  const [selection, setSelection] = useState<{ readonly step: string; readonly choice: string }>();
-  if (selection && selection.step !== id) setSelection(undefined);
-  return {
-    question: blocks.find((block): block is Question => block.kind === 'question'),
-    selected: selection?.step === id ? selection.choice : undefined,
-    select: (choice: string): void => setSelection({ step: id, choice }),
-  };
 }
 
 /**

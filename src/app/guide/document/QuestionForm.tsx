@@ -1,11 +1,16 @@
-import { useEffect, useId, type KeyboardEvent } from 'react';
+import { useId, type KeyboardEvent } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { store } from '../../state/index.ts';
+import { lazy } from '../../ui/lazy.tsx';
 import { VerdictView } from './Blocks.tsx';
-import type { Question } from './model.ts';
+import { letterOf, verdictOf, type Question } from './model.ts';
 import { GlossaryContext, Text } from './Text.tsx';
+import { stageChoiceTexts } from './stage-choices/text/index.ts';
 
-interface QuestionFormProps {
+const StageChoices = lazy(() => import('./stage-choices/StageChoices.tsx').then((module) => module.StageChoices), {
+  needs: [stageChoiceTexts],
+});
+
+export interface QuestionFormProps {
   readonly question: Question;
   /** The choice that is selected but not submitted yet. */
   readonly selected: string | undefined;
@@ -17,8 +22,8 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
   const { t } = useTexts('guide');
   const name = useId();
   const { label, choices, onAnswer, answer, correct, explanation, optional, canRetry } = question;
-  const isGraded = canRetry || (answer !== undefined && correct !== undefined);
-  useStageSelection(question, onSelect);
+  const verdict = verdictOf(question);
+  const isOnStage = choices.some(({ target }) => target !== undefined);
   const submitOnEnter = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter') return;
     // Otherwise the same key press would activate the button that gets the focus next.
@@ -27,13 +32,14 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
   };
   return (
     <div role="group" aria-label={label} className="guide__question">
+      {isOnStage && <StageChoices question={question} selected={selected} onSelect={onSelect} />}
       <ol className={onAnswer ? 'guide__choices' : 'guide__choices guide__choices--poll'}>
         {choices.map(({ id, text, votes }, index) => {
-          const result = id === correct ? 'correct' : id === answer && isGraded ? 'incorrect' : undefined;
+          const result = id === correct ? 'correct' : id === answer && verdict ? 'incorrect' : undefined;
           return (
             <li key={id} className={result && `is-${result}`}>
               <label>
-                {onAnswer ? (
+                {onAnswer && (
                   <input
                     type="radio"
                     name={name}
@@ -43,9 +49,8 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
                     onChange={() => onSelect(id)}
                     onKeyDown={submitOnEnter}
                   />
-                ) : (
-                  <b aria-hidden="true">{String.fromCharCode(65 + index)}</b>
                 )}
+                {(!onAnswer || isOnStage) && <b aria-hidden="true">{letterOf(index)}</b>}
                 <span className="guide__choice">
                   <GlossaryContext value={false}>
                     {typeof text === 'string' ? text : <Text text={text} />}
@@ -59,12 +64,7 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
         })}
       </ol>
       <div aria-live="polite" data-reveal={answer !== undefined || undefined}>
-        {isGraded && (
-          <VerdictView
-            correct={answer === correct}
-            text={t(canRetry ? 'retry' : answer === correct ? 'correct' : 'incorrect')}
-          />
-        )}
+        {verdict && <VerdictView correct={verdict === 'correct' || verdict === 'solution'} text={t(verdict)} />}
         {explanation !== undefined && (
           <p>
             <Text text={explanation} />
@@ -73,19 +73,4 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
       </div>
     </div>
   );
-}
-
-/** Selecting an object on the stage selects the choice that names it. */
-function useStageSelection({ choices, answer, canRetry }: Question, onSelect: (choice: string) => void): void {
-  useEffect(() => {
-    if ((answer !== undefined && !canRetry) || choices.every(({ objectKey }) => objectKey === undefined))
-      return undefined;
-    const { selection } = store();
-    return selection.subscribe(({ selected }) => {
-      const choice = selected && choices.find(({ objectKey }) => objectKey === selected.key);
-      if (!choice) return;
-      onSelect(choice.id);
-      selection.getState().select(null);
-    });
-  }, [choices, answer, canRetry, onSelect]);
 }

@@ -26,8 +26,8 @@ export interface Choice {
   readonly id: string;
   /** A string is shown as it is. */
   readonly text: string | Inline;
-  /** Selecting this object on the stage selects the choice. */
-  readonly objectKey?: string | undefined;
+  /** What stands for the choice on the stage, such as `pod/web-*`, `kubelet/node-1` or `stage/validation`. */
+  readonly target?: string | undefined;
   /** How many people in the audience chose it. */
   readonly votes?: number | undefined;
 }
@@ -53,6 +53,10 @@ export interface Question {
   readonly canRetry?: boolean;
   /** Why the submitted choice is right or wrong. */
   readonly explanation?: RichText | undefined;
+  /** With `canRetry`, what the user gets by asking for the answer. They can't go on without seeing it. */
+  readonly solution?: Pick<Question, 'correct' | 'explanation'> | undefined;
+  /** Selecting a choice on the stage submits it too, because a wrong one can be corrected. */
+  readonly isImmediate?: boolean;
   /** Next skips the question, and keeps the focus. */
   readonly optional?: boolean;
 }
@@ -135,3 +139,14 @@ export const paragraphs = (...texts: readonly (string | undefined)[]): Block[] =
 /** The arguments that aren't `false` or `undefined`, for lists with conditional items. */
 export const compact = <T>(...items: readonly (T | false | undefined)[]): T[] =>
   items.filter((item): item is T => item !== false && item !== undefined);
+
+/** The letter of the choice at this position. */
+export const letterOf = (index: number): string => String.fromCharCode(65 + index);
+
+/** What a question says above its explanation. Undefined until its answer is graded. */
+export function verdictOf(question: Question): 'retry' | 'solution' | 'correct' | 'incorrect' | undefined {
+  const { answer, correct, canRetry, solution } = question;
+  if (canRetry) return 'retry';
+  if (answer === undefined || correct === undefined) return undefined;
+  return answer === correct ? 'correct' : solution ? 'solution' : 'incorrect';
+}

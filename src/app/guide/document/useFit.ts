@@ -7,16 +7,18 @@ import type { GuideDocument } from './model.ts';
 /** What the user needs to see to go on. */
 const CONTROLS = '.guide__question, .guide__fold:has(.button), .guide__slider, [data-control], [data-focus]';
 
+const BLOCKS = '.guide__step > *';
+
 /** About this share of a phone's height is left for the guide, beside the bar and the picture. */
 const PHONE_SHARE = 0.5;
 
-/** The height at which the document shows its last control, if its code is folded. It's 0 without controls. */
+/** The height at which the document shows its last control, or else all of its text, if its code is folded. */
 function heightForControls(root: HTMLElement, body: HTMLElement, controls: string): number {
-  const last = [...body.querySelectorAll(controls)].at(-1);
+  const last = [...body.querySelectorAll(controls)].at(-1) ?? [...body.querySelectorAll(BLOCKS)].at(-1);
   if (!last) return 0;
   const { scrollTop } = body;
   root.toggleAttribute('data-folded', true);
-  const bottom = (last.closest('.guide__step > *') ?? last).getBoundingClientRect().bottom + body.scrollTop;
+  const bottom = (last.closest(BLOCKS) ?? last).getBoundingClientRect().bottom + body.scrollTop;
   const needed = bottom - body.getBoundingClientRect().top + parseFloat(getComputedStyle(body).paddingBottom);
   root.toggleAttribute('data-folded', false);
   body.scrollTop = scrollTop;
@@ -34,7 +36,7 @@ function tighten(root: HTMLElement, body: HTMLElement): void {
 
 /** Fits the step to the column. In the sheet below the stage, it asks for more height while `needsControls` is set. */
 export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocument, needsControls: boolean): void {
-  const controls = document.step.isResult ? '.guide__step > *' : CONTROLS;
+  const controls = document.step.isResult ? BLOCKS : CONTROLS;
   const fit = useCallback(() => {
     const root = ref.current;
     const body = root?.querySelector<HTMLElement>('.guide__body');
@@ -57,11 +59,16 @@ export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocume
   useEffect(() => {
     const root = ref.current!;
     let width = 0;
-    return watchSize(root, () => {
+    // Parts of a step load later, such as its list of what happened.
+    const parts = new MutationObserver(() => requestAnimationFrame(fit));
+    for (const parent of root.querySelectorAll('.guide__step, .guide__question'))
+      parts.observe(parent, { childList: true });
+    const stop = watchSize(root, () => {
       // The sheet's height is the result of this hook, or the user's choice.
       if (width !== root.offsetWidth || !root.closest('.shell--stacked')) requestAnimationFrame(fit);
       width = root.offsetWidth;
     });
-  }, [ref, fit]);
+    return () => (parts.disconnect(), stop());
+  }, [ref, fit, document.step.id]);
   useLayoutEffect(() => () => setPage({ guideHeight: 0 }), []);
 }

@@ -19,6 +19,7 @@ import { recordAnswer } from './review/missed.ts';
 import { hasChecklist, isSolvedByButtons } from '../logic/goal.ts';
 import { checklists } from './task-tests/load.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
+import { WhatHappened } from './WhatHappened.tsx';
 
 // What the learner can do at the step that is shown.
 
@@ -85,6 +86,7 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
           <FieldSlider key={at} slider={slider} label={label} effectUs={effectUsIn(step)} focus={isTask(step)} />
         ),
       },
+    step.show?.includes('steps') && waiting === 'no' && { kind: 'figure', content: <WhatHappened /> },
     step.choices && questionBlock(player, step, language),
     ...(checklists.current()?.roundBlocks(player) ?? []),
     hasChecklist(step) && checklists.current()?.checklistBlock(player, !isActive),
@@ -106,14 +108,15 @@ function storyAction(player: Player, { story }: Step, language: Language): Actio
 
 function questionBlock(player: Player, step: Step, language: Language): Question {
   const { lesson } = player;
-  const { at, answers } = player.state.getState();
+  const { at, answers, waiting } = player.state.getState();
   // Homework is graded by the first answer.
-  const question = questionOf(step, textAt(player, at, language), answers[step.id], !lesson.assignment, language);
+  const allowsRetry = !lesson.assignment && !player.isBehind;
+  const question = questionOf(step, textAt(player, at, language), answers[step.id], allowsRetry, language);
   return {
     ...question,
     choices: question.choices.map((choice, index) => {
       const { object } = step.choices![index]!;
-      return { ...choice, objectKey: object && keyOf(store().world.tables, fill(object, valuesOf(player))) };
+      return { ...choice, target: object && waiting === 'no' ? fill(object, valuesOf(player)) : undefined };
     }),
     onAnswer: (choice) => {
       player.answer(Number(choice));

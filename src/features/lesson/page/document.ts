@@ -34,7 +34,15 @@ function chosenAt(player: Player, index: number, language: Language) {
   const text = textAt(player, index, language);
   const chosen = text.step.choices[answer];
   const why = chosen?.why && text.inline(chosen.why);
-  return chosen && { choice: text.plain(chosen.text), why, correct: step.choices![answer]!.correct === true };
+  const right = text.step.choices[step.choices!.findIndex(({ correct }) => correct)]!;
+  return (
+    chosen && {
+      answer: text.plain(right.text),
+      choice: text.plain(chosen.text),
+      why,
+      correct: step.choices![answer]!.correct === true,
+    }
+  );
 }
 
 /** After a prediction whose answer is several steps away, silence would be taken for agreement. */
@@ -52,10 +60,13 @@ function revelation(player: Player, index: number, language: Language): Block[] 
   const predicted = steps.findIndex(({ id }) => id === steps[index]!.reveal);
   const chosen = predicted < 0 ? undefined : chosenAt(player, predicted, language);
   if (!chosen) return pendingPrediction(player, index, language);
-  const { correct, choice, why } = chosen;
+  const { correct, choice, answer, why } = chosen;
   return compact<Block>(
     { kind: 'verdict', correct, text: correct ? t('predictedRight') : t('predictedWrong', { choice }) },
-    !correct && why && { kind: 'note', text: why },
+    !correct && {
+      kind: 'note',
+      text: [{ text: `${t('predictedAnswer', { answer })} `, bold: true }, ...(why ?? [])],
+    },
   );
 }
 

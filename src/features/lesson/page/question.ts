@@ -14,7 +14,10 @@ export function questionOf(
   const isGraded = !predict && answer !== undefined;
   const correct = choices.findIndex((choice) => choice.correct);
   const canRetry = isGraded && allowsRetry && answer !== correct;
-  const why = isGraded ? text.step.choices[answer]?.why : undefined;
+  const whyOf = (index: number): Question['explanation'] => {
+    const why = text.step.choices[index]?.why;
+    return why && text.inline(why);
+  };
   return {
     kind: 'question',
     label: translate('guide', language)(predict ? 'prediction' : 'question'),
@@ -22,6 +25,8 @@ export function questionOf(
     answer: answer?.toString(),
     correct: isGraded && !canRetry ? String(correct) : undefined,
     canRetry,
-    explanation: why && text.inline(why),
+    explanation: isGraded ? whyOf(answer) : undefined,
+    solution: canRetry ? { correct: String(correct), explanation: whyOf(correct) } : undefined,
+    isImmediate: allowsRetry && !predict,
   };
 }

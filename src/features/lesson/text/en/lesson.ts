@@ -22,6 +22,7 @@ export const lesson = {
   waiting: 'Watch the cluster. The lesson continues by itself.',
   round: { start: 'Start the round', pause: 'Stop the clock', resume: 'Continue', again: 'Rewind' },
   setup: {
+    intro: 'The lesson is preparing the next step:',
     apply: 'Applying {{objects}}',
     traffic: 'Requests per second to {{name}}: {{rate}}',
   },
@@ -48,6 +49,7 @@ export const lesson = {
   past: 'The stage shows the past, as it was at this step. Next takes you back toward step {{step}}.',
   predictedLater: 'Step {{step}} checks your prediction.',
   predictedRight: 'Your prediction was correct.',
+  predictedAnswer: 'Correct answer: {{answer}}.',
   predictedWrong: 'Not quite. You predicted: {{choice}}',
   stuck: {
     title: "The lesson can't continue yet",

@@ -24,6 +24,7 @@ export const lesson: Translation<typeof english> = {
   waiting: '클러스터를 지켜보세요. 레슨은 자동으로 이어집니다.',
   round: { start: '라운드 시작', pause: '시간 멈추기', resume: '계속', again: '되감기' },
   setup: {
+    intro: '레슨이 다음 단계를 준비하고 있습니다.',
     apply: '{{objects}} 적용',
     traffic: '{{name}}에 보내는 초당 요청 수: {{rate}}',
   },
@@ -50,6 +51,7 @@ export const lesson: Translation<typeof english> = {
   past: '이 단계 당시의 과거 클러스터를 보고 있습니다. {{step}}단계로 돌아가려면 다음을 누르세요.',
   predictedLater: '예측 결과는 {{step}}단계에서 확인합니다.',
   predictedRight: '예측이 맞았습니다.',
+  predictedAnswer: '정답: {{answer}}.',
   predictedWrong: '예측과 달랐습니다. 내 예측: {{choice}}',
   stuck: {
     title: '아직 레슨을 이어 갈 수 없습니다',

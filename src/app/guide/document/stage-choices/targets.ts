@@ -1,0 +1,58 @@
+// Finds what stands for each choice in whichever view is open. Boxes are in CSS pixels from the stage's corner.
+import { targetAt } from '../../../stage/interactions/targets.ts';
+import type { Point, Rect } from '../../../stage/layout/geometry.ts';
+import { refersTo } from '../../../state/index.ts';
+import type { Choice } from '../model.ts';
+
+export interface ChoiceTarget {
+  /** The choice's position. Several targets can stand for one choice. */
+  readonly index: number;
+  readonly element: HTMLElement;
+  readonly box: Rect;
+}
+
+export const SELECTABLE = '[data-target], [data-part]';
+/** A smaller target also takes the clicks around it, up to this size. */
+const FINGER = 36;
+
+export function boxIn(stage: Element, element: Element): Rect {
+  const [origin, { x, y, width, height }] = [stage.getBoundingClientRect(), element.getBoundingClientRect()];
+  const { round } = Math;
+  return { x: round(x - origin.x), y: round(y - origin.y), width: round(width), height: round(height) };
+}
+
+function standsFor(element: HTMLElement, name: string): boolean {
+  const { part, target } = element.dataset;
+  return part === name || (target !== undefined && refersTo(name, targetAt(element)!.target.key));
+}
+
+/** If an object is drawn twice, as a pod is on its node and in its workload, the larger drawing is the target. */
+export function findTargets(stage: Element, choices: readonly Choice[]): ChoiceTarget[] {
+  const found = [...stage.querySelectorAll<HTMLElement>(SELECTABLE)].flatMap((element) => {
+    const index = choices.findIndex(({ target }) => target !== undefined && standsFor(element, target));
+    const isTarget = index >= 0 && element.checkVisibility?.({ visibilityProperty: true }) !== false;
+    return isTarget ? { index, element, box: boxIn(stage, element) } : [];
+  });
+  found.sort((a, b) => a.box.width * a.box.height - b.box.width * b.box.height);
+  const identityOf = ({ element }: ChoiceTarget): unknown =>
+    element.dataset['part'] ? element : element.dataset['target'];
+  return [...new Map(found.map((one) => [identityOf(one), one])).values()];
+}
+
+/** The smallest target that contains an element, or else a point, or else is within a finger's width of it. */
+export function targetHit(targets: readonly ChoiceTarget[], at: Element, point?: Point): ChoiceTarget | undefined {
+  const within = (least: number): ChoiceTarget | undefined =>
+    point &&
+    targets.find(
+      ({ box: { x, y, width, height } }) =>
+        Math.abs(point.x - x - width / 2) < Math.max(width, least) / 2 &&
+        Math.abs(point.y - y - height / 2) < Math.max(height, least) / 2,
+    );
+  return targets.find(({ element }) => element.contains(at)) ?? within(0) ?? within(FINGER);
+}
+
+/** The boxes of the stage's words and pods, which a note shouldn't cover. */
+export const contentBoxes = (stage: Element): Rect[] =>
+  [...stage.querySelectorAll(':is(span, b, p, button, h3, dd):not(.stage-choices *)')]
+    .filter((element) => element.childElementCount === 0 || element.matches('button'))
+    .map((element) => boxIn(stage, element));
