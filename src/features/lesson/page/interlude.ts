@@ -47,7 +47,10 @@ export function interludeOf(player: Player, language: Language): GuideDocument['
   const actions = setup.filter((action) => !isSecret && !isScript(action));
   const said: Block[] = text.step.waiting
     ? [{ kind: 'paragraph', text: text.inline(text.step.waiting) }]
-    : paragraphs(...new Set(actions.map((action) => actionText(action, language))));
+    : paragraphs(
+        actions.length > 0 ? translate('lesson', language)('setup.intro') : undefined,
+        ...new Set(actions.map((action) => actionText(action, language))),
+      );
   return {
     id: 'setup',
     title: '',
