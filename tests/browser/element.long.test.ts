@@ -35,7 +35,8 @@ ${'<p>Text</p>'.repeat(200)}<kubeglass-stage story="birth" lang="ko" title="Seco
   await lesson.getByRole('button', { name: 'Apply' }).waitFor({ timeout: 90_000 });
   expect(page.frames().filter((frame) => frame.url().includes('lang=ko'))).toEqual([]);
   const frame = page.frames().find((one) => one.url().includes('embed=1'))!;
-  for (const name of ['Apply', 'Next', 'Power off: node-2', 'Next', 'Power on: node-2']) {
+  for (const name of ['Apply', 'Next', 'Power off: node-2', 'Next', 'Check', 'Power on: node-2']) {
+    if (name === 'Check') await lesson.getByRole('radio').last().check();
     await lesson.getByRole('button', { name, exact: true }).click({ timeout: 90_000 });
     await command(frame, { type: 'speed', speed: 200 });
   }

@@ -101,8 +101,10 @@ test('the tour runs as a lesson to its end, which leads to the course', async ()
   await press('Power off: node-2');
   await reaches(3, 'a replacement is running');
   await press('Next');
+  await userEvent.click(await screen.findByRole('radio', { name: /^It stays/ }));
+  await press('Check');
   await press('Power on: node-2');
-  await reaches(5, 'Kubernetes restored the desired state');
+  await reaches(6, 'Kubernetes restored the desired state');
   expect(lesson).toHaveTextContent(`Up next: ${course[0]!.title.en}`);
   await press('Next lesson');
   await waitFor(() => expect(store.lesson.getState().id).toBe(course[0]!.id));

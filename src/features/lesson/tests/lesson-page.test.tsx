@@ -6,7 +6,7 @@ import { click, find, press, region, shows } from '../../../../tests/harness/app
 import { isPast, store } from '../../../app/state/index.ts';
 import { loadedLesson } from '../page/course/load.ts';
 import example from './example.md?raw';
-import { clickInLesson, lesson, lessonShows, pressInLesson, says, skipTo } from './lesson-page.ts';
+import { answerInLesson, clickInLesson, lesson, lessonShows, pressInLesson, says, skipTo } from './lesson-page.ts';
 
 /** Starts the lesson about a node failure from the course, predicts wrongly, and powers the node off. */
 async function powerOffNode(): Promise<App> {
@@ -61,6 +61,7 @@ test('pressing Next while a message is still in transit continues the lesson', a
   await pressInLesson('Run');
   for (const title of ['API server receives', 'etcd stores', 'creates a pod', 'scheduler picks', 'kubelet starts']) {
     await says(title);
+    if (title === 'scheduler picks') await answerInLesson('etcd');
     await pressInLesson('Next');
   }
   await says('kube-proxy routes traffic');
@@ -152,6 +153,7 @@ test('the tour is offered until it has been taken, and then stays in the course'
   // The grace period and the toleration really pass.
   expect((await app.state()).virtualTimeMs).toBeGreaterThan(350_000);
   await pressInLesson('Next');
+  await answerInLesson(/^It stays/);
   await pressInLesson('Power on: node-2');
   await pressInLesson('Keep using this cluster');
   await app.advanceBy(20_000);

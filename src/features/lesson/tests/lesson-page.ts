@@ -16,6 +16,9 @@ export async function clickInLesson(role: string, name: string | RegExp): Promis
 
 export const pressInLesson = (name: string | RegExp): Promise<void> => clickInLesson('button', name);
 
+export const answerInLesson = (name: string | RegExp): Promise<void> =>
+  clickInLesson('radio', name).then(() => pressInLesson('Check'));
+
 export const lessonShows = (text: string | RegExp): Promise<void> =>
   waitFor(() => void expect(lesson()).toHaveTextContent(text), SLOW_MOTION);
 

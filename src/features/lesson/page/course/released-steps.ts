@@ -92,6 +92,7 @@ export const numberedSteps: Readonly<Record<string, string>> = {
 export const replacedSteps: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'say-it-once': { 'run-twice': 'again', imperative: 'again', unchanged: 'again' },
   'first-manifest': { read: 'stored' },
+  'nine-steps': { chosen: 'bound', reported: 'running' },
   'api-server': { valid: 'question', stored: 'summary' },
   watch: { polled: 'predict', components: 'events' },
   'etcd-remembers': { create: 'change', read: 'change' },
