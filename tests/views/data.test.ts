@@ -163,7 +163,30 @@ test('a workload that was scaled by hand differs from its file until the file is
   await kubectl('kubectl set image deployment/drift nginx=nginx:no-such-tag');
   await wait(5);
   expect(said()).toContain('Your file: No file was applied to this workload.');
+  expect(said()[0]).toMatch(/^The pod drift-\w+ is failing with ErrImagePull\.$/);
+  expect(said()).toContain('Actual state: 0 of 2 updated');
+  await kubectl('kubectl set image deployment/drift nginx=nginx');
+  await kubectl('kubectl set resources deployment/drift --requests=cpu=100');
+  await wait(5);
   expect(said()[0]).toBe("The Deployment drift asks for 2 pods, and the actual state doesn't match yet.");
+});
+
+test('a step that explains a change keeps the earlier count, the deleted pods and the deleted file', async () => {
+  await apply(await kubectl('kubectl create deployment less --image=nginx --replicas=3 --dry-run=client -o yaml'));
+  await wait(20);
+  const fromUs = store.playback.getState().nowUs;
+  await kubectl('kubectl scale deployment less --replicas=1');
+  await wait(10);
+  const drawn = (explainsFromUs?: number) => {
+    const snapshot = { ...snapshotOf(store), subjects: ['deployments/default/less'], explainsFromUs };
+    return inEveryRoom(desiredViewFigure(snapshot, { name: 'less.yaml', isDeleted: true })!);
+  };
+  expect(drawn(fromUs).sentences.slice(1, 3)).toEqual([
+    'Your file: less.yaml was deleted.',
+    'Desired state: kind: Deployment, name: less, replicas: 3 → 1, image: nginx',
+  ]);
+  const states = [drawn(fromUs), drawn()].map((drawing) => itemsOf(drawing, 'pod').map(({ state }) => state));
+  expect(states).toEqual([['ok', 'gone', 'gone'], ['ok']]);
 });
 
 test('a disk is in use while only a sidecar runs with it', async () => {

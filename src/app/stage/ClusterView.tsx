@@ -10,7 +10,7 @@ import type { LargeClusterOnStage } from './large-cluster/useLargeCluster.ts';
 import { classNames } from './class-names.ts';
 import { MAX_FITTED_NODES } from './layout/layout.ts';
 import type { Routes } from './layout/route.ts';
-import { CLOSE_UP, REPLICATED, viewportOf, type Viewport } from './layout/viewport.ts';
+import { CLOSE_UP, NODES_ONLY, REPLICATED, viewportOf, type Viewport } from './layout/viewport.ts';
 import { useStoppedIds } from './failures/stopped.ts';
 import { graphOf, nodeTypes } from './graph.ts';
 import { InteractionsContext } from './interactions/interactions-context.ts';
@@ -52,6 +52,7 @@ import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { usePlayedCards } from './played-cards.ts';
 import { SubjectContext, useSubject } from './subjects/useSubject.ts';
+import { useIsAboutPods } from './close-up.ts';
 
 const MultiSelectBar = lazy(
   () =>
@@ -87,7 +88,8 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const hasOneNode = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length === 1);
   const isCloseUp = useStore(store().highlight, ({ shown }) => hasOneNode && isAboutResources(shown));
   const isReplicated = useIsSmallAndReplicated();
-  const natural = isCloseUp ? CLOSE_UP : isReplicated ? REPLICATED : undefined;
+  const isAboutPods = useIsAboutPods() && hasFewNodes;
+  const natural = isCloseUp ? CLOSE_UP : isAboutPods ? NODES_ONLY : isReplicated ? REPLICATED : undefined;
   const viewport = useMemo(
     () => size && viewportOf(size, minText, hasButtons, hasFewNodes, natural),
     [size, minText, hasButtons, hasFewNodes, natural],

@@ -1,29 +1,15 @@
 import { useId, type KeyboardEvent } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { lazy } from '../../ui/lazy.tsx';
 import { VerdictView } from './Blocks.tsx';
-import { letterOf, verdictOf, type Question } from './model.ts';
+import { letterOf, verdictOf, type QuestionFormProps } from './model.ts';
 import { GlossaryContext, Text } from './Text.tsx';
-import { stageChoiceTexts } from './stage-choices/text/index.ts';
-
-const StageChoices = lazy(() => import('./stage-choices/StageChoices.tsx').then((module) => module.StageChoices), {
-  needs: [stageChoiceTexts],
-});
-
-export interface QuestionFormProps {
-  readonly question: Question;
-  /** The choice that is selected but not submitted yet. */
-  readonly selected: string | undefined;
-  readonly onSelect: (choice: string) => void;
-}
 
 /** The choices of a prediction, quiz question or poll. The Check button is in the footer. */
 export function QuestionForm({ question, selected, onSelect }: QuestionFormProps) {
   const { t } = useTexts('guide');
   const name = useId();
-  const { label, choices, onAnswer, answer, correct, explanation, optional, canRetry } = question;
+  const { label, choices, onAnswer, answer, correct, explanation, optional, canRetry, OnStage } = question;
   const verdict = verdictOf(question);
-  const isOnStage = choices.some(({ target }) => target !== undefined);
   const submitOnEnter = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter') return;
     // Otherwise the same key press would activate the button that gets the focus next.
@@ -32,7 +18,7 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
   };
   return (
     <div role="group" aria-label={label} className="guide__question">
-      {isOnStage && <StageChoices question={question} selected={selected} onSelect={onSelect} />}
+      {OnStage && <OnStage question={question} selected={selected} onSelect={onSelect} />}
       <ol className={onAnswer ? 'guide__choices' : 'guide__choices guide__choices--poll'}>
         {choices.map(({ id, text, votes }, index) => {
           const result = id === correct ? 'correct' : id === answer && verdict ? 'incorrect' : undefined;
@@ -50,7 +36,7 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
                     onKeyDown={submitOnEnter}
                   />
                 )}
-                {(!onAnswer || isOnStage) && <b aria-hidden="true">{letterOf(index)}</b>}
+                {(!onAnswer || OnStage) && <b aria-hidden="true">{letterOf(index)}</b>}
                 <span className="guide__choice">
                   <GlossaryContext value={false}>
                     {typeof text === 'string' ? text : <Text text={text} />}

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import type { Inline } from '../../../protocol/rich-text.ts';
 
 // Every source (status, lesson, story, slides, storm) describes what to show as a GuideDocument. All text in it is
@@ -55,10 +55,19 @@ export interface Question {
   readonly explanation?: RichText | undefined;
   /** With `canRetry`, what the user gets by asking for the answer. They can't go on without seeing it. */
   readonly solution?: Pick<Question, 'correct' | 'explanation'> | undefined;
+  /** Offers the choices that have a `target` on the stage too. */
+  readonly OnStage?: ComponentType<QuestionFormProps> | undefined;
   /** Selecting a choice on the stage submits it too, because a wrong one can be corrected. */
   readonly isImmediate?: boolean;
   /** Next skips the question, and keeps the focus. */
   readonly optional?: boolean;
+}
+
+export interface QuestionFormProps {
+  readonly question: Question;
+  /** The choice that is selected but not submitted yet. */
+  readonly selected: string | undefined;
+  readonly onSelect: (choice: string) => void;
 }
 
 export interface TimelineEntry {

@@ -45,12 +45,9 @@ export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocume
     root.toggleAttribute('data-tight', false);
     // A bar above the document, as in homework, needs its room too.
     const bars = root.parentElement!.offsetHeight - root.offsetHeight;
-    const height = needsControls ? heightForControls(root, body, controls) : 0;
-    root.toggleAttribute(
-      'data-tight',
-      root.closest('.shell--phone') !== null && height + bars > innerHeight * PHONE_SHARE,
-    );
-    setPage({ guideHeight: height && height + bars });
+    const measure = (): number => (needsControls ? heightForControls(root, body, controls) + bars : 0);
+    root.toggleAttribute('data-tight', root.closest('.shell--phone') !== null && measure() > innerHeight * PHONE_SHARE);
+    setPage({ guideHeight: measure() });
   }, [ref, needsControls, controls]);
   const content = JSON.stringify([document.notice, document.step], (key, value: unknown) =>
     key === 'content' ? undefined : value,
@@ -59,16 +56,11 @@ export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocume
   useEffect(() => {
     const root = ref.current!;
     let width = 0;
-    // Parts of a step load later, such as its list of what happened.
-    const parts = new MutationObserver(() => requestAnimationFrame(fit));
-    for (const parent of root.querySelectorAll('.guide__step, .guide__question'))
-      parts.observe(parent, { childList: true });
-    const stop = watchSize(root, () => {
+    return watchSize(root, () => {
       // The sheet's height is the result of this hook, or the user's choice.
       if (width !== root.offsetWidth || !root.closest('.shell--stacked')) requestAnimationFrame(fit);
       width = root.offsetWidth;
     });
-    return () => (parts.disconnect(), stop());
-  }, [ref, fit, document.step.id]);
+  }, [ref, fit]);
   useLayoutEffect(() => () => setPage({ guideHeight: 0 }), []);
 }

@@ -21,6 +21,8 @@ export const NATURAL_FOR_FEW = { width: 790, height: 496 };
 export const MAX_ZOOM_FOR_FEW = 2;
 /** One node under a folded control plane. */
 export const CLOSE_UP = { width: 540, height: 330 };
+/** A few nodes under a folded control plane. */
+export const NODES_ONLY = { width: 660, height: 400 };
 /** Three control plane nodes beside etcd, above one row of worker nodes. */
 export const REPLICATED = { width: 920, height: 584 };
 const PRESENTED = { width: 720, height: 560 };

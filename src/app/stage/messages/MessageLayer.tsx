@@ -88,6 +88,7 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
       <div
         ref={label}
         className={hasVerdicts ? 'message-label message-label--on-bar' : 'message-label'}
+        data-at-node={isAtNode || undefined}
         aria-hidden="true"
       />
       {showsAll && !watching && !routes.layout.grid && <MessageLegend onCatch={() => catcher?.next()} />}

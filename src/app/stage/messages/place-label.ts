@@ -5,6 +5,7 @@ import type { Layout } from '../layout/layout.ts';
 import type { DrawnMarker } from './MarkerPainter.ts';
 import { labelOf } from './message-label.ts';
 import type { Viewport } from './sketch.ts';
+import { placeOf } from '../layout/route.ts';
 
 const widths = new WeakMap<HTMLElement, number>();
 
@@ -41,5 +42,9 @@ export function placeLabel(
     start + half,
     stageWidth - half - 2,
   );
-  label.style.transform = `translate(${left}px, ${y + centerOf(lane).y * zoom}px) translate(-50%, -50%) scale(${zoom})`;
+  // A replayed call within a node doesn't pass through the lane, and the nodes above it are faded.
+  const { kind, to } = marker.message;
+  const node = kind === 'cri' && 'atNode' in label.dataset && layout.nodes.get(placeOf(to).machine);
+  const top = node ? node.y - 14 : centerOf(lane).y;
+  label.style.transform = `translate(${left}px, ${y + top * zoom}px) translate(-50%, -50%) scale(${zoom})`;
 }

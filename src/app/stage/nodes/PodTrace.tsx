@@ -44,7 +44,7 @@ export function PodTrace({ podKey, size, x, y, width, height, note, t }: TracePr
         title={`${name} · ${state}`}
       >
         {size !== 'dot' && <s data-text={textWidth(name, { bold: false }) + 8 <= width ? name : suffixOf(podKey)} />}
-        {hasAddress && <s data-text={address} />}
+        {hasAddress && <span data-text={address} />}
         {lines.map((text) => (
           <span key={text} data-text={text} />
         ))}

@@ -1,10 +1,15 @@
 // How the pods on the stage differ from their records, because of a trip or the latest action.
 import { createContext, useMemo } from 'react';
-import type { Store } from '../../state/index.ts';
+import { useStore } from 'zustand';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { viewUs, type Store } from '../../state/index.ts';
 import { stepOf } from '../account/names.ts';
 import { tracedAction, useStageValue } from '../account/useShownAction.ts';
 import { isCrowded } from '../nodes/crowd.ts';
 import { shownTrips, travelUs } from './travelers.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { podsDeletedIn } from '../../state/earlier.ts';
+import { keyOf, nodeNameOf } from '../../state/objects.ts';
 
 export interface PodNote {
   /**
@@ -27,10 +32,11 @@ export type PodNotes = Readonly<Partial<Record<string, PodNote>>>;
 const NONE: PodNotes = {};
 export const PodNotesContext = createContext(NONE);
 
-function notesOf(store: Store): PodNotes {
+function notesOf(store: Store, deleted: readonly ObjectRecord[]): PodNotes {
   if (isCrowded(store.world)) return NONE;
   const notes: Record<string, PodNote> = {};
   const add = (key: string, note: PodNote): void => void (notes[key] = { ...notes[key], ...note });
+  for (const pod of deleted) if (nodeNameOf(pod)) add(keyOf(pod), { lostOn: nodeNameOf(pod) });
   const action = tracedAction(store);
   const started = action && stepOf(action, 'started');
   if (action && !action.result && !stepOf(action, 'stuck'))
@@ -55,6 +61,11 @@ function notesOf(store: Store): PodNotes {
 
 /** The value for `PodNotesContext`. It stays the same object until a note changes. */
 export function usePodNotes(): PodNotes {
-  const json = useStageValue((store) => JSON.stringify(notesOf(store)));
+  const { world, playback, highlight } = useAppStore();
+  const fromUs = useStore(highlight, (state) => state.explainsFromUs);
+  // Renders again when a pod goes, but only in a step that keeps its trace.
+  useStore(world.byResource.cell('pods'), (keys) => fromUs !== undefined && keys);
+  const deleted = podsDeletedIn(world, fromUs, viewUs(playback.getState()));
+  const json = useStageValue((store) => JSON.stringify(notesOf(store, deleted)));
   return useMemo(() => JSON.parse(json) as PodNotes, [json]);
 }

@@ -42,11 +42,13 @@ export const objectKeyOf = ({ resource, namespace, name }: RequestReport): strin
 
 const rankOf = (report: RequestReport): number => (report.refusedAt ? 2 : isRead(report) ? 0 : 1);
 
-export function latestRequest({ world, marks, messages, atUs }: Snapshot): LatestRequest {
+export function latestRequest({ world, marks, messages, atUs, stepFromUs = 0 }: Snapshot): LatestRequest {
   const servers = instancesOf(world, 'kube-apiserver');
-  const command = marks
+  const last = marks
     .actsUntil(atUs)
     .findLast(({ kind, method }) => kind === 'command' && !/^(traffic|stand-in)\b/.test(method));
+  // A lesson's own command is drawn only in the step that is about it.
+  const command = last?.params['isSetup'] && last.atUs < stepFromUs ? undefined : last;
   const [best] = servers
     .flatMap(
       (server) => inspectionOf(server, 'kube-apiserver')?.recentRequests.map((report) => ({ server, report })) ?? [],

@@ -110,7 +110,7 @@ function drawEtcd(scene: Scene, id: string): void {
         x: box.x + pad,
         y: box.y + top,
         width: box.width - 2 * pad,
-        height: box.height - top - 6,
+        height: box.height - top - 4,
       });
   });
 }

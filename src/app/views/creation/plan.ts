@@ -38,7 +38,7 @@ function nodePlan(name: string, frame: Rect, isWide: boolean): NodePlan {
 export function planOf(room: Room, nodes: readonly string[], isWide: boolean): Plan {
   const least = isWide
     ? { cards: 92, above: 62, bar: 32, below: 44, node: 136 }
-    : { cards: 68, above: 34, bar: 24, below: 28, node: 89 };
+    : { cards: 70, above: 28, bar: 20, below: 24, node: 89 };
   const spare = clamp(
     room.height - MARGIN - 2 - Object.values(least).reduce((sum, one) => sum + one),
     0,

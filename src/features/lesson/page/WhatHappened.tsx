@@ -2,12 +2,12 @@ import { useMemo } from 'react';
 import { Steps } from '../../../app/guide/status/account/Steps.tsx';
 import { useLanguage } from '../../../app/i18n/index.ts';
 import { doneSteps } from '../../../app/stage/account/steps.ts';
-import { shownAction, useStageValue } from '../../../app/stage/account/useShownAction.ts';
+import { currentAction, useStageValue } from '../../../app/stage/account/useShownAction.ts';
 
 /** The key to the numbers that `show: [steps]` puts on the stage. */
 export function WhatHappened() {
   const language = useLanguage();
-  const action = useStageValue((store) => shownAction(store, 'steps'));
+  const action = useStageValue(currentAction);
   const steps = useMemo(() => (action ? doneSteps(action, { language }) : []), [action, language]);
   return steps.length > 0 && <Steps action={action!.id} kind={action!.kind} steps={steps} isGrowing={false} />;
 }

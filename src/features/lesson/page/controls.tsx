@@ -20,6 +20,7 @@ import { hasChecklist, isSolvedByButtons } from '../logic/goal.ts';
 import { checklists } from './task-tests/load.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { WhatHappened } from './WhatHappened.tsx';
+import { StageChoices } from './stage-choices/StageChoices.tsx';
 
 // What the learner can do at the step that is shown.
 
@@ -86,7 +87,7 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
           <FieldSlider key={at} slider={slider} label={label} effectUs={effectUsIn(step)} focus={isTask(step)} />
         ),
       },
-    step.show?.includes('steps') && waiting === 'no' && { kind: 'figure', content: <WhatHappened /> },
+    step.show?.includes('steps') && !step.choices && waiting === 'no' && { kind: 'figure', content: <WhatHappened /> },
     step.choices && questionBlock(player, step, language),
     ...(checklists.current()?.roundBlocks(player) ?? []),
     hasChecklist(step) && checklists.current()?.checklistBlock(player, !isActive),
@@ -114,6 +115,7 @@ function questionBlock(player: Player, step: Step, language: Language): Question
   const question = questionOf(step, textAt(player, at, language), answers[step.id], allowsRetry, language);
   return {
     ...question,
+    OnStage: step.choices!.some(({ object }) => object) ? StageChoices : undefined,
     choices: question.choices.map((choice, index) => {
       const { object } = step.choices![index]!;
       return { ...choice, target: object && waiting === 'no' ? fill(object, valuesOf(player)) : undefined };

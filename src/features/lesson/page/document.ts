@@ -78,7 +78,7 @@ export const diagnosisOf = (player: Player, failure: Failure, language: Language
 export function scoreOf({ lesson, state }: Player): Finish {
   const { answers } = state.getState();
   const results = lesson.steps.flatMap((step) =>
-    isScored(step) ? [step.choices![answers[step.id] ?? -1]?.correct] : [],
+    isScored(step) && step.id in answers ? [step.choices![answers[step.id]!]?.correct] : [],
   );
   return { right: results.filter(Boolean).length, of: results.length };
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { HOME } from '../../../../app/panels/home.ts';
+import { HOME } from '../../../../app/state/home.ts';
 import { keepEdit, unsavedEdit } from '../../../../app/panels/terminal/unsaved-edits.ts';
 import { isPast, store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';

@@ -40,10 +40,13 @@ afterAll(async () => {
 
 const screens = [
   { size: { width: 1280, height: 720 }, visible: '.guide__step > *' },
-  { size: { width: 390, height: 664 }, visible: '.guide__choices, .guide__code > .button, .guide__slider' },
+  {
+    size: { width: 390, height: 664 },
+    visible: '.guide__text, .guide__step > p, .guide__choices, .guide__code > .button, .guide__slider',
+  },
 ];
 
-test('every built-in step fits the column of a laptop, and shows its choices and buttons on a phone', async () => {
+test('every built-in step fits the column of a laptop, and shows its text, choices and buttons on a phone', async () => {
   const { page } = await kubeglass.open({ first: true, reducedMotion: true });
   await isReady(page);
   await command(page, { type: 'pause' });

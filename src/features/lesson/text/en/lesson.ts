@@ -51,6 +51,11 @@ export const lesson = {
   predictedRight: 'Your prediction was correct.',
   predictedAnswer: 'Correct answer: {{answer}}.',
   predictedWrong: 'Not quite. You predicted: {{choice}}',
+  choices: {
+    prompt: 'Select your answer in the picture, or here.',
+    confirm: 'Select **Check** to submit this answer.',
+    missed: "This isn't one of the answers. They have a letter and a dashed outline.",
+  },
   stuck: {
     title: "The lesson can't continue yet",
     unknown: "What the next step describes didn't happen in this cluster.",

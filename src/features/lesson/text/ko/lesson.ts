@@ -53,6 +53,11 @@ export const lesson: Translation<typeof english> = {
   predictedRight: '예측이 맞았습니다.',
   predictedAnswer: '정답: {{answer}}.',
   predictedWrong: '예측과 달랐습니다. 내 예측: {{choice}}',
+  choices: {
+    prompt: '그림이나 아래 보기에서 답을 고르세요.',
+    confirm: '이 답을 제출하려면 **확인**을 누르세요.',
+    missed: '보기에 없는 항목입니다. 알파벳과 점선 테두리가 있는 항목을 고르세요.',
+  },
   stuck: {
     title: '아직 레슨을 이어 갈 수 없습니다',
     unknown: '다음 단계에서 설명할 일이 이 클러스터에서는 일어나지 않았습니다.',

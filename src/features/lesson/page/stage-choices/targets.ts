@@ -1,8 +1,9 @@
 // Finds what stands for each choice in whichever view is open. Boxes are in CSS pixels from the stage's corner.
-import { targetAt } from '../../../stage/interactions/targets.ts';
-import type { Point, Rect } from '../../../stage/layout/geometry.ts';
-import { refersTo } from '../../../state/index.ts';
-import type { Choice } from '../model.ts';
+import { targetAt } from '../../../../app/stage/interactions/targets.ts';
+import type { Point, Rect } from '../../../../app/stage/layout/geometry.ts';
+import { refersTo } from '../../../../app/state/index.ts';
+import type { Choice } from '../../../../app/guide/document/model.ts';
+import { type Surroundings } from './places.ts';
 
 export interface ChoiceTarget {
   /** The choice's position. Several targets can stand for one choice. */
@@ -15,7 +16,9 @@ export const SELECTABLE = '[data-target], [data-part]';
 /** A smaller target also takes the clicks around it, up to this size. */
 const FINGER = 36;
 
-export function boxIn(stage: Element, element: Element): Rect {
+type Measurable = Element | Range;
+
+export function boxIn(stage: Element, element: Measurable): Rect {
   const [origin, { x, y, width, height }] = [stage.getBoundingClientRect(), element.getBoundingClientRect()];
   const { round } = Math;
   return { x: round(x - origin.x), y: round(y - origin.y), width: round(width), height: round(height) };
@@ -41,9 +44,12 @@ export function findTargets(stage: Element, choices: readonly Choice[]): ChoiceT
 
 /** The smallest target that contains an element, or else a point, or else is within a finger's width of it. */
 export function targetHit(targets: readonly ChoiceTarget[], at: Element, point?: Point): ChoiceTarget | undefined {
+  // A click on another card is meant for that card, unless a target is inside it or is the area around it.
+  const other = at.closest(SELECTABLE);
+  const near = targets.filter(({ element }) => !other || other.contains(element) || !element.dataset['target']);
   const within = (least: number): ChoiceTarget | undefined =>
     point &&
-    targets.find(
+    near.find(
       ({ box: { x, y, width, height } }) =>
         Math.abs(point.x - x - width / 2) < Math.max(width, least) / 2 &&
         Math.abs(point.y - y - height / 2) < Math.max(height, least) / 2,
@@ -51,8 +57,20 @@ export function targetHit(targets: readonly ChoiceTarget[], at: Element, point?:
   return targets.find(({ element }) => element.contains(at)) ?? within(0) ?? within(FINGER);
 }
 
-/** The boxes of the stage's words and pods, which a note shouldn't cover. */
-export const contentBoxes = (stage: Element): Rect[] =>
-  [...stage.querySelectorAll(':is(span, b, p, button, h3, dd):not(.stage-choices *)')]
+/** A block's box is often much wider than its words. Generated text has no range. */
+function wordsIn(element: Element): Measurable {
+  if (element.matches('.pod, .drawn-pod') || element.textContent === '') return element;
+  const range = document.createRange();
+  range.selectNodeContents(element);
+  return range;
+}
+
+/** What a mark for an element shouldn't cover: the other answers, and the stage's words and pods. */
+export const surroundingsOf = (stage: Element, targets: readonly ChoiceTarget[], own: Element): Surroundings => ({
+  stage: boxIn(stage, stage),
+  answers: targets.flatMap(({ element, box }) => (element === own ? [] : box)),
+  content: [...stage.querySelectorAll('span, b, p, button, h3, dd')]
+    .filter((element) => element !== own && !element.closest('.stage-choices'))
     .filter((element) => element.childElementCount === 0 || element.matches('button'))
-    .map((element) => boxIn(stage, element));
+    .map((element) => boxIn(stage, wordsIn(element))),
+});

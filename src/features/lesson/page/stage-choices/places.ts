@@ -6,7 +6,7 @@ import {
   type Point,
   type Rect,
   type Size,
-} from '../../../stage/layout/geometry.ts';
+} from '../../../../app/stage/layout/geometry.ts';
 
 /** In CSS pixels. */
 const [GAP, MARGIN] = [10, 4];
@@ -69,5 +69,25 @@ export function placeNote(target: Rect, sizes: readonly Size[], { stage, answers
       COST.distance * Math.hypot(to.x - from.x, to.y - from.y)
     );
   });
+  return places[costs.indexOf(Math.min(...costs))]!;
+}
+
+const LETTER = 20;
+
+/** Where a target's letter goes: in an empty corner, or else over its edge, away from the other answers. */
+export function placeLetter(target: Rect, { stage, answers, content }: Surroundings): Rect {
+  const inset = clamp((target.height - LETTER) / 2, -2, 3);
+  const [right, left] = [rightOf(target) - LETTER - 3, target.x + 3];
+  const inside = [target.y + inset, bottomOf(target) - LETTER - inset].flatMap((y) =>
+    [right, left].map((x) => ({ x, y })),
+  );
+  const over = [right, left, right + 16].map((x) => ({ x, y: target.y - 14 }));
+  const places = [...(target.width > 3 * LETTER ? inside : []), ...over].map(({ x, y }) => ({
+    x: clamp(x, 0, stage.width - LETTER),
+    y: Math.max(0, y),
+    width: LETTER,
+    height: LETTER,
+  }));
+  const costs = places.map((letter) => covered(letter, content) + COST.answer * covered(letter, answers));
   return places[costs.indexOf(Math.min(...costs))]!;
 }

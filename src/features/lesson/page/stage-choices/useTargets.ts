@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { isOwnButton } from '../../../stage/interactions/targets.ts';
-import { everyFrame } from '../../../ui/frames.ts';
-import type { Choice } from '../model.ts';
+import { isOwnButton } from '../../../../app/stage/interactions/targets.ts';
+import { everyFrame } from '../../../../app/ui/frames.ts';
+import type { Choice } from '../../../../app/guide/document/model.ts';
 import { findTargets, SELECTABLE, targetHit, type ChoiceTarget } from './targets.ts';
 
 const REFRESH_MS = 60;

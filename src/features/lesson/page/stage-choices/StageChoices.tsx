@@ -1,21 +1,17 @@
-import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { useTexts } from '../../../i18n/index.ts';
-import { styleOf, type Rect } from '../../../stage/layout/geometry.ts';
-import { letterOf, verdictOf, type Question } from '../model.ts';
-import type { QuestionFormProps } from '../QuestionForm.tsx';
-import { GlossaryContext, Text } from '../Text.tsx';
-import { placeNote, stemOf } from './note-place.ts';
-import { boxIn, contentBoxes, type ChoiceTarget } from './targets.ts';
+import { useTexts } from '../../../../app/i18n/index.ts';
+import { styleOf } from '../../../../app/stage/layout/geometry.ts';
+import { letterOf, verdictOf, type Question, type QuestionFormProps } from '../../../../app/guide/document/model.ts';
+import { GlossaryContext, Text } from '../../../../app/guide/document/Text.tsx';
+import { placeLetter, placeNote, stemOf } from './places.ts';
+import { boxIn, surroundingsOf, type ChoiceTarget } from './targets.ts';
 import { useTargetPresses, useTargets } from './useTargets.ts';
 import './stage-choices.css';
 
 type State = 'open' | 'selected' | 'correct' | 'incorrect' | 'closed';
 
 const SIGNS: Partial<Record<State, string>> = { correct: '✓', incorrect: '✕' };
-/** In pixels: how far a letter reaches over its target's edge, and the width of a target that it would cover. */
-const [LETTER_ROOM, SMALL] = [14, 40];
-
 const NOTE_WIDTHS = ['20em', 'min(30em, 100% - 8px)', '14em'];
 
 const isOpen = ({ answer, canRetry = false }: Question): boolean => answer === undefined || canRetry;
@@ -32,7 +28,7 @@ function stateOf(id: string, question: Question, selected: string | undefined): 
  * has the same choices and feedback, so screen readers get them only there.
  */
 export function StageChoices({ question, selected, onSelect }: QuestionFormProps) {
-  const { t } = useTexts('stageChoices');
+  const { t } = useTexts('lesson');
   const { choices, answer, correct, explanation } = question;
   const found = useTargets(choices);
   const { stage, targets } = found;
@@ -50,7 +46,7 @@ export function StageChoices({ question, selected, onSelect }: QuestionFormProps
     if (pressed?.missedAt === moment && pressed.element.isConnected)
       return (
         <Note stage={host} targets={targets} element={pressed.element} state="open">
-          {t('missed')}
+          {t('choices.missed')}
         </Note>
       );
     const id = verdictOf(question) === 'solution' ? correct : isOpen(question) ? (selected ?? answer) : answer;
@@ -58,7 +54,7 @@ export function StageChoices({ question, selected, onSelect }: QuestionFormProps
     const target = own.find(({ element }) => element === pressed?.element) ?? own[0];
     if (!target) return null;
     const state = stateOf(id!, question, selected);
-    const text = state !== 'selected' ? explanation : isOpen(question) && t('confirm');
+    const text = state !== 'selected' ? explanation : isOpen(question) && t('choices.confirm');
     return (
       text && (
         <Note stage={host} targets={targets} element={target.element} state={state}>
@@ -69,32 +65,53 @@ export function StageChoices({ question, selected, onSelect }: QuestionFormProps
   };
   const layer = stage && (
     <div className="stage-choices" aria-hidden="true">
-      {targets.map(({ index, box }, at) => {
-        const state = stateOf(choices[index]!.id, question, selected);
-        const inset = { right: box.width < SMALL ? -LETTER_ROOM : 4, top: Math.max(0, LETTER_ROOM - box.y) };
-        return (
-          <div key={at} className="stage-choices__target" data-state={state} style={styleOf(box)}>
-            <b style={inset}>{SIGNS[state] ?? letterOf(index)}</b>
-          </div>
-        );
-      })}
+      {targets.map((target, at) => (
+        <Outline
+          key={at}
+          stage={stage}
+          targets={targets}
+          target={target}
+          state={stateOf(choices[target.index]!.id, question, selected)}
+        />
+      ))}
       <GlossaryContext value={false}>{noteOn(stage)}</GlossaryContext>
     </div>
   );
   return (
     <>
-      <p className="stage-choices__prompt">{t('prompt')}</p>
+      <p
+        className="stage-choices__prompt"
+        style={targets.length > 0 && isOpen(question) ? undefined : { visibility: 'hidden' }}
+      >
+        {t('choices.prompt')}
+      </p>
       {stage && createPortal(layer, stage)}
     </>
   );
 }
 
-interface NoteProps {
+interface MarkProps {
   readonly stage: HTMLElement;
   readonly targets: readonly ChoiceTarget[];
+  readonly state: State;
+}
+
+function Outline({ stage, targets, target, state }: MarkProps & { readonly target: ChoiceTarget }) {
+  const { index, element, box } = target;
+  const { x, y } = useMemo(
+    () => placeLetter(box, surroundingsOf(stage, targets, element)),
+    [stage, targets, element, box],
+  );
+  return (
+    <div className="stage-choices__target" data-state={state} style={styleOf(box)}>
+      <b style={{ left: x - box.x, top: y - box.y }}>{SIGNS[state] ?? letterOf(index)}</b>
+    </div>
+  );
+}
+
+interface NoteProps extends MarkProps {
   /** What the note is about. */
   readonly element: Element;
-  readonly state: State;
   readonly children: ReactNode;
 }
 
@@ -102,11 +119,9 @@ function Note({ stage, targets, element, state, children }: NoteProps) {
   const [note, stem] = [useRef<HTMLParagraphElement>(null), useRef<SVGPathElement>(null)];
   useLayoutEffect(() => {
     const box = boxIn(stage, element);
-    const answers: Rect[] = targets.flatMap((target) => (target.element === element ? [] : target.box));
-    const surroundings = { stage: boxIn(stage, stage), answers, content: contentBoxes(stage) };
     const { style } = note.current!;
     const sizes = NOTE_WIDTHS.map((width) => ((style.maxWidth = width), boxIn(stage, note.current!)));
-    const place = placeNote(box, sizes, surroundings);
+    const place = placeNote(box, sizes, surroundingsOf(stage, targets, element));
     const [from, to] = stemOf(box, place);
     style.maxWidth = `${place.width + 1}px`;
     style.translate = `${place.x}px ${place.y}px`;

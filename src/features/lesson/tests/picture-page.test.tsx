@@ -1,0 +1,83 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openApp } from '../../../../tests/harness/app.tsx';
+import { webLesson } from '../../../../tests/harness/lessons.ts';
+import { store } from '../../../app/state/index.ts';
+import { packText } from '../../../protocol/packed-text.ts';
+import { lesson, lessonShows, pressInLesson, says, skipTo } from './lesson-page.ts';
+
+const CHOICES = `choices:
+- {text: A node, object: node/node-1, why: Too early.}
+- {text: The scheduler, object: kube-scheduler, correct: true, why: It picks one.}`;
+
+const open = (...steps: [string, string?][]) => openApp({ hash: `#md=${packText(webLesson(...steps))}` });
+const stage = () => screen.getByRole('region', { name: 'Stage' });
+const card = (name: string) => within(stage()).getByRole('group', { name });
+const marks = () =>
+  [...stage().querySelectorAll('.stage-choices__target')]
+    .map((one) => one.textContent)
+    .sort()
+    .join('');
+
+test('a click or a key on the picture answers, and the feedback is there too', async () => {
+  const { user } = await open(['Who?', CHOICES], ['End']);
+  await waitFor(() => expect(marks()).toBe('AB'));
+  await user.click(card('etcd'));
+  expect(stage()).toHaveTextContent("This isn't one of the answers.");
+  await user.click(card('node-1'));
+  expect(stage()).toHaveTextContent('✕ Too early.');
+  expect(within(lesson()).queryByRole('button', { name: 'Next' })).toBeNull();
+  card('kube-scheduler').focus();
+  await user.keyboard('{Enter}');
+  expect(stage()).toHaveTextContent('✓ It picks one.');
+  expect([store().selection.getState().selected, store().view.getState().name]).toEqual([null, 'cluster']);
+  await pressInLesson('Next');
+  await says('End');
+  expect(marks()).toBe('');
+});
+
+test('the way on from a wrong answer or prediction shows the right one', async () => {
+  const { user } = await open(
+    ['Who?', CHOICES],
+    ['Guess', `id: guess\npredict: true\n${CHOICES}`],
+    ['End', 'reveal: guess\nverify: [{get: pods}]'],
+  );
+  await waitFor(() => expect(marks()).toBe('AB'));
+  await user.click(card('node-1'));
+  await user.keyboard('{PageDown}');
+  await lessonShows(/Who\?.*It picks one\./);
+  expect(marks()).toBe('✓✕');
+  await pressInLesson('Next');
+  await waitFor(() => expect(marks()).toBe('AB'));
+  await user.click(card('node-1'));
+  expect(within(lesson()).getByRole('radio', { name: 'A node' })).toBeChecked();
+  await pressInLesson('Check');
+  await lessonShows('Correct answer: The scheduler. Too early.');
+});
+
+test('the step after a deletion keeps its evidence, without the terminal or the inspector', async () => {
+  const { user } = await open(
+    [
+      'Delete\n```sh run\nkubectl delete pod {{pod}}\n```',
+      'values: {pod: {get: pods}}\ncheck: [{decision: replicaset.created-pod}]',
+    ],
+    [
+      'Replaced',
+      "show: [replicaset, selector]\nwait: [{get: 'pod/{{pod}}', exists: false}, {get: pods, ready: true, count: 2}]",
+    ],
+    ['Pods', 'show: [deployment/web, pod]'],
+    ['End'],
+  );
+  const trace = () => within(stage()).queryByRole('img', { name: /^web-\w+: replaced by/ });
+  await says('Delete');
+  await user.click(card('node-1'));
+  await pressInLesson('Run');
+  await skipTo('Replaced');
+  await waitFor(() => expect(stage()).toHaveTextContent('found 1 → finds 2 of 2'));
+  expect(trace()).not.toBeNull();
+  expect([store().settings.getState().drawerOpen, store().selection.getState().selected]).toEqual([false, null]);
+  await pressInLesson('Next');
+  await says('Pods');
+  expect(trace()).toBeNull();
+  expect(within(stage()).getByRole('button', { name: 'Control plane' })).toHaveAttribute('aria-expanded', 'false');
+});
