@@ -7,7 +7,7 @@ const STEPS: Readonly<Partial<Record<string, string>>> = {
   'the-house': 'scheduler',
   'say-it-once': 'reconciled',
   'first-manifest': 'question',
-  'nine-steps': 'chosen',
+  'nine-steps': 'running',
   'api-server': 'refused',
   'etcd-remembers': 'old',
   'container-runtime': 'start',

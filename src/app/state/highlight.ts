@@ -18,7 +18,7 @@ export interface HighlightState {
   /** What the guide's step is about, as kubectl names it: `configmap/greeting`, or `configmap` for all of them. */
   readonly shown: readonly string[];
   /** The names in `shown` that are there only as a question's choices. */
-  readonly offered?: readonly string[];
+  readonly offered?: readonly string[] | undefined;
   /** The ID of the action that the guide lists, or null if it lists none. Undefined while the guide shows something else. */
   readonly listedAction?: number | null | undefined;
   /** The step that the user has selected, in "What happened" or on the stage. */

@@ -14,13 +14,12 @@ import { diagnosisOf, textAt } from './document.ts';
 import { FieldSlider } from './FieldSlider.tsx';
 import { performVisibly } from './perform.ts';
 import type { Player } from './player.ts';
-import { questionOf } from './question.ts';
+import { questionOf, withTargets } from './question.ts';
 import { recordAnswer } from './review/missed.ts';
 import { hasChecklist, isSolvedByButtons } from '../logic/goal.ts';
 import { checklists } from './task-tests/load.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { WhatHappened } from './WhatHappened.tsx';
-import { StageChoices } from './stage-choices/StageChoices.tsx';
 
 // What the learner can do at the step that is shown.
 
@@ -114,12 +113,7 @@ function questionBlock(player: Player, step: Step, language: Language): Question
   const allowsRetry = !lesson.assignment && !player.isBehind;
   const question = questionOf(step, textAt(player, at, language), answers[step.id], allowsRetry, language);
   return {
-    ...question,
-    OnStage: step.choices!.some(({ object }) => object) ? StageChoices : undefined,
-    choices: question.choices.map((choice, index) => {
-      const { object } = step.choices![index]!;
-      return { ...choice, target: object && waiting === 'no' ? fill(object, valuesOf(player)) : undefined };
-    }),
+    ...(waiting === 'no' ? withTargets(question, step, valuesOf(player)) : question),
     onAnswer: (choice) => {
       player.answer(Number(choice));
       const isCorrect = step.choices![Number(choice)]!.correct === true;

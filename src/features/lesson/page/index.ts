@@ -21,3 +21,8 @@ export { FilledText } from './text.ts';
 export { startAtGoal } from './linked-goal.ts';
 export { findUnfinished } from './unfinished.ts';
 export { RequestBars } from './RequestBars.tsx';
+export { questionOf, withTargets } from './question.ts';
+export { namesIn } from './step-names.ts';
+export { keepsPanel } from './step-panel.ts';
+export { explainedFromUs } from './step-period.ts';
+export { WhatHappened } from './WhatHappened.tsx';

@@ -2,6 +2,8 @@ import type { Step } from '../logic/lesson.ts';
 import type { Question } from '../../../app/guide/document/model.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { FilledText } from './text.ts';
+import { fill, type Values } from '../logic/values.ts';
+import { StageChoices } from './stage-choices/StageChoices.tsx';
 
 /** A step's choices. With `allowsRetry`, a wrong answer is explained without giving the correct one away. */
 export function questionOf(
@@ -29,4 +31,12 @@ export function questionOf(
     solution: canRetry ? { correct: String(correct), explanation: whyOf(correct) } : undefined,
     isImmediate: allowsRetry && !predict,
   };
+}
+
+/** Offers the choices that have an `object` on the stage too. */
+export function withTargets(question: Question, { choices = [] }: Step, values: Values): Question {
+  const targets = choices.map(({ object }) => object && fill(object, values));
+  if (!targets.some(Boolean)) return question;
+  const offered = question.choices.map((choice, index) => ({ ...choice, target: targets[index] }));
+  return { ...question, choices: offered, OnStage: StageChoices };
 }

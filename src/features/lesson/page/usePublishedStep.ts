@@ -11,7 +11,7 @@ import { textAt } from './document.ts';
 import type { Player } from './player.ts';
 import { chartStartUs, explainedFromUs, recoveryUs, setupEndUs, stepStartUs } from './step-period.ts';
 import { usePanels } from './usePanels.ts';
-import { type HighlightState } from '../../../app/state/highlight.ts';
+import { isKnown, namesIn } from './step-names.ts';
 
 /** The node that the step asks the learner to power off. */
 function nodeToPull(player: Player): string | undefined {
@@ -72,14 +72,6 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   usePanels(lesson, at, isWaiting);
 }
 
-/** The names that the stage has to draw for a step, including what its choices stand for. */
-function namesIn(step: Step | undefined, values: Values = {}): Pick<HighlightState, 'shown' | 'offered'> {
-  const objects = step?.choices?.flatMap(({ object }) => object ?? []);
-  const [named = [], chosen = []] = [step?.show, objects].map((names = []) => fillAll(names, values).filter(isKnown));
-  const offered = chosen.filter((name) => !named.includes(name));
-  return { shown: [...named, ...offered], offered };
-}
-
 /** Tells the stage what the `staged` step is about, and which period belongs to the step at `at`. */
 function useHighlight({ lesson: { steps }, visits }: Player, at: number, staged: number, isWaiting: boolean): void {
   const [step, values] = [steps[staged], visits[at]?.values];
@@ -110,8 +102,6 @@ function needsControls({ lesson }: Player, at: number): boolean {
   const hasButton = lesson.text.steps[at]?.blocks.some((block) => block.kind === 'code' && block.button);
   return isTask(lesson.steps[at]!) && !(lesson.steps[at]!.slider ?? lesson.steps[at]!.manifest) && !hasButton;
 }
-
-const isKnown = (name: string): boolean => !name.includes('{{');
 
 /**
  * Whether the stage can show a step's subject during the wait for it, where its events happen. The subject may be a

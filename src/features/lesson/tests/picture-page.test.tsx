@@ -81,3 +81,10 @@ test('the step after a deletion keeps its evidence, without the terminal or the 
   expect(trace()).toBeNull();
   expect(within(stage()).getByRole('button', { name: 'Control plane' })).toHaveAttribute('aria-expanded', 'false');
 });
+
+test("a link to a question's step can be answered on the picture too", async () => {
+  const { user } = await openApp({ hash: `#md=${packText(webLesson(['Start'], ['Who?', CHOICES], ['End']))}&step=2` });
+  await waitFor(() => expect(marks()).toBe('AB'));
+  await user.click(card('kube-scheduler'));
+  expect(stage()).toHaveTextContent('✓ It picks one.');
+});

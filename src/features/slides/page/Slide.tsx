@@ -8,12 +8,13 @@ import { compact, type Block, type GuideDocument } from '../../../app/guide/docu
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { slideContent } from './blocks.ts';
 import { commandsOn, pressButton, pressNth } from './buttons.ts';
-import { figureDocument, figureShownBy } from './figure.ts';
+import { figureDocument, figureShownBy, shownFigure } from './figure.ts';
 import { useHiddenCountdowns } from './useHiddenCountdowns.ts';
 import { useSlide } from './useSlide.ts';
 import { playerOf } from './deck-player.ts';
 import { contextOf, NO_SLIDE, type SlideContext } from './slide-context.ts';
 import { useCounts } from './votes.ts';
+import { WhatHappened } from '../../lesson/page/index.ts';
 import './deck.css';
 
 const useVotes = (question: SlideQuestion | undefined) =>
@@ -30,20 +31,23 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const [slide, visible, total] = [slides[at], audienceSlide(slides, at, open), slides.length];
   const [votes, revealedVotes] = [useVotes(visible?.question), useVotes(visible?.revealed)];
   const awaited = useStore(playerOf(store()).awaited);
-  useSubjects(contextOf(slides, at));
-  useComparison(figureShownBy(slides)?.opensComparison === true);
+  const figure = useStore(shownFigure, () => figureShownBy(slides));
+  useSubjects(figure?.played?.context ?? contextOf(slides, at));
+  useComparison(figure?.opensComparison === true);
   useHiddenCountdowns(slides, at);
   useEffect(() => void (playerOf(store()).press = (one, nth) => pressNth(store(), one, nth)), []);
   if (!slide || !visible) return null;
   const isLast = at === total - 1 && open && ran >= commandsOn(slide).length;
   const leave = (): void => deck.leave();
   const showsVotes = open && !isPrediction(slides, at);
-  const { title, blocks } = slideContent(visible, language, {
+  const { title, blocks: text } = slideContent(visible, language, {
     run: (block) => void playerOf(store()).inTurn(() => pressButton(store(), block)),
     // Votes would sway those who haven't answered yet.
     votes: showsVotes ? votes : undefined,
     revealedVotes,
   });
+  const hasNumbers = slide.show?.includes('steps') && !visible.question;
+  const blocks = compact<Block>(...text, hasNumbers && { kind: 'figure', content: <WhatHappened /> });
   const ending = compact<Block>(
     votes &&
       !showsVotes && { kind: 'note', text: tGuide('votes', { count: votes.reduce((sum, one) => sum + one, 0) }) },
@@ -66,12 +70,12 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
 }
 
 /** Tells the stage what to draw and highlight. */
-function useSubjects({ shown, previousSlideUs, awaitsAnswer = false }: SlideContext): void {
+function useSubjects({ shown, offered, explainsFromUs, previousSlideUs, awaitsAnswer = false }: SlideContext): void {
   useEffect(() => {
     const { highlight } = store();
-    highlight.setState({ shown, previousSlideUs, awaitsAnswer });
+    highlight.setState({ shown, offered, explainsFromUs, previousSlideUs, awaitsAnswer });
     return () => highlight.setState(NO_SLIDE);
-  }, [shown, previousSlideUs, awaitsAnswer]);
+  }, [shown, offered, explainsFromUs, previousSlideUs, awaitsAnswer]);
 }
 
 function useComparison(isOpen: boolean): void {

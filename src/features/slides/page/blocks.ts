@@ -3,7 +3,7 @@ import { type CodeBlock, type Images, inlineOf } from '../../lesson/logic/index.
 import { imageBlock } from '../../lesson/page/index.ts';
 import type { AudienceSlide, SlideQuestion } from '../../../protocol/slide-audience.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import { compact, type Block, type GuideStep } from '../../../app/guide/document/model.ts';
+import { compact, letterOf, type Block, type GuideStep } from '../../../app/guide/document/model.ts';
 
 export interface ContentOptions {
   /** Handles the Run, Apply or Edit button of a code block. Without it, the blocks have no buttons. */
@@ -55,7 +55,7 @@ function revealedBlocks(question: SlideQuestion, language: Language, votes?: rea
   if (right === undefined) return [];
   return compact<Block>(
     asked,
-    { kind: 'verdict', correct: true, text: `${String.fromCharCode(65 + right)}. ${choices[right]}` },
+    { kind: 'verdict', correct: true, text: `${letterOf(right)}. ${choices[right]}` },
     why !== undefined && { kind: 'paragraph', text: inlineOf(why) },
   );
 }

@@ -1,5 +1,5 @@
 import type { SessionFile } from '../../../protocol/index.ts';
-import { isDeck, isGoal, type Visit } from '../../lesson/logic/index.ts';
+import { isDeck, isGoal } from '../../lesson/logic/index.ts';
 import {
   concealEarly,
   findUnfinished,
@@ -10,7 +10,7 @@ import {
   ownLessonLinks,
   startLessonOnArrival,
 } from '../../lesson/page/index.ts';
-import { deckNamed, figureOf, lessonSource, makeWithNotice } from './present-lesson.ts';
+import { deckNamed, figureOf, lessonSource, playUntil } from './present-lesson.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { decoded, OWN_LESSON } from '../../../app/state/session/link-request.ts';
@@ -38,13 +38,10 @@ async function lessonAtGoal(lesson: LoadedLesson, index: number): Promise<Sessio
   store().activity.endLesson();
   const unfinished = findUnfinished(store(), lesson);
   if (unfinished?.revision === lesson.revision && unfinished.visits.length === index + 1) return wholeLesson(lesson);
-  const { title, make } = lessonSource(lesson);
-  let visits: readonly Visit[] = [];
-  const until = { count: index + 1, onVisits: (played: readonly Visit[]) => void (visits = played) };
-  const made = await makeWithNotice({ title, make: (options) => make({ ...options, ...until }) }, 'figure.preparing');
-  if (!made[index]) return undefined;
+  const { made, visits } = await playUntil(lesson, index, 'figure.preparing');
+  if (!made) return undefined;
   startAtGoal(lesson, visits);
-  return { ...wholeLesson(lesson), ...made[index].cluster };
+  return { ...wholeLesson(lesson), ...made.cluster };
 }
 
 /** A lesson that ends with a task or a question gets such a step, which its author didn't write. */

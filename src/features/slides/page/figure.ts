@@ -2,7 +2,17 @@ import { createStore } from 'zustand/vanilla';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
-import { compact, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { compact, type Block, type GuideDocument, type Question } from '../../../app/guide/document/model.ts';
+import {
+  explainedFromUs,
+  FilledText,
+  type LoadedLesson,
+  namesIn,
+  questionOf,
+  withTargets,
+} from '../../lesson/page/index.ts';
+import { type Visit } from '../../lesson/logic/index.ts';
+import { type SlideContext } from './slide-context.ts';
 
 /** One step of a lesson that a link shows by itself. It's a deck with a single slide. */
 interface Figure {
@@ -12,6 +22,34 @@ interface Figure {
   readonly link: string;
   /** Whether the step has `compare: open`. */
   readonly opensComparison: boolean;
+  /** Undefined for a saved slide. */
+  readonly played?: PlayedStep | undefined;
+  /** The position of the choice that the reader has submitted. */
+  readonly answer?: number;
+}
+
+/** What a lesson's step has that a slide can't store. */
+interface PlayedStep {
+  readonly context: SlideContext;
+  readonly questionIn: (language: Language, answer: number | undefined) => Question;
+}
+
+export function playedStep(lesson: LoadedLesson, index: number, visits: readonly Visit[]): PlayedStep {
+  const [step, { values }] = [lesson.steps[index]!, visits[index]!];
+  const onAnswer = (choice: string): void => shownFigure.setState({ answer: Number(choice) });
+  return {
+    context: {
+      ...namesIn(step, values),
+      explainsFromUs: explainedFromUs(lesson.steps, visits, index),
+      previousSlideUs:
+        step.choices?.some(({ object }) => object) && !step.message ? visits[index - 1]?.leftUs : undefined,
+    },
+    questionIn(language, answer) {
+      const text = new FilledText(lesson, index, language, values);
+      const question = questionOf({ ...step, predict: false }, text, answer, true, language);
+      return withTargets({ ...question, onAnswer }, step, values);
+    },
+  };
 }
 
 export const shownFigure = createStore<Figure | undefined>()(() => undefined);
@@ -34,13 +72,17 @@ export function figureDocument(
   const t = translate('slides', language);
   const { deck } = store();
   const href = new URL(`?lang=${language}${figure.link}`, location.href).href;
+  const question = figure.played?.questionIn(language, figure.answer);
+  const asked = blocks.findIndex(({ kind }) => kind === 'question');
+  const content = question?.OnStage ? [...blocks.slice(0, asked), question] : blocks;
   const ending = compact<Block>(
-    !deck.state.getState().open && {
-      kind: 'actions',
-      actions: [{ label: t('figure.answer'), run: () => deck.open() }],
-    },
+    !deck.state.getState().open &&
+      !question?.OnStage && {
+        kind: 'actions',
+        actions: [{ label: t('figure.answer'), run: () => deck.open() }],
+      },
     { kind: 'paragraph', text: [{ text: t('figure.whole'), href }] },
   );
-  const step = { id: 'figure', title, blocks: [...blocks, ...ending] };
+  const step = { id: 'figure', title, blocks: [...content, ...ending] };
   return { source: 'slides', label: t('figure.label'), eyebrow: figure.title, step };
 }

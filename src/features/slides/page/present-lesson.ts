@@ -1,16 +1,17 @@
 import { createStore } from 'zustand/vanilla';
 import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
-import { findEntry, type LoadedLesson, loadLesson, textIn } from '../../lesson/page/index.ts';
+import { keepsPanel, findEntry, type LoadedLesson, loadLesson, textIn } from '../../lesson/page/index.ts';
 import { startAndWait } from './deck-clusters.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/slide-clusters.ts';
 import { navigate, store, type Notice } from '../../../app/state/index.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
-import { shownFigure } from './figure.ts';
+import { playedStep, shownFigure } from './figure.ts';
 import { cutAt } from '../../../protocol/slide-audience.ts';
 import { slidesOfLesson, startOfDeck, type MadeSlides, type MakeOptions } from './of-lesson.ts';
 import { markCluster, returnToCluster } from '../../../app/state/activity-switch.ts';
+import { isDeck, type Visit } from '../../lesson/logic/index.ts';
 
 /** Something that slides can be made of. */
 export interface SlideSource {
@@ -87,7 +88,7 @@ async function openDeck(slides: readonly OwnBookmark[]): Promise<boolean> {
 }
 
 /** Like `make`, with a notice that stays while it works. */
-export async function makeWithNotice(
+async function makeWithNotice(
   source: SlideSource,
   notice: 'making' | 'figure.preparing' = 'making',
 ): Promise<readonly OwnBookmark[]> {
@@ -121,15 +122,37 @@ export async function deckNamed(name: string): Promise<SessionFile | undefined> 
 /** A figure's cluster runs this long after its moment, so that a message on the stage can arrive. */
 const FIGURE_TAIL_US = 100_000;
 
+/** Plays a lesson up to a step, with a notice. `made` is that step's slide, if it was reached. */
+export async function playUntil(
+  lesson: LoadedLesson,
+  index: number,
+  notice?: Parameters<typeof makeWithNotice>[1],
+): Promise<{ made: OwnBookmark | undefined; visits: readonly Visit[] }> {
+  const { title, make } = lessonSource(lesson);
+  let visits: readonly Visit[] = [];
+  const until = { count: index + 1, onVisits: (played: readonly Visit[]) => void (visits = played) };
+  const slides = await makeWithNotice({ title, make: (options) => make({ ...options, ...until }) }, notice);
+  return { made: slides[index], visits };
+}
+
 /** The session that shows one step by itself. `link` opens the whole lesson. Tells the user about a failure. */
 export async function figureOf(lesson: LoadedLesson, index: number, link: string): Promise<SessionFile | undefined> {
-  const { title, make } = lessonSource(lesson);
-  const made = (await makeWithNotice({ title, make: (options) => make({ ...options, count: index + 1 }) }))[index];
+  const { made, visits } = await playUntil(lesson, index);
   if (!made) return undefined;
   // No other slide is there to reveal a prediction, so it becomes a question.
-  const { notes: _, predict: _predict, reveal: _reveal, cluster, ...slide } = made;
+  const { notes: _, predict: _predict, reveal: _reveal, cluster, panel, ...rest } = made;
+  const slide = { ...rest, ...(panel && (isDeck(lesson) || keepsPanel(lesson, index)) && { panel }) };
   const playheadUs = slide.atUs + FIGURE_TAIL_US;
-  shownFigure.setState({ slide, title, link, opensComparison: lesson.steps[index]!.compare === 'open' }, true);
+  shownFigure.setState(
+    {
+      slide,
+      title: lessonSource(lesson).title,
+      link,
+      opensComparison: lesson.steps[index]!.compare === 'open',
+      played: visits[index] && playedStep(lesson, index, visits),
+    },
+    true,
+  );
   return sessionOf([{ ...slide, cluster: { ...cutAt(cluster!, slide.atUs), playheadUs } }]);
 }
 

@@ -13,9 +13,18 @@ function previousMomentUs(slides: readonly OwnBookmark[], at: number): number | 
   return isSameRun ? before.atUs : undefined;
 }
 
-export type SlideContext = Pick<HighlightState, 'shown' | 'previousSlideUs' | 'awaitsAnswer'>;
+export type SlideContext = Pick<
+  HighlightState,
+  'shown' | 'offered' | 'explainsFromUs' | 'previousSlideUs' | 'awaitsAnswer'
+>;
 
-export const NO_SLIDE: SlideContext = { shown: [], previousSlideUs: undefined, awaitsAnswer: false };
+export const NO_SLIDE: SlideContext = {
+  shown: [],
+  offered: undefined,
+  explainsFromUs: undefined,
+  previousSlideUs: undefined,
+  awaitsAnswer: false,
+};
 
 /** What the stage needs to know about a slide. It depends only on the deck, not on how the slide was reached. */
 export function contextOf(slides: readonly OwnBookmark[], at: number): SlideContext {

@@ -5,7 +5,7 @@ import { splitImages, type Images } from '../../logic/format/images.ts';
 import { sectionsOf, type Section } from '../../logic/format/markdown.ts';
 import type { Step, StepText, TextBlock } from '../../logic/lesson.ts';
 import { BlockView } from '../../../../app/guide/document/Blocks.tsx';
-import { compact, type Block, type Question } from '../../../../app/guide/document/model.ts';
+import { letterOf, compact, type Block, type Question } from '../../../../app/guide/document/model.ts';
 import { QuestionForm } from '../../../../app/guide/document/QuestionForm.tsx';
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { translate, useTexts, type Translate } from '../../../../app/i18n/index.ts';
@@ -34,7 +34,7 @@ function hiddenBlocks(step: Step, text: StepText, t: Translate<'lessonEditor'>):
   const group = (name: 'explanations' | 'hints' | 'feedback' | 'solution', blocks: Exclude<Block, Question>[]) =>
     blocks.length === 0 ? [] : [{ kind: 'heading', text: t(`preview.${name}`) } as const, ...blocks];
   const whys = text.choices.flatMap(({ why }, index) =>
-    why ? [[{ text: `${String.fromCharCode(65 + index)}: `, bold: true }, ...why]] : [],
+    why ? [[{ text: `${letterOf(index)}: `, bold: true }, ...why]] : [],
   );
   return [
     ...group(
