@@ -8,7 +8,7 @@ const RUNNING = /^(pods|services|users)$/;
 const ON_NODES = /^(deployments|statefulsets|daemonsets|kubelet|containerd|kube-proxy|ip|image|traces|hide)$/;
 
 /** Whether a step's `show` is about pods or their users, and needs nothing that only the control plane draws. */
-export function isAboutPods(shown: readonly string[]): boolean {
+function isAboutPods(shown: readonly string[]): boolean {
   const kinds = shown.map((name) => name.split('/')[0]!).map((kind) => resourceOfKind(kind) ?? kind);
   return kinds.some((kind) => RUNNING.test(kind)) && kinds.every((kind) => RUNNING.test(kind) || ON_NODES.test(kind));
 }

@@ -40,11 +40,14 @@ export function drawDisk(sheet: Sheet, { members, store, quorum }: Etcd, box: Re
   sheet.thing({ ...lid, name: 'etcd', description: summary, ...(members.length > 0 && { target }) }, () => {
     const note = { size: 12, paint: store ? 'ink-soft' : 'bad' } as const;
     const x = box.x + box.width / 2 - (isSmall ? 0 : sheet.widthOf(summary, note) / 2 + 4);
-    const name = sheet.text('etcd', { x, y: box.y + 1.5, align: 'center', mono: true, bold: true });
+    // A low disk has room only for its name, under its rim.
+    const isLow = isSmall && box.height < 60;
+    const name = sheet.text('etcd', { x, y: box.y + (isLow ? 19 : 1.5), align: 'center', mono: true, bold: true });
+    if (isLow) return;
     if (isSmall)
       sheet.paragraph(summary, {
         x,
-        y: box.y + Math.min(34, box.height - 24),
+        y: box.y + 34,
         align: 'center',
         maxWidth: box.width - 16,
         ...note,

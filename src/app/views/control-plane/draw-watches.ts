@@ -90,6 +90,9 @@ export function drawWatchers(
   return box.y + 14 + shown.length * CARD;
 }
 
+/** One command's requests follow each other within this time. */
+const SAME_COMMAND_US = 50_000;
+
 interface Lane {
   readonly name: string;
   readonly note: string;
@@ -108,7 +111,12 @@ export function lanesOf(snapshot: Snapshot): Lane[] {
   const recent = snapshot.messages.between(fromUs, snapshot.atUs);
   const events = recent.filter(isWatchEvent);
   const asked = recent.filter(({ from, kind }) => from === KUBECTL && kind === 'request');
-  const polls = asked.filter(({ method }) => /^(get|list) /.test(method)).map(({ sentUs }) => sentUs);
+  // `kubectl scale` and `kubectl get --watch` start with a read too, which isn't polling.
+  const others = asked.filter(({ method }) => /^(watch|create|update|patch|delete) /.test(method));
+  const polls = asked
+    .filter(({ method }) => /^(get|list) /.test(method))
+    .map(({ sentUs }) => sentUs)
+    .filter((us) => !others.some(({ sentUs }) => sentUs > us && sentUs - us < SAME_COMMAND_US));
   const watchers = watchersOf(snapshot).filter(
     ({ component }) => component === 'kubectl' || !snapshot.subjects.includes(KUBECTL),
   );
@@ -188,13 +196,14 @@ function drawLane(sheet: Sheet, lane: Lane, box: Rect, axis: Rect, xOf: (us: num
 function drawLegend(sheet: Sheet, y: number, isNarrow: boolean, hasWatch: boolean): void {
   const t = translate('controlPlaneView');
   let x = 4;
-  for (const what of isNarrow ? (['poll', 'event'] as const) : (['poll', 'open', 'event'] as const)) {
+  for (const what of ['poll', 'open', 'event'] as const) {
     if (what !== 'poll' && !hasWatch) return;
     if (what === 'poll') sheet.icon(ArrowUpDown, { x, y: y + 1 }, 14, 'ink');
     else if (what === 'open')
       sheet.shape('box', { x, y: y + 5, width: 14, height: 6 }, { fill: 'accent-edge', radius: 0 });
     else sheet.shape('pill', { x: x + 2, y: y + 3, width: 10, height: 10 }, { fill: 'accent' });
-    x += sheet.text(t(`watch.legend.${what}`), { x: x + 18, y, size: 12, paint: 'ink-soft' }).width + 34;
+    x +=
+      sheet.text(t(`watch.legend.${what}`), { x: x + 18, y, size: 12, paint: 'ink-soft' }).width + (isNarrow ? 24 : 34);
   }
 }
 

@@ -220,13 +220,18 @@ function reasonLevels(facts: Facts): Level[] {
       if (hasReason(report))
         drawReason(sheet, report, { x: 0, y: bottom + 10, width: isNarrow ? sheet.room.width : disk.x - 16 }, lines);
       else if (hasDisk) drawStored(sheet, facts, disk);
-      if (!hasDisk) return;
+      if (!hasDisk) return sheet.omit('details', Number(!hasReason(report)));
       drawStorageLink(sheet, facts.request, { x: disk.x + 36, y: bottom }, link + 2);
       drawDisk(sheet, facts.etcd, disk);
     });
   return [
     ...[level(false, 'questions', Infinity), level(false, 'gates', 6), level(false, 'gates', 3)],
-    ...[level(true, 'list', Infinity), level(true, 'list', 6), level(true, 'folded', 6), level(true, 'folded', 3)],
+    ...[level(true, 'list', Infinity), level(true, 'list', 6)],
+    // A step about the stages keeps them, and its text gives the reason.
+    ...(facts.options.focus === 'stages' && facts.snapshot.shown?.length && !report?.webhooks?.length
+      ? [stagesLevel(facts, 'list')]
+      : []),
+    ...[level(true, 'folded', 6), level(true, 'folded', 3)],
     stagesLevel(facts, 'folded'),
   ];
 }

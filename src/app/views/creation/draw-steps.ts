@@ -7,6 +7,7 @@ import type { Point, Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { CreationFacts, CreationStep } from './facts.ts';
 import type { Plan } from './plan.ts';
+import { isServer } from '../../stage/travel/paths.ts';
 
 interface Arrow {
   readonly from: Point;
@@ -20,25 +21,24 @@ const LABEL = { size: 12, bold: true } as const;
 function arrowOf({ id, message }: CreationStep, plan: Plan, node: string): Arrow | undefined {
   const { server, scheduler, etcd, isWide } = plan;
   /** The arrow in one of `of` equal columns of a card. */
-  const link = (card: Rect, column: number, of: number, direction: 'in' | 'out'): Arrow => {
+  const link = (card: Rect, column: number, of: number): Arrow => {
     const pitch = card.width / of;
     const x = card.x + pitch * column + (isWide ? 16 : pitch / 2);
     const [own, bar] = card.y < server.y ? [bottomOf(card), server.y] : [card.y, bottomOf(server)];
-    const [from, to] = direction === 'in' ? [bar, own] : [own, bar];
+    const [from, to] = isServer(message.from) ? [bar, own] : [own, bar];
     return { from: { x, y: from }, to: { x, y: to }, room: pitch - 30 };
   };
   if (id === 'asked')
-    return { ...link(message.from.endsWith('-manager') ? plan.controllers : plan.kubectl, 0, 1, 'out'), room: 100 };
-  if (id === 'seen' || id === 'chosen')
-    return link(scheduler, Number(id === 'chosen'), 2, id === 'seen' ? 'in' : 'out');
+    return { ...link(message.from.endsWith('-manager') ? plan.controllers : plan.kubectl, 0, 1), room: 100 };
+  if (id === 'seen' || id === 'chosen') return link(scheduler, Number(id === 'chosen'), 2);
   const write = ['stored', 'bound', 'kept'].indexOf(id);
-  if (write >= 0) return link(etcd, write, 3, 'in');
+  if (write >= 0) return link(etcd, write, 3);
   const { kubelet, runtime } = plan.nodes.find(({ name }) => name === node) ?? {};
   if (!kubelet || !runtime) return undefined;
   const { y } = centerOf(kubelet);
   if (id === 'started') return { from: { x: rightOf(kubelet), y }, to: { x: runtime.x, y }, room: 70 };
   const ends = isWide ? { ...kubelet, width: 2 * kubelet.width - 64 } : kubelet;
-  return id === 'told' ? link(ends, 0, 2, 'in') : { ...link(ends, 1, 2, 'out'), room: 150 };
+  return id === 'told' ? link(ends, 0, 2) : { ...link(ends, 1, 2), room: 150 };
 }
 
 function around(a: Rect, b: Rect): Rect {
@@ -63,7 +63,7 @@ function drawStep(
   const description = t(`step.${words}`, values);
   const lines = look.isWide ? sheet.wrap(t(`label.${words}`, values), room, LABEL) : [];
   const [width, height] = [
-    Math.max(0, ...lines.map((line) => sheet.widthOf(line, LABEL))),
+    Math.max(0, ...lines.map((line) => Math.min(room, sheet.widthOf(line, LABEL)))),
     lines.length * lineHeight(LABEL),
   ];
   const label = {
@@ -76,7 +76,9 @@ function drawStep(
   sheet.thing({ ...box, name: t('name', { number }), description, part: `step/${number}` }, () => {
     sheet.shape('pill', badge, { fill: paint });
     sheet.text(String(number), { x, y: y - lineHeight({}) / 2, align: 'center', bold: true, paint: 'card' });
-    lines.forEach((line, at) => sheet.text(line, { ...LABEL, x: label.x, y: label.y + at * lineHeight(LABEL), paint }));
+    lines.forEach((line, at) =>
+      sheet.text(line, { ...LABEL, x: label.x, y: label.y + at * lineHeight(LABEL), maxWidth: room, paint }),
+    );
   });
   sheet.say(`${number}. ${description}`);
 }

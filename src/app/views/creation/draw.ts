@@ -54,7 +54,7 @@ function drawComponent({ sheet, world, plan }: Scene, id: string, box: Rect, nam
   if (isDown) sheet.say(`${name}: ${state}`);
 }
 
-/** Draws kubectl, under what it has printed. */
+/** Draws kubectl, under the answer that it gets for the stored pod. */
 function drawKubectl(scene: Scene): void {
   const {
     sheet,
@@ -62,7 +62,7 @@ function drawKubectl(scene: Scene): void {
     plan: { kubectl, etcd },
   } = scene;
   drawComponent(scene, 'users/kubectl', kubectl);
-  if (!facts.isConfirmed || !facts.pod) return;
+  if (!facts.pod || facts.steps[0]?.message.from !== 'users/kubectl') return;
   const [output, font] = [`pod/${facts.pod.object.metadata.name} created`, { size: 12, mono: true }] as const;
   const width = Math.min(sheet.widthOf(output, font) + 12, etcd.x - kubectl.x - 8);
   const box = { x: kubectl.x, y: kubectl.y - 22, width, height: 18 };

@@ -27,8 +27,6 @@ export interface CreationFacts {
   /** The node that it has, or will get. */
   readonly node: string;
   readonly steps: readonly CreationStep[];
-  /** Whether kubectl created it, and has got the API server's answer. */
-  readonly isConfirmed?: boolean;
   /** What has happened on the node, which the stored pod may not say yet. */
   readonly container: 'pulling' | 'started' | undefined;
 }
@@ -37,7 +35,6 @@ interface Recorded {
   readonly steps: readonly Step[];
   /** The calls between the kubelet and the runtime, with their responses. */
   readonly calls: readonly MessageRecord[];
-  readonly answer?: MessageRecord | undefined;
 }
 
 /** A request to create a pod is stored within this time. */
@@ -66,18 +63,18 @@ function lifeOf({ world, atUs }: Snapshot, key: string): readonly Version<Object
   return end < 0 ? rest : rest.slice(0, end);
 }
 
-/** A component that wasn't watching finds the pod when it lists them all. */
+/** A component that wasn't watching finds the pod by asking for a list. */
 function withLists(steps: readonly Step[], sent: readonly MessageRecord[], node: string): Step[] {
   const find = (id: string): Step | undefined => steps.find(({ spec }) => spec.id === id);
-  const receivers: Partial<Record<string, string>> = { seen: '/kube-scheduler', told: `${node}/kubelet` };
+  const clients: Partial<Record<string, string>> = { seen: '/kube-scheduler', told: `${node}/kubelet` };
   return podCreation.flatMap((spec, at) => {
-    const [known, receiver] = [find(spec.id), receivers[spec.id]];
-    const before = receiver && find(podCreation[at - 1]!.id);
+    const [known, client] = [find(spec.id), clients[spec.id]];
+    const before = client && find(podCreation[at - 1]!.id);
     if (known || !before) return known ?? [];
     const next = steps[steps.indexOf(before) + 1]?.message.id ?? Infinity;
     const message = sent.find(
-      ({ id, method, to, fate }) =>
-        id > before.message.id && id < next && method === 'list pods' && to.endsWith(receiver) && fate === 'delivered',
+      ({ id, method, from, fate }) =>
+        id > before.message.id && id < next && method === 'list pods' && from.endsWith(client) && fate === 'delivered',
     );
     return message ? { spec, message, untilUs: message.receivedUs } : [];
   });
@@ -100,10 +97,7 @@ function recordedOf({ messages, marks }: Snapshot, key: string, first: Version<O
   const later = [...own, ...marks.about(key)].filter(({ id }) => id > request.id).sort((a, b) => a.id - b.id);
   const specs = podCreation.filter(({ id }) => id !== 'seen' || !nodeNameOf(first.record!));
   const steps = withLists(stepsOf(specs, [request, ...later]), sent, node);
-  const answer = own.find(
-    ({ id, method, to }) => id > request.id && method === 'create pods' && to === 'users/kubectl',
-  );
-  const recorded = { steps, answer, calls: own.filter(({ id, kind }) => id > request.id && kind === 'cri') };
+  const recorded = { steps, calls: own.filter(({ id, kind }) => id > request.id && kind === 'cri') };
   if (steps.at(-1)?.spec.id === 'kept') finished.set(first, recorded);
   return recorded;
 }
@@ -122,13 +116,12 @@ export function creationFacts(snapshot: Snapshot): CreationFacts {
   if (!key || !life[0])
     return { key, first: pod, pod, node: pod ? nodeNameOf(pod) : '', steps: [], container: undefined };
   const node = nodeNameOf(life.at(-1)!.record!);
-  const { steps, calls, answer } = recordedOf(snapshot, key, life[0], node);
+  const { steps, calls } = recordedOf(snapshot, key, life[0], node);
   return {
     key,
     first: life[0].record!,
     pod,
     node,
-    isConfirmed: answer !== undefined && answer.receivedUs <= atUs,
     container: containerAt(calls, atUs),
     // A message that leaves at this very moment answers the one that has just arrived, so it isn't drawn yet.
     steps: steps

@@ -1,5 +1,5 @@
 // Where the components are: the API server's clients above its bar, and up to two nodes under it.
-import { bottomOf, clamp, rightOf, splitColumns } from '../../stage/layout/geometry.ts';
+import { bottomOf, clamp, splitColumns } from '../../stage/layout/geometry.ts';
 import type { Rect, Room } from '../drawing/model.ts';
 import { NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 
@@ -31,7 +31,12 @@ function nodePlan(name: string, frame: Rect, isWide: boolean): NodePlan {
   const [kubelet, runtime] = splitColumns(inner, [isWide ? 5 : 4, 5], link) as [Rect, Rect];
   const y = bottomOf(runtime) + pad;
   const width = Math.min(inner.width, 170);
-  const pod = { x: rightOf(runtime) - width, y, width, height: bottomOf(frame) - NODE_HEADER_HEIGHT - pad - y };
+  const pod = {
+    x: inner.x + (inner.width - width) / 2,
+    y,
+    width,
+    height: bottomOf(frame) - NODE_HEADER_HEIGHT - pad - y,
+  };
   return { name, frame, kubelet, runtime, pod };
 }
 

@@ -18,7 +18,7 @@ export const controlPlaneView = {
   },
   empty: 'There’s no control plane yet. Run kubeadm init on a machine to start one.',
   openNode: 'Open the Node view',
-  command: { name: 'Latest command', none: 'Waiting for a kubectl command. Use “Send a request” or the terminal.' },
+  command: { name: 'Latest command', none: 'Waiting for a kubectl command.' },
   stage: {
     authentication: 'Authentication',
     authorization: 'Authorization',
@@ -128,7 +128,7 @@ export const controlPlaneView = {
     events_other: '{{count}} events',
     closed: 'No open watch',
     asks: 'Asks every time',
-    legend: { poll: 'Request and response', open: 'Open watch', event: 'Change sent' },
+    legend: { poll: 'Request', open: 'One open request', event: 'Change sent' },
   },
   member: {
     leader: 'Leader',

@@ -18,7 +18,7 @@ export const controlPlaneView = {
   },
   empty: '아직 컨트롤 플레인이 없습니다. 머신에서 kubeadm init을 실행해 시작하세요.',
   openNode: '노드 보기 열기',
-  command: { name: '최근 명령', none: 'kubectl 명령을 기다립니다. “요청 보내기”나 터미널을 사용하세요.' },
+  command: { name: '최근 명령', none: 'kubectl 명령을 기다립니다.' },
   stage: {
     authentication: '인증',
     authorization: '인가',
@@ -79,7 +79,7 @@ export const controlPlaneView = {
   },
   rbac: {
     user: '사용자',
-    noBinding: '바인딩 없음',
+    noBinding: '롤바인딩 없음',
     noRole: '롤 없음',
     missing: '존재하지 않음',
     allows: '{{action}} 허용',
@@ -128,7 +128,7 @@ export const controlPlaneView = {
     events_other: '이벤트 {{count}}건',
     closed: '열린 워치 없음',
     asks: '매번 다시 요청',
-    legend: { poll: '요청과 응답', open: '열린 워치', event: '변경 전달' },
+    legend: { poll: '요청', open: '열어 둔 요청 하나', event: '변경 전달' },
   },
   member: {
     leader: '리더',

@@ -12,7 +12,7 @@ export const creationView = {
     started: 'Start',
     reported: 'Report the status',
     kept: 'Store its status',
-    listed: 'List of pods',
+    listed: 'Ask for pods',
   },
   step: {
     asked: '{{from}} sends the pod to the API server.',
@@ -24,7 +24,7 @@ export const creationView = {
     started: 'The kubelet has {{to}} start the container.',
     reported: "The kubelet reports the pod's status.",
     kept: "The API server stores the pod's status.",
-    listed: '{{to}} asks for the list of pods, and finds it.',
+    listed: '{{from}} asks for the list of pods, and finds it.',
   },
   none: 'none',
   forgotten: "This pod's steps are no longer recorded.",
