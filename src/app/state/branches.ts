@@ -86,7 +86,11 @@ export class Branches {
       this.store.deck.state.setState({ live: true });
       this.store.toPresent();
     }
-    const { playback } = this.store;
+    const { playback, lesson, storyPlayer } = this.store;
+    if (lesson.getState().isReplaying && storyPlayer.state.getState().scene) {
+      storyPlayer.over();
+      this.store.toPresent();
+    }
     const { playheadUs } = playback.getState();
     playback.setState({ undone: [] });
     this.store.forget(({ key }) => key === 'undone');

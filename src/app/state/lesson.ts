@@ -6,6 +6,8 @@ export interface RunningLesson {
   readonly step: number;
   /** The machine that the step asks the user to unplug. */
   readonly pulls?: string | undefined;
+  /** The latest step replays a message. The lesson chose that past moment, so a command runs in the present. */
+  readonly isReplaying?: boolean;
   /** The kinds of fault that the step's task is solved with. */
   readonly faults?: readonly string[];
   /** The number of steps before the ending. */

@@ -20,6 +20,7 @@ import { hasChecklist, isSolvedByButtons } from '../logic/goal.ts';
 import { checklists } from './task-tests/load.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { WhatHappened } from './WhatHappened.tsx';
+import { StepPicture } from './StepPicture.tsx';
 
 // What the learner can do at the step that is shown.
 
@@ -78,7 +79,9 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
       canComparePlatforms(store()) && { label: t('compare'), run: () => navigate({ mode: 'platforms' }) },
     player.isBehind && { label: t('redo'), run: () => void player.rewindTo(at) },
   );
+  const visit = waiting === 'no' && player.visits[at];
   return compact<Block>(
+    visit && { kind: 'figure', id: `picture ${at}`, content: <StepPicture step={step} visit={visit} /> },
     slider &&
       isActive && {
         kind: 'figure',

@@ -37,6 +37,7 @@ function chosenAt(player: Player, index: number, language: Language) {
   const right = text.step.choices[step.choices!.findIndex(({ correct }) => correct)]!;
   return (
     chosen && {
+      question: text.plain(text.step.title),
       answer: text.plain(right.text),
       choice: text.plain(chosen.text),
       why,
@@ -45,11 +46,14 @@ function chosenAt(player: Player, index: number, language: Language) {
   );
 }
 
+/** After this many steps, the learner needs to be reminded of a prediction. */
+const DISTANT = 3;
+
 /** After a prediction whose answer is several steps away, silence would be taken for agreement. */
 function pendingPrediction(player: Player, index: number, language: Language): Block[] {
   const { steps } = player.lesson;
   const revealed = steps[index - 1]?.predict ? steps.findIndex(({ reveal }) => reveal === steps[index - 1]!.id) : -1;
-  if (revealed - index < 3 || !chosenAt(player, index - 1, language)) return [];
+  if (revealed - index < DISTANT || !chosenAt(player, index - 1, language)) return [];
   return [{ kind: 'note', text: translate('lesson', language)('predictedLater', { step: revealed + 1 }) }];
 }
 
@@ -60,8 +64,12 @@ function revelation(player: Player, index: number, language: Language): Block[] 
   const predicted = steps.findIndex(({ id }) => id === steps[index]!.reveal);
   const chosen = predicted < 0 ? undefined : chosenAt(player, predicted, language);
   if (!chosen) return pendingPrediction(player, index, language);
-  const { correct, choice, answer, why } = chosen;
+  const { correct, question, choice, answer, why } = chosen;
   return compact<Block>(
+    index - predicted > DISTANT && {
+      kind: 'paragraph',
+      text: [{ text: t('predictedQuestion', { question }), italic: true }],
+    },
     { kind: 'verdict', correct, text: correct ? t('predictedRight') : t('predictedWrong', { choice }) },
     !correct && {
       kind: 'note',

@@ -2,11 +2,18 @@ import { useEffect, useRef } from 'react';
 import { store } from '../../../app/state/index.ts';
 import type { Lesson } from '../logic/lesson.ts';
 import { keepsPanel } from './step-panel.ts';
+import { nextFrame } from '../../../app/ui/frames.ts';
 
 /** The time to read a command's confirmation, before the stage takes the terminal's room to show its effect. */
 const CONFIRMATION_MS = 1_200;
 
 const closeDrawer = (): void => store().settings.getState().change({ drawerOpen: false });
+
+/** On a phone, a panel takes its room from the step, which matters more than an earlier command's output. */
+function isStepCutOff(): boolean {
+  const body = document.querySelector('.shell--phone .column:not(.column--in-drawer) .guide__body');
+  return body !== null && body.scrollHeight > body.clientHeight + 1;
+}
 
 /** Opens the step's panel, and closes the inspector and a panel that were about an earlier step. */
 export function usePanels(lesson: Lesson, at: number, isWaiting: boolean): void {
@@ -19,6 +26,7 @@ export function usePanels(lesson: Lesson, at: number, isWaiting: boolean): void 
     if (hasMoved) store().selection.getState().select(null);
     if (panel) store().settings.getState().change({ drawerOpen: true, drawerPanel: panel });
     else if (hasMoved && !keepsPanel(lesson, at)) closeDrawer();
+    else if (hasMoved) nextFrame(() => isStepCutOff() && closeDrawer());
   }, [lesson, at]);
   useEffect(() => {
     if (!isWaiting || at < 0 || keepsPanel(lesson, at + 1)) return undefined;

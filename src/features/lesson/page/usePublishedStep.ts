@@ -36,7 +36,6 @@ export function usePublishedStep(player: Player, at: number, language: Language)
       step,
       steps: lesson.steps.length - 1,
       titles,
-      pulls: nodeToPull(player),
       faults: faultsOf(player),
       awaitsRound: lesson.steps[step + 1]?.countdown !== undefined && !isTask(lesson.steps[step]!),
       comparesRuns: lesson.steps[at]?.runs !== undefined,
@@ -48,7 +47,6 @@ export function usePublishedStep(player: Player, at: number, language: Language)
       store().lesson.setState({
         id: '',
         step: 0,
-        pulls: undefined,
         faults: [],
         needsControls: false,
         awaitsRound: false,
@@ -68,13 +66,19 @@ export function usePublishedStep(player: Player, at: number, language: Language)
     store().highlight.setState({ isSolved, isAsking });
     return () => store().highlight.setState({ isSolved: false, isAsking: false });
   }, [isSolved, isAsking]);
+  const pulls = isWaiting ? undefined : nodeToPull(player);
+  const isReplaying = visit?.message !== undefined && !player.isBehind;
+  useEffect(() => {
+    store().lesson.setState({ pulls, isReplaying });
+    return () => store().lesson.setState({ pulls: undefined, isReplaying: false });
+  }, [pulls, isReplaying]);
   useView(player, staged, values);
   usePanels(lesson, at, isWaiting);
 }
 
 /** Tells the stage what the `staged` step is about, and which period belongs to the step at `at`. */
 function useHighlight({ lesson: { steps }, visits }: Player, at: number, staged: number, isWaiting: boolean): void {
-  const [step, values] = [steps[staged], visits[at]?.values];
+  const [step, values] = [steps[Math.max(0, staged)], visits[at]?.values];
   const recoveredUs = recoveryUs(steps, visits, at);
   const sinceUs = chartStartUs(steps, visits, at) ?? recoveredUs;
   const stepFromUs = stepStartUs(steps, visits, at);

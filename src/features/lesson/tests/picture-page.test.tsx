@@ -88,3 +88,19 @@ test("a link to a question's step can be answered on the picture too", async () 
   await user.click(card('kube-scheduler'));
   expect(stage()).toHaveTextContent('✓ It picks one.');
 });
+
+test("a command during a replayed message stays in its step, and the step's picture can be brought back", async () => {
+  await open(
+    ['Create\n```sh run\nkubectl run one --image=nginx\n```', 'check: [{get: pod/one}]'],
+    ['Sent', 'view: creation\nshow: [pod/one]\nmessage: {method: create pods, from: kubectl}'],
+    ['End'],
+  );
+  await pressInLesson('Run');
+  await screen.findByRole('group', { name: 'Arrow 1' });
+  void store().act({ type: 'kubectl', line: 'create configmap late' });
+  await screen.findByRole('group', { name: 'Arrow 2' });
+  await says('Sent');
+  await pressInLesson("Show this step's picture");
+  await waitFor(() => expect(screen.queryByRole('group', { name: 'Arrow 2' })).toBeNull());
+  expect(card('Arrow 1')).toBeVisible();
+});

@@ -21,6 +21,8 @@ export function useScene(scene: Scene, flies: boolean): void {
     if (isStill() || !flies) return look(untilUs);
     let [frame, startMs] = [0, 0];
     const move = (nowMs: number): void => {
+      // A command has returned to the present.
+      if (store().storyPlayer.state.getState().scene !== scene) return;
       startMs ||= nowMs;
       const share = Math.min(1, (nowMs - startMs) / FLIGHT_MS);
       look(share < 1 ? message.sentUs + ease(share) * (message.receivedUs - message.sentUs) : untilUs);

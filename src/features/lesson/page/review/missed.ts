@@ -32,7 +32,8 @@ function record(key: string, missed: boolean, values: Values = {}): void {
 
 /** Records a learner's first answer to a question. Only built-in lessons are sure to be there for a later review. */
 export function recordAnswer(lesson: LoadedLesson, at: number, isCorrect: boolean, values: Values): void {
-  if (!findEntry(lesson.key)) return;
+  // A question about a replayed message makes no sense without its picture.
+  if (!findEntry(lesson.key) || lesson.steps[at]!.message) return;
   const key = `${lesson.key}/${lesson.steps[at]!.id}`;
   if (isCorrect) return void (progress().getState().review?.[key]?.missed && record(key, false));
   const used = valuesUsed(lesson, at);
