@@ -85,6 +85,19 @@ describe('one member', () => {
     store.toPresent();
   });
 
+  test("merges a pod's values that would look the same", () => {
+    const snapshot = { ...snapshotOf(cluster.store), subjects: ['pods/default/timed'] };
+    const { sentences } = fitEverywhere(controlPlaneFigure(snapshot, { focus: 'keys' })!);
+    expect(sentences.join().match(/(?<=phase: )\w+/g)).toEqual(['Pending', 'Pending', 'Running']);
+  });
+
+  test("doesn't count the read before a write as polling", async () => {
+    await cluster.wait(60);
+    await cluster.kubectl('kubectl label pod timed a=b');
+    await cluster.kubectl('kubectl get pods');
+    expect(look({ focus: 'watch' })).toContain('kubectl get: Asks every time. 1 request');
+  });
+
   test('draws only what a step is about', async () => {
     const { highlight, playback } = cluster.store;
     await cluster.kubectl('kubectl run typo --image=ngnix');

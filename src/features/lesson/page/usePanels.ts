@@ -3,11 +3,15 @@ import { store } from '../../../app/state/index.ts';
 import type { Lesson } from '../logic/lesson.ts';
 import { keepsPanel } from './step-panel.ts';
 import { nextFrame } from '../../../app/ui/frames.ts';
+import { commandLines } from '../../../app/ui/index.ts';
 
 /** The time to read a command's confirmation, before the stage takes the terminal's room to show its effect. */
 const CONFIRMATION_MS = 1_200;
 
-const closeDrawer = (): void => store().settings.getState().change({ drawerOpen: false });
+/** A terminal in which the learner is typing a command stays open. */
+function closeDrawer(): void {
+  if (!commandLines.get(document.activeElement!)?.input) store().settings.getState().change({ drawerOpen: false });
+}
 
 /** On a phone, a panel takes its room from the step, which matters more than an earlier command's output. */
 function isStepCutOff(): boolean {

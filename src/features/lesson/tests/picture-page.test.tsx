@@ -104,3 +104,17 @@ test("a command during a replayed message stays in its step, and the step's pict
   await waitFor(() => expect(screen.queryByRole('group', { name: 'Arrow 2' })).toBeNull());
   expect(card('Arrow 1')).toBeVisible();
 });
+
+test("a goal's menus offer only its kind of fault, and its result follows later changes", async () => {
+  const goal =
+    'solved: Yes.\ncheck: [{process: kube-scheduler, state: stopped}]\nsolution: {fault: stop, target: kube-scheduler}';
+  const app = await open(['Stop one', goal], ['End']);
+  await says('Stop one');
+  await app.user.pointer({ target: card('kube-scheduler'), keys: '[MouseRight]' });
+  const stop = await screen.findByRole('menuitem', { name: /^Stop/ });
+  expect(screen.getByRole('menu')).not.toHaveTextContent(/Freeze|Crash|Cut/);
+  await app.user.click(stop);
+  await says('Solved');
+  await app.command({ type: 'kubectl', line: 'scale deployment web --replicas=5' });
+  await lessonShows('replicas: 5');
+});
