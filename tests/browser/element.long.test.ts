@@ -43,7 +43,7 @@ ${'<p>Text</p>'.repeat(200)}<kubeglass-stage story="birth" lang="ko" title="Seco
   await expect.poll(async () => (await heard()).at(-1)?.finished).toBe(true);
   const steps = await heard();
   expect(steps.map(({ done }) => done)).toEqual(steps.map((_, index) => index));
-  expect(steps.at(-1)).toMatchObject({ lesson: 'first-visit', done: 5, steps: 5 });
+  expect(steps.at(-1)).toMatchObject({ lesson: 'first-visit', done: 6, steps: 6 });
 
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
   const second = page.frameLocator('iframe[title="Second"]');

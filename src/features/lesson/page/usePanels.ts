@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
 import { store } from '../../../app/state/index.ts';
 import type { Lesson } from '../logic/lesson.ts';
 import { keepsPanel } from './step-panel.ts';
@@ -6,7 +7,7 @@ import { nextFrame } from '../../../app/ui/frames.ts';
 import { commandLines } from '../../../app/ui/index.ts';
 
 /** The time to read a command's confirmation, before the stage takes the terminal's room to show its effect. */
-const CONFIRMATION_MS = 1_200;
+const CONFIRMATION_MS = 2_000;
 
 /** A terminal in which the learner is typing a command stays open. */
 function closeDrawer(): void {
@@ -32,9 +33,14 @@ export function usePanels(lesson: Lesson, at: number, isWaiting: boolean): void 
     else if (hasMoved && !keepsPanel(lesson, at)) closeDrawer();
     else if (hasMoved) nextFrame(() => isStepCutOff() && closeDrawer());
   }, [lesson, at]);
+  // In slow motion, a task is complete well before its command has printed anything.
+  const isAnswered = useStore(
+    store().transcript,
+    ({ records, active }) => records.findLast(({ terminal }) => terminal === active)?.kind !== 'typed',
+  );
   useEffect(() => {
-    if (!isWaiting || at < 0 || keepsPanel(lesson, at + 1)) return undefined;
+    if (!isWaiting || !isAnswered || at < 0 || keepsPanel(lesson, at + 1)) return undefined;
     const timer = setTimeout(closeDrawer, CONFIRMATION_MS);
     return () => clearTimeout(timer);
-  }, [lesson, at, isWaiting]);
+  }, [lesson, at, isWaiting, isAnswered]);
 }

@@ -141,7 +141,9 @@ export async function figureOf(lesson: LoadedLesson, index: number, link: string
   if (!made) return undefined;
   // No other slide is there to reveal a prediction, so it becomes a question.
   const { notes: _, predict: _predict, reveal: _reveal, cluster, panel, ...rest } = made;
-  const slide = { ...rest, ...(panel && (isDeck(lesson) || keepsPanel(lesson, index)) && { panel }) };
+  // An embed's author chooses its panels.
+  const hasPanel = isDeck(lesson) || store().options.embedded || keepsPanel(lesson, index);
+  const slide = { ...rest, ...(panel && hasPanel && { panel }) };
   const playheadUs = slide.atUs + FIGURE_TAIL_US;
   shownFigure.setState(
     {
