@@ -9,10 +9,13 @@ export type Remains = 'steps' | 'traces';
 
 /** Free play shows everything that an action leaves. A lesson or a slide shows only what it asks for. */
 export function showsRemains({ highlight, activity, storyPlayer, world }: Store, remains: Remains): boolean {
-  const { listedAction, shown, previousSlideUs, awaitsAnswer, isAsking } = highlight.getState();
+  const { listedAction, shown, previousSlideUs, explainsFromUs, awaitsAnswer, isAsking } = highlight.getState();
   const { kind, lesson } = activity.current;
   if (world.isConcealed || awaitsAnswer || isAsking) return false;
-  const isTaught = lesson !== undefined || previousSlideUs !== undefined || storyPlayer.state.getState().story !== null;
+  const isTaught =
+    lesson !== undefined ||
+    (previousSlideUs ?? explainsFromUs) !== undefined ||
+    storyPlayer.state.getState().story !== null;
   return listedAction !== undefined || (kind === 'sandbox' && !isTaught) || shown.includes(remains);
 }
 

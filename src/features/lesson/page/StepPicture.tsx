@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { navigate, SCRIPTED, store, useConcealed } from '../../../app/state/index.ts';
+import { navigate, SCRIPTED, store, useConcealed, viewUs } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { isTask, viewOfStep, type Step } from '../logic/lesson.ts';
 import type { Visit } from '../logic/playthrough.ts';
@@ -16,6 +16,10 @@ export function StepPicture({ step, visit }: { readonly step: Step; readonly vis
   const [view, message] = [viewOfStep(step), isTask(step) ? undefined : visit.message];
   const isElsewhere = useStore(store().view, ({ name }) => name !== view);
   const isOver = useStore(storyPlayer.state, ({ scene }) => message !== undefined && scene === null);
+  const isPlayedOn = useStore(
+    playback,
+    (state) => message !== undefined && viewUs(state) > (storyPlayer.state.getState().scene?.untilUs ?? Infinity),
+  );
   // A new step opens its picture only after it has been rendered.
   const [isOpened, setOpened] = useState(false);
   useEffect(() => nextFrame(() => setOpened(true)), []);
@@ -23,10 +27,11 @@ export function StepPicture({ step, visit }: { readonly step: Step; readonly vis
     navigate({ view, subject: fillAll(step.subject, visit.values) }, SCRIPTED);
     if (!message) return;
     const scene = sceneOf(message, marks);
+    store().replay.pause();
     store().seek(Math.min(scene.untilUs, playback.getState().nowUs - 1));
     storyPlayer.show(scene);
   };
-  if (useConcealed() || !isOpened || !(isElsewhere || isOver)) return null;
+  if (useConcealed() || !isOpened || !(isElsewhere || isOver || isPlayedOn)) return null;
   return (
     <div className="guide__actions" data-minor>
       <Button onClick={show}>{t('showPicture')}</Button>

@@ -10,8 +10,8 @@ import {
 
 /** In CSS pixels. */
 const [GAP, MARGIN] = [10, 4];
-/** The cost of covering a pixel of the picture's content and of another answer, and of each pixel of distance. */
-const COST = { content: 6, answer: 8, distance: 50 };
+/** The cost of each covered pixel of content or of another answer, of a pixel of distance, and of touching an answer. */
+const COST = { content: 6, answer: 8, distance: 50, touch: 20_000 };
 
 export interface Surroundings {
   readonly stage: Size;
@@ -66,6 +66,7 @@ export function placeNote(target: Rect, sizes: readonly Size[], { stage, answers
     return (
       COST.content * covered(note, content) +
       COST.answer * (covered(note, answers) + hidden) +
+      COST.touch * answers.filter((answer) => covered(note, [answer]) > 0).length +
       COST.distance * Math.hypot(to.x - from.x, to.y - from.y)
     );
   });
