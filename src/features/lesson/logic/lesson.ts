@@ -57,6 +57,7 @@ export interface StepText extends Readonly<Record<ConditionField, readonly (Inli
   readonly waiting?: Inline | undefined;
   /** Why a solution of this step's goal works. */
   readonly solved?: Inline | undefined;
+  readonly solvedBy: readonly Inline[];
   /** Speaker notes, as Markdown source. They are shown only to the presenter of a deck. */
   readonly notes: string | undefined;
   /** What a graded task shows with its model answer. */

@@ -29,6 +29,8 @@ export interface Visit {
   readonly broken?: Failure | undefined;
   /** When the step was passed: its task was complete (with tests, in the copies), or the learner first went on. */
   readonly passedUs?: number | undefined;
+  /** The positions of the `solvedBy` entries that applied when the task was complete. */
+  readonly solvedBy?: readonly number[] | undefined;
   /** When the latest wait for the next step started. */
   readonly leftUs?: number | undefined;
   /** When the timer of a condition with `for` started or stopped. With these, a replay repeats the evaluations. */
@@ -145,8 +147,15 @@ export class Playthrough {
   judge(view: ClusterView): Judgment {
     const judgment = this.recordingTimers(view.nowUs, () => this.judgeStep(view));
     if (judgment.isDone && isTask(this.lesson.steps[this.index]!) && this.visits.at(-1)!.passedUs === undefined)
-      this.change({ passedUs: this.tested?.atUs ?? view.nowUs });
+      this.change({ passedUs: this.tested?.atUs ?? view.nowUs, ...this.solvedBy(view) });
     return judgment;
+  }
+
+  private solvedBy(view: ClusterView): Pick<Visit, 'solvedBy'> {
+    const entries = this.lesson.steps[this.index]!.solvedBy;
+    if (!entries) return {};
+    const context = this.context(view, this.visits.at(-1)!.us);
+    return { solvedBy: entries.flatMap(({ when }, at) => (evaluate(when, context, new Map()).holds ? at : [])) };
   }
 
   private judgeStep(view: ClusterView): Judgment {

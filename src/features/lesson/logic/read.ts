@@ -89,6 +89,7 @@ const playedPart = (step: Step): unknown => ({
   accepts: undefined,
   waiting: undefined,
   solved: undefined,
+  solvedBy: undefined,
   tests: step.tests.length === 0 ? undefined : step.tests.map((test) => test.steps),
 });
 
@@ -148,6 +149,7 @@ function textOf({ title, blocks, source }: Section, step: Step): StepText {
     runs: step.runs?.map(({ label }) => label),
     waiting: optional(step.waiting),
     solved: optional(step.solved),
+    solvedBy: (step.solvedBy ?? []).map(({ text }) => inlineOf(text)),
     notes: step.notes,
     ...(step.explanation && { explanation: blocksOf(step.explanation, 0, []) }),
     source,

@@ -89,6 +89,7 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
     runs: fields.runs,
     waiting: sentence('waiting'),
     solved: sentence('solved'),
+    solvedBy: texts('solvedBy', original.solvedBy),
     notes: fields.notes ?? original.notes,
     ...(fields.explanation && { explanation: blocksOf(fields.explanation, lineOf(block!, 'explanation'), problems) }),
     source: original.source,

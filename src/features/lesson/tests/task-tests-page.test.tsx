@@ -96,7 +96,7 @@ test('a link to a goal can be solved after a typo, and Share offers that link', 
     )
     .replace(
       'tests:',
-      'id: blue\nmanifest: {objects: [cm/color]}\nsolved: Pods now read blue.\ntests:\n- {name: A guard, steps: [kubectl get cm]}',
+      'id: blue\nmanifest: {objects: [cm/color]}\nsolved: Pods now read blue.\nsolvedBy: [{when: {get: cm/other}, text: No.}, {when: {get: cm/color}, text: You edited it.}]\ntests:\n- {name: A guard, steps: [kubectl get cm]}',
     );
   const app = await openApp({ hash: `#step=blue&md=${packText(text)}` });
   await lessonShows('name: color');
@@ -108,7 +108,7 @@ test('a link to a goal can be solved after a typo, and Share offers that link', 
   expect(screen.getByRole('dialog', { name: "kubectl's message" })).toHaveTextContent('unknown field "dtaa"');
   await pressInLesson('Correct it');
   await pressInLesson('Apply');
-  await lessonShows('SolvedPods now read blue.');
+  await lessonShows('SolvedYou edited it. Pods now read blue.');
   expect(await screen.findByRole('region', { name: 'Test' })).toHaveTextContent('Test: It is blue');
   await app.user.click(screen.getByRole('button', { name: 'Share' }));
   expect((await screen.findByRole<HTMLInputElement>('textbox', { name: 'Share' })).value).toContain('#step=blue&md=');

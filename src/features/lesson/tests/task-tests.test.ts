@@ -129,3 +129,21 @@ test('`output` sees what any command printed, even inside a container, but not a
   const lines = ['echo web-a-b', 'kubectl exec -it deploy/web -- sh', 'printenv'];
   expect(lines.map(isDoneAfter)).toEqual([false, false, true]);
 });
+
+test('a goal knows which answers solved it, and the check warns about one that it has no sentence for', () => {
+  const goal = `check: [{get: cm/a}]
+solved: Done.
+solution: kubectl create cm a --from-literal=x=1 --from-literal=z=1
+accepts: [kubectl create cm a --from-literal=y=1, kubectl create cm a]`;
+  const entries = ['x', 'y', 'z'].map((key) => `{when: {get: cm/a, jsonpath: '{.data.${key}}'}, text: ${key}}`);
+  const described = lessonFrom(webLesson(['Goal', `${goal}\nsolvedBy: [${entries}]`]));
+  const solver = new Learner(described, () => undefined);
+  solver.next();
+  solver.perform(solver.step.solution[0]!);
+  solver.finishTask();
+  expect(solver.playthrough.visits[0]!.solvedBy).toEqual([0, 2]);
+  expect(checkLesson(described, () => undefined).map(({ message }) => message)).toEqual([
+    'accepts[1]: matches no entry of `solvedBy`',
+  ]);
+  expect(described.revision).toBe(lessonFrom(webLesson(['Goal', goal])).revision);
+});

@@ -16,6 +16,9 @@ const ACCEPTS_FAKE = say(
   'completes the task; add a `keep` condition or a test',
   '과제를 통과합니다. `keep` 조건이나 테스트를 추가하세요',
 );
+const NOT_DESCRIBED = say('matches no entry of `solvedBy`', '`solvedBy`의 어느 항목에도 해당하지 않습니다');
+
+const isUndescribed = ({ playthrough }: Learner): boolean => playthrough.visits.at(-1)!.solvedBy?.length === 0;
 
 /** The finding for a condition or value that failed. */
 export function findingOf({ playthrough, cluster }: Learner, failure: Failure, what: Wording): Finding {
@@ -126,9 +129,13 @@ function checkTask(learner: Learner): Finding[] {
   const [{ session }, { visits }] = [learner.cluster, learner.playthrough];
   const solved = solve(learner, step.solution);
   if (solved.finding) return [...findings, solved.finding];
-  const accepted = step.accepts.map((actions, index) =>
-    solve(learner.fork(session, visits), actions, `accepts[${index}]`),
-  );
+  if (isUndescribed(learner)) findings.push(warning(finding('solution', NOT_DESCRIBED)));
+  const accepted = step.accepts.map((actions, index) => {
+    const copy = learner.fork(session, visits);
+    const result = solve(copy, actions, `accepts[${index}]`);
+    if (isUndescribed(copy)) findings.push(warning(finding(`accepts[${index}]`, NOT_DESCRIBED)));
+    return result;
+  });
   findings.push(...accepted.flatMap((one) => (one.finding ? { ...one.finding, maySolve: true } : [])));
   const waitUs = Math.max(...[solved, ...accepted].map((one) => (one.finding ? 0 : one.waitedUs))) + REJECT_MARGIN_US;
   for (const [index, actions] of step.rejects.entries()) {

@@ -80,8 +80,9 @@ function checkConditions(steps: readonly Step[], at: number, report: Report): vo
     }
   for (const [name, query] of Object.entries(step.values ?? {}))
     checkTest(query, `values.${name}`, ids.slice(0, at), report);
-  for (const [index, { when }] of step.remarks?.entries() ?? [])
-    checkTest(when, `remarks[${index}].when`, reached, report);
+  for (const field of ['remarks', 'solvedBy'] as const)
+    for (const [index, { when }] of step[field]?.entries() ?? [])
+      checkTest(when, `${field}[${index}].when`, reached, report);
 }
 
 /** `known` are the names of the lesson's values. A test has no `since`, because its history starts with it. */
@@ -126,6 +127,7 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
     report('reveal', 'needs', 'verify');
   for (const field of ['solution', 'accepts', 'rejects', 'hints', 'solved'] as const)
     if (!isGraded && !isTask(step) && step[field]?.length) report(field, 'needs', 'check');
+  if (step.solvedBy && step.solved === undefined) report('solvedBy', 'needs', 'solved');
   if (!isGraded && step.setup.some((action) => typeof action === 'object' && 'sleep' in action))
     report('setup', 'misplaced', 'sleep');
   for (const [index, name] of show.entries())

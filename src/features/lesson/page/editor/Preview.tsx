@@ -30,7 +30,15 @@ function blockOf(block: TextBlock, images: Images): Exclude<Block, Question> {
 
 /** What the learner sees only after acting or asking. */
 function hiddenBlocks(step: Step, text: StepText, t: Translate<'lessonEditor'>): Exclude<Block, Question>[] {
-  const feedback = compact(...text.wait, ...text.verify, ...text.check, ...text.keep, ...text.remarks);
+  const feedback = compact(
+    ...text.wait,
+    ...text.verify,
+    ...text.check,
+    ...text.keep,
+    ...text.remarks,
+    ...text.solvedBy,
+    text.solved,
+  );
   const group = (name: 'explanations' | 'hints' | 'feedback' | 'solution', blocks: Exclude<Block, Question>[]) =>
     blocks.length === 0 ? [] : [{ kind: 'heading', text: t(`preview.${name}`) } as const, ...blocks];
   const whys = text.choices.flatMap(({ why }, index) =>

@@ -69,13 +69,17 @@ function Changes({ player }: { readonly player: Player }) {
 export function solvedStep(player: Player, language: Language): GuideStep {
   const { at } = player.state.getState();
   const text = textAt(player, at, language);
+  const own = player.visits[at]?.solvedBy?.flatMap((index) => text.step.solvedBy.slice(index, index + 1)) ?? [];
   return {
     id: `${at} solved`,
     isResult: true,
     title: translate('goal', language)('solved'),
     blocks: [
       text.step.solved
-        ? { kind: 'paragraph', text: text.inline(text.step.solved) }
+        ? {
+            kind: 'paragraph',
+            text: text.inline([...own.flatMap((one) => [...one, { text: ' ' }]), ...text.step.solved]),
+          }
         : { kind: 'verdict', correct: true, text: text.plain(text.step.title) },
       ...roundBlocks(player),
       checklistBlock(player, true),
