@@ -192,6 +192,11 @@ export const importTable: readonly Room[] = [
     packages: [...ui, ...charts, ...types, ...(name === 'app' ? ['@dagrejs/dagre'] : [])],
   })),
   {
+    room: 'app/views/helm',
+    mayImport: [...view, 'app/registry/components', 'app/stage', 'app/views/drawing', 'yaml'],
+    packages: ui,
+  },
+  {
     room: 'app/shell/rail',
     mayImport: [...view, 'app/stage/**', 'app/guide/**', 'app'],
     packages: ui,

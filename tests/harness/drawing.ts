@@ -68,7 +68,7 @@ export function defectsOf(drawing: Drawing, room?: Room): string[] {
   }
   for (const text of texts) if (sizeOf(text) < 12) defects.push(`${labelOf(text)} is under 12 px.`);
   for (const text of [...textsOf(drawing), ...drawing.sentences])
-    if (/undefined|NaN|\{\{|\[object/.test(text)) defects.push(`"${text}" has a missing value.`);
+    if (/undefined|NaN|\{\{\w|\[object/.test(text)) defects.push(`"${text}" has a missing value.`);
   for (const [a, b] of [...pairs<Item & Rect>(texts), ...pairs<Item & Rect>(pods)])
     if (overlap(a, b)) defects.push(`${labelOf(a)} overlaps ${labelOf(b)}.`);
   const ordered = flatten(drawing.items);

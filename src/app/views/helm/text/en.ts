@@ -1,0 +1,23 @@
+export const helmView = {
+  subject: 'Release',
+  empty: 'There are no Helm releases. To create a chart and install it, type this in the terminal:',
+  notInstalled: 'No release yet. To install this chart:',
+  release: 'Release {{name}} in the namespace {{namespace}}',
+  card: { defaults: 'Chart defaults', values: 'Your values', template: 'Template', manifest: 'Rendered manifest' },
+  some: '{{shown}} of {{total}}',
+  none: 'None',
+  overridden: 'overridden',
+  notGiven: 'not given',
+  noLine: 'No line names these values',
+  untraced: 'See helm get manifest',
+  notRendered: 'Not rendered yet',
+  revision: 'Revision {{number}}',
+  short: 'Rev. {{number}}',
+  rollback: 'Rollback to {{number}}',
+  pods_one: '{{count}} pod',
+  pods_other: '{{count}} pods',
+  removed: 'deleted',
+  drift: '{{workload}} has {{field}}: {{live}}, but the manifest says {{wanted}}',
+  driftHelp:
+    'If kubectl changed this field, an upgrade can fail with a conflict. Add --force-conflicts to overwrite it.',
+} as const;

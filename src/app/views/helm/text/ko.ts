@@ -1,0 +1,23 @@
+export const helmView = {
+  subject: '릴리스',
+  empty: 'Helm 릴리스가 없습니다. 차트를 만들어 설치하려면 터미널에 다음을 입력하세요.',
+  notInstalled: '아직 릴리스가 없습니다. 다음 명령으로 설치하세요.',
+  release: '{{namespace}} 네임스페이스의 릴리스 {{name}}',
+  card: { defaults: '차트 기본값', values: '내가 지정한 값', template: '템플릿', manifest: '렌더링된 매니페스트' },
+  some: '{{total}}개 중 {{shown}}개',
+  none: '없음',
+  overridden: '덮어씀',
+  notGiven: '지정 안 함',
+  noLine: '이 값을 직접 참조하는 줄 없음',
+  untraced: 'helm get manifest 참고',
+  notRendered: '렌더링 전',
+  revision: '리비전 {{number}}',
+  short: '#{{number}}',
+  rollback: '{{number}}번으로 롤백',
+  pods_one: '파드 {{count}}개',
+  pods_other: '파드 {{count}}개',
+  removed: '삭제됨',
+  drift: '{{workload}}의 {{field}}: 현재 {{live}}, 매니페스트는 {{wanted}}',
+  driftHelp:
+    'kubectl로 바꾼 필드라면 업그레이드가 충돌로 실패할 수 있습니다. 덮어쓰려면 --force-conflicts를 추가하세요.',
+} as const;
