@@ -19,6 +19,8 @@ export interface KubeApiserverInspection {
   }[];
   /** kubectl's latest refused request, latest write and latest request, without duplicates. */
   readonly recentRequests: readonly RequestReport[];
+  /** Each sender's latest request that matched a webhook's rules, oldest first. Absent if there are none. */
+  readonly webhookRequests?: readonly WebhookRequest[];
 }
 
 /** `mutating` and `validating` are the two phases of admission control. */
@@ -74,6 +76,31 @@ export interface WebhookReport {
   readonly failurePolicy: string;
   readonly timeoutSeconds: number;
   readonly outcome: WebhookOutcome;
+}
+
+/** The field of a webhook that exempts a request which its rules match. */
+export type WebhookExemption = 'namespaceSelector' | 'objectSelector' | 'matchConditions';
+
+/** What one webhook meant for a request that its rules match. */
+export interface WebhookRequest {
+  /** The key of the webhook's configuration, a slash, and the webhook's name. */
+  readonly webhook: string;
+  /** The configuration's resourceVersion at the time. */
+  readonly version: string;
+  /** `kubectl`, the key of the workload that a new object is for, or a user name. */
+  readonly sender: string;
+  readonly atUs: number;
+  /** Such as `CREATE pods`. */
+  readonly action: string;
+  /** False for a dry run, a deletion and a connection. */
+  readonly stores: boolean;
+  readonly result: 'waiting' | 'allowed' | 'refused' | 'unchecked' | WebhookExemption;
+  /** Absent if the webhook wasn't called. */
+  readonly call?: WebhookOutcome;
+  /** How many of the sender's requests in a row were refused. */
+  readonly refusals: number;
+  /** The HTTP status. Absent until the server responds. */
+  readonly code?: number;
 }
 
 /**

@@ -36,6 +36,7 @@ export function inspectionOf(server: ApiServer): KubeApiserverInspection {
       watchers: cacher.watchers.size,
     }))
     .filter(({ objects, watchers }) => objects > 0 || watchers > 0);
+  const webhookRequests = server.admission.webhooks.log.reports();
   return {
     requestsByVerb: Object.fromEntries(server.counts.byVerb),
     requestsByCode: Object.fromEntries(server.counts.byCode),
@@ -46,6 +47,7 @@ export function inspectionOf(server: ApiServer): KubeApiserverInspection {
     resources,
     clients: clientsOf(server),
     recentRequests: server.recent.reports(),
+    ...(webhookRequests.length > 0 && { webhookRequests }),
   };
 }
 

@@ -237,6 +237,7 @@ export class ApiServer {
     );
     this.counts.count(request.verb, response.code, request);
     this.audit.record(record);
+    if (scope) this.admission.webhooks.log.finish(scope, response.code);
     this.self.touch();
     const sent = podRequestOf(
       request,

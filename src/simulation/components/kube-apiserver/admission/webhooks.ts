@@ -1,5 +1,10 @@
 import type { ValidatingWebhook } from 'kubernetes-types/admissionregistration/v1.d.ts';
-import type { WebhookReport } from '../../../../protocol/insides/kube-apiserver.ts';
+import type {
+  WebhookExemption,
+  WebhookOutcome,
+  WebhookReport,
+  WebhookRequest,
+} from '../../../../protocol/insides/kube-apiserver.ts';
 import { forbidden, internalError, type Status } from '../../../apimachinery/status.ts';
 import { kubeglassNote } from '../../../contracts/support.ts';
 import { type Process, runAll } from '../../../engine/index.ts';
@@ -10,6 +15,7 @@ import type { ApiServer } from '../server.ts';
 import { type AdmissionRequest, nameForRefusal, warn } from './plugin.ts';
 import { celVariables, GROUP, isExempt, type Matched, matchedOf, matches, type PolicyWorld } from './policy-match.ts';
 import { callWebhook } from './webhook-call.ts';
+import { WebhookLog } from './webhook-log.ts';
 
 type Stage = WebhookReport['stage'];
 
@@ -20,6 +26,8 @@ const PLUGINS = { mutating: 'MutatingAdmissionWebhook', validating: 'ValidatingA
 interface Match {
   readonly stage: Stage;
   readonly configuration: string;
+  /** The configuration's resourceVersion. */
+  readonly version: string;
   readonly hook: ValidatingWebhook;
   /** Why a match condition couldn't be evaluated. */
   readonly conditionError?: string;
@@ -32,6 +40,7 @@ interface Match {
  * update, mutating webhooks are called after validation.
  */
 export class Webhooks {
+  readonly log = new WebhookLog();
   private readonly server: ApiServer;
   private readonly world: PolicyWorld;
 
@@ -62,14 +71,30 @@ export class Webhooks {
     return this.world.list(GROUP, RESOURCES[stage], '').flatMap(({ metadata, webhooks }) =>
       ((webhooks ?? []) as readonly ValidatingWebhook[]).flatMap((hook) => {
         const { rules: resourceRules, namespaceSelector, objectSelector } = hook;
-        const wanted = { resourceRules, namespaceSelector, objectSelector } as MatchResources;
-        if (!resourceRules?.length || !matches(wanted, matched)) return [];
+        if (!resourceRules?.length || !matches({ resourceRules } as MatchResources, matched)) return [];
+        const match = { stage, configuration: metadata.name!, version: metadata.resourceVersion ?? '', hook };
+        const skip = (result: WebhookExemption | 'unchecked'): Match[] => {
+          this.record(matched.request, match, result);
+          return [];
+        };
+        if (!matches({ namespaceSelector } as MatchResources, matched)) return skip('namespaceSelector');
+        if (!matches({ objectSelector } as MatchResources, matched)) return skip('objectSelector');
         const verdict = meetsConditions(hook, matched);
-        const match = { stage, configuration: metadata.name!, hook };
-        if (typeof verdict === 'boolean') return verdict ? match : [];
-        return hook.failurePolicy === 'Ignore' ? [] : { ...match, conditionError: verdict };
+        if (typeof verdict === 'boolean') return verdict ? match : skip('matchConditions');
+        return hook.failurePolicy === 'Ignore' ? skip('unchecked') : { ...match, conditionError: verdict };
       }),
     );
+  }
+
+  private record(
+    request: AdmissionRequest,
+    match: Match,
+    result: WebhookRequest['result'],
+    call?: WebhookOutcome,
+  ): void {
+    const { stage, configuration, version, hook } = match;
+    const webhook = `${RESOURCES[stage]}/${configuration}/${hook.name}`;
+    this.log.add(request, { webhook, version, atUs: this.server.clock.nowUs, result, ...(call && { call }) });
   }
 
   private *callAll(
@@ -89,13 +114,18 @@ export class Webhooks {
 
   private *call(request: AdmissionRequest, match: Match): Process<Status | undefined> {
     const { stage, hook, configuration, conditionError } = match;
-    if (conditionError) return forbidden(request.group, request.resource, nameForRefusal(request), conditionError);
+    if (conditionError) {
+      this.record(request, match, 'refused');
+      return forbidden(request.group, request.resource, nameForRefusal(request), conditionError);
+    }
     const { name, failurePolicy = 'Fail', timeoutSeconds = 10, clientConfig } = hook;
     const { service, url } = clientConfig;
     const target = service ? `services/${service.namespace}/${service.name}` : url!;
     const note = (outcome: WebhookReport['outcome']): void => {
       const report = { stage, name, target, failurePolicy, timeoutSeconds, outcome };
       request.notes?.webhooks.set(`${stage}/${configuration}/${name}`, report);
+      const onFailure = failurePolicy === 'Ignore' ? 'unchecked' : 'refused';
+      this.record(request, match, outcome === 'waiting' || outcome === 'allowed' ? outcome : onFailure, outcome);
       this.server.self.touch();
     };
     const about = `${RESOURCES[stage]}/${configuration}`;
