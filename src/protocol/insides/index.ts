@@ -30,6 +30,7 @@ export type * from './kube-proxy.ts';
 export type * from './kube-scheduler.ts';
 export type * from './kubelet.ts';
 export type * from './load-balancer.ts';
+export type * from './lookups.ts';
 export type * from './metrics-server.ts';
 export type * from './nginx-gateway.ts';
 export type * from './packets.ts';

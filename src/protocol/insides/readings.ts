@@ -2,6 +2,7 @@
 // `about/part`, until the object that it is about is deleted.
 import type { ProbeType } from './kubelet.ts';
 import type { CallsReading } from './calls.ts';
+import type { LookupsReading } from './lookups.ts';
 
 interface Subject {
   /** The key of the object that it is about, and that object's UID on its node or in the API. */
@@ -40,6 +41,8 @@ export interface ProbeReading extends Subject {
   readonly container: string;
   readonly probe: ProbeType;
   readonly passed: boolean;
+  /** How long the kubelet waited for the result. */
+  readonly tookUs: number;
   /** How many runs in a row had this result. */
   readonly inARow: number;
   /** Set if it failed while the container waited for CPU time: at its limit, behind others, or with the whole node. */
@@ -89,6 +92,8 @@ export interface LoadReading extends Subject {
   readonly basisMillicores: number;
   /** The requests that wait for CPU time. */
   readonly waiting: number;
+  /** How long the last of them has to wait. Absent if there are none. */
+  readonly waitUs?: number;
   /** Whether they wait because of a CPU limit. Otherwise the node has no more CPU time for them. */
   readonly isThrottled: boolean;
 }
@@ -111,6 +116,7 @@ export type Reading =
   | ApiRequestReading
   | LoadReading
   | CallsReading
+  | LookupsReading
   | ContainerReading
   | ProbeReading
   | AutoscalerReading

@@ -3,6 +3,7 @@ export interface LoadSample {
   readonly basis: 'limit' | 'request' | 'core';
   readonly basisMillicores: number;
   readonly waiting: number;
+  readonly waitUs?: number;
   readonly isThrottled: boolean;
   /** Its total CPU time. */
   readonly usedUs: number;

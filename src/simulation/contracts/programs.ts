@@ -2,6 +2,7 @@ import type { ProgramAccount, ProgramWait } from './program-account.ts';
 import type { ProgramLeniency } from './leniency.ts';
 import type { NfsReply } from './nfs.ts';
 import type { Binding } from './bindings.ts';
+import type { LookupNote } from './lookup-note.ts';
 
 /** The program that a container runtime starts. */
 export interface ProgramSpec {
@@ -202,6 +203,8 @@ export interface ProgramIo extends ProgramAccount {
   readonly why: (reason: string, params: Readonly<Record<string, string>>) => void;
   /** Tells observers about a host that the main process calls. */
   readonly noteHost?: (note: HostNote) => void;
+  /** Tells observers about a DNS lookup that has ended. It stands for `count` equal ones. */
+  readonly noteLookup?: ((note: LookupNote, count?: number) => void) | undefined;
   /**
    * Returns the network namespace's packet filter rules as the tool prints them, or '' if there are none. A pod with
    * its own network namespace has none.

@@ -1,7 +1,7 @@
 import type { BehaviorCall } from '../../../protocol/behavior.ts';
 import { type CallAddress, parseCallAddress } from '../../../protocol/call-address.ts';
 import type { HostNote, ProgramIo, ProgramWait, RequestHeaders } from '../../contracts/programs.ts';
-import { resolve } from '../../userland/tools/resolver.ts';
+import { ADDRESS_TYPES, resolve } from '../../userland/tools/resolver.ts';
 import { expand, variableOf } from './variables.ts';
 
 export type Waiting<T> = Generator<ProgramWait, T, unknown>;
@@ -9,8 +9,6 @@ export type Waiting<T> = Generator<ProgramWait, T, unknown>;
 /** A lookup and a connection time out sooner than an HTTP request, so that the error reaches the first caller. */
 const [CONNECT_US, RESPONSE_US] = [2_000_000, 5_000_000];
 const DNS_CACHE_US = 1_000_000;
-/** getaddrinfo asks for A and AAAA records. Differs: a call's AAAA queries are counted as load, but not logged. */
-const QUERIES_PER_NAME = 2;
 /** With `keepAlive`, requests share an open connection for this long. */
 const REUSE_US = 1_000_000;
 
@@ -85,10 +83,11 @@ export class Call {
     // Each query stands for those of the whole batch.
     const request: ProgramIo['request'] = (server, port, protocol, question, timeoutUs) =>
       io.request(server, port, protocol, question, timeoutUs, false, {
-        requests: QUERIES_PER_NAME * requests,
+        requests: ADDRESS_TYPES.length * requests,
         turn: this.dnsTurn++,
       });
-    const ip = yield* resolve({ ...io, noteHost, ...(!isCached && { request }) }, host, CONNECT_US);
+    const noteLookup: ProgramIo['noteLookup'] = (note) => io.noteLookup?.(note, requests);
+    const ip = yield* resolve({ ...io, noteHost, ...(!isCached && { request, noteLookup }) }, host, CONNECT_US);
     if (ip === undefined) return `lookup ${host}: ${problem}`;
     this.ip = ip;
     if (isCached) this.expiresUs = this.spec.keepAlive ? Infinity : io.nowUs() + DNS_CACHE_US;

@@ -29,6 +29,7 @@ import type { ContainerRecord } from './store.ts';
 import { hardwareFiles, identityIn, procFiles } from './proc-files.ts';
 import { seenFiles, seenProcesses, signalSeen } from './shared-processes.ts';
 import { systemFiles } from './system-files.ts';
+import { reportLookup } from './lookups.ts';
 
 /** How long a program runs before it exceeds its memory limit. */
 const OOM_AFTER_US = 400_000;
@@ -304,6 +305,7 @@ export class Containers {
       ...(process
         ? { noteHost: (note) => callsOf(runtime, record)?.note(note) }
         : { firstPrint: (line: string) => writeLine(runtime, record, line) }),
+      noteLookup: (note, count) => reportLookup(runtime, record, { ...note, isCommand: !process }, count),
       onTerminate: (what) => {
         if (process) process.onTerminate = what;
       },

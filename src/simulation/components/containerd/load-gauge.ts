@@ -58,6 +58,7 @@ class ServerGauge implements LoadGauge {
       basis: limit ? 'limit' : request ? 'request' : 'core',
       basisMillicores: limit || request || CORE_MILLICORES,
       waiting: strain ? queued : 0,
+      ...(strain && { waitUs: Math.round((queued * this.eachUs * CORE_MILLICORES) / Math.max(1, strain.millicores)) }),
       isThrottled: strain?.cause === 'throttled',
     };
   }

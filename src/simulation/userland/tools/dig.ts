@@ -2,7 +2,7 @@ import type { DnsAnswer, ProgramIo, ProgramMain } from '../../contracts/programs
 import { formatTime } from '../../apimachinery/time.ts';
 import type { ContainerCall } from './call.ts';
 import { reverseName, search } from './lookup.ts';
-import { ask, settingsOf } from './resolver.ts';
+import { settingsOf } from './resolver.ts';
 
 const TYPES = /^(A|AAAA|SRV|PTR|CNAME|TXT|MX|NS|ANY|SOA)$/i;
 
@@ -37,16 +37,15 @@ function questionOf(words: readonly string[], io: ProgramIo): Question {
 export function* dig({ words, out, io }: ContainerCall): ProgramMain {
   const { name, type, server, options } = questionOf(words, io);
   const beganUs = io.nowUs();
-  const found = options.has('+search')
-    ? yield* search(io, server, type, words.includes(name) ? name : name.replace(/\.$/, ''))
-    : yield* ask(io, server, `${type} ${name}`);
+  const isRelative = options.has('+search') && !words.includes(name);
+  const found = yield* search(io, server, type, isRelative ? name.replace(/\.$/, '') : name);
   if (typeof found === 'string') {
     out(`;; communications error to ${server}#53: ${found === 'refused' ? 'connection refused' : 'timed out'}\n`);
     if (!options.has('+short'))
       out('\n; <<>> DiG 9.18.30 <<>> ' + words.slice(1).join(' ') + '\n;; no servers could be reached\n\n');
     return 9;
   }
-  const [answered, answer] = 'answer' in found ? [found.name, found.answer] : [name, found];
+  const { name: answered, answer } = found;
   if (options.has('+short')) out(answer.records.map(({ value }) => `${value}\n`).join(''));
   else if (options.has('+noall')) out(recordsText(answer));
   else {

@@ -16,7 +16,8 @@ export function* getent({ words: [, database, key], out, err, io }: ContainerCal
   const ip = yield* resolve(io, key);
   if (ip === undefined) return 2;
   const server = settingsOf(io).servers[0] ?? '127.0.0.1';
-  const found = isAddress(key) ? undefined : yield* search(io, server, 'A', key);
+  // This only finds the full name, which a real lookup returns with the address.
+  const found = isAddress(key) ? undefined : yield* search({ ...io, noteLookup: undefined }, server, 'A', key);
   const name = isAddress(key)
     ? yield* nameBehind(io, server, key)
     : typeof found === 'object'

@@ -1,5 +1,6 @@
 import type { DnsAnswer, DnsRecord, ProgramIo, ProgramWait } from '../../contracts/programs.ts';
 import { ask, candidates, settingsOf } from './resolver.ts';
+import { triesOf, type Responses } from './lookup-tries.ts';
 
 type Waiting<T> = Generator<ProgramWait, T, unknown>;
 
@@ -25,14 +26,18 @@ export function* search(
   type: string,
   name: string,
 ): Waiting<Found | 'refused' | 'silent'> {
-  let last: Found | undefined;
-  for (const one of candidates(name, settingsOf(io))) {
+  const settings = settingsOf(io);
+  const names = candidates(name, settings);
+  const responses: Responses = new Map();
+  let last: Found | 'refused' | 'silent' = 'silent';
+  for (const one of names) {
     const answer = yield* ask(io, server, `${type} ${one}`);
-    if (typeof answer === 'string') return answer;
-    last = { name: one, answer };
-    if (answer.records.length > 0) return last;
+    responses.set(one, answer);
+    last = typeof answer === 'string' ? answer : { name: one, answer };
+    if (typeof answer === 'string' || answer.records.length > 0) break;
   }
-  return last ?? 'silent';
+  io.noteLookup?.({ host: name, ndots: settings.ndots, types: [type], tries: triesOf(names, responses) });
+  return last;
 }
 
 /** Looks up an address's name, without the trailing dot. Returns undefined if it has none. */

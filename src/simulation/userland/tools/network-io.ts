@@ -3,7 +3,7 @@ import type { ProgramFiles, ProgramIo, ProgramWait } from '../../contracts/progr
 import type { ToolCall } from './call.ts';
 
 /** What a network client needs from the machine or container that it runs in. */
-export interface NetworkIo extends Pick<ProgramIo, 'request' | 'nowUs' | 'why' | 'noteHost'> {
+export interface NetworkIo extends Pick<ProgramIo, 'request' | 'nowUs' | 'why' | 'noteHost' | 'noteLookup'> {
   readonly files: Pick<ProgramFiles, 'read' | 'write'>;
   /** Gets a file from the real Internet. Containers don't have this. */
   readonly download?: (url: string) => Generator<ProgramWait, Download, unknown>;

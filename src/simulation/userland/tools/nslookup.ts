@@ -4,6 +4,7 @@ import { bindNslookup } from './bind-nslookup.ts';
 import { oldNslookup } from './old-nslookup.ts';
 import { ask, settingsOf } from './resolver.ts';
 import { BINARY } from './packages.ts';
+import { triesOf, type Responses } from './lookup-tries.ts';
 
 const plain = (name: string): string => name.replace(/\.$/, '');
 
@@ -67,12 +68,16 @@ function* newNslookup({ words, out, err, io }: ContainerCall): ProgramMain {
       ? [`${plain(name)}.`]
       : searches.map((domain) => `${name}.${domain}.`);
   const target = server ?? servers[0] ?? '127.0.0.1';
+  const responses: Responses = new Map();
+  const note = (): void => io.noteLookup?.({ host: name, types, tries: triesOf(names, responses) });
   let code = 0;
   let isFirst = true;
   for (const type of types)
     for (const one of names) {
       const answer = yield* ask(io, target, `${type} ${one}`);
+      if (type === types[0]) responses.set(one, answer);
       if (typeof answer === 'string') {
+        note();
         if (answer === 'refused') err('nslookup: read: Connection refused\n');
         else io.why('dns.unanswered', { host: name, server: target });
         return (out(';; connection timed out; no servers could be reached\n\n'), 1);
@@ -84,5 +89,6 @@ function* newNslookup({ words, out, err, io }: ContainerCall): ProgramMain {
       else out(replyText(one, answer));
       if (answer.code !== 'NOERROR') code = 1;
     }
+  note();
   return code;
 }

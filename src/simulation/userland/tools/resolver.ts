@@ -1,5 +1,6 @@
 import type { DnsAnswer, ProgramWait } from '../../contracts/programs.ts';
 import type { NetworkIo } from './network-io.ts';
+import { triesOf, type Responses } from './lookup-tries.ts';
 
 type Waiting<T> = Generator<ProgramWait, T, unknown>;
 
@@ -10,6 +11,8 @@ const ATTEMPTS = 2;
 /** The C library's total timeout. glibc retries once with the unmodified name, while musl fails immediately. */
 const GLIBC_US = 20_000_000;
 const MUSL_US = 5_000_000;
+/** getaddrinfo sends a query for each. Differs: one packet stands for both, so the AAAA queries aren't logged. */
+export const ADDRESS_TYPES: readonly string[] = ['A', 'AAAA'];
 
 export const usesMusl = (io: NetworkIo): boolean => /(^|\/)(alpine|curl|netshoot)(:|$|@)/.test(io.spec.image);
 
@@ -67,11 +70,26 @@ export function* resolve(
   if (known) return known[0];
   if (io.hasLocalhostDomain && /\.localhost$|(^|\.)localdev\.me$|(^|\.)localtest\.me$/.test(name)) return '127.0.0.1';
   const settings = settingsOf(io);
-  const untilUs = io.nowUs() + limitUs;
+  const responses: Responses = new Map();
+  const ip = yield* tryCandidates(io, name, settings, io.nowUs() + limitUs, responses);
+  const tries = triesOf(candidates(name, settings), responses);
+  io.noteLookup?.({ host: name, ndots: settings.ndots, types: ADDRESS_TYPES, tries });
+  return ip;
+}
+
+/** Tries each full name until one has an address, and adds what the server said to `responses`. */
+function* tryCandidates(
+  io: NetworkIo,
+  name: string,
+  settings: ResolverSettings,
+  untilUs: number,
+  responses: Responses,
+): Waiting<string | undefined> {
   let names = candidates(name, settings);
   while (names.length > 0) {
     const [question, ...rest] = names;
     const answer = yield* askAll(io, settings.servers, `A ${question}`, untilUs);
+    responses.set(question, answer);
     if (typeof answer === 'object') {
       const found = answer.records.find(({ type }) => type === 'A');
       if (found) return (io.noteHost?.({ host: name, ip: found.value }), found.value);

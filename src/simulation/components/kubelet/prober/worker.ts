@@ -156,6 +156,7 @@ export class ProbeWorker {
     if (!this.isDue(container)) return true;
     const id = this.containerId;
     if (this.last === undefined) yield context.random.between(FIRST_US.least, FIRST_US.most);
+    const askedUs = context.nowUs;
     const ok = yield* host.prober.probe(
       this.type,
       pod,
@@ -165,7 +166,7 @@ export class ProbeWorker {
       this.probe,
       override,
     );
-    this.count(pod, ok ? 'success' : 'failure');
+    this.count(pod, ok ? 'success' : 'failure', context.nowUs - askedUs);
     return true;
   }
 
@@ -194,7 +195,7 @@ export class ProbeWorker {
     return container.started ? this.type !== 'startup' : this.type === 'startup';
   }
 
-  private count(pod: PodObject, result: ProbeResult): void {
+  private count(pod: PodObject, result: ProbeResult, tookUs: number): void {
     this.run = this.last === result ? this.run + 1 : 1;
     this.last = result;
     this.host.context.self.report((): ProbeReading => ({
@@ -205,6 +206,7 @@ export class ProbeWorker {
       container: this.spec.name,
       probe: this.type,
       passed: result === 'success',
+      tookUs,
       ...(result === 'failure' && { cpu: this.findProcess()?.cpu?.strain?.(this.host.context.nowUs) }),
       inARow: this.run,
     }));
