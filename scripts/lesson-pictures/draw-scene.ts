@@ -38,6 +38,16 @@ import { drawCluster } from './draw-cluster.ts';
 import type { Scene } from './scene.ts';
 import { creationTexts } from '../../src/app/views/creation/text/index.ts';
 import { creationFigure } from '../../src/app/views/creation/draw.ts';
+import { helmTexts } from '../../src/app/views/helm/text/index.ts';
+import { helmFigure } from '../../src/app/views/helm/draw.ts';
+import { webhookTexts } from '../../src/app/views/webhook/text/index.ts';
+import { webhookFigure } from '../../src/app/views/webhook/draw.ts';
+import { dnsTexts } from '../../src/app/views/dns/text/index.ts';
+import { dnsFigure } from '../../src/app/views/dns/draw.ts';
+import { dnsFacts } from '../../src/app/views/dns/facts.ts';
+import { queueTexts } from '../../src/app/views/queue/text/index.ts';
+import { queueFigure } from '../../src/app/views/queue/draw.ts';
+import { queueFacts } from '../../src/app/views/queue/facts.ts';
 
 export const viewTexts = [
   appViewTexts,
@@ -50,6 +60,10 @@ export const viewTexts = [
   nodeTexts,
   podTexts,
   versionsTexts,
+  queueTexts,
+  dnsTexts,
+  webhookTexts,
+  helmTexts,
 ];
 
 const ignore = (): void => {};
@@ -75,6 +89,16 @@ const views: Readonly<Record<Exclude<ViewName, 'cluster'>, (scene: Scene) => Fig
   },
   versions: ({ snapshot }) => versionsFigure(snapshot),
   creation: ({ snapshot }) => creationFigure(snapshot),
+  helm: ({ snapshot }) => helmFigure(snapshot),
+  webhook: ({ snapshot }) => webhookFigure(snapshot),
+  dns({ snapshot }) {
+    const facts = dnsFacts(snapshot);
+    return facts && dnsFigure(snapshot.world, facts);
+  },
+  queue({ snapshot }) {
+    const facts = queueFacts(snapshot);
+    return facts && queueFigure(snapshot.world, facts);
+  },
   capacity: ({ snapshot }) => capacityFigure(snapshot.world, readCapacity(snapshot)),
   history({ snapshot }) {
     const facts = readHistory(snapshot, false);

@@ -36,7 +36,7 @@ export interface StageAsks {
   step: string;
   /**
    * `cluster` (the default), `app`, `capacity`, `network`, `history`, `control-plane`, `node`, `pod`,
-   * `storage`, `config`, `desired`, `versions` or `creation`.
+   * `storage`, `config`, `desired`, `versions`, `creation`, `helm`, `dns`, `webhook` or `queue`.
    */
   view: string;
   /** What the view is about, as kubectl names it: `deployment/shop`. Without it, the view picks a subject. */

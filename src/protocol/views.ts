@@ -12,6 +12,10 @@ export const viewNames = [
   'desired',
   'versions',
   'creation',
+  'helm',
+  'dns',
+  'webhook',
+  'queue',
 ] as const;
 export type ViewName = (typeof viewNames)[number];
 

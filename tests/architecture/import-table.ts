@@ -191,6 +191,15 @@ export const importTable: readonly Room[] = [
     ),
     packages: [...ui, ...charts, ...types, ...(name === 'app' ? ['@dagrejs/dagre'] : [])],
   })),
+  ...['dns', 'queue'].map((name) => ({
+    room: `app/views/${name}`,
+    mayImport: [
+      ...view,
+      'app/stage',
+      ...['drawing', 'data', 'pod', 'capacity', 'network'].map((one) => `app/views/${one}`),
+    ],
+    packages: [...ui, ...types],
+  })),
   {
     room: 'app/views/helm',
     mayImport: [...view, 'app/registry/components', 'app/stage', 'app/views/drawing', 'yaml'],

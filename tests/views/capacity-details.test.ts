@@ -35,6 +35,7 @@ test("a preemption shows the scheduler's real victim and node, and the pods' pri
     'Preempted',
     'priority 0',
     'priority 0',
+    'priority 9',
   ]);
 });
 

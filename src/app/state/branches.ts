@@ -87,7 +87,8 @@ export class Branches {
       this.store.toPresent();
     }
     const { playback, lesson, storyPlayer } = this.store;
-    if (lesson.getState().isReplaying && storyPlayer.state.getState().scene) {
+    const { isReplaying, looksBack } = lesson.getState();
+    if (looksBack || (isReplaying && storyPlayer.state.getState().scene)) {
       storyPlayer.over();
       this.store.toPresent();
     }

@@ -8,6 +8,8 @@ export interface RunningLesson {
   readonly pulls?: string | undefined;
   /** The latest step replays a message. The lesson chose that past moment, so a command runs in the present. */
   readonly isReplaying?: boolean;
+  /** The step shows an earlier step's moment, but commands still run in the present. */
+  readonly looksBack?: boolean;
   /** The kinds of fault that the step's task is solved with. */
   readonly faults?: readonly string[];
   /** The number of steps before the ending. */

@@ -18,8 +18,12 @@ export const CLUSTER_VIEW: StageViewState = { name: 'cluster', subject: undefine
 export const viewFields = ({ name, subject }: StageViewState): { view?: ViewName; subject?: string } =>
   name === 'cluster' ? {} : { view: name, ...(subject ? { subject } : {}) };
 
+/** Whether a key names a Secret in which Helm stores a revision. */
+export const isHelmRevision = (key: string): boolean => key.includes('/sh.helm.release.v1.');
+
 /** The closer look that draws a claim, a volume, a ConfigMap or a Secret. Undefined for any other key. */
-export function dataViewOf(key: string): 'storage' | 'config' | undefined {
+export function dataViewOf(key: string): 'storage' | 'config' | 'helm' | undefined {
+  if (isHelmRevision(key)) return 'helm';
   if (/^persistentvolume(claim)?s\//.test(key)) return 'storage';
   return /^(configmaps|secrets)\//.test(key) ? 'config' : undefined;
 }

@@ -56,6 +56,7 @@ export const stage = {
   fortune: {
     noneFailing: 'none failing',
     slow: 'slow: {{time}}',
+    othersSlow: 'the others are slow',
     fail: { none: 'all fail', most: 'most fail', few: 'some fail', oneIn: '1 in {{total}} fails' },
     timeOut: { none: 'all time out', most: 'most time out', few: 'some time out', oneIn: '1 in {{total}} times out' },
     key: 'Each bar is 2 seconds, and a taller bar has more requests. Amber requests took over 0.5 s, and red ones failed.',

@@ -15,6 +15,10 @@ export const views = {
     desired: 'Desired state',
     versions: 'Versions',
     creation: 'Pod creation',
+    helm: 'Helm release',
+    dns: 'DNS lookup',
+    webhook: 'Webhook',
+    queue: 'Request queue',
   },
   figure: {
     cluster: 'Cluster view',
@@ -30,6 +34,10 @@ export const views = {
     desired: 'Desired state view',
     versions: 'Versions view',
     creation: 'Pod creation view',
+    helm: 'Helm release view',
+    dns: 'DNS lookup view',
+    webhook: 'Webhook view',
+    queue: 'Request queue view',
   },
   shows: {
     app: 'The **App** view shows each workload with its pods, and where its requests come from.',
@@ -44,6 +52,11 @@ export const views = {
     desired: "The **Desired state** view compares a workload's last applied manifest, its spec and its pods.",
     versions: 'The **Versions** view shows the version of each control plane component and kubelet, and their skew.',
     creation: 'The **Pod creation** view numbers the steps from the request for a pod to its running container.',
+    helm: "The **Helm release** view follows a release's values through its templates to its revisions and pods.",
+    dns: 'The **DNS lookup** view shows the queries that a pod sends for one name, and the load on CoreDNS.',
+    webhook:
+      "The **Webhook** view shows the API server's calls to an admission webhook, and the requests that depend on them.",
+    queue: 'The **Request queue** view shows the requests that wait in each pod, and the probes that wait behind them.',
   },
   open: 'Open the {{figure}}',
   inRole: 'You see only API objects and what users get.',

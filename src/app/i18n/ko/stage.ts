@@ -59,6 +59,7 @@ export const stage: Translation<typeof english> = {
   fortune: {
     noneFailing: '모두 성공',
     slow: '느림: {{time}}',
+    othersSlow: '나머지는 느림',
     fail: { none: '모두 실패', most: '대부분 실패', few: '일부 실패', oneIn: '{{total}}건 중 1건 실패' },
     timeOut: {
       none: '모두 시간 초과',

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { translate, useTexts } from '../../i18n/index.ts';
-import { dataViewOf, store, splitObjectKey, useConcealed, type Target, type InspectorTab } from '../../state/index.ts';
+import { store, splitObjectKey, useConcealed, type Target, type InspectorTab } from '../../state/index.ts';
 import { Icon, IconButton, Tabs } from '../../ui/index.ts';
 import { EventList } from '../EventList.tsx';
 import { RequestsAbout } from '../RequestsAbout.tsx';
@@ -12,8 +12,8 @@ import { StageKey } from './StageKey.tsx';
 import { Why } from './Why.tsx';
 import './inspector.css';
 import { lazy } from '../../ui/lazy.tsx';
-import { OpenView } from '../../registry/components/OpenView.tsx';
 import { Slot } from '../../registry/feature/Slot.tsx';
+import { OpenItsViews } from './OpenItsViews.tsx';
 
 /** Loaded lazily, because the editor is large and the inspector loads with the page. */
 const Yaml = lazy(() => import('./Yaml.tsx').then((module) => module.Yaml));
@@ -47,7 +47,7 @@ export function Inspector({ onClose, actions }: { readonly onClose: () => void; 
       <div className="inspector__context">
         <Lineage target={target} />
         {actions}
-        {!isConcealed && <OpenItsView target={target} />}
+        {!isConcealed && <OpenItsViews target={target} />}
         {!isConcealed && <Slot name="inspector" target={target} />}
       </div>
       <Tabs
@@ -78,15 +78,6 @@ function View({ tab, target }: { readonly tab: InspectorTab; readonly target: Ta
     case 'inside':
       return target.kind === 'actor' ? <Inside actor={target.key} /> : <MachineInside name={target.key.slice(6)} />;
   }
-}
-
-const NETWORKING = /^(services|ingresses|gateways|httproutes|networkpolicies)\/|^[^/]+\/kube-proxy$/;
-const REPLICATED = /^(deployments|statefulsets)\/(?!kube-system\/)/;
-
-/** Opens the view that draws the target, for workloads, storage, configuration and networking. */
-function OpenItsView({ target: { key } }: { readonly target: Target }) {
-  const name = NETWORKING.test(key) ? 'network' : REPLICATED.test(key) ? 'desired' : dataViewOf(key);
-  return name && <OpenView name={name} subject={key} />;
 }
 
 const nameOf = ({ key }: Target): string => key.slice(key.lastIndexOf('/') + 1);

@@ -23,11 +23,12 @@ export function useLoadControl(): LoadControl | undefined {
   const store = useAppStore();
   const stream = latestStream(store, useStreams());
   const isFree = useStore(store.activity.state, (activity) => activity.kind === 'sandbox' && !hasLesson(activity));
+  const isOffered = useStore(store.highlight, ({ shown }) => shown.includes('load'));
   const isGiven = useStore(store.playback, ({ isLocked, topology }) => isLocked || !!topology?.storm);
   const isConcealed = useConcealed();
   const gesture = useSliderGesture({ effectUs: EFFECT_US, commandOf: (rate) => rateCommand(stream!, rate) });
   useStepAfter(gesture.dragged !== undefined);
-  return stream && isFree && !isGiven && !isConcealed ? { ...gesture, stream } : undefined;
+  return stream && (isFree || isOffered) && !isGiven && !isConcealed ? { ...gesture, stream } : undefined;
 }
 
 /** A rate has no effect without time, so a paused clock steps forward when a gesture ends. */

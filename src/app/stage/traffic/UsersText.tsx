@@ -14,17 +14,18 @@ const CLASSES = { ok: 'users__status', wait: 'users__status users__slowness', ba
 /** The text of a row without a slider. */
 export function NameAndStatus({
   name,
-  summary: { tone, text },
+  summary: { tone, text, others },
   earlier,
   isNarrow,
 }: Words & { readonly isNarrow: boolean }) {
   return (
     <>
       <span>
-        {((tone === 'ok' && !earlier) || !isNarrow) && <b>{name}</b>}
+        {((tone === 'ok' && !earlier) || !(isNarrow || others)) && <b>{name}</b>}
         {earlier && <span className="users__earlier"> {earlier}</span>}
       </span>
       <span className={tone === 'ok' && isNarrow ? 'visually-hidden' : CLASSES[tone]}>{text}</span>
+      {others && !isNarrow && <span className={CLASSES.wait}>{others}</span>}
     </>
   );
 }
@@ -64,6 +65,7 @@ export function Summary({ summary, earlier }: Words) {
   return (
     <>
       <ShortStatus {...summary} short={summary.tone === 'ok' ? summary.short : summary.text} />
+      {summary.others && <span className={CLASSES.wait}>{summary.others}</span>}
       {earlier && <span className="users__earlier">{earlier}</span>}
     </>
   );

@@ -11,6 +11,8 @@ export interface UsersSummary {
   readonly short: string;
   /** For a line that has the slider's label too. It doesn't say how the requests fail. */
   readonly shortest?: string;
+  /** While some requests fail, says that the others are slow, which explains the chart's amber. */
+  readonly others?: string;
 }
 
 /** A smaller share is only called "some". */
@@ -34,5 +36,12 @@ export function usersSummary(tallies: readonly TallyRecord[], nowUs: number, rat
       ? t(`fortune.${how}.${outcomes}`)
       : t(`fortune.${how}.oneIn`, { total: Math.round(1 / share!) });
   const short = shortOf(timesOut ? 'timeOut' : 'fail');
-  return { tone: 'bad', text: timesOut ? short : t(`fortune.${outcomes}`), short, shortest: shortOf('fail') };
+  const others = isSlow && outcomes !== 'none' && { others: t('fortune.othersSlow') };
+  return {
+    ...others,
+    tone: 'bad',
+    text: timesOut ? short : t(`fortune.${outcomes}`),
+    short,
+    shortest: shortOf('fail'),
+  };
 }

@@ -1,95 +1,18 @@
-import { ArrowUp, Ban, Cpu, Key, Magnet, MapPin, Tag, Trash2, type LucideIcon } from 'lucide-react';
-import type { ObjectRecord } from '../../../protocol/index.ts';
+import { ArrowUp, Cpu, Key, Tag, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { workloadLabel } from '../../stage/pod-view.ts';
-import type { World } from '../../state/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { BADGE_HEIGHT, drawBadge, drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
-import type { Sheet } from '../drawing/sheet.ts';
+import { BADGE_HEIGHT, drawBadge, drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { drawResizes, resizingOf } from './draw-resize.ts';
-import { type Bin, type Block, type Capacity, isPreempted } from './facts.ts';
-import { amountText, limitOf } from './resources.ts';
+import type { Bin, Block, Capacity } from './facts.ts';
+import { amountText } from './resources.ts';
 import { scoreRows, type Verdict } from './verdict.ts';
-import { rulesOf } from './rules.ts';
+import { drawBlock, LABELED, type Scene } from './draw-block.ts';
 
-/** What all the bins of a picture share. */
-export interface Scene {
-  readonly sheet: Sheet;
-  readonly world: World;
-  readonly facts: Capacity;
-  /** Pixels per unit of the resource. */
-  readonly scale: number;
-  /** The short name of a workload, or of a node. */
-  readonly labelOf: (name: string) => string;
-}
-
-/** The least height at which a block has a label. Lower ones share a shelf, with their areas still to scale. */
-const LABELED = 20;
 const INSET = 4;
 export const LID_HEIGHT = 20;
 export const CHIP_ROW = 28;
 export const LINE = 16;
-
-const relationIcons = { attracts: Magnet, repels: Ban, victim: Trash2 };
-
-/** Why a pod's block is hollow. Empty for a pod that is Ready. */
-function statusOf(record: ObjectRecord): string {
-  const { status = '', ready = 0, total = 0 } = record.pod ?? {};
-  if (isPreempted(record)) return translate('capacity')('preempted');
-  return status !== 'Running' ? status : ready < total ? translate('capacity')('notReady') : '';
-}
-
-function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: Rect): void {
-  const t = translate('capacity');
-  const { pod, request, used, relation } = block;
-  const text = (amount: number): string => amountText(amount, facts.resource);
-  const { x, y, width, height } = box;
-  const workload = workloadLabel(world, pod);
-  const label = labelOf(workload);
-  const whole = label.includes('…') ? workload : label;
-  const icon = pod === facts.subject?.pod && facts.subject.decision ? MapPin : relation && relationIcons[relation];
-  const priority = facts.namesPriorities
-    ? t('priority', { value: String(pod.object['spec'].priority ?? 0) })
-    : undefined;
-  const measure = facts.isInUse ? t('using', { used: text(request) }) : t('requests', { request: text(request) });
-  const stopped = facts.isInUse && request === 0 ? statusOf(pod) : '';
-  const draw = (): void => {
-    const rule = facts.namesRules ? (rulesOf(pod).at(-1)?.[1] ?? '') : priority;
-    const hasRuleLine = rule !== undefined && height >= 36;
-    const top = y + Math.min(5, (height - (hasRuleLine ? 33 : 17)) / 2);
-    if (hasRuleLine) sheet.text(rule, { x: x + 7, y: top + 17, size: 12, maxWidth: width - 14 });
-    const size = hasRuleLine ? '' : (rule ?? (stopped || (width >= 170 ? measure : text(request))));
-    // The name matters more than the amount, which the block's area shows too.
-    const isCrowded = sheet.widthOf(label + size, { bold: true }) > width - (icon ? 33 : 17);
-    const amount =
-      (request === 0 && !stopped) || size === '' || isCrowded
-        ? { width: 0 }
-        : sheet.text(size, { x: x + width - 6, y: top, align: 'end', bold: true });
-    if (icon) sheet.icon(icon, { x: x + 5, y: top + 1.5 }, 14);
-    const left = icon ? 23 : 7;
-    const maxWidth = width - amount.width - left - 10;
-    const name = sheet.widthOf(whole, { bold: true }) <= maxWidth ? whole : label;
-    sheet.text(name, { x: x + left, y: top, bold: true, maxWidth });
-    if (height >= (hasRuleLine || used !== undefined ? 90 : 56))
-      sheet.text(statusOf(pod), { x: x + width / 2, y: y + height / 2 - 6, align: 'center', maxWidth: width - 14 });
-    if (used === undefined || height < 52 || hasRuleLine) return;
-    sheet.text(t('using', { used: text(used) }), { x: x + 7, y: y + height - 29, size: 12, maxWidth: width - 14 });
-    const bar = { x: x + 7, y: y + height - 11, width: width - 14, height: 5 };
-    sheet.shape('pill', bar, { fill: 'card', opacity: 0.35 });
-    sheet.shape('pill', { ...bar, width: bar.width * Math.min(1, used / request) }, { fill: 'card' });
-  };
-  const mark = (): void => sheet.icon(icon!, { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
-  const limit = limitOf(pod, facts.resource);
-  const note = [
-    request > 0 || facts.isInUse ? measure : t('noRequest'),
-    limit !== undefined && t('limit', { limit: text(limit) }),
-    used !== undefined && t('using', { used: text(used) }),
-    priority,
-    relation && t(`relation.${relation}`),
-  ];
-  const face = height >= LABELED - 2 && width >= 80 ? draw : icon && Math.min(width, height) >= 14 ? mark : undefined;
-  drawPod(sheet, world, pod, box, { label, note: note.filter(Boolean).join(', '), ...(face && { draw: face }) });
-}
 
 /** Draws what the namespace filter hides as one block at the bottom, and returns the space above it. */
 function drawHidden({ sheet, scale, facts }: Scene, { hidden }: Bin, space: Rect): Rect {

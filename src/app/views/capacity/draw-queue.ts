@@ -4,7 +4,8 @@ import { translate } from '../../i18n/index.ts';
 import { podView, shortPodName, workloadLabel } from '../../stage/pod-view.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
-import { LINE, type Scene } from './draw-bin.ts';
+import { LINE } from './draw-bin.ts';
+import { priorityOf, type Scene } from './draw-block.ts';
 import type { Subject } from './facts.ts';
 import { amountText, GPU } from './resources.ts';
 import { rulesOf } from './rules.ts';
@@ -19,8 +20,10 @@ function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, 
   const { pod, request, isTrial } = subject;
   const t = translate('capacity');
   const label = labelOf(workloadLabel(world, pod));
-  const amount = amountText(request, facts.resource) + { cpu: ' CPU', memory: '', [GPU]: ' GPU' }[facts.resource];
-  const size = request > 0 ? t('requests', { request: amount }) : t('noRequest');
+  const priority = priorityOf(facts, pod);
+  const amount =
+    priority ?? amountText(request, facts.resource) + { cpu: ' CPU', memory: '', [GPU]: ' GPU' }[facts.resource];
+  const size = priority ?? (request > 0 ? t('requests', { request: amount }) : t('noRequest'));
   const { x, y, width, height } = box;
   const draw = (): void => {
     const isLine = height < 40;
@@ -39,7 +42,7 @@ function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, 
         maxWidth: width - 16,
       });
   };
-  drawPod(sheet, world, pod, box, { note: size, draw, ...(isTrial && { state: 'wait' }) });
+  drawPod(sheet, world, pod, box, { note: size, draw, part: 'waiting', ...(isTrial && { state: 'wait' }) });
 }
 
 /** Names a subject that is drawn in its node. */

@@ -10,7 +10,16 @@ import { matches, type Selector, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { candidateOf, candidatesOf, decide, isActive, recordsOf } from './candidate.ts';
-import { allocatableOf, GPU, heldRequestOf, requestOf, resources, usageOf, type Resource } from './resources.ts';
+import {
+  allocatableOf,
+  GPU,
+  heldRequestOf,
+  limitOf,
+  requestOf,
+  resources,
+  usageOf,
+  type Resource,
+} from './resources.ts';
 
 /** What the user has set. Both default to what the subject suggests. */
 export interface Choices {
@@ -63,7 +72,11 @@ export interface Capacity {
   readonly namesRules: boolean;
   /** The blocks and `requested` measure the memory in use, and not requests. */
   readonly isInUse?: boolean;
+  /** Blocks that measure the memory in use also mark their requests. */
+  readonly namesRequests?: boolean;
   readonly namesPriorities?: boolean;
+  /** The names of the pods that preempted others, by the keys of those. */
+  readonly preemptors?: ReadonlyMap<string, string>;
   readonly namesZones: boolean;
 }
 
@@ -163,16 +176,29 @@ function shownNodes(world: World): ObjectRecord[] {
   return workers.length > 0 ? workers : all;
 }
 
-/** Gives each block the size of the memory that its running containers use. */
+/**
+ * Gives each block the size of the memory that its running containers use. A container that was killed because the node
+ * ran out keeps its size, or the node wouldn't look full.
+ */
 function sizedByUse(world: World, bin: Bin): Bin {
+  const counts = (pod: ObjectRecord, { exit, memoryBytes }: ContainerReading): boolean =>
+    !exit || (exit.reason === 'OOMKilled' && memoryBytes < (limitOf(pod, 'memory') ?? bin.allocatable));
   const bytesOf = (pod: ObjectRecord): number =>
     (pod.object['spec'].containers as readonly { readonly name: string }[])
       .map(({ name }) => world.get('readings', `${keyOf(pod)}/${name}`) as ContainerReading | undefined)
-      .reduce((sum, reading) => sum + (reading && !reading.exit ? reading.memoryBytes : 0), 0);
+      .reduce((sum, reading) => sum + (reading && counts(pod, reading) ? reading.memoryBytes : 0), 0);
   const blocks = bin.blocks
     .map(({ pod }) => ({ pod, request: bytesOf(pod), used: undefined, relation: undefined }))
     .sort((a, b) => (keyOf(a.pod) < keyOf(b.pod) ? -1 : 1));
   return { ...bin, blocks, requested: blocks.reduce((sum, { request }) => sum + request, 0) };
+}
+
+function preemptorsOf({ world, marks }: Snapshot): Map<string, string> {
+  const victims = recordsOf(world, 'pods').filter(isPreempted).map(keyOf);
+  const decisions = victims.flatMap((key) =>
+    marks.about(key).filter(({ method }) => method === 'kube-scheduler.preempted'),
+  );
+  return new Map(decisions.map(({ about, params }) => [about, String(params?.['by']).split('/').at(-1)!]));
 }
 
 export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacity {
@@ -205,6 +231,8 @@ export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacit
     subject,
     waiting,
     namesRules,
+    namesRequests: isInUse && shown.includes('qos'),
+    preemptors: preemptorsOf(snapshot),
     namesPriorities: shown.includes('priority'),
     namesZones: shown.includes('zone'),
   };

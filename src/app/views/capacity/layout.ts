@@ -6,17 +6,8 @@ import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
 import { BADGE_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { keyOf } from '../drawing/workloads.ts';
-import {
-  CHIP_ROW,
-  drawBin,
-  heightUnderFloor,
-  LID_HEIGHT,
-  LINE,
-  traitsOf,
-  unsizedOf,
-  type Rows,
-  type Scene,
-} from './draw-bin.ts';
+import { CHIP_ROW, drawBin, heightUnderFloor, LID_HEIGHT, LINE, traitsOf, unsizedOf, type Rows } from './draw-bin.ts';
+import type { Scene } from './draw-block.ts';
 import { drawQueue, drawQueueLine } from './draw-queue.ts';
 import { RESIZE_ROW, resizingOf } from './draw-resize.ts';
 import type { Bin, Capacity } from './facts.ts';

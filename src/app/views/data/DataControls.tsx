@@ -3,19 +3,15 @@ import { splitObjectKey } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { SubjectSelect } from '../drawing/Controls.tsx';
 
-const KINDS: Readonly<Record<string, string>> = {
+const SHORT_NAMES: Readonly<Record<string, string>> = {
   persistentvolumeclaims: 'pvc',
   persistentvolumes: 'pv',
-  configmaps: 'configmap',
-  secrets: 'secret',
-  pods: 'pod',
-  deployments: 'deployment',
-  statefulsets: 'statefulset',
 };
 
 function optionOf(key: string) {
   const { resource, namespace, name } = splitObjectKey(key);
-  return { value: key, label: `${KINDS[resource]}/${name}${/^(default)?$/.test(namespace) ? '' : ` (${namespace})`}` };
+  const kind = SHORT_NAMES[resource] ?? resource.replace(/s$/, '');
+  return { value: key, label: `${kind}/${name}${/^(default)?$/.test(namespace) ? '' : ` (${namespace})`}` };
 }
 
 interface ObjectSelectProps {

@@ -142,6 +142,7 @@ function Pod({ item, origin }: Placed<PodItem>) {
       tabIndex={0}
       aria-label={item.name}
       aria-description={item.description}
+      data-part={item.part}
       {...useHover(key)}
       {...targetAttribute({ kind: 'object', key })}
     >

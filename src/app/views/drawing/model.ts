@@ -129,6 +129,7 @@ export interface PodItem extends Rect {
   readonly isOpen: boolean;
   /** It runs a stand-in instead of its real program, and gets a corner mark. */
   readonly isStandIn?: boolean;
+  readonly part?: StagePart | undefined;
   readonly children: readonly Item[];
 }
 

@@ -8,7 +8,7 @@ import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import { keyOf } from './workloads.ts';
-import type { PodState, Point, Rect } from './model.ts';
+import type { PodItem, PodState, Point, Rect } from './model.ts';
 import type { Sheet } from './sheet.ts';
 
 export const BADGE_HEIGHT = 20;
@@ -33,6 +33,8 @@ export interface PodOptions {
   readonly state?: PodState;
   /** Draws only its outline, for a pod with things inside it. */
   readonly isOpen?: boolean;
+  /** What a lesson's choice calls the pods in its role. */
+  readonly part?: PodItem['part'];
   /** Draws its content instead of the icon and the two lines. It is a button, so that can't include a `thing`. */
   readonly draw?: () => void;
 }
@@ -60,7 +62,13 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
   const { isStandIn } = view;
   const notes = [options.note, isStandIn && translate('stage')('pod.standIn')];
   const description = [describePod(view), ...notes].filter(Boolean).join(', ');
-  const facts = { key: keyOf(record), name: view.name, version: versionOf(record), status: view.status };
+  const facts = {
+    key: keyOf(record),
+    name: view.name,
+    version: versionOf(record),
+    status: view.status,
+    part: options.part,
+  };
   sheet.pod({ x, y, width, height, ...facts, state, isOpen, isStandIn, description }, options.draw ?? face);
 }
 

@@ -12,6 +12,10 @@ import { historyTexts } from '../history/text/index.ts';
 import { podTexts } from '../pod/text/index.ts';
 import { versionsTexts } from '../versions/text/index.ts';
 import { creationTexts } from '../creation/text/index.ts';
+import { helmTexts } from '../helm/text/index.ts';
+import { dnsTexts } from '../dns/text/index.ts';
+import { webhookTexts } from '../webhook/text/index.ts';
+import { queueTexts } from '../queue/text/index.ts';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
 export const drawnViews: Record<Exclude<ViewName, 'cluster'>, ComponentType<ViewProps>> = {
@@ -43,5 +47,11 @@ export const drawnViews: Record<Exclude<ViewName, 'cluster'>, ComponentType<View
   creation: lazy(() => import('../creation/CreationView.tsx').then((module) => module.CreationView), {
     needs: [creationTexts],
   }),
+  helm: lazy(() => import('../helm/HelmView.tsx').then((module) => module.HelmView), { needs: [helmTexts] }),
+  dns: lazy(() => import('../dns/DnsView.tsx').then((module) => module.DnsView), { needs: [dnsTexts, networkTexts] }),
+  webhook: lazy(() => import('../webhook/WebhookView.tsx').then((module) => module.WebhookView), {
+    needs: [webhookTexts],
+  }),
+  queue: lazy(() => import('../queue/QueueView.tsx').then((module) => module.QueueView), { needs: [queueTexts] }),
   pod: lazy(() => import('../pod/PodView.tsx').then((module) => module.PodView), { needs: [podTexts] }),
 };

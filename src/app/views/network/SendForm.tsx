@@ -39,11 +39,11 @@ async function send(line: string, isOutside: boolean): Promise<boolean> {
   return !result?.stderr.includes('executable file not found');
 }
 
-/** A button that opens a form for sending a request to any address. */
-export function SendForm({ world }: { readonly world: World }) {
+/** A button that opens a form for sending a request to any address. `from` is the key of the pod that it offers first. */
+export function SendForm({ world, from = OUTSIDE }: { readonly world: World; readonly from?: string }) {
   const { t } = useTexts('networkView');
   const [isOpen, setOpen] = useState(false);
-  const [draft, setDraft] = useState<Draft>({ from: OUTSIDE, program: 'curl' });
+  const [draft, setDraft] = useState<Draft>({ from, program: programFor(world, from) });
   const onSend = async (line: string, sent: Draft): Promise<void> => {
     setOpen(false);
     setDraft({ ...sent, isMissing: false });

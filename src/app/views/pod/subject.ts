@@ -16,7 +16,7 @@ export const podsOf = (world: World): ObjectRecord[] =>
   shownOf(world, 'pods').sort((a, b) => Number(isInKubeSystem(a)) - Number(isInKubeSystem(b)));
 
 /** The pods that an object is, owns, scales, selects or is read by. */
-function podsFor(world: World, key: string): ObjectRecord[] {
+export function podsFor(world: World, key: string): ObjectRecord[] {
   const record = world.object(key);
   if (!record || record.resource === 'pods') return record ? [record] : [];
   const owner = record.resource === 'horizontalpodautoscalers' ? scaledBy(record) : key;

@@ -130,7 +130,7 @@ export const workloadCauses: readonly Cause<Signs>[] = [
   row('quota', ['app', 'namespaces', 'describe resourcequota{{ns}}'], ({ detail }) => detail?.includes('quota')),
   row(
     'webhook',
-    ['app', 'api-server', 'get validatingwebhookconfigurations,mutatingwebhookconfigurations'],
+    ['webhook', 'api-server', 'get validatingwebhookconfigurations,mutatingwebhookconfigurations'],
     ({ detail }) => detail?.includes('failed calling webhook'),
   ),
   row('admission', ['app', 'api-server', 'describe {{kind}} {{name}}{{ns}}'], always),

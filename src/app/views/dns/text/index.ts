@@ -1,0 +1,13 @@
+import { textBundle } from '../../../i18n/index.ts';
+import type * as english from './en.ts';
+
+declare module '../../../i18n/texts.ts' {
+  interface TextOwners {
+    dnsView: typeof english;
+  }
+}
+
+export const dnsTexts = textBundle(
+  () => import('./en.ts'),
+  () => import('./ko.ts'),
+);

@@ -1,0 +1,13 @@
+import { textBundle } from '../../../i18n/index.ts';
+import type * as english from './en.ts';
+
+declare module '../../../i18n/texts.ts' {
+  interface TextOwners {
+    queueView: typeof english;
+  }
+}
+
+export const queueTexts = textBundle(
+  () => import('./en.ts'),
+  () => import('./ko.ts'),
+);
