@@ -91,6 +91,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   'slide.covered': 'Hides the stage until the next click.',
   'slide.title': "Replaces the heading, for a title that a heading can't hold.",
   'slide.text': "Replaces the step's text, for Markdown that a step can't hold.",
+  'step.looksBack': 'The ID of an earlier step. The stage shows the cluster as it was then.',
   'step.reveal': 'The ID of the prediction that this step answers.',
 
   'message.method': 'What the message asks for, such as `create pods`.',

@@ -35,10 +35,11 @@ const STEPS: Readonly<Partial<Record<string, string>>> = {
   'cloud-controller': 'deleted',
   operator: 'predict-stop',
   'whole-cluster': 'test-failure',
-  'outage-probes': 'loop',
+  helm: 'source',
+  'outage-probes': 'queue',
   'outage-priority': 'spread',
   'outage-cronjob': 'blocked',
-  'outage-neighbor': 'spread',
+  'outage-neighbor': 'cause',
   'outage-dns': 'cause',
   'outage-webhook': 'cause',
 };

@@ -50,3 +50,4 @@ export { readTranslation } from './translate.ts';
 export { durationUs, fill, fillAll, type Values } from './values.ts';
 export { failedIn } from './request-counts.ts';
 export { periodOf } from './step-period.ts';
+export { picturedAt } from './step-period.ts';

@@ -147,15 +147,16 @@ export class Playthrough {
   judge(view: ClusterView): Judgment {
     const judgment = this.recordingTimers(view.nowUs, () => this.judgeStep(view));
     if (judgment.isDone && isTask(this.lesson.steps[this.index]!) && this.visits.at(-1)!.passedUs === undefined)
-      this.change({ passedUs: this.tested?.atUs ?? view.nowUs, ...this.solvedBy(view) });
+      this.change({ passedUs: this.tested?.atUs ?? view.nowUs, solvedBy: this.solvedBy(view) });
     return judgment;
   }
 
-  private solvedBy(view: ClusterView): Pick<Visit, 'solvedBy'> {
-    const entries = this.lesson.steps[this.index]!.solvedBy;
-    if (!entries) return {};
+  /** The positions of the latest step's `solvedBy` entries that apply now. Undefined if it has none. */
+  solvedBy(view: ClusterView): Visit['solvedBy'] {
     const context = this.context(view, this.visits.at(-1)!.us);
-    return { solvedBy: entries.flatMap(({ when }, at) => (evaluate(when, context, new Map()).holds ? at : [])) };
+    return this.lesson.steps[this.index]!.solvedBy?.flatMap(({ when }, at) =>
+      evaluate(when, context, new Map()).holds ? at : [],
+    );
   }
 
   private judgeStep(view: ClusterView): Judgment {

@@ -84,6 +84,7 @@ const playedPart = (step: Step): unknown => ({
   ...step,
   view: undefined,
   subject: undefined,
+  looksBack: undefined,
   slow: undefined,
   manifest: undefined,
   accepts: undefined,

@@ -268,6 +268,7 @@ export const stepBlock = only({
   predict: optional(z.boolean()),
   scored: optional(z.boolean()),
   reveal: optional(id),
+  looksBack: optional(id),
   notes: optional(text(MAX_NOTES)),
   slide: optional(slide),
   ...gradedTaskFields,

@@ -6,3 +6,9 @@ export function periodOf({ steps }: Lesson, visits: readonly Visit[], at: number
   const { us, passedUs = Infinity } = visits[at]!;
   return { fromUs: Math.min(us, visits[at - 1]?.leftUs ?? us), toUs: isTask(steps[at]!) ? passedUs : us };
 }
+
+/** The position of the step whose moment the stage shows at a step: the one that it looks back at, or else its own. */
+export function picturedAt({ steps }: Pick<Lesson, 'steps'>, at: number): number {
+  const earlier = steps[at]?.looksBack;
+  return earlier === undefined ? at : steps.findIndex(({ id }) => id === earlier);
+}

@@ -31,6 +31,7 @@ import type { GuideSourceProps } from '../../../app/registry/feature/feature.ts'
 import { enterLesson } from './activity.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
 import type { Assignment } from './contributions.ts';
+import { picturedAt } from '../logic/step-period.ts';
 
 export interface LessonProps {
   /** The ID of a built-in lesson, or the key of an own one. */
@@ -96,7 +97,7 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   // A step offers the comparison of platforms only while that is closed.
   useStore(pageState, ({ mode }) => mode === 'platforms');
   // A solved challenge offers either the broken or the repaired cluster.
-  useStore(store().playback, (state) => lesson.isChallenge && isPast(state));
+  useStore(store().playback, (state) => (lesson.isChallenge || player.step?.looksBack !== undefined) && isPast(state));
   // A timed round's button starts and stops the clock.
   useStore(store().playback, ({ clock }) => player.step?.countdown && clock.paused);
   useEffect(() => player.begin(), [player]);
@@ -134,6 +135,14 @@ function ShownMessage({ message }: { readonly message: MessageRecord }) {
   return null;
 }
 
+/** Says why the stage isn't showing the present. */
+function pastNotice(player: Player, language: Language): string | undefined {
+  const t = translate('lesson', language);
+  if (player.isBehind) return t('past', { step: player.visits.length });
+  const step = picturedAt(player.lesson, player.state.getState().at) + 1;
+  return player.step?.looksBack && isPast(store().playback.getState()) ? t('looksBack', { step }) : undefined;
+}
+
 /** What the guide shows for the player's state. */
 export function lessonDocument(player: Player, props: LessonProps, language: Language): GuideDocument {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
@@ -147,7 +156,7 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
     label: t('label'),
     eyebrow: title,
     progress: { current, total, label: tGuide('progress', { current, total }) },
-    notice: player.isBehind ? t('past', { step: player.visits.length }) : undefined,
+    notice: pastNotice(player, language),
     watching: waiting !== 'no',
     back: { label: tGuide('back'), run: at > (stuck ? -1 : 0) ? () => player.back() : undefined },
     next: { label: tGuide('next') },

@@ -21,6 +21,7 @@ import { checklists } from './task-tests/load.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { WhatHappened } from './WhatHappened.tsx';
 import { StepPicture } from './StepPicture.tsx';
+import { picturedAt } from '../logic/step-period.ts';
 
 // What the learner can do at the step that is shown.
 
@@ -80,8 +81,13 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
     player.isBehind && { label: t('redo'), run: () => void player.rewindTo(at) },
   );
   const visit = waiting === 'no' && player.visits[at];
+  const earlierUs = step.looksBack ? player.visits[picturedAt(player.lesson, at)]?.us : undefined;
   return compact<Block>(
-    visit && { kind: 'figure', id: `picture ${at}`, content: <StepPicture step={step} visit={visit} /> },
+    visit && {
+      kind: 'figure',
+      id: `picture ${at}`,
+      content: <StepPicture step={step} visit={visit} earlierUs={earlierUs} />,
+    },
     slider &&
       isActive && {
         kind: 'figure',

@@ -20,6 +20,7 @@ import { suspend, takeSuspended } from './suspension.ts';
 import { loadChecklists } from './task-tests/load.ts';
 import type { TaskTests } from './task-tests/task-tests.ts';
 import { recordUnfinished } from './unfinished.ts';
+import { picturedAt } from '../logic/step-period.ts';
 
 /** An action gets this long to take effect. Then a task says what is missing. */
 const EFFECT_US = 12_000_000;
@@ -279,7 +280,7 @@ export class Player {
     }
     this.state.setState({ ...stepStart, at });
     // A step that was reached at this very moment must be in the past too, or the latest step would return.
-    this.store.seek(Math.min(this.visits[at]!.us, this.store.playback.getState().nowUs - 1));
+    this.store.seek(Math.min(this.visits[picturedAt(this.lesson, at)]!.us, this.store.playback.getState().nowUs - 1));
   }
 
   /** Shows the latest step. */

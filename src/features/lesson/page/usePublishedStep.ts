@@ -12,6 +12,7 @@ import type { Player } from './player.ts';
 import { chartStartUs, explainedFromUs, recoveryUs, setupEndUs, stepStartUs } from './step-period.ts';
 import { usePanels } from './usePanels.ts';
 import { isKnown, namesIn } from './step-names.ts';
+import { picturedAt } from '../logic/step-period.ts';
 
 /** The node that the step asks the learner to power off. */
 function nodeToPull(player: Player): string | undefined {
@@ -59,7 +60,9 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   // because in a role it depends on the staged step.
   const hidesNext = usePlayedCards() !== undefined || concealsAt(lesson, at);
   const staged = isWaiting && !hidesNext && canStage(lesson.steps[at + 1]!, values) ? at + 1 : at;
-  useHighlight(player, at, staged, isWaiting);
+  const pictured = isWaiting ? at : picturedAt(lesson, at);
+  useHighlight(player, pictured, staged, isWaiting, values);
+  useLookBack(player, at, pictured === at || player.isBehind ? undefined : player.visits[pictured]!.us);
   const isSolved = useStore(player.state, (state) => state.isSolved) && !isWaiting && !player.isBehind;
   const isAsking = lesson.steps[at]?.choices !== undefined && !isWaiting;
   useEffect(() => {
@@ -76,9 +79,28 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   usePanels(lesson, at, isWaiting);
 }
 
+/** Shows the cluster as it was at `us`, for as long as the latest step looks back. */
+function useLookBack(player: Player, at: number, us: number | undefined): void {
+  useEffect(() => {
+    if (us === undefined) return;
+    store().seek(us);
+    store().lesson.setState({ looksBack: true });
+    return () => {
+      store().lesson.setState({ looksBack: false });
+      if (!player.isBehind) store().toPresent();
+    };
+  }, [player, at, us]);
+}
+
 /** Tells the stage what the `staged` step is about, and which period belongs to the step at `at`. */
-function useHighlight({ lesson: { steps }, visits }: Player, at: number, staged: number, isWaiting: boolean): void {
-  const [step, values] = [steps[Math.max(0, staged)], visits[at]?.values];
+function useHighlight(
+  { lesson: { steps }, visits }: Player,
+  at: number,
+  staged: number,
+  isWaiting: boolean,
+  values: Values | undefined,
+): void {
+  const step = steps[Math.max(0, staged)];
   const recoveredUs = recoveryUs(steps, visits, at);
   const sinceUs = chartStartUs(steps, visits, at) ?? recoveredUs;
   const stepFromUs = stepStartUs(steps, visits, at);

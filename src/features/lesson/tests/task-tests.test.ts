@@ -145,5 +145,7 @@ accepts: [kubectl create cm a --from-literal=y=1, kubectl create cm a]`;
   expect(checkLesson(described, () => undefined).map(({ message }) => message)).toEqual([
     'accepts[1]: matches no entry of `solvedBy`',
   ]);
+  const vacuous = lessonFrom(webLesson(['Goal', `${goal}\nsolvedBy: [{when: {get: pods}, text: a}]`]));
+  expect(checkLesson(vacuous, () => undefined)[0]!.message).toBe('solvedBy[0]: applies before any change');
   expect(described.revision).toBe(lessonFrom(webLesson(['Goal', goal])).revision);
 });

@@ -1,4 +1,5 @@
 import {
+  picturedAt,
   type Action,
   actionOf,
   type CodeBlock,
@@ -164,7 +165,8 @@ async function play(
     for (const one of playthrough.visits.slice(from + slides.length)) {
       if (one.message && one.message.receivedUs >= us) break;
       const at = from + slides.length;
-      slides.push(slideOf(lesson, at, drawnVisit(lesson.steps[at]!, one, recorder.store), language));
+      const pictured = { ...one, us: playthrough.visits[picturedAt(lesson, at)]!.us };
+      slides.push(slideOf(lesson, at, drawnVisit(lesson.steps[at]!, pictured, recorder.store), language));
     }
     const { cluster } = recorder;
     return slides.map((slide) => ({ ...slide, cluster }));

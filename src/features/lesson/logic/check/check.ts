@@ -126,6 +126,10 @@ function checkTask(learner: Learner): Finding[] {
     findings.push(
       warning(finding(`remarks[${remark}]`, say('applies before any mistake', '실수하기 전에도 표시됩니다'))),
     );
+  for (const index of learner.playthrough.solvedBy(learner.cluster) ?? [])
+    findings.push(
+      warning(finding(`solvedBy[${index}]`, say('applies before any change', '아무것도 바꾸기 전에도 해당합니다'))),
+    );
   const [{ session }, { visits }] = [learner.cluster, learner.playthrough];
   const solved = solve(learner, step.solution);
   if (solved.finding) return [...findings, solved.finding];

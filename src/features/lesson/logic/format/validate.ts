@@ -127,6 +127,10 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
     report('reveal', 'needs', 'verify');
   for (const field of ['solution', 'accepts', 'rejects', 'hints', 'solved'] as const)
     if (!isGraded && !isTask(step) && step[field]?.length) report(field, 'needs', 'check');
+  if (step.looksBack !== undefined && !steps.slice(0, at).some((earlier) => earlier.id === step.looksBack))
+    report('looksBack', 'unknownStep', step.looksBack);
+  if (step.looksBack !== undefined && (isTask(step) || step.message))
+    report('looksBack', 'misplaced', step.message ? 'message' : 'check');
   if (step.solvedBy && step.solved === undefined) report('solvedBy', 'needs', 'solved');
   if (!isGraded && step.setup.some((action) => typeof action === 'object' && 'sleep' in action))
     report('setup', 'misplaced', 'sleep');

@@ -9,7 +9,7 @@ type Report = (field: string, reason: ProblemCode, detail?: string) => void;
 /** These need steps that are played in order. */
 const SEQUENTIAL = [
   ...['verify', 'message', 'story', 'compare', 'slider', 'manifest', 'remarks', 'slow', 'speed'],
-  ...['showSolution', 'predict', 'reveal', 'slide', 'solvedBy'],
+  ...['showSolution', 'predict', 'reveal', 'slide', 'solvedBy', 'looksBack'],
 ] as readonly (keyof Step)[];
 
 const has = (step: Step, field: string): boolean => [step[field as keyof Step] ?? []].flat().length > 0;
