@@ -87,6 +87,8 @@ export const visits: readonly Visit[] = [
       await page.getByRole('radio', { name: 'Most requests fail' }).click();
       await page.locator('.guide .button--primary').last().click();
       await click(page, /^Run/);
+      await page.getByRole('heading', { name: 'Two pods get all the requests' }).waitFor();
+      await click(page, /^Next$/);
       await page.getByRole('heading', { name: 'The other two were killed' }).waitFor();
       await click(page, /^Next$/);
       await page.getByRole('heading', { name: "It doesn't recover" }).waitFor();

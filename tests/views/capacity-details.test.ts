@@ -31,6 +31,7 @@ test("a preemption shows the scheduler's real victim and node, and the pods' pri
   const chosen = facts.bins.filter((bin) => verdictOf(facts, bin)!.headline === 'Preempts');
   expect(chosen.map(({ blocks }) => blocks[0]!.pod.pod!.status)).toEqual(['Terminating']);
   const texts = textsOf(fitEverywhere(capacityFigure(store.world, facts)));
+  expect(texts).toContain('by new');
   expect(texts.filter((text) => /^(Preempted|priority)/.test(text)).sort()).toEqual([
     'Preempted',
     'priority 0',
@@ -48,4 +49,12 @@ test('with `memory`, a pod that requests none is as large as what it uses', asyn
   expect(store.world.get('readings', `pods/default/${block!.pod.object.metadata.name}/a`)).toMatchObject({
     memoryBytes: block!.request,
   });
+});
+
+test("a pod that a question offers doesn't turn the memory in use into the scheduler's verdicts", () => {
+  store.highlight.setState({ shown: ['memory', 'qos', 'pod/new'], offered: ['pod/new'] });
+  const facts = readCapacity(snapshotOf(store));
+  expect(facts).toMatchObject({ isInUse: true, namesRequests: true });
+  store.highlight.setState({ offered: [] });
+  expect(readCapacity(snapshotOf(store)).isInUse).toBe(false);
 });

@@ -33,7 +33,7 @@ const probes = async () => itemsOf(await drawn(), 'thing').filter(({ part }) => 
 const firstLane = () => queueFacts(snapshotOf(store))!.lanes[0]!;
 
 async function isBehindTimeout(): Promise<boolean> {
-  const [{ x, width }] = await probes();
+  const { x, width } = itemsOf({ items: await probes() }, 'shape')[0]!;
   return x + width < itemsOf(await drawn(), 'line').find(({ isGuide }) => isGuide)!.points[0]!.x;
 }
 

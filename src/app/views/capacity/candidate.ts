@@ -50,13 +50,14 @@ export function candidateOf({
   atUs,
   isSolved,
   shown = [],
+  offered = [],
 }: Snapshot): Candidate | undefined {
   const all = candidatesOf(world);
   const podOf = (key: string): ObjectRecord[] => {
     const found = all.filter((pod) => (key.startsWith('pods/') ? keyOf(pod) === key : belongsTo(pod, key, world)));
     return found.slice(0, 1);
   };
-  const named = subjects.flatMap(podOf);
+  const named = subjects.filter((key) => !offered.includes(key)).flatMap(podOf);
   const pool = named.length > 0 ? named : [...changed.flatMap(podOf), ...all];
   const pod = pool.find((one) => !nodeNameOf(one)) ?? pool[0];
   if (!pod) return undefined;

@@ -28,7 +28,7 @@ function drawHidden({ sheet, scale, facts }: Scene, { hidden }: Bin, space: Rect
 }
 
 /** Stacks the blocks in a space. A top shelf that is too low for labels gets a caption, if `headroom` allows. */
-function drawStack(scene: Scene, blocks: readonly Block[], space: Rect, headroom: number): void {
+function drawStack(scene: Scene, blocks: readonly Block[], space: Rect, headroom: number, rim: number): void {
   const { x, y: ceiling, width, height: room } = space;
   const shelves: Block[][] = [];
   const heightOf = (shelf: readonly Block[]): number => scene.scale * shelf.reduce((sum, one) => sum + one.request, 0);
@@ -50,7 +50,7 @@ function drawStack(scene: Scene, blocks: readonly Block[], space: Rect, headroom
         width: share - (shelf.length > 1 ? gap(share) : 0),
         height: height - gap(height),
       };
-      drawBlock(scene, block, box);
+      drawBlock(scene, block, box, rim);
       left += share;
     }
     floor -= height;
@@ -202,7 +202,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   const hasGhost = verdict && facts.subject!.isLifted && (verdict.fits || verdict.isFull) && facts.subject!.request > 0;
   const hasLid = bin.taints.length > 0;
   drawDeferred(scene, bin, { ...inside, y: level, height: floor - level });
-  drawStack(scene, bin.blocks, drawHidden(scene, bin, inside), hasGhost ? 0 : level - rim);
+  drawStack(scene, bin.blocks, drawHidden(scene, bin, inside), hasGhost ? 0 : level - rim, rim);
   const ceiling = y + (hasLid ? LID_HEIGHT : 0);
   if (hasGhost) drawGhost(scene, verdict, { ...inside, y: ceiling, height: Math.max(0, level - ceiling) }, rim);
   // The node's own processes use memory too.

@@ -4,7 +4,7 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName, workloadLabel } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
-import type { Rect } from '../drawing/model.ts';
+import type { Font, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { keyOf } from '../drawing/workloads.ts';
@@ -38,6 +38,10 @@ function statusOf(record: ObjectRecord): string {
 export const priorityOf = ({ namesPriorities }: Capacity, { object }: ObjectRecord): string | undefined =>
   namesPriorities ? translate('capacity')('priority', { value: String(object['spec'].priority ?? 0) }) : undefined;
 
+/** A step that names priorities is about comparing them. */
+export const priorityFont = ({ width, height }: Rect): Font =>
+  width >= 112 && height >= 100 ? { size: 15, bold: true } : { size: 12 };
+
 function memoryRequestText(pod: ObjectRecord): string {
   const [t, bytes] = [translate('capacity'), requestOf(pod, 'memory')];
   return bytes > 0 ? t('requests', { request: amountText(bytes, 'memory') }) : t('noRequest');
@@ -64,7 +68,8 @@ function drawRequestLevel({ sheet, scale }: Scene, pod: ObjectRecord, { x, y, wi
   });
 }
 
-export function drawBlock(scene: Scene, block: Block, box: Rect): void {
+/** `rim` is the top of the node. The name of a pod that sticks out stays clear of it. */
+export function drawBlock(scene: Scene, block: Block, box: Rect, rim = -Infinity): void {
   const { sheet, world, facts, labelOf } = scene;
   const t = translate('capacity');
   const { pod, request, used, relation } = block;
@@ -83,8 +88,15 @@ export function drawBlock(scene: Scene, block: Block, box: Rect): void {
   const draw = (): void => {
     const rule = facts.namesRules ? (rulesOf(pod).at(-1)?.[1] ?? '') : priority;
     const hasRuleLine = rule !== undefined && height >= 36;
-    const top = y + Math.min(5, (height - (hasRuleLine ? 33 : 17)) / 2);
-    if (hasRuleLine) sheet.text(rule, { x: x + 7, y: top + 17, size: 12, maxWidth: width - 14 });
+    const isCrossed = rim > y + 4 && rim < y + 22 && y + height - rim >= 40;
+    const top = isCrossed ? rim + 2 : y + Math.min(5, (height - (hasRuleLine ? 33 : 17)) / 2);
+    if (hasRuleLine)
+      sheet.text(rule, {
+        x: x + 7,
+        y: top + 17,
+        maxWidth: width - 14,
+        ...(priority ? priorityFont(box) : { size: 12 }),
+      });
     const size = hasRuleLine ? '' : (rule ?? (stopped || (width >= 170 ? measure : text(request))));
     // The name matters more than the amount, which the block's area shows too.
     const isCrowded = sheet.widthOf(label + size, { bold: true }) > width - (icon ? 33 : 17);
@@ -97,7 +109,7 @@ export function drawBlock(scene: Scene, block: Block, box: Rect): void {
     const maxWidth = width - amount.width - left - 10;
     const name = sheet.widthOf(whole, { bold: true }) <= maxWidth ? whole : label;
     sheet.text(name, { x: x + left, y: top, bold: true, maxWidth });
-    if (height >= (hasRuleLine || used !== undefined ? 90 : facts.namesRequests ? 62 : 56))
+    if (height >= (hasRuleLine || used !== undefined ? 90 : facts.namesRequests ? 80 : 56))
       sheet.text(statusOf(pod), { x: x + width / 2, y: y + height / 2 - 6, align: 'center', maxWidth: width - 14 });
     if (by && height >= 90)
       sheet.text(by, { x: x + width / 2, y: y + height / 2 + 11, align: 'center', size: 12, maxWidth: width - 8 });

@@ -5,7 +5,7 @@ import { podView, shortPodName, workloadLabel } from '../../stage/pod-view.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { LINE } from './draw-bin.ts';
-import { priorityOf, type Scene } from './draw-block.ts';
+import { priorityFont, priorityOf, type Scene } from './draw-block.ts';
 import type { Subject } from './facts.ts';
 import { amountText, GPU } from './resources.ts';
 import { rulesOf } from './rules.ts';
@@ -31,11 +31,12 @@ function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, 
     sheet.text(label, { x: x + 8, y: y + 4, bold: true, maxWidth: width - 16 - beside });
     if (isLine) return;
     const fits = request === 0 || sheet.widthOf(size, { size: 12 }) <= width - 16;
-    sheet.text(fits ? size : amount, { x: x + 8, y: y + 21, size: 12, maxWidth: width - 16 });
+    const font = priority ? priorityFont(box) : ({ size: 12 } as const);
+    const line = sheet.text(fits ? size : amount, { x: x + 8, y: y + 21, maxWidth: width - 16, ...font });
     if (height >= 58 && !nodeNameOf(pod))
       sheet.text(podView(pod).status, {
         x: x + 8,
-        y: y + 37,
+        y: line.y + line.height,
         size: 12,
         bold: true,
         paint: 'wait',

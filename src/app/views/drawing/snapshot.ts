@@ -26,6 +26,8 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
   readonly period?: TimeRange | undefined;
   /** The names in the step's `show`. A view stresses the details among them, such as `zone`. Empty in free play. */
   readonly shown?: readonly string[];
+  /** Those of `subjects` that are only there because a question offers them as answers. */
+  readonly offered?: readonly string[];
   readonly isSolved?: boolean | undefined;
   readonly sinceUs?: number | undefined;
   /** When the events that a lesson's step is about began. */
@@ -41,8 +43,16 @@ export function snapshotOf(store: Store): Snapshot {
   const playback = store.playback.getState();
   const { subject } = store.view.getState();
   const highlight = store.highlight.getState();
-  const { shown, period, sinceUs, isSolved } = highlight;
-  const subjects = keysNamed(world, [...(subject ? [subject] : []), ...shown]);
+  const { shown, offered = [], period, sinceUs, isSolved } = highlight;
+  const names = [...(subject ? [subject] : []), ...shown];
+  const subjects = keysNamed(world, names);
+  const asked =
+    offered.length > 0
+      ? keysNamed(
+          world,
+          names.filter((name) => !offered.includes(name)),
+        )
+      : subjects;
   const { topology } = playback;
   const atUs = viewUs(playback);
   const changed = lastChanged(store, atUs).filter(world.filter.shows);
@@ -55,6 +65,7 @@ export function snapshotOf(store: Store): Snapshot {
     topology,
     atUs,
     subjects,
+    offered: subjects.slice(asked.length),
     changed,
     shown,
     period,

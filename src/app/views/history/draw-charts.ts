@@ -94,7 +94,7 @@ export function drawSchedule(chart: TimeChart, ticks: readonly Tick[], lane: Lan
         { y: box.y + 20, height: bottom - box.y - 20 },
         { stroke: paint, strokeWidth: 1, dashed: true },
       );
-    sheet.thing({ ...box, name, part: 'schedule' }, () =>
+    sheet.thing({ ...box, name, ...(outcome === 'due' && { part: 'schedule' }) }, () =>
       sheet.icon(outcome === 'skipped' ? AlarmClockOff : AlarmClock, box, 18, paint),
     );
     if (!chart.label(text, { x: box.x + 23, y: box.y + 1, paint }) && outcome === 'due')

@@ -15,11 +15,12 @@ const LEAST_PITCH = 5;
 export const placeIn = ({ x, width }: Pick<Rect, 'x' | 'width'>, spanUs: number, us: number): number =>
   x + width - 3 - (width - PROBE_WIDTH - 8) * Math.min(1, us / spanUs);
 
-function drawProbe(sheet: Sheet, probe: QueuedProbe, box: Rect, isLate: boolean): void {
+function drawProbe(sheet: Sheet, probe: QueuedProbe, box: Rect, track: Rect, isLate: boolean): void {
   const t = translate('queueView');
   const middle = box.y + box.height / 2;
   const description = t('probe.help', { request: handlerText(probe.spec) });
-  sheet.thing({ ...box, name: t(`type.${probe.type}`), description, part: 'queue/probe' }, () => {
+  const withQueue = { ...track, x: box.x - 2, width: track.x + track.width - box.x + 2 };
+  sheet.thing({ ...withQueue, name: t(`type.${probe.type}`), description, part: 'queue/probe' }, () => {
     const tone = isLate ? 'bad' : 'ok';
     sheet.shape('pill', box, { fill: `${tone}-soft`, stroke: tone });
     sheet.icon(HeartPulse, { x: box.x + 6, y: middle - 7 }, 14, tone);
@@ -42,7 +43,6 @@ export function drawTrack(
     strokeWidth: 1,
     ...(isRunning ? { fill: 'card' } : { dashed: true }),
   });
-  if (!isRunning) return;
   const { waiting = 0, waitUs = 0 } = load ?? {};
   const [front, back] = [placeIn(track, spanUs, 0), placeIn(track, spanUs, waitUs)];
   const marks = Math.min(waiting, Math.ceil((front - back) / LEAST_PITCH));
@@ -61,9 +61,9 @@ export function drawTrack(
         { x, y: y - 1 },
         { x, y: y + height + 4 },
       ],
-      { stroke: 'ink', strokeWidth: 2, dashed: true, isGuide: true },
+      { stroke: isRunning ? 'ink' : 'edge-strong', strokeWidth: 2, dashed: true, isGuide: true },
     );
-  if (!probe.last) return;
+  if (!isRunning || !probe.last) return;
   const [middle, tall] = [y + height / 2, Math.min(26, height - 2)];
   const box = { x: back - PROBE_WIDTH - 2, y: middle - tall / 2, width: PROBE_WIDTH, height: tall };
   if (box.x - fromX > 10)
@@ -74,5 +74,5 @@ export function drawTrack(
       ],
       { stroke: 'wire', arrow: true },
     );
-  drawProbe(sheet, probe, box, waitUs > probe.timeoutUs || (waiting === 0 && !probe.last.passed));
+  drawProbe(sheet, probe, box, track, waitUs > probe.timeoutUs || (waiting === 0 && !probe.last.passed));
 }

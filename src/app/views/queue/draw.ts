@@ -59,7 +59,7 @@ function drawServer(sheet: Sheet, world: World, lane: Lane, { x, y, width, heigh
       if (cpu.height > 16) drawMeter(sheet, { x, y: y + 17, width, height: 6 }, load ? percentOf(load) / 100 : 0);
     });
   const box = { x, y: y + cpu.height + 3, width, height: height - cpu.height - 3 };
-  const detail = [width >= WIDE.pod && nameParts(pod).suffix, restarts].filter(Boolean).join(' ');
+  const detail = [width >= WIDE.pod && nameParts(pod).suffix, restarts].filter(Boolean).join(', ');
   drawPod(sheet, world, pod, box, restarts && state !== 'stopped' ? { detail } : {});
   const facts = [queueText(lane), state === 'running' && cpuText(lane), verdictOf(lane).text, restarts];
   sheet.say(`${pod.object.metadata.name}: ${facts.filter(Boolean).join('. ')}`);
@@ -112,9 +112,11 @@ function drawRows(world: World, { lanes: all }: QueueFacts, sizes: typeof WIDE, 
     const { text, paint } = verdictOf(lane);
     const line = { y: track.y - 18, size: 12, maxWidth: track.width } as const;
     const used = sizes.kubelet ? 0 : sheet.text(text, { ...line, x: 1, bold: true, paint }).width + 6;
-    const place = isRunning ? { maxWidth: track.width - used - 6 } : { y: track.y + track.height / 2 - 8 };
+    const place = isRunning
+      ? { maxWidth: track.width - used - 6 }
+      : ({ x: track.x + 8, y: track.y + track.height / 2 - 8, align: 'start' } as const);
     const look = lane.load?.waiting ? ({ bold: true, paint: 'wait' } as const) : ({ paint: 'ink-soft' } as const);
-    sheet.text(queueText(lane), { ...line, ...place, ...look, x: right - 11, align: 'end' });
+    sheet.text(queueText(lane), { ...line, x: right - 11, align: 'end', ...place, ...look });
     drawServer(sheet, world, lane, { x: right, y, width: sizes.pod, height });
   }
   sheet.omit('pods', all.length - count);

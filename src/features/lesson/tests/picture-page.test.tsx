@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
@@ -117,4 +117,26 @@ test("a goal's menus offer only its kind of fault, and its result follows later 
   await says('Solved');
   await app.command({ type: 'kubectl', line: 'scale deployment web --replicas=5' });
   await lessonShows('replicas: 5');
+});
+
+test('a step that looks back shows the earlier cluster, but a command and the next step are in the present', async () => {
+  await open(
+    ['Before', 'id: before'],
+    ['Again', 'looksBack: before\nsetup: kubectl create cm later\nwait: [{get: cm/later}]'],
+    ['End'],
+  );
+  const isPresent = () => store().world.object('configmaps/default/later') !== undefined;
+  await says('Before');
+  await pressInLesson('Next');
+  await lessonShows('The stage looks back at step 1.');
+  expect(isPresent()).toBe(false);
+  act(() => void store().actAndNotify({ type: 'kubectl', line: 'create cm mine' }, ''));
+  await waitFor(() => expect(store().world.object('configmaps/default/mine')).toBeDefined());
+  expect(isPresent()).toBe(true);
+  expect(lesson()).not.toHaveTextContent('looks back');
+  await pressInLesson("Show this step's picture");
+  await waitFor(() => expect(isPresent()).toBe(false));
+  await pressInLesson('Next');
+  await says('End');
+  expect(isPresent()).toBe(true);
 });
