@@ -19,6 +19,8 @@ export interface Direction {
   readonly restSpeed?: number;
   /** A frame ends at this virtual time, so that the page doesn't miss a deadline. */
   readonly deadlineUs?: number | undefined;
+  /** A race runs at most this far in one frame, so that the page doesn't miss a short-lived state. */
+  readonly strideUs?: number | undefined;
   /** Follows every trip, as free play does. Otherwise only those that lead to a cue are followed. */
   readonly followsTrips?: boolean;
   /** Races even if the user chose a speed. That speed applies again afterward. */

@@ -137,7 +137,8 @@ export class Pace {
     const steadySpeed = speed ?? restSpeed;
     if (steadySpeed !== undefined) return this.steady(steadySpeed, elapsedMs);
     if (!this.director.hasCues) this.raceSpeed = Math.max(this.raceSpeed, RUSH_START);
-    return this.race(elapsedMs);
+    const plan = this.race(elapsedMs);
+    return { ...plan, runUs: Math.min(plan.runUs, this.director.direction?.strideUs ?? Infinity) };
   }
 
   /** Makes the next race start slowly again, because a new wait has started. */

@@ -13,7 +13,7 @@ import { keyOf } from '../drawing/workloads.ts';
 
 const EXAMPLE = `apiVersion: v1
 kind: Pod
-metadata: {name: lookup}
+metadata: {name: dns-test}
 spec:
   containers:
   - name: lookup
@@ -29,7 +29,7 @@ export function DnsView({ room }: ViewProps) {
   const [chosen, choose] = useState<Parameters<typeof dnsFacts>[1]>();
   const facts = useMemo(() => dnsFacts(snapshot, chosen), [snapshot, chosen]);
   const figure = useMemo(() => facts && dnsFigure(world, facts), [world, facts]);
-  if (!facts && world.object('pods/default/lookup')) return <EmptyView text={t('waiting')} />;
+  if (!facts && world.object('pods/default/dns-test')) return <EmptyView text={t('waiting')} />;
   if (!facts || !figure)
     return (
       <EmptyNamespace text={t('empty')}>

@@ -9,6 +9,7 @@ import { taskTimeoutUs } from './script.ts';
 const READING_SPEED = 0.01;
 /** Outside a task, the effect of a change plays for this long, so that the step's text doesn't go out of date. */
 const READING_EFFECT_US = 12_000_000;
+const STRIDE_US = 500_000;
 
 /** Nearly stops the clock. */
 export const READING: Direction = { cues: [], restSpeed: READING_SPEED };
@@ -22,8 +23,19 @@ export function directionDuring({ lesson: { steps }, index, values }: Playthroug
   if (!isTask(step)) return { cues: cuesDuring(step, values), restSpeed: READING_SPEED };
   // What the next step is about can start before the task is complete.
   const coming = next && next.setup.length === 0 ? cuesBefore(next, values) : [];
-  return { cues: [...coming, ...cuesDuring(step, values)], restSpeed: 1 };
+  return { cues: [...coming, ...cuesDuring(step, values)], restSpeed: 1, ...strideTo(steps, next) };
 }
+
+/** A step that a later one looks back at is about one moment, which the clock must not race past. */
+function strideTo(steps: readonly Step[], next: Step | undefined): Pick<Direction, 'strideUs'> {
+  return next && steps.some(({ looksBack }) => looksBack === next.id) ? { strideUs: STRIDE_US } : {};
+}
+
+/** Races to the next step with nothing slow, at any tempo. */
+export const directionSkipping = ({ lesson: { steps }, index }: Playthrough): Direction => ({
+  ...SKIPPING,
+  ...strideTo(steps, steps[index + 1]),
+});
 
 /** The direction on the way to the next step. */
 export function directionToNext({ lesson: { steps }, index, values }: Playthrough): Direction {
@@ -31,7 +43,7 @@ export function directionToNext({ lesson: { steps }, index, values }: Playthroug
   // Racing would use up some of the round before it has started.
   if (next.countdown && next.wait.length === 0) return READING;
   const cues = cuesBefore(next, values);
-  return cues.length === 0 && next.setup.length > 0 ? SKIPPING : { cues };
+  return { ...(cues.length === 0 && next.setup.length > 0 ? SKIPPING : { cues }), ...strideTo(steps, next) };
 }
 
 /** The most virtual time for which the effect of a change plays during a step. */

@@ -189,7 +189,7 @@ export class Player {
   skip(): void {
     if (this.state.getState().waiting !== 'watching') return;
     this.state.setState({ waiting: 'skipping' });
-    this.speed.skip();
+    this.speed.skip(this.playthrough);
   }
 
   /** Shows the previous step, with the stage as it was then. */
@@ -380,7 +380,7 @@ export class Player {
     const [before, feedback] = [this.state.getState().feedback, feedbackOf(judgment, this.asksForCheck)];
     if (identityOf(feedback) === identityOf(before)) return;
     this.state.setState({ feedback });
-    if (feedback?.kind === 'settling') this.speed.skip();
+    if (feedback?.kind === 'settling') this.speed.skip(this.playthrough);
     else if (before?.kind === 'settling') this.speed.settlingEnded(this.playthrough);
   }
 

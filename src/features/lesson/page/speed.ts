@@ -1,7 +1,7 @@
 import type { Direction } from '../../../protocol/index.ts';
 import type { Store } from '../../../app/state/index.ts';
 import { isTask } from '../logic/lesson.ts';
-import { directionDuring, directionToNext, effectUsIn, READING, SKIPPING } from '../logic/pacing.ts';
+import { directionDuring, directionToNext, effectUsIn, READING, directionSkipping } from '../logic/pacing.ts';
 import type { Playthrough } from '../logic/playthrough.ts';
 
 /** Directs the worker's clock as the player reports what happens. It never changes the tempo that the user chose. */
@@ -30,8 +30,8 @@ export class LessonSpeed {
   }
 
   /** Races through a wait, or through the time for which a task's conditions must hold. */
-  skip(): void {
-    this.direct(SKIPPING);
+  skip(playthrough: Playthrough): void {
+    this.direct(directionSkipping(playthrough));
     this.play();
   }
 

@@ -281,3 +281,16 @@ test('the work in a lesson that has changed since stays in the list of sessions'
   expect([file, sessions].map((one) => JSON.stringify(one).includes('configmap mine'))).toEqual([false, true]);
   tab.close();
 });
+
+test('skipping a wait stops close to the moment that a later step looks back at', async () => {
+  const tab = await openTab();
+  const lesson = lessonFrom(webLesson(['A'], ['B', 'id: b\nwait: [{after: 100s}]'], ['C', 'looksBack: b']));
+  const player = new Player(tab.store, lesson);
+  player.begin();
+  await tab.until(at(player, 0));
+  player.next();
+  player.skip();
+  await tab.until(at(player, 1));
+  expect(player.visits[1]!.us - player.visits[0]!.leftUs!).toBeLessThanOrEqual(100_500_000);
+  tab.close();
+});

@@ -4,7 +4,7 @@ export const dnsView = {
   commandOption: 'Command in {{name}}: {{host}}',
   empty: 'None of the current pods has looked up a name. Run curl or nslookup in one, or start an example.',
   example: 'Start a pod that looks up a name',
-  waiting: "The pod lookup hasn't looked up a name yet.",
+  waiting: "The pod dns-test hasn't looked up a name yet.",
   asks: '{{name}} looks up',
   commandAsks: 'A command in {{name}} looked up',
   pods_one: '{{count}} pod',

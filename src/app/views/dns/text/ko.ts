@@ -5,7 +5,7 @@ export const dnsView = {
   empty:
     '지금 있는 파드 중에는 이름을 조회한 파드가 없습니다. 파드에서 curl이나 nslookup을 실행하거나 예제를 시작하세요.',
   example: '이름을 조회하는 파드 시작',
-  waiting: 'lookup 파드가 아직 이름을 조회하지 않았습니다.',
+  waiting: 'dns-test 파드가 아직 이름을 조회하지 않았습니다.',
   asks: '{{name}}에서 조회하는 이름:',
   commandAsks: '{{name}}에서 명령으로 조회한 이름:',
   pods_one: '파드 {{count}}개',
