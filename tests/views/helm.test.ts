@@ -46,7 +46,7 @@ test("a value that isn't given again falls back to its default", async () => {
   expect(text).toContain('image.tag: 1.28; replicaCount: 3 (not given)');
   expect(text).toMatch(/Rendered manifest.*image: "nginx:1.28".*replicas: 1/);
   expect(text.match(/, deleted/g)).toHaveLength(3);
-  expect(await said({ revision: 1 })).toMatch(/Rendered manifest \(Revision 1\).*replicas: 3/);
+  expect(await said({ revision: 1 })).toMatch(/Manifest of revision 1.*replicas: 3/);
 });
 
 test("--reuse-values doesn't change the chart's defaults", async () => {
@@ -66,6 +66,12 @@ test('kubectl scale differs from the manifest, and makes the next upgrade fail',
 test("a line that wasn't rendered isn't made up", async () => {
   await type('helm install auto web --set autoscaling.enabled=true,replicaCount=7');
   expect(await said()).not.toContain('replicas: 7');
+});
+
+test("a misspelled value is marked, and doesn't stand for its revision", async () => {
+  await type('helm install typo web --set replicaCont=4');
+  expect(await said()).toContain('replicaCont: 4 (unused)');
+  expect(await said()).not.toMatch(/Revision 1: .*replicaCont/);
 });
 
 test("credentials and the values of Secrets aren't drawn", async () => {

@@ -9,7 +9,6 @@ const VIEWS: readonly (readonly [RegExp, ViewName])[] = [
   [/^(pods|deployments)\/kube-system\/coredns/, 'dns'],
   [/^(services|ingresses|gateways|httproutes|networkpolicies)\/|^[^/]+\/kube-proxy$/, 'network'],
   [/^(deployments|statefulsets)\/(?!kube-system\/)/, 'desired'],
-  [/^\w+webhookconfigurations\//, 'webhook'],
 ];
 
 /** Opens the views that draw the target: the one for its kind, and those for what a pod is doing. */

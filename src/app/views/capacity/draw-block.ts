@@ -111,6 +111,8 @@ export function drawBlock(scene: Scene, block: Block, box: Rect, rim = -Infinity
     sheet.text(name, { x: x + left, y: top, bold: true, maxWidth });
     if (height >= (hasRuleLine || used !== undefined ? 90 : facts.namesRequests ? 80 : 56))
       sheet.text(statusOf(pod), { x: x + width / 2, y: y + height / 2 - 6, align: 'center', maxWidth: width - 14 });
+    else if (priority && height >= 54)
+      sheet.text(statusOf(pod), { x: x + 7, y: top + 33, size: 12, maxWidth: width - 14 });
     if (by && height >= 90)
       sheet.text(by, { x: x + width / 2, y: y + height / 2 + 11, align: 'center', size: 12, maxWidth: width - 8 });
     if (facts.namesRequests && height >= 40) drawRequestLevel(scene, pod, box);

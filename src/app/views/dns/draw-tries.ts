@@ -14,11 +14,12 @@ export const paintOf = ({ code, found }: LookupTry): Paint =>
 
 export const wireY = ({ y, height }: Rect): number => (height >= TALL_ROW ? y + height / 2 : y + height - 2);
 
-function responseOf({ code, found }: LookupTry, isShort: boolean): string {
+function responseOf({ tries }: Lookup, { code, found }: LookupTry, isShort: boolean): string {
   const t = translate('dnsView');
   if (found) return found;
   if (code === 'SERVFAIL' || code === 'REFUSED' || (code === 'NXDOMAIN' && isShort)) return code;
-  return t(`response.${code ?? 'untried'}`);
+  const hasGivenUp = !isShort && tries.some((one) => one.code === 'unanswered');
+  return t(`response.${code ?? (hasGivenUp ? 'skipped' : 'untried')}`);
 }
 
 /** The name as it was written gives way to the search domain, which is what differs between the rows. */
@@ -28,11 +29,10 @@ function drawName(
   { name, code }: LookupTry,
   { x, y, width }: Omit<Rect, 'height'>,
 ): void {
-  const domain = name.startsWith(`${host}.`) ? name.slice(host.length, -1) : '';
+  const domain = name === host ? '.' : name.startsWith(`${host}.`) ? name.slice(host.length, -1) : '';
   const font = { size: 12, mono: true, y, paint: code ? 'ink' : 'ink-faint' } as const;
   const left = Math.max(40, width - sheet.widthOf(domain, { ...font, bold: true }));
-  const whole = name.slice(0, -1 - domain.length);
-  const written = domain && sheet.widthOf(whole, font) > left ? `${whole.split('.')[0]}…` : whole;
+  const written = domain.length > 1 ? host : name.slice(0, -1);
   const used = sheet.text(written, { ...font, x, maxWidth: left }).width;
   sheet.text(domain, {
     ...font,
@@ -49,14 +49,14 @@ function drawTry(sheet: Sheet, lookup: Lookup, one: LookupTry, row: Rect): void 
   const [x, width] = [row.x + PAD, row.width - 2 * PAD];
   const { length: count } = lookup.types;
   const queries = t('queries', { count, types: lookup.types.join(', ') });
-  const words = responseOf(one, !isTall) + (!isTall && count > 1 && one.code === 'NXDOMAIN' ? ` ×${count}` : '');
+  const words = responseOf(lookup, one, !isTall);
   const look = { size: 12, bold: one.code !== undefined, align: 'end', paint: paintOf(one) } as const;
   const response = sheet.text(words, { ...look, x: x + width - 8, y: isTall ? y + 2 : y - 17, maxWidth: 0.62 * width });
   const rest = width - response.width - 14;
   drawName(sheet, lookup, one, { x, y: y - (isTall ? 19 : 17), width: isTall ? width : rest });
   if (isTall && isAnswered(one) && sheet.widthOf(queries, { size: 12 }) <= rest)
     sheet.text(queries, { x, y: y + 2, size: 12, paint: 'ink-soft' });
-  sheet.say(`${one.name} ${isAnswered(one) ? `${queries}. ` : ''}${responseOf(one, false)}`);
+  sheet.say(`${one.name} ${isAnswered(one) ? `${queries}. ` : ''}${responseOf(lookup, one, false)}`);
 }
 
 const kindOf = (one: LookupTry): 'found' | 'misses' | 'failed' | 'untried' =>
@@ -70,7 +70,11 @@ export function drawTries(sheet: Sheet, lookup: Lookup, rows: readonly Rect[]): 
   for (const [index, from] of starts.entries()) {
     const [group, kind] = [rows.slice(from, starts[index + 1]), kinds[from]!];
     const box = { ...group[0]!, height: group.length * group[0]!.height };
-    sheet.thing({ ...box, name: t(`tries.${kind}`), part: `dns/${kind}` }, () =>
+    const description = lookup.tries
+      .slice(from, from + group.length)
+      .map(({ name }) => name)
+      .join(' ');
+    sheet.thing({ ...box, name: t(`tries.${kind}`), description, part: `dns/${kind}` }, () =>
       group.forEach((row, at) => drawTry(sheet, lookup, lookup.tries[from + at]!, row)),
     );
   }

@@ -135,7 +135,7 @@ export function dnsFigure(world: World, facts: DnsFacts): Figure {
       // At this width, a Service's full name fits beside the longest search domain.
       { ...wide, minWidth: 720 },
       { ...wide, minWidth: 560 },
-      { counts: { least: Math.min(4, tries), most: tries + Number(servers > 2) }, draw: drawNarrow.bind(null, world, facts) },
+      { counts: { least: 1, most: tries + Number(servers > 2) }, draw: drawNarrow.bind(null, world, facts) },
     ],
   };
 }

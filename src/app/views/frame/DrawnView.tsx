@@ -13,6 +13,8 @@ import { drawnViews } from './registry.ts';
 import { STRIP_HEIGHT, useHasTraffic, UsersStrip } from './UsersStrip.tsx';
 
 const LEAST_WIDTH = 280;
+/** A lower stage that is only watched, such as a test's on a phone, gives all its room to the view. */
+const LEAST_HEIGHT_WITH_STRIP = 220;
 const BOTTOM_MARGIN = 4;
 
 interface DrawnViewProps {
@@ -34,7 +36,7 @@ export function DrawnView({ name, minText, isReadOnly }: DrawnViewProps) {
   const onKeyDown = useKeys();
   const hasTraffic = useHasTraffic();
   // The History view draws the requests itself, on its time axis.
-  const hasStrip = hasTraffic && name !== 'history';
+  const hasStrip = hasTraffic && name !== 'history' && !(isReadOnly && size && size.height < LEAST_HEIGHT_WITH_STRIP);
   const layout = useMemo(() => {
     if (!size) return undefined;
     const zoom = leastZoom(minText);

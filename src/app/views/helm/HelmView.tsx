@@ -46,7 +46,9 @@ export function HelmView({ room }: ViewProps) {
   // A selection ends with the next revision or lesson step.
   const scope = `${latest} ${snapshot.stepFromUs} ${snapshot.sinceUs}`;
   const [selection, setSelection] = useState<{ readonly scope: string; readonly number: number }>();
-  const revision = selection?.scope === scope ? selection.number : undefined;
+  // A lesson's question is about the latest revision.
+  const isAsking = useStore(useAppStore().highlight, (state) => state.isAsking);
+  const revision = selection?.scope === scope && !isAsking ? selection.number : undefined;
   const figure = useMemo(
     () => helmFigure(snapshot, { chart, revision, select: (number) => setSelection({ scope, number }) }),
     [snapshot, chart, revision, scope],

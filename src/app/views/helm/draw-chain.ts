@@ -19,6 +19,8 @@ interface Row {
   readonly pieces: readonly Piece[];
   readonly note?: string;
   readonly isStruck?: boolean;
+  /** Its note is never left out. */
+  readonly isWarning?: boolean;
   /** The template line that this value goes to. */
   readonly feeds?: TracedLine | undefined;
 }
@@ -46,6 +48,8 @@ function cardsOf(facts: HelmFacts, values: readonly TracedValue[], lines: readon
     return { pieces: [{ text: `${one.path}: ${one.byDefault}` }], note: t('overridden') };
   });
   const given = values.flatMap((one) => {
+    if (one.given !== undefined && one.isUnused)
+      return { pieces: [{ text: `${one.path}: ${one.given}` }], note: t('unused'), isWarning: true };
     if (one.given !== undefined) return used(one, one.given, 'values');
     return one.dropped === undefined ? [] : struck(`${one.path}: ${one.dropped}`, t('notGiven'));
   });
@@ -58,6 +62,7 @@ function cardsOf(facts: HelmFacts, values: readonly TracedValue[], lines: readon
     const [shown, total] = [rows.filter(({ isStruck }) => !isStruck).length, facts.totals[name]];
     return card(name, shown < total ? t('some', { shown, total }) : usual, rows, total > 0 ? '…' : t('none'));
   };
+  const { number } = facts.selected;
   const files = [...new Set(lines.map(({ file }) => file.replace('templates/', '')))];
   const templates = lines.map(({ template }) => ({ pieces: template }));
   const output = lines.map(({ rendered }) => (rendered ? { pieces: rendered } : { pieces: [], note: t('untraced') }));
@@ -67,7 +72,9 @@ function cardsOf(facts: HelmFacts, values: readonly TracedValue[], lines: readon
     template: card('template', files.join(', '), templates, t('noLine')),
     manifest: facts.install
       ? card('manifest', '', [], t('notRendered'))
-      : card('manifest', t('revision', { number: facts.selected.number }), output, t('untraced')),
+      : facts.selected === facts.history.at(-1)
+        ? card('manifest', t('revision', { number }), output, t('untraced'))
+        : { ...card('manifest', '', output, t('untraced')), title: t('earlierManifest', { number }) },
   };
 }
 
@@ -96,11 +103,16 @@ function placeCards(sheet: Sheet, cards: Cards<Card>, { isWide, header, row, gap
   };
 }
 
-function drawRow(sheet: Sheet, { pieces, note, isStruck = false }: Row, at: Point, maxWidth: number): void {
+function drawRow(
+  sheet: Sheet,
+  { pieces, note, isStruck = false, isWarning = isStruck }: Row,
+  at: Point,
+  maxWidth: number,
+): void {
   if (note === undefined) return drawPieces(sheet, pieces, at, maxWidth);
-  const font = isStruck ? ({ size: 12, bold: true, paint: 'wait' } as const) : NOTE;
+  const font = isWarning ? ({ size: 12, bold: true, paint: 'wait' } as const) : NOTE;
   const beside = maxWidth - sheet.widthOf(note, font) - 6;
-  const hasNote = isStruck || pieces.length === 0 || piecesWidth(sheet, pieces) <= beside;
+  const hasNote = isWarning || pieces.length === 0 || piecesWidth(sheet, pieces) <= beside;
   const look = { ...CODE, ...NOTE, struck: isStruck };
   const { width } = sheet.text(joined(pieces), { ...look, ...at, maxWidth: hasNote ? beside : maxWidth });
   if (hasNote) sheet.text(note, { ...font, x: at.x + (width && width + 6), y: at.y, maxWidth });

@@ -24,7 +24,7 @@ function drawReleasePod(sheet: Sheet, { world, removed }: HelmFacts, pod: Object
     const label = isGone ? t('removed') : tone === 'ok' || status === 'Running' ? name : status;
     const hasLabel = box.height >= TWO_LINES && place.maxWidth >= Math.min(56, sheet.widthOf(label, NOTE));
     if (hasLabel) sheet.text(label, { ...place, y: middle - 16, size: 12, bold: !isGone });
-    const tag = sheet.widthOf(image, CODE) <= place.maxWidth ? image : image.replace(/^.*:/, '');
+    const tag = sheet.widthOf(image, CODE) <= place.maxWidth ? image : image.replace(/^.*?:/, '');
     sheet.text(tag, { ...CODE, ...place, y: hasLabel ? middle : middle - 8, struck: isGone && !hasLabel });
   };
   drawPod(sheet, world, pod, box, { draw, note: image, ...(isGone && { state: 'gone' }) });

@@ -104,3 +104,8 @@ export function tracesOf(revision: Revision): Traces {
 /** The line that best shows what a value does. */
 export const lineUsing = (revision: Revision, path: string): Use | undefined =>
   tracesOf(revision).uses.find(({ paths }) => paths.some((read) => covers(read, path)));
+
+/** Whether no template can read a value, as after a typo. A nested value may be meant for a subchart, so it never counts. */
+export const isUnused = ({ templates }: Revision, path: string): boolean =>
+  !path.includes('.') &&
+  !templates.some(({ text }) => new RegExp(`\\b${escaped(path)}\\b|\\.Values(?!\\.)`).test(text));

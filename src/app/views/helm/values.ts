@@ -1,7 +1,7 @@
 // Chooses the values that the view follows, and turns them into text that is safe to draw.
 import { oneLine } from '../drawing/records.ts';
 import { chartDefaults, isSame, valueIn, type Revision } from './releases.ts';
-import { covers, lineUsing, pathsIn, tracesOf, type Use } from './trace.ts';
+import { covers, isUnused, lineUsing, pathsIn, tracesOf, type Use } from './trace.ts';
 
 export type Source = 'defaults' | 'values';
 
@@ -23,6 +23,7 @@ export interface TracedValue {
   readonly given: string | undefined;
   /** What the previous revision was given, if this one wasn't given anything. */
   readonly dropped: string | undefined;
+  readonly isUnused: boolean;
   /** Values on the same line share this object. */
   readonly line: TracedLine | undefined;
 }
@@ -101,10 +102,12 @@ export function chainOf(revision: Revision, history: readonly Revision[]): Chain
     const [byDefault, given, before] = [defaults, revision.given, previous?.given].map((all) =>
       textOf(all?.get(path), hidden.has(path)),
     );
-    return { path, byDefault, given, dropped: given === undefined ? before : undefined, line: use && lines.get(use) };
+    const dropped = given === undefined && !isUnused(revision, path) ? before : undefined;
+    return { path, byDefault, given, dropped, isUnused: isUnused(revision, path), line: use && lines.get(use) };
   });
   const summaryOf = (one: Revision) =>
     rankedPaths(one, history)
+      .filter((path) => !isUnused(one, path))
       .slice(0, SUMMARY_VALUES)
       .sort()
       .map((path) => ({

@@ -15,7 +15,7 @@ import type { Lane, QueueFacts } from './facts.ts';
 import { cpuText, queueText, verdictOf } from './words.ts';
 
 /** The waiting times that a track can have room for. It has few, so that its scale rarely changes. */
-const SPANS_US = [2.4, 6, 12].map((seconds) => seconds * SECOND_US);
+const SPANS_US = [3, 6, 12].map((seconds) => seconds * SECOND_US);
 const [HEAD, FOOT, GAP] = [22, 18, 6];
 
 /** The widths of the first and last columns, and the least and the largest height of a row. */

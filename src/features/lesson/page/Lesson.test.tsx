@@ -60,7 +60,7 @@ solution: kubectl scale deploy web --replicas=3`,
   );
   screen.getByRole('slider', { name: 'Replicas' }).focus();
   await userEvent.keyboard('{ArrowRight}');
-  await shows('There are 3 podsNot quite. You predicted: NoCorrect answer: Three. It scales.<b>bold</b> Docs');
+  await shows('There are 3 podsNot quite. You predicted: NoIt scales. Correct answer: Three.<b>bold</b> Docs');
   expect(screen.getByRole('link', { name: 'Docs' })).toHaveAttribute('rel', 'noopener noreferrer');
   expect(progress().getState().finished).toMatchObject({ 'own:web': { right: 0, of: 0 } });
 });

@@ -53,7 +53,7 @@ const DISTANT = 3;
 function pendingPrediction(player: Player, index: number, language: Language): Block[] {
   const { steps } = player.lesson;
   const revealed = steps[index - 1]?.predict ? steps.findIndex(({ reveal }) => reveal === steps[index - 1]!.id) : -1;
-  if (revealed - index < DISTANT || !chosenAt(player, index - 1, language)) return [];
+  if (revealed - (index - 1) < DISTANT || !chosenAt(player, index - 1, language)) return [];
   return [{ kind: 'note', text: translate('lesson', language)('predictedLater', { step: revealed + 1 }) }];
 }
 
@@ -73,7 +73,8 @@ function revelation(player: Player, index: number, language: Language): Block[] 
     { kind: 'verdict', correct, text: correct ? t('predictedRight') : t('predictedWrong', { choice }) },
     !correct && {
       kind: 'note',
-      text: [{ text: `${t('predictedAnswer', { answer })} `, bold: true }, ...(why ?? [])],
+      // `why` is about the learner's choice, and would be misread after the correct one.
+      text: [...(why ? [...why, { text: ' ' }] : []), { text: t('predictedAnswer', { answer }), bold: true }],
     },
   );
 }

@@ -19,6 +19,7 @@ export const dnsView = {
     NXDOMAIN: 'No such name (NXDOMAIN)',
     NOERROR: 'No records',
     unanswered: 'No answer',
+    skipped: 'Skipped after no answer',
     untried: 'Not tried',
   },
   tries: {

@@ -20,6 +20,7 @@ export const dnsView = {
     NXDOMAIN: '없는 이름(NXDOMAIN)',
     NOERROR: '레코드 없음',
     unanswered: '응답 없음',
+    skipped: '응답이 없어 건너뜀',
     untried: '시도 안 함',
   },
   tries: {

@@ -7,6 +7,8 @@ export const helmView = {
   some: '{{shown}} of {{total}}',
   none: 'None',
   overridden: 'overridden',
+  unused: 'unused',
+  earlierManifest: 'Manifest of revision {{number}}',
   notGiven: 'not given',
   noLine: 'No line names these values',
   untraced: 'See helm get manifest',
