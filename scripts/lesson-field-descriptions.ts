@@ -185,6 +185,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   message: 'Finds delivered messages.',
   command: 'Finds terminal commands that match this regular expression.',
   output: 'Finds terminal commands whose output matches this regular expression.',
+  latest: 'Compares `command` only with the latest command whose output matches.',
   inCommand: 'With `output`, false ignores a match that is also in the command, as with `echo`.',
   after: 'True once this much time has passed in the wait or task.',
   since: 'Looks at the history since the step with this ID.',

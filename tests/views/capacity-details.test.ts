@@ -58,3 +58,15 @@ test("a pod that a question offers doesn't turn the memory in use into the sched
   store.highlight.setState({ offered: [] });
   expect(readCapacity(snapshotOf(store)).isInUse).toBe(false);
 });
+
+test('several preemptors are numbered in order, each with its own victim', async () => {
+  await kubectl('delete priorityclass high');
+  await kubectl('create priorityclass higher --value=20 --global-default');
+  for (const name of ['z', 'x']) {
+    await start(name);
+    await wait(2);
+  }
+  const facts = readCapacity({ ...snapshotOf(store), shown: ['priority'] });
+  const texts = textsOf(fitEverywhere(capacityFigure(store.world, facts)));
+  expect(texts.filter((text) => / [xz]$|\?$/.test(text)).sort()).toEqual(['1. z', '2. x', 'by x', 'by z']);
+});

@@ -7,6 +7,7 @@ import { queueTexts } from '../../src/app/views/queue/text/index.ts';
 import { fitEverywhere, itemsOf } from '../harness/drawing.ts';
 import { builtInLesson } from '../harness/lessons.ts';
 import { startCluster } from '../harness/random-cluster.ts';
+import { usersSummary } from '../../src/app/stage/traffic/users-summary.ts';
 
 await queueTexts.load();
 const { topology, commands } = builtInLesson('outage-probes').session;
@@ -29,7 +30,7 @@ async function drawn() {
 }
 
 const said = async () => (await drawn()).sentences.join('\n');
-const probes = async () => itemsOf(await drawn(), 'thing').filter(({ part }) => part === 'queue/probe');
+const probes = async () => itemsOf(await drawn(), 'thing').filter(({ name }) => name === 'Liveness probe');
 const firstLane = () => queueFacts(snapshotOf(store))!.lanes[0]!;
 
 async function isBehindTimeout(): Promise<boolean> {
@@ -57,5 +58,7 @@ test("a TCP probe isn't drawn in the queue", async () => {
   await kubectl(`kubectl patch deployment shop -p '${JSON.stringify({ spec })}'`);
   await wait(55);
   expect(await said()).toMatch(/doesn't join the queue.*\d requests wait .* Answered in/s);
+  const users = usersSummary(store.tallies.between(0, Infinity), store.playback.getState().nowUs, 72);
+  expect(users).toMatchObject({ tone: 'bad', others: 'the others are slow' });
   expect(await probes()).toEqual([]);
 });

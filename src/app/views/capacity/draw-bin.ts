@@ -7,7 +7,7 @@ import { drawResizes, resizingOf } from './draw-resize.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText } from './resources.ts';
 import { scoreRows, type Verdict } from './verdict.ts';
-import { drawBlock, LABELED, type Scene } from './draw-block.ts';
+import { drawBlock, drawPreemptor, LABELED, type Scene } from './draw-block.ts';
 
 const INSET = 4;
 export const LID_HEIGHT = 20;
@@ -210,7 +210,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
     ? ''
     : t('free', { free: amountText(Math.max(0, bin.allocatable - bin.requested), facts.resource) });
   const gap = level - rim - (hasGhost ? facts.subject!.request * scale : 0);
-  if (gap >= 24)
+  if (gap >= 24 && !facts.isChain)
     sheet.text(free, {
       x: x + width / 2,
       y: rim + 4,
@@ -226,6 +226,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
       ? { stroke: 'bad', strokeWidth: 3, isGuide: true }
       : { stroke: 'ink-soft', dashed: true, isGuide: true },
   );
+  drawPreemptor(scene, bin, { ...inside, y: ceiling, height: level - ceiling });
   const isOpen = verdict?.tolerates === true;
   const isOverfull = level < rim || (hasGhost && verdict.isFull);
   if (hasLid)

@@ -8,9 +8,10 @@ import type { Font, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { keyOf } from '../drawing/workloads.ts';
-import { isPreempted, type Block, type Capacity } from './facts.ts';
+import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText, limitOf, requestOf } from './resources.ts';
 import { rulesOf } from './rules.ts';
+import { isPreempted } from './preemptions.ts';
 
 /** What all the bins of a picture share. */
 export interface Scene {
@@ -59,7 +60,12 @@ function drawRequestLevel({ sheet, scale }: Scene, pod: ObjectRecord, { x, y, wi
       ],
       { stroke: 'card', dashed: true, isGuide: true },
     );
-  sheet.text(memoryRequestText(pod), {
+  const limit = limitOf(pod, 'memory');
+  const texts = [
+    memoryRequestText(pod),
+    limit && translate('capacity')('limit', { limit: amountText(limit, 'memory') }),
+  ];
+  sheet.text(texts.filter(Boolean).join(', '), {
     x: x + 7,
     y: isInside ? level + 2 : y + height - 19,
     size: 12,
@@ -81,7 +87,7 @@ export function drawBlock(scene: Scene, block: Block, box: Rect, rim = -Infinity
   const icon = pod === facts.subject?.pod && facts.subject.decision ? MapPin : relation && relationIcons[relation];
   const priority = priorityOf(facts, pod);
   const preemptor = facts.preemptors?.get(keyOf(pod));
-  const by = preemptor && t('preemptedBy', { name: shortPodName(preemptor) });
+  const by = preemptor && t('preemptedBy', { name: shortPodName(preemptor.pod.object.metadata.name!) });
   const use = /^(OOMKilled|CrashLoopBackOff)$/.test(statusOf(pod)) ? 'needed' : 'using';
   const measure = facts.isInUse ? t(use, { used: text(request) }) : t('requests', { request: text(request) });
   const stopped = facts.isInUse && request === 0 ? statusOf(pod) : '';
@@ -136,4 +142,27 @@ export function drawBlock(scene: Scene, block: Block, box: Rect, rim = -Infinity
   const face = height >= LABELED - 2 && width >= 80 ? draw : icon && Math.min(width, height) >= 14 ? mark : undefined;
   const part = isPreempted(pod) ? 'preempted' : undefined;
   drawPod(sheet, world, pod, box, { label, part, note: note.filter(Boolean).join(', '), ...(face && { draw: face }) });
+}
+
+/** Draws the pod that waits for a victim's place, in the space above a node's pods. */
+export function drawPreemptor({ sheet, world, facts }: Scene, { blocks }: Bin, { x, y, width, height }: Rect): void {
+  const [preemptor] = blocks.flatMap(({ pod }) => facts.preemptors?.get(keyOf(pod)) ?? []);
+  if (!preemptor || !facts.isChain || height < LABELED) return;
+  const { pod, number } = preemptor;
+  const box = { x, y, width, height: Math.min(48, height) };
+  const label = `${number}. ${shortPodName(pod.object.metadata.name!)}`;
+  const priority = priorityOf({ ...facts, namesPriorities: true }, pod)!;
+  const draw = (): void => {
+    const line = { x: x + 7, maxWidth: width - 12 };
+    if (box.height >= 34) sheet.text(label, { ...line, y: y + box.height / 2 - 17, bold: true, size: 12 });
+    sheet.text(priority, {
+      ...line,
+      y: y + box.height / 2 - (box.height >= 34 ? 1 : 8),
+      ...priorityFont({ ...box, height }),
+    });
+  };
+  const ends = [y + box.height, y + height].map((end) => ({ x: x + width / 2, y: end }));
+  if (height - box.height >= 10) sheet.line(ends, { stroke: 'bad', strokeWidth: 3, arrow: true });
+  drawPod(sheet, world, pod, box, { note: priority, part: 'waiting', draw });
+  sheet.say(`${label}: ${priority}`);
 }

@@ -20,6 +20,7 @@ import {
   usageOf,
   type Resource,
 } from './resources.ts';
+import { isPreempted, preemptorsOf, type Preemptor } from './preemptions.ts';
 
 /** What the user has set. Both default to what the subject suggests. */
 export interface Choices {
@@ -75,8 +76,9 @@ export interface Capacity {
   /** Blocks that measure the memory in use also mark their requests. */
   readonly namesRequests?: boolean;
   readonly namesPriorities?: boolean;
-  /** The names of the pods that preempted others, by the keys of those. */
-  readonly preemptors?: ReadonlyMap<string, string>;
+  readonly preemptors?: ReadonlyMap<string, Preemptor>;
+  /** Several pods are preempting others. Each is drawn above its victim, in place of the subject's verdicts. */
+  readonly isChain?: boolean;
   readonly namesZones: boolean;
 }
 
@@ -90,9 +92,6 @@ export function termsOf({ object }: ObjectRecord, kind: 'podAffinity' | 'podAnti
   const lists: Term[][] = Object.values(object['spec']?.affinity?.[kind] ?? {});
   return lists.flat().map((term) => term.podAffinityTerm ?? term);
 }
-
-export const isPreempted = (pod: ObjectRecord): boolean =>
-  conditionOf(pod, 'DisruptionTarget')?.reason === 'PreemptionByScheduler';
 
 /** Once the scheduler has chosen its victims, a new calculation could name others, so its real choice is shown. */
 function withRealPreemption(world: World, pod: ObjectRecord, decision: Subject['decision']): Subject['decision'] {
@@ -193,14 +192,6 @@ function sizedByUse(world: World, bin: Bin): Bin {
   return { ...bin, blocks, requested: blocks.reduce((sum, { request }) => sum + request, 0) };
 }
 
-function preemptorsOf({ world, marks }: Snapshot): Map<string, string> {
-  const victims = recordsOf(world, 'pods').filter(isPreempted).map(keyOf);
-  const decisions = victims.flatMap((key) =>
-    marks.about(key).filter(({ method }) => method === 'kube-scheduler.preempted'),
-  );
-  return new Map(decisions.map(({ about, params }) => [about, String(params?.['by']).split('/').at(-1)!]));
-}
-
 export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacity {
   const { world, shown = [] } = snapshot;
   const candidate = candidateOf(snapshot);
@@ -222,6 +213,7 @@ export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacit
     .sort((a, b) => order.compare(a.zone, b.zone) || order.compare(a.name, b.name));
   const waiting = candidatesOf(world).filter((pod) => !nodeNameOf(pod) && pod !== subject?.pod);
   const namesRules = shown.some((name) => /^(affinity|taint|toleration|nodeselector|zone)$/.test(name));
+  const preemptors = preemptorsOf(snapshot);
   // The scheduler's verdicts are about requests.
   const isInUse = shown.includes('memory') && resource === 'memory' && !decision;
   return {
@@ -232,7 +224,8 @@ export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacit
     waiting,
     namesRules,
     namesRequests: isInUse && shown.includes('qos'),
-    preemptors: preemptorsOf(snapshot),
+    preemptors,
+    isChain: !isTrial && [...preemptors.values()].some(({ number }) => number > 1),
     namesPriorities: shown.includes('priority'),
     namesZones: shown.includes('zone'),
   };

@@ -150,7 +150,7 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
   const space = Math.max(detail.space, (room.height - top + 4) / rowCount - fixed - 4);
   const most = Math.max(1, ...bins.map(({ allocatable }) => allocatable));
   // The room above the fullest node is for a lid, and for the part of a pod that doesn't fit.
-  const scale = (space - Math.max(LID_HEIGHT + 4, asked ? space * 0.2 : 0)) / most;
+  const scale = (space - Math.max(LID_HEIGHT + 4, asked || facts.isChain ? space * 0.2 : 0)) / most;
   const scene = { sheet, world, facts, scale, labelOf };
   if (asked && !isNarrow)
     drawQueue(scene, asked, { x: 0, y: top + 3, width: QUEUE_WIDTH - 6, height: ZONE_TITLE + space - 3 }, false);
@@ -182,7 +182,8 @@ function byImportance({ bins, subject }: Capacity): Bin[] {
   return bins.toSorted((a, b) => weightOf(b) - weightOf(a));
 }
 
-export function capacityFigure(world: World, facts: Capacity): Figure {
+export function capacityFigure(world: World, capacity: Capacity): Figure {
+  const facts = capacity.isChain ? { ...capacity, subject: undefined } : capacity;
   const ranked = byImportance(facts);
   const most = ranked.length;
   const level = (detail: Detail, least = most): Level => ({

@@ -6,7 +6,7 @@ import type { Sheet } from '../drawing/sheet.ts';
 import { isAnswered } from './facts.ts';
 
 /** A row this high has its response under the wire. A lower one has it beside the name. */
-export const TALL_ROW = 38;
+const TALL_ROW = 38;
 const PAD = 6;
 
 export const paintOf = ({ code, found }: LookupTry): Paint =>

@@ -36,8 +36,10 @@ function totalOf({ lookup, perSecond }: Asker): { readonly text: string; readonl
   return { text: t(perSecond > 0 ? 'totalRate' : 'total', values), paint: 'ink' };
 }
 
-const whoOf = (world: World, { pods, lookup }: Asker): string =>
-  translate('dnsView')(lookup.isCommand ? 'commandAsks' : 'asks', { name: workloadLabel(world, pods[0]!) });
+const whoOf = (world: World, { pods, lookup, perSecond }: Asker): string =>
+  translate('dnsView')(lookup.isCommand ? 'commandAsks' : perSecond > 0 ? 'asks' : 'asked', {
+    name: workloadLabel(world, pods[0]!),
+  });
 
 function startSheet(room: Room, world: World, asker: Asker): Sheet {
   const sheet = new Sheet(room);
@@ -96,7 +98,7 @@ function drawNarrow(world: World, facts: DnsFacts, room: Room, count: number): D
   const { lookup } = asker;
   const sheet = startSheet(room, world, asker);
   const tries = Math.min(count, lookup.tries.length);
-  const [top, card, right] = [50, 56, room.width - 12];
+  const [top, card, right] = [53, 56, room.width - 12];
   const words = { x: 88, maxWidth: room.width - 88, size: 12 } as const;
   const { text, paint } = totalOf(asker);
   sheet.text(lookup.host, { ...words, y: 0, bold: true, mono: true });

@@ -36,7 +36,8 @@ function drawKubelet(sheet: Sheet, lane: Lane, box: Rect): void {
   const name = translate('queueView')('kubelet', { node });
   const { text, paint } = verdictOf(lane);
   const line = { x: box.x + 8, y: box.y + box.height / 2 - 17, maxWidth: box.width - 12 };
-  sheet.thing({ ...box, name, description: text, target: { kind: 'actor', key: `${node}/kubelet` } }, () => {
+  const part = lane.probe?.last?.passed === false && ({ part: 'queue/probe' } as const);
+  sheet.thing({ ...box, ...part, name, description: text, target: { kind: 'actor', key: `${node}/kubelet` } }, () => {
     sheet.shape('box', box, {
       fill: paint === 'bad' ? 'bad-soft' : 'card',
       stroke: paint === 'bad' ? 'bad' : 'edge-strong',

@@ -58,6 +58,7 @@ const queryFields = {
   command: optional(text(MAX_TEXT)),
   output: optional(text(MAX_TEXT)),
   inCommand: optional(z.boolean()),
+  latest: optional(z.boolean()),
   after: optional(duration),
   since: optional(id),
   for: optional(duration),

@@ -68,6 +68,8 @@ test.each([
   [example.replace('id: answer', 'id: answer\npredict: true'), 'needs a later step with `reveal: answer`'],
   [example.replace(/```\n$/, ''), "this code block isn't closed"],
   [webLesson(['A', 'check: [{cel: "pods.size() >"}]']), 'check[0].cel: is invalid'],
+  [webLesson(['A', 'looksBack: later'], ['B', 'id: later']), 'no suitable step with the ID "later"'],
+  [webLesson(['A', 'id: a'], ['B', 'looksBack: a\ncheck: [{get: pods}]']), "looksBack: can't be combined with `check`"],
   [webLesson(['A', 'check: [{equals: 1}]']), 'check[0]: needs one of: get'],
   [webLesson(['A', 'wait: [{after: 1s, since: later}]'], ['B', 'id: later']), 'no suitable step with the ID "later"'],
   [example + '가'.repeat(MAX_LESSON_BYTES / 3), 'the file is larger than 256 KB'],

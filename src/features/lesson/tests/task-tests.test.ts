@@ -45,6 +45,12 @@ test('a test reads values, runs commands and waits, in the default namespace and
   expect(failureOf(steps)).toBeUndefined();
 });
 
+test('`latest` leaves out earlier commands with the same output', () => {
+  const steps = (word: string) =>
+    `[echo ok one, echo ok two, echo, {expect: {command: ${word}, output: ok, latest: true}}]`;
+  expect([failureOf(steps('one'))?.at, failureOf(steps('two'))]).toEqual([3, undefined]);
+});
+
 test.each([
   ['[kubectl get pod none]', 0, { exitCode: 1, output: expect.stringContaining('not found') }],
   ['[{run: echo a, fails: true}]', 0, { command: 'echo a', exitCode: 0, output: 'a' }],

@@ -6,6 +6,7 @@ export const dnsView = {
   example: 'Start a pod that looks up a name',
   waiting: "The pod dns-test hasn't looked up a name yet.",
   asks: '{{name}} looks up',
+  asked: '{{name}} last looked up',
   commandAsks: 'A command in {{name}} looked up',
   pods_one: '{{count}} pod',
   pods_other: '{{count}} pods',

@@ -7,6 +7,7 @@ export const dnsView = {
   example: '이름을 조회하는 파드 시작',
   waiting: 'dns-test 파드가 아직 이름을 조회하지 않았습니다.',
   asks: '{{name}}에서 조회하는 이름:',
+  asked: '{{name}}에서 마지막으로 조회한 이름:',
   commandAsks: '{{name}}에서 명령으로 조회한 이름:',
   pods_one: '파드 {{count}}개',
   pods_other: '파드 {{count}}개',

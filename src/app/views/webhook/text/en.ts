@@ -44,6 +44,6 @@ export const webhookView = {
   missing_other: '{{count}} pods missing',
   nodes_one: '{{count}} node Ready',
   nodes_other: '{{count}} nodes Ready',
-  createdBy: 'Where the pod comes from',
+  createdBy: 'The pod has to be created by',
   ownedBy: "The webhook's pods come from {{name}}.",
 } as const;

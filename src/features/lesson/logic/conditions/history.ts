@@ -95,7 +95,7 @@ function entriesOf(records: readonly OutputRecord[]): TerminalEntry[] {
 
 /** `command` and `output`. The value is the first group of `output`, or else all that it matched. */
 export function readTerminal(query: Query, context: Context): Reading {
-  const { command, output, inCommand } = query;
+  const { command, output, inCommand, latest } = query;
   const fromUs = sinceUs(query, context);
   const entries = entriesOf(context.view.output(fromUs));
   // Buttons and scripts run kubectl without the terminal, so their output isn't known.
@@ -108,12 +108,14 @@ export function readTerminal(query: Query, context: Context): Reading {
     entry && typeof expression !== 'string' ? expression.exec(entry.output) : undefined;
   const isInCommand = (entry: TerminalEntry): boolean =>
     entry.command.includes(matchIn(entry)?.groups[0]?.trim() ?? '');
-  const found = entries.filter(
-    (entry) =>
-      (command === undefined || matchesText(command, entry.command.replace(/^(\s*)k /gm, '$1kubectl '))) &&
-      (output === undefined || matchesText(output, entry.output)) &&
-      (inCommand === undefined || inCommand === isInCommand(entry)),
-  );
+  const printed = entries.filter((entry) => output === undefined || matchesText(output, entry.output));
+  const found = printed
+    .slice(latest ? -1 : 0)
+    .filter(
+      (entry) =>
+        (command === undefined || matchesText(command, entry.command.replace(/^(\s*)k /gm, '$1kubectl '))) &&
+        (inCommand === undefined || inCommand === isInCommand(entry)),
+    );
   const match = matchIn(picked(found, query));
   return { count: found.length, value: match && (match.groups[1] ?? match.groups[0]) };
 }

@@ -35,7 +35,7 @@ const sources = {
   decision: { fields: [...MARK_FIELDS, 'param'], read: readMarks },
   fault: { fields: MARK_FIELDS, read: readMarks },
   message: { fields: ['since'], read: readMessages },
-  command: { fields: ['output', 'inCommand', 'pick', 'since'], read: readTerminal },
+  command: { fields: ['output', 'inCommand', 'latest', 'pick', 'since'], read: readTerminal },
   output: { fields: ['inCommand', 'pick', 'since'], read: readTerminal },
   after: { fields: ['since'], read: readClock },
 } satisfies Partial<Record<keyof Query, Source>>;

@@ -108,8 +108,8 @@ export function failureBlock(player: Player): Block | undefined {
   if (!failure) return undefined;
   const content = (
     <div>
-      <FailedTest player={player} index={index} failure={failure} />
       {isOutdated && <p className="checklist__outdated">{translate('goal')('outdated')}</p>}
+      <FailedTest player={player} index={index} failure={failure} />
     </div>
   );
   return { kind: 'figure', content };
