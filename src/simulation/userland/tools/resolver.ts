@@ -11,7 +11,7 @@ const ATTEMPTS = 2;
 /** The C library's total timeout. glibc retries once with the unmodified name, while musl fails immediately. */
 const GLIBC_US = 20_000_000;
 const MUSL_US = 5_000_000;
-/** getaddrinfo sends a query for each. Differs: one packet stands for both, so the AAAA queries aren't logged. */
+/** getaddrinfo asks for both. Differs: a lookup's AAAA queries are counted, but not logged. */
 export const ADDRESS_TYPES: readonly string[] = ['A', 'AAAA'];
 
 export const usesMusl = (io: NetworkIo): boolean => /(^|\/)(alpine|curl|netshoot)(:|$|@)/.test(io.spec.image);
