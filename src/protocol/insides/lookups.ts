@@ -19,5 +19,6 @@ export interface LookupsReading {
   readonly uid: string;
   /** No container can have this name. */
   readonly part: '@lookups';
+  /** Empty only for viewers who may not read Secrets, because a name can hold one. */
   readonly lookups: readonly Lookup[];
 }

@@ -8,7 +8,7 @@ import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import { SendForm } from '../network/SendForm.tsx';
 import { dnsFigure } from './draw.ts';
-import { dnsFacts } from './facts.ts';
+import { areWithheld, dnsFacts } from './facts.ts';
 import { keyOf } from '../drawing/workloads.ts';
 
 const EXAMPLE = `apiVersion: v1
@@ -29,6 +29,7 @@ export function DnsView({ room }: ViewProps) {
   const [chosen, choose] = useState<Parameters<typeof dnsFacts>[1]>();
   const facts = useMemo(() => dnsFacts(snapshot, chosen), [snapshot, chosen]);
   const figure = useMemo(() => facts && dnsFigure(world, facts), [world, facts]);
+  if (!facts && areWithheld(world)) return <EmptyView text={t('withheld')} />;
   if (!facts && world.object('pods/default/dns-test')) return <EmptyView text={t('waiting')} />;
   if (!facts || !figure)
     return (

@@ -46,9 +46,16 @@ export const isAnswered = ({ code }: LookupTry): boolean => code !== undefined &
 /** How many of a lookup's queries got a response. */
 export const queriesOf = ({ tries, types }: Lookup): number => tries.filter(isAnswered).length * types.length;
 
+const readingOf = (world: World, pod: ObjectRecord): LookupsReading | undefined =>
+  world.get('readings', `${keyOf(pod)}/@lookups`) as LookupsReading | undefined;
+
+/** Whether the server keeps the lookups from this viewer. */
+export const areWithheld = (world: World): boolean =>
+  objectsOf(world, 'pods').some((pod) => readingOf(world, pod)?.lookups.length === 0);
+
 function lookupsIn({ world, atUs }: Snapshot): Asker[] {
   return objectsOf(world, 'pods').flatMap((pod) => {
-    const reading = world.get('readings', `${keyOf(pod)}/@lookups`) as LookupsReading | undefined;
+    const reading = readingOf(world, pod);
     return (reading?.lookups ?? []).map((lookup) => {
       const isCurrent = atUs - lookup.atUs < STALE_US && !pod.object.metadata.deletionTimestamp;
       const id = [workloadOf(world, pod), lookup.host, lookup.ndots, lookup.isCommand].join(' ');

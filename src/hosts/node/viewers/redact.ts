@@ -3,10 +3,10 @@ import type {
   ActorRecord,
   Answer,
   Bookmark,
-  ContainerReading,
   ObjectRecord,
   OutputRecord,
   Question,
+  Reading,
   SpanRecord,
   WireChange,
 } from '../../../protocol/index.ts';
@@ -147,6 +147,14 @@ function redactActor(record: ActorRecord): ActorRecord {
   return storage ? { ...record, inspection: { ...storage, list: storage.list.map(without) } } : record;
 }
 
+/** Drops a container's last log line, and the names that a pod has looked up. */
+function redactReading(reading: Reading): Reading {
+  if (reading.type === 'lookups') return { ...reading, lookups: [] };
+  if (reading.type !== 'container') return reading;
+  const { lastLogLine: _, ...rest } = reading;
+  return rest;
+}
+
 function redactChange(change: WireChange): WireChange {
   if (change.table === 'actors' && change.after) return { ...change, after: redactActor(change.after as ActorRecord) };
   if (change.table === 'actions' && change.after) {
@@ -154,10 +162,7 @@ function redactChange(change: WireChange): WireChange {
     const steps = action.steps.map((step) => ({ ...step, messages: step.messages.map(redactSpan) }));
     return { ...change, after: { ...action, steps } };
   }
-  if (change.table === 'readings' && change.after) {
-    const { lastLogLine: _, ...after } = change.after as ContainerReading;
-    return { ...change, after };
-  }
+  if (change.table === 'readings' && change.after) return { ...change, after: redactReading(change.after as Reading) };
   if (change.table !== 'objects' || change.after === null) return change;
   if (change.key.startsWith('pods/')) return withoutTerminationMessages(change);
   if (!change.key.startsWith('secrets/')) return change;

@@ -3,6 +3,7 @@ export const dnsView = {
   option: '{{name}}: {{host}}',
   commandOption: 'Command in {{name}}: {{host}}',
   empty: 'None of the current pods has looked up a name. Run curl or nslookup in one, or start an example.',
+  withheld: "Lookups are hidden, because this session contains Secrets and you don't have the server's token.",
   example: 'Start a pod that looks up a name',
   waiting: "The pod dns-test hasn't looked up a name yet.",
   asks: '{{name}} looks up',

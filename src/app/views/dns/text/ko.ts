@@ -4,6 +4,7 @@ export const dnsView = {
   commandOption: '{{name}}에서 실행한 명령: {{host}}',
   empty:
     '지금 있는 파드 중에는 이름을 조회한 파드가 없습니다. 파드에서 curl이나 nslookup을 실행하거나 예제를 시작하세요.',
+  withheld: '이 세션에는 시크릿이 있어서, 서버의 토큰이 없으면 조회 내용을 볼 수 없습니다.',
   example: '이름을 조회하는 파드 시작',
   waiting: 'dns-test 파드가 아직 이름을 조회하지 않았습니다.',
   asks: '{{name}}에서 조회하는 이름:',
