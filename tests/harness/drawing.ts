@@ -67,8 +67,10 @@ export function defectsOf(drawing: Drawing, room?: Room): string[] {
       if (!contains(item, text)) defects.push(`${labelOf(text)} sticks out of ${item.name}.`);
   }
   for (const text of texts) if (sizeOf(text) < 12) defects.push(`${labelOf(text)} is under 12 px.`);
+  // A Helm template has braces of its own.
+  const placeholder = itemsOf(drawing, 'thing').some(({ part }) => part === 'helm/template') ? /\{\{\w/ : /\{\{/;
   for (const text of [...textsOf(drawing), ...drawing.sentences])
-    if (/undefined|NaN|\{\{\w|\[object/.test(text)) defects.push(`"${text}" has a missing value.`);
+    if (placeholder.test(text) || /undefined|NaN|\[object/.test(text)) defects.push(`"${text}" has a missing value.`);
   for (const [a, b] of [...pairs<Item & Rect>(texts), ...pairs<Item & Rect>(pods)])
     if (overlap(a, b)) defects.push(`${labelOf(a)} overlaps ${labelOf(b)}.`);
   const ordered = flatten(drawing.items);
