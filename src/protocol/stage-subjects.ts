@@ -52,7 +52,7 @@ export type StagePart =
   | 'schedule'
   | 'preempted'
   | 'waiting'
-  | `${'stage' | 'step' | 'value' | 'platform' | 'helm' | 'dns' | 'webhook' | 'queue'}/${string}`;
+  | `${'stage' | 'step' | 'value' | 'platform' | 'helm' | 'dns' | 'webhook' | 'queue' | 'network' | 'config' | 'storage' | 'app' | 'versions' | 'machine' | 'history' | 'container' | 'member' | 'probe' | 'operator'}/${string}`;
 
 const FILE = /^file\/\w[\w./-]*$/;
 const USER = /^user\/[^\s/]+$/;

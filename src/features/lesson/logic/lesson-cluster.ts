@@ -70,6 +70,12 @@ export class LessonCluster extends HeadlessCluster implements ClusterView {
     return call;
   }
 
+  override finish(call: Call, limitUs: number): Call['result'] {
+    const result = super.finish(call, limitUs);
+    this.observe();
+    return result;
+  }
+
   override advance(us: number): void {
     super.advance(us);
     this.observe();

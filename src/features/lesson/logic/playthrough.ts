@@ -25,6 +25,8 @@ export interface Visit {
   readonly remark?: number | undefined;
   /** The learner gave a command during this step. */
   readonly acted?: boolean | undefined;
+  /** How many hints the learner has opened. One more than the step has is its solution. */
+  readonly hints?: number | undefined;
   /** A permanent `keep` condition that was broken during this step. */
   readonly broken?: Failure | undefined;
   /** When the step was passed: its task was complete (with tests, in the copies), or the learner first went on. */
@@ -207,6 +209,13 @@ export class Playthrough {
   /** Records that the learner gave a command. */
   noteAction(): void {
     this.change({ acted: true });
+  }
+
+  /** Returns how many are open. They stay open after a rewind. */
+  openHint(): number {
+    const hints = (this.visits.at(-1)!.hints ?? 0) + 1;
+    this.change({ hints });
+    return hints;
   }
 
   /** The step to rewind to when the lesson is stuck: the latest one in which the learner changed something. */

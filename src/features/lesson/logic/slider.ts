@@ -16,9 +16,15 @@ export function sliderValue({ object, namespace, field, unit }: Slider, view: Cl
   return milliValue(found) / milliValue(`1${unit}`);
 }
 
+const flagOf = (namespace: string | undefined): string => (namespace === undefined ? '' : ` -n ${namespace}`);
+
+/** The command that starts a rollout, if the slider's field has no effect without one. */
+export const rolloutCommand = ({ object, namespace, field }: Slider): string | undefined =>
+  /rollingUpdate\.max/.test(field) ? `kubectl rollout restart ${object}${flagOf(namespace)}` : undefined;
+
 /** The kubectl command that sets a slider's field. */
 export function sliderCommand({ object, namespace, field, unit }: Slider, value: number): string {
-  const where = namespace === undefined ? '' : ` -n ${namespace}`;
+  const where = flagOf(namespace);
   const steps = stepsOf(field);
   if (steps.join('.') === 'spec.replicas') return `kubectl scale ${object}${where} --replicas=${value}`;
   const patch = [{ op: 'add', path: `/${steps.join('/')}`, value: unit === undefined ? value : `${value}${unit}` }];

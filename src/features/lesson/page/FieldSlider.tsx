@@ -1,10 +1,12 @@
 import { useStore } from 'zustand';
 import type { Slider as SliderField } from '../logic/schema.ts';
-import { sliderCommand, sliderValue } from '../logic/slider.ts';
+import { rolloutCommand, sliderCommand, sliderValue } from '../logic/slider.ts';
 import { useSliderGesture } from '../../../app/registry/components/use-slider-gesture.ts';
 import { store } from '../../../app/state/index.ts';
 import { Slider } from '../../../app/ui/Slider.tsx';
 import { viewOf } from './cluster-view.ts';
+import { Button } from '../../../app/ui/index.ts';
+import { useTexts } from '../../../app/i18n/index.ts';
 
 interface FieldSliderProps {
   readonly slider: SliderField;
@@ -17,6 +19,7 @@ interface FieldSliderProps {
 
 /** A slider that shows a field of an object, and changes it with kubectl as it moves. */
 export function FieldSlider({ slider, label, effectUs, focus }: FieldSliderProps) {
+  const { t } = useTexts('lesson');
   const actual = useStore(store().playback, () => sliderValue(slider, viewOf(store())));
   const { dragged, move, hold } = useSliderGesture({
     effectUs,
@@ -26,6 +29,7 @@ export function FieldSlider({ slider, label, effectUs, focus }: FieldSliderProps
     },
   });
   const { min, max, step, unit = '' } = slider;
+  const rollout = rolloutCommand(slider);
   const value = dragged ?? actual ?? min;
   return (
     <div className="guide__slider">
@@ -39,6 +43,11 @@ export function FieldSlider({ slider, label, effectUs, focus }: FieldSliderProps
         onChange={move}
         onHold={hold}
       />
+      {rollout && (
+        <Button title={rollout} onClick={() => void store().actAndNotify({ type: 'kubectl', line: rollout }, rollout)}>
+          {t('rollOut')}
+        </Button>
+      )}
     </div>
   );
 }

@@ -2,17 +2,15 @@ import { actionOf } from '../logic/actions.ts';
 import { keyOf } from '../logic/conditions/objects.ts';
 import { isScored, isTask, type Step, type TextBlock } from '../logic/lesson.ts';
 import { effectUsIn } from '../logic/pacing.ts';
-import type { Action as LessonAction } from '../logic/schema.ts';
 import { fill, fillAll } from '../logic/values.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import { actionLabel } from '../../../app/registry/faults/index.ts';
 import { Slot } from '../../../app/registry/feature/Slot.tsx';
 import { canComparePlatforms, navigate, pageState, store } from '../../../app/state/index.ts';
 import { compact, type Action, type Block, type Question } from '../../../app/guide/document/model.ts';
 import { brokenClusterAction } from './broken-cluster.ts';
 import { diagnosisOf, textAt } from './document.ts';
 import { FieldSlider } from './FieldSlider.tsx';
-import { performVisibly } from './perform.ts';
+import { actionBlock } from './action-block.ts';
 import type { Player } from './player.ts';
 import { questionOf, withTargets } from './question.ts';
 import { recordAnswer } from './review/missed.ts';
@@ -51,19 +49,6 @@ export function buttonBlock(player: Player, block: TextBlock, language: Language
     text,
     action: { label: translate('lesson', language)('edit'), focus, run: () => editManifest(text) },
   };
-}
-
-function actionBlock(action: LessonAction, language: Language, focus: boolean): Block {
-  const t = translate('lesson', language);
-  const run = (): void => performVisibly(store(), action, true);
-  if (typeof action === 'string') return { kind: 'command', line: action.trimEnd(), run, focus };
-  if ('apply' in action) return { kind: 'yaml', text: action.apply, action: { label: t('apply'), run, focus } };
-  if ('sleep' in action) return { kind: 'note', text: t('sleep', { duration: action.sleep }) };
-  const label =
-    'traffic' in action
-      ? t('traffic', { name: action.traffic.replace(/^default\//, ''), rate: action.requestsPerSecond })
-      : actionLabel({ fault: action.fault, target: [action.target].flat().join(', ') });
-  return { kind: 'actions', actions: [{ label, primary: true, focus, run }] };
 }
 
 export function stepControls(player: Player, step: Step, language: Language): Block[] {
@@ -157,7 +142,11 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
     feedback && feedback.kind !== 'settling' && !step.countdown && player.visits.some(({ acted }) => acted);
   const help = { label: t(hasHint ? 'hint' : 'solution'), focus: !step.speed, run: () => player.hint() };
   const hint = hasHint || (!isInText && !showsSolution) ? help : undefined;
-  const editor = step.manifest && checklists.current()?.manifestBlock(player, hint);
+  const editor = step.manifest && checklists.current()?.manifestBlock(player, hint, showsSolution);
+  const failure = !isRefused && checklists.current()?.failureBlock(player);
+  // It's the cause of whatever else is wrong.
+  const selector =
+    (feedback ? feedback.kind === 'unmet' : failure) && checklists.current()?.selectorBlock(player, language);
   const actions = compact<Action>(
     types &&
       !(step.slider ?? step.speed) &&
@@ -169,10 +158,11 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
   return compact<Block>(
     editor,
     { kind: 'figure', content: <Slot name="lessonTask" sinceUs={player.visits.at(-1)!.us} /> },
-    !isRefused && checklists.current()?.failureBlock(player),
     ...text.step.hints.slice(0, hints).map((one) => ({ kind: 'hint' as const, text: text.inline(one) })),
-    ...(showsSolution ? player.solution.map((action, index) => actionBlock(action, language, index === 0)) : []),
-    feedbackBlock(player, language),
+    ...(showsSolution && !editor
+      ? player.solution.map((action, index) => actionBlock(action, language, index === 0))
+      : []),
+    ...(selector ? [selector] : [failure, feedbackBlock(player, language)]),
     actions.length > 0 && { kind: 'actions', actions },
   );
 }

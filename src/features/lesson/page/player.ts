@@ -153,6 +153,10 @@ export class Player {
     return this.state.getState().at === this.lesson.steps.length - 1;
   }
 
+  get untouchedUs(): number {
+    return this.playthrough.untouchedUs(this.playthrough.index);
+  }
+
   get rewindTarget(): number {
     return this.playthrough.rewindTarget;
   }
@@ -204,7 +208,7 @@ export class Player {
   }
 
   hint(): void {
-    this.state.setState(({ hints }) => ({ hints: hints + 1 }));
+    this.state.setState({ hints: this.playthrough.openHint() });
   }
 
   /** Says what is missing from the task. */
@@ -286,7 +290,8 @@ export class Player {
   /** Shows the latest step. */
   private enter(answers: PlayerState['answers'], hasLeft = false): void {
     [this.hasLeft, this.action, this.asksForCheck] = [hasLeft, undefined, false];
-    this.state.setState({ ...stepStart, ...taskStart, at: this.playthrough.index, answers });
+    const { hints = 0 } = this.visits.at(-1)!;
+    this.state.setState({ ...stepStart, ...taskStart, at: this.playthrough.index, answers, hints });
     this.tests?.reset(this.playthrough);
     this.loadTests();
     // The previous step's command would cover what this step is about.

@@ -18,9 +18,9 @@ export function stepStartUs(steps: readonly Step[], visits: readonly Visit[], at
 export const setupEndUs = (steps: readonly Step[], visits: readonly Visit[], at: number): number | undefined =>
   visits.findLast((_, index) => index <= at && (index === 0 || steps[index]!.setup.length > 0))?.us;
 
-/** Since when users have had answers again, if the latest setup repaired the cluster and waited for that. */
+/** Since when users have had answers, if the latest setup, or else the first step, waited for that. */
 export function recoveryUs(steps: readonly Step[], visits: readonly Visit[], at: number): number | undefined {
-  const index = steps.findLastIndex(({ setup }, position) => position <= at && setup.length > 0);
+  const index = steps.findLastIndex(({ setup }, position) => position <= at && (position === 0 || setup.length > 0));
   const span = steps[index]?.wait.find(({ answered }) => answered === '100%')?.for;
   return span && visits[index] ? visits[index].us - durationUs(span) : undefined;
 }
@@ -31,7 +31,7 @@ export function chartStartUs(steps: readonly Step[], visits: readonly Visit[], a
   if (!step || !isTask(step)) return undefined;
   // A permanent condition judges what happens from this step on.
   if (step.keep.some(({ permanent }) => permanent)) return visits[at]?.us;
-  return step.reveal && step.setup.length > 0 ? stepStartUs(steps, visits, at) : undefined;
+  return (step.reveal || step.slow?.length) && step.setup.length > 0 ? stepStartUs(steps, visits, at) : undefined;
 }
 
 /** When the events began that a step explains. Undefined if it replays a message, or only asks for something new. */

@@ -11,6 +11,9 @@ import {
   isPending,
   objectsText,
 } from '../logic/manifest/draft.ts';
+import { manifestSolution } from '../logic/manifest/solution.ts';
+import { wrongSelector } from '../logic/wrong-selector.ts';
+import { solutionLines } from '../page/goal/solution-lines.ts';
 import { readLesson } from '../logic/read.ts';
 import { foldedRanges } from '../page/goal/folded-lines.ts';
 
@@ -34,6 +37,7 @@ function editorOf(
   const cluster = new LessonCluster(valid('').session);
   const { tables } = cluster;
   const editor = {
+    cluster,
     tables,
     draft: freshDraft(''),
     type(line: string) {
@@ -167,4 +171,42 @@ test('with `force`, an immutable field can be corrected', () => {
   editor.edit('PreemptLowerPriority', 'Never');
   editor.apply();
   expect(editor.tables.objects.get('priorityclasses/a')!.object['preemptionPolicy']).toBe('Never');
+});
+
+test('a solution becomes YAML, apart from the commands that are not about the manifest', () => {
+  const { original, text, first, last } = manifestSolution({
+    session: editorOf().cluster.session,
+    manifest: { objects: ['deployment/web'] },
+    actions: ['kubectl get pods', 'kubectl scale deployment web --replicas=2', 'kubectl cordon node-1'],
+  })!;
+  expect([first, last]).toEqual([['kubectl get pods'], ['kubectl cordon node-1']]);
+  expect(solutionLines(original, text).map((line) => line.sign + line.text)).toEqual([
+    ' kind: Deployment',
+    ' spec:',
+    '-  replicas: 1',
+    '+  replicas: 2',
+  ]);
+});
+
+const patch = (spec: string) => `kubectl patch deployment web -p 'spec: {template: {spec: {${spec}}}}'`;
+const spread =
+  'maxSkew: 1, topologyKey: a, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: api}}';
+
+test.each([
+  ['kubectl expose deployment web --port=80', undefined],
+  ['kubectl expose deployment web --port=80 --selector=app=shop', 'otherPods selector app=shop `app=web`'],
+  ['kubectl create pdb budget --selector=name=web --min-available=1', 'noPod selector name=web `app=web`'],
+  [patch(`topologySpreadConstraints: [{${spread}}]`), 'otherPods labelSelector app=api `app=web`'],
+  [
+    patch('nodeSelector: {kubernetes.io/os: Linux}'),
+    'noNode nodeSelector kubernetes.io/os=Linux `kubernetes.io/os=linux`',
+  ],
+])('the wrong selector after %s is %s', (line, expected) => {
+  const { tables, type } = editorOf();
+  type(line);
+  const wrong = wrongSelector(
+    tables,
+    [...tables.objects.keys()].filter((key) => key.includes('/default/')),
+  );
+  expect(wrong && `${wrong.reason} ${wrong.field} ${wrong.selector} ${wrong.labels}`).toBe(expected);
 });

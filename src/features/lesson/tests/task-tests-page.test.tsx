@@ -123,3 +123,30 @@ test('a wait shows its sentence instead of its commands', async () => {
   expect(lesson()).toHaveTextContent('Time passes.');
   expect(lesson()).not.toHaveTextContent('sleep');
 });
+
+test('hints outlast a rewind, and the solution is YAML that goes into the editor', async () => {
+  const fields = `setup: kubectl create cm color --from-literal=sky=red
+wait: [{get: cm/color}]
+manifest: {objects: [cm/color]}
+hints: [Look up.]
+solution:
+- kubectl patch cm color -p '{"data":{"sky":"blue"}}'
+check:`;
+  const app = await openApp({ hash: `#md=${packText(source.replace('check:', fields))}` });
+  await lessonShows('sky: red');
+  await pressInLesson('Hint');
+  await app.command({ type: 'kubectl', line: 'label cm color a=b' });
+  await lessonShows('a: b');
+  await pressInLesson('Rewind');
+  await waitFor(() => expect(lesson()).not.toHaveTextContent('a: b'));
+  expect(lesson()).toHaveTextContent('Look up.');
+  await pressInLesson('Show the solution');
+  const use = await screen.findByRole('button', { name: 'Put it in the editor' });
+  expect(screen.getByRole('dialog', { name: 'Solution' })).toHaveTextContent(
+    'kind: ConfigMap data:- sky: red+ sky: blue',
+  );
+  expect(lesson()).not.toHaveTextContent('kubectl patch');
+  await app.user.click(use);
+  await pressInLesson('Apply');
+  await says('Solved');
+});

@@ -55,6 +55,10 @@ export const freshDraft = (source: string): Draft => ({ base: source, text: sour
 
 export const isReadable = (text: string): boolean => documentsIn(text) !== undefined;
 
+/** A file's text, without its final newline. It's empty if the file doesn't exist. */
+export const fileText = (files: readonly { readonly path: string; readonly text: string }[], path: string): string =>
+  (files.find((file) => file.path === path)?.text ?? '').replace(/\n$/, '');
+
 /** The goal's objects as they are in the cluster, followed by those of `known` that exist. */
 export function objectsText({ objects = [], text = '', fields }: GoalManifest, tables: Tables, known = ''): string {
   const earlier = documentsIn(known) ?? [];

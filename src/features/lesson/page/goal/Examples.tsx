@@ -1,13 +1,12 @@
-import { Popover } from 'radix-ui';
 import { Fragment, type RefObject } from 'react';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { copyText, Icon, IconButton } from '../../../../app/ui/index.ts';
 import { textAt } from '../document.ts';
 import type { Player } from '../player.ts';
+import { BesideEditor } from './BesideEditor.tsx';
 
 interface ExamplesProps {
   readonly player: Player;
-  /** They open beside this element, and stay open while the learner types in it. */
   readonly beside: RefObject<HTMLElement | null>;
 }
 
@@ -30,31 +29,18 @@ export function Examples({ player, beside }: ExamplesProps) {
     .sort((one, other) => Number(isYaml(other.code)) - Number(isYaml(one.code)));
   if (examples.length === 0) return null;
   return (
-    <Popover.Root>
-      <Popover.Anchor virtualRef={beside as RefObject<HTMLElement>} />
-      <Popover.Trigger className="link">{t('manifest.examples')}</Popover.Trigger>
-      <Popover.Portal container={document.querySelector('main')}>
-        <Popover.Content
-          className="goal-examples"
-          side={document.querySelector('.shell--stacked') ? 'top' : 'right'}
-          sideOffset={24}
-          collisionPadding={8}
-          aria-label={t('manifest.examples')}
-          onInteractOutside={(event) => beside.current?.contains(event.target as Node) && event.preventDefault()}
-        >
-          {examples.map(({ title, code }, at) => (
-            <Fragment key={at}>
-              <p>
-                {title}
-                <IconButton label={t('manifest.copy')} onClick={() => void copyText(code)}>
-                  <Icon name="copy" size={14} />
-                </IconButton>
-              </p>
-              <pre>{code}</pre>
-            </Fragment>
-          ))}
-        </Popover.Content>
-      </Popover.Portal>
-    </Popover.Root>
+    <BesideEditor label={t('manifest.examples')} editor={beside}>
+      {examples.map(({ title, code }, at) => (
+        <Fragment key={at}>
+          <p>
+            {title}
+            <IconButton label={t('manifest.copy')} onClick={() => void copyText(code)}>
+              <Icon name="copy" size={14} />
+            </IconButton>
+          </p>
+          <pre>{code}</pre>
+        </Fragment>
+      ))}
+    </BesideEditor>
   );
 }

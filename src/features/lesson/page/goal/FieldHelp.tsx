@@ -32,7 +32,9 @@ export function FieldHelp({ place }: { readonly place: FieldPlace | undefined })
   return (
     <p className="goal-manifest__help" title={help}>
       {help === '' ? (
-        t('manifest.help')
+        <>
+          {t('manifest.help')} <span className="goal-manifest__keys">{t('manifest.keys')}</span>
+        </>
       ) : (
         <>
           <code>{name}</code>: {help}

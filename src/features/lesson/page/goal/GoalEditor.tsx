@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, ViewPlugin } from '@codemirror/view';
-import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { Action } from '../../../../app/guide/document/model.ts';
 import { translate, useTexts } from '../../../../app/i18n/index.ts';
 import { foldRanges } from '../../../../app/panels/folds.ts';
@@ -20,6 +20,8 @@ import { foldedRanges } from './folded-lines.ts';
 import { indentation } from './indentation.ts';
 import { lineNote } from './line-note.ts';
 import { Refusal } from './Refusal.tsx';
+import { SolutionCommands, SolutionLink } from './Solution.tsx';
+import { useSolution } from './useSolution.ts';
 import { useFeedback } from './useFeedback.ts';
 import { useGoalDraft } from './useGoalDraft.ts';
 
@@ -27,6 +29,7 @@ interface GoalEditorProps {
   readonly player: Player;
   readonly manifest: GoalManifest;
   readonly hint: Action | undefined;
+  readonly showsSolution: boolean;
 }
 
 const changedLine = Decoration.line({ class: 'cm-changedLine' });
@@ -36,8 +39,8 @@ const subjectInSight = (fields: readonly string[] = []): Extension =>
   ViewPlugin.define((view) => {
     const scroll = (): void => {
       const { doc, selection } = view.state;
-      const names = fields.map((field) => field.split('.').at(-1)).join('|');
-      const first = Math.max(0, doc.toString().search(new RegExp(`^[ -]*(${names}):`, 'm')));
+      const places = fields.map((field) => doc.toString().search(new RegExp(`^[ -]*${field.split('.').at(-1)}:`, 'm')));
+      const first = places.find((at) => at >= 0) ?? 0;
       const { head } = selection.main;
       // `scrollIntoView` would scroll the guide too.
       view.scrollDOM.scrollTop = view.lineBlockAt(head || first).top - view.scrollDOM.clientHeight * (head ? 0.5 : 0.2);
@@ -49,18 +52,6 @@ const subjectInSight = (fields: readonly string[] = []): Extension =>
       destroy: watchSize(view.dom, () => queueMicrotask(scroll)),
     };
   });
-
-/** The editor keeps the height that it started with, and the guide scrolls to a message. Returns a function that stops. */
-function keepHeight(box: HTMLElement): () => void {
-  const editor = box.querySelector<HTMLElement>('.editor')!;
-  const stop = watchSize(editor, () => {
-    // A phone's sheet takes its height from its content.
-    if (!box.closest('.shell--stacked')) editor.style.minHeight = `${editor.offsetHeight}px`;
-  });
-  const release = (): void => void editor.style.removeProperty('min-height');
-  addEventListener('resize', release);
-  return () => (stop(), removeEventListener('resize', release));
-}
 
 function extensionsOf(
   { fields }: GoalManifest,
@@ -99,7 +90,7 @@ function useRefusal(player: Player, hasFailed: boolean, isPending: boolean): voi
 }
 
 /** A goal's manifest in the guide. It gives the player the action for the guide's Apply button. */
-export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
+export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditorProps) {
   const { t } = useTexts('goal');
   const id = JSON.stringify([player.lesson.session.seed, player.step!.id]);
   const { draft, text, base, conflicts, drift, isPending } = useGoalDraft(manifest, id);
@@ -117,13 +108,12 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
   }, [player, isPending]);
   useEffect(() => setReported(false), [place]);
   const { underlined, refusal } = useFeedback(box, { text, base }, kubectl);
-  useLayoutEffect(() => keepHeight(box.current!), []);
+  const solution = useSolution(player, showsSolution);
   useRefusal(player, !kubectl.busy && !!outcome?.exitCode, isPending);
   const undo = !isPending && player.visits.at(-1)!.acted ? 'rewind' : 'reset';
   const reset = async (): Promise<void> => {
     kubectl.forget();
-    if (undo === 'rewind') await player.rewindTo(player.visits.length - 1);
-    await draft.reset();
+    await draft.reset(undo === 'rewind' ? player.rewindTo(player.visits.length - 1) : undefined);
   };
   const overwritten = [...new Set([...conflicts, ...drift])];
   return (
@@ -135,6 +125,7 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
             {hint.label}
           </button>
         )}
+        <SolutionLink isShown={showsSolution} solution={solution} editor={box} onUse={(next) => draft.edit(next)} />
         <Examples player={player} beside={box} />
         <button type="button" className="link" title={t(`manifest.${undo}s`)} onClick={() => void reset()}>
           {t(`manifest.${undo}`)}
@@ -162,6 +153,7 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
       ) : (
         <FieldHelp place={place} />
       )}
+      {solution !== undefined && <SolutionCommands solution={solution} actions={player.solution} />}
     </div>
   );
 }

@@ -12,6 +12,8 @@ import { actionText } from '../interlude.ts';
 import type { Player } from '../player.ts';
 import { checklistBlock } from '../task-tests/Checklist.tsx';
 import { roundBlocks } from './Round.tsx';
+import { SignedLine } from './SignedLine.tsx';
+import { wrongSelector } from '../../logic/wrong-selector.ts';
 import './goal.css';
 
 const GoalEditor = lazy(() => import('./GoalEditor.tsx').then((module) => module.GoalEditor), {
@@ -19,14 +21,35 @@ const GoalEditor = lazy(() => import('./GoalEditor.tsx').then((module) => module
 });
 
 /** The editor has its room before its code has loaded. */
-export function manifestBlock(player: Player, hint: Action | undefined): Block {
+export function manifestBlock(player: Player, hint: Action | undefined, showsSolution: boolean): Block {
   const { id, manifest } = player.step!;
   const content = (
     <div className="goal-manifest" data-control>
-      <GoalEditor key={id} player={player} manifest={fillAll(manifest!, player.visits.at(-1)!.values)} hint={hint} />
+      <GoalEditor
+        key={id}
+        player={player}
+        manifest={fillAll(manifest!, player.visits.at(-1)!.values)}
+        hint={hint}
+        showsSolution={showsSolution}
+      />
     </div>
   );
   return { kind: 'figure', content };
+}
+
+/** Names a selector of the learner's that misses its pods. A challenge leaves that for the learner to find. */
+export function selectorBlock(player: Player, language: Language): Block | undefined {
+  if (player.lesson.isChallenge) return undefined;
+  const { world } = store();
+  const keys = world.between(player.visits.at(-1)!.us, Infinity).flatMap(({ isByUser, key }) => (isByUser ? key : []));
+  const wrong = wrongSelector(world.tables, keys);
+  return (
+    wrong && {
+      kind: 'feedback',
+      tone: 'warn',
+      text: translate('goal', language)(`selector.${wrong.reason}`, { ...wrong }),
+    }
+  );
 }
 
 function Changes({ player }: { readonly player: Player }) {
@@ -50,14 +73,9 @@ function Changes({ player }: { readonly player: Player }) {
         {objects.map(({ name, change, lines }, index) => (
           <Fragment key={index}>
             <b>{t(`changes.${change}`, { name })}</b>
-            {lines.map((line, at) => {
-              const [Tag, hang] = [line.startsWith('+') ? 'ins' : 'del', line.search(/[^-+ ]/) + 2] as const;
-              return (
-                <Tag key={at} style={{ paddingLeft: `${hang}ch`, textIndent: `-${hang}ch` }}>
-                  {line}
-                </Tag>
-              );
-            })}
+            {lines.map((line, at) => (
+              <SignedLine key={at} line={line} />
+            ))}
           </Fragment>
         ))}
       </pre>

@@ -1,11 +1,16 @@
-import { indentService } from '@codemirror/language';
+import { indentService, syntaxTree } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 
-/** Indents the line after a key without a value, and all lines of a pasted example like its first one. */
+/**
+ * Indents the line after a key without a value, a script's new line like the one before, and all lines of a pasted
+ * example like its first one.
+ */
 export const indentation: Extension = [
   indentService.of((context, position) => {
     if (context.simulatedBreak !== position) return undefined;
+    if (syntaxTree(context.state).resolveInner(position, -1).name === 'BlockLiteralContent')
+      return context.lineIndent(position, -1);
     const lead = /^([ -]*)[\w./-]+: *$/.exec(context.lineAt(position, -1).text)?.[1];
     return lead === undefined ? undefined : lead.length + context.unit;
   }),

@@ -11,6 +11,7 @@ import {
   applied,
   applyCommands,
   driftOf,
+  fileText,
   following,
   freshDraft,
   isPending,
@@ -48,6 +49,7 @@ class GoalDraft {
   private readonly manifest: GoalManifest;
   private readonly id: string;
   private isApplying = false;
+  private edits = 0;
   /** Without a stored text of its own, it must not remove one from another tab or from a backup. */
   private isKept: boolean;
 
@@ -61,13 +63,16 @@ class GoalDraft {
   }
 
   edit(text: string): void {
+    if (text !== this.state.getState().text) this.edits++;
     this.show({ ...this.state.getState(), text });
   }
 
-  /** Discards the learner's edits. */
-  async reset(): Promise<void> {
+  /** Discards the learner's edits once the cluster is `rewound`, unless they have typed again meanwhile. */
+  async reset(rewound?: Promise<void>): Promise<void> {
+    const { edits } = this;
+    await rewound;
     const source = await this.source();
-    if (source !== undefined) this.show(freshDraft(source));
+    if (source !== undefined && edits === this.edits) this.show(freshDraft(source));
   }
 
   async follow(): Promise<void> {
@@ -115,7 +120,7 @@ class GoalDraft {
     const { file } = this.manifest;
     if (file === undefined) return objectsText(this.manifest, world.tables, this.state.getState().base);
     const answer = await session.ask({ about: 'files' }).catch(() => undefined);
-    return answer && (answer.files.find(({ path }) => path === `${HOME}/${file}`)?.text ?? '').replace(/\n$/, '');
+    return answer && fileText(answer.files, `${HOME}/${file}`);
   }
 
   private show({ base, text, conflicts }: Draft): void {

@@ -1,4 +1,4 @@
-import { manifestBlock, solvedStep } from '../goal/blocks.tsx';
+import { manifestBlock, selectorBlock, solvedStep } from '../goal/blocks.tsx';
 import { roundBlocks } from '../goal/Round.tsx';
 import { checklistBlock, failureBlock } from './Checklist.tsx';
 import { TaskTests } from './task-tests.ts';
@@ -9,6 +9,7 @@ export const parts = {
   failureBlock,
   manifestBlock,
   roundBlocks,
+  selectorBlock,
   solvedStep,
   TaskTests,
   unmetCheckText,

@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { SessionFile, SimulationCommand } from '../../../../protocol/index.ts';
-import { JobRunner } from '../../../../session/jobs/runner.ts';
+import { JobRunner, type RunnerOptions } from '../../../../session/jobs/runner.ts';
 import { mayWrite, isTerminalBusy, wordsOf, type Store } from '../../../../app/state/index.ts';
 import { TEST_DELAY_US, type Judgment, type Playthrough } from '../../logic/playthrough.ts';
 import { untilSuccess } from '../../logic/task-tests/measurement.ts';
@@ -19,7 +19,7 @@ const mayChange = (command: SimulationCommand): boolean =>
   mayWrite(wordsOf(command)) || (command.type === 'terminal' && /[;&\n]|\|.*\bk(ubectl)? /.test(command.input.trim()));
 
 /** The session that reproduces the learner's cluster at a time, without what they keep beside it. */
-function copyOf({ session }: Store, playheadUs: number): SessionFile {
+export function copyOf({ session }: Store, playheadUs: number): SessionFile {
   const { version, seed, naming, revision, topology, commands } = session.file;
   return {
     version,
@@ -31,6 +31,12 @@ function copyOf({ session }: Store, playheadUs: number): SessionFile {
     commands: commands.filter(({ atUs }) => atUs <= playheadUs),
   };
 }
+
+export const runnerOptions = (store: Store): RunnerOptions => ({
+  openWorker: () => store.options.openWorker!(),
+  maxWorkers: 1,
+  timeLimitMs: TIME_LIMIT_MS,
+});
 
 /** Runs a lesson's tests in a worker when they are due, and keeps copies of the cluster ready for them. */
 export class TaskTests {
@@ -54,8 +60,7 @@ export class TaskTests {
     this.store = store;
     this.player = player;
     this.onResults = onResults;
-    const openWorker = () => store.options.openWorker!();
-    this.runner = new JobRunner('task-tests', { openWorker, maxWorkers: 1, timeLimitMs: TIME_LIMIT_MS });
+    this.runner = new JobRunner('task-tests', runnerOptions(store));
   }
 
   /** Call this with each judgment of a task. */

@@ -25,7 +25,8 @@ export const goal = {
   manifest: {
     title: 'Manifest',
     label: 'Goal manifest',
-    help: 'Edit and apply the manifest, or use the terminal. Ctrl+Space lists the fields that you can add.',
+    help: 'Edit and apply the manifest, or use the terminal.',
+    keys: 'Ctrl+Space lists the fields that you can add.',
     folded_one: '⋯ {{count}} line',
     folded_other: '⋯ {{count}} lines',
     examples: 'Examples',
@@ -41,6 +42,21 @@ export const goal = {
     stillWrong: 'Check the marked line.',
     fix: 'Correct it',
     fullError: "kubectl's message",
+  },
+  solution: {
+    title: 'Solution',
+    preparing: 'Preparing the solution…',
+    use: 'Put it in the editor',
+    first: 'The solution starts with:',
+    last: 'After you apply the solution:',
+  },
+  selector: {
+    noPod:
+      'A `{{field}}` of the {{kind}} `{{name}}` looks for `{{selector}}`, which matches no pod. The pods have labels such as {{labels}}.',
+    noNode:
+      'A `{{field}}` of the {{kind}} `{{name}}` looks for `{{selector}}`, which matches no node. The nodes have labels such as {{labels}}.',
+    otherPods:
+      'The `{{field}}` of the {{kind}} `{{name}}` looks for `{{selector}}`, but the `{{name}}` pods have {{labels}}.',
   },
   mistakes: {
     spelling: 'Unknown field `{{name}}`. Did you mean `{{detail}}`?',

@@ -27,6 +27,7 @@ export const lesson = {
     traffic: 'Requests per second to {{name}}: {{rate}}',
   },
   skip: 'Skip ahead',
+  rollOut: 'Start a rollout',
   hint: 'Hint',
   solution: 'Show the solution',
   openTerminal: 'Open the terminal',

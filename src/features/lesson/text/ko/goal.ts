@@ -27,7 +27,8 @@ export const goal: Translation<typeof english> = {
   manifest: {
     title: '매니페스트',
     label: '목표 매니페스트',
-    help: '매니페스트를 수정해서 적용하거나 터미널을 사용하세요. Ctrl+Space를 누르면 추가할 수 있는 필드가 나옵니다.',
+    help: '매니페스트를 수정해서 적용하거나 터미널을 사용하세요.',
+    keys: 'Ctrl+Space를 누르면 추가할 수 있는 필드가 나옵니다.',
     folded_one: '⋯ {{count}}줄',
     folded_other: '⋯ {{count}}줄',
     examples: '예제',
@@ -44,6 +45,21 @@ export const goal: Translation<typeof english> = {
     stillWrong: '표시된 줄을 확인하세요.',
     fix: '바로 수정',
     fullError: 'kubectl 메시지',
+  },
+  solution: {
+    title: '풀이',
+    preparing: '풀이를 준비하는 중…',
+    use: '편집기에 넣기',
+    first: '풀이의 첫 단계:',
+    last: '풀이를 적용한 다음:',
+  },
+  selector: {
+    noPod:
+      '{{kind}} `{{name}}`의 `{{field}}`가 찾는 `{{selector}}` 레이블을 가진 파드가 없습니다. 파드에는 {{labels}} 같은 레이블이 있습니다.',
+    noNode:
+      '{{kind}} `{{name}}`의 `{{field}}`가 찾는 `{{selector}}` 레이블을 가진 노드가 없습니다. 노드에는 {{labels}} 같은 레이블이 있습니다.',
+    otherPods:
+      '{{kind}} `{{name}}`의 `{{field}}`는 `{{selector}}` 레이블을 찾지만, `{{name}}` 파드의 레이블은 {{labels}}입니다.',
   },
   mistakes: {
     spelling: '`{{name}}` 필드는 없습니다. `{{detail}}`의 오타인가요?',

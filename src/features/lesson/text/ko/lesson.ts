@@ -29,6 +29,7 @@ export const lesson: Translation<typeof english> = {
     traffic: '{{name}}에 보내는 초당 요청 수: {{rate}}',
   },
   skip: '건너뛰기',
+  rollOut: '롤아웃 시작',
   hint: '힌트',
   solution: '정답 보기',
   openTerminal: '터미널 열기',

@@ -1,0 +1,34 @@
+import { Popover } from 'radix-ui';
+import type { ReactNode, RefObject } from 'react';
+
+interface BesideEditorProps {
+  readonly label: string;
+  /** The popover stays open while the learner types in this element. */
+  readonly editor: RefObject<HTMLElement | null>;
+  readonly defaultOpen?: boolean;
+  readonly children: ReactNode;
+}
+
+/** A link that opens code to read beside a goal's editor, or on a phone above it. */
+export function BesideEditor({ label, editor, defaultOpen = false, children }: BesideEditorProps) {
+  return (
+    <Popover.Root defaultOpen={defaultOpen}>
+      <Popover.Anchor virtualRef={editor as RefObject<HTMLElement>} />
+      <Popover.Trigger className="link">{label}</Popover.Trigger>
+      <Popover.Portal container={document.querySelector('main')}>
+        <Popover.Content
+          className="goal-examples"
+          side={document.querySelector('.shell--stacked') ? 'top' : 'right'}
+          sideOffset={24}
+          collisionPadding={8}
+          aria-label={label}
+          onInteractOutside={(event) =>
+            editor.current?.querySelector('.editor')?.contains(event.target as Node) && event.preventDefault()
+          }
+        >
+          {children}
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
