@@ -22,6 +22,16 @@ export const subjects = {
     empty: 'There is no PodDisruptionBudget, so a drain evicts all of a node’s pods at once.',
   },
   operator: {
+    loop: 'The operator’s control loop',
+    earlier: 'Earlier: {{verb}}',
+    skipped: 'Skipped',
+    phase: { observe: 'Observe', compare: 'Compare', act: 'Act', wait: 'Wait' },
+    about: {
+      observe: 'Reads the desired state.',
+      compare: 'Reads the actual state.',
+      act: 'Changes the actual state.',
+      wait: 'Waits for the next pass.',
+    },
     owns: 'owns',
     ownsNothing: 'Nothing belongs to it',
     noObjects: 'No {{kind}} yet',

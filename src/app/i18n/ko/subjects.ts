@@ -24,6 +24,16 @@ export const subjects: Translation<typeof english> = {
     empty: 'PodDisruptionBudget이 없으므로 드레인하면 노드의 파드가 한꺼번에 축출됩니다.',
   },
   operator: {
+    loop: '오퍼레이터의 컨트롤 루프',
+    earlier: '이전: {{verb}}',
+    skipped: '건너뜀',
+    phase: { observe: '관찰', compare: '비교', act: '실행', wait: '대기' },
+    about: {
+      observe: '의도한 상태를 읽습니다.',
+      compare: '현재 상태를 읽습니다.',
+      act: '현재 상태를 바꿉니다.',
+      wait: '다음 반복을 기다립니다.',
+    },
     owns: '소유',
     ownsNothing: '딸린 오브젝트 없음',
     noObjects: '아직 {{kind}} 없음',

@@ -161,7 +161,7 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, spacing, 
   const hasColumns = level.hasColumns || input.played || ((subject || hasBand) && count <= PHONE_COLUMNS);
   const hasRows = isPhone(input) && !hasColumns && count > 0 && count <= MAX_FITTED_NODES;
   const hasList = hasRows && Boolean(level.hidden?.length);
-  const laneHeight = hasList ? 26 : subject ? subjectLane(compact) : (spacing ?? USUAL_SPACING).lane;
+  const laneHeight = hasList ? 26 : subject ? subjectLane(subject, compact) : (spacing ?? USUAL_SPACING).lane;
   const networkGap = compact ? NARROW_NETWORK : (spacing ?? USUAL_SPACING).network;
   const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
   const below = laneHeight + networkGap + trafficHeight;

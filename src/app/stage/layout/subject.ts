@@ -10,8 +10,9 @@ const HEIGHTS: Readonly<Record<SubjectName, readonly [number, number]>> = {
   operator: [108, 72],
 };
 
-/** The lane under a subject has its lines and their labels. */
-export const subjectLane = (compact: boolean): number => (compact ? 24 : 34);
+/** The lane under a subject has its lines and their labels, or an operator's loop. */
+export const subjectLane = (name: SubjectName, compact: boolean): number =>
+  name === 'operator' ? (compact ? 50 : 72) : compact ? 24 : 34;
 
 /** Adds a band for the subject under the folded control plane. The nodes' wires then start under that. */
 export function withSubject(folded: ControlPlane, name: SubjectName, compact: boolean): ControlPlane {

@@ -1,16 +1,14 @@
 import { Database } from 'lucide-react';
-import { useContext, type CSSProperties } from 'react';
-import type { ApiRequestReading, ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { MoreList } from '../components/MoreNode.tsx';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
 import { bottomOf, styleOf } from '../layout/geometry.ts';
-import { useMotion, type Motion } from '../motion.ts';
-import { ColorsContext, cssColor, versionOf } from '../workload-colors.ts';
-import { isRefusal, operatorRequests, ownedBy, specLines } from './facts.ts';
-import { ObjectCard, PodLink, PodSlots, type LayerProps } from './parts.tsx';
+import { ControlLoop } from './ControlLoop.tsx';
+import { operatorRequests, ownedBy, specLines } from './facts.ts';
+import { ObjectCard, PodSlots, type LayerProps } from './parts.tsx';
 import { definitionsOf } from './subject.ts';
 
 /** Custom resources and what they own, in etcd, and the requests that a pod sends about them. */
@@ -50,7 +48,7 @@ export function Operator(props: LayerProps) {
         <b>kube-apiserver</b>
         {!operator && objects.length > 0 && t('operator.unread', { kind })}
       </div>
-      {operator && <Requests {...props} {...operator} />}
+      {operator && <ControlLoop {...props} {...operator} />}
     </>
   );
 }
@@ -88,45 +86,5 @@ function CustomResource({ objectKey, record, world }: CustomResourceProps) {
         <span className="operator-store__gap">{t('operator.ownsNothing')}</span>
       )}
     </div>
-  );
-}
-
-/** The labels are beside the pod's arrow, on the side that has more room. Those that don't fit are left out. */
-function Requests(props: LayerProps & NonNullable<ReturnType<typeof operatorRequests>>) {
-  const { moment, layout, area, reach, pod, requests } = props;
-  const [{ lane }, to, record] = [layout, reach(pod), moment.world.object(pod)];
-  const color = useContext(ColorsContext).get(record ? versionOf(record) : '');
-  if (!to || requests.length === 0) return null;
-  const [x, y] = [to.line?.[0]?.x ?? 0, bottomOf(area)];
-  const isLeft = x > lane.width / 2;
-  const beside = { ...lane, x: isLeft ? 0 : x + 12, width: (isLeft ? x : lane.width - x) - 12 };
-  return (
-    <div style={{ '--subject': cssColor(color) } as CSSProperties}>
-      <svg className={classNames('subject-lines', requests.every(isRefusal) && 'subject--refused')} aria-hidden="true">
-        <PodLink from={{ x, y: y + 8 }} to={to} />
-        {to.line && <polygon points="-7,11 7,11 0,0" transform={`translate(${x} ${y})`} />}
-      </svg>
-      <ul className="operator-requests" style={{ ...styleOf(beside), flexDirection: isLeft ? 'row-reverse' : 'row' }}>
-        {requests.map((request) => (
-          <Request key={request.part} request={request} />
-        ))}
-      </ul>
-    </div>
-  );
-}
-
-const nudge = (): Motion => 'nudge';
-
-/** It moves each time that the request is sent again. */
-function Request({ request }: { readonly request: ApiRequestReading }) {
-  const { verb, resource, name, subresource, code, reason, atUs } = request;
-  const look = isRefusal(request) ? 'subject--refused' : /^(get|list|watch)$/.test(verb) && 'subject-pill--read';
-  return (
-    <li ref={useMotion<HTMLLIElement, number>(atUs, nudge)}>
-      <b className={classNames('subject-pill', look)}>
-        {verb} {[resource, name, subresource].filter(Boolean).join('/')}
-        {code >= 400 && `: ${reason} (${code})`}
-      </b>
-    </li>
   );
 }

@@ -76,17 +76,14 @@ export const specLines = ({ object }: ObjectRecord): string[] =>
 export const isRefusal = ({ code, verb }: ApiRequestReading): boolean =>
   code >= 400 && (code !== 404 || verb !== 'get');
 
-const VERBS = ['create', 'delete', 'patch', 'update', 'list', 'watch', 'get'];
-
-/** The pod that last asked for a custom resource, with its recent requests: refused ones, then writes, then reads. */
+/** The pod that last asked for a custom resource, with its recent requests, newest first. */
 export function operatorRequests({ world, nowUs }: Moment): { pod: string; requests: ApiRequestReading[] } | undefined {
   const custom = definitionsOf(world);
   const all = apiRequests(world).sort((a, b) => b.atUs - a.atUs);
   const pod = all.find((request) => custom.includes(definitionOf(request)))?.about;
   if (pod === undefined) return undefined;
-  const rank = (request: ApiRequestReading): number => (isRefusal(request) ? -2 : VERBS.indexOf(request.verb));
   const requests = all.filter(({ about, atUs }) => about === pod && nowUs - atUs < RECENT_US);
-  return { pod, requests: requests.sort((a, b) => rank(a) - rank(b)) };
+  return { pod, requests };
 }
 
 /** How many pods a ReplicaSet had when its controller first created or deleted one after `fromUs`. */
