@@ -22,7 +22,8 @@ export function useHighlighted(all: Node[]): { readonly highlighting: boolean; r
     return all.map((node) => {
       const key = targetKeyOf(node);
       // Pods without a node are drawn on the scheduler's card.
-      if (isHidden(node.type === 'pending' ? 'control-plane/kube-scheduler' : (key ?? '')))
+      // A load balancer has its Service's key, but isn't hidden with it.
+      if (node.type !== 'entry' && isHidden(node.type === 'pending' ? 'control-plane/kube-scheduler' : (key ?? '')))
         return { ...node, hidden: true };
       if (key === undefined) return node;
       if (step?.includes(key) || shown.some((name) => refersTo(name, key)))

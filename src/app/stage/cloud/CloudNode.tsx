@@ -13,6 +13,7 @@ import { WIDE_CLOUD, type CloudClient } from '../layout/cloud.ts';
 import { centerOf, styleOf } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
+import { balancerTargets } from './balancer-targets.ts';
 import { CallArrow } from './CallArrow.tsx';
 import { CLOUD } from './needed.ts';
 import { BalancerQuota, MachineQuota } from './Quotas.tsx';
@@ -59,8 +60,22 @@ function Parts({ layout }: { readonly layout: Layout }) {
       <Actor id={CLOUD} label="cloud" rect={api}>
         <Api />
       </Actor>
+      {balancerTargets(layout, account?.list ?? []).map((target) => (
+        <NodePort key={target.node} {...target} />
+      ))}
       {account && <MachineQuota account={account} rect={machineQuota} isWide={isWide} />}
       {account && balancerQuota && <BalancerQuota account={account} rect={balancerQuota} isWide={isWide} />}
+    </div>
+  );
+}
+
+/** An arrow from a load balancer to its Service's port on a node. */
+function NodePort({ service, x, top, bottom }: ReturnType<typeof balancerTargets>[number]) {
+  const { world, playback } = useAppStore();
+  const port = useStore(playback, (): number | undefined => world.object(service)?.object['spec'].ports?.[0]?.nodePort);
+  return (
+    <div className="cloud__target" style={{ left: x, top, height: bottom - top }}>
+      {port && <b title={`nodePort: ${port}`}>:{port}</b>}
     </div>
   );
 }

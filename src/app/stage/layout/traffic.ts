@@ -90,7 +90,7 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   const rects = Array.from({ length: rowCount }, () => nextRow(serviceHeight)).flatMap((row) =>
     splitColumns(insideCloud(row, compact ? { ...space, side: 0 } : space), equal(Math.ceil(cells / rowCount)), gap),
   );
-  if (rowCount === 0 && hasUsers) nextRow(serviceHeight);
+  if (rowCount === 0 && (hasUsers || (input.hasCloud && input.entries?.length))) nextRow(serviceHeight);
   const shown = cells < input.services.length ? cells - 1 : cells;
   const ordered = shown < input.services.length ? byImportance(input, shown) : input.services;
   const hidden = ordered.slice(shown);
@@ -131,6 +131,12 @@ function layoutEntries(
   gap: number,
 ): Pick<Traffic, 'entries' | 'moreEntries'> {
   const leftOf = (service: string): number => services.get(service)?.x ?? row.width;
+  // Load balancers stay in their Services' columns, so that none is under another Service.
+  if (!direct && services.size <= cells && entries.every(({ key }) => services.has(key))) {
+    const columns = splitColumns(row, equal(services.size), gap);
+    const placed = [...services.keys()].map((key, index) => [key, columns[index]!] as const);
+    return { entries: new Map(placed.filter(([service]) => entries.some(({ key }) => key === service))) };
+  }
   const x = direct ? BYPASS_WIDTH : 0;
   const rects = splitColumns(
     { ...row, x: row.x + x, width: row.width - x },
