@@ -21,8 +21,8 @@ function withCluster(topology: Topology): void {
 }
 
 /** Checks the drawing in every room, and returns its text equivalent. */
-function look(name = 'node-1'): string {
-  const snapshot = snapshotOf(cluster.store);
+function look(name = 'node-1', ...shown: string[]): string {
+  const snapshot = { ...snapshotOf(cluster.store), shown };
   return fitEverywhere(nodeFigure(snapshot, name)!).sentences.join('\n');
 }
 
@@ -141,6 +141,9 @@ describe('bare machines', () => {
     expect(look('control-plane') + look()).not.toMatch(/re-created|ca\.crt/);
     await cluster.kubectl('kubectl delete pod -n kube-system etcd-control-plane');
     await until(/etcd-control-plane: Deleted, then re-created/, 'control-plane');
+    expect(look('control-plane', 'pod/kube-system/etcd-control-plane')).toBe(
+      'Pod object: Deleted\nPod object: Created again\nManifest file: etcd.yaml\nContainer: Running, 0 restarts',
+    );
     const input = "ssh node-1 'mkdir -p /etc/kubernetes/pki; touch /etc/kubernetes/pki/ca.crt'\n";
     await cluster.run({ type: 'terminal', terminal: 'main', input });
     await until(/ca\.crt/);
@@ -153,5 +156,19 @@ describe('bare machines', () => {
     await cluster.wait(40);
     const { world, topology } = snapshotOf(cluster.store);
     expect(controllerTiming(world, topology, 'nodeMonitorGracePeriodMs')).toBe(20_000);
+  });
+
+  test.each([
+    ['kube-apiserver', '/etc/kubernetes/manifests/kube-apiserver.yaml', ':2379', ':2380', 'Client port'],
+    ['kubelet', '/var/lib/kubelet/config.yaml', 'ca.crt', 'other.crt', 'Exists'],
+  ])('draws a broken setting of %s in a step that names it', async (component, file, good, bad, note) => {
+    expect(look('control-plane', component)).not.toContain('can’t start');
+    const input = `ssh control-plane 'sed -i s/${good}/${bad}/ ${file}; systemctl restart kubelet'\n`;
+    await cluster.run({ type: 'terminal', terminal: 'main', input });
+    await cluster.wait(5);
+    expect(look('control-plane', component)).toMatch(
+      new RegExp(`${component} can’t start\n.*${good}: ${note}\n.*${bad}: No`),
+    );
+    expect(look('control-plane')).not.toContain('can’t start');
   });
 });

@@ -63,6 +63,17 @@ export interface HostRecord {
   readonly repositories?: readonly string[];
   /** The last line that the kubelet logged before it exited. */
   readonly exitMessage?: string;
+  /** A setting on a bare machine that names a file or an address that isn't there. */
+  readonly brokenSetting?: {
+    readonly component: 'kubelet' | 'kube-apiserver';
+    readonly file: string;
+    readonly name: string;
+    readonly value: string;
+    /** The directory or the component that `value` points into, what it asks for there, and what is there. */
+    readonly place: string;
+    readonly wanted: string;
+    readonly found: readonly string[];
+  };
 }
 
 /**

@@ -25,6 +25,7 @@ export {
   MANIFEST_DIRECTORY,
   NETWORK_DIRECTORY,
   peekDirectory,
+  peekFile,
   WatchedDirectory,
   watchedDirectory,
 } from './watched-directory.ts';

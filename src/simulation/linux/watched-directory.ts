@@ -50,6 +50,10 @@ export function peekDirectory({ disk }: Machine, path: string): string[] {
   return names;
 }
 
+/** Reads a file without creating or writing anything. */
+export const peekFile = ({ disk }: Machine, path: string): string | undefined =>
+  (disk.get(FILES) as ReadonlyMap<string, string> | undefined)?.get(path.slice(1));
+
 /** Notifies a directory's watcher that a file was written or removed. `path` has no leading slash. */
 export function tellWatcher({ disk, actors }: Machine, path: string, text: string | undefined): void {
   // The page gets a machine's files with its kubelet's record.

@@ -54,7 +54,7 @@ function drawHeartbeat({ sheet }: Scene, { seconds, graceSeconds, isLate }: Hear
 const RECENT_US = 30_000_000;
 
 /** The mirror pod that the user has just deleted, once the kubelet has created it again. */
-const recreatedOf = ({ snapshot: { world, atUs } }: Scene, keys: readonly string[]): string | undefined =>
+export const recreatedOf = ({ snapshot: { world, atUs } }: Scene, keys: readonly string[]): string | undefined =>
   world.userWrites.findLast(({ key, atUs: writtenUs, after }) => {
     const isRecent = keys.includes(key) && writtenUs <= atUs && atUs - writtenUs < RECENT_US;
     return isRecent && (after as ObjectRecord | null)?.object.metadata.uid !== world.object(key)?.object.metadata.uid;

@@ -9,6 +9,7 @@ import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
+import { closeUpFigure } from './close-up.ts';
 import {
   CONFIG_HEIGHT,
   drawCertificate,
@@ -230,6 +231,8 @@ export function nodeFigure(snapshot: Snapshot, name: string, isAboutCri = false)
   const machine = readMachine(snapshot, name);
   if (!machine) return undefined;
   const { manifests, others } = readPods(snapshot, machine);
+  const closeUp = closeUpFigure(snapshot, machine, manifests);
+  if (closeUp) return closeUp;
   const rankOf = (pod: LocalPod | undefined): number =>
     pod?.record && snapshot.subjects.includes(keyOf(pod.record)) ? 0 : pod?.record && podView(pod.record).ready ? 2 : 1;
   const ranks = [

@@ -124,7 +124,7 @@ const redactOutput = ({ terminal, atUs, kind }: OutputRecord): OutputRecord[] =>
 /** A kubelet's errors quote the files that it couldn't read. */
 function redactKubelet(
   record: ActorRecord,
-  { exitMessage: _, ...host }: NonNullable<ActorRecord['host']>,
+  { exitMessage: _, brokenSetting: _setting, ...host }: NonNullable<ActorRecord['host']>,
 ): ActorRecord {
   const kubelet = inspectionOf(record, 'kubelet');
   if (!kubelet) return { ...record, host };

@@ -11,6 +11,7 @@ import {
   runningKernel,
 } from '../../linux/index.ts';
 import { packageLists, type PackageName, packageRelease } from '../assembly/package-releases.ts';
+import { brokenSettingOf } from './broken-setting.ts';
 
 function useOf({ disk }: Machine, resource: Starved, usedBytes: number, capacityBytes: number): ResourceUse {
   const thresholds = thresholdsOf(disk.get(EVICTION_HARD) as Record<string, string> | undefined);
@@ -26,6 +27,7 @@ export function hostRecordOf(kubelet: Actor, isBare: boolean): HostRecord {
   // Other nodes come configured, and get their files at the first login.
   const hasFiles = isBare || machine.disk.has(KUBELET_UNIT);
   const installed = (name: PackageName): string => packageRelease(kubelet.engine, machine, name).gitVersion;
+  const brokenSetting = isBare && brokenSettingOf(machine, line?.text);
   return {
     manifests: peekDirectory(machine, MANIFEST_DIRECTORY).filter((file) => !/^\.|\//.test(file)),
     hasConfig: !hasFiles || peekDirectory(machine, '/var/lib/kubelet').includes('config.yaml'),
@@ -36,6 +38,7 @@ export function hostRecordOf(kubelet: Actor, isBare: boolean): HostRecord {
     ...(isBare && { packages: { kubeadm: installed('kubeadm'), kubelet: installed('kubelet') } }),
     ...(isBare && { repositories: packageLists(machine) ?? [kubelet.engine.release.version] }),
     ...(line?.start === starts && { exitMessage: line.text }),
+    ...(brokenSetting && { brokenSetting }),
   };
 }
 

@@ -78,6 +78,19 @@ export const nodeView = {
     removed: 'This file was removed, but its pod hasn’t stopped yet.',
     none: 'No static pod manifests',
   },
+  static: {
+    file: 'Manifest file',
+    object: 'Pod object',
+    deleted: 'Deleted',
+    recreated: 'Created again',
+    running_one: 'Running, {{count}} restart',
+    running_other: 'Running, {{count}} restarts',
+  },
+  setting: {
+    fails: '{{component}} can’t start',
+    kubelet: { ok: 'Exists', bad: 'No such file' },
+    'kube-apiserver': { ok: 'Client port', bad: 'Not a client port' },
+  },
   gauge: {
     memory: 'Memory',
     disk: 'Disk',

@@ -78,6 +78,19 @@ export const nodeView = {
     removed: '파일은 삭제되었지만 파드는 아직 종료되지 않았습니다.',
     none: '스태틱 파드 없음',
   },
+  static: {
+    file: '매니페스트 파일',
+    object: '파드 오브젝트',
+    deleted: '삭제됨',
+    recreated: '다시 생성됨',
+    running_one: '실행 중, 재시작 {{count}}회',
+    running_other: '실행 중, 재시작 {{count}}회',
+  },
+  setting: {
+    fails: '{{component}} 시작 실패',
+    kubelet: { ok: '파일 있음', bad: '파일 없음' },
+    'kube-apiserver': { ok: '클라이언트 포트', bad: '클라이언트 포트 아님' },
+  },
   gauge: {
     memory: '메모리',
     disk: '디스크',
