@@ -159,6 +159,14 @@ describe('three members', () => {
     expect(sentences.filter((line) => /^etcd-\d: revision \d+$/.test(line))).toHaveLength(3);
   });
 
+  test("draws a question's choices on a phone too, without the count of votes", () => {
+    const offered = ['control-plane-3/kube-apiserver', 'etcd-2/etcd'];
+    const figure = controlPlaneFigure({ ...snapshotOf(cluster.store), offered }, { focus: 'leader' })!;
+    const drawing = fitEverywhere(figure, rooms.phone);
+    expect(itemsOf(drawing, 'thing').map(({ target }) => target?.key)).toEqual(expect.arrayContaining(offered));
+    expect(drawing.sentences.join()).not.toContain('3 of 3');
+  });
+
   test('shows the leaders, and loses the quorum with the second member', async () => {
     expect(look().match(/^(etcd-\d|.*kube-scheduler|.*manager): Leader/gm)).toHaveLength(3);
     await cluster.run({ type: 'fault', fault: 'stop', target: 'etcd-1/etcd' });

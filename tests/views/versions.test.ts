@@ -4,7 +4,7 @@ import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { versionsFigure } from '../../src/app/views/versions/draw.ts';
 import { versionsTexts } from '../../src/app/views/versions/text/index.ts';
 import { workers } from '../../src/protocol/topology.ts';
-import { fitEverywhere } from '../harness/drawing.ts';
+import { fitEverywhere, rooms } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -28,6 +28,8 @@ test('each stage of an upgrade changes its own versions', async ({ onTestFinishe
   const ssh = (line: string): Promise<string> => after(`ssh control-plane '${line}'`);
   await ssh('kubeadm init --pod-network-cidr=10.244.0.0/16');
   expect(await after('kubectl apply -f examples/flannel.yaml')).not.toContain('→');
+  const ofProxy = versionsFigure({ ...snapshotOf(store), subjects: ['control-plane/kube-proxy'] })!;
+  expect(fitEverywhere(ofProxy, { ...rooms.phone, height: 190 }).sentences.join()).toContain('kube-proxy');
   const switched = await ssh('sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/*.list; apt-get update');
   expect(switched.match(/.*→.*/g)).toEqual(['apt repository: v1.36 → v1.37']);
   expect(await ssh('apt-get install -y kubeadm')).toMatch(/kubeadm: v1.36.\d+ → v1.37.2/);

@@ -209,7 +209,8 @@ function drawMachine(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, machine: stri
 export function drawLeaders(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, top: number, count: number): number {
   const all = snapshot.world.machinesByRole.keys('control-plane').toSorted();
   const holders = COMPONENTS.flatMap((component) => leaseOf(snapshot.world, component, snapshot.atUs)?.holder ?? []);
-  const machines = [...new Set([...holders.filter((name) => all.includes(name)), ...all])].slice(0, count).sort();
+  const wanted = [...(snapshot.offered ?? []).map((id) => id.split('/')[0]!), ...holders];
+  const machines = [...new Set([...wanted.filter((name) => all.includes(name)), ...all])].slice(0, count).sort();
   sheet.omit('nodes', all.length - machines.length);
   const columns = Math.max(1, Math.min(machines.length, Math.floor(sheet.room.width / 212)));
   const width = Math.min(400, (sheet.room.width + 8) / columns - 8);

@@ -261,6 +261,11 @@ function drawOutcome(sheet: Sheet, { snapshot, request }: Facts): number {
 function leaderLevels(facts: Facts): Level[] {
   const { snapshot, etcd, options } = facts;
   const most = snapshot.world.machinesByRole.count('control-plane');
+  // The count of votes would answer a question about the members, and their buttons would take its clicks.
+  if (snapshot.offered?.some((id) => id.endsWith('/etcd')))
+    return [
+      levelOf(true, 1, most, (sheet, count) => drawMembers(sheet, etcd, drawLeaders(sheet, snapshot, etcd, 0, count))),
+    ];
   const level = (least: number, hasMembers: boolean): Level =>
     levelOf(true, least, most, (sheet, count) => {
       const y = drawLeaders(sheet, snapshot, etcd, drawOutcome(sheet, facts), count) + 8;

@@ -190,14 +190,15 @@ export function versionsFigure(snapshot: Snapshot): Figure | undefined {
       return sheet.finish();
     },
   });
-  const brief = TIGHT.filter(([row]) => row !== 'kube-proxy' && row !== 'repository');
+  const hasProxy = snapshot.subjects.some((id) => id.endsWith('/kube-proxy'));
+  const brief = TIGHT.filter(([row]) => row !== (hasProxy ? 'kubeadm' : 'kube-proxy') && row !== 'repository');
   return {
     subject: '',
     levels: [
       level(ROOMY, nodes.length),
       level(TIGHT, 3),
       level(brief, 2),
-      level(TIGHT.slice(0, 2), 1, controlPlanes.slice(0, 1)),
+      level(TIGHT.slice(0, hasProxy ? 3 : 2), 1, controlPlanes.slice(0, 1)),
     ],
   };
 }
