@@ -66,6 +66,38 @@ test('a workload without a Service is drawn instead of an unrelated Service', as
   expect(unexposedSubject(snapshotOf(store))).toBeUndefined();
 });
 
+test('replicas of one workload get a verdict for their own Service, and a single pod gets none', () => {
+  const parts = itemsOf(fitAndOpen(accessFigure(snapshotOf(store))!), 'thing').map(({ part }) => part);
+  expect(parts).toContain('network/cart-to-cart');
+  expect(parts).not.toContain('network/db-to-db');
+});
+
+test.for([
+  [8080, 'Listens on 80', 'bad'],
+  ['http', 'No named port', 'bad'],
+  [80, 'Listens on 80', 'ink-soft'],
+] as const)('with the target port %s, a pod has the caption "%s"', async ([targetPort, caption, paint]) => {
+  const patch = JSON.stringify({ spec: { ports: [{ port: 80, targetPort }] } });
+  await cluster.kubectl(`kubectl patch service cart -p '${patch}'`);
+  await cluster.wait(2);
+  const snapshot = { ...snapshotOf(store), subjects: store.world.byResource.keys('endpointslices') };
+  const texts = itemsOf(fitAndOpen(serviceFigure(snapshot, 'services/default/cart')), 'text');
+  expect(texts.filter(({ text }) => text === caption)).toMatchObject([{ paint }, { paint }]);
+});
+
+test('a step can leave the nodes’ rules open', () => {
+  const snapshot = { ...snapshotOf(store), shown: ['hide/kube-proxy'] };
+  const { sentences } = fitAndOpen(serviceFigure(snapshot, 'services/default/db'));
+  expect(sentences).toEqual(expect.arrayContaining(['Rules on node-1: ?.', 'Rules on node-2: ?.']));
+});
+
+test('rules that are a choice aren’t explained', () => {
+  const snapshot = { ...snapshotOf(store), shown: ['rules', 'network/rules-node-1', 'network/proxy-node-1'] };
+  const drawing = fitAndOpen(serviceFigure(snapshot, 'services/default/db'));
+  expect(itemsOf(drawing, 'thing').map(({ part }) => part)).toContain('network/rules-node-1');
+  expect(drawing.sentences.join()).not.toContain('In iptables mode');
+});
+
 test('a step’s Service is drawn beside an Ingress that has no rule for it', async () => {
   await cluster.kubectl('kubectl create ingress store --rule=/=cart:80');
   const figure = routesFigure(store.world, 'ingresses/default/store', ['services/default/cart', 'services/default/db']);
@@ -83,6 +115,7 @@ test('an endpoint that was removed during a step stays in the list, struck out',
   const drawing = fitAndOpen(serviceFigure(snapshot, 'services/default/db'));
   expect(itemsOf(drawing, 'pod').map(({ name }) => name)).toEqual(['db']);
   expect(drawing.sentences).toContain(`EndpointSlice: No endpoints, ${ip} removed.`);
+  expect(drawing.sentences).toContain('db: run=db. This doesn’t match the Service.');
 });
 
 test('without a Service, the grid has the ports that policies name', async () => {
@@ -93,7 +126,7 @@ test('without a Service, the grid has the ports that policies name', async () =>
   await cluster.run({ type: 'apply', manifest: JSON.stringify(policy) });
   await cluster.wait(2);
   expect(fitAndOpen(accessFigure(snapshotOf(store))!).sentences).toEqual(
-    expect.arrayContaining(['shop → db:6379: Allowed.', 'cart → db:6379: Blocked (ingress).']),
+    expect.arrayContaining(['shop → db:6379: Allowed.', 'Allowed by db.', 'cart → db:6379: Blocked (ingress).']),
   );
 });
 
@@ -107,4 +140,36 @@ test('pods with one name are told apart by their namespaces', async () => {
   await cluster.run({ type: 'terminal', terminal: 'network', input: `kubectl exec shop -- nc -z ${ip} 80\n` });
   const texts = textsOf(fitAndOpen(followedFigure(cluster, await followNow(cluster))));
   expect(texts).toEqual(expect.arrayContaining(['default/shop', 'b/shop']));
+});
+
+test('a selector that matches only pods of other namespaces names its own', async () => {
+  await cluster.kubectl('kubectl label pod shop run=other --overwrite');
+  expect(fitAndOpen(accessFigure(snapshotOf(store))!).sentences.join()).toContain(
+    'No pod in namespace default has run=shop',
+  );
+});
+
+test('a StatefulSet’s pod keeps its ordinal on a request’s path', async () => {
+  const labels = { app: 'cache' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'redis', image: 'redis:7' }] } };
+  const spec = { selector: { matchLabels: labels }, template };
+  await cluster.apply(
+    JSON.stringify({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'cache' }, spec }),
+  );
+  await cluster.wait(20);
+  const ip = await cluster.kubectl('kubectl get pod cache-0 -o jsonpath={.status.podIP}');
+  store.navigate({ subject: 'pod/cache-0' });
+  await cluster.run({ type: 'terminal', terminal: 'network', input: `kubectl exec shop -- nc -z ${ip} 6379\n` });
+  expect(textsOf(fitAndOpen(followedFigure(cluster, await followNow(cluster))))).toContain('cache-0');
+});
+
+test('port names that differ are both drawn, even if the container can’t start', async () => {
+  const ports = [{ name: 'web', containerPort: 80 }];
+  const containers = [{ name: 'pay', image: 'nginx:1.27', ports, envFrom: [{ secretRef: { name: 'missing' } }] }];
+  const metadata = { name: 'pay', labels: { app: 'pay' } };
+  await cluster.apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } }));
+  await cluster.kubectl('kubectl expose pod pay --port=80 --target-port=http');
+  await cluster.wait(15);
+  const snapshot = { ...snapshotOf(store), subjects: store.world.byResource.keys('endpointslices') };
+  expect(textsOf(fitAndOpen(serviceFigure(snapshot, 'services/default/pay'))).join()).toMatch(/:http.*Port name: web/);
 });

@@ -104,13 +104,13 @@ function isPeer(world: World, peer: NetworkPolicyPeer, policy: ObjectRecord, { o
 }
 
 /** The first of a policy's pod selectors that matches no pod, which is usually a mistake. */
-export function unmatchedSelector(world: World, policy: ObjectRecord): NetworkPolicyPeer['podSelector'] {
+export function unmatchedPeer(world: World, policy: ObjectRecord): NetworkPolicyPeer | undefined {
   const { podSelector, ingress = [], egress = [] } = policy.object['spec'];
   const peers = ([...ingress, ...egress] as Rule[]).flatMap(({ from = [], to = from }) => to);
   const pods = objectsOf(world, 'pods');
   return [{ podSelector }, ...peers].find(
     (peer) => peer.podSelector && !pods.some((pod) => isPeer(world, peer, policy, pod)),
-  )?.podSelector;
+  );
 }
 
 function isPort({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, to: Destination): boolean {
@@ -118,20 +118,40 @@ function isPort({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, to: Dest
   return protocol === to.protocol && first !== undefined && to.port >= first && to.port <= (endPort ?? first);
 }
 
-/** The ends of a connection at which policies select the pod and none of them allows it. */
-export function blockedAt(world: World, client: ObjectRecord, destination: Destination): ('egress' | 'ingress')[] {
-  return (['egress', 'ingress'] as const).filter((direction) => {
-    const [own, other] = direction === 'egress' ? [client, destination.pod] : [destination.pod, client];
-    const type = direction === 'egress' ? 'Egress' : 'Ingress';
-    const policies = objectsOf(world, 'networkpolicies').filter(
-      (policy) => policy.object['spec']?.policyTypes?.includes(type) && selects(policy, own),
+const DIRECTIONS = ['egress', 'ingress'] as const;
+type Direction = (typeof DIRECTIONS)[number];
+
+/** The policies that allow a connection at one of its ends. Undefined if none selects the pod there. */
+function allowing(
+  world: World,
+  client: ObjectRecord,
+  destination: Destination,
+  direction: Direction,
+): ObjectRecord[] | undefined {
+  const [own, other] = direction === 'egress' ? [client, destination.pod] : [destination.pod, client];
+  const type = direction === 'egress' ? 'Egress' : 'Ingress';
+  const policies = objectsOf(world, 'networkpolicies').filter(
+    (policy) => policy.object['spec']?.policyTypes?.includes(type) && selects(policy, own),
+  );
+  const allows = (policy: ObjectRecord): boolean =>
+    ((policy.object['spec'][direction] ?? []) as readonly Rule[]).some(
+      ({ from, to: peers = from, ports }) =>
+        (!peers?.length || peers.some((peer) => isPeer(world, peer, policy, other))) &&
+        (!ports?.length || ports.some((port) => isPort(port, destination))),
     );
-    const allows = (policy: ObjectRecord): boolean =>
-      ((policy.object['spec'][direction] ?? []) as readonly Rule[]).some(
-        ({ from, to: peers = from, ports }) =>
-          (!peers?.length || peers.some((peer) => isPeer(world, peer, policy, other))) &&
-          (!ports?.length || ports.some((port) => isPort(port, destination))),
-      );
-    return policies.length > 0 && !policies.some(allows);
-  });
+  return policies.length > 0 ? policies.filter(allows) : undefined;
 }
+
+/** The ends of a connection at which policies select the pod and none of them allows it. */
+export const blockedAt = (world: World, client: ObjectRecord, to: Destination): Direction[] =>
+  DIRECTIONS.filter((direction) => allowing(world, client, to, direction)?.length === 0);
+
+/** The names of the policies that allow a connection, those of the client first. */
+export function allowedBy(world: World, client: ObjectRecord, to: Destination): string[] {
+  const policies = DIRECTIONS.flatMap((direction) => allowing(world, client, to, direction) ?? []);
+  return [...new Set(policies)].map(({ object }) => object.metadata.name!);
+}
+
+/** Whether the client would only connect to itself. With more replicas, it stands for a pod that calls another one. */
+export const isOnlyItself = (world: World, client: ObjectRecord, to: Destination): boolean =>
+  client === to.pod && endpointsOf(world, to.service).length <= 1;

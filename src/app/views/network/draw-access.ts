@@ -2,12 +2,22 @@
 import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
+import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { objectsOf } from '../drawing/workloads.ts';
-import { blockedAt, clientsOf, destinationsOf, DNS, unmatchedSelector, type Destination } from './access.ts';
+import {
+  allowedBy,
+  blockedAt,
+  clientsOf,
+  destinationsOf,
+  DNS,
+  isOnlyItself,
+  unmatchedPeer,
+  type Destination,
+} from './access.ts';
 import { flow, tablePart } from './draw-service.ts';
 import type { Table } from './model.ts';
 import { MARGIN } from './place-path.ts';
@@ -23,21 +33,25 @@ const labelOf = ({ service, port }: Destination): string => `${service === DNS ?
 
 function drawCell(sheet: Sheet, { world, topology }: Snapshot, client: ObjectRecord, to: Destination, box: Rect): void {
   const t = translate('networkView');
-  if (client === to.pod) return sheet.shape('box', box, { fill: 'well', radius: 6 });
+  if (isOnlyItself(world, client, to)) return sheet.shape('box', box, { fill: 'well', radius: 6 });
   const ends = enforcesPolicies(topology) ? blockedAt(world, client, to) : [];
   const tone = ends.length > 0 ? 'bad' : 'ok';
   const verdict = t(ends.length > 0 ? 'policy.blocked' : 'policy.allowed');
+  const policies = enforcesPolicies(topology) && ends.length === 0 ? allowedBy(world, client, to).join(', ') : '';
   const reason = ends.join(', ');
   const name = `${nameParts(client).workload} → ${labelOf(to)}`;
   const description = reason ? `${verdict} (${reason})` : verdict;
   sheet.say(`${name}: ${description}.`);
-  sheet.thing({ ...box, name, description }, () => {
-    const hasReason = reason !== '' && box.height >= 38;
+  if (policies) sheet.say(t('policy.allowedBy', { policies }));
+  const part = `network/${nameParts(client).workload}-to-${nameOf(to.service)}` as const;
+  sheet.thing({ ...box, name, description: policies ? t('policy.allowedBy', { policies }) : description, part }, () => {
+    const note = reason || (sheet.widthOf(policies, { size: 12 }) <= box.width - 4 ? policies : '');
+    const hasReason = note !== '' && box.height >= 38;
     const y = box.y + (box.height - (hasReason ? 34 : 17)) / 2;
     const center = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 4 } as const;
     sheet.shape('box', box, { fill: `${tone}-soft`, stroke: tone, strokeWidth: 1, radius: 6 });
     sheet.text(verdict, { ...center, y, bold: true, paint: tone });
-    if (hasReason) sheet.text(reason, { ...center, y: y + 17, size: 12 });
+    if (hasReason) sheet.text(note, { ...center, y: y + 17, size: 12 });
   });
 }
 
@@ -70,13 +84,22 @@ function drawGrid(
   return y;
 }
 
+/** Names the policy's namespace if the selector is limited to it, and the user has pods elsewhere. */
+function unmatchedWarning(world: World, policy: ObjectRecord): string | undefined {
+  const { podSelector = {}, namespaceSelector } = unmatchedPeer(world, policy) ?? {};
+  const [labels, { namespace }] = [selectorText(podSelector), policy.object.metadata];
+  if (labels === '') return undefined;
+  const isLimited =
+    !namespaceSelector && clientsOf(world).some(({ object }) => object.metadata.namespace !== namespace);
+  return translate('networkView')(isLimited ? 'policy.unmatchedIn' : 'policy.unmatched', { labels, namespace });
+}
+
 /** A policy with the pods that it applies to, and a warning about a selector that matches none. */
 function tableOf({ world, topology }: Snapshot, policy: ObjectRecord): Table {
   const t = translate('networkView');
   const table = policyTable(policy, enforcesPolicies(topology));
   const labels = selectorText(policy.object['spec'].podSelector ?? {}) || t('policy.allPods');
-  const unmatched = selectorText(unmatchedSelector(world, policy) ?? {});
-  const warning = table.warning ?? (unmatched ? t('policy.unmatched', { labels: unmatched }) : undefined);
+  const warning = table.warning ?? unmatchedWarning(world, policy);
   return { ...table, rows: [{ text: t('policy.appliesTo', { labels }) }, ...table.rows], warning };
 }
 

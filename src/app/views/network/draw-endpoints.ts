@@ -1,9 +1,10 @@
 // A Service's endpoints as the API lists them, and the pods that they lead to.
+import type { ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts, shortPodName } from '../../stage/pod-view.ts';
 import type { Endpoint } from '../../state/endpoints.ts';
 import type { World } from '../../state/index.ts';
-import type { Rect } from '../drawing/model.ts';
+import type { Point, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
@@ -11,10 +12,12 @@ import { drawTable, tableHeight, trimmed } from './draw-table.ts';
 import type { Row, Table } from './model.ts';
 import { Past } from './past.ts';
 import { MARGIN } from './place-path.ts';
+import type { Caption } from './pod-captions.ts';
 import { nameOf } from './requests.ts';
 
 const TABLE_WIDTH = 280;
 const POD = { width: 110, height: 40 };
+const CAPTION_HEIGHT = 16;
 const POD_PITCH = POD.width + 8;
 export const LINK = { stroke: 'wire', strokeWidth: 2, curve: 'y', arrow: true } as const;
 
@@ -40,7 +43,7 @@ export function sliceTable(
       : { text: ip, note: t('ways.notReady'), tone: 'bad' },
   );
   if (rows.length === 0) rows.push({ text: t('rules.noEndpoints'), tone: 'bad' });
-  return { kind: 'endpoints', title: 'EndpointSlice', rows: [...rows, ...removed] };
+  return { kind: 'endpoints', title: 'EndpointSlice', part: 'network/endpoints', rows: [...rows, ...removed] };
 }
 
 /** The pods that still exist although their addresses were removed from the list. */
@@ -65,33 +68,50 @@ export function drawSlice(sheet: Sheet, slice: Table, limit: number, above: Rect
   return box;
 }
 
+interface PodsDetail {
+  readonly limit: number;
+  readonly gap: number;
+  /** The lines under a pod. */
+  readonly captions: (pod: ObjectRecord) => readonly Caption[];
+}
+
+function drawCaptions(sheet: Sheet, name: string, captions: readonly Caption[], { x, y }: Point): void {
+  captions.forEach(({ text, isMismatch }, line) => {
+    const font = { size: 12, bold: isMismatch, paint: isMismatch ? 'bad' : 'ink-soft' } as const;
+    sheet.text(text, { x, y: y + line * CAPTION_HEIGHT, align: 'center', maxWidth: POD_PITCH - 2, ...font });
+    sheet.say(isMismatch ? translate('networkView')('pod.mismatch', { name, text }) : `${name}: ${text}.`);
+  });
+}
+
 /** Draws at most `limit` pods, `gap` under a box, and keeps those that aren't ready. Returns the bottom. */
 export function drawEndpointPods(
   sheet: Sheet,
   world: World,
   endpoints: readonly Pick<Endpoint, 'pod' | 'ip' | 'ready'>[],
   above: Rect,
-  { limit, gap }: Readonly<Record<'limit' | 'gap', number>>,
+  { limit, gap, captions }: PodsDetail,
 ): number {
   const listed = endpoints.filter(({ pod }) => world.object(pod));
   const kept = new Set(listed.toSorted((a, b) => Number(a.ready) - Number(b.ready)).slice(0, limit));
   const columns = Math.min(kept.size, Math.floor((sheet.room.width - MARGIN) / POD_PITCH));
   const [center, from] = [above.x + above.width / 2, above.y + above.height];
-  let bottom = from;
+  let [y, bottom] = [from + gap, from];
   for (const [at, { pod: key, ip, ready }] of listed.filter((one) => kept.has(one)).entries()) {
     const pod = world.object(key)!;
     const offset = (at % columns) - (columns - 1) / 2;
-    const [x, y] = [center + offset * POD_PITCH, from + gap + Math.floor(at / columns) * (POD.height + 8)];
+    const [x, lines] = [center + offset * POD_PITCH, captions(pod)];
+    if (at > 0 && at % columns === 0) y = bottom + 8;
     if (ready && at < columns)
       sheet.line(
         [
           { x: center + offset * 20, y: from },
           { x, y },
         ],
-        LINK,
+        lines.some(({ isMismatch }) => isMismatch) ? { ...LINK, stroke: 'bad', dashed: true } : LINK,
       );
     drawPod(sheet, world, pod, { x: x - POD.width / 2, y, ...POD }, { label: nameParts(pod).workload, detail: ip });
-    bottom = y + POD.height;
+    drawCaptions(sheet, nameOf(key), lines, { x, y: y + POD.height + 3 });
+    bottom = Math.max(bottom, y + POD.height + lines.length * CAPTION_HEIGHT);
   }
   sheet.omit('pods', listed.length - kept.size);
   return bottom;

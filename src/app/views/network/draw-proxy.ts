@@ -15,6 +15,9 @@ export const isAboutRules = ({ shown = [] }: Snapshot): boolean => shown.include
 export const hidesProxy = ({ shown = [], isSolved }: Snapshot): boolean =>
   shown.includes('hide/kube-proxy') && !isSolved;
 
+/** Whether a step leaves it to the learner to predict where each node forwards a request. */
+export const hidesRules = (snapshot: Snapshot): boolean => hidesProxy(snapshot) && !isAboutRules(snapshot);
+
 /** `problem` says why it isn't writing rules. */
 export function drawProxy(sheet: Sheet, node: string, problem: string | undefined, rules: Rect): void {
   const t = translate('networkView');
@@ -22,7 +25,8 @@ export function drawProxy(sheet: Sheet, node: string, problem: string | undefine
   const from: Point = { x: box.x + box.width / 2, y: box.y + box.height };
   const [name, description] = [t('rules.proxy', { node }), problem ?? t('modes.writes')];
   sheet.say(`${name}: ${description}.`);
-  sheet.thing({ ...box, name, description, target: { kind: 'actor', key: `${node}/kube-proxy` } }, () => {
+  const target = { kind: 'actor', key: `${node}/kube-proxy` } as const;
+  sheet.thing({ ...box, name, description, target, part: `network/proxy-${node}` }, () => {
     const paint = problem ? 'bad' : 'accent';
     const at = { x: from.x, y: box.y + 4, align: 'center', maxWidth: box.width - 6 } as const;
     sheet.shape('box', box, { fill: `${paint}-soft`, stroke: paint, dashed: Boolean(problem), radius: 7 });

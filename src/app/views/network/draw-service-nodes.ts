@@ -10,7 +10,7 @@ import { drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { LINK } from './draw-endpoints.ts';
-import { CONTROL_LINE, drawProxy, hidesProxy, isAboutRules, PROXY_HEIGHT } from './draw-proxy.ts';
+import { CONTROL_LINE, drawProxy, hidesProxy, hidesRules, isAboutRules, PROXY_HEIGHT } from './draw-proxy.ts';
 import { drawFence, drawNodeFrame, inset } from './draw-station.ts';
 import { drawTable, tableHeight, trimmed } from './draw-table.ts';
 import type { Table } from './model.ts';
@@ -56,6 +56,10 @@ export function nodesOf(
   const hasPods = (node: string): boolean => endpoints.some((one) => one.node === node);
   const workers = world.machinesByRole.keys('worker').filter((node) => world.object(`nodes/${node}`));
   const isWatching = (node: string): boolean => !hidesProxy(snapshot) && !problemOf(world, node);
+  const linkTo = (node: string): NodeFacts['link'] => {
+    if (isAboutRules(snapshot)) return isWatching(node) ? 'watch' : undefined;
+    return hidesRules(snapshot) && !hasPods(node) ? undefined : 'requests';
+  };
   const ready = endpoints.filter((one) => one.ready);
   return world.byResource
     .keys('nodes')
@@ -65,7 +69,7 @@ export function nodesOf(
     .map((node) => ({
       node,
       rules: nodeRules(snapshot, node, service, ready),
-      link: !isAboutRules(snapshot) ? 'requests' : isWatching(node) ? 'watch' : undefined,
+      link: linkTo(node),
       pods: endpoints
         .flatMap((one) => (one.node === node ? (world.object(one.pod) ?? []) : []))
         .map((pod) => ({ pod, isFenced: fences.some((policy) => selects(policy, pod)) })),
@@ -84,7 +88,7 @@ function drawContents(
   const table = { x: box.x + 4, y, width, height: tableHeight(rules) };
   const [x, top] = isStacked ? [table.x, table.y + table.height + 4] : [table.x + width + 4, table.y];
   if (hasProxy) drawProxy(sheet, node, problemOf(world, node), table);
-  drawTable(sheet, rules, table);
+  drawTable(sheet, { ...rules, part: `network/rules-${node}` }, table);
   pods.forEach(({ pod, isFenced }, at) => {
     const place = { x, y: top + at * POD_PITCH, width: box.x + box.width - 4 - x, height: POD_PITCH - 4 };
     if (isFenced) drawFence(sheet, inset(place, -2));

@@ -19,6 +19,7 @@ import { nameOf } from './requests.ts';
 import { balancerOf, hasDns, portsOf } from './services.ts';
 import { stretch } from './stretch.ts';
 import { policyTable, selectorText, selects } from './tables.ts';
+import { captionsOf, type Caption } from './pod-captions.ts';
 
 const GAP = 12;
 const PORT_CAPTION = 20;
@@ -208,9 +209,11 @@ function drawService(sheet: Sheet, facts: ServiceFacts, detail: Detail, count: n
   const { snapshot, key, endpoints = [], policies, nodes } = facts;
   const [{ world }, { width }, { around, under }] = [snapshot, sheet.room, detail];
   const pill = drawHead(sheet, facts, detail, gap);
+  // The explanation of the rules would answer a question about them.
+  const isAsked = snapshot.shown?.some((name) => name.startsWith('network/rules'));
   const notes = [
     drawSelector(sheet, world.object(key)!, pill),
-    ...new Set(nodes.map(({ rules }) => rules.explanation ?? '')),
+    ...new Set(isAsked ? [] : nodes.map(({ rules }) => rules.explanation ?? '')),
     facts.endpoints ? '' : translate('networkView')('ways.large'),
   ].filter(Boolean);
   const tables = policies.map((policy) => tablePart(sheet, trimmed(policy, detail.rows)));
@@ -219,10 +222,14 @@ function drawService(sheet: Sheet, facts: ServiceFacts, detail: Detail, count: n
     tables.shift()!.draw({ ...beside, x: width - MARGIN - beside.width, y: pill.y });
   const above = facts.slice ? drawSlice(sheet, facts.slice, Math.max(2, count), pill, gap) : pill;
   const pods = [...endpoints, ...formerEndpoints(world, facts.slice)];
+  const captions = (pod: ObjectRecord): Caption[] =>
+    captionsOf(world, pod, world.object(key)).filter(
+      ({ isMismatch }) => isMismatch || (under === 'slice' && around !== 'nothing'),
+    );
   const bottom =
     under === 'nodes'
       ? drawNodes(sheet, world, nodes, pill, { ...detail, count, gap })
-      : drawEndpointPods(sheet, world, pods, above, { limit: Math.min(count, detail.pods), gap });
+      : drawEndpointPods(sheet, world, pods, above, { limit: Math.min(count, detail.pods), gap, captions });
   if (under === 'pods') sheet.omit('nodes', nodes.length);
   if (around !== 'all') {
     sheet.omit('details', notes.length + tables.length);
@@ -259,6 +266,19 @@ function factsOf(snapshot: Snapshot, key: string): ServiceFacts {
   };
 }
 
+/** Only the nodes, for a question that needs their kube-proxies more than the Service. */
+const proxiesLevel = ({ snapshot, nodes }: ServiceFacts): Level => ({
+  counts: { least: 2, most: nodes.length },
+  draw(room, count) {
+    const sheet = new Sheet(room);
+    const unlinked = nodes.map((node) => ({ ...node, link: undefined }));
+    const detail = { rows: 3, pods: 0, isStacked: true, hasProxy: true, count, gap: 1 };
+    drawNodes(sheet, snapshot.world, unlinked, { x: 0, y: 0, width: room.width, height: 0 }, detail);
+    sheet.omit('details');
+    return sheet.finish();
+  },
+});
+
 /** First the lists get shorter, then the words go, then the ways in, until only the Service and its pods remain. */
 export function serviceFigure(snapshot: Snapshot, key: string): Figure {
   const facts = factsOf(snapshot, key);
@@ -294,6 +314,9 @@ export function serviceFigure(snapshot: Snapshot, key: string): Figure {
     level(FEW, { isStacked, rows: 4, pods: 2, around: 'ways' }),
     level(isAboutRules(snapshot) ? 2 : FEW, { isStacked, rows: 3, pods: isStacked ? 1 : 2, around: 'ways' }),
     ...(isAboutWays && isStacked ? [level(1, { rows: 2, around: 'ways', under: 'pods' })] : []),
+    ...(snapshot.shown?.some((name) => name.startsWith('network/proxy-'))
+      ? [{ ...proxiesLevel(facts), minWidth: isStacked ? 0 : widthOfNodes(FEW) }]
+      : []),
     level(2, { isStacked, rows: 3, pods: isStacked ? 1 : 2, around: 'nothing' }),
   ];
   const levels =

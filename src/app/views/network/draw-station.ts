@@ -45,8 +45,10 @@ export const inset = ({ x, y, width, height }: Rect, by: number): Rect => ({
   height: height - 2 * by,
 });
 
+/** A StatefulSet's pods aren't interchangeable, so they keep their ordinals. */
 const podLabel = (pod: ObjectRecord, showsNamespace = false): string =>
-  (showsNamespace ? `${pod.object.metadata.namespace}/` : '') + nameParts(pod).workload;
+  (showsNamespace ? `${pod.object.metadata.namespace}/` : '') +
+  (pod.object.metadata.labels?.['statefulset.kubernetes.io/pod-name'] ?? nameParts(pod).workload);
 
 /** `podWidth` limits a pod, whose name is the part of a station that can be shortened. */
 export function stationSize(
@@ -103,7 +105,8 @@ export function drawMark(sheet: Sheet, { x, y }: Point, tone: Tone): void {
 
 export function drawStation(sheet: Sheet, world: World, station: Station, box: Rect): void {
   const { kind, label, address, pod, rules, fence } = station;
-  if (rules) return drawTable(sheet, rules, box);
+  const part = `network/${kind}` as const;
+  if (rules) return drawTable(sheet, { ...rules, part }, box);
   if (fence) drawFence(sheet, box);
   const inner = fence ? inset(box, FENCE) : box;
   if (pod) return drawMetPod(sheet, world, pod, inner, address, podLabel(pod, station.showsNamespace));
@@ -111,7 +114,7 @@ export function drawStation(sheet: Sheet, world: World, station: Station, box: R
   const center = { x: x + width / 2, align: 'center', maxWidth: width } as const;
   const description = address || translate('networkView')('outside');
   const name = kind === 'users' ? translate('networkView')('sender') : label;
-  sheet.thing({ ...inner, height: height + (kind === 'port' ? 18 : 0), name, description }, () => {
+  sheet.thing({ ...inner, height: height + (kind === 'port' ? 18 : 0), name, description, part }, () => {
     const icon = stationIcons[kind] ?? Server;
     if (kind === 'users' || kind === 'terminal') {
       sheet.icon(icon, { x: center.x - 16, y: y + 2 }, 32);

@@ -99,8 +99,11 @@ export function drawSummary(
         { x: x - 20, y: y - 20, width: 40, height: 40 },
         { stroke: 'ink', strokeWidth: 2, dashed: true },
       );
-    sheet.shape('box', { x: x - 15, y: y - 15, width: 30, height: 30 }, { fill, stroke: 'edge-strong', radius: 8 });
-    sheet.icon(summaryIcons[kind] ?? Box, { x: x - 9, y: y - 9 }, 18, pod ? 'on-accent' : 'ink');
+    const box = { x: x - 15, y: y - 15, width: 30, height: 30 };
+    sheet.thing({ ...box, name: label, description: station.address, part: `network/${kind}` }, () => {
+      sheet.shape('box', box, { fill, stroke: 'edge-strong', radius: 8 });
+      sheet.icon(summaryIcons[kind] ?? Box, { x: x - 9, y: y - 9 }, 18, pod ? 'on-accent' : 'ink');
+    });
     if (station === end) drawMark(sheet, { x: x + 17, y: y - 13 }, step.tone ?? outcome.tone);
     // Labels alternate between two lines, so that each has twice the width.
     const isLow = pitch < 100 && index % 2 === 1;

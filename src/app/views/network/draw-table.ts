@@ -67,14 +67,14 @@ function drawBranches(sheet: Sheet, rows: readonly Row[], x: number, top: number
 }
 
 export function drawTable(sheet: Sheet, table: Table, box: Rect): void {
-  const { kind, title, name = title, note = '', heading, rows, warning, key, explanation = '' } = table;
+  const { kind, title, name = title, note = '', heading, rows, warning, key, part, explanation = '' } = table;
   const { x, y, width } = box;
   const isRules = kind === 'rules';
   const target = key === undefined ? {} : { target: { kind: isRules ? 'actor' : 'object', key } as const };
   const description = `${describeTable(table)}. ${explanation}`.trim();
   sheet.say(`${name}${note && ` (${note})`}: ${describeTable(table)}.`);
   sheet.omit(kind === 'names' || kind === 'endpoints' ? 'details' : 'rules', table.hidden ?? 0);
-  sheet.thing({ ...box, name, description, ...target }, () => {
+  sheet.thing({ ...box, name, description, ...target, ...(part && { part }) }, () => {
     if (isRules || kind === 'names')
       sheet.shape('box', box, { fill: isRules ? 'ground' : 'card', stroke: 'edge-strong', radius: 8 });
     else sheet.shape('document', box, { fill: 'card', stroke: 'ink-soft' });

@@ -8,6 +8,7 @@ import { drawEndpointPods } from './draw-endpoints.ts';
 import { nameOf } from './requests.ts';
 import { serviceFor } from './services.ts';
 import { selectorText } from './tables.ts';
+import { captionsOf } from './pod-captions.ts';
 
 /** The workload that the view is about, if no subject leads to a Service. */
 export const unexposedSubject = ({ world, subjects }: Snapshot): string | undefined =>
@@ -32,7 +33,11 @@ export function unexposedFigure({ world }: Snapshot, key: string): Figure {
     sheet.shape('pill', pill, { stroke: 'edge-strong', strokeWidth: 2, dashed: true });
     sheet.text(title, { ...center, y: 11, bold: true });
     sheet.text(t('unexposed.effect'), { ...center, y: 30, size: 12, paint: 'ink-soft' });
-    const bottom = drawEndpointPods(sheet, world, pods, pill, { limit, gap: 28 });
+    const bottom = drawEndpointPods(sheet, world, pods, pill, {
+      limit,
+      gap: 28,
+      captions: (pod) => captionsOf(world, pod, undefined),
+    });
     sheet.text(labels, { ...center, y: bottom + 8 });
     sheet.say(`${title}. ${labels}.`);
     return sheet.finish();

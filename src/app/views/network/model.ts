@@ -1,4 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import type { StagePart } from '../../../protocol/stage-subjects.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Outcome } from './requests.ts';
 
@@ -33,6 +34,7 @@ export interface Table {
   readonly explanation?: string;
   /** The object or process that a click selects. */
   readonly key?: string | undefined;
+  readonly part?: StagePart;
   /** The pod that answers, for a DNS lookup. */
   readonly server?: ObjectRecord | undefined;
 }

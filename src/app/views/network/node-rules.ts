@@ -11,7 +11,7 @@ import type { Endpoint } from '../../state/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { hidesProxy } from './draw-proxy.ts';
+import { hidesProxy, hidesRules } from './draw-proxy.ts';
 import type { Row, Table } from './model.ts';
 import { nameOf } from './requests.ts';
 import { rulesTable } from './tables.ts';
@@ -50,6 +50,7 @@ export function proxyWarning(world: World, node: string): string | undefined {
 export function nodeRules(snapshot: Snapshot, node: string, service: string, ready: readonly Endpoint[]): Table {
   const t = translate('networkView');
   const { world } = snapshot;
+  if (hidesRules(snapshot)) return rulesTable(node, undefined, { rows: [{ text: '?' }] });
   const rules = rulesOn(snapshot, node);
   const own = rules?.list.find((one) => `services/${one.service}` === service);
   const isPlain = hidesProxy(snapshot);

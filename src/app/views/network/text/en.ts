@@ -102,6 +102,8 @@ export const networkView = {
     blocked: 'Blocked',
     appliesTo: 'Applies to {{labels}}',
     unmatched: 'No pod matches {{labels}}',
+    unmatchedIn: 'No pod in namespace {{namespace}} has {{labels}}',
+    allowedBy: 'Allowed by {{policies}}.',
     unenforced: 'Not enforced by this network plugin',
   },
   access: {
@@ -109,6 +111,13 @@ export const networkView = {
     title: 'Which pods may connect to which Services',
     podsTitle: 'Which pods may connect to which ports',
     axes: 'From ↓ to →',
+  },
+  pod: {
+    listens: 'Listens on {{ports}}',
+    portName: 'Port name: {{name}}',
+    noPortName: 'No named port',
+    noLabel: 'No label {{key}}',
+    mismatch: '{{name}}: {{text}}. This doesn’t match the Service.',
   },
   unexposed: {
     title: 'No Service selects {{name}}',

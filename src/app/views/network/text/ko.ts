@@ -103,6 +103,8 @@ export const networkView: Translation<typeof english> = {
     blocked: '차단됨',
     appliesTo: '적용 대상: {{labels}}',
     unmatched: '일치하는 파드 없음: {{labels}}',
+    unmatchedIn: '{{namespace}} 네임스페이스에 {{labels}} 파드 없음',
+    allowedBy: '허용한 정책: {{policies}}.',
     unenforced: '네트워크 플러그인이 적용하지 않음',
   },
   access: {
@@ -110,6 +112,13 @@ export const networkView: Translation<typeof english> = {
     title: '파드별로 접속할 수 있는 서비스',
     podsTitle: '파드별로 접속할 수 있는 포트',
     axes: '출발↓ 도착→',
+  },
+  pod: {
+    listens: '수신 포트 {{ports}}',
+    portName: '포트 이름: {{name}}',
+    noPortName: '포트 이름 없음',
+    noLabel: '{{key}} 레이블 없음',
+    mismatch: '{{name}}: {{text}}. 서비스와 일치하지 않습니다.',
   },
   unexposed: {
     title: '{{name}} 파드를 선택하는 서비스 없음',
