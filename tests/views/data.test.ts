@@ -5,6 +5,7 @@ import { configFacts } from '../../src/app/views/data/config-facts.ts';
 import { configFigure } from '../../src/app/views/data/draw-config.ts';
 import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
 import { desiredFigure, desiredViewFigure } from '../../src/app/views/data/draw-desired.ts';
+import { encodingFigure } from '../../src/app/views/data/draw-encoding.ts';
 import { storageFigure } from '../../src/app/views/data/draw-storage.ts';
 import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { dataViewTexts } from '../../src/app/views/data/text/index.ts';
@@ -141,6 +142,16 @@ test("a Secret's values are hidden, even when a pod has an old one", async () =>
   await wait(1);
   expect(held()).toEqual([['PASSWORD •••••• old']]);
   expect(JSON.stringify(config())).not.toMatch(new RegExp(`-pass|${btoa('first-')}|${btoa('other-')}`));
+});
+
+test("a step can ask for a Secret's encoding, which is decoded only outside a question", () => {
+  const figure = (...shown: string[]) => encodingFigure(settings(), { ...snapshotOf(store), shown });
+  const names = ['secret/db', 'kube-apiserver', 'kubectl'];
+  expect([figure(), figure('secret/db'), figure('secret', ...names.slice(1))].filter(Boolean)).toEqual([]);
+  expect(textsOf(inEveryRoom(figure(...names)!))).toEqual(expect.arrayContaining([btoa('other-pass'), 'other-pass']));
+  const question = inEveryRoom(figure(...names, 'config/user')!);
+  expect(itemsOf(question, 'thing').map(({ part }) => part)).toEqual(['config/server', 'config/user']);
+  expect(JSON.stringify(question)).not.toMatch(/other-pass|base64/);
 });
 
 test('a workload that was scaled by hand differs from its file until the file is applied again', async () => {

@@ -8,6 +8,7 @@ import { CONFIG_EXAMPLE, patchCommand, restartCommand } from './commands.ts';
 import { configFacts, configKeys, type ConfigFacts } from './config-facts.ts';
 import { ExampleButton, ObjectSelect } from './DataControls.tsx';
 import { configFigure } from './draw-config.ts';
+import { encodingFigure } from './draw-encoding.ts';
 import { useDataSnapshot } from './useDataSnapshot.ts';
 import './data.css';
 
@@ -58,7 +59,10 @@ export function ConfigView({ room }: ViewProps) {
   const snapshot = useDataSnapshot('config');
   const { world } = snapshot;
   const facts = useMemo(() => configFacts(snapshot), [snapshot]);
-  const figure = useMemo(() => facts && configFigure(facts, world), [facts, world]);
+  const figure = useMemo(
+    () => facts && (encodingFigure(facts, snapshot) ?? configFigure(facts, snapshot.world)),
+    [facts, snapshot],
+  );
   if (!facts || !figure)
     return (
       <EmptyNamespace text={t('config.empty')}>

@@ -73,17 +73,20 @@ function drawDisk(sheet: Sheet, { volume, listing, zones }: StorageFacts, box: R
     : t(volume?.isDeleted ? 'deleted' : 'noDisk');
   const files = !exists ? '' : listing ? describeFiles(listing) : t('filesUnknown');
   const target = exists && { target: objectTarget(volume.key) };
-  sheet.thing({ ...box, name: t('diskName'), description: `${title}. ${files}`, ...target }, () => {
-    const style = exists
-      ? ({ fill: 'accent-soft', stroke: 'accent', strokeWidth: 2 } as const)
-      : ({ stroke: 'ink-soft', dashed: true } as const);
-    const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 14 } as const;
-    sheet.shape('disk', box, style);
-    sheet.text(title, { ...at, y: box.y + 24, bold: true, paint: exists ? 'ink' : 'ink-soft' });
-    const inside = { x: box.x + 14, y: box.y + 45, width: box.width - 20, height: box.height - 52 };
-    if (exists && listing) drawFiles(sheet, listing, inside, limit);
-    else sheet.paragraph(files, { ...at, y: inside.y, ...SOFT });
-  });
+  sheet.thing(
+    { ...box, name: t('diskName'), description: `${title}. ${files}`, part: 'storage/disk', ...target },
+    () => {
+      const style = exists
+        ? ({ fill: 'accent-soft', stroke: 'accent', strokeWidth: 2 } as const)
+        : ({ stroke: 'ink-soft', dashed: true } as const);
+      const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 14 } as const;
+      sheet.shape('disk', box, style);
+      sheet.text(title, { ...at, y: box.y + 24, bold: true, paint: exists ? 'ink' : 'ink-soft' });
+      const inside = { x: box.x + 14, y: box.y + 45, width: box.width - 20, height: box.height - 52 };
+      if (exists && listing) drawFiles(sheet, listing, inside, limit);
+      else sheet.paragraph(files, { ...at, y: inside.y, ...SOFT });
+    },
+  );
   sheet.say(`${title}. ${files}`);
 }
 

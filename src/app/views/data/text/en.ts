@@ -46,6 +46,7 @@ export const dataView = {
   filesUnknown: "Its files can't be shown.",
   noPodHere: 'No pod here uses the claim.',
   otherZone: "The disk can't be used in this zone.",
+  encoding: { server: 'API server', user: 'A kubectl user', kubelet: 'kubelet decodes' },
   config: {
     empty: 'This cluster has no ConfigMaps or Secrets of yours yet. Create one to see which pod has which value.',
     create: 'Create a ConfigMap and a pod',

@@ -49,6 +49,7 @@ export const dataView: Translation<typeof en> = {
   filesUnknown: '파일을 표시할 수 없습니다.',
   noPodHere: '이 PVC를 쓰는 파드가 없습니다.',
   otherZone: '이 영역에서는 디스크를 사용할 수 없습니다.',
+  encoding: { server: 'API 서버', user: 'kubectl 사용자', kubelet: 'kubelet이 디코딩' },
   config: {
     empty: '직접 만든 컨피그맵이나 시크릿이 아직 없습니다. 하나 만들면 파드마다 가진 값이 여기에 표시됩니다.',
     create: '컨피그맵과 파드 만들기',
