@@ -190,3 +190,21 @@ test("a pod's outcome is written after its run", async () => {
   expect(xs.length).toBeGreaterThanOrEqual(5);
   expect(xs).toEqual(xs.toSorted((a, b) => a - b));
 });
+
+test('a step that names ReplicaSets sees a rollback renumber one', async () => {
+  await kubectl('kubectl create deployment blog --image=nginx:1.27');
+  for (const line of ['set image deployment/blog nginx=nginx:1.277', 'rollout undo deployment/blog']) {
+    await wait(10);
+    await kubectl(`kubectl ${line}`);
+  }
+  await wait(5);
+  const facts = readHistory({ ...snapshotOf(store), subjects: ['deployments/default/blog'], shown: ['replicaset'] })!;
+  const texts = textsOf(fitEverywhere(historyFigure(store.world, facts)));
+  expect(texts).toEqual(expect.arrayContaining(['Revision 3, was 1', 'nginx:1.277', '0 pods']));
+});
+
+test('an HPA without a request draws the fraction that it cannot calculate', async () => {
+  await kubectl('kubectl autoscale deployment blog --cpu=50% --max=3');
+  await wait(90);
+  expect(textsOf(draw('deployments/default/blog'))).toEqual(expect.arrayContaining(['no cpu request', '= <unknown>']));
+});

@@ -73,9 +73,12 @@ export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: bo
   let y = box.y + (isLifted ? 0 : drawName(scene, subject, box).height);
   y += sheet.paragraph(headingOf(subject), { x, y, maxWidth: width, bold: isLifted, ...small });
   const lines = [...rulesOf(subject.pod).slice(0, 3), [Ban, obstacleOf(subject)] as const].filter(([, text]) => text);
+  const large = { size: 15, bold: true } as const;
   for (const [icon, text] of lines) {
+    const font =
+      isLifted && facts.namesRules && sheet.widthOf(text, large) <= width - 16 ? large : ({ size: 12 } as const);
     sheet.icon(icon, { x, y: y + 4 }, 12, 'ink-soft');
-    y += 2 + sheet.paragraph(text, { x: x + 16, y: y + 2, maxWidth: width - 16, size: 12 });
+    y += 2 + sheet.paragraph(text, { x: x + 16, y: y + 2, maxWidth: width - 16, ...font });
   }
   const least = isStrip || nodeNameOf(subject.pod) ? 42 : 58;
   const height = isStrip ? least : Math.max(least, Math.min(subject.request * scale, box.y + box.height - y - 6));

@@ -21,6 +21,7 @@ import {
   type Resource,
 } from './resources.ts';
 import { isPreempted, preemptorsOf, type Preemptor } from './preemptions.ts';
+import { translate } from '../../i18n/index.ts';
 
 /** What the user has set. Both default to what the subject suggests. */
 export interface Choices {
@@ -80,6 +81,8 @@ export interface Capacity {
   /** Several pods are preempting others. Each is drawn above its victim, in place of the subject's verdicts. */
   readonly isChain?: boolean;
   readonly namesZones: boolean;
+  /** The names in the step's `show` and its choices. */
+  readonly shown: readonly string[];
 }
 
 interface Term {
@@ -139,8 +142,12 @@ function binOf(
   // A pod that affects the subject is a cause, so the filter doesn't hide it.
   const isShown = ({ pod, relation }: Block): boolean => world.filter.shows(keyOf(pod)) || relation !== undefined;
   const taints: readonly Readonly<Record<string, string>>[] = node.object['spec']?.taints ?? [];
-  const asked = subject?.decision ? labelKeysOf(subject.pod).filter((key) => key in labels) : [];
-  const shown = asked.length > 0 ? asked : Object.keys(labels).filter((key) => !key.includes('/'));
+  const asked = subject?.decision ? labelKeysOf(subject.pod) : [];
+  const own = asked.some((key) => key in labels) ? [] : Object.keys(labels).filter((key) => !key.includes('/'));
+  const labelText = (key: string): string => {
+    const short = key.slice(key.lastIndexOf('/') + 1);
+    return key in labels ? `${short}=${labels[key]}` : translate('stage')('pod.noLabel', { key: short });
+  };
   return {
     name,
     zone: labels['topology.kubernetes.io/zone'] ?? '',
@@ -152,7 +159,7 @@ function binOf(
       ({ key = '', value, effect }) => `${key.replace('node.kubernetes.io/', '')}${value ? `=${value}` : ''}:${effect}`,
     ),
     gpus: allocatableOf(node, GPU),
-    labels: shown.map((key) => `${key.slice(key.lastIndexOf('/') + 1)}=${labels[key]}`),
+    labels: (own.length > 0 ? own : asked).map(labelText),
   };
 }
 
@@ -227,6 +234,7 @@ export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacit
     preemptors,
     isChain: !isTrial && [...preemptors.values()].some(({ number }) => number > 1),
     namesPriorities: shown.includes('priority'),
+    shown,
     namesZones: shown.includes('zone'),
   };
 }

@@ -96,6 +96,16 @@ function drawAxis({ sheet, facts, scale }: Scene, most: number, right: number, f
   });
 }
 
+/** In a question, people point at a node's bin and not at the name bar under it. */
+function offerBin({ sheet, facts }: Scene, { name }: Bin, box: Rect): void {
+  if (!facts.shown.includes(`node/${name}`)) return;
+  sheet.thing({
+    ...box,
+    name: translate('capacity')('binOf', { name }),
+    target: { kind: 'object', key: `nodes/${name}` },
+  });
+}
+
 interface Detail {
   /** Where the pod in question is: beside the bins with their axis, above them, or only named in a line. */
   readonly queue: 'beside' | 'above' | 'line';
@@ -164,6 +174,7 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
         width,
         height: space + heightUnderFloor(rows),
       };
+      offerBin(scene, bin, { ...column, height: space });
       drawBin(scene, bin, verdicts.get(bin), rows, column);
     });
     top += space + fixed + 4;

@@ -3,6 +3,7 @@ import { conditionOf } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import type { Autoscaler, Calculation } from './facts.ts';
+import { missingRequest } from './missing-request.ts';
 
 const CALLOUT_HEIGHT = 38;
 /** The distances from its dot at which a callout can be. */
@@ -117,14 +118,15 @@ function drawCallout(
 }
 
 /** Draws the use in the HPA's formula against the target, and the arithmetic of each change of the replica count. */
-export function drawMetric(chart: TimeChart, { record, calculations }: Autoscaler, lane: Lane): void {
+export function drawMetric(chart: TimeChart, autoscaler: Autoscaler, lane: Lane): void {
+  const { record, calculations } = autoscaler;
   const t = translate('history');
   const { sheet, left, right } = chart;
   const floor = lane.y + lane.height;
   const last = calculations.at(-1);
   const active = conditionOf(record, 'ScalingActive');
   chart.level(floor);
-  if (!last || active?.status === 'False') {
+  if (last ? active?.status === 'False' : !missingRequest(autoscaler)) {
     const text = active?.reason ? t('hpa.inactive', { reason: active.reason }) : t('hpa.noReading');
     const width = Math.min(right - left - 8, sheet.widthOf(text, { size: 12 }));
     if (chart.claim({ x: left + 8, y: lane.y, width, height: 16 }))

@@ -8,6 +8,7 @@ import type { Sheet } from '../drawing/sheet.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { arithmeticOf } from './draw-autoscaler.ts';
 import type { History } from './facts.ts';
+import { missingRequest } from './missing-request.ts';
 
 export interface Action {
   readonly icon: LucideIcon;
@@ -70,8 +71,7 @@ function drawSlots(sheet: Sheet, { workload: { object } }: History, y: number): 
 
 /** The settings or the calculation that explain the picture. */
 function noteOf({ workload: { resource, object }, autoscaler, revisions, ticks }: History): string {
-  const active = autoscaler && conditionOf(autoscaler.record, 'ScalingActive');
-  const missing = /missing request for (\w+)/.exec(active?.message ?? '')?.[1];
+  const missing = autoscaler && missingRequest(autoscaler);
   if (missing) return translate('history')('noRequest', { resource: missing });
   const last = autoscaler?.calculations.at(-1);
   if (last) return `HPA: ${arithmeticOf(last).join(' → ')}`;

@@ -54,8 +54,11 @@ function textsOf(
   { revisions, lifelines = [], workload, namesImage }: History,
 ): string[] {
   if (span.stage === 'noPower') {
-    const time = secondsText(span.toUs - span.fromUs);
-    return [`${wordOf(span)} · ${time}`, `${translate('views')('noPower')} · ${time}`, time];
+    const t = translate('history');
+    // Each wait has its own name and plain seconds, so that neither is taken for the whole outage.
+    const time = t('seconds', { seconds: Math.round((span.toUs - span.fromUs) / SECOND_US) });
+    const wait = span.status === 'Running' ? t(span.isReady ? 'unnoticed' : 'noticed') : span.status;
+    return [`${translate('views')('noPower')} · ${wait} ${time}`, `${wait} ${time}`, time];
   }
   if (span.stage !== 'ready') return [wordOf(span)];
   if (/jobs$/.test(workload.resource)) return ['Running'];
@@ -120,6 +123,15 @@ function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane
   return ending ? [...words, `${clockText(endUs)} ${ending}`] : words;
 }
 
+/** Names the two waits of a pod whose node has no power: until that is noticed, and until the pod is evicted. */
+function offerWaits(chart: TimeChart, { spans }: Lifeline, lane: Lane): void {
+  for (const span of spans.filter(({ stage, status }) => stage === 'noPower' && status === 'Running')) {
+    const box = chart.boxOf(span, lane);
+    const part = span.isReady ? 'history/unnoticed' : 'history/tolerated';
+    if (box) chart.sheet.thing({ ...box, name: wordOf(span), description: secondsText(span.toUs - span.fromUs), part });
+  }
+}
+
 /** A lower row has no room for a name. */
 const NAMED_ROW = 18;
 
@@ -177,6 +189,7 @@ export function drawRows(
     if (count && height >= 15) chart.label(count, { x: chart.right + 6, y: y + height / 2 - 8, paint: 'bad' });
     const description = [...words, count].filter(Boolean).join(', ');
     sheet.thing({ x: chart.left, y, width: chart.right - chart.left, height, name: t('life', { name }), description });
+    offerWaits(chart, row.at(-1)!, { y, height });
     sheet.say(`${name}: ${description}`);
   });
 }

@@ -16,6 +16,7 @@ import { rangeAround, rangeOver, SECOND_US, type Moment, type TimeRange } from '
 import { keyOf, objectsOf, scaledBy } from '../drawing/workloads.ts';
 import { lifelineOf, type Lifeline } from './lifelines.ts';
 import { serves, subjectOf } from './subject.ts';
+import { replicaSetsOf } from './replica-sets.ts';
 
 export interface Calculation extends AutoscalerReading {
   readonly atUs: number;
@@ -72,6 +73,9 @@ export interface History {
   readonly ticks: readonly Tick[];
   /** Whether a step asks for the pods' image, although all have the same one. */
   readonly namesImage: boolean;
+  /** Whether a question offers the charts as answers, so that they matter more than the pods. */
+  readonly offersCharts: boolean;
+  readonly replicaSets: readonly ObjectRecord[];
   /** Revision numbers by version, for a Deployment. */
   readonly revisions: ReadonlyMap<string, string>;
 }
@@ -165,7 +169,9 @@ function rangeOf(snapshot: Snapshot, parts: Parts, isWhole: boolean): TimeRange 
   if (period) return rangeOver(period);
   const { workload, autoscaler, backOffs, ticks } = parts;
   const isCron = workload.resource === 'cronjobs';
-  const sinceUs = isWhole ? 0 : (ticks.at(-RUNS_IN_SIGHT - 1)?.atUs ?? startUs);
+  const sinceUs = isWhole
+    ? 0
+    : (ticks.filter(({ outcome }) => outcome !== 'skipped').at(-RUNS_IN_SIGHT - 1)?.atUs ?? startUs);
   const reachUs = isWhole || isCron || workload.resource === 'jobs' ? Infinity : autoscaler ? FAR_US : 0;
   const moments = [...parts.moments, ...ticks.filter(({ atUs }) => atUs <= nowUs)]
     .filter(({ atUs }) => atUs >= sinceUs)
@@ -248,6 +254,8 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     // In a step, another workload's users would seem to be this one's.
     users: service === undefined && snapshot.shown?.length ? undefined : usersOf(snapshot, range),
     revisions,
+    replicaSets: replicaSetsOf(snapshot, key),
+    offersCharts: snapshot.shown?.includes('history/counts') === true,
     namesImage: snapshot.shown?.includes('image') === true,
     bounds:
       revisions.size > 1 && workload.object['spec'].strategy?.rollingUpdate

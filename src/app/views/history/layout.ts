@@ -12,6 +12,9 @@ import { drawRows, rowsOf, styleOf } from './draw-lifelines.ts';
 import { drawUsers, USERS_HEIGHT } from './draw-users.ts';
 import type { History } from './facts.ts';
 import type { Lifeline } from './lifelines.ts';
+import { drawReplicaSets } from './replica-sets.ts';
+import { drawFraction, missingRequest } from './missing-request.ts';
+import { type StagePart } from '../../../protocol/stage-subjects.ts';
 
 const GAP = 8;
 const TITLE = 18;
@@ -23,6 +26,7 @@ const STAGES = ['starting', 'ready', 'failing', 'terminating'] as const;
 
 interface Plan {
   readonly title: string;
+  readonly part?: StagePart | undefined;
   readonly least: number;
   readonly most: number;
   readonly draw: (lane: Lane, bottom: number) => void;
@@ -39,14 +43,16 @@ interface FoldedHistory extends History {
 function chartsOf(chart: TimeChart, facts: FoldedHistory): { main: Plan[]; extra: Plan[]; load: Plan[] } {
   const t = translate('history');
   const { load, autoscaler, desired, workload, ticks } = facts;
-  const plan = (title: string, least: number, most: number, draw: Plan['draw']): Plan[] => [
-    { title, least, most, draw },
+  const plan = (title: string, least: number, most: number, draw: Plan['draw'], part?: StagePart): Plan[] => [
+    { title, least, most, draw, part },
   ];
   const tallest = facts.folded.length > 0 && !autoscaler ? 260 : 130;
   const counts =
-    desired.length > 0 ? plan(t('counts.title'), 52, tallest, (lane) => drawCounts(chart, facts, lane)) : [];
+    desired.length > 0
+      ? plan(t('counts.title'), 52, tallest, (lane) => drawCounts(chart, facts, lane), 'history/counts')
+      : [];
   const main = autoscaler
-    ? plan(metricTitle(autoscaler), 76, 240, (lane) => drawMetric(chart, autoscaler, lane))
+    ? plan(metricTitle(autoscaler), 76, 240, (lane) => drawMetric(chart, autoscaler, lane), 'history/metric')
     : workload.resource === 'cronjobs'
       ? plan(t('schedule.title'), 24, 24, (lane, bottom) => drawSchedule(chart, ticks, lane, bottom))
       : counts;
@@ -55,7 +61,9 @@ function chartsOf(chart: TimeChart, facts: FoldedHistory): { main: Plan[]; extra
   return {
     main,
     extra: autoscaler ? counts : [],
-    load: hasLoad ? plan(t('load.title'), 32, autoscaler ? 90 : 44, (lane) => drawLoad(chart, load, lane)) : [],
+    load: hasLoad
+      ? plan(t('load.title'), 32, autoscaler ? 90 : 44, (lane) => drawLoad(chart, load, lane), 'history/load')
+      : [],
   };
 }
 
@@ -149,12 +157,19 @@ function drawLanes(
     const lines = isNarrow ? [plan.title] : sheet.wrap(plan.title, left - 46, { size: 12, bold: true });
     lines.forEach((line, at) => chart.label(line, { x: 0, y: lane.y - titleRow + 16 * at, bold: true }));
   }
-  for (const { plan, lane } of lanes) plan.draw(lane, bottom);
+  for (const { plan, lane } of lanes) {
+    if (plan.part && facts.offersCharts)
+      sheet.thing({ ...lane, x: left, width: chart.right - left, name: plan.title, part: plan.part });
+    plan.draw(lane, bottom);
+  }
   if (hasPods) drawPods(chart, world, facts, rows, { y: y + TITLE, height: rows.length * pitch });
   else sheet.omit('pods', rowsOf(facts.listed).length);
   sheet.omit('details', hidden.length);
   if (facts.users) drawUsers(chart, facts.users, bottom);
   chart.cursor(whole);
+  const missing = facts.autoscaler?.calculations.length === 0 && missingRequest(facts.autoscaler);
+  const metric = lanes.find(({ plan }) => plan === main[0]);
+  if (missing && metric) drawFraction(chart, missing, metric.lane);
 }
 
 /** A workload's load, its replica counts, the life of each of its pods and the users' requests, on one time axis. */
@@ -176,7 +191,8 @@ export function historyFigure(
       counts: { least, most },
       draw(room, count) {
         const sheet = new Sheet(room);
-        drawLanes(sheet, world, facts, { isNarrow, charts, row, count, top: drawHeader(sheet, facts, actions) });
+        const top = drawReplicaSets(sheet, facts.replicaSets, drawHeader(sheet, facts, actions));
+        drawLanes(sheet, world, facts, { isNarrow, charts, row, count, top });
         return sheet.finish();
       },
     });
@@ -184,7 +200,7 @@ export function historyFigure(
     // Bars lose their text only if that brings many pods into sight.
     const thin = most > 6 ? [level(2, THIN_ROW), level(fewest, THIN_ROW)] : [];
     return [
-      ...[3, 2, 1].map((charts) => level(charts, TEXT_ROW)),
+      ...[3, 2, 1].map((charts) => level(charts, TEXT_ROW, facts.offersCharts ? 0 : most)),
       ...(needsChart ? [...thin, level(1, TEXT_ROW, 0)] : [level(0, TEXT_ROW), ...thin]),
       level(0, TEXT_ROW, 1),
     ];

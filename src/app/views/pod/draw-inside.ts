@@ -154,7 +154,7 @@ export function drawInside(
       plugged.push([part.container, box]);
       const isPressed = containers.length > 1 && part.container === facts.focus;
       const press = containers.length > 1 && onFocus && { isPressed, onPress: () => onFocus(card.name) };
-      sheet.thing({ ...box, name, description, ...press }, () => {
+      sheet.thing({ ...box, name, description, part: `container/${card.name}`, ...press }, () => {
         drawContainerBox(sheet, box, card, isPressed);
         draw(box);
       });

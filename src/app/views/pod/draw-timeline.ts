@@ -8,6 +8,7 @@ import { phaseTones } from './cards.ts';
 import type { ContainerFacts, Phase, ProbeFacts } from './containers.ts';
 import type { PodFacts } from './facts.ts';
 import { mebibytes } from './spec.ts';
+import { type StagePart } from '../../../protocol/stage-subjects.ts';
 
 /** The row under a container's bars that says why each run ended. */
 const NOTES = 18;
@@ -16,6 +17,7 @@ const MAX_SPOKEN = 12;
 
 interface Plan {
   readonly title: string;
+  readonly part?: StagePart;
   readonly least: number;
   readonly most: number;
   /** Returns what it drew, in words. */
@@ -205,6 +207,7 @@ function plansOf(chart: TimeChart, facts: PodFacts): { plans: Plan[]; optional: 
     const title = t(`probe.${probe.type}`);
     return {
       title: fits(title) ? title : title.split(' ')[0]!,
+      part: `probe/${probe.type}`,
       least: 18,
       most: 34,
       draw: (lane) => drawBeats(chart, probe, lane),
@@ -277,6 +280,7 @@ export function drawTimeline(
       width: chart.right - chart.left,
       name: t('overTime', { name: plan.title }),
       description,
+      ...(plan.part && { part: plan.part }),
     });
     sheet.say(`${plan.title}: ${description}`);
   }

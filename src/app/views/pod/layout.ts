@@ -22,7 +22,7 @@ function drawHeader(sheet: Sheet, world: World, { pod, isGone }: PodFacts, y: nu
   const [status, tone] = isGone ? ([t('deleted'), 'done'] as const) : [view.status, view.tone];
   const text = status === 'Running' && !view.ready ? `Running, ${t('notReady').toLowerCase()}` : status;
   const badge = Math.min(width / 2, badgeWidth(sheet, text, tone));
-  const label = shortPodName(view.name);
+  const label = sheet.widthOf(view.name, { bold: true }) <= sheet.room.width / 3 ? view.name : shortPodName(view.name);
   const chip = Math.max(64, Math.min(width - badge - 8, sheet.widthOf(label, { bold: true }) + 34));
   drawPod(
     sheet,

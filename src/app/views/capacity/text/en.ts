@@ -35,6 +35,7 @@ export const capacity = {
   priority: 'priority {{value}}',
   hidden: 'Other namespaces {{amount}}',
   hiddenShort: 'Hidden {{amount}}',
+  binOf: 'Capacity of {{name}}',
   noRequest: 'no request',
   limit: 'limit {{limit}}',
   needed: 'needed {{used}}',

@@ -38,6 +38,7 @@ export const capacity: Translation<typeof en> = {
   priority: '우선순위 {{value}}',
   hidden: '다른 네임스페이스 {{amount}}',
   hiddenShort: '숨김 {{amount}}',
+  binOf: '{{name}}의 용량',
   noRequest: '요청량 없음',
   limit: '제한 {{limit}}',
   needed: '필요 {{used}}',

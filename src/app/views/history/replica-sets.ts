@@ -1,0 +1,75 @@
+// A Deployment's ReplicaSets, for a step that names them.
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
+import { suffixOf } from '../../stage/pod-view.ts';
+import { ownerKeyOf } from '../drawing/recording.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { keyOf, objectsOf } from '../drawing/workloads.ts';
+
+const REVISION = 'deployment.kubernetes.io/revision';
+const [LEAST_WIDTH, MOST_WIDTH, HEIGHT, GAP] = [112, 220, 56, 6];
+const MAX_SQUARES = 5;
+
+const revisionOf = ({ object }: ObjectRecord): number => Number(object.metadata.annotations?.[REVISION] ?? 0);
+/** A rollback gives an old ReplicaSet the next number, and keeps its earlier ones in this annotation. */
+const earlierRevisions = ({ object }: ObjectRecord): string[] =>
+  object.metadata.annotations?.[`${REVISION}-history`]?.split(',') ?? [];
+
+/** Those with pods first, and then the latest revisions. */
+export function replicaSetsOf({ world, shown = [] }: Snapshot, deployment: string): ObjectRecord[] {
+  if (!shown.includes('replicaset')) return [];
+  const hasPods = ({ object }: ObjectRecord): number => Math.sign(object['spec'].replicas);
+  return objectsOf(world, 'replicasets')
+    .filter((set) => ownerKeyOf(set) === deployment)
+    .sort((a, b) => hasPods(b) - hasPods(a) || revisionOf(b) - revisionOf(a));
+}
+
+function drawSet(sheet: Sheet, set: ObjectRecord, x: number, y: number, width: number): void {
+  const t = translate('history');
+  const { metadata, spec, status } = set.object;
+  const color = `workload:${metadata.namespace}/ReplicaSet/${metadata.name}` as const;
+  const [number, earlier] = [revisionOf(set), earlierRevisions(set).at(-1)];
+  const revision = earlier ? t('renumbered', { number, earlier }) : t('revision', { number });
+  const image: string = spec.template.spec.containers[0].image;
+  const pods = t('fold.pods', { count: spec.replicas });
+  const [name, description] = [`ReplicaSet ${metadata.name}`, `${revision}, ${image}, ${pods}`];
+  const [box, text] = [
+    { x, y, width, height: HEIGHT },
+    { x: x + 7, size: 12, maxWidth: width - 12 },
+  ] as const;
+  sheet.thing({ ...box, name, description, target: { kind: 'object', key: keyOf(set) } }, () => {
+    sheet.shape('box', box, { fill: 'card', stroke: color, strokeWidth: 2, radius: 8 });
+    const titles = [name, `ReplicaSet …${suffixOf(metadata.name!)}`];
+    const title = titles.find((one) => sheet.widthOf(one, { size: 12 }) <= text.maxWidth) ?? 'ReplicaSet';
+    sheet.text(title, { ...text, y: y + 3, paint: 'ink-soft' });
+    sheet.text(revision, { ...text, y: y + 19, bold: true });
+    const free = text.maxWidth - sheet.text(image, { ...text, y: y + 35 }).width - 4;
+    if (spec.replicas > 0 && spec.replicas <= MAX_SQUARES && 13 * spec.replicas <= free)
+      for (let at = 0; at < spec.replicas; at++) {
+        const square = { x: x + width - 4 - 13 * (spec.replicas - at), y: y + 39, width: 10, height: 10 };
+        sheet.shape('box', square, {
+          radius: 2,
+          stroke: color,
+          fill: at < (status?.readyReplicas ?? 0) ? color : 'card',
+        });
+      }
+    else if (sheet.widthOf(pods, { size: 12 }) <= free)
+      sheet.text(pods, { x: x + width - 6, y: y + 35, align: 'end', size: 12, paint: 'ink-soft' });
+  });
+  sheet.say(`${name}: ${description}`);
+}
+
+/** Draws as many as fit in one row, in the order in which they were created. Returns the y below them. */
+export function drawReplicaSets(sheet: Sheet, sets: readonly ObjectRecord[], y: number): number {
+  if (sets.length === 0) return y;
+  const room = sheet.room.width + GAP - 2;
+  const firstRevision = (set: ObjectRecord): number => Number(earlierRevisions(set)[0] ?? revisionOf(set));
+  const shown = sets
+    .slice(0, Math.floor(room / (LEAST_WIDTH + GAP)))
+    .sort((a, b) => firstRevision(a) - firstRevision(b));
+  const pitch = Math.min(MOST_WIDTH + GAP, room / shown.length);
+  shown.forEach((set, at) => drawSet(sheet, set, 1 + at * pitch, y + 2, pitch - GAP));
+  sheet.omit('details', sets.length - shown.length);
+  return y + HEIGHT + GAP + 2;
+}
