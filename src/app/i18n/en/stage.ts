@@ -197,6 +197,7 @@ export const stage = {
       before: 'nothing changed',
       other: '{{other}} took over',
     },
+    countdown: { silent: 'NotReady in', toleration: 'Eviction in' },
     untilNext: 'Until the next step',
     left: '{{seconds}} s left',
   },

@@ -17,6 +17,7 @@ export const terminal = {
   run: 'Run it',
   tunnel:
     'A ClusterIP normally works only inside the cluster. This machine reaches it through a tunnel, like “minikube tunnel”.',
+  shortName: 'The picture shortens pod names. kubectl needs the full one: {{name}}',
   staleReady:
     "The pods on {{nodes}} aren't Ready. READY counts the containers' last reported statuses, not the pod's Ready condition.",
   follow: 'Follow this request',

@@ -20,6 +20,7 @@ export const terminal: Translation<typeof english> = {
   run: '실행',
   tunnel:
     'ClusterIP는 원래 클러스터 내부에서만 접근할 수 있습니다. 이 머신은 “minikube tunnel”과 같은 터널을 통해 접근합니다.',
+  shortName: '그림에서는 파드 이름을 줄여서 표시합니다. kubectl에는 전체 이름을 입력하세요: {{name}}',
   staleReady:
     '{{nodes}}의 파드는 Ready가 아닙니다. READY 열은 파드의 Ready 컨디션이 아니라 마지막으로 보고된 컨테이너 상태입니다.',
   follow: '이 요청 따라가 보기',

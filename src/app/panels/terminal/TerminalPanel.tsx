@@ -13,6 +13,7 @@ import { MoreRoom } from './MoreRoom.tsx';
 import { Notes } from './Notes.tsx';
 import { OpenEditor } from './OpenEditor.tsx';
 import type { ScreenSize } from './output-fits.ts';
+import { ShortNameNote } from './ShortNameNote.tsx';
 import { StaleReadyNote } from './StaleReadyNote.tsx';
 import { Suggestions } from './Suggestions.tsx';
 import { recordsOf, runningCommand, useVisibleRecords } from './tabs.ts';
@@ -94,6 +95,7 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
         <EmptyClusterOffer records={records} />
         {isFollowable && <ResponseNotes request={request} />}
         <VersionNotes manifests={useAppliedManifests(records)} />
+        <ShortNameNote records={records} />
         <StaleReadyNote records={records} />
       </Notes>
       <TouchKeys emulator={emulator} />

@@ -146,7 +146,9 @@ function Playhead({
 export function ToPresent() {
   const { t } = useTexts('timeline');
   const past = useStore(store().playback, isPast);
-  if (!past) return null;
+  // A lesson's step that looks back returns by itself, and the button would cover its picture.
+  const looksBack = useStore(store().lesson, (lesson) => lesson.looksBack);
+  if (!past || looksBack) return null;
   return (
     <Button look="primary" onClick={() => store().toPresent()} className="to-present">
       {t('present')}

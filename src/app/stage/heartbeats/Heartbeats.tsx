@@ -82,7 +82,7 @@ interface TraceProps {
   readonly path: string;
   /** The time since the last heartbeat, or NaN. */
   readonly ageUs: number;
-  /** Whether there is room for the node's status. */
+  /** Whether there is room for what the countdown leads to, or else for the node's status. */
   readonly hasWord: boolean;
   /** Takes the place of the countdown. */
   readonly children?: ReactNode;
@@ -94,6 +94,11 @@ export function Trace({ node, label, path, ageUs, hasWord, children }: TraceProp
   // Without the API server or etcd, a healthy node's heartbeats aren't stored either.
   const isBlocked = useApiOutage() !== undefined && !failure;
   const state = Number.isNaN(ageUs) ? 'none' : ageUs > LATE_US ? 'expired' : 'fresh';
+  const phase = !children && failure?.untilUs !== undefined && failure.recoveryPhase;
+  const word =
+    phase === 'silent' || phase === 'toleration'
+      ? t(`failure.countdown.${phase}`)
+      : failure && failure.believed !== 'Ready' && t('notReady');
   const text = t('heartbeatsOf', {
     node,
     state: t(`lease.${state}`, { seconds: Math.floor(Math.max(0, ageUs) / 1e6) }),
@@ -110,7 +115,7 @@ export function Trace({ node, label, path, ageUs, hasWord, children }: TraceProp
         <path d={path} vectorEffect="non-scaling-stroke" />
       </svg>
       {children}
-      {hasWord && failure && failure.believed !== 'Ready' && <b data-text={t('notReady')} />}
+      {hasWord && word && <b data-text={word} />}
       {/* The node's own card has this countdown for screen readers. */}
       {!children && failure?.untilUs !== undefined && (
         <div aria-hidden="true">

@@ -1,0 +1,31 @@
+import { useMemo } from 'react';
+import type { OutputRecord } from '../../../protocol/index.ts';
+import { useTexts } from '../../i18n/index.ts';
+import { shortPodName, suffixOf } from '../../stage/pod-view.ts';
+import { splitObjectKey, store } from '../../state/index.ts';
+import '../versions/version-notes.css';
+
+/** The pod that the latest command didn't find, if it was named as the stage names it. */
+function meantPod(records: readonly OutputRecord[]): string | undefined {
+  const latest = records.slice(records.findLastIndex(({ kind }) => kind === 'typed') + 1);
+  const typed = /pods "([\w.-]+)" not found/.exec(
+    latest.map(({ kind, text }) => (kind === 'stderr' ? text : '')).join(''),
+  )?.[1];
+  if (typed === undefined) return undefined;
+  return store()
+    .world.byResource.keys('pods')
+    .map((key) => splitObjectKey(key).name)
+    .find((name) => name !== typed && [shortPodName(name), suffixOf(name)].includes(typed));
+}
+
+/** Gives a pod's full name to someone who typed the short one from the picture. */
+export function ShortNameNote({ records }: { readonly records: readonly OutputRecord[] }) {
+  const { t } = useTexts('terminal');
+  const name = useMemo(() => meantPod(records), [records]);
+  if (name === undefined) return null;
+  return (
+    <div className="version-notes" role="note" aria-live="polite" tabIndex={0}>
+      {t('shortName', { name })}
+    </div>
+  );
+}
