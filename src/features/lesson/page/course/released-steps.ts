@@ -120,5 +120,6 @@ export const replacedSteps: Readonly<Record<string, Readonly<Record<string, stri
   'brain-stops': { recovered: 'start' },
   'high-availability': { restored: 'restore', question: 'quorum' },
   kubeadm: { 'first-pods': 'machines', question: 'mirror' },
+  operator: { delete: 'predict-stop' },
   'cloud-controller': { 'two-apis': 'request', add: 'removed', 'who-creates': 'removed' },
 };
