@@ -3,6 +3,7 @@ import { Button, Glyph, Icon, Menu, whenNear } from '../../ui/index.ts';
 import { CodeLines } from './CodeLines.tsx';
 import type { Action, Block, Question, RichText, TimelineEntry, Verdict } from './model.ts';
 import { Text } from './Text.tsx';
+import { joinContinuedLines } from './continued-lines.ts';
 
 // `data-focus` marks the next thing to do, and `data-reveal` what to scroll into view. See useFocus and useScroll.
 
@@ -172,7 +173,7 @@ function Command({ line, run, focus }: Extract<Block, { kind: 'command' }>) {
         </Button>
       )}
       <code>
-        <CodeLines text={line} />
+        <CodeLines text={joinContinuedLines(line)} />
       </code>
     </div>
   );
