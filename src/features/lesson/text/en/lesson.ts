@@ -26,6 +26,7 @@ export const lesson = {
     apply: 'Applying {{objects}}',
     traffic: 'Requests per second to {{name}}: {{rate}}',
   },
+  whatIsLeft: "What's left?",
   skip: 'Skip ahead',
   rollOut: 'Start a rollout',
   hint: 'Hint',

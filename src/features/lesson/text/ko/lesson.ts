@@ -28,6 +28,7 @@ export const lesson: Translation<typeof english> = {
     apply: '{{objects}} 적용',
     traffic: '{{name}}에 보내는 초당 요청 수: {{rate}}',
   },
+  whatIsLeft: '남은 작업',
   skip: '건너뛰기',
   rollOut: '롤아웃 시작',
   hint: '힌트',
