@@ -165,3 +165,13 @@ test("etcd's keys have the revisions that kubectl reports, and can be filtered a
   await userEvent.click(key);
   expect(store.selection.getState().selected?.key).toBe('services/default/shop');
 });
+
+test("a Service that is only a question's choice gets no line under its workload", async () => {
+  const { kubectl, store, wait } = await open();
+  await kubectl('expose deployment web --port=80');
+  await wait(30);
+  act(() => store.highlight.setState({ shown: ['service/web'] }));
+  await waitFor(() => expect(screen.getByText(/app=web/)).toBeInTheDocument());
+  act(() => store.highlight.setState({ offered: ['service/web'] }));
+  await waitFor(() => expect(screen.queryByText(/app=web/)).toBeNull());
+});

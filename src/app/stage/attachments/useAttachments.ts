@@ -1,5 +1,6 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
 import { useTexts } from '../../i18n/index.ts';
 import {
   attachmentsOf,
@@ -91,7 +92,13 @@ export function useAttachments(): Attachments {
   const { world, marks, playback, selection, highlight, concealment } = useAppStore();
   const workloads = useWorkloads();
   const selected = useStore(selection, (state) => state.selected?.key);
-  const shown = useStore(highlight, (state) => state.shown);
+  // A Service that is a question's choice has its own bar. Its line here would be inside its workload's outline.
+  const shown = useStore(
+    highlight,
+    useShallow((state) =>
+      state.shown.filter((name) => !(name.startsWith('service/') && state.offered?.includes(name))),
+    ),
+  );
   const isConcealed = useStore(concealment.isOn);
   const second = useThrottled(playback, everySecond, 500);
   const json = useMemo(() => {

@@ -6,7 +6,7 @@ import { CARD_HEAD } from '../components/Card.tsx';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
 import { pendingHeightIn } from '../layout/layout.ts';
 import { shortPodName, suffixOf } from '../pod-view.ts';
-import { phraseWidth, Role, type BodyProps } from './body.tsx';
+import { phraseWidth, Role, useHidesRoles, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useSending } from './useSending.ts';
@@ -16,6 +16,7 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const { t } = useTexts('mechanism');
   const { mark, current } = useNews('scheduler', actor);
   const waiting = useStore(useAppStore().world.podsByNode.cell(''), (keys) => keys.length) + useWaiting() > 0;
+  const hidesRole = useHidesRoles();
   const decided = useSchedulerText(mark);
   const sending = useSending(actor, mark);
   // A decision about one pod mustn't look like one about the next pod in the queue.
@@ -40,7 +41,7 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   return (
     <>
       <Role role={phraseWidth(role) <= width ? role : t('shortRole.scheduler')} />
-      {queueHeight > 0 && <p className="card__well">{!waiting && t('nothingToSchedule')}</p>}
+      {queueHeight > 0 && <p className="card__well">{!waiting && !hidesRole && t('nothingToSchedule')}</p>}
     </>
   );
 }

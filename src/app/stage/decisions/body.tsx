@@ -1,3 +1,5 @@
+import { useStore } from 'zustand';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { Size } from '../layout/geometry.ts';
 import { textWidth } from '../layout/names.ts';
 
@@ -10,9 +12,14 @@ export interface BodyProps extends Size {
 /** The height of the line that says what a component is for, in pixels. */
 export const ROLE_HEIGHT = 17;
 
+/** Whether a lesson's task is to stop the right component, which the cards' captions would give away. */
+export const useHidesRoles = (): boolean =>
+  useStore(useAppStore().lesson, ({ faults = [] }) => faults.includes('stop'));
+
 export function Role({ role }: Pick<BodyProps, 'role'>) {
+  const visibility = useHidesRoles() ? 'hidden' : undefined;
   return (
-    <p className="card__role" title={role}>
+    <p className="card__role" title={role} style={{ visibility }}>
       {role}
     </p>
   );

@@ -49,3 +49,15 @@ test("a setup's command that runs after its step has appeared isn't shown as the
   await app.wait(300);
   expect(await region('Stage')).toHaveTextContent('Sends your commands');
 });
+
+test("a task to stop the right component hides the cards' roles until the next step", async () => {
+  const app = await openApp({ hash: '#start=shop' });
+  const task = 'check: [{process: kubelet, state: stopped}]\nsolution: {fault: stop, target: node-1/kubelet}';
+  act(() => void enterLesson(addOwnLesson('web', { source: webLesson(['Stop one', task], ['End']) })));
+  await says('Stop one');
+  const role = () => document.querySelector('.card__role');
+  await waitFor(() => expect(role()).toHaveStyle({ visibility: 'hidden' }));
+  await app.command({ type: 'fault', fault: 'stop', target: 'node-1/kubelet' });
+  await says('End');
+  await waitFor(() => expect(role()).toHaveStyle({ visibility: 'visible' }));
+});
