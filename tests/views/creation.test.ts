@@ -55,9 +55,11 @@ test("a controller's pod waits for a stopped kubelet, which then finds it in a l
   await run({ type: 'fault', fault: 'stop', target: 'node-1/kubelet' });
   await create('create deployment late --image=nginx:1.27');
   expect(numbers()).toBe('12345');
+  expect(said()).toContain('kubelet (node-1): Watch closed');
   expect(said()).toContain('1. kube-controller-manager sends the pod to the API server.');
   await run({ type: 'fault', fault: 'start', target: 'node-1/kubelet' });
   await wait(20);
   expect(numbers()).toBe('123456789');
   expect(said()).toContain('6. kubelet asks for the list of pods, and finds it.');
+  expect(said()).not.toContain('kubelet (node-1): Watch closed');
 });

@@ -115,8 +115,21 @@ function drawEtcd(scene: Scene, id: string): void {
   });
 }
 
+/** Draws the broken line on which a stopped kubelet would have been told of its pod. */
+function drawClosedWatch({ sheet, plan }: Scene, { name, kubelet }: NodePlan): void {
+  const [x, top] = [kubelet.x + 12, bottomOf(plan.server)];
+  const text = translate('creationView')('closedWatch');
+  sheet.line(
+    [top, kubelet.y].map((y) => ({ x, y })),
+    { stroke: 'bad-fill', strokeWidth: 2, dashed: true },
+  );
+  sheet.text(text, { x: x + 6, y: top + 5, size: 12, bold: true, paint: 'bad' });
+  sheet.say(`kubelet (${name}): ${text}`);
+}
+
 /** A node has the pod once its kubelet knows of it, and shows what has really happened there. */
-function drawNode(scene: Scene, { name, frame, kubelet, runtime, pod: box }: NodePlan): void {
+function drawNode(scene: Scene, place: NodePlan): void {
+  const { name, frame, kubelet, runtime, pod: box } = place;
   const { sheet, world } = scene;
   const { pod, node, steps, container } = scene.facts;
   const runtimeId = readMachine(scene.snapshot, name)?.runtime.id ?? `${name}/containerd`;
@@ -125,6 +138,8 @@ function drawNode(scene: Scene, { name, frame, kubelet, runtime, pod: box }: Nod
   drawComponent(scene, `${name}/kubelet`, kubelet, `kubelet (${name})`);
   drawComponent(scene, runtimeId, runtime, `${componentOf(runtimeId)} (${name})`);
   if (!pod || node !== name) return;
+  const hasExited = world.get('actors', `${name}/kubelet`)?.state === 'stopped';
+  if (hasExited && steps.at(-1)?.id === 'bound') drawClosedWatch(scene, place);
   const { tone, phase, status } = podView(pod);
   if (!pod.object['status']?.startTime && !steps.some(({ id, share }) => id === 'told' && share === 1)) return;
   const isAhead = container !== undefined && phase === 'Pending' && tone !== 'bad';

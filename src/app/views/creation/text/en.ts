@@ -28,6 +28,7 @@ export const creationView = {
   },
   none: 'none',
   forgotten: "This pod's steps are no longer recorded.",
+  closedWatch: 'Watch closed',
   stopped: 'Not running',
   container: { pulling: 'Pulling the image', started: 'Container started' },
 } as const;

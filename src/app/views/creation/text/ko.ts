@@ -28,6 +28,7 @@ export const creationView = {
   },
   none: '없음',
   forgotten: '이 파드의 생성 과정은 기록에 남아 있지 않습니다.',
+  closedWatch: '워치 닫힘',
   stopped: '멈춤',
   container: { pulling: '이미지 받는 중', started: '컨테이너 시작됨' },
 };
