@@ -88,3 +88,10 @@ test('a step leaves out the chart of a low memory use, unless it names `usage`',
   };
   expect([[], ['containers'], ['usage']].map(hasChart)).toEqual([true, false, true]);
 });
+
+test('a failed pod keeps the variables of its spec, and shows its last error', async () => {
+  const container = "image: busybox, command: [sh, -c, 'echo no $HOST; exit 1'], env: [{name: HOST, value: db}]";
+  await apply(pod('once', container, 'restartPolicy: Never,'));
+  await wait(20);
+  expect(texts('once')).toEqual(expect.arrayContaining(['HOST=db', 'no db']));
+});

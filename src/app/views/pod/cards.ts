@@ -9,6 +9,7 @@ import type { ContainerFacts, ProbeFacts } from './containers.ts';
 import type { Entry, VolumeFacts } from './data.ts';
 import type { PodFacts } from './facts.ts';
 import { handlerText, mebibytes, statusOf } from './spec.ts';
+import { podView } from '../../stage/pod-view.ts';
 
 export interface Row {
   readonly text: string;
@@ -58,7 +59,7 @@ export const phaseTones = {
 const failuresOf = ({ last, threshold }: ProbeFacts): number =>
   last?.passed === false ? Math.min(threshold, last.inARow) : 0;
 
-/** What will happen to a container next, or why it is waiting. */
+/** What will happen to a container next, or why it is waiting or has failed for good. */
 function outlookOf({ pod, nowUs, containers }: PodFacts, { spec, phase, kills, probes, last }: ContainerFacts): Row[] {
   const t = translate('podView');
   if (phase?.state === 'backOff')
@@ -74,7 +75,8 @@ function outlookOf({ pod, nowUs, containers }: PodFacts, { spec, phase, kills, p
   if (fatal && phase && phase.state !== 'noPower')
     return [{ text: t('failuresLeft', { count: Math.max(1, fatal.threshold - failuresOf(fatal)) }), paint: 'bad' }];
   if (phase?.state === 'hanging' && !spec.livenessProbe) return [{ text: t('noLiveness'), paint: 'bad' }];
-  const message = statusOf(pod, spec.name)?.state?.waiting?.message;
+  const lastError = podView(pod).phase === 'Failed' && last?.exit?.code ? last.lastLogLine : undefined;
+  const message = statusOf(pod, spec.name)?.state?.waiting?.message ?? lastError;
   if (message && !phase) return [{ text: message.length > 140 ? `${message.slice(0, 140)}…` : message, paint: 'bad' }];
   const before = containers.slice(
     0,

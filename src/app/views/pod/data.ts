@@ -6,6 +6,7 @@ import type { Snapshot } from '../drawing/snapshot.ts';
 import { decode, oneLine } from '../drawing/records.ts';
 import { contentsOf, mountAt } from '../drawing/contents.ts';
 import { specsOf, type ContainerSpec } from './spec.ts';
+import { podView } from '../../stage/pod-view.ts';
 
 /** A variable or a file. */
 export interface Entry {
@@ -50,6 +51,12 @@ export function variablesOf(
   pod: ObjectRecord,
   { name, env = [], envFrom = [] }: ContainerSpec,
 ): Entry[] {
+  // A finished pod has no process to read them from, so only the values in its spec are known.
+  if (['Succeeded', 'Failed'].includes(podView(pod).phase))
+    return env.map((one) => ({
+      name: one.name,
+      value: one.valueFrom?.secretKeyRef ? HIDDEN : oneLine(one.value ?? ''),
+    }));
   const variables = contentsOf(snapshot.world, pod).get(name)?.env ?? [];
   const hasSecrets = envFrom.some(({ secretRef }) => secretRef) || env.some(({ valueFrom }) => valueFrom?.secretKeyRef);
   const entries = variables.map((excerpt) => {
