@@ -61,6 +61,7 @@ test('pressing Next while a message is still in transit continues the lesson', a
   await pressInLesson('Run');
   for (const title of ['API server receives', 'etcd stores', 'creates a pod', 'scheduler picks', 'kubelet starts']) {
     await says(title);
+    if (title === 'creates a pod') await answerInLesson('From the API server');
     if (title === 'scheduler picks') await answerInLesson('etcd');
     await pressInLesson('Next');
   }
