@@ -4,7 +4,8 @@ import type { Foresight, ViewerMessage } from '../../../src/protocol/index.ts';
 import { answerJob, type JobFile, type JobRequest } from '../../../src/session/jobs/job.ts';
 import '../../../src/simulation/cluster/preload.ts';
 
-const jobs = import.meta.glob<JobFile>('../../../src/features/*/logic/*.job.ts');
+// With a type argument, Vitest wouldn't recognize the glob, and would cache a list without new jobs.
+const jobs = import.meta.glob('../../../src/features/*/logic/*.job.ts') as Record<string, () => Promise<JobFile>>;
 const running = new Set<InProcessWorker>();
 
 /** Replaces `Worker` for the simulation, its jobs and the graph layout. It works only during `runWorkers`. */

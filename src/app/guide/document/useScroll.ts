@@ -21,5 +21,13 @@ export function useScroll(ref: RefObject<HTMLElement | null>, stepId: string, co
     scroll();
   }, [ref, scroll, stepId, content]);
   // Another pane can open below the guide and take part of its height.
-  useEffect(() => watchSize(ref.current!, scroll), [ref, scroll]);
+  useEffect(
+    () =>
+      watchSize(ref.current!, () => {
+        scroll();
+        // So can the notice with a slider's command.
+        ref.current?.querySelector('.guide__slider:focus-within')?.scrollIntoView({ block: 'nearest' });
+      }),
+    [ref, scroll],
+  );
 }

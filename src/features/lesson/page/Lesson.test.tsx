@@ -88,12 +88,3 @@ test('a panel that the learner opens while the cluster is being set up stays ope
   await shows('Read this');
   expect(store.settings.getState().drawerOpen).toBe(true);
 });
-
-test('a task that its Run button solves has nothing to check, but says what is left', async () => {
-  const text = 'Scale\n\n```sh run\nkubectl scale deploy web --replicas=3\n```';
-  const { shows } = await open(webLesson([text, 'check: [{get: pods, count: 3, otherwise: Not three yet.}]'], ['End']));
-  await shows('Scale');
-  expect(screen.queryByRole('button', { name: 'Check' })).toBeNull();
-  await press("What's left?");
-  await shows('Not three yet.');
-});

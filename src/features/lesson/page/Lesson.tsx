@@ -32,7 +32,6 @@ import { enterLesson } from './activity.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
 import type { Assignment } from './contributions.ts';
 import { picturedAt } from '../logic/step-period.ts';
-import { isGoal, isSolvedByButtons } from '../logic/goal.ts';
 
 export interface LessonProps {
   /** The ID of a built-in lesson, or the key of an own one. */
@@ -184,13 +183,6 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
   return { ...frame, step: shown, next: nextAction(player, language) };
 }
 
-/** Whether a task's own buttons solve it. It then continues by itself, so the learner has no answer to check. */
-function isGuided({ lesson, state }: Player): boolean {
-  const { at } = state.getState();
-  const step = lesson.steps[at]!;
-  return step.solution.length > 0 && !isGoal(lesson, at) && isSolvedByButtons(step, lesson.text.steps[at]!);
-}
-
 function nextAction(player: Player, language: Language): Action {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
   const { waiting, isSolved, apply, feedback } = player.state.getState();
@@ -203,7 +195,7 @@ function nextAction(player: Player, language: Language): Action {
     return { label: t(`round.${verb}`), run: () => store().replay.toggle(), primary: clock.paused };
   }
   if (isTask(player.step!) && !player.isBehind && !isSolved)
-    return { label: isGuided(player) ? t('whatIsLeft') : tGuide('check'), run: () => player.check(), primary: false };
+    return { label: tGuide('check'), description: t('checks'), run: () => player.check(), primary: false };
   return { label: tGuide('next'), run: () => player.next() };
 }
 

@@ -138,12 +138,12 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
   const showsSolution = !isInText && (step.showSolution || hints > text.step.hints.length);
   const hasHint = hints < text.step.hints.length;
   const types = step.solution.some((action) => typeof action === 'string') && buttons.length === 0 && !showsSolution;
+  const failure = !isRefused && checklists.current()?.failureBlock(player);
   const canRewind =
-    feedback && feedback.kind !== 'settling' && !step.countdown && player.visits.some(({ acted }) => acted);
+    (feedback ? feedback.kind !== 'settling' : failure) && !step.countdown && player.visits.some(({ acted }) => acted);
   const help = { label: t(hasHint ? 'hint' : 'solution'), focus: !step.speed, run: () => player.hint() };
   const hint = hasHint || (!isInText && !showsSolution) ? help : undefined;
   const editor = step.manifest && checklists.current()?.manifestBlock(player, hint, showsSolution);
-  const failure = !isRefused && checklists.current()?.failureBlock(player);
   // It's the cause of whatever else is wrong.
   const selector =
     (feedback ? feedback.kind === 'unmet' : failure) && checklists.current()?.selectorBlock(player, language);
@@ -153,7 +153,7 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
       !editor && { label: t('openTerminal'), primary: true, focus: true, run: () => store().offerLine() },
     !editor && hint,
     // A manifest can just be edited again, and needs the room.
-    canRewind && (!editor || feedback.kind === 'broken') && rewindAction(player, language),
+    canRewind && (!editor || feedback?.kind === 'broken') && rewindAction(player, language),
   );
   return compact<Block>(
     editor,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { isInCourse, missingSentences } from '../command/course-rules.ts';
 import { catalog } from '../page/course/catalog.ts';
+import { isSolvedByButtons } from '../logic/goal.ts';
 import { conditionFields, isScored, isTask } from '../logic/lesson.ts';
 import { examplePath, lessonAt, lessonFrom, lessonPaths, webLesson } from '../../../../tests/harness/lessons.ts';
 
@@ -49,6 +50,20 @@ describe.each(lessons)('$id', ({ id, steps, text, translation, isChallenge }) =>
           }),
     };
     expect(Object.entries(parts).filter(([, isThere]) => !isThere)).toEqual([]);
+  });
+});
+
+describe.each(course)('$id makes the learner decide', ({ steps, text, minutes }) => {
+  test('on the picture', () => {
+    expect(steps.some(({ choices = [] }) => choices.some(({ object, correct }) => object && correct))).toBe(true);
+  });
+
+  test('after at most three steps of only Next or Run, and within eight minutes', () => {
+    const kinds = steps.map((step, at) =>
+      step.choices || (isTask(step) && !isSolvedByButtons(step, text.steps[at]!)) ? '?' : '.',
+    );
+    expect(kinds.join('')).not.toContain('....');
+    expect(minutes).toBeLessThanOrEqual(8);
   });
 });
 

@@ -175,13 +175,14 @@ test('with `force`, an immutable field can be corrected', () => {
 
 test('a solution becomes YAML, apart from the commands that are not about the manifest', () => {
   const { original, text, first, last } = manifestSolution({
+    home: '',
     session: editorOf().cluster.session,
     manifest: { objects: ['deployment/web'] },
     actions: ['kubectl get pods', 'kubectl scale deployment web --replicas=2', 'kubectl cordon node-1'],
   })!;
   expect([first, last]).toEqual([['kubectl get pods'], ['kubectl cordon node-1']]);
   expect(solutionLines(original, text).map((line) => line.sign + line.text)).toEqual([
-    ' kind: Deployment',
+    ' kind: Deployment ⋯',
     ' spec:',
     '-  replicas: 1',
     '+  replicas: 2',

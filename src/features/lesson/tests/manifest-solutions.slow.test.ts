@@ -5,11 +5,12 @@ import { isTask } from '../logic/lesson.ts';
 import { applyCommands } from '../logic/manifest/draft.ts';
 import { manifestSolution } from '../logic/manifest/solution.ts';
 import { fillAll } from '../logic/values.ts';
+import { HOME } from '../../../app/state/home.ts';
 
 function solveInEditor(learner: Learner): void {
   const { cluster, step, playthrough } = learner;
   const [manifest, actions] = [fillAll(step.manifest!, playthrough.values), fillAll(step.solution, playthrough.values)];
-  const { first, text, last } = manifestSolution({ session: cluster.session, manifest, actions })!;
+  const { first, text, last } = manifestSolution({ session: cluster.session, manifest, actions, home: HOME })!;
   expect(JSON.stringify([first, last])).not.toMatch(/patch|apply|replace|sed |create/);
   for (const action of first) learner.perform(action);
   for (const command of applyCommands(manifest, text, cluster.tables))

@@ -143,7 +143,7 @@ check:`;
   await pressInLesson('Show the solution');
   const use = await screen.findByRole('button', { name: 'Put it in the editor' });
   expect(screen.getByRole('dialog', { name: 'Solution' })).toHaveTextContent(
-    'kind: ConfigMap data:- sky: red+ sky: blue',
+    'kind: ConfigMap ⋯ data:- sky: red+ sky: blue',
   );
   expect(lesson()).not.toHaveTextContent('kubectl patch');
   await app.user.click(use);

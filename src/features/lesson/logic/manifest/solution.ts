@@ -1,7 +1,6 @@
 // A goal's solution is written as commands. Running them in a copy of the cluster gives the same answer as YAML.
 import type { SessionFile } from '../../../../protocol/index.ts';
-import { HOME } from '../../../../simulation/userland/terminal/home.ts';
-import { SETUP_TERMINAL } from '../actions.ts';
+import { TEST_TERMINAL } from '../actions.ts';
 import { LessonCluster } from '../lesson-cluster.ts';
 import type { Action, GoalManifest } from '../schema.ts';
 import { COMMAND_TIMEOUT_US } from '../script.ts';
@@ -12,6 +11,8 @@ export interface SolutionRequest {
   readonly session: SessionFile;
   readonly manifest: GoalManifest;
   readonly actions: readonly Action[];
+  /** The directory that the manifest's `file` is in. */
+  readonly home: string;
 }
 
 export interface ManifestSolution {
@@ -24,19 +25,21 @@ export interface ManifestSolution {
 }
 
 /** Returns null if the solution doesn't change the manifest. */
-export function manifestSolution({ session, manifest, actions }: SolutionRequest): ManifestSolution | null {
+export function manifestSolution({ session, manifest, actions, home }: SolutionRequest): ManifestSolution | null {
   const copy = new LessonCluster(session);
+  // The session ends just before the step, which may have begun with the creation of its object.
+  copy.advance(1_000);
   const read = (known: string) => {
     const { file } = manifest;
     const text =
-      file === undefined ? objectsText(manifest, copy.tables, known) : fileText(copy.files(), `${HOME}/${file}`);
+      file === undefined ? objectsText(manifest, copy.tables, known) : fileText(copy.files(), `${home}/${file}`);
     return { text, isPending: isPending(manifest, freshDraft(text), copy.tables) };
   };
   let editor = read('');
   const original = editor.text;
   const [first, last]: [Action[], Action[]] = [[], []];
   for (const action of actions) {
-    copy.finish(copy.start(action, SETUP_TERMINAL), COMMAND_TIMEOUT_US);
+    copy.finish(copy.start(action, TEST_TERMINAL), COMMAND_TIMEOUT_US);
     const next = read(
       typeof action === 'object' && 'apply' in action ? `${editor.text}\n---\n${action.apply}` : editor.text,
     );

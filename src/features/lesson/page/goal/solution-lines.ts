@@ -19,7 +19,7 @@ function comparedLines(before: readonly string[], after: readonly string[]): Sol
   return all;
 }
 
-/** The lines that a solution adds and removes, under their object's `kind` and the fields that contain them. */
+/** The lines that a solution adds and removes, under their `kind` and the fields that contain them. `⋯` marks a gap. */
 export function solutionLines(original: string, text: string): SolutionLine[] {
   let [depth, hasChange] = [-1, false];
   const isShown = (line: SolutionLine): boolean => {
@@ -27,9 +27,17 @@ export function solutionLines(original: string, text: string): SolutionLine[] {
     if (shown) [depth, hasChange] = [depthOf(line), line.text !== '---'];
     return shown;
   };
-  const lines = comparedLines(original.trimEnd().split('\n'), text.split('\n'))
-    .toReversed()
-    .filter(isShown)
-    .toReversed();
+  const all = comparedLines(original.trimEnd().split('\n'), text.split('\n'));
+  const shown = new Set(all.toReversed().filter(isShown));
+  // The line above a change says where it goes.
+  for (const [at, line] of all.entries()) {
+    const next = all[at + 1];
+    if (next?.sign === '+' && depthOf(line) === depthOf(next)) shown.add(line);
+  }
+  const lines = all.flatMap((line, at): SolutionLine[] => {
+    if (!shown.has(line)) return [];
+    const hasGap = line.sign === ' ' && line.text !== '---' && at + 1 < all.length && !shown.has(all[at + 1]!);
+    return [hasGap ? { ...line, text: `${line.text} ⋯` } : line];
+  });
   return lines[0]?.text === '---' ? lines.slice(1) : lines;
 }

@@ -5,6 +5,7 @@ import type { ManifestSolution, SolutionRequest } from '../../logic/manifest/sol
 import { fillAll } from '../../logic/values.ts';
 import type { Player } from '../player.ts';
 import { copyOf, runnerOptions } from '../task-tests/task-tests.ts';
+import { HOME } from '../../../../app/state/home.ts';
 
 /** The current goal's solution as YAML. Undefined while it isn't wanted or ready, and null if it has only commands. */
 export function useSolution(player: Player, isWanted: boolean): ManifestSolution | null | undefined {
@@ -13,10 +14,13 @@ export function useSolution(player: Player, isWanted: boolean): ManifestSolution
     if (!isWanted) return undefined;
     const runner = new JobRunner<SolutionRequest, ManifestSolution | null>('manifest-solution', runnerOptions(store()));
     const manifest = fillAll(player.step!.manifest!, player.visits.at(-1)!.values);
-    runner.start({ session: copyOf(store(), player.untouchedUs), manifest, actions: player.solution }, (outcome) => {
-      setSolution('result' in outcome ? outcome.result : null);
-      runner.close();
-    });
+    runner.start(
+      { session: copyOf(store(), player.untouchedUs), manifest, actions: player.solution, home: HOME },
+      (outcome) => {
+        setSolution('result' in outcome ? outcome.result : null);
+        runner.close();
+      },
+    );
     return () => runner.close();
   }, [player, isWanted]);
   return solution;

@@ -42,11 +42,20 @@ export function findTargets(stage: Element, choices: readonly Choice[]): ChoiceT
   return [...new Map(found.map((one) => [identityOf(one), one])).values()];
 }
 
+/** In a drawn view, what is inside a target is its sibling in the document. */
+function liesOn(element: Element, target: Element): boolean {
+  const { x, y, width, height } = boxIn(target, element);
+  const whole = boxIn(target, target);
+  return width > 0 && x >= -1 && y >= -1 && x + width <= whole.width + 1 && y + height <= whole.height + 1;
+}
+
 /** The smallest target that contains an element, or else a point, or else is within a finger's width of it. */
 export function targetHit(targets: readonly ChoiceTarget[], at: Element, point?: Point): ChoiceTarget | undefined {
   // A click on another card is meant for that card, unless a target is inside it or is the area around it.
   const other = at.closest(SELECTABLE);
-  const near = targets.filter(({ element }) => !other || other.contains(element) || !element.dataset['target']);
+  const near = targets.filter(
+    ({ element }) => !other || other.contains(element) || !element.dataset['target'] || liesOn(other, element),
+  );
   const within = (least: number): ChoiceTarget | undefined =>
     point &&
     near.find(

@@ -26,7 +26,7 @@ export const lesson = {
     apply: 'Applying {{objects}}',
     traffic: 'Requests per second to {{name}}: {{rate}}',
   },
-  whatIsLeft: "What's left?",
+  checks: 'Says what is still missing. A finished task is noticed without it.',
   skip: 'Skip ahead',
   rollOut: 'Start a rollout',
   hint: 'Hint',
@@ -59,7 +59,7 @@ export const lesson = {
   choices: {
     prompt: 'Select your answer in the picture, or here.',
     confirm: 'Select **Check** to submit this answer.',
-    missed: "This isn't one of the answers. They have a letter and a dashed outline.",
+    missed: "This isn't one of the answers. Each answer has a letter.",
   },
   stuck: {
     title: "The lesson can't continue yet",

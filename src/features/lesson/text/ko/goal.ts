@@ -47,11 +47,11 @@ export const goal: Translation<typeof english> = {
     fullError: 'kubectl 메시지',
   },
   solution: {
-    title: '풀이',
-    preparing: '풀이를 준비하는 중…',
+    title: '정답',
+    preparing: '정답을 준비하는 중…',
     use: '편집기에 넣기',
-    first: '풀이의 첫 단계:',
-    last: '풀이를 적용한 다음:',
+    first: '정답의 첫 단계:',
+    last: '정답을 적용한 다음:',
   },
   selector: {
     noPod:

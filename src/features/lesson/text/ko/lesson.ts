@@ -28,7 +28,7 @@ export const lesson: Translation<typeof english> = {
     apply: '{{objects}} 적용',
     traffic: '{{name}}에 보내는 초당 요청 수: {{rate}}',
   },
-  whatIsLeft: '남은 작업',
+  checks: '아직 남은 작업을 알려 줍니다. 과제를 마치면 누르지 않아도 됩니다.',
   skip: '건너뛰기',
   rollOut: '롤아웃 시작',
   hint: '힌트',
@@ -61,7 +61,7 @@ export const lesson: Translation<typeof english> = {
   choices: {
     prompt: '그림이나 아래 보기에서 답을 고르세요.',
     confirm: '이 답을 제출하려면 **확인**을 누르세요.',
-    missed: '보기에 없는 항목입니다. 알파벳과 점선 테두리가 있는 항목을 고르세요.',
+    missed: '보기에 없는 항목입니다. 알파벳이 붙은 항목을 고르세요.',
   },
   stuck: {
     title: '아직 레슨을 이어 갈 수 없습니다',
