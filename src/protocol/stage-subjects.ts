@@ -52,7 +52,8 @@ export type StagePart =
   | 'schedule'
   | 'preempted'
   | 'waiting'
-  | `${'stage' | 'step' | 'value' | 'platform' | 'helm' | 'dns' | 'webhook' | 'queue' | 'network' | 'config' | 'storage' | 'app' | 'versions' | 'machine' | 'history' | 'container' | 'member' | 'probe' | 'operator'}/${string}`;
+  | `${'stage' | 'step' | 'value' | 'platform' | 'machine' | 'container' | 'runs' | 'probe' | 'operator'}/${string}`
+  | `${'helm' | 'dns' | 'webhook' | 'queue' | 'network' | 'config' | 'storage' | 'history'}/${string}`;
 
 const FILE = /^file\/\w[\w./-]*$/;
 const USER = /^user\/[^\s/]+$/;

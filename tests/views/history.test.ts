@@ -204,7 +204,19 @@ test('a step that names ReplicaSets sees a rollback renumber one', async () => {
 });
 
 test('an HPA without a request draws the fraction that it cannot calculate', async () => {
-  await kubectl('kubectl autoscale deployment blog --cpu=50% --max=3');
+  await kubectl('kubectl autoscale deployment blog --cpu-percent=50 --max=3');
   await wait(90);
   expect(textsOf(draw('deployments/default/blog'))).toEqual(expect.arrayContaining(['no cpu request', '= <unknown>']));
+});
+
+test('a Job that was created again has only its own pods', async () => {
+  for (const line of [
+    'create job again --image=busybox -- false',
+    'delete job again',
+    'create job again --image=busybox -- true',
+  ]) {
+    await kubectl(`kubectl ${line}`);
+    await wait(15);
+  }
+  expect(read('jobs/default/again').lifelines!.map(({ result }) => result?.isSuccess)).toEqual([true]);
 });

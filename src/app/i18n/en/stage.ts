@@ -197,7 +197,7 @@ export const stage = {
       before: 'nothing changed',
       other: '{{other}} took over',
     },
-    countdown: { silent: 'NotReady in', toleration: 'Eviction in' },
+    countdown: { silent: 'NotReady in', toleration: 'Eviction in', brief: 'Waits' },
     untilNext: 'Until the next step',
     left: '{{seconds}} s left',
   },

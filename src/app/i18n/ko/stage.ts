@@ -211,7 +211,7 @@ export const stage: Translation<typeof english> = {
       before: '변화 없음',
       other: '{{other}}에서 인계',
     },
-    countdown: { silent: 'NotReady까지', toleration: '축출까지' },
+    countdown: { silent: 'NotReady까지', toleration: '축출까지', brief: '대기' },
     untilNext: '다음 단계까지',
     left: '{{seconds}}초 남음',
   },

@@ -1,9 +1,11 @@
 import { useMemo } from 'react';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { shortPodName, suffixOf } from '../../stage/pod-view.ts';
 import { splitObjectKey, store } from '../../state/index.ts';
 import '../versions/version-notes.css';
+
+/** The length of the random end of a generated name. */
+const SUFFIX = 5;
 
 /** The pod that the latest command didn't find, if it was named as the stage names it. */
 function meantPod(records: readonly OutputRecord[]): string | undefined {
@@ -15,7 +17,9 @@ function meantPod(records: readonly OutputRecord[]): string | undefined {
   return store()
     .world.byResource.keys('pods')
     .map((key) => splitObjectKey(key).name)
-    .find((name) => name !== typed && [shortPodName(name), suffixOf(name)].includes(typed));
+    .find(
+      (name) => name !== typed && name.startsWith(typed.slice(0, -SUFFIX)) && name.endsWith(`-${typed.slice(-SUFFIX)}`),
+    );
 }
 
 /** Gives a pod's full name to someone who typed the short one from the picture. */

@@ -115,7 +115,7 @@ export function Trace({ node, label, path, ageUs, hasWord, children }: TraceProp
         <path d={path} vectorEffect="non-scaling-stroke" />
       </svg>
       {children}
-      {hasWord && word && <b data-text={word} />}
+      {(hasWord ? word : phase) && <b data-text={hasWord ? word : t('failure.countdown.brief')} />}
       {/* The node's own card has this countdown for screen readers. */}
       {!children && failure?.untilUs !== undefined && (
         <div aria-hidden="true">

@@ -8,6 +8,8 @@ export interface NodeNeeds {
   readonly meters: boolean;
   /** `optional` marks only repeat the node's status. */
   readonly marks: 'needed' | 'optional' | false;
+  /** The marks' place is for a daemon that the guide names. */
+  readonly daemon?: boolean;
   /** The height that its pods take at their usual size, and the most that any node's do. */
   readonly podsHeight: number;
   readonly tallestPods: number;
@@ -46,6 +48,11 @@ export function nodeContents(card: CardShape, needs: NodeNeeds): NodeContents {
   // A row with only one spare line has its marks beside its meter.
   if (card.isRow && needs.marks === 'needed' && !contents.marks && contents.meters && contents.meters.width >= WIDE)
     [contents.marks, contents.meters] = splitColumns(contents.meters, [1, 1], 6) as [Rect, Rect];
+  // A row without a spare line has a named daemon at its end.
+  if (card.isRow && needs.daemon && !contents.marks && contents.pods.width >= WIDE) {
+    const pods = (contents.pods = { ...contents.pods, width: contents.pods.width - PROXY_WIDTH - 10 });
+    contents.marks = { x: rightOf(pods) + 4, y: centerOf(pods).y - LINE / 2, width: PROXY_WIDTH + 6, height: LINE - 2 };
+  }
   return contents;
 }
 

@@ -53,6 +53,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
     hint: hinted,
     meters: useContext(LayersContext).meters === true || view.gpus > 0,
     marks: named.length > 0 || marks.some(({ isStatus }) => !isStatus) ? 'needed' : marks.length > 0 && 'optional',
+    daemon: named.length === 1,
     ...usePodsHeights(name),
   });
   const { pods } = contents;

@@ -202,7 +202,7 @@ function CardFace(props: LabeledProps) {
       {[...details, ...(note ? [note] : [])].map((text) => (
         <span key={text} className="pod__word" data-text={text} />
       ))}
-      <Labels labels={read} t={t} />
+      <Labels labels={read} width={width} t={t} />
       {hasMarkLine && mark && (
         <span className="pod__line">
           <PodMarkBadge mark={mark} small={false} />
@@ -219,13 +219,18 @@ function CardFace(props: LabeledProps) {
   );
 }
 
-/** The labels that the drawn selectors read. */
-function Labels({ labels, t }: Pick<LabeledProps, 'labels' | 't'>) {
-  return labels.map(({ key, value, isMatch }) => (
+/** The labels that the drawn selectors read. A long value that matches becomes a check mark, because the selector has it. */
+function Labels({ labels, width, t }: Pick<LabeledProps, 'labels' | 'width' | 't'>) {
+  const textOf = ({ key, value, isMatch }: ReadLabel): string => {
+    if (value === undefined) return t('pod.noLabel', { key: shortKey(key) });
+    const whole = `${shortKey(key)}=${value}`;
+    return isMatch && textWidth(whole) > width - PADDING ? `${shortKey(key)} ✓` : whole;
+  };
+  return labels.map((label) => (
     <b
-      key={key}
-      className={isMatch ? 'pod__word pod__label' : 'pod__word pod__label pod__label--other'}
-      data-text={value === undefined ? t('pod.noLabel', { key: shortKey(key) }) : `${shortKey(key)}=${value}`}
+      key={label.key}
+      className={label.isMatch ? 'pod__word pod__label' : 'pod__word pod__label pod__label--other'}
+      data-text={textOf(label)}
     />
   ));
 }

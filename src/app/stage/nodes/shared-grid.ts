@@ -27,8 +27,6 @@ interface SharedGrid {
 
 /** A longer name is shortened instead of widening every pod. In pixels. */
 const WIDEST_TEXT = 108;
-/** Room for a whole `pod-template-hash` label, if a node is tall enough to put pods under each other. */
-const LABELED_WIDTH = 122;
 
 /** Pods take the room that was kept for more of them after their number has been steady this long. */
 const SETTLED_MS = 3_000;
@@ -50,11 +48,9 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   const least = (side: 'width' | 'height'): number => (hasCards ? Math.min(...fields.map((one) => one[side])) : 0);
   const { podLines = 0, labels, addresses } = useContext(LayersContext);
   const read = keysReadBy(useContext(SubjectContext)?.selectors ?? []).length;
-  const stacksLabeled = read > 0 && least('width') >= LABELED_WIDTH && least('height') > 2 * podHeightFor(read + 1);
-  const widest = stacksLabeled ? LABELED_WIDTH : WIDEST_TEXT;
   const textWidth = Math.min(
-    widest,
-    Math.max(useContext(NamesContext).width + 12, read > 0 ? widest : labels || addresses ? 86 : 0),
+    WIDEST_TEXT,
+    Math.max(useContext(NamesContext).width + 12, read > 0 ? WIDEST_TEXT : labels || addresses ? 86 : 0),
   );
   const field = { width: least('width'), height: least('height'), textWidth };
   const reserved = reservedIn(field, podHeightFor(Math.max(1, podLines, read && Math.min(4, read + 2))));

@@ -3,7 +3,7 @@ import { nameParts, workloadLabel } from '../../stage/pod-view.ts';
 import { sharedPrefix, shortNames } from '../../stage/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
-import { BADGE_HEIGHT } from '../drawing/parts.ts';
+import { BADGE_HEIGHT, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { CHIP_ROW, drawBin, heightUnderFloor, LID_HEIGHT, LINE, traitsOf, unsizedOf, type Rows } from './draw-bin.ts';
@@ -96,7 +96,7 @@ function drawAxis({ sheet, facts, scale }: Scene, most: number, right: number, f
   });
 }
 
-/** In a question, people point at a node's bin and not at the name bar under it. */
+/** In a question, people point at a node's bin and not only at the name bar under it. */
 function offerBin({ sheet, facts }: Scene, { name }: Bin, box: Rect): void {
   if (!facts.shown.includes(`node/${name}`)) return;
   sheet.thing({
@@ -174,7 +174,7 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
         width,
         height: space + heightUnderFloor(rows),
       };
-      offerBin(scene, bin, { ...column, height: space });
+      offerBin(scene, bin, { ...column, y: column.y + PADDING, height: space - PADDING + NODE_HEADER_HEIGHT });
       drawBin(scene, bin, verdicts.get(bin), rows, column);
     });
     top += space + fixed + 4;

@@ -216,7 +216,12 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
   const [key, recording] = [keyOf(workload), recordingOf(world)];
   const all = (largeCluster.exists ? [] : recording.lives(key, nowUs))
     .filter(({ versions }, at, { length }) => versions.at(-1)!.record !== null || at >= length - MAX_ENDED_PODS)
-    .map((life) => lifelineOf(life, recording, nowUs));
+    .map((life) => lifelineOf(life, recording, nowUs))
+    // A Job's counts don't include the pods of a deleted Job that had its name.
+    .filter(
+      ({ pod }) =>
+        workload.resource !== 'jobs' || pod.object.metadata.ownerReferences?.[0]?.uid === workload.object.metadata.uid,
+    );
   const versions = /^(pods|jobs|cronjobs)$/.test(workload.resource)
     ? []
     : recording.versions<ObjectRecord>('objects', key, nowUs);
@@ -242,6 +247,7 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     .sort((a, b) => startOf(a) - startOf(b) || (autoscaler ? b.endUs - a.endUs : a.endUs - b.endUs));
   const service = stream?.service ?? services[0];
   const revisions = revisionsOf(recording, lifelines, nowUs);
+  const offersCharts = snapshot.shown?.includes('history/counts') === true;
   const bound = (side: 'most' | 'least'): Sample[] => series((object) => boundsOf(object)[side]);
   return {
     ...parts,
@@ -252,10 +258,10 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     lifelines: largeCluster.exists ? undefined : lifelines,
     load: service === undefined ? undefined : { service, stream, rates },
     // In a step, another workload's users would seem to be this one's.
-    users: service === undefined && snapshot.shown?.length ? undefined : usersOf(snapshot, range),
+    users: offersCharts || (service === undefined && snapshot.shown?.length) ? undefined : usersOf(snapshot, range),
     revisions,
     replicaSets: replicaSetsOf(snapshot, key),
-    offersCharts: snapshot.shown?.includes('history/counts') === true,
+    offersCharts,
     namesImage: snapshot.shown?.includes('image') === true,
     bounds:
       revisions.size > 1 && workload.object['spec'].strategy?.rollingUpdate

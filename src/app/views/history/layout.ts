@@ -44,7 +44,7 @@ function chartsOf(chart: TimeChart, facts: FoldedHistory): { main: Plan[]; extra
   const t = translate('history');
   const { load, autoscaler, desired, workload, ticks } = facts;
   const plan = (title: string, least: number, most: number, draw: Plan['draw'], part?: StagePart): Plan[] => [
-    { title, least, most, draw, part },
+    { title, least: facts.offersCharts ? least * 0.7 : least, most, draw, part },
   ];
   const tallest = facts.folded.length > 0 && !autoscaler ? 260 : 130;
   const counts =

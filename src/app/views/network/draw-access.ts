@@ -87,7 +87,7 @@ function drawGrid(
 /** Names the policy's namespace if the selector is limited to it, and the user has pods elsewhere. */
 function unmatchedWarning(world: World, policy: ObjectRecord): string | undefined {
   const { podSelector = {}, namespaceSelector } = unmatchedPeer(world, policy) ?? {};
-  const [labels, { namespace }] = [selectorText(podSelector), policy.object.metadata];
+  const [labels, { namespace = '' }] = [selectorText(podSelector), policy.object.metadata];
   if (labels === '') return undefined;
   const isLimited =
     !namespaceSelector && clientsOf(world).some(({ object }) => object.metadata.namespace !== namespace);

@@ -198,6 +198,7 @@ function plansOf(chart: TimeChart, facts: PodFacts): { plans: Plan[]; optional: 
     const title = t('container', { name: one.spec.name });
     return {
       title: fits(title) ? title : short.get(one.spec.name)!,
+      part: `runs/${one.spec.name}`,
       least: 18 + notes,
       most: 32 + notes,
       draw: (lane) => drawRuns(chart, one, lane, notes > 0),
