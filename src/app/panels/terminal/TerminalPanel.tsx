@@ -20,6 +20,7 @@ import { recordsOf, runningCommand, useVisibleRecords } from './tabs.ts';
 import { TouchKeys } from './TouchKeys.tsx';
 import { useAppliedManifests } from './useAppliedManifests.ts';
 import { useCompletion } from './useCompletion.ts';
+import { type OutputRecord } from '../../../protocol/index.ts';
 import './terminal.css';
 
 interface TerminalPanelProps {
@@ -27,6 +28,16 @@ interface TerminalPanelProps {
   /** Whether this tab is shown. */
   readonly isActive: boolean;
   readonly onInput: () => void;
+}
+
+function OutputNotes({ records }: { readonly records: readonly OutputRecord[] }) {
+  return (
+    <>
+      <VersionNotes manifests={useAppliedManifests(records)} />
+      <ShortNameNote records={records} />
+      <StaleReadyNote records={records} />
+    </>
+  );
 }
 
 /** A terminal on a machine outside the cluster. It shows the transcript as of the displayed time. */
@@ -94,9 +105,7 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
         {!waits && runningCommand(records) === undefined && <NextBareStep />}
         <EmptyClusterOffer records={records} />
         {isFollowable && <ResponseNotes request={request} />}
-        <VersionNotes manifests={useAppliedManifests(records)} />
-        <ShortNameNote records={records} />
-        <StaleReadyNote records={records} />
+        <OutputNotes records={records} />
       </Notes>
       <TouchKeys emulator={emulator} />
       {offer && <Suggestions offer={offer} />}

@@ -111,7 +111,11 @@ export function Trace({ node, label, path, ageUs, hasWord, children }: TraceProp
       title={text}
     >
       <span data-text={label} />
-      <svg viewBox={`0 0 ${TRACE_BOX.width} ${TRACE_BOX.height}`} preserveAspectRatio="none">
+      {/* A short trace keeps only its end, because squeezed beats would look faster. */}
+      <svg
+        viewBox={`0 0 ${TRACE_BOX.width} ${TRACE_BOX.height}`}
+        preserveAspectRatio={phase && !hasWord ? 'xMaxYMid slice' : 'none'}
+      >
         <path d={path} vectorEffect="non-scaling-stroke" />
       </svg>
       {children}

@@ -224,10 +224,12 @@ export function configFigure(facts: ConfigFacts, world: World): Figure {
     counts: { least, most: facts.readers.length },
     draw: (room, count) => drawConfig(facts, world, room, { arrangement, entries, holdings }, count),
   });
+  const isMixed = new Set(facts.readers.map(({ holdings }) => holdings.some(isOld))).size > 1;
   const levels = (['beside', 'under'] as const).flatMap((arrangement) => [
     level(arrangement, Infinity, Infinity, 2),
     level(arrangement, 8, 3, 2),
     level(arrangement, 4, 2, 2),
+    ...(arrangement === 'under' && isMixed ? [level('tight-under', 1, 1, 2)] : []),
     level(arrangement, 2, 1, 1),
   ]);
   const hasWidePanels = facts.readers.every((reader) => panelsOf(reader).length < 2);

@@ -159,6 +159,7 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
     editor,
     { kind: 'figure', content: <Slot name="lessonTask" sinceUs={player.visits.at(-1)!.us} /> },
     ...text.step.hints.slice(0, hints).map((one) => ({ kind: 'hint' as const, text: text.inline(one) })),
+    (hints > 0 || feedback?.kind === 'unmet' || feedback?.kind === 'remark') && checklists.current()?.busyBlock(),
     ...(showsSolution && !editor
       ? player.solution.map((action, index) => actionBlock(action, language, index === 0))
       : []),

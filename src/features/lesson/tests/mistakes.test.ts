@@ -104,3 +104,8 @@ test("a field that is indented among labels isn't taken for a label, even if its
   const text = right.replace('spec:', '    finalizers:\n    - 1\nspec:');
   expect(await find(text)).toMatchObject({ reason: 'indentLess', params: { name: 'finalizers', parent: 'metadata' } });
 });
+
+test("plain text in a Secret's data isn't blamed on kubectl's patch", () => {
+  const message = 'patch: Invalid value: "": error decoding from json: illegal base64 data at input byte 4';
+  expect(refusalOf({ message, from: 0, to: 0 }).reason).toBe('base64');
+});

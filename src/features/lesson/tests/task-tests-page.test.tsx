@@ -150,3 +150,15 @@ check:`;
   await pressInLesson('Apply');
   await says('Solved');
 });
+
+test('a task offers to stop a command that never ends, and to rewind after a failed test', async () => {
+  const app = await openApp({ hash: `#md=${packText(source)}` });
+  await says('Make it blue');
+  act(() => store().type('sleep infinity\n'));
+  await pressInLesson('Check');
+  await pressInLesson('Stop it (Ctrl+C)');
+  await waitFor(() => expect(lesson()).not.toHaveTextContent('still running'));
+  await app.command({ type: 'kubectl', line: 'create cm color --from-literal=sky=red' });
+  await lessonShows('The sky has another color.');
+  expect(within(lesson()).getByRole('button', { name: /^Rewind/ })).toBeEnabled();
+});

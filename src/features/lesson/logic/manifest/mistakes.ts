@@ -21,6 +21,7 @@ export interface Mistake extends Range {
     | 'unsupported'
     | 'immutable'
     | 'invalid'
+    | 'base64'
     | 'refused';
   readonly params: {
     readonly name?: string;

@@ -11,6 +11,7 @@ const ending = (text: string): string =>
 
 /** Shortens an error from kubectl or the API server to its field and cause, without the Go values that it quotes. */
 export function refusalOf({ message, from, to }: Range & { readonly message: string }): Mistake {
+  if (message.includes('illegal base64 data')) return { from, to, reason: 'base64', params: {} };
   const [, name, type, rest = ''] = FIELD_ERROR.exec(message) ?? [];
   if (name === undefined) {
     const last =

@@ -9,6 +9,9 @@ interface BesideEditorProps {
   readonly children: ReactNode;
 }
 
+/** In pixels. The top bar would cover the first lines. */
+const PADDING = { top: 56, right: 8, bottom: 8, left: 8 };
+
 /** A link that opens code to read beside a goal's editor, or on a phone above it. */
 export function BesideEditor({ label, editor, defaultOpen = false, children }: BesideEditorProps) {
   return (
@@ -20,7 +23,7 @@ export function BesideEditor({ label, editor, defaultOpen = false, children }: B
           className="goal-examples"
           side={document.querySelector('.shell--stacked') ? 'top' : 'right'}
           sideOffset={24}
-          collisionPadding={8}
+          collisionPadding={PADDING}
           aria-label={label}
           onInteractOutside={(event) =>
             editor.current?.querySelector('.editor')?.contains(event.target as Node) && event.preventDefault()

@@ -11,6 +11,7 @@ import { textAt } from '../document.ts';
 import { actionText } from '../interlude.ts';
 import type { Player } from '../player.ts';
 import { checklistBlock } from '../task-tests/Checklist.tsx';
+import { BusyTerminal } from './BusyTerminal.tsx';
 import { roundBlocks } from './Round.tsx';
 import { SignedLine } from './SignedLine.tsx';
 import { wrongSelector } from '../../logic/wrong-selector.ts';
@@ -36,6 +37,8 @@ export function manifestBlock(player: Player, hint: Action | undefined, showsSol
   );
   return { kind: 'figure', content };
 }
+
+export const busyBlock = (): Block => ({ kind: 'figure', content: <BusyTerminal /> });
 
 /** Names a selector of the learner's that misses its pods. A challenge leaves that for the learner to find. */
 export function selectorBlock(player: Player, language: Language): Block | undefined {

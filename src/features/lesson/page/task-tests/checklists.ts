@@ -1,10 +1,11 @@
-import { manifestBlock, selectorBlock, solvedStep } from '../goal/blocks.tsx';
+import { busyBlock, manifestBlock, selectorBlock, solvedStep } from '../goal/blocks.tsx';
 import { roundBlocks } from '../goal/Round.tsx';
 import { checklistBlock, failureBlock } from './Checklist.tsx';
 import { TaskTests } from './task-tests.ts';
 import { unmetCheckText } from './unmet-check.ts';
 
 export const parts = {
+  busyBlock,
   checklistBlock,
   failureBlock,
   manifestBlock,

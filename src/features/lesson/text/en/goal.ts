@@ -43,6 +43,7 @@ export const goal = {
     fix: 'Correct it',
     fullError: "kubectl's message",
   },
+  busy: { text: 'The terminal is still running a command, so the next one has to wait.', stop: 'Stop it (Ctrl+C)' },
   solution: {
     title: 'Solution',
     preparing: 'Preparing the solution…',
@@ -83,6 +84,7 @@ export const goal = {
     quantity: '`{{name}}` must be a quantity, such as `500m` for CPU, or `128Mi` or `1Gi` for memory and storage.',
     milli: 'Unlike in Docker, `m` means thousandths of a byte. Write `Mi` for mebibytes.',
     repeated: 'This line is already inside `{{name}}`. Delete it, and line up what follows with the other entries.',
+    base64: "A Secret's values under `data` must be base64. For plain text, rename `data` to `stringData`.",
     required: '`{{name}}` is required here.',
     unsupported: '`{{name}}` must be one of {{detail}}.',
     immutable: "`{{name}}` can't be changed this way once the object exists.",

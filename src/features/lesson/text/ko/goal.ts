@@ -46,6 +46,7 @@ export const goal: Translation<typeof english> = {
     fix: '바로 수정',
     fullError: 'kubectl 메시지',
   },
+  busy: { text: '터미널에서 명령이 아직 실행 중이어서 다음 명령은 기다려야 합니다.', stop: '중단(Ctrl+C)' },
   solution: {
     title: '정답',
     preparing: '정답을 준비하는 중…',
@@ -86,6 +87,7 @@ export const goal: Translation<typeof english> = {
     quantity: '`{{name}}` 값은 수량이어야 합니다. CPU는 `500m`, 메모리와 스토리지는 `128Mi`, `1Gi`처럼 쓰세요.',
     milli: 'Docker와 달리 `m`은 1,000분의 1바이트를 뜻합니다. 메비바이트는 `Mi`로 쓰세요.',
     repeated: '이 줄은 이미 `{{name}}` 안에 있습니다. 이 줄을 지우고, 아래 내용의 들여쓰기를 다른 항목과 맞추세요.',
+    base64: '시크릿의 `data` 값은 base64여야 합니다. 평문을 쓰려면 `data`를 `stringData`로 바꾸세요.',
     required: '여기에는 `{{name}}` 필드가 필요합니다.',
     unsupported: '`{{name}}` 값은 {{detail}} 중 하나여야 합니다.',
     immutable: '이미 생성된 오브젝트의 `{{name}}` 필드는 이렇게 변경할 수 없습니다.',

@@ -1,0 +1,17 @@
+import { useStore } from 'zustand';
+import { useTexts } from '../../../../app/i18n/index.ts';
+import { isTerminalBusy, store } from '../../../../app/state/index.ts';
+
+/** A command that never ends would leave the task's Run buttons without any effect. */
+export function BusyTerminal() {
+  const { t } = useTexts('goal');
+  if (!useStore(store().transcript, isTerminalBusy)) return null;
+  return (
+    <p className="guide__feedback guide__feedback--info" role="status">
+      {t('busy.text')}{' '}
+      <button type="button" className="link" onClick={() => store().type('\u0003')}>
+        {t('busy.stop')}
+      </button>
+    </p>
+  );
+}
