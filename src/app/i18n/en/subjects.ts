@@ -24,7 +24,7 @@ export const subjects = {
   operator: {
     loop: 'The operator’s control loop',
     earlier: 'Earlier: {{verb}}',
-    skipped: 'Skipped',
+    skipped: 'No request',
     phase: { observe: 'Observe', compare: 'Compare', act: 'Act', wait: 'Wait' },
     about: {
       observe: 'Reads the desired state.',

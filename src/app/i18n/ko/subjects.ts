@@ -26,7 +26,7 @@ export const subjects: Translation<typeof english> = {
   operator: {
     loop: '오퍼레이터의 컨트롤 루프',
     earlier: '이전: {{verb}}',
-    skipped: '건너뜀',
+    skipped: '요청 없음',
     phase: { observe: '관찰', compare: '비교', act: '실행', wait: '대기' },
     about: {
       observe: '의도한 상태를 읽습니다.',
