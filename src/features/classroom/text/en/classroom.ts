@@ -73,6 +73,7 @@ export const classroom = {
     slide: 'Students see slide {{at}} of {{count}}.',
     stopSlide: 'Stop showing it',
   },
+  names: { hide: 'Hide names', show: 'Show names', alias: 'Student {{number}}' },
   roster: {
     label: 'Students',
     title: 'Students ({{online}} of {{count}} connected)',

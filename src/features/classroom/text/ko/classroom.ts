@@ -76,6 +76,7 @@ export const classroom: Translation<typeof english> = {
     slide: '학생들이 슬라이드 {{at}}/{{count}}을(를) 보고 있습니다.',
     stopSlide: '표시 중지',
   },
+  names: { hide: '이름 숨기기', show: '이름 표시', alias: '학생 {{number}}' },
   roster: {
     label: '학생',
     title: '학생({{count}}명 중 {{online}}명 접속)',

@@ -1,0 +1,65 @@
+import { useCallback, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { Student } from '../../../../protocol/index.ts';
+import { useTexts } from '../../../../app/i18n/index.ts';
+import { keep, kept } from '../../../../app/state/index.ts';
+import { Button } from '../../../../app/ui/index.ts';
+
+/** Holds each student's number, as `id=7&id=12`, and exists only while names are hidden. */
+const KEY = 'kubeglass.hidden-names';
+const NUMBERS = 99;
+
+const stored = kept(KEY);
+const aliases = createStore(() => ({ numbers: stored === undefined ? undefined : new URLSearchParams(stored) }));
+
+/** Draws a free number the first time, so that it says nothing about the student or when they joined. */
+function numberOf(numbers: URLSearchParams, id: string): string {
+  if (!numbers.has(id)) {
+    const taken = new Set(numbers.values());
+    const length = NUMBERS * (1 + Math.floor(taken.size / NUMBERS));
+    const free = Array.from({ length }, (_, index) => String(index + 1)).filter((one) => !taken.has(one));
+    numbers.set(id, free[Math.floor(Math.random() * free.length)]!);
+    keep(KEY, String(numbers));
+  }
+  return numbers.get(id)!;
+}
+
+/** Showing the names gives the aliases away, so hiding them again draws new ones. */
+function setHidden(isHidden: boolean): void {
+  keep(KEY, isHidden ? '' : undefined);
+  aliases.setState({ numbers: isHidden ? new URLSearchParams() : undefined });
+}
+
+export const useAreNamesHidden = (): boolean => useStore(aliases).numbers !== undefined;
+
+/** Gives a student's name, or their alias while names are hidden. */
+export function useNames(): (student: Student) => string {
+  const { t } = useTexts('classroom');
+  const { numbers } = useStore(aliases);
+  return useCallback(
+    ({ id, name }) => (numbers ? t('names.alias', { number: numberOf(numbers, id) }) : name),
+    [numbers, t],
+  );
+}
+
+const { compare } = new Intl.Collator(undefined, { numeric: true });
+
+/** Sorts by the name that is shown, so that a tile's position doesn't give a hidden name away. */
+export function useWallOrder<S extends Student>(students: readonly S[]): readonly S[] {
+  const nameOf = useNames();
+  return useMemo(
+    () =>
+      students
+        .map((student) => ({ student, name: nameOf(student) }))
+        .sort((a, b) => compare(a.name, b.name))
+        .map(({ student }) => student),
+    [students, nameOf],
+  );
+}
+
+export function HideNames() {
+  const { t } = useTexts('classroom');
+  const isHidden = useAreNamesHidden();
+  return <Button onClick={() => setHidden(!isHidden)}>{t(isHidden ? 'names.show' : 'names.hide')}</Button>;
+}
