@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
-import { store } from '../state/index.ts';
+import { splitObjectKey, store } from '../state/index.ts';
 import { eventsAbout, type ShownEvent } from './shown-event.ts';
 import './events.css';
 
@@ -9,6 +9,7 @@ export function EventList({ about }: { readonly about?: string }) {
   const { t } = useTexts('panels');
   const { world, selection } = store();
   const keys = useStore(world.byResource.cell('events'));
+  useStore(world.filter.state);
   const events = eventsAbout(world, keys, about);
   if (events.length === 0)
     return <p className="soft">{t(about === undefined ? 'events.empty' : 'events.emptyHere')}</p>;
@@ -44,6 +45,8 @@ function EventTable({
   readonly onSelect: (key: string) => void;
 }) {
   const { t } = useTexts('panels');
+  const { isInClass, world } = store();
+  const namesNamespace = isInClass && world.filter.namespace === '';
   return (
     <table className="events__table">
       <thead>
@@ -65,6 +68,7 @@ function EventTable({
               <button type="button" className="link" onClick={() => onSelect(event.about)}>
                 {event.objectName}
               </button>
+              {namesNamespace && <span className="soft"> {splitObjectKey(event.about).namespace}</span>}
             </td>
             <td>
               {event.message}{' '}

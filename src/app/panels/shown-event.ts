@@ -19,7 +19,7 @@ const SHOWN = 200;
 
 const plural = (kind: string): string => `${kind.toLowerCase()}s`;
 
-/** Returns the newest events for an object key, or for all objects if `about` is undefined. */
+/** Returns the newest events for an object key, or for all that the filter shows if `about` is undefined. */
 export function eventsAbout(world: World, keys: readonly string[], about: string | undefined): ShownEvent[] {
   const shown: ShownEvent[] = [];
   for (const key of keys) {
@@ -31,7 +31,7 @@ export function eventsAbout(world: World, keys: readonly string[], about: string
     const place = regarding.namespace
       ? `${resource}/${regarding.namespace}/${regarding.name}`
       : `${resource}/${regarding.name}`;
-    if (about !== undefined && place !== about) continue;
+    if (about === undefined ? !world.filter.shows(place) : place !== about) continue;
     shown.push(asShown(key, event, place));
   }
   return shown.sort((a, b) => (a.sortBy < b.sortBy ? 1 : a.sortBy > b.sortBy ? -1 : 0)).slice(0, SHOWN);

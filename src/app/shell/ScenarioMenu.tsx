@@ -4,7 +4,7 @@ import { useTexts } from '../i18n/index.ts';
 import type { PageActions } from './palette/choice.ts';
 import { freshSession } from '../state/session/index.ts';
 import { useKubernetesVersion } from '../stage/useKubernetesVersion.ts';
-import { store, useLocked } from '../state/index.ts';
+import { store } from '../state/index.ts';
 import { randomSeed } from '../state/start-shop.ts';
 import { useClusterName } from './cluster-editor/cluster-name.ts';
 import { menuGroups } from './cluster-editor/presets.ts';
@@ -25,7 +25,7 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
   const versionItem: MenuItem = { id: 'version', label: `Kubernetes ${version} …`, onSelect: actions.cluster };
   const items: MenuItem[] = [
     ...(isPhone ? [versionItem] : []),
-    { kind: 'label', id: 'begin', label: t(useLocked() ? 'startPrivately' : 'startWith') },
+    { kind: 'label', id: 'begin', label: t('startWith') },
     ...menuGroups.flatMap((ids): MenuItem[] => [
       ...ids.map((id) => ({
         id,

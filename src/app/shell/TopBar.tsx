@@ -32,7 +32,7 @@ interface TopBarProps {
 export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
   const { t: tPalette } = useTexts('palette');
   // The features' actions here and in the menus depend on the user's role.
-  useLocked();
+  const isLocked = useLocked();
   const isCollapsed = useStore(store().settings, ({ columnCollapsed }) => columnCollapsed);
   const Bar = isMenu ? 'div' : 'header';
   return (
@@ -42,7 +42,7 @@ export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
       <Rail isShown={isRailShown} onOpen={openRail} />
       {!isMenu && <VersionMenu />}
       <div className="top-bar__tools">
-        <ScenarioMenu actions={actions} />
+        {!isLocked && <ScenarioMenu actions={actions} />}
         <IconButton label={tPalette('title')} title={`${tPalette('title')} (Ctrl K)`} onClick={actions.palette}>
           <Icon name="search" />
         </IconButton>

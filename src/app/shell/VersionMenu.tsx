@@ -12,7 +12,7 @@ export function VersionMenu() {
   const { current } = useKubernetesVersion();
   const hasCluster = useStore(store().topology, (topology) => topology !== null);
   const items: MenuItem[] = [
-    { kind: 'label', id: 'about', label: t(useLocked() ? 'startPrivately' : 'restartOn') },
+    { kind: 'label', id: 'about', label: t('restartOn') },
     ...kubernetesVersions.toReversed().map((version) => ({
       id: version,
       label: `Kubernetes v${version}`,
@@ -22,7 +22,7 @@ export function VersionMenu() {
   ];
   return (
     <div className="top-bar__version">
-      {hasCluster && (
+      {!useLocked() && hasCluster && (
         <Menu items={items} align="end">
           <Button look="quiet" aria-label={`Kubernetes ${current}`} title={t('changeVersion')}>
             <span>

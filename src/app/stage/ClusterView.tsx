@@ -178,6 +178,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
     'stage__graph',
     large && 'stage__graph--fleet',
     zoomedIn && 'stage__graph--among',
+    isLocked && 'stage__graph--locked',
     isConcealed && (played ? 'stage__graph--played' : 'stage__graph--concealed'),
     offer && 'stage__graph--dragging',
     layout.compact && 'stage__graph--compact',
@@ -204,7 +205,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
         {fit.overflows && <div className="stage__toolbar" style={{ height: viewport.toolbar }} />}
         <MessageLayer routes={drag.routes} watching={watching} />
         {fit.isMovable && <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />}
-        {!watching && <Tray ref={drag.tray} offer={offer} />}
+        {!watching && (!isLocked || offer) && <Tray ref={drag.tray} offer={offer} />}
         {!layout.hasRows && <WorkloadLegend style={{ height: viewport.toolbar }} zoom={viewport.zoom} />}
         {taken && <NodesGhost {...taken} />}
         {!layout.grid && !watching && <MultiSelectBar />}

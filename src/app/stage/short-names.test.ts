@@ -33,3 +33,8 @@ test('short names fit and differ', () => {
     { seed: 1 },
   );
 });
+
+test('workloads with the same name keep their namespaces when they are shortened', () => {
+  const names = ['student-bo/web', 'student-maria/web', 'student-mario/web'];
+  expect([...shortNames(names, (text) => text.length <= 6, 'student-').values()]).toEqual(['bo/web', 'maria', 'mario']);
+});

@@ -35,7 +35,13 @@ export function sharedPrefix(names: readonly string[]): string {
 export function shortNames(names: readonly string[], fits: Fits, prefix = ''): ReadonlyMap<string, string> {
   const rest = (name: string): string => (name.startsWith(prefix) ? name.slice(prefix.length) : name);
   const all = [...new Set(names)].sort();
-  const result = new Map(all.map((name) => [name, shorten(rest(name), fits)]));
+  const fit = (name: string): string => {
+    // A `namespace/name` has its namespace because the name doesn't tell it apart, so the name goes first.
+    const start = name.slice(0, name.indexOf('/') + 1);
+    const isAlone = start.length > prefix.length && !all.some((other) => other !== name && other.startsWith(start));
+    return isAlone && !fits(rest(name)) ? shorten(rest(start).slice(0, -1), fits, 0.65) : shorten(rest(name), fits);
+  };
+  const result = new Map(all.map((name) => [name, fit(name)]));
   const taken = new Set(result.values());
   for (const short of [...taken]) {
     const twins = all.filter((name) => result.get(name) === short);

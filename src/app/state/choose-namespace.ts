@@ -19,7 +19,7 @@ export function chooseNamespace(store: Store, namespace: string): void {
   if (selected?.kind === 'object' && !world.filter.shows(selected.key)) select(null);
 }
 
-/** Clears the filter when its namespace is deleted, or another cluster, a lesson or a slide opens. Returns a function that stops this. */
+/** Resets the filter when its namespace is deleted, or another cluster, a lesson or a slide opens. Returns a function that stops this. */
 export function watchNamespaceFilter(store: Store): () => void {
   const { playback, activity, deck, world } = store;
   const check = (): void => void (canFilter(store) || world.filter.set(''));
@@ -27,11 +27,12 @@ export function watchNamespaceFilter(store: Store): () => void {
   // A replay starts without any namespaces, and the past may lie before this one.
   const checkNamespace = (): void => {
     const keys = namespaces.getState();
-    const isGone = keys.length > 0 && !keys.includes(`namespaces/${world.filter.namespace}`);
-    if (isGone && !isPast(playback.getState())) world.filter.set('');
+    const { namespace, home } = world.filter;
+    const isGone = namespace !== '' && keys.length > 0 && !keys.includes(`namespaces/${namespace}`);
+    if (isGone && !isPast(playback.getState())) world.filter.set(home);
   };
   const stops = [
-    playback.subscribe(({ seed }, before) => seed !== before.seed && world.filter.set('')),
+    playback.subscribe(({ seed }, before) => seed !== before.seed && world.filter.set(world.filter.home)),
     namespaces.subscribe(checkNamespace),
     activity.state.subscribe(check),
     deck.state.subscribe(check),

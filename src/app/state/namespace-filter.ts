@@ -12,6 +12,8 @@ const isOwn = (namespace: string): boolean => !namespace.startsWith('kube-');
 export class NamespaceFilter {
   /** The namespace, or '' for all of them. */
   readonly state = createStore<string>()(() => '');
+  /** What the filter starts with, and returns to. In a class's shared cluster, it's the student's namespace. */
+  home = '';
   private readonly byResource: Pick<BucketIndex<unknown>, 'keys'>;
   private known: { readonly lists: readonly unknown[]; readonly twins: ReadonlySet<string> } | undefined;
 

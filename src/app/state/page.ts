@@ -1,3 +1,4 @@
+import { splitObjectKey } from './objects.ts';
 import type { StoreOptions } from './store-options.ts';
 import { Store } from './store.ts';
 
@@ -27,6 +28,13 @@ export const isStill = (): boolean =>
 export function currentNamespace(): string {
   const view = page?.options.feed?.getState().class;
   return view?.role === 'student' && page!.session.isServed ? view.student.id : 'default';
+}
+
+/** Whether to offer changes to an object or actor. In a class, a student has only their namespace, and a guest nothing. */
+export function mayChange(key: string): boolean {
+  if (!page?.playback.getState().isLocked) return true;
+  const view = page.options.feed?.getState().class;
+  return view?.role === 'student' && splitObjectKey(key).namespace === view.student.id;
 }
 
 /** kubectl's ` -n NAME` flag, or '' if the command doesn't need it. */

@@ -1,5 +1,7 @@
 import { useStore } from 'zustand';
-import { store } from './page.ts';
+import { mayChange, store } from './page.ts';
 
 /** Whether the teacher's controls are off, because a student is viewing the class's shared cluster. */
 export const useLocked = (): boolean => useStore(store().playback, ({ isLocked }) => isLocked);
+
+export const useMayChange = (key: string): boolean => useStore(store().playback, () => mayChange(key));

@@ -11,7 +11,7 @@ import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
 import { otherActionsBlock, stepBlocks } from './account/blocks.tsx';
 import { useHurry, useListedAction } from './account/on-stage.ts';
-import { chooseStatus, type ChosenStatus, type Picked } from './choose.ts';
+import { chooseStatus, isOwnNamespaceEmpty, type ChosenStatus, type Picked } from './choose.ts';
 import type { StatusFacts, Wait } from './facts.ts';
 import { droppedPodHint } from './dropped-pod-hint.ts';
 import { filterBlocks } from './filtered.ts';
@@ -244,6 +244,8 @@ function promptOf({ topic }: ChosenStatus, facts: StatusFacts, canDrag: boolean,
   const values = { node: DEMO_NODE };
   const button = (action: Action): Block => ({ kind: 'actions', actions: [{ ...action, primary: true }] });
   if (topic === 'opening' && preset) return compact(invitationOf(preset, actions, language)).map(button);
+  if (topic === 'summary' && isOwnNamespaceEmpty(facts))
+    return [command('kubectl create deployment web --image=nginx --replicas=2')];
   if (topic === 'summary' && facts.canAddShop)
     return [button({ label: translate('next', language)('addShop'), run: () => void addShop() })];
   if (topic === 'opening') {

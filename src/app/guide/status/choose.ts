@@ -106,12 +106,21 @@ function outranks(problem: KnownProblem, action: ActionRecord | undefined, facts
   return problem.failsRequests && !isProgressing;
 }
 
+export const isOwnNamespaceEmpty = ({ pods, student, filtered }: StatusFacts): boolean =>
+  pods.total === 0 && student !== undefined && (filtered?.namespace ?? student) === student;
+
+/** An action's name says "You", but a student can't cause a fault or change the load. */
+export const nameForViewer = (action: ActionRecord, { student, twins }: StatusFacts, language: Language) =>
+  student && (action.params['fault'] !== undefined || action.kind === 'load')
+    ? translate('status', language)('class.byTeacher')
+    : actionName(action, { language, twins });
+
 function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyebrow'> {
   const t = translate('status', language);
   const { cluster, news, setup, pods, users } = facts;
   if (facts.isPast) {
     const time = formatVirtual(facts.nowUs).slice(0, 8);
-    return { topic: 'past', title: t('past.title', { time }), text: t('past.text') };
+    return { topic: 'past', title: t('past.title', { time }), text: t(facts.hidesNames ? 'class.past' : 'past.text') };
   }
   if (facts.commandFailed && cluster !== 'demo')
     return { topic: 'news', title: t('commandFailed.title'), text: t('commandFailed.text') };
@@ -132,9 +141,11 @@ function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyeb
     return { topic: 'opening', title: tNext(`${facts.preset}.title`), text: tNext(`${facts.preset}.text`) };
   }
   if (cluster === 'demo') return { topic: 'opening', title: t('opening.title'), text: t('opening.text') };
+  if (isOwnNamespaceEmpty(facts)) return summary(t('class.empty'), t('class.emptyText'));
   if (pods.total === 0 && facts.filtered) return summary(t('filter.empty', facts.filtered), '');
   if (pods.total === 0) return summary(t('empty.title'), t(facts.canAddShop ? 'empty.text_shop' : 'empty.text'));
-  if (pods.ready >= pods.total) return summary(t('allReady.title', { count: pods.total }), t('allReady.text'));
+  if (pods.ready >= pods.total)
+    return summary(t('allReady.title', { count: pods.total }), t(facts.student ? 'class.ready' : 'allReady.text'));
   return summary(t('someReady.title', { ready: pods.ready, count: pods.total }), t('someReady.text'));
 }
 
@@ -161,7 +172,7 @@ interface Candidates {
 function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candidates, language: Language): Headline {
   const t = translate('status', language);
   const eyebrow = t('eyebrow');
-  const name = (action && actionName(action, { language, twins: facts.twins })) ?? eyebrow;
+  const name = (action && nameForViewer(action, facts, language)) ?? eyebrow;
   const own = action && ({ topic: 'action', eyebrow: name, ...wordsOfAction(action, facts, language) } as const);
   if (facts.cluster === 'loading') return { topic: 'loading', eyebrow, title: '' };
   if (facts.isSending) return { topic: 'sending', eyebrow, title: translate('account', language)('sending') };

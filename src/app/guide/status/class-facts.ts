@@ -1,10 +1,6 @@
 import type { ActionRecord } from '../../../protocol/index.ts';
+import { isOthers } from '../../state/classmates.ts';
 import type { StatusFacts } from './facts.ts';
-
-/** A student's namespace or user, also as part of a key or a message. */
-const STUDENTS = /(?<![\w-])student-[a-z\d-]+/g;
-
-export const isOthers = (text: string, own: string): boolean => text.match(STUDENTS)?.some((id) => id !== own) ?? false;
 
 /** Whether it's a fault or a change of load, which everyone sees, or was done in the viewer's own part of the cluster. */
 function isForViewer({ kind, subjects, params, steps }: ActionRecord, own: string): boolean {
@@ -19,7 +15,9 @@ export function forClass(facts: StatusFacts, own: string): StatusFacts {
   const { news, wait, actions } = facts;
   return {
     ...facts,
-    actions: actions.filter((action) => isForViewer(action, own)),
+    student: own.startsWith('student-') ? own : undefined,
+    // A class has more actions in progress than the simulation follows. The pods' state says more than a dropped one.
+    actions: actions.filter((action) => action.result?.outcome !== 'dropped' && isForViewer(action, own)),
     news: news && !isOthers([news.about, ...Object.values(news.params)].join(' '), own) ? news : undefined,
     wait: wait && !isOthers(wait[2], own) ? wait : undefined,
     hidesNames: true,

@@ -90,6 +90,8 @@ export interface StatusFacts {
   readonly hasStandIns?: boolean;
   /** Other people have chosen some of the objects' names. */
   readonly hidesNames?: boolean;
+  /** The viewer's namespace, if they are a student in a class's shared cluster. */
+  readonly student?: string | undefined;
   /** A wait that can be skipped. */
   readonly wait?: Wait | undefined;
 }

@@ -5,7 +5,7 @@ import { arrange } from '../../registry/feature/arrange.ts';
 import type { Ending, MenuAction } from '../../registry/feature/feature.ts';
 import { menuActions } from '../../registry/feature/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
-import { canComparePlatforms, store } from '../../state/index.ts';
+import { canComparePlatforms, mayChange, store } from '../../state/index.ts';
 import { compact, type Action, type Block } from '../document/model.ts';
 import { nameOf, stepOf } from '../../stage/account/names.ts';
 import { newNames } from './account/results.ts';
@@ -101,7 +101,9 @@ export function endingBlocks(
   const line = `kubectl taint node ${ending.node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`;
   // On a node that still runs, the taint could give a StatefulSet two pods with the same identity.
   const canTaint =
-    store().world.get('machines', ending.node)?.powered === false && unreplaced.some(({ isStateful }) => isStateful);
+    mayChange(`nodes/${ending.node}`) &&
+    store().world.get('machines', ending.node)?.powered === false &&
+    unreplaced.some(({ isStateful }) => isStateful);
   return compact<Block>(
     canTaint && { kind: 'command', line, run: () => store().offerLine(line, true) },
     {

@@ -81,7 +81,6 @@ export const shell = {
   restartOn: 'Restart this cluster on',
   changeVersion: 'Change the Kubernetes version',
   currentVersion: 'current',
-  startPrivately: 'Start a private cluster in this browser',
   startWith: 'Start from',
   purposes: {
     shop: 'Lose a node',

@@ -27,6 +27,14 @@ export const status = {
     nothing: 'This view has nothing to show in the namespace {{namespace}}.',
     showAll: 'Show all namespaces',
   },
+  class: {
+    empty: 'Your namespace has no pods.',
+    emptyText: 'The class shares these nodes, and you can create apps in your own namespace. Start with a Deployment:',
+    ready: 'Scale your Deployment, delete one of your pods, or double-click anything to look inside it.',
+    past: "Looking back doesn't affect the class. Running a command returns to the present.",
+    showOwn: 'Show only your namespace',
+    byTeacher: 'Your teacher changed the cluster',
+  },
   allReady: {
     title_one: 'Your pod is Ready.',
     title_other: 'All {{count}} pods are Ready.',

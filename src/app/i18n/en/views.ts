@@ -1,6 +1,6 @@
 export const views = {
   tabs: 'View',
-  namespace: { label: 'Namespace', all: 'All namespaces', one: 'Namespace {{name}}' },
+  namespace: { label: 'Namespace', all: 'All namespaces', own: 'Your namespace', one: 'Namespace {{name}}' },
   name: {
     cluster: 'Cluster',
     app: 'App',

@@ -84,7 +84,6 @@ export const shell: Translation<typeof english> = {
   restartOn: '다른 버전으로 클러스터 다시 시작',
   changeVersion: '쿠버네티스 버전 변경',
   currentVersion: '현재',
-  startPrivately: '이 브라우저에서 개인 클러스터 시작',
   startWith: '시작 구성',
   purposes: {
     shop: '노드 장애',

@@ -29,6 +29,14 @@ export const status: Translation<typeof english> = {
     nothing: '{{namespace}} 네임스페이스에는 이 보기에 표시할 것이 없습니다.',
     showAll: '모든 네임스페이스 표시',
   },
+  class: {
+    empty: '내 네임스페이스에 파드가 없습니다.',
+    emptyText: '노드는 수업 참가자가 함께 쓰고, 앱은 내 네임스페이스에 만들 수 있습니다. 먼저 디플로이먼트를 만드세요.',
+    ready: '내 디플로이먼트를 스케일하거나, 내 파드를 삭제하거나, 무엇이든 더블 클릭해 내부를 살펴보세요.',
+    past: '과거를 보아도 수업에는 영향이 없습니다. 명령을 실행하면 현재로 돌아갑니다.',
+    showOwn: '내 네임스페이스만 표시',
+    byTeacher: '강사가 클러스터를 변경했습니다',
+  },
   allReady: {
     title_one: '파드 {{count}}개가 모두 Ready 상태입니다.',
     title_other: '파드 {{count}}개가 모두 Ready 상태입니다.',

@@ -3,7 +3,7 @@ import type { Translation } from '../translation.ts';
 
 export const views: Translation<typeof en> = {
   tabs: '보기',
-  namespace: { label: '네임스페이스', all: '모든 네임스페이스', one: '{{name}} 네임스페이스' },
+  namespace: { label: '네임스페이스', all: '모든 네임스페이스', own: '내 네임스페이스', one: '{{name}} 네임스페이스' },
   name: {
     cluster: '클러스터',
     app: '앱',

@@ -1,6 +1,6 @@
 import { EventList } from '../EventList.tsx';
 
-/** All events of the cluster, as `kubectl get events -A` would list them, newest first. */
+/** The events that pass the namespace filter, newest first. */
 export function EventsPanel() {
   return (
     <div className="events__panel" tabIndex={0}>

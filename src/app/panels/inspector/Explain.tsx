@@ -3,7 +3,7 @@ import type { SimulationCommand } from '../../../protocol/index.ts';
 import { componentOf } from '../../registry/components/index.ts';
 import { Glossed } from '../../guide/glossary/Glossed.tsx';
 import { messagesOf, useLanguage, useTexts } from '../../i18n/index.ts';
-import { namespaceFlag, store, splitObjectKey, type Target, voidsStorm } from '../../state/index.ts';
+import { namespaceFlag, splitObjectKey, store, useMayChange, voidsStorm, type Target } from '../../state/index.ts';
 import { Button, useThrottled } from '../../ui/index.ts';
 import { looksReady } from '../../state/stale-ready.ts';
 import { problemOf } from './problem.ts';
@@ -117,7 +117,7 @@ function useTaskRunner({ kind, key }: Target): Deed | undefined {
 function TryIt({ target }: { readonly target: Target }) {
   const { t } = useTexts('panels');
   const deed = useTaskRunner(target);
-  if (!deed) return null;
+  if (!useMayChange(target.key) || !deed) return null;
   return (
     <Button
       title={deed.word === 'delete' ? deed.code : undefined}

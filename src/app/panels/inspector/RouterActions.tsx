@@ -5,7 +5,7 @@ import { useSliderGesture } from '../../registry/components/use-slider-gesture.t
 import { rulesOf, shiftLine, visitsBy, type Share } from '../../registry/routing/gateway.ts';
 import { routerStatus } from '../../registry/routing/status.ts';
 import { visitsTo } from '../../registry/routing/visits.ts';
-import { store, voidsStorm } from '../../state/index.ts';
+import { mayChange, store, useLocked, voidsStorm } from '../../state/index.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import './routes.css';
 
@@ -29,7 +29,8 @@ export function RouterActions({ objectKey }: { readonly objectKey: string }) {
   const { t } = useTexts('panels');
   const { world } = store();
   const record = useStore(world.cell('objects', objectKey));
-  const canSendTraffic = !useStore(store().playback, voidsStorm('traffic'));
+  const isLocked = useLocked();
+  const canSendTraffic = !useStore(store().playback, voidsStorm('traffic')) && !isLocked;
   useControllers();
   if (!record) return null;
   const { isServed, needsController, text } = routerStatus(record, world);
@@ -38,8 +39,9 @@ export function RouterActions({ objectKey }: { readonly objectKey: string }) {
   return (
     <section className="routes" aria-label={t('ingress.title')}>
       <p className={`explain__now tone--${isServed ? 'ok' : 'bad'}`}>{text}</p>
-      {needsController && (isIngress ? <InstallIngressController /> : <InstallGatewayController />)}
+      {needsController && !isLocked && (isIngress ? <InstallIngressController /> : <InstallGatewayController />)}
       {isRoute &&
+        mayChange(objectKey) &&
         rulesOf(record, world).map(
           ({ from, shares }, at) =>
             shares.length === 2 && <Shift key={at} record={record} at={at} from={from} share={shares[1]!} />,

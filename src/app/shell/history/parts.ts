@@ -148,9 +148,12 @@ const nestedActivity: PlacePart = {
 const namespace: PlacePart = {
   name: 'namespace',
   sources: () => [store().world.filter.state],
-  read: () => store().world.filter.namespace || undefined,
-  show: (name = '') => chooseNamespace(store(), name),
-  resume: (name) => name && whenLoaded(store()).then(() => namespace.show(name)),
+  read: () => {
+    const { filter } = store().world;
+    return filter.namespace === filter.home ? undefined : filter.namespace;
+  },
+  show: (name = store().world.filter.home) => chooseNamespace(store(), name),
+  resume: (name) => name !== undefined && whenLoaded(store()).then(() => namespace.show(name)),
 };
 
 const visit: PlacePart = {

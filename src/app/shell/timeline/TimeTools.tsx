@@ -15,7 +15,6 @@ export const TimeTools = memo(function TimeTools({ onMoments, ...zoom }: TimeToo
   const { t } = useTexts('timeline');
   const { playback, branches } = store();
   const { instruments, change } = useStore(store().settings);
-  const { t: tNotices } = useTexts('notices');
   const isLocked = useLocked();
   const undoable = useStore(playback, (state) => state.done > 0 && state.progress === null);
   const redoable = useStore(playback, (state) => state.undone.length > 0 && state.progress === null);
@@ -24,17 +23,17 @@ export const TimeTools = memo(function TimeTools({ onMoments, ...zoom }: TimeToo
   const isExamining = useExamining();
   return (
     <div className="timeline__tools">
-      {(hasChanged || instruments) && (
+      {!isLocked && (hasChanged || instruments) && (
         <IconButton
           label={t('undo')}
-          title={isLocked ? tNotices('teacher.history') : `${t('undo')} (Ctrl Z)`}
-          disabled={!undoable || isLocked}
+          title={`${t('undo')} (Ctrl Z)`}
+          disabled={!undoable}
           onClick={() => void branches.undo()}
         >
           <Icon name="undo" />
         </IconButton>
       )}
-      {(hasUndone || instruments) && (
+      {!isLocked && (hasUndone || instruments) && (
         <IconButton
           label={t('redo')}
           title={`${t('redo')} (Ctrl Shift Z)`}

@@ -49,7 +49,9 @@ export function NodeLabel({ node, rect }: { readonly node: string; readonly rect
   const kubelet = useKubeletText(node, rect.isRow);
   // A narrower node has its step numbers above it too, which leaves no room for a whole phrase.
   const text = useVerdictText(verdict, rect.width >= ROOMY_NODE && !rect.isRow);
-  const activity = nodeRegions(rect).daemons || rect.width < 100 ? undefined : kubelet;
+  // In a row of one line, the label would cover the pod that it's about.
+  const isLow = rect.isRow && rect.height < NODE_ROW.twoLines;
+  const activity = nodeRegions(rect).daemons || isLow || rect.width < 100 ? undefined : kubelet;
   // A replayed message has a label of its own, and only the scheduler's work is about the verdicts.
   const isCovered = useStore(
     useAppStore().storyPlayer.state,
@@ -62,7 +64,7 @@ export function NodeLabel({ node, rect }: { readonly node: string; readonly rect
       className={classNames(
         'node-label',
         !rect.isRow && rect.width < NARROW_NODE && 'node-label--narrow',
-        rect.isRow && (rect.height >= NODE_ROW.twoLines ? 'node-label--plate' : 'node-label--row'),
+        rect.isRow && (isLow ? 'node-label--row' : 'node-label--plate'),
       )}
       style={{
         left: rect.x - 3,

@@ -98,14 +98,14 @@ export function holds({ method, about, params, atUs }: MarkRecord, world: World,
 /**
  * Finds the latest decisions about the user's own objects at `nowUs`. `subject` is the key of the object that a story
  * follows. If it's a pod, the scheduler's decisions about others are left out. With `awaitsAnswer`, decisions that
- * announce a later action are left out.
+ * announce a later action are left out. So are those about an object for which `shows` is false.
  */
 export function activityAt(
   marks: Marks,
   nowUs: number,
   subject = '',
   awaitsAnswer = false,
-  isJustImported = false,
+  { isJustImported = false, shows = (_key: string): boolean => true } = {},
 ): Activity {
   let [controller, scheduler, refusal]: (MarkRecord | undefined)[] = [];
   const kubelets = new Map<string, MarkRecord>();
@@ -117,6 +117,7 @@ export function activityAt(
   const visit = (mark: MarkRecord): boolean => {
     const { kind, method, about, actor, atUs } = mark;
     if (kind !== 'why' || BACKGROUND.test(about) || (awaitsAnswer && ANNOUNCEMENT.test(method))) return false;
+    if (!shows(about)) return false;
     const current = isCurrent(mark, nowUs);
     if (CONTROLLER.has(method) && (current || atUs >= actedUs)) controller ??= mark;
     else if (SCHEDULER.test(method) && (current || atUs >= actedUs)) {

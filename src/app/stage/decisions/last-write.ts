@@ -27,7 +27,7 @@ export function lastWrite(world: World, nowUs: number, sinceUs = -Infinity): Wri
   const changes = world.between(Math.max(nowUs - SHOWN_US, sinceUs), nowUs);
   for (let index = changes.length - 1; index >= 0; index--) {
     const { table, key, before, after } = changes[index] as Change;
-    if (table !== 'objects' || BACKGROUND.test(key)) continue;
+    if (table !== 'objects' || BACKGROUND.test(key) || !world.filter.shows(key)) continue;
     if (!before || !after) return { key, type: after ? 'created' : 'deleted' };
     const field = changedField(before as ObjectRecord, after as ObjectRecord);
     if (field !== undefined) return { key, type: 'updated', field };

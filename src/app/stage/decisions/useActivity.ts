@@ -3,7 +3,8 @@ import { useStore } from 'zustand';
 import { startOf, type MarkRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isJustImported } from '../../state/actions.ts';
-import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
+import { currentNamespace, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
+import { isOthers } from '../../state/classmates.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { showsRemains, useStageValue } from '../account/useShownAction.ts';
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
@@ -22,10 +23,14 @@ function activityOf(store: Store, state: PlaybackState, awaitsAnswer: boolean): 
   const nowUs = viewUs(state);
   const lastMark = store.marks.lastBefore(nowUs, ({ kind }) => kind !== 'commit', 50);
   const subject = store.storyPlayer.state.getState().story?.about;
-  const moment = `${subject} ${awaitsAnswer} ${state.seed} ${state.branch} ${lastMark?.id} ${Math.floor(nowUs / EXPIRY_STEP_US)}`;
+  const { namespace, shows } = store.world.filter;
+  const moment = `${namespace} ${subject} ${awaitsAnswer} ${state.seed} ${state.branch} ${lastMark?.id} ${Math.floor(nowUs / EXPIRY_STEP_US)}`;
   const known = cache.get(store);
   if (known?.moment === moment) return known.activity;
-  const activity = activityAt(store.marks, nowUs, subject, awaitsAnswer, isJustImported(store.world, nowUs));
+  const activity = activityAt(store.marks, nowUs, subject, awaitsAnswer, {
+    isJustImported: isJustImported(store.world, nowUs),
+    shows,
+  });
   cache.set(store, { moment, activity });
   return activity;
 }
@@ -43,6 +48,9 @@ export function useDecision(of: 'controller' | 'scheduler' | 'refusal' | 'kubele
       if (sent && viewUs(state) <= sent.atUs) return sent;
       const activity = activityOf(store, state, awaitsAnswer);
       const mark = of === 'kubelet' ? activity.kubelets.get(node) : activity[of];
+      // Every student's refused request would look like the viewer's own.
+      if (of === 'refusal' && store.isInClass && isOthers(JSON.stringify(mark ?? ''), currentNamespace()))
+        return undefined;
       return mark && holds(mark, store.world, viewUs(state)) ? mark : undefined;
     },
     [store, of, node, awaitsAnswer, message],

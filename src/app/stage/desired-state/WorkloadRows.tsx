@@ -11,6 +11,7 @@ import { textWidth } from '../layout/names.ts';
 import { useHover } from '../useHover.ts';
 import { NamesContext } from '../useNames.ts';
 import { cssColor, ColorsContext } from '../workload-colors.ts';
+import { useMayChange } from '../../state/index.ts';
 import type { Detail } from './arrange.ts';
 import { ImageField, imageText } from './ImageField.tsx';
 import { ScaleButtons } from './ScaleButtons.tsx';
@@ -71,7 +72,7 @@ export const WorkloadRows = memo(
     const sets = workload.sets.map((set, _, all) =>
       all.length === 1 && detail !== 'sets' ? { ...set, desired } : set,
     );
-    const scalable = SCALABLE.has(kind) && !isBrief && !readOnly;
+    const scalable = useMayChange(key) && SCALABLE.has(kind) && !isBrief && !readOnly;
     const { room, hasNamespace, hasKind } = divideLine(props, scalable);
     const pitch = (room - 5 * (sets.length - 1)) / sets.reduce((sum, set) => sum + slotCountOf(set), 0);
     return (
@@ -127,11 +128,12 @@ function SetImage({ set, workload }: SetProps) {
   const { readOnly } = useInteractions();
   const color = useContext(ColorsContext).get(set.pods[0]?.version ?? '');
   const { sets, container, kind } = workload;
+  const isEditable = useMayChange(workload.key) && UPDATABLE.has(kind) && !readOnly;
   const isCurrent = set.key === sets.findLast(({ image }) => image === container.image)?.key;
   return (
     <>
       {sets.length > 1 && <i className="workload__color" style={{ background: cssColor(color) }} />}
-      {isCurrent && UPDATABLE.has(kind) && !readOnly ? (
+      {isCurrent && isEditable ? (
         <ImageField workload={workload} />
       ) : (
         <span className="workload__image" title={set.image}>

@@ -1,7 +1,7 @@
 import { translate, type Translate } from '../../i18n/index.ts';
 import { faultMenuItems } from '../../registry/faults/index.ts';
 import { contributions } from '../../registry/feature/index.ts';
-import { store, splitObjectKey, type Target } from '../../state/index.ts';
+import { mayChange, splitObjectKey, store, type Target } from '../../state/index.ts';
 import type { MenuItem } from '../../ui/index.ts';
 import {
   closerLookOf,
@@ -69,7 +69,7 @@ function daemonItems(node: string | undefined): readonly MenuItem[] {
 function kubectlItems(target: Target, t: Translate<'stage'>): readonly MenuItem[] {
   const { key } = target;
   const record = target.kind === 'object' ? store().world.object(key) : undefined;
-  if (!record) return [];
+  if (!record || !mayChange(key)) return [];
   const node = machineOf(target);
   if (node !== undefined) {
     const verb = record.object['spec']?.unschedulable === true ? 'uncordon' : 'cordon';

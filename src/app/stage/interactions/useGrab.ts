@@ -1,5 +1,5 @@
 import { useState, type PointerEvent } from 'react';
-import { refersTo, store, type Target } from '../../state/index.ts';
+import { mayChange, refersTo, store, type Target } from '../../state/index.ts';
 import { usePullHint } from '../nodes/PullHint.tsx';
 import { machineOf, processSwitch } from './actions.ts';
 import { isOwnButton, targetAt } from './targets.ts';
@@ -52,7 +52,7 @@ export function useGrab({ takeNodes, takePart, scrolls }: Hands) {
     const atOnce = !mayScroll || isAsked || at.closest(HANDLES) !== null || (isAimed && node !== undefined);
     const from = { clientX, clientY, pointerType, timeStamp, atOnce, ...(isOwnButton(at) && { slack: BUTTON_SLACK }) };
     if (machine !== undefined && (isAsked || !isAimed)) takeNodes!(from, [machine]);
-    else if (part) takePart(from, part.target, part.element);
+    else if (part && mayChange(part.target.key)) takePart(from, part.target, part.element);
   };
   const onPointerDownCapture = ({ pointerType }: PointerEvent): void => setFingers(pointerType === 'touch');
   return { fingers, handlers: { onPointerDown, onPointerDownCapture } };

@@ -1,5 +1,6 @@
 import { useCallback, type KeyboardEvent } from 'react';
 import { keyOf } from '../../ui/index.ts';
+import { mayChange } from '../../state/index.ts';
 import { deleteObject, fault, inspect, lookCloser, machineOf, processSwitch, togglePower } from './actions.ts';
 import { isOwnButton, targetAt } from './targets.ts';
 
@@ -38,7 +39,7 @@ function act(key: string, { target, element }: NonNullable<ReturnType<typeof tar
     }
     case 'Delete':
     case 'Backspace':
-      if (target.kind !== 'object' || !target.key.startsWith('pods/')) return false;
+      if (target.kind !== 'object' || !target.key.startsWith('pods/') || !mayChange(target.key)) return false;
       deleteObject(target.key);
       // The element is about to be removed, so move the focus to its card.
       element.closest<HTMLElement>('.react-flow__node, .stage')?.focus();

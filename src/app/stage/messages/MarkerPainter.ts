@@ -105,8 +105,9 @@ export class MarkerPainter {
   }
 
   /** Without the layer, travelers show an action. Markers remain for a command's packets, and for what is stuck. */
-  private isDrawn({ kind, background, fate, id }: MessageRecord): boolean {
+  private isDrawn({ kind, background, fate, id, about }: MessageRecord): boolean {
     if (this.hidden.has(kind)) return false;
+    if (this.store.isInClass && kind !== 'heartbeat' && !this.store.world.filter.shows(about)) return false;
     if (this.detailed || kind === 'heartbeat') return true;
     return !background && (kind === 'packet' || fate === 'held' || (this.isGuided && !this.isCarried(id)));
   }

@@ -7,6 +7,7 @@ import type { FieldChange } from '../../state/index.ts';
 import { rewindsToDrop } from '../../state/playback.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
+import { useLocked } from '../../state/index.ts';
 import type { MarkerPicker, Caught } from './MarkerPicker.ts';
 import { useMessageStory } from './useMessageStory.ts';
 
@@ -90,9 +91,11 @@ function Actions({ catcher }: { readonly catcher: MarkerPicker }) {
       <Button ref={first} look="primary" onClick={() => catcher.follow()}>
         {t('messages.follow')}
       </Button>
-      <Button look="danger" onClick={() => catcher.drop()}>
-        {t('messages.drop')}
-      </Button>
+      {!useLocked() && (
+        <Button look="danger" onClick={() => catcher.drop()}>
+          {t('messages.drop')}
+        </Button>
+      )}
       <Button title={`${t('messages.next')} (M)`} onClick={() => catcher.next()}>
         {t('messages.next')}
       </Button>

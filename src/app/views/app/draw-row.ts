@@ -3,6 +3,7 @@ import { translate } from '../../i18n/index.ts';
 import { openMenuFrom } from '../../stage/interactions/useContextMenu.ts';
 import type { Point, Rect, Thing } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
+import { mayChange } from '../../state/index.ts';
 import { toneOf, type Context, type Painter } from './context.ts';
 import { chipsOf, drawChips } from './draw-extras.ts';
 import { describeDisk, drawPods } from './draw-pods.ts';
@@ -53,7 +54,7 @@ function drawService(context: Context, service: ServiceFacts, box: Rect, label: 
 }
 
 export function drawButtons({ sheet, t, actions: { scale } }: Painter, row: Row, { x, y }: Point): void {
-  if (!scale) return;
+  if (!scale || !mayChange(row.key)) return;
   const button = (at: number, icon: LucideIcon, name: string, onPress: NonNullable<Thing['onPress']>): void => {
     const box = { x: x + at * BUTTON, y, width: BUTTON, height: BUTTON };
     sheet.thing({ ...box, name, onPress }, () => {

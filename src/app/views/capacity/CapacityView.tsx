@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { ownersOf, shortPodName } from '../../stage/pod-view.ts';
-import { navigate, store } from '../../state/index.ts';
+import { mayChange, navigate, store } from '../../state/index.ts';
 import { Button, Select, Slider } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
@@ -106,9 +106,11 @@ function Resize({ snapshot, facts: { resource, bins }, subject, onTry }: ResizeP
     navigate({ subject: kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : keyOf(pod) });
     onTry(undefined);
   };
+  const select = <SubjectSelect label={t('pod')} value={keyOf(pod)} options={options} />;
+  if (!mayChange(keyOf(pod))) return select;
   return (
     <>
-      <SubjectSelect label={t('pod')} value={keyOf(pod)} options={options} />
+      {select}
       <Slider
         className="capacity__slider"
         label={t('request')}

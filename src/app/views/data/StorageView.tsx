@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
-import { navigate } from '../../state/index.ts';
+import { mayChange, navigate } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { Controls, EmptyNamespace, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
@@ -35,7 +35,7 @@ export function StorageView({ room }: ViewProps) {
       <Controls>
         <ObjectSelect label={t('storage.subject')} value={facts.key} keys={storageKeys(world)} />
         {write && <Button onClick={() => kubectl(write)}>{t('storage.write')}</Button>}
-        {write && node && (
+        {write && node && mayChange(`nodes/${node}`) && (
           <Button onClick={() => kubectl(`kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`)}>
             {t('storage.drain')}
           </Button>

@@ -46,8 +46,8 @@ export function EmptyView({ text, children }: { readonly text: string; readonly 
 export function EmptyNamespace(props: Parameters<typeof EmptyView>[0]) {
   const { t } = useTexts('status');
   const store = useAppStore();
-  const { namespace } = store.world.filter;
-  if (namespace === '') return <EmptyView {...props} />;
+  const { namespace, home } = store.world.filter;
+  if (namespace === '' || namespace === home) return <EmptyView {...props} />;
   return (
     <EmptyView text={t('filter.nothing', { namespace })}>
       <Button onClick={() => chooseNamespace(store, '')}>{t('filter.showAll')}</Button>

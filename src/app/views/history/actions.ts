@@ -2,7 +2,7 @@ import { Minus, Play, Plus, RefreshCw, Undo2, type LucideIcon } from 'lucide-rea
 import { translate } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { runScale } from '../../stage/interactions/scale.ts';
-import { namespaceFlag } from '../../state/index.ts';
+import { mayChange, namespaceFlag } from '../../state/index.ts';
 import type { Action } from './draw-header.ts';
 import type { History } from './facts.ts';
 
@@ -10,6 +10,7 @@ import type { History } from './facts.ts';
 export function actionsOf({ workload: { resource, object }, nowUs }: History): Action[] {
   const t = translate('history');
   const { name = '', namespace = '', annotations } = object.metadata;
+  if (!mayChange(`${resource}/${namespace}/${name}`)) return [];
   const target = `${resource.slice(0, -1)}/${name}`;
   const action = (
     icon: LucideIcon,

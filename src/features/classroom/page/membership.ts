@@ -3,6 +3,8 @@ import type { Store } from '../../../app/state/index.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
 import type { HostPort } from '../../../app/state/session/index.ts';
+import { canFilter, chooseNamespace } from '../../../app/state/choose-namespace.ts';
+import { classroomState } from './state.ts';
 
 const RECONNECT_MS = 2_000;
 
@@ -19,6 +21,22 @@ export function applyRole({ session, playback, notices }: Store, feed: ServerFee
   };
   feed.subscribe((now, before) => now.class !== before.class && apply());
   apply();
+}
+
+/** Filters the shared cluster to the student's namespace, except while it illustrates a slide. They can widen it. */
+export function showOwnNamespace(store: Store, feed: ServerFeed): void {
+  const { session, world, playback, activity, deck } = store;
+  const update = (): void => {
+    const view = feed.getState().class;
+    const { followsSlide, showsShared } = classroomState.getState();
+    const isShared = session.isServed && canFilter(store) && !(followsSlide && showsShared === 'no');
+    const home = view?.role === 'student' && isShared ? view.student.id : '';
+    if (home === world.filter.home) return;
+    world.filter.home = home;
+    chooseNamespace(store, home);
+  };
+  for (const source of [feed, playback, activity.state, deck.state, classroomState]) source.subscribe(update);
+  update();
 }
 
 /**

@@ -3,11 +3,12 @@ import { keepServedWork } from './served-work.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import { askServer } from './server-request.ts';
 import { followSlides } from './follow.ts';
-import { applyRole, reportProgress, stayPresent } from './membership.ts';
+import { applyRole, reportProgress, showOwnNamespace, stayPresent } from './membership.ts';
 import { publishSlides } from './publish.ts';
 import { serverTag } from '../../../app/ui/server-tags.ts';
 import { classroomTexts } from '../text/index.ts';
 import { classroomState } from './state.ts';
+import { followShops } from './shops/show.ts';
 
 const started = new WeakSet<Store>();
 
@@ -20,10 +21,12 @@ export async function startServed(store: Store, feed: ServerFeed): Promise<void>
   applyRole(store, feed);
   const hasClass = serverTag('class') !== undefined;
   if (hasClass) {
+    showOwnNamespace(store, feed);
     stayPresent(store, feed);
     reportProgress(store, feed, askServer);
   }
   await classroomTexts.load();
   classroomState.setState({ hasClass });
   followSlides(store, feed);
+  followShops(store, feed);
 }

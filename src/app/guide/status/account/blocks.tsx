@@ -2,7 +2,7 @@
 import type { ActionRecord } from '../../../../protocol/index.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
 import { compact, type Block } from '../../document/model.ts';
-import { voiceFor, wordsOfAction } from '../choose.ts';
+import { voiceFor, wordsOfAction, nameForViewer } from '../choose.ts';
 import type { StatusFacts } from '../facts.ts';
 import { actionName, stepOf } from '../../../stage/account/names.ts';
 import { isInRounds } from '../../../stage/account/steps.ts';
@@ -14,7 +14,7 @@ import { stepsOf } from './waits.ts';
 export function stepBlocks(action: ActionRecord, facts: StatusFacts, language: Language, eyebrow?: string): Block[] {
   const voice = voiceFor(action, facts, language);
   const steps = stepsOf(action, facts, voice);
-  const name = actionName(action, voice);
+  const name = facts.student ? nameForViewer(action, facts, language) : actionName(action, voice);
   const [created = 0, deleted = 0] = [stepOf(action, 'created')?.count, stepOf(action, 'deleted')?.count];
   const totals = { created, deleted };
   const content = (
@@ -41,7 +41,7 @@ export function otherActionsBlock(
 ): Block | false {
   const others = actions.map((action) => ({
     id: action.id,
-    name: actionName(action, { language, twins: facts.twins }),
+    name: nameForViewer(action, facts, language),
     title: wordsOfAction(action, facts, language).title,
   }));
   const label = translate('account', language)(which);

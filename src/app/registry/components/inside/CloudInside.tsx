@@ -1,5 +1,5 @@
 import { useTexts } from '../../../i18n/index.ts';
-import { store } from '../../../state/index.ts';
+import { store, useLocked } from '../../../state/index.ts';
 import { Button } from '../../../ui/index.ts';
 import type { InsideProps } from '../descriptor.ts';
 import { useInspection } from '../use-inspection.ts';
@@ -67,9 +67,11 @@ function Line({ quota, used, limit }: LineProps) {
     <li>
       <span>{what}</span>
       <span className={used >= limit ? 'tone--bad' : ''}>{t('cloud.of', { used, limit })}</span>
-      <Button disabled={limit >= MOST} aria-label={t('cloud.moreOf', { what })} onClick={ask}>
-        {t('cloud.more')}
-      </Button>
+      {!useLocked() && (
+        <Button disabled={limit >= MOST} aria-label={t('cloud.moreOf', { what })} onClick={ask}>
+          {t('cloud.more')}
+        </Button>
+      )}
     </li>
   );
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ControllerInspection, KubeControllerManagerInspection, SyncRecord } from '../../../../protocol/index.ts';
 import { formatVirtual, useTexts } from '../../../i18n/index.ts';
-import { store } from '../../../state/index.ts';
+import { store, useLocked } from '../../../state/index.ts';
 import { Button } from '../../../ui/index.ts';
 import { Breakable } from '../../../ui/Breakable.tsx';
 import type { InsideProps } from '../descriptor.ts';
@@ -28,6 +28,7 @@ function Controllers({
   disabled,
 }: Pick<KubeControllerManagerInspection, 'controllers' | 'disabled'> & { readonly actor: string }) {
   const { t } = useTexts('inside');
+  const isLocked = useLocked();
   const [all, setAll] = useState(false);
   const shown = controllers.filter(({ syncs, queued, delayed }) => all || syncs + queued + delayed > 0);
   const setFlag = (off: readonly string[]): void => {
@@ -44,9 +45,11 @@ function Controllers({
           {disabled.map((name) => (
             <li key={name}>
               <span className="inside__title">{name}</span> <span className="soft">{t('controllers.off')}</span>
-              <Button onClick={() => setFlag(disabled.filter((other) => other !== name))}>
-                {t('controllers.start')}
-              </Button>
+              {!isLocked && (
+                <Button onClick={() => setFlag(disabled.filter((other) => other !== name))}>
+                  {t('controllers.start')}
+                </Button>
+              )}
             </li>
           ))}
         </ul>
@@ -58,7 +61,7 @@ function Controllers({
         <Controller
           key={controller.name}
           controller={controller}
-          onStop={() => setFlag([...disabled, controller.name])}
+          onStop={isLocked ? undefined : () => setFlag([...disabled, controller.name])}
         />
       ))}
     </section>
@@ -70,7 +73,7 @@ function Controller({
   onStop,
 }: {
   readonly controller: ControllerInspection;
-  readonly onStop: () => void;
+  readonly onStop: (() => void) | undefined;
 }) {
   const { t } = useTexts('inside');
   const { name, queued, delayed, active, syncs, last } = controller;
@@ -94,8 +97,8 @@ function Controller({
       <DesiredActual controller={name} />
       <h4 className="queue__title">{t('controllers.last')}</h4>
       {last.length === 0 ? <p className="soft">{t('controllers.idle')}</p> : <Syncs syncs={last} />}
-      <p className="soft">{t('controllers.stopHint')}</p>
-      <Button onClick={onStop}>{t('controllers.stop')}</Button>
+      {onStop && <p className="soft">{t('controllers.stopHint')}</p>}
+      {onStop && <Button onClick={onStop}>{t('controllers.stop')}</Button>}
     </details>
   );
 }

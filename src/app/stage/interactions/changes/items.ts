@@ -1,5 +1,5 @@
 import { formatNumber, type Translate } from '../../../i18n/index.ts';
-import { controllerOf, splitObjectKey, store, voidsStorm } from '../../../state/index.ts';
+import { controllerOf, mayChange, splitObjectKey, store, voidsStorm } from '../../../state/index.ts';
 import { kubectl } from '../actions.ts';
 import { autoscale, autoscalersOf, planAutoscale, replicasOf, stopAutoscaling } from './autoscale.ts';
 import { canChangeLoad, loadSteps, rateTo, streamsOf, USERS, type LoadChange } from './load.ts';
@@ -27,6 +27,7 @@ export const changeItems = (key: string, t: Translate<'actions'>): readonly Chan
 
 function itemsOf(key: string, t: Translate<'actions'>): readonly Unlabeled[] {
   const { resource, name } = splitObjectKey(key);
+  if (!mayChange(key)) return [];
   if (key === USERS) return loadItems(key, t);
   if (resource === 'nodes' && canRemoveNode(name)) {
     const description = t(canDrain(name) ? 'about.removeNode' : 'about.removeDeadNode');

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { namespaceFlag, splitObjectKey } from '../../../state/index.ts';
+import { mayChange, namespaceFlag, splitObjectKey } from '../../../state/index.ts';
 
 /**
  * The keys of the selected nodes and pods, in the order of selection. `frame` is the selection rectangle while it is
@@ -13,7 +13,7 @@ export interface Picked {
 export const picked = createStore<Picked>()(() => ({ keys: [], frame: null }));
 
 /** Only nodes and pods have bulk actions. */
-export const isPickable = (key: string): boolean => /^(nodes|pods)\//.test(key);
+export const isPickable = (key: string): boolean => /^(nodes|pods)\//.test(key) && mayChange(key);
 
 export function togglePicked(key: string): void {
   const { keys } = picked.getState();

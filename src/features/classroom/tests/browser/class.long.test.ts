@@ -72,7 +72,7 @@ async function disturb(eve: Page): Promise<void> {
   await run(eve, 'kubectl delete configmap mine -n student-ada', 'Forbidden');
   expect(await eve.locator('.xterm-rows').innerText()).not.toContain('created');
   expect(await eve.getByRole('button', { name: /^(Pause|Play|Step|Present)$/ }).count()).toBe(0);
-  expect(await button(eve, 'Undo').isDisabled()).toBe(true);
+  expect(await button(eve, 'Undo').count()).toBe(0);
   await eve.locator('#stage').focus();
   await eve.keyboard.press('Space');
   await eve.getByText('Your teacher controls the clock.').waitFor();
@@ -149,10 +149,12 @@ test("a class of three works, and one student can't disturb the others", async (
     .filter({ hasText: '김민준' })
     .getByText(/Step 1 of/)
     .waitFor();
+  await button(teacher, 'Recent activity').click();
   const activity = teacher.getByRole('list', { name: 'Recent activity' }).getByRole('listitem');
   await activity.filter({ hasText: MARKUP }).getByText('kubectl delete configmap mine -n student-ada').waitFor();
   expect(await findings(teacher)).toEqual([]);
-  await rows.filter({ hasText: MARKUP }).getByRole('button', { name: 'Remove' }).click();
+  await rows.filter({ hasText: MARKUP }).getByRole('button').click();
+  await button(teacher, 'Remove').click();
   await teacher.getByRole('dialog', { name: 'Remove this student?' }).getByRole('button', { name: 'Remove' }).click();
   await eve.getByText("You're no longer in this class.").waitFor();
   await teacher.getByText('Students (2 of 2 connected)').waitFor();
