@@ -1,87 +1,108 @@
-import { useState } from 'react';
-import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
+import { useState, type ReactNode } from 'react';
+import { useTexts } from '../../../app/i18n/index.ts';
 import { askServer } from './server-request.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
-import { Button, Icon, IconButton } from '../../../app/ui/index.ts';
-import { JoinCode, type TeacherView } from './JoinCode.tsx';
-import { Roster } from './Roster.tsx';
+import { Button } from '../../../app/ui/index.ts';
+import { JoinCode, SmallJoinCode, type TeacherView } from './JoinCode.tsx';
+import { Headline, Roster } from './Roster.tsx';
 import { useDeckView } from './use-server.ts';
+import { Activity } from './wall/Activity.tsx';
+import { HideNames, useWallOrder } from './wall/names.tsx';
+import { standingOf } from './wall/standing.ts';
+import { StudentDetails } from './wall/StudentDetails.tsx';
+import { useClassWork } from './wall/use-class-work.ts';
+import './wall/class-view.css';
 
-/** The teacher's Class view: how to join, who has joined, and what they did. */
-export function ClassDialog({ view, onClose }: { readonly view: TeacherView; readonly onClose: () => void }) {
+interface ClassDialogProps {
+  readonly view: TeacherView;
+  readonly onClose: () => void;
+  /** More buttons for the footer. */
+  readonly actions?: ReactNode;
+}
+
+/** The teacher's Class view: how to join, and how each student is doing. */
+export function ClassDialog({ view, onClose, actions }: ClassDialogProps) {
   const { t } = useTexts('classroom');
-  const deck = useDeckView();
+  const work = useClassWork();
+  const students = useWallOrder(view.students).map((student) => standingOf(student, work, view.actions));
+  const isEmpty = students.length === 0;
   const [hasFailed, setFailed] = useState(false);
-  const [selected, setSelected] = useState<string>();
+  // 'qr', 'activity' or a student's ID. The QR code stays after the first student joins, because others are scanning it.
+  const [panel, setPanel] = useState(isEmpty ? 'qr' : undefined);
+  const toggle = (next: string): void => setPanel(next === panel ? undefined : next);
+  const selected = students.find(({ id }) => id === panel);
   const send = (method: string, path: string, body?: object): void =>
     void askServer(method, path, body).then(({ ok }) => setFailed(!ok));
   return (
-    <Dialog open onClose={onClose} title={t('view.title')} className="class-view">
-      <IconButton label={t('close')} className="class-view__close" onClick={onClose}>
-        <Icon name="close" />
-      </IconButton>
-      <div className="class-view__join">
-        <JoinCode code={view.code} />
-        <Button title={t('view.newCodeHint')} onClick={() => send('POST', 'class/code', {})}>
-          {t('view.newCode')}
-        </Button>
+    <Dialog open onClose={onClose} title={t('view.title')} className="class-view" closeLabel={t('close')}>
+      <div className="class-view__summary">
+        <Headline students={students} work={work} />
       </div>
-      <div className="class-view__students">
-        {hasFailed && (
-          <p className="class__problem" role="alert">
-            {t('view.failed')}
-          </p>
+      <SmallJoinCode code={view.code} />
+      <div className="class-view__body">
+        {(isEmpty || panel === 'qr') && (
+          <div className="class-view__join">
+            <JoinCode code={view.code} />
+          </div>
         )}
-        {deck && deck.at >= 0 && (
-          <p className="class-view__line">
-            {t('view.slide', { at: deck.at + 1, count: deck.count })}
-            <Button onClick={() => send('PUT', 'deck', { at: -1 })}>{t('view.stopSlide')}</Button>
-          </p>
+        {!isEmpty && <Roster students={students} selected={selected?.id} onSelect={toggle} />}
+      </div>
+      {selected && (
+        <StudentDetails
+          key={selected.id}
+          student={selected}
+          onShown={onClose}
+          onRemove={() => send('DELETE', `class/students/${selected.id}`)}
+          onClose={() => setPanel(undefined)}
+        >
+          <Activity view={view} only={selected.id} />
+        </StudentDetails>
+      )}
+      {panel === 'activity' && (
+        <div className="class-view__panel">
+          <Activity view={view} />
+        </div>
+      )}
+      <div className="class-view__footer">
+        {actions}
+        <HideNames />
+        <Button aria-pressed={panel === 'activity'} onClick={() => toggle('activity')}>
+          {t('activity.title')}
+        </Button>
+        {!isEmpty && (
+          <Button aria-pressed={panel === 'qr'} onClick={() => toggle('qr')}>
+            {t('view.showQr')}
+          </Button>
         )}
-        <Roster
-          students={view.students}
-          selected={selected}
-          onSelect={setSelected}
-          onRemove={(id) => send('DELETE', `class/students/${id}`)}
-        />
-        <Activity view={view} selected={selected} onShowAll={() => setSelected(undefined)} />
+        <ServerControls send={send} hasFailed={hasFailed} />
       </div>
     </Dialog>
   );
 }
 
-interface ActivityProps {
-  readonly view: TeacherView;
-  /** The ID of the only student whose actions are listed. */
-  readonly selected: string | undefined;
-  readonly onShowAll: () => void;
+interface ServerControlsProps {
+  readonly send: (method: string, path: string, body: object) => void;
+  readonly hasFailed: boolean;
 }
 
-function Activity({ view: { students, actions }, selected, onShowAll }: ActivityProps) {
+function ServerControls({ send, hasFailed }: ServerControlsProps) {
   const { t } = useTexts('classroom');
-  const names = new Map(students.map(({ id, name }) => [id, name]));
-  const shown = actions.filter(({ student }) => selected === undefined || student === selected).toReversed();
+  const deck = useDeckView();
   return (
     <>
-      <div className="class-view__line">
-        <h3>{t('activity.title')}</h3>
-        {selected !== undefined && <Button onClick={onShowAll}>{t('activity.all')}</Button>}
-      </div>
-      {shown.length === 0 ? (
-        <p className="class-view__empty">{t('activity.empty')}</p>
-      ) : (
-        <ol className="class-view__activity" aria-label={t('activity.title')} tabIndex={0}>
-          {shown.map(({ seq, student, atUs, via, text, refused }) => (
-            <li key={seq}>
-              <time>{formatVirtual(atUs).slice(0, -4)}</time>
-              <bdi>{names.get(student) ?? student}</bdi>
-              <span>
-                {refused && <b className="class-view__refused">{t('activity.refused')} </b>}
-                <code>{text}</code> {via === 'api' && t('activity.api')}
-              </span>
-            </li>
-          ))}
-        </ol>
+      <Button title={t('view.newCodeHint')} onClick={() => send('POST', 'class/code', {})}>
+        {t('view.newCode')}
+      </Button>
+      {deck && deck.at >= 0 && (
+        <p className="class-view__slide">
+          {t('view.slide', { at: deck.at + 1, count: deck.count })}
+          <Button onClick={() => send('PUT', 'deck', { at: -1 })}>{t('view.stopSlide')}</Button>
+        </p>
+      )}
+      {hasFailed && (
+        <p className="class__problem" role="alert">
+          {t('view.failed')}
+        </p>
       )}
     </>
   );

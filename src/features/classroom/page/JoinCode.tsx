@@ -24,6 +24,16 @@ export function JoinCode({ code }: { readonly code: string }) {
   );
 }
 
+/** The code alone, for a corner of the screen. */
+export function SmallJoinCode({ code }: { readonly code: string }) {
+  const { t } = useTexts('classroom');
+  return (
+    <p className="small-join-code">
+      {t('joinCode')} <b>{code}</b>
+    </p>
+  );
+}
+
 /** Covers the stage during a presentation, so that the slide stays readable. It shows no names. */
 export function ProjectedCode({ view, onClose }: { readonly view: TeacherView; readonly onClose: () => void }) {
   const { t } = useTexts('classroom');

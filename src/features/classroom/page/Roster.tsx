@@ -1,87 +1,53 @@
-import { useState } from 'react';
-import type { LessonProgress, RosterEntry } from '../../../protocol/index.ts';
+import { useEffect, useRef } from 'react';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { Dialog } from '../../../app/ui/Dialog.tsx';
-import { Button, Glyph } from '../../../app/ui/index.ts';
+import { type ClassWork, type Standing, STATES } from './wall/standing.ts';
+import { StudentTile } from './wall/StudentTile.tsx';
+import { Wall } from './wall/Wall.tsx';
 
 interface RosterProps {
-  readonly students: readonly RosterEntry[];
+  readonly students: readonly Standing[];
   readonly selected: string | undefined;
-  readonly onSelect: (id: string | undefined) => void;
-  readonly onRemove: (id: string) => void;
+  readonly onSelect: (id: string) => void;
 }
 
-export function Roster({ students, selected, onSelect, onRemove }: RosterProps) {
+export function Roster({ students, selected, onSelect }: RosterProps) {
+  const ref = useRef<HTMLDivElement>(null);
+  // A student's details take room from the wall, which can push their tile out of sight.
+  useEffect(() => {
+    if (selected) ref.current?.querySelector('[aria-pressed=true]')?.scrollIntoView({ block: 'nearest' });
+  }, [selected]);
+  return (
+    <div className="class-view__roster" ref={ref}>
+      <Wall>
+        {students.map((student) => (
+          <StudentTile
+            key={student.id}
+            student={student}
+            isSelected={student.id === selected}
+            onSelect={() => onSelect(student.id)}
+          />
+        ))}
+      </Wall>
+    </div>
+  );
+}
+
+/** Counts the students in each state, or says why their state isn't known. */
+export function Headline({ students, work }: Pick<RosterProps, 'students'> & { readonly work: ClassWork }) {
   const { t } = useTexts('classroom');
-  const [removing, setRemoving] = useState<RosterEntry>();
-  const cancel = (): void => setRemoving(undefined);
-  const online = students.filter(({ connected }) => connected).length;
+  if (students.length === 0) return <h3 className="class-view__headline">{t('roster.empty')}</h3>;
+  const online = t('roster.title', {
+    online: students.filter(({ connected }) => connected).length,
+    count: students.length,
+  });
+  const counts = STATES.flatMap((state) => {
+    const count = students.filter((student) => student.state === state).length;
+    return count > 0 ? [t(`headline.${state}`, { count })] : [];
+  });
   return (
     <>
-      <h3>{t('roster.title', { online, count: students.length })}</h3>
-      {students.length === 0 ? (
-        <p className="class-view__empty">{t('roster.empty')}</p>
-      ) : (
-        <ul className="class-view__roster" aria-label={t('roster.label')}>
-          {students.map((student) => (
-            <li key={student.id}>
-              <Person {...student} />
-              <Progress progress={student.progress} />
-              <Button
-                title={t('roster.actionsHint')}
-                aria-pressed={selected === student.id}
-                onClick={() => onSelect(selected === student.id ? undefined : student.id)}
-              >
-                {t('roster.actions', { count: student.actions })}
-              </Button>
-              <Button look="danger" aria-description={student.name} onClick={() => setRemoving(student)}>
-                {t('remove.button')}
-              </Button>
-            </li>
-          ))}
-        </ul>
-      )}
-      {removing && (
-        <Dialog open onClose={cancel} title={t('remove.title')} text={t('remove.text', { id: removing.id })}>
-          <p className="class-view__removed">{removing.name}</p>
-          <div className="dialog__buttons">
-            <Button onClick={cancel}>{t('remove.cancel')}</Button>
-            <Button look="danger" onClick={() => (onRemove(removing.id), cancel())}>
-              {t('remove.button')}
-            </Button>
-          </div>
-        </Dialog>
-      )}
+      <h3 className="class-view__headline">{counts.join(', ') || online}</h3>
+      <p className="class-view__note">{typeof work === 'string' ? t(`unknown.${work}`) : online}</p>
     </>
-  );
-}
-
-function Person({ id, name, connected }: RosterEntry) {
-  const { t } = useTexts('classroom');
-  const tone = connected ? 'ok' : 'done';
-  return (
-    <p>
-      <b>
-        <bdi>{name}</bdi>
-      </b>
-      <small>
-        <span className={`dot tone--${tone}`}>
-          <Glyph tone={tone} />
-          {t(connected ? 'roster.connected' : 'roster.away')}
-        </span>{' '}
-        <code title={t('namespace')}>{id}</code>
-      </small>
-    </p>
-  );
-}
-
-function Progress({ progress }: { readonly progress: LessonProgress | undefined }) {
-  const { t } = useTexts('classroom');
-  const { title, step = 0, steps = 0, done } = progress ?? {};
-  return (
-    <p>
-      <bdi>{title}</bdi>
-      <small>{t(!progress ? 'roster.noLesson' : done ? 'roster.done' : 'roster.step', { step, steps })}</small>
-    </p>
   );
 }

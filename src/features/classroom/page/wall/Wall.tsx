@@ -35,7 +35,9 @@ export function Tile({ name, tone, status, isSelected, onSelect, children }: Til
     <li className={`class-tile class-tile--${tone} tone--${GLYPHS[tone]}`}>
       <button type="button" aria-pressed={isSelected} onClick={onSelect}>
         <span className="class-tile__head">
-          <bdi title={name}>{name}</bdi>{' '}
+          <bdi title={name} data-numbered={/ \d+$/.test(name)}>
+            {name}
+          </bdi>{' '}
           <span className="class-tile__status">
             <Glyph tone={GLYPHS[tone]} />
             {status}
