@@ -1,3 +1,4 @@
+import type { ShopsView } from './class-shops.ts';
 import type { AudienceSlide } from './slide-audience.ts';
 import type { OwnBookmark, SlideCluster } from './slide-file.ts';
 
@@ -44,13 +45,14 @@ export interface StudentAction {
 /** What one client may know about the class. A guest hasn't joined, or was removed, and can only watch. */
 export type ClassView =
   | { readonly role: 'guest' }
-  | { readonly role: 'student'; readonly student: Student }
+  | { readonly role: 'student'; readonly student: Student; readonly shops?: ShopsView }
   | {
       readonly role: 'teacher';
       readonly code: string;
       readonly students: readonly RosterEntry[];
       /** The latest actions, oldest first. */
       readonly actions: readonly StudentAction[];
+      readonly shops?: ShopsView;
     };
 
 /** The `reason` in the response to a request to join that failed. */

@@ -63,6 +63,8 @@ const viewerMessage = z.discriminatedUnion('type', [
   z.object({ type: z.literal('clock'), command: clockCommand }),
   /** Acknowledges that a frame was shown, so that the host can send the next one. */
   z.object({ type: z.literal('ack'), seq: id }),
+  /** Tells a server to hold its frames back, or to go on. */
+  z.object({ type: z.literal('frames'), on: z.boolean() }),
   /**
    * Rewinds to `atUs` by replay and continues from there, dropping the log's later commands. With `future`, whose log
    * must be the same up to `atUs`, it continues with that log to its end. `resend` means that the viewer no longer has

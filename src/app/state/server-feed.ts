@@ -8,6 +8,8 @@ interface ServerFacts {
   readonly class?: ClassView;
   readonly deck?: DeckView;
   readonly readOnly?: boolean;
+  /** The page sets this while it doesn't draw the cluster, so that the server sends no frames. */
+  readonly skipsFrames?: boolean;
   /** Counts the connections that the page has opened. */
   readonly connection: number;
 }
@@ -20,7 +22,7 @@ export const withServerFeed =
   (connect: Connect, feed: ServerFeed): Connect =>
   (listener) => {
     feed.setState(({ connection }) => ({ connection: connection + 1 }));
-    return connect({
+    const port = connect({
       ...listener,
       message: (message: HostMessage | ClassMessage) => {
         if (message.type === 'class' || message.type === 'deck') return feed.setState({ [message.type]: message.view });
@@ -28,4 +30,8 @@ export const withServerFeed =
         listener.message(message);
       },
     });
+    const tell = (): void => port.post({ type: 'frames', on: !feed.getState().skipsFrames });
+    if (feed.getState().skipsFrames) tell();
+    const stop = feed.subscribe((now, before) => now.skipsFrames !== before.skipsFrames && tell());
+    return { ...port, close: () => (stop(), port.close()) };
   };

@@ -3,17 +3,20 @@ import { useStore } from 'zustand';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { store, useLocked } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
-import { classroomTexts, pollTexts } from './text/index.ts';
+import { classroomTexts, pollTexts, shopTexts } from './text/index.ts';
 import { classroomState } from './page/state.ts';
+import { contributedCode } from '../../app/registry/feature/index.ts';
 
 declare module '../../app/state/page-state.ts' {
   interface DialogNames {
-    /** `Classroom` shows this one, because it depends on the role. */
+    /** `Classroom` shows these, because they depend on the role. */
     class: true;
+    shops: true;
   }
 }
 
 const withText = { needs: [classroomTexts] };
+const withShopText = { needs: [classroomTexts, shopTexts] };
 const startServed = lazyAction(() => import('./page/start.ts').then((module) => module.startServed), {
   skipsText: true,
 });
@@ -38,6 +41,12 @@ export const classroomFeature: Feature = {
       }),
     },
   },
+  page: {
+    View: lazy(() => import('./page/shops/ShopsPage.tsx').then((module) => module.ShopsPage), {
+      needs: [...withShopText.needs, contributedCode('course')],
+    }),
+    useIsShown: () => useStore(classroomState, (state) => state.hasShops && state.wantsShops),
+  },
   guide: {
     View: lazy(() => import('./page/FollowedSlide.tsx').then((module) => module.FollowedSlide), withText),
     useIsOpen: useFollowsSlide,
@@ -45,7 +54,7 @@ export const classroomFeature: Feature = {
   },
   slots: {
     belowTopBar: {
-      View: lazy(() => import('./page/Classroom.tsx').then((module) => module.Classroom), withText),
+      View: lazy(() => import('./page/Classroom.tsx').then((module) => module.Classroom), withShopText),
       useIsShown: () => useStore(classroomState, (state) => state.hasClass),
     },
     aboveStage: {

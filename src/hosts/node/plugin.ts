@@ -51,6 +51,8 @@ export interface ServerHooks {
   onSession?(session: SessionFile): void;
   /** Called after the run was replaced, by a new session or a branch. */
   onReset?(): void;
+  /** Called several times a second, between two events of the simulation. */
+  onTurn?(): void;
   onHang?(report: HangReport): void;
   onConnect?(page: ConnectedPage): void;
   onDisconnect?(page: ConnectedPage): void;

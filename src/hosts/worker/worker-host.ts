@@ -155,6 +155,9 @@ export class WorkerHost {
       case 'effect':
       case 'rush':
         return this.driver.pace.receive(message);
+      // Only a server gets this.
+      case 'frames':
+        return;
       case 'ack':
         // After a hang, the page may still acknowledge a frame of the worker that this one replaced.
         if (message.seq > this.seq) return;

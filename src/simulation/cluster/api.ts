@@ -28,3 +28,4 @@ export { inGoOrder, isCustomKind } from '../kinds/schema/in-go-order.ts';
 export type { ApiAnswer, ApiSink } from './commands/api-calls.ts';
 export { mapTimestamps, mapRequestTimestamps } from './commands/timestamps.ts';
 export { STUDENT_LABEL, STUDENT_PREFIX, STUDENT_ROLE } from './policies/students.ts';
+export { HOME } from '../userland/terminal/home.ts';

@@ -1,20 +1,15 @@
 import type { ClassView, Student } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { showGuide } from '../../../app/shell/column/panes.ts';
 import { navigate, store } from '../../../app/state/index.ts';
 import { CONTROL_API } from './server-request.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { pollsOf } from './polls.ts';
+import { returnToClass } from './return-to-class.ts';
+import { ShopsButton, ShopsStatus } from './shops/ShopsButton.tsx';
+import { shopsIn } from './shops/show.ts';
 import { useClassView, useDeckView, usePrivate } from './use-server.ts';
 
 const openDialog = (): void => navigate({ dialog: 'class' });
-
-function returnToClass(): void {
-  void store().open('');
-  store().activity.endLesson();
-  navigate({ presenting: false });
-  showGuide();
-}
 
 /** Says who the user is in the class, and which cluster the page shows. */
 export function ClassBar({ view }: { readonly view: ClassView }) {
@@ -30,8 +25,9 @@ export function ClassBar({ view }: { readonly view: ClassView }) {
           <span>{t('connected', { count: view.students.filter(({ connected }) => connected).length })}</span>
         </p>
       )}
+      {!isPrivate && <ShopsButton view={view} />}
       {view.role !== 'student' && (
-        <Button look={isPrivate ? 'plain' : 'primary'} onClick={openDialog}>
+        <Button look={isPrivate || view.role === 'teacher' ? 'plain' : 'primary'} onClick={openDialog}>
           {t(view.role === 'guest' ? 'join.submit' : 'view.title')}
         </Button>
       )}
@@ -40,6 +36,7 @@ export function ClassBar({ view }: { readonly view: ClassView }) {
 }
 
 function Identity({ id, name }: Student) {
+  const shops = shopsIn(useClassView());
   const { t } = useTexts('classroom');
   return (
     <>
@@ -50,6 +47,7 @@ function Identity({ id, name }: Student) {
         <span>
           {t('namespace')} <code>{id}</code>
         </span>
+        {shops && <ShopsStatus shops={shops} />}
       </p>
       <Button onClick={() => store().offerLine()}>{t('bar.terminal')}</Button>
       <a
@@ -69,14 +67,16 @@ function Identity({ id, name }: Student) {
 function PrivateCluster() {
   const { t } = useTexts('classroom');
   const deck = useDeckView();
-  const isStudent = useClassView()?.role === 'student';
+  const view = useClassView();
+  const shops = shopsIn(view);
+  const isStudent = view?.role === 'student';
   const slide = isStudent ? deck?.slides[deck.at] : undefined;
   const status = !slide ? 'privateHint' : pollsOf(deck!).asked ? 'asking' : 'presenting';
   return (
     <>
       <p>
         <b>{t('bar.private')}</b>
-        <span role="status">{t(`bar.${status}`)}</span>
+        {shops ? <ShopsStatus shops={shops} /> : <span role="status">{t(`bar.${status}`)}</span>}
       </p>
       <Button look="primary" onClick={returnToClass}>
         {t('bar.back')}

@@ -5,6 +5,8 @@ import { ClassBar } from './ClassBar.tsx';
 import { ClassDialog } from './ClassDialog.tsx';
 import { ProjectedCode } from './JoinCode.tsx';
 import { JoinDialog } from './JoinDialog.tsx';
+import { ShopsButton } from './shops/ShopsButton.tsx';
+import { StartDialog } from './shops/StartDialog.tsx';
 import { useClassView } from './use-server.ts';
 import './classroom.css';
 
@@ -38,7 +40,10 @@ export function Classroom() {
     <>
       <ClassBar view={view} />
       {dialog === 'class' && view.role === 'guest' && <JoinDialog isRemoved={isRemoved} onClose={close} />}
-      {dialog === 'class' && view.role === 'teacher' && <ClassDialog view={view} onClose={close} />}
+      {dialog === 'class' && view.role === 'teacher' && (
+        <ClassDialog view={view} onClose={close} actions={<ShopsButton view={view} />} />
+      )}
+      {dialog === 'shops' && view.role === 'teacher' && !view.shops && <StartDialog view={view} onClose={close} />}
       {dialog === 'classCode' && view.role === 'teacher' && <ProjectedCode view={view} onClose={close} />}
     </>
   );

@@ -7,12 +7,18 @@ interface ClassroomState {
   readonly followsSlide: boolean;
   /** Whether the stage shows the live shared cluster beside that slide: not at all, until the next slide, or always. */
   readonly showsShared: 'no' | 'for-now' | 'always';
+  /** Whether the page is in the shared cluster during "Keep your shop alive". */
+  readonly hasShops: boolean;
+  /** False while the user has left that activity's page for the stage. */
+  readonly wantsShops: boolean;
 }
 
 export const classroomState = createStore<ClassroomState>()(() => ({
   hasClass: false,
   followsSlide: false,
   showsShared: 'no',
+  hasShops: false,
+  wantsShops: true,
 }));
 
 /** Shows the shared cluster until the next slide, because the user is about to act in it. */

@@ -1,16 +1,17 @@
 import type { ConnectedPage } from '../../../hosts/node/plugin.ts';
-import type { Classroom } from './classroom.ts';
+import type { Classroom, Member } from './classroom.ts';
 import { deckView } from './deck.ts';
 import { ClassSeat } from './seat.ts';
 import type { ClassState, ClassStore } from './state.ts';
 
-/** The roster changes with every command, so the teacher gets it at most this often. */
-const ROSTER_MS = 200;
+/** The class changes with every command, so a page gets it at most this often. */
+const SEND_EVERY_MS = 200;
 
 /** Keeps the pages up to date on the deck and the class. */
 export class Announcer {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private readonly pages = new Map<ConnectedPage, ClassSeat | undefined>();
+  private readonly due = new Set<Member['role']>();
   private readonly store: ClassStore;
   private readonly classroom: Classroom | undefined;
 
@@ -29,22 +30,23 @@ export class Announcer {
     if (seat?.student === undefined) return;
     // A reload repairs a namespace that was deleted, or that couldn't be created while the API server was down.
     void this.classroom!.setUp(seat.student);
-    this.sendRosterSoon();
+    this.sendSoon('teacher');
   }
 
   disconnected(page: ConnectedPage): void {
     const seat = this.pages.get(page);
     this.pages.delete(page);
     if (seat?.allowance) seat.allowance.pages--;
-    if (seat?.student !== undefined) this.sendRosterSoon();
+    if (seat?.student !== undefined) this.sendSoon('teacher');
   }
 
-  private changed({ slides, position, removed, students, code, actions }: Partial<ClassState>): void {
+  private changed({ slides, position, removed, students, code, actions, polls }: Partial<ClassState>): void {
     if (slides ?? position) {
       const [whole, shown] = [deckView(this.store.state, true), deckView(this.store.state, false)];
       for (const page of this.pages.keys()) page.send({ type: 'deck', view: page.readOnly ? shown : whole });
     }
-    if (students ?? code ?? actions) this.sendRosterSoon();
+    if (students ?? code ?? actions) this.sendSoon('teacher');
+    if (polls && this.store.state.shops) this.sendSoon('teacher', 'student');
     if (!removed) return;
     for (const [page, seat] of this.pages) {
       if (seat?.member.role !== 'student' || seat.student !== undefined) continue;
@@ -58,10 +60,13 @@ export class Announcer {
     if (seat) page.send({ type: 'class', view: this.classroom!.viewOf(seat.member) });
   }
 
-  private sendRosterSoon(): void {
+  /** Sends the class to the pages with these roles. */
+  sendSoon(...roles: readonly Member['role'][]): void {
+    for (const role of roles) this.due.add(role);
     this.timer ??= setTimeout(() => {
       this.timer = undefined;
-      for (const [page, seat] of this.pages) if (seat?.member.role === 'teacher') this.sendClass(page);
-    }, ROSTER_MS).unref();
+      for (const [page, seat] of this.pages) if (seat && this.due.has(seat.member.role)) this.sendClass(page);
+      this.due.clear();
+    }, SEND_EVERY_MS).unref();
   }
 }

@@ -10,6 +10,8 @@ import { type Env, memberOf } from './member.ts';
 import { isAnswer, pollRoutes, Polls } from './polls.ts';
 import { classRoutes } from './routes.ts';
 import { ClassSeat } from './seat.ts';
+import { ShopActivity } from './shops/activity.ts';
+import { shopRoutes } from './shops/routes.ts';
 import { ClassStore } from './state.ts';
 
 const STORAGE_PREFIX = 'class.';
@@ -44,8 +46,9 @@ export function serveClass({ serverHost, options, pki }: PluginContext, store: C
   if (store.state.slides.length === 0) adoptSlides(store, options.session.bookmarks);
   const classroom = options.class ? new Classroom(serverHost, store) : undefined;
   const announcer = new Announcer(store, classroom);
+  const polls = new Polls(undefined, store);
   const routes = new Hono<Env>()
-    .route('/polls', pollRoutes(new Polls(undefined, store), classroom !== undefined))
+    .route('/polls', pollRoutes(polls, classroom !== undefined))
     .route('/deck', deckRoutes(store));
   const hooks: ServerHooks = {
     routes,
@@ -57,12 +60,16 @@ export function serveClass({ serverHost, options, pki }: PluginContext, store: C
   if (!classroom) return hooks;
   const token = options.token ?? store.state.token;
   serverHost.limits = studentApiLimits(serverHost, classroom);
-  routes.route('/class', classRoutes(classroom, pki));
+  const activity = new ShopActivity(serverHost, classroom, polls);
+  classroom.shopsOf = (student) => activity.view(student);
+  activity.onChange = () => announcer.sendSoon('teacher', 'student');
+  routes.route('/class', classRoutes(classroom, pki).route('/shops', shopRoutes(activity)));
   return {
     ...hooks,
     access: accessTo(classroom, token),
     greeting: (url, outsideUrl) => greeting(token, store.state.code, url, outsideUrl),
-    onReset: () => classroom.setUpAll(),
+    onReset: () => (classroom.setUpAll(), activity.afterReset()),
+    onTurn: () => activity.update(),
     onHang: (report) => classroom.afterHang(report),
   };
 }

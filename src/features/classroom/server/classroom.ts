@@ -5,6 +5,7 @@ import {
   type LessonProgress,
   type SimulationCommand,
 } from '../../../protocol/index.ts';
+import type { ShopsView } from '../../../protocol/class-shops.ts';
 import { STUDENT_ROLE } from '../../../simulation/cluster/api.ts';
 import { equal } from '../../../hosts/node/auth/equal.ts';
 import type { ServerHost } from '../../../hosts/node/server-host.ts';
@@ -30,6 +31,8 @@ export type Member =
 /** The students of `kubeglass serve --class`: who they are, what they did, and their objects in the cluster. */
 export class Classroom {
   readonly store: ClassStore;
+  /** The activity as a student sees it, or else as the teacher does. */
+  shopsOf: (student?: string) => ShopsView | undefined = () => undefined;
   private readonly serverHost: ServerHost;
   private readonly students = new Map<string, Allowance>();
   private readonly addresses = new Map<string, { readonly guests: Allowance; readonly joins: Budget }>();
@@ -86,8 +89,21 @@ export class Classroom {
     );
     for (const terminal of new Set(terminals))
       void serverHost.execute({ type: 'terminal', as: id, terminal, input: '', close: true });
+    void Promise.resolve(this.applying.get(bindingKey(id))).then(() => this.deleteObjects(id));
+  }
+
+  /** Deletes the namespaces of removed students from a cluster that is from before their removal. */
+  deleteRemoved(): void {
+    for (const id of this.store.state.removed) if (this.isSetUp(id)) this.deleteObjects(id);
+  }
+
+  private deleteObjects(id: string): void {
     const line = `delete clusterrolebinding/${id} namespace/${id} --wait=false --ignore-not-found`;
-    void Promise.resolve(this.applying.get(bindingKey(id))).then(() => serverHost.execute({ type: 'kubectl', line }));
+    void this.serverHost.execute({ type: 'kubectl', line });
+  }
+
+  isSetUp(id: string): boolean {
+    return this.has(bindingKey(id));
   }
 
   changeCode(): void {
@@ -168,10 +184,10 @@ export class Classroom {
       const roster = students.map(({ key: _, ...student }) => ({ ...student, connected: isConnected(student.id) }));
       // An earlier version saved its actions with their secret values.
       const shown = actions.map((action) => ({ ...action, text: projectable(action.text) }));
-      return { role: 'teacher', code, students: roster, actions: shown };
+      return { role: 'teacher', code, students: roster, actions: shown, shops: this.shopsOf() };
     }
     const student = member.role === 'student' ? this.find(member.id) : undefined;
-    return student ? { role: 'student', student: { id: student.id, name: student.name } } : { role: 'guest' };
+    return student ? { role: 'student', student: { id: student.id, name: student.name }, shops: this.shopsOf(student.id) } : { role: 'guest' };
   }
 
   private changed(id: string, change: (student: StudentRecord) => StudentRecord): StudentRecord[] {

@@ -8,7 +8,7 @@ import { memberOf } from './member.ts';
 const FOR_EVERYONE =
   /^(?:GET \/kubeglass\/v1\/(?:viewer|class|deck|polls\/[\w-]+)|POST \/kubeglass\/v1\/class\/join)(?:\?|$)/;
 const FOR_STUDENTS =
-  /^(?:GET \/kubeglass\/v1\/class\/kubeconfig|(?:PUT|DELETE) \/kubeglass\/v1\/class\/progress)(?:\?|$)/;
+  /^(?:GET \/kubeglass\/v1\/class\/(?:kubeconfig|shops\/history)|(?:PUT|DELETE) \/kubeglass\/v1\/class\/progress)(?:\?|$)/;
 
 const forbid = (message: string): Status => failure(403, 'Forbidden', message, {});
 

@@ -100,7 +100,7 @@ export const isAnswer = (method = 'GET', url = ''): boolean =>
   method === 'PUT' && /^\/kubeglass\/v1\/polls\/[\w-]+\/answers\/[\w-]+$/.test(url);
 
 /** A student has one vote. Nobody else can use this voter ID, because it has a colon. */
-const voterOf = (student: string): string => `student:${student}`;
+export const voterOf = (student: string): string => `student:${student}`;
 
 /**
  * `PUT /ID {choices, revealed?}` starts a poll, `PUT /ID/answers/VOTER {choice}` votes, and `GET /ID` returns the

@@ -1,5 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import type { DeckPosition, LessonProgress, OwnBookmark, Student, StudentAction } from '../../../protocol/index.ts';
+import { NO_SHOPS, type ShopsState } from './shops/record.ts';
 
 export interface StudentRecord extends Student {
   /** The secret in the student's cookie and kubeconfig. */
@@ -16,7 +17,7 @@ export interface PollRecord {
 }
 
 /** What a server knows besides its session, as plain JSON. It contains credentials. */
-export interface ClassState {
+export interface ClassState extends ShopsState {
   /** The admin token of a class that was started without `--token`. */
   readonly token: string;
   readonly code: string;
@@ -53,6 +54,7 @@ export class ClassStore {
       slides: [],
       position: { at: -1, open: true },
       polls: [],
+      ...NO_SHOPS,
       ...saved,
     };
   }

@@ -35,6 +35,8 @@ export class Viewer implements ConnectedPage {
   private nowUs = 0;
   /** The parts of a large cluster that the page wants in full detail. */
   looksAt: DetailKeys = [];
+  /** False while the page doesn't draw the cluster. It catches up afterward. */
+  wantsFrames = true;
   private readonly serverHost: ServerHost;
   private readonly frames: Frames;
   private readonly wire: ViewerWire;
@@ -71,7 +73,7 @@ export class Viewer implements ConnectedPage {
 
   /** Sends the next frame if there is anything new and the page is ready for it. */
   turn(): void {
-    if (this.acked < this.seq || this.wire.waitingBytes > MAX_WAITING_BYTES) return;
+    if (!this.wantsFrames || this.acked < this.seq || this.wire.waitingBytes > MAX_WAITING_BYTES) return;
     const { place, frames } = this;
     const { chronicle } = this.serverHost;
     if (place !== undefined && chronicle.isBehind(place)) return this.reset(undefined);

@@ -36,7 +36,7 @@ export class Viewers {
     serverHost.onTurn = () => this.turn();
     serverHost.onReset = (keepsPast, place) => {
       this.frames.forget();
-      for (const viewer of this.viewers) viewer.reset(keepsPast ? place : undefined);
+      for (const viewer of this.viewers) viewer.reset(keepsPast && viewer.wantsFrames ? place : undefined);
       this.look();
       for (const one of hooks) one.onReset?.();
     };
@@ -75,6 +75,8 @@ export class Viewers {
     switch (message.type) {
       case 'ack':
         return viewer.ack(message.seq);
+      case 'frames':
+        return void (viewer.wantsFrames = message.on);
       case 'ask':
         return this.ask(viewer, message.id, message.question);
       case 'look':
@@ -93,6 +95,7 @@ export class Viewers {
   }
 
   private turn(): void {
+    for (const one of this.hooks) one.onTurn?.();
     const endMs = performance.now() + BUDGET_MS;
     this.frames.turn();
     for (const viewer of [...this.viewers]) {
@@ -143,7 +146,7 @@ export class Viewers {
     viewer.send({ type: 'result', id, result: { exitCode: 1, stdout: '', stderr, problems: [] } });
   }
 
-  private steer(message: Exclude<ViewerMessage, { type: 'ack' | 'ask' | 'look' | 'command' }>): void {
+  private steer(message: Exclude<ViewerMessage, { type: 'ack' | 'frames' | 'ask' | 'look' | 'command' }>): void {
     switch (message.type) {
       case 'start':
         for (const one of this.hooks) one.onSession?.(message.session);

@@ -1,0 +1,34 @@
+import type { RoundId, ShopSettings } from '../../../../protocol/class-shops.ts';
+import { POD_CPU, ROUNDS, SHOP_PORT } from './rounds.ts';
+
+export const PROBE = { tcpSocket: { port: SHOP_PORT }, periodSeconds: 3 };
+
+function probeLine(field: string, isOn: boolean): string {
+  const patch = { spec: { template: { spec: { containers: [{ name: 'shop', [field]: isOn ? PROBE : null }] } } } };
+  return `kubectl patch deployment shop -p '${JSON.stringify(patch)}'`;
+}
+
+/** The kubectl commands that make these changes to a shop, in its namespace. */
+export const linesFor = ({ cart, shop, cpu, liveness, readiness, autoscaler }: Partial<ShopSettings>): string[] =>
+  [
+    cart !== undefined && `kubectl scale deployment cart --replicas=${cart}`,
+    shop !== undefined && `kubectl scale deployment shop --replicas=${shop}`,
+    cpu !== undefined && `kubectl set resources deployment shop --requests=cpu=${cpu}m --limits=cpu=${cpu}m`,
+    liveness !== undefined && probeLine('livenessProbe', liveness),
+    readiness !== undefined && probeLine('readinessProbe', readiness),
+    autoscaler === true && 'kubectl autoscale deployment shop --min=2 --max=5 --cpu=60%',
+    autoscaler === false && 'kubectl delete hpa --all',
+  ].filter((line) => line !== false);
+
+/** What the settings ask of the quota. `cpu` is in millicores. */
+export const demandOf = ({ shop, cart, cpu }: ShopSettings) => ({
+  pods: shop + cart,
+  cpu: shop * cpu + cart * POD_CPU,
+});
+
+/** The part of the quota that a change would exceed. A change toward the quota is always allowed. */
+export function exceededBy(round: RoundId, now: ShopSettings, change: Partial<ShopSettings>) {
+  const [before, after] = [demandOf(now), demandOf({ ...now, ...change })];
+  const { quota } = ROUNDS[round];
+  return (['pods', 'cpu'] as const).find((part) => after[part] > Math.max(before[part], quota[part] ?? Infinity));
+}

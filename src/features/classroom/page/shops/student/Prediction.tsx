@@ -1,0 +1,48 @@
+import { useRef, useState } from 'react';
+import type { ShopEntry, ShopsView } from '../../../../../protocol/class-shops.ts';
+import { useTexts } from '../../../../../app/i18n/index.ts';
+import { Button } from '../../../../../app/ui/index.ts';
+import { ROUNDS } from '../../../logic/shops/rounds.ts';
+import { sendAnswer } from '../../poll/answer.ts';
+
+/** The student's vote in the try's poll. It can be changed until the failure begins. */
+export function Prediction({
+  shops,
+  entry: { id, predictsUp },
+}: {
+  readonly shops: ShopsView;
+  readonly entry: ShopEntry;
+}) {
+  const { t } = useTexts('shops');
+  const [tapped, setTapped] = useState<boolean | 'failed'>();
+  const queue = useRef(Promise.resolve());
+  if (shops.phase !== 'prepare')
+    return predictsUp !== undefined && <p>{t(predictsUp ? 'predict.up' : 'predict.down')}</p>;
+  const answer = typeof tapped === 'boolean' ? tapped : predictsUp;
+  const send = (isUp: boolean): void => {
+    setTapped(isUp);
+    queue.current = queue.current.then(async () => {
+      if (!(await sendAnswer(shops.poll, id, isUp ? 0 : 1, AbortSignal.timeout(10_000)))) setTapped('failed');
+    });
+  };
+  return (
+    <div className="shop-prediction" role="group" aria-label={t('predict.title')}>
+      <p role="status">
+        <b>{t('predict.question', { seconds: ROUNDS[shops.round].seconds })}</b>
+        <small>
+          {t(tapped === 'failed' ? 'unreachable' : predictsUp === undefined ? 'predict.hint' : 'predict.counted')}
+        </small>
+      </p>
+      {[true, false].map((isUp) => (
+        <Button
+          key={String(isUp)}
+          look={answer === isUp ? 'primary' : 'plain'}
+          aria-pressed={answer === isUp}
+          onClick={() => send(isUp)}
+        >
+          {t(isUp ? 'yes' : 'no')}
+        </Button>
+      ))}
+    </div>
+  );
+}

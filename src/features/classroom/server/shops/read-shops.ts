@@ -1,0 +1,152 @@
+// Reads the shops from the activity's cluster.
+import type {
+  RequestCounts,
+  RoundId,
+  ShopNode,
+  ShopPod,
+  ShopSetup,
+} from '../../../../protocol/class-shops.ts';
+import type { TrafficInspection, TrafficOutcome } from '../../../../protocol/index.ts';
+import type { Cluster } from '../../../../simulation/cluster/cluster.ts';
+import {
+  isNodeReady,
+  isPodActive,
+  isPodFinished,
+  isPodReady,
+  isPodTerminating,
+  type KubeObject,
+  type NodeObject,
+  type PodObject,
+  resourcesOf,
+} from '../../../../simulation/cluster/objects.ts';
+import { toYaml } from '../../../../yaml/index.ts';
+import { IMAGES } from '../../logic/shops/rounds.ts';
+import { NODE_NAMES } from './commands.ts';
+
+type Container = NonNullable<PodObject['spec']>['containers'][number];
+
+const APPS = ['shop', 'cart'] as const;
+const APP_OF_IMAGE = new Map<string | undefined, ShopPod['app']>([
+  [IMAGES.shop, 'shop'],
+  [IMAGES.broken, 'shop'],
+  [IMAGES.cart, 'cart'],
+]);
+
+const imageOf = (pod: PodObject) => pod.spec?.containers[0]?.image;
+const appOf = (pod: PodObject): ShopPod['app'] => APP_OF_IMAGE.get(imageOf(pod)) ?? 'other';
+const cpuLimitOf = (container: Container | undefined): number => resourcesOf(container?.resources?.limits).milliCpu;
+const containerOf = (deployment: KubeObject | undefined): Container | undefined =>
+  deployment?.spec.template.spec.containers[0];
+
+const countsOf = ({ answered, failed, refused, lost }: TrafficOutcome): RequestCounts => ({ answered, failed: failed + refused + lost });
+
+function stateOf(pod: PodObject): ShopPod['state'] {
+  if (isPodTerminating(pod)) return 'terminating';
+  if (isPodReady(pod)) return 'ready';
+  return pod.status?.phase === 'Running' ? 'unready' : 'starting';
+}
+
+const isOverQuota = (deployment: KubeObject | undefined): boolean =>
+  deployment?.status?.conditions?.some(({ message = '' }) => message.includes('exceeded quota')) === true;
+
+/** Lists the pods and the users once, so create a new one when time has passed. */
+export class ShopReader {
+  private readonly cluster: Cluster;
+  private readonly allPods: readonly PodObject[];
+  private readonly autoscalers: readonly KubeObject[];
+  private readonly streams: TrafficInspection['streams'];
+
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+    this.allPods = cluster.objects('pods') as PodObject[];
+    this.autoscalers = cluster.objects('horizontalpodautoscalers');
+    this.streams = (cluster.findActor('users/traffic')?.inspect?.() as TrafficInspection | undefined)?.streams ?? [];
+  }
+
+  nodes(): ShopNode[] {
+    return NODE_NAMES.map((name) => {
+      const node = this.cluster.object(`nodes/${name}`) as NodeObject | undefined;
+      const isPowered = this.cluster.assembly.hosts.get(name)?.machine.powered === true;
+      return { name, isPowered, isReady: node !== undefined && isNodeReady(node) };
+    });
+  }
+
+  /** Undefined if the shop has no users yet. */
+  requests(namespace: string): { total: RequestCounts; lastSecond: RequestCounts } | undefined {
+    const stream = this.streams.find(({ service }) => service === `${namespace}/shop`);
+    return stream && { total: countsOf(stream), lastSecond: countsOf(stream.last) };
+  }
+
+  pods(namespace: string): ShopPod[] {
+    return this.podsIn(namespace).map((pod) => ({
+      app: appOf(pod),
+      node: pod.spec?.nodeName ?? '',
+      state: stateOf(pod),
+      cpu: cpuLimitOf(pod.spec?.containers[0]),
+      ...(imageOf(pod) === IMAGES.broken && { isNew: true }),
+    }));
+  }
+
+  setup(namespace: string): ShopSetup {
+    const [shop, cart] = this.named('deployments', namespace);
+    const container = containerOf(shop);
+    const settings = {
+      shop: shop?.spec.replicas ?? 0,
+      cart: cart?.spec.replicas ?? 0,
+      readiness: container?.readinessProbe !== undefined,
+      liveness: container?.livenessProbe !== undefined,
+      cpu: cpuLimitOf(container),
+      autoscaler: this.autoscalerIn(namespace) !== undefined,
+    };
+    return { settings, problem: this.problemIn(namespace) };
+  }
+
+  /** The fields of the stored objects that a round is about. */
+  yaml(namespace: string, round: RoundId): string {
+    const [shop, cart] = this.named('deployments', namespace);
+    const autoscaler = this.autoscalerIn(namespace);
+    const { image, livenessProbe, readinessProbe, resources } = containerOf(shop) ?? {};
+    const container =
+      round === 'load'
+        ? { resources: { limits: { cpu: resources?.limits?.['cpu'] } } }
+        : { image, livenessProbe, readinessProbe };
+    const template = round === 'power' ? undefined : { spec: { containers: [container] } };
+    const excerpt = (kind: string, { metadata: { name } }: KubeObject, spec: object): string =>
+      toYaml({ kind, metadata: { name }, spec });
+    return [
+      shop && excerpt('Deployment', shop, { replicas: shop.spec.replicas, template }),
+      cart && excerpt('Deployment', cart, { replicas: cart.spec.replicas }),
+      autoscaler && excerpt('HorizontalPodAutoscaler', autoscaler, autoscaler.spec),
+    ]
+      .filter(Boolean)
+      .join('---\n');
+  }
+
+  private problemIn(namespace: string): ShopSetup['problem'] {
+    const [deployments, services] = [this.named('deployments', namespace), this.named('services', namespace)];
+    const pods = this.podsIn(namespace).filter(isPodActive);
+    const selectsOther = (service: KubeObject | undefined, index: number): boolean => {
+      const labels = Object.entries(service?.spec.selector ?? {});
+      const isSelected = ({ metadata }: PodObject) => labels.every(([key, value]) => metadata.labels?.[key] === value);
+      return service !== undefined && pods.some((pod) => isSelected(pod) && appOf(pod) !== APPS[index]);
+    };
+    if (services.some(selectsOther)) return 'otherApp';
+    if ([...deployments, ...services].includes(undefined)) return 'missing';
+    // A pod that is about to be gone frees its part of the quota.
+    return deployments.some(isOverQuota) && !this.podsIn(namespace).some(isPodTerminating) ? 'quota' : undefined;
+  }
+
+  private named(resource: string, namespace: string): (KubeObject | undefined)[] {
+    return APPS.map((app) => this.cluster.object(`${resource}/${namespace}/${app}`));
+  }
+
+  private podsIn(namespace: string): PodObject[] {
+    return this.allPods.filter((pod) => pod.metadata.namespace === namespace && !isPodFinished(pod));
+  }
+
+  private autoscalerIn(namespace: string): KubeObject | undefined {
+    return this.autoscalers.find(
+      ({ metadata, spec }) => metadata.namespace === namespace && spec.scaleTargetRef.name === 'shop',
+    );
+  }
+}

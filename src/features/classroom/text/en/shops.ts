@@ -1,0 +1,302 @@
+export const shops = {
+  title: 'Keep your shop alive',
+  round: 'Round {{round}} of {{rounds}}',
+  roundAgain: 'Round {{round}} of {{rounds}}, try {{attempt}}',
+  rehearsal: 'Rehearsal: the computer plays the bots',
+  loading: 'Getting the cluster ready…',
+  unreachable: "The server didn't respond. Check the connection and try again.",
+  full: 'This activity has room for {{max}} shops. Work with a classmate who has one.',
+  backToShops: 'Back to the shops',
+  backToShop: 'Back to your shop',
+  resultIn: 'Result in {{seconds}} s',
+  placement: '{{node}}: {{shop}} shop, {{cart}} cart',
+  replicas: 'The replicas are set to {{shop}} for the shop and {{cart}} for the cart.',
+  gap_one: '{{count}} request failed before traffic moved off the lost node.',
+  gap_other: '{{count}} requests failed before traffic moved off the lost node.',
+  yes: 'Yes',
+  no: 'No',
+  pause: 'Pause',
+  cancel: 'Cancel',
+  close: 'Close',
+  start: {
+    text: 'Each student gets an online shop, prepares it and predicts whether it will stay up. You cause the failure, and the class discusses what happened. The three rounds take about 20 minutes.',
+    kept: "The activity has its own cluster. The current cluster comes back when you end it, with everyone's work.",
+    nobody: 'Nobody has joined yet. The next screen shows the join code.',
+    joined_one: '{{count}} student has joined, and gets a shop in a rehearsal too. Others can join later.',
+    joined_other: '{{count}} students have joined, and get a shop in a rehearsal too. Others can join later.',
+    rehearse: 'Rehearse with 30 bots',
+    play: 'Start with the class',
+  },
+  join: {
+    title: 'Join the class',
+    code: 'Join code',
+    show: 'Show QR code',
+  },
+  away: {
+    loading: 'The shops are being set up.',
+    prepare: 'Round {{round}}: time to prepare the shop.',
+    failure: 'Round {{round}}: the failure has begun.',
+    result: 'Round {{round}}: the result is in.',
+    interrupted: 'The activity is interrupted.',
+  },
+  interrupted: {
+    title: 'Another cluster has replaced the shops.',
+    text: "Start the round again, or end the activity to get the class's earlier cluster back.",
+  },
+  rounds: {
+    power: {
+      name: 'A node loses power',
+      task: 'One node will lose power. Get ready.',
+      facts: 'Your users visit the shop, and the shop needs the cart to answer them. Your teacher chooses the node.',
+      begins: '0 s: power off',
+      question:
+        'Discuss: which shops would survive the loss of any node? Select a shop to see the reason for its result, or select two to compare.',
+    },
+    release: {
+      name: 'A release is broken',
+      task: 'The next release is broken. Get ready.',
+      facts: "Version 2 of the shop starts, but doesn't listen on port 8080. It will arrive as a rolling update.",
+      cause: 'Release version 2',
+      happening:
+        'Version 2 is released, and it answers no requests. A rolling update goes on as long as its new pods become Ready.',
+      begins: '0 s: release',
+      question:
+        "Discuss: how can Kubernetes tell that a new pod doesn't work? Select a shop to see the reason for its result, or select two to compare.",
+    },
+    load: {
+      name: 'The load triples',
+      task: 'The load will triple. Get ready.',
+      facts:
+        'Requests will rise from 5 to 15 per second. With 100m of CPU (a tenth of a core), a shop pod serves at most 5 per second.',
+      cause: 'Triple the load',
+      happening:
+        "Users send 15 requests per second to each shop. Requests queue at a busy pod, and fail if they'd wait more than 2 seconds.",
+      begins: '0 s: load triples',
+      question:
+        'Discuss: which pods need the CPU, and how much is enough? Select a shop to see the reason for its result, or select two to compare.',
+    },
+  },
+  node: {
+    drag: 'Drag away to power off',
+    drop: 'Let go to power off',
+    powerOff: 'Power off',
+    powerOffNamed: 'Power off {{node}}',
+    off: '{{node}} is powered off',
+    short: '{{node}}: off',
+    believed: 'Kubernetes believes: {{believed}}',
+    allOn: 'All three nodes have power.',
+    unnoticed:
+      '{{node}} is off, but Kubernetes waits about 50 seconds for its heartbeat. Until then, Services still send requests to its pods.',
+    noticed:
+      'Kubernetes has marked {{node}} NotReady, so Services stop using its pods. By default, those are evicted only after five more minutes.',
+  },
+  status: {
+    starting: 'Starting',
+    up: 'Up',
+    lucky: 'Lucky',
+    failing: 'Failing',
+    down: 'Down',
+    untested: 'Untested',
+  },
+  summary: {
+    waiting: 'Join to get your shop.',
+    waitingText: "Each student's shop appears here when they join.",
+    votes_one: '{{count}} of {{all}} has made a prediction.',
+    votes_other: '{{count}} of {{all}} have made a prediction.',
+    quota: 'Each shop needs its cart, and has a quota of {{pods}} pods.',
+    up_one: '{{count}} of {{all}} shops is up.',
+    up_other: '{{count}} of {{all}} shops are up.',
+    wereUp_one: 'After {{seconds}} s, {{count}} of {{all}} shops was up.',
+    wereUp_other: 'After {{seconds}} s, {{count}} of {{all}} shops were up.',
+    none: 'No shop was tested.',
+    lucky_one: '{{count}} of those was only lucky.',
+    lucky_other: '{{count}} of those were only lucky.',
+    predicted_one: '{{count}} predicted that their shop would be up.',
+    predicted_other: '{{count}} predicted that their shops would be up.',
+    untested_one: "{{count}} more wasn't tested.",
+    untested_other: "{{count}} more weren't tested.",
+  },
+  hint: {
+    prepare:
+      "Each tile shows a shop's pods on the three nodes. Allow about two minutes to prepare and predict, then cause the failure above.",
+    failure:
+      "Each tile counts a shop's failed requests. A Failing shop loses some requests, and a Down shop loses all.",
+  },
+  tile: {
+    preparing: 'Preparing…',
+    predicted: '✓ Predicted',
+    failed_one: '{{count}} failed',
+    failed_other: '{{count}} failed',
+    quota: 'Quota exceeded',
+    missing: 'Object deleted',
+    otherApp: 'Wrong image',
+  },
+  problems: {
+    quota:
+      'The quota has no room for a pod that a Deployment needs. A rolling update may need an extra one. Lower the replicas.',
+    missing: 'A Deployment or Service named shop or cart is missing. Start over creates it again.',
+    otherApp:
+      "A Service selects pods that don't run its app's image, so the result won't count. Start over repairs that.",
+  },
+  legend: {
+    shop: 'shop pod',
+    cart: 'cart pod',
+    new: 'version 2',
+    large: 'more CPU',
+    other: 'other pod',
+    unready: 'not Ready',
+  },
+  chart: {
+    title: 'Requests:',
+    answered_one: '{{count}} answered',
+    answered_other: '{{count}} answered',
+    failed_one: '{{count}} failed',
+    failed_other: '{{count}} failed',
+    judged: '{{from}}–{{to}} s decide the result',
+  },
+  compare: {
+    open: 'Compare two',
+    close: 'All shops',
+    left: 'Shop on the left',
+    right: 'Shop on the right',
+  },
+  rewind: {
+    label: 'Rewind',
+    replay: 'Watch again',
+    play: 'Play',
+    time: '{{seconds}} s',
+  },
+  steps: {
+    again: 'Revise, and go again',
+    next: 'Next round',
+    skip: 'Skip to the result',
+    undo: 'Undo the failure',
+    resume: 'Resume the clock',
+    more: 'More',
+    stage: 'Show the cluster and the terminal',
+    round: 'Start round {{round}}: {{name}}',
+    roundText: 'Everyone gets a new shop. The current shops and their results are discarded.',
+    confirmRound: 'Start',
+    end: 'End the activity',
+    endText: 'The shops and their results are discarded. The class returns to its earlier cluster.',
+    confirmEnd: 'End',
+  },
+  own: {
+    up: 'Your shop is up.',
+    lucky: 'Your shop is up, but only by luck.',
+    failing: 'Your shop is losing requests.',
+    down: 'Your shop is down.',
+    untested: "Your shop wasn't tested.",
+    failed_one: '{{count}} request has failed so far.',
+    failed_other: '{{count}} requests have failed so far.',
+    creating: 'Your shop is being created…',
+    locked: 'The failure tests your shop as you prepared it. You can change it again in the next try.',
+    paused: 'Your teacher has paused the cluster.',
+    lesson: 'Open the lesson: {{title}}',
+  },
+  controls: {
+    title: "Your shop's settings",
+    shop: 'shop replicas',
+    cart: 'cart replicas',
+    cpu: 'CPU per shop pod',
+    liveness: 'Liveness probe',
+    readiness: 'Readiness probe',
+    autoscaler: 'Autoscaler (HPA)',
+    about: {
+      liveness: "Restarts a container that doesn't answer",
+      readiness: "Marks a pod that doesn't answer as not Ready",
+      autoscaler: "Sets the shop's replicas by their CPU use",
+    },
+    less: 'Decrease {{label}}',
+    more: 'Increase {{label}}',
+  },
+  quota: {
+    pods: 'Quota: {{pods}} of {{maxPods}} pods',
+    both: 'Quota: {{pods}} of {{maxPods}} pods, {{cpu}}m of {{maxCpu}}m CPU',
+    over: {
+      pods: 'Your quota is {{pods}} pods. Remove one first.',
+      cpu: 'Your quota is {{cpu}}m of CPU. Free some first.',
+    },
+  },
+  predict: {
+    title: 'Prediction',
+    question: 'Will it be up after {{seconds}} seconds?',
+    hint: "Predict when you're ready.",
+    counted: 'Counted. Wait for your teacher.',
+    up: 'You predicted that it would be up.',
+    down: "You predicted that it wouldn't be up.",
+  },
+  yaml: {
+    title: 'Your YAML in the cluster (excerpt)',
+    ran: 'Your last change ran:',
+    terminal: 'Use kubectl',
+    startOver: 'Start over',
+    startOverText: 'This deletes your shop, and creates the one that the round began with.',
+  },
+  brief: {
+    late: 'Started late',
+    otherApp: 'Wrong image',
+    brokenBefore: 'Down before',
+    unexplained: 'Cause unknown',
+    spread: 'Both spread out',
+    replaced: 'Recovered',
+    oneNode: '{{app}} on one node',
+    lostAll: 'No {{app}} left',
+    heldBack: 'Rollout stopped',
+    noRoom: 'No room for v2',
+    noRollout: 'v2 never started',
+    noProbe: 'No probe',
+    onlyLiveness: 'Only liveness',
+    probePassed: 'Probe passed v2',
+    wasReady: 'v2 was Ready',
+    oldPodsGone: 'v1 removed first',
+    enoughCpu: 'CPU to spare',
+    scaledUp: 'HPA scaled up',
+    notScaled: 'HPA fell short',
+    noHeadroom: 'No CPU to spare',
+    tooLittleCpu: 'Too little CPU',
+  },
+  reasons: {
+    late: "This shop wasn't serving yet when the failure began. It takes part in the next try.",
+    otherApp: "A Service selected pods that don't run its app's image, so the result doesn't count.",
+    brokenBefore:
+      'This shop was already down before the failure. It needs a Ready shop pod, a Ready cart pod, and a Service for each.',
+    unexplained:
+      "Requests failed, but not for one of this round's usual causes. Look at the shop's pods, events and logs with kubectl.",
+    spread: 'The shop and the cart each had pods on different nodes, so losing any one node leaves a pod of each.',
+    replaced: 'The loss of {{node}} left no {{app}} pod, but one was Ready again in time.',
+    oneNode_one:
+      'The only Ready {{app}} pod was on {{node}}. If that node had lost power instead, there would have been none left.',
+    oneNode_other:
+      'All {{count}} Ready {{app}} pods were on {{node}}. If that node had lost power instead, there would have been none left.',
+    lostAll_one:
+      'The only Ready {{app}} pod was on {{node}}, and every request needs one. By default, Kubernetes waits over five minutes before it replaces the pod.',
+    lostAll_other:
+      'All {{count}} Ready {{app}} pods were on {{node}}, and every request needs one. Replicas help only on different nodes.',
+    heldBack:
+      'The probe kept version 2 from becoming Ready. It got no requests, the rollout stopped, and version 1 kept serving.',
+    noRoom:
+      "The quota was full, so the rollout couldn't start a pod of version 2. That would block a good release too, so it doesn't count. Leave room for one pod.",
+    noRollout:
+      "No pod of version 2 started, so it doesn't count. Check that the Deployment shop isn't paused, and that its new pods can be scheduled.",
+    noProbe:
+      'Without a readiness probe, a pod is Ready as soon as it starts. The rollout went on, and the Service sent requests to version 2.',
+    onlyLiveness:
+      'A liveness probe only restarts the broken version. Without a readiness probe, its pods were Ready as soon as they started, so the rollout went on.',
+    probePassed:
+      'Version 2 passed the readiness probe, so it got requests. The probe must check the port that users need, 8080.',
+    wasReady:
+      'A pod of version 2 became Ready, so the Service could use it. It happened to get no requests in the last seconds.',
+    oldPodsGone:
+      "Version 2 never became Ready, but no Ready pod of version 1 was left either. Check the Deployment's strategy and maxUnavailable.",
+    enoughCpu: 'The shop pods have {{cpu}}m of CPU together, and the load needs {{needed}}m. The rest absorbs bursts.',
+    scaledUp:
+      'The autoscaler raised the shop from {{from}} to {{to}} pods. It acts only after it has measured the load, so requests can fail until then.',
+    notScaled:
+      'Despite the autoscaler, the shop pods have only {{cpu}}m of CPU, and the load needs more than {{needed}}m. An autoscaler needs room in the quota for its pods.',
+    noHeadroom:
+      "The shop pods have exactly the {{needed}}m of CPU that the load needs. Requests don't spread evenly, and a pod that falls behind has no CPU to catch up.",
+    tooLittleCpu:
+      "The shop pods have {{cpu}}m of CPU together, but the load needs more than {{needed}}m. The shop does the work, so more cart pods don't help.",
+  },
+};

@@ -1,0 +1,303 @@
+import type { Translation } from '../../../../app/i18n/translation.ts';
+import type { shops as english } from '../en/shops.ts';
+
+export const shops: Translation<typeof english> = {
+  title: '내 쇼핑몰 지키기',
+  round: '라운드 {{round}}/{{rounds}}',
+  roundAgain: '라운드 {{round}}/{{rounds}}, {{attempt}}번째 시도',
+  rehearsal: '리허설: Bot은 컴퓨터가 플레이합니다',
+  loading: '클러스터 준비 중…',
+  unreachable: '서버가 응답하지 않습니다. 연결을 확인하고 다시 시도하세요.',
+  full: '쇼핑몰은 {{max}}개까지 열 수 있습니다. 쇼핑몰이 있는 친구와 함께하세요.',
+  backToShops: '쇼핑몰 현황으로',
+  backToShop: '내 쇼핑몰로',
+  resultIn: '결과까지 {{seconds}}초',
+  placement: '{{node}}: shop {{shop}}개, cart {{cart}}개',
+  replicas: '레플리카 설정은 shop {{shop}}개, cart {{cart}}개입니다.',
+  gap_one: '트래픽이 꺼진 노드를 피하기 전까지 요청 {{count}}개가 실패했습니다.',
+  gap_other: '트래픽이 꺼진 노드를 피하기 전까지 요청 {{count}}개가 실패했습니다.',
+  yes: '예',
+  no: '아니요',
+  pause: '일시 정지',
+  cancel: '취소',
+  close: '닫기',
+  start: {
+    text: '학생마다 쇼핑몰을 하나씩 받아 장애에 대비하고 결과를 예측합니다. 선생님이 장애를 일으킨 뒤 함께 토론합니다. 세 라운드에 약 20분이 걸립니다.',
+    kept: '활동은 별도의 클러스터에서 진행됩니다. 활동을 끝내면 지금의 클러스터와 모든 작업이 돌아옵니다.',
+    nobody: '아직 참여한 학생이 없습니다. 다음 화면에 참여 코드가 나옵니다.',
+    joined_one: '{{count}}명이 참여했으며 리허설에서도 쇼핑몰을 받습니다. 시작한 뒤에도 참여할 수 있습니다.',
+    joined_other: '{{count}}명이 참여했으며 리허설에서도 쇼핑몰을 받습니다. 시작한 뒤에도 참여할 수 있습니다.',
+    rehearse: '봇 30개로 리허설',
+    play: '학생들과 시작',
+  },
+  join: {
+    title: '수업 참여',
+    code: '참여 코드',
+    show: 'QR 코드 보기',
+  },
+  away: {
+    loading: '쇼핑몰을 준비하고 있습니다.',
+    prepare: '라운드 {{round}}: 장애에 대비할 시간입니다.',
+    failure: '라운드 {{round}}: 장애가 시작되었습니다.',
+    result: '라운드 {{round}}: 결과가 나왔습니다.',
+    interrupted: '활동이 중단되었습니다.',
+  },
+  interrupted: {
+    title: '다른 클러스터가 쇼핑몰 클러스터를 대체했습니다.',
+    text: '라운드를 다시 시작하거나, 활동을 끝내고 이전 클러스터로 돌아가세요.',
+  },
+  rounds: {
+    power: {
+      name: '노드 전원 꺼짐',
+      task: '노드 하나가 꺼집니다. 대비하세요.',
+      facts: '사용자는 shop에 접속하고, shop은 cart가 있어야 응답할 수 있습니다. 어느 노드를 끌지는 선생님이 정합니다.',
+      begins: '0초: 전원 꺼짐',
+      question:
+        '토론: 어느 노드가 꺼져도 버틸 쇼핑몰은 어디일까요? 쇼핑몰을 선택하면 결과의 이유가 나오고, 두 개를 선택해 비교할 수 있습니다.',
+    },
+    release: {
+      name: '잘못된 릴리스',
+      task: '잘못된 버전이 배포됩니다. 대비하세요.',
+      facts: 'shop 버전 2는 실행은 되지만 8080 포트에서 연결을 받지 않습니다. 롤링 업데이트로 배포됩니다.',
+      cause: '버전 2 배포',
+      happening:
+        '요청에 응답하지 못하는 버전 2가 배포되었습니다. 롤링 업데이트는 새 파드가 Ready가 되는 한 계속됩니다.',
+      begins: '0초: 배포',
+      question:
+        '토론: 새 파드의 고장을 쿠버네티스가 어떻게 알 수 있을까요? 쇼핑몰을 선택하면 결과의 이유가 나오고, 두 개를 선택해 비교할 수 있습니다.',
+    },
+    load: {
+      name: '부하 세 배',
+      task: '부하가 세 배로 늘어납니다. 대비하세요.',
+      facts:
+        '요청이 초당 5개에서 15개로 늘어납니다. CPU가 100m(코어의 10분의 1)인 shop 파드는 초당 최대 5개를 처리합니다.',
+      cause: '부하 세 배로 늘리기',
+      happening:
+        '쇼핑몰마다 초당 15개의 요청이 들어옵니다. 파드가 바쁘면 요청이 대기하고, 2초 넘게 기다려야 하면 실패합니다.',
+      begins: '0초: 부하 증가',
+      question:
+        '토론: CPU는 어느 파드에 얼마나 필요할까요? 쇼핑몰을 선택하면 결과의 이유가 나오고, 두 개를 선택해 비교할 수 있습니다.',
+    },
+  },
+  node: {
+    drag: '끌어내면 꺼집니다',
+    drop: '놓으면 꺼집니다',
+    powerOff: '전원 끄기',
+    powerOffNamed: '{{node}} 전원 끄기',
+    off: '{{node}} 전원 꺼짐',
+    short: '{{node}}: 꺼짐',
+    believed: '쿠버네티스의 판단: {{believed}}',
+    allOn: '세 노드 모두 켜져 있습니다.',
+    unnoticed:
+      '{{node}}의 전원이 꺼졌지만 쿠버네티스는 하트비트를 약 50초 동안 기다립니다. 그동안 서비스는 그 노드의 파드로 계속 요청을 보냅니다.',
+    noticed:
+      '쿠버네티스가 {{node}} 노드를 NotReady로 표시해 서비스가 그 노드의 파드를 제외합니다. 기본 설정에서는 5분이 더 지나야 파드가 축출됩니다.',
+  },
+  status: {
+    starting: '시작 중',
+    up: '정상',
+    lucky: '운 좋음',
+    failing: '일부 실패',
+    down: '중단',
+    untested: '판정 불가',
+  },
+  summary: {
+    waiting: '참여해서 쇼핑몰을 받으세요.',
+    waitingText: '학생이 참여하면 여기에 쇼핑몰이 나타납니다.',
+    votes_one: '{{all}}명 중 {{count}}명이 예측했습니다.',
+    votes_other: '{{all}}명 중 {{count}}명이 예측했습니다.',
+    quota: 'shop에는 cart가 필요하고, 쿼터는 파드 {{pods}}개입니다.',
+    up_one: '쇼핑몰 {{all}}개 중 {{count}}개가 정상입니다.',
+    up_other: '쇼핑몰 {{all}}개 중 {{count}}개가 정상입니다.',
+    wereUp_one: '{{seconds}}초 뒤에는 {{all}}개 중 {{count}}개가 정상이었습니다.',
+    wereUp_other: '{{seconds}}초 뒤에는 {{all}}개 중 {{count}}개가 정상이었습니다.',
+    none: '판정할 수 있는 쇼핑몰이 없습니다.',
+    lucky_one: '그중 {{count}}개는 운이 좋았을 뿐입니다.',
+    lucky_other: '그중 {{count}}개는 운이 좋았을 뿐입니다.',
+    predicted_one: '{{count}}명이 정상을 예측했습니다.',
+    predicted_other: '{{count}}명이 정상을 예측했습니다.',
+    untested_one: '그 밖의 {{count}}개는 판정할 수 없습니다.',
+    untested_other: '그 밖의 {{count}}개는 판정할 수 없습니다.',
+  },
+  hint: {
+    prepare:
+      '타일은 세 노드에 놓인 쇼핑몰의 파드를 보여 줍니다. 대비하고 예측할 시간을 2분쯤 준 뒤 위에서 장애를 일으키세요.',
+    failure: '타일의 숫자는 실패한 요청 수입니다. 모든 요청이 실패하면 중단으로 표시됩니다.',
+  },
+  tile: {
+    preparing: '준비 중…',
+    predicted: '✓ 예측 완료',
+    failed_one: '요청 {{count}}개 실패',
+    failed_other: '요청 {{count}}개 실패',
+    quota: '쿼터 초과',
+    missing: '오브젝트 삭제됨',
+    otherApp: '다른 이미지',
+  },
+  problems: {
+    quota:
+      '디플로이먼트에 필요한 파드를 만들 쿼터가 없습니다. 롤링 업데이트에는 여분의 파드가 필요할 수 있습니다. 레플리카를 줄이세요.',
+    missing: 'shop 또는 cart 디플로이먼트나 서비스가 없습니다. 처음부터 다시를 누르면 다시 만들어집니다.',
+    otherApp:
+      '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다. 처음부터 다시를 누르면 복구됩니다.',
+  },
+  legend: {
+    shop: 'shop 파드',
+    cart: 'cart 파드',
+    new: '버전 2',
+    large: 'CPU 많음',
+    other: '기타 파드',
+    unready: 'Ready 아님',
+  },
+  chart: {
+    title: '요청:',
+    answered_one: '성공 {{count}}개',
+    answered_other: '성공 {{count}}개',
+    failed_one: '실패 {{count}}개',
+    failed_other: '실패 {{count}}개',
+    judged: '{{from}}–{{to}}초로 결과 판정',
+  },
+  compare: {
+    open: '두 개 비교',
+    close: '전체 보기',
+    left: '왼쪽 쇼핑몰',
+    right: '오른쪽 쇼핑몰',
+  },
+  rewind: {
+    label: '되감기',
+    replay: '다시 보기',
+    play: '재생',
+    time: '{{seconds}}초',
+  },
+  steps: {
+    again: '고쳐서 다시 도전',
+    next: '다음 라운드',
+    skip: '결과로 건너뛰기',
+    undo: '장애 취소',
+    resume: '시계 재개',
+    more: '더 보기',
+    stage: '클러스터와 터미널 보기',
+    round: '라운드 {{round}} 시작: {{name}}',
+    roundText: '모두 새 쇼핑몰을 받습니다. 지금의 쇼핑몰과 결과는 삭제됩니다.',
+    confirmRound: '시작',
+    end: '활동 끝내기',
+    endText: '쇼핑몰과 결과가 삭제되고, 모두 활동 전의 클러스터로 돌아갑니다.',
+    confirmEnd: '끝내기',
+  },
+  own: {
+    up: '내 쇼핑몰은 정상입니다.',
+    lucky: '정상이지만 운이 좋았을 뿐입니다.',
+    failing: '내 쇼핑몰의 요청 일부가 실패합니다.',
+    down: '내 쇼핑몰이 중단되었습니다.',
+    untested: '내 쇼핑몰은 판정할 수 없습니다.',
+    failed_one: '지금까지 요청 {{count}}개가 실패했습니다.',
+    failed_other: '지금까지 요청 {{count}}개가 실패했습니다.',
+    creating: '쇼핑몰을 만드는 중…',
+    locked: '준비한 그대로 시험하므로 지금은 바꿀 수 없습니다. 다음 시도에서 바꿀 수 있습니다.',
+    paused: '선생님이 클러스터를 일시 정지했습니다.',
+    lesson: '레슨 열기: {{title}}',
+  },
+  controls: {
+    title: '내 쇼핑몰 설정',
+    shop: 'shop 레플리카',
+    cart: 'cart 레플리카',
+    cpu: 'shop 파드당 CPU',
+    liveness: 'liveness 프로브',
+    readiness: 'readiness 프로브',
+    autoscaler: '오토스케일러(HPA)',
+    about: {
+      liveness: '응답하지 않는 컨테이너를 재시작합니다',
+      readiness: '응답하지 않는 파드를 Ready에서 제외합니다',
+      autoscaler: 'CPU 사용량에 따라 shop 레플리카를 조절합니다',
+    },
+    less: '{{label}} 줄이기',
+    more: '{{label}} 늘리기',
+  },
+  quota: {
+    pods: '쿼터: 파드 {{pods}}/{{maxPods}}개',
+    both: '쿼터: 파드 {{pods}}/{{maxPods}}개, CPU {{cpu}}m/{{maxCpu}}m',
+    over: {
+      pods: '쿼터는 파드 {{pods}}개입니다. 먼저 하나를 줄이세요.',
+      cpu: 'CPU 쿼터는 {{cpu}}m입니다. 먼저 다른 값을 줄이세요.',
+    },
+  },
+  predict: {
+    title: '예측',
+    question: '장애 {{seconds}}초 뒤에 정상일까요?',
+    hint: '준비가 끝나면 예측하세요.',
+    counted: '제출했습니다. 선생님을 기다리세요.',
+    up: '정상일 것으로 예측했습니다.',
+    down: '정상이 아닐 것으로 예측했습니다.',
+  },
+  yaml: {
+    title: '클러스터에 저장된 내 YAML(일부)',
+    ran: '방금 실행한 명령:',
+    terminal: 'kubectl 사용',
+    startOver: '처음부터 다시',
+    startOverText: '지금의 쇼핑몰을 삭제하고 라운드를 시작할 때의 쇼핑몰을 다시 만듭니다.',
+  },
+  brief: {
+    late: '늦게 시작',
+    otherApp: '다른 이미지',
+    brokenBefore: '이미 중단됨',
+    unexplained: '원인 불명',
+    spread: '둘 다 분산됨',
+    replaced: '복구됨',
+    oneNode: '{{app}} 분산 안 됨',
+    lostAll: '남은 {{app}} 없음',
+    heldBack: '롤아웃 멈춤',
+    noRoom: 'v2 자리 없음',
+    noRollout: 'v2 시작 안 됨',
+    noProbe: '프로브 없음',
+    onlyLiveness: 'liveness만 있음',
+    probePassed: 'v2가 프로브 통과',
+    wasReady: 'v2가 Ready였음',
+    oldPodsGone: 'v1 먼저 삭제됨',
+    enoughCpu: 'CPU 여유 있음',
+    scaledUp: 'HPA가 확장',
+    notScaled: 'HPA 확장 부족',
+    noHeadroom: 'CPU 여유 없음',
+    tooLittleCpu: 'CPU 부족',
+  },
+  reasons: {
+    late: '장애가 시작될 때 아직 쇼핑몰이 열리지 않았습니다. 다음 시도부터 참여합니다.',
+    otherApp: '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다.',
+    brokenBefore: '장애 전부터 중단된 상태였습니다. Ready인 shop 파드와 cart 파드, 그리고 각각의 서비스가 필요합니다.',
+    unexplained: '요청이 실패했지만 이 라운드의 일반적인 원인은 아닙니다. kubectl로 파드, 이벤트, 로그를 살펴보세요.',
+    spread: 'shop과 cart 모두 파드가 서로 다른 노드에 있어, 어느 노드가 꺼져도 하나씩은 남습니다.',
+    replaced: '{{node}} 노드가 꺼져 {{app}} 파드가 하나도 남지 않았지만, 제때 다시 Ready인 파드가 생겼습니다.',
+    oneNode_one:
+      'Ready인 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 그 노드가 꺼졌다면 하나도 남지 않았을 것입니다.',
+    oneNode_other:
+      'Ready인 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 그 노드가 꺼졌다면 하나도 남지 않았을 것입니다.',
+    lostAll_one:
+      '모든 요청에 필요한 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 기본 설정에서는 5분 넘게 지나야 파드가 교체됩니다.',
+    lostAll_other:
+      '모든 요청에 필요한 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 기본 설정에서는 5분 넘게 지나야 파드가 교체됩니다.',
+    heldBack:
+      '프로브 때문에 버전 2가 Ready가 되지 못했습니다. 버전 2에는 요청이 가지 않았고, 롤아웃이 멈춰 버전 1이 계속 응답했습니다.',
+    noRoom:
+      '쿼터가 가득 차 버전 2 파드를 시작하지 못했습니다. 정상 릴리스도 막히므로 성공으로 치지 않습니다. 파드 한 개의 여유를 남기세요.',
+    noRollout:
+      '버전 2 파드가 시작되지 않아 성공으로 치지 않습니다. shop 디플로이먼트가 일시 정지 상태는 아닌지, 새 파드를 스케줄할 수 있는지 확인하세요.',
+    noProbe:
+      'readiness 프로브가 없으면 파드는 시작하자마자 Ready가 됩니다. 롤아웃이 계속되었고 서비스는 버전 2로 요청을 보냈습니다.',
+    onlyLiveness:
+      'liveness 프로브는 고장 난 버전을 재시작할 뿐입니다. readiness 프로브가 없어 파드가 시작하자마자 Ready가 되었고 롤아웃이 계속되었습니다.',
+    probePassed:
+      '버전 2가 readiness 프로브를 통과해 요청을 받았습니다. 프로브는 사용자가 쓰는 8080 포트를 검사해야 합니다.',
+    wasReady:
+      '버전 2 파드가 Ready가 되어 서비스가 요청을 보낼 수 있었습니다. 마지막 구간에 우연히 요청을 받지 않았을 뿐입니다.',
+    oldPodsGone:
+      '버전 2는 Ready가 되지 못했고 Ready인 버전 1 파드도 남지 않았습니다. 디플로이먼트의 strategy와 maxUnavailable을 확인하세요.',
+    enoughCpu:
+      'shop 파드의 CPU는 합계 {{cpu}}m이고 부하에는 {{needed}}m가 필요합니다. 남는 CPU가 순간적으로 몰리는 요청을 처리합니다.',
+    scaledUp:
+      '오토스케일러가 shop 파드를 {{from}}개에서 {{to}}개로 늘렸습니다. 부하를 측정한 뒤에야 동작하므로 그 전에는 요청이 실패할 수 있습니다.',
+    notScaled:
+      '오토스케일러가 있는데도 shop 파드의 CPU가 {{cpu}}m뿐이고, 부하에는 {{needed}}m보다 많이 필요합니다. 파드를 늘리려면 쿼터에 여유가 있어야 합니다.',
+    noHeadroom:
+      'shop 파드의 CPU가 부하에 필요한 {{needed}}m와 똑같습니다. 요청은 고르게 나뉘지 않으며, 한번 밀린 파드는 따라잡을 CPU가 없습니다.',
+    tooLittleCpu:
+      'shop 파드의 CPU는 합계 {{cpu}}m인데 부하에는 {{needed}}m보다 많이 필요합니다. 일은 shop이 하므로 cart 파드는 늘려도 소용이 없습니다.',
+  },
+};
