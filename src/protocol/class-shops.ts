@@ -100,6 +100,8 @@ export interface ShopEntry {
   readonly setup?: ShopSetup | undefined;
   readonly predictsUp?: boolean | undefined;
   readonly result?: ShopResult | undefined;
+  /** The result of the last try at this round. */
+  readonly previous?: ShopResult | undefined;
 }
 
 /** The teacher gets every shop. A student gets only their own, or none if the cluster is full. */

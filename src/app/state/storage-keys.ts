@@ -34,10 +34,10 @@ export type WorkKey =
 
 /** What isn't work, or can't be overwritten by another tab. It is written with `keep`. */
 export type StateKey =
-  | 'kubeglass.hidden-names'
   // Preferences, and the terminal's history. A tab writes only what it changed.
   | 'kubeglass.settings'
   | 'kubeglass.viKeys'
+  | 'kubeglass.hidden-names'
   | 'history'
   // Each tab has its own value in sessionStorage.
   | 'kubeglass.attempt'

@@ -13,6 +13,8 @@ function objectsOf(app: ShopApp, round: RoundId): object[] {
     image: IMAGES[app],
     ports: [{ containerPort: port }],
     resources: { requests: size, limits: size },
+    // Without this wait, preparing a shop would fail the requests that still go to a deleted pod.
+    lifecycle: { preStop: { sleep: { seconds: 2 } } },
     ...(isLoaded && { readinessProbe: PROBE }),
   };
   const spec = {

@@ -56,7 +56,7 @@ export function PodLegend({ shops: { round, moment } }: { readonly shops: ShopsV
     ['shop', true, { app: 'shop' }],
     ['cart', true, { app: 'cart' }],
     ['new', round === 'release', { app: 'shop', isNew: true }],
-    ['large', pods.some(({ app, cpu }) => app === 'shop' && cpu > POD_CPU), { app: 'shop', cpu: 2 * POD_CPU }],
+    ['large', round === 'load', { app: 'shop', cpu: 2 * POD_CPU }],
     ['other', pods.some(({ app }) => app === 'other'), { app: 'other' }],
     ['unready', true, { app: 'shop', state: 'unready' }],
   ] as const;

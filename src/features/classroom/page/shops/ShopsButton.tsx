@@ -18,7 +18,7 @@ export function ShopsButton({ view }: { readonly view: ClassView }) {
     showShops(true);
   };
   return (
-    <Button look="primary" onClick={open}>
+    <Button look="primary" className={shops && 'class-bar__back'} onClick={open}>
       {t(!shops ? 'title' : view.role === 'teacher' ? 'backToShops' : 'backToShop')}
     </Button>
   );

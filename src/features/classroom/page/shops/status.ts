@@ -31,9 +31,12 @@ export const elapsedSeconds = ({ moment, failedAtUs = moment.atUs, round }: Shop
 /** Completes a selection to two shops, with one that differs as much as possible in its result. */
 export function pairOf(shops: ShopsView, selected: readonly string[]): string[] {
   const order: readonly ShopStatus[] = ['down', 'failing', 'lucky', 'untested', 'up'];
+  // A shop that recovered shows more than one that the failure missed.
+  const failedAt = ({ id }: ShopEntry): number => shops.moment.shops[id]?.failed ?? 0;
+  const entries = shops.entries.toSorted((a, b) => failedAt(b) - failedAt(a));
   const pick = (statuses: readonly ShopStatus[], except?: string): ShopEntry | undefined =>
     [...statuses, 'starting'].flatMap((status) =>
-      shops.entries.filter((entry) => entry.id !== except && statusOf(entry, shops) === status),
+      entries.filter((entry) => entry.id !== except && statusOf(entry, shops) === status),
     )[0];
   const first = shops.entries.find(({ id }) => id === selected[0]) ?? pick(order);
   if (!first) return [];

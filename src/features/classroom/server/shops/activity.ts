@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { RoundId, ShopEntry, ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
+import type { RoundId, ShopEntry, ShopResult, ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
 import type { SimulationCommand } from '../../../../protocol/index.ts';
 import type { ServerHost } from '../../../../hosts/node/server-host.ts';
 import { linesFor } from '../../logic/shops/controls.ts';
@@ -125,7 +125,7 @@ export class ShopActivity {
     if (this.hasCluster) {
       const { record, store, host } = this;
       if (record.failure && !host.run.log.some(startsFailure))
-        store.update({ shops: { ...record, attempt: record.attempt + 1, failure: undefined }, shopMoments: [] });
+        store.update({ shops: { ...record, attempt: record.attempt + 1, failure: undefined, previous: this.results() }, shopMoments: [] });
       else store.update({ shopMoments: store.state.shopMoments.filter(({ atUs }) => atUs <= host.nowUs) });
       this.polls.open(pollOf(this.record), 2);
       this.measure();
@@ -170,7 +170,7 @@ export class ShopActivity {
       entries: this.players.filter(({ id }) => id === (student ?? id)).map((player) => this.entryOf(player)),
       moment: phase === 'result' ? visibleTo(student, shopMoments.at(-1)!) : sinceFailure(now, record),
       failedAtUs: shopMoments[0]?.atUs,
-      ...(student && reader && { yaml: reader.yaml(student, record.round) }),
+      ...(student && reader && { yaml: reader.yaml(student) }),
     };
   }
 
@@ -189,17 +189,29 @@ export class ShopActivity {
 
   private entryOf(player: Player): ShopEntry {
     const { id } = player;
-    const { round, failure } = this.record;
+    const { failure, previous } = this.record;
     const { shopMoments } = this.store.state;
     const choice = this.polls.choiceOf(pollOf(this.record), voterOf(id));
     const setup = failure?.[id]?.setup ?? (this.has(quotaKey(id)) ? this.reader?.setup(id) : undefined);
     const late = failure && lateResult(id, shopMoments[0]!);
-    const result = late ?? (this.phase === 'result' ? judge(round, id, setup!, shopMoments) : undefined);
-    return { ...player, setup, predictsUp: choice === undefined ? undefined : choice === 0, result };
+    const result = late ?? this.resultOf(id);
+    return { ...player, setup, predictsUp: choice === undefined ? undefined : choice === 0, result, previous: previous?.[id] };
+  }
+
+  /** Undefined until the failure is over. */
+  private resultOf(id: string): ShopResult | undefined {
+    const { round, failure } = this.record;
+    const { shopMoments } = this.store.state;
+    const isOver = failure?.[id] && shopMoments.at(-1)!.atUs >= endOf(this.record, shopMoments);
+    return isOver ? judge(round, id, failure[id]!.setup, shopMoments) : undefined;
+  }
+
+  private results(): RoundRecord['previous'] {
+    return Object.fromEntries(this.players.map(({ id }) => [id, this.resultOf(id)]));
   }
 
   private measure(): ShopsMoment {
-    this.reader = new ShopReader(this.host.run.cluster);
+    this.reader = new ShopReader(this.host.run.cluster, this.record.round);
     return this.monitor.measure(this.reader, this.players.map(({ id }) => id), this.host.nowUs);
   }
 

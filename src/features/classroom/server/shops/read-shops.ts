@@ -20,7 +20,7 @@ import {
   resourcesOf,
 } from '../../../../simulation/cluster/objects.ts';
 import { toYaml } from '../../../../yaml/index.ts';
-import { IMAGES } from '../../logic/shops/rounds.ts';
+import { IMAGES, ROUNDS } from '../../logic/shops/rounds.ts';
 import { NODE_NAMES } from './commands.ts';
 
 type Container = NonNullable<PodObject['spec']>['containers'][number];
@@ -52,11 +52,13 @@ const isOverQuota = (deployment: KubeObject | undefined): boolean =>
 /** Lists the pods and the users once, so create a new one when time has passed. */
 export class ShopReader {
   private readonly cluster: Cluster;
+  private readonly round: RoundId;
   private readonly allPods: readonly PodObject[];
   private readonly autoscalers: readonly KubeObject[];
   private readonly streams: TrafficInspection['streams'];
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, round: RoundId) {
+    this.round = round;
     this.cluster = cluster;
     this.allPods = cluster.objects('pods') as PodObject[];
     this.autoscalers = cluster.objects('horizontalpodautoscalers');
@@ -102,7 +104,8 @@ export class ShopReader {
   }
 
   /** The fields of the stored objects that a round is about. */
-  yaml(namespace: string, round: RoundId): string {
+  yaml(namespace: string): string {
+    const { round } = this;
     const [shop, cart] = this.named('deployments', namespace);
     const autoscaler = this.autoscalerIn(namespace);
     const { image, livenessProbe, readinessProbe, resources } = containerOf(shop) ?? {};
@@ -132,8 +135,11 @@ export class ShopReader {
     };
     if (services.some(selectsOther)) return 'otherApp';
     if ([...deployments, ...services].includes(undefined)) return 'missing';
-    // A pod that is about to be gone frees its part of the quota.
-    return deployments.some(isOverQuota) && !this.podsIn(namespace).some(isPodTerminating) ? 'quota' : undefined;
+    // The condition outlasts its cause until the ReplicaSet controller tries again.
+    const { pods: maxPods, cpu: maxCpu = Infinity } = ROUNDS[this.round].quota;
+    const usedCpu = pods.reduce((sum, pod) => sum + cpuLimitOf(pod.spec?.containers[0]), 0);
+    const hasNoRoom = (one: KubeObject | undefined) => pods.length >= maxPods || usedCpu + cpuLimitOf(containerOf(one)) > maxCpu;
+    return deployments.filter(isOverQuota).some(hasNoRoom) ? 'quota' : undefined;
   }
 
   private named(resource: string, namespace: string): (KubeObject | undefined)[] {

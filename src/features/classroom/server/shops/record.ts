@@ -1,4 +1,4 @@
-import type { RequestCounts, RoundId, ShopSetup, ShopsMoment } from '../../../../protocol/class-shops.ts';
+import type { RequestCounts, RoundId, ShopResult, ShopSetup, ShopsMoment } from '../../../../protocol/class-shops.ts';
 import type { SessionFile } from '../../../../protocol/index.ts';
 import type { Speed } from '../../../../hosts/node/options.ts';
 import { ROUNDS, SECOND_US } from '../../logic/shops/rounds.ts';
@@ -9,6 +9,8 @@ export interface RoundRecord {
   /** The seed of the round's cluster, which tells it from any other. */
   readonly seed: string;
   readonly attempt: number;
+  /** The results of the last try, by namespace. */
+  readonly previous?: Readonly<Record<string, ShopResult | undefined>> | undefined;
   /** Each shop when the failure began, by namespace. */
   readonly failure?: Readonly<Record<string, { readonly setup: ShopSetup; readonly requests: RequestCounts }>> | undefined;
 }

@@ -49,17 +49,21 @@ export const shops = {
       task: 'One node will lose power. Get ready.',
       facts: 'Your users visit the shop, and the shop needs the cart to answer them. Your teacher chooses the node.',
       begins: '0 s: power off',
+      takeaway:
+        'An app survives a lost node only if every part that it needs has a pod on another node. Even then, some requests can fail until Kubernetes notices.',
       question:
         'Discuss: which shops would survive the loss of any node? Select a shop to see the reason for its result, or select two to compare.',
     },
     release: {
       name: 'A release is broken',
-      task: 'The next release is broken. Get ready.',
+      task: 'A bad release is coming. Get ready.',
       facts: "Version 2 of the shop starts, but doesn't listen on port 8080. It will arrive as a rolling update.",
       cause: 'Release version 2',
       happening:
         'Version 2 is released, and it answers no requests. A rolling update goes on as long as its new pods become Ready.',
       begins: '0 s: release',
+      takeaway:
+        "A rolling update trusts readiness. A readiness probe keeps a broken version from replacing the old one; restarts and more replicas don't.",
       question:
         "Discuss: how can Kubernetes tell that a new pod doesn't work? Select a shop to see the reason for its result, or select two to compare.",
     },
@@ -72,6 +76,8 @@ export const shops = {
       happening:
         "Users send 15 requests per second to each shop. Requests queue at a busy pod, and fail if they'd wait more than 2 seconds.",
       begins: '0 s: load triples',
+      takeaway:
+        'Give CPU to the part that does the work, and more than its average load needs. An autoscaler can add it, but only after the load has arrived.',
       question:
         'Discuss: which pods need the CPU, and how much is enough? Select a shop to see the reason for its result, or select two to compare.',
     },
@@ -139,10 +145,10 @@ export const shops = {
       "A Service selects pods that don't run its app's image, so the result won't count. Start over repairs that.",
   },
   legend: {
-    shop: 'shop pod',
-    cart: 'cart pod',
-    new: 'version 2',
-    large: 'more CPU',
+    shop: 'shop',
+    cart: 'cart',
+    new: 'shop v2',
+    large: '2× CPU',
     other: 'other pod',
     unready: 'not Ready',
   },
@@ -189,6 +195,7 @@ export const shops = {
     untested: "Your shop wasn't tested.",
     failed_one: '{{count}} request has failed so far.',
     failed_other: '{{count}} requests have failed so far.',
+    previous: 'Last try: {{status}}.',
     creating: 'Your shop is being created…',
     locked: 'The failure tests your shop as you prepared it. You can change it again in the next try.',
     paused: 'Your teacher has paused the cluster.',
@@ -289,14 +296,14 @@ export const shops = {
       'A pod of version 2 became Ready, so the Service could use it. It happened to get no requests in the last seconds.',
     oldPodsGone:
       "Version 2 never became Ready, but no Ready pod of version 1 was left either. Check the Deployment's strategy and maxUnavailable.",
-    enoughCpu: 'The shop pods have {{cpu}}m of CPU together, and the load needs {{needed}}m. The rest absorbs bursts.',
+    enoughCpu: 'The shop pods had {{cpu}}m of CPU together, and the load needs {{needed}}m. The rest absorbs bursts.',
     scaledUp:
       'The autoscaler raised the shop from {{from}} to {{to}} pods. It acts only after it has measured the load, so requests can fail until then.',
     notScaled:
-      'Despite the autoscaler, the shop pods have only {{cpu}}m of CPU, and the load needs more than {{needed}}m. An autoscaler needs room in the quota for its pods.',
+      'Despite the autoscaler, the shop pods had only {{cpu}}m of CPU, and the load needs more than {{needed}}m. An autoscaler needs room in the quota for its pods.',
     noHeadroom:
-      "The shop pods have exactly the {{needed}}m of CPU that the load needs. Requests don't spread evenly, and a pod that falls behind has no CPU to catch up.",
+      "The shop pods had exactly the {{needed}}m of CPU that the load needs. Requests don't spread evenly, and a pod that falls behind has no CPU to catch up.",
     tooLittleCpu:
-      "The shop pods have {{cpu}}m of CPU together, but the load needs more than {{needed}}m. The shop does the work, so more cart pods don't help.",
+      "The shop pods had {{cpu}}m of CPU together, but the load needs more than {{needed}}m. The shop does the work, so more cart pods don't help.",
   },
 };

@@ -52,6 +52,8 @@ export const shops: Translation<typeof english> = {
       task: '노드 하나가 꺼집니다. 대비하세요.',
       facts: '사용자는 shop에 접속하고, shop은 cart가 있어야 응답할 수 있습니다. 어느 노드를 끌지는 선생님이 정합니다.',
       begins: '0초: 전원 꺼짐',
+      takeaway:
+        '필요한 모든 구성 요소의 파드가 다른 노드에도 있어야 노드 장애를 견딥니다. 그래도 쿠버네티스가 알아차리기 전까지는 요청이 일부 실패할 수 있습니다.',
       question:
         '토론: 어느 노드가 꺼져도 버틸 쇼핑몰은 어디일까요? 쇼핑몰을 선택하면 결과의 이유가 나오고, 두 개를 선택해 비교할 수 있습니다.',
     },
@@ -63,6 +65,8 @@ export const shops: Translation<typeof english> = {
       happening:
         '요청에 응답하지 못하는 버전 2가 배포되었습니다. 롤링 업데이트는 새 파드가 Ready가 되는 한 계속됩니다.',
       begins: '0초: 배포',
+      takeaway:
+        '롤링 업데이트는 Ready 상태를 믿고 진행합니다. 잘못된 버전을 막는 것은 readiness 프로브이며, 재시작이나 레플리카 추가로는 막지 못합니다.',
       question:
         '토론: 새 파드의 고장을 쿠버네티스가 어떻게 알 수 있을까요? 쇼핑몰을 선택하면 결과의 이유가 나오고, 두 개를 선택해 비교할 수 있습니다.',
     },
@@ -75,6 +79,8 @@ export const shops: Translation<typeof english> = {
       happening:
         '쇼핑몰마다 초당 15개의 요청이 들어옵니다. 파드가 바쁘면 요청이 대기하고, 2초 넘게 기다려야 하면 실패합니다.',
       begins: '0초: 부하 증가',
+      takeaway:
+        '일을 하는 파드에 평균 부하보다 넉넉한 CPU를 주세요. 오토스케일러도 CPU를 늘려 주지만, 부하가 늘어난 뒤에야 동작합니다.',
       question:
         '토론: CPU는 어느 파드에 얼마나 필요할까요? 쇼핑몰을 선택하면 결과의 이유가 나오고, 두 개를 선택해 비교할 수 있습니다.',
     },
@@ -141,10 +147,10 @@ export const shops: Translation<typeof english> = {
       '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다. 처음부터 다시를 누르면 복구됩니다.',
   },
   legend: {
-    shop: 'shop 파드',
-    cart: 'cart 파드',
-    new: '버전 2',
-    large: 'CPU 많음',
+    shop: 'shop',
+    cart: 'cart',
+    new: 'shop v2',
+    large: 'CPU 2배',
     other: '기타 파드',
     unready: 'Ready 아님',
   },
@@ -191,6 +197,7 @@ export const shops: Translation<typeof english> = {
     untested: '내 쇼핑몰은 판정할 수 없습니다.',
     failed_one: '지금까지 요청 {{count}}개가 실패했습니다.',
     failed_other: '지금까지 요청 {{count}}개가 실패했습니다.',
+    previous: '지난 시도: {{status}}.',
     creating: '쇼핑몰을 만드는 중…',
     locked: '준비한 그대로 시험하므로 지금은 바꿀 수 없습니다. 다음 시도에서 바꿀 수 있습니다.',
     paused: '선생님이 클러스터를 일시 정지했습니다.',

@@ -34,12 +34,7 @@ export function Prediction({
         </small>
       </p>
       {[true, false].map((isUp) => (
-        <Button
-          key={String(isUp)}
-          look={answer === isUp ? 'primary' : 'plain'}
-          aria-pressed={answer === isUp}
-          onClick={() => send(isUp)}
-        >
+        <Button key={String(isUp)} aria-pressed={answer === isUp} onClick={() => send(isUp)}>
           {t(isUp ? 'yes' : 'no')}
         </Button>
       ))}

@@ -39,7 +39,7 @@ function OwnShop({ shops, entry }: { readonly shops: ShopsView; readonly entry: 
   const history = useHistory(shops);
   const changes = useChanges(shops, entry);
   const { phase, round, moment } = shops;
-  const { id, result } = entry;
+  const { id, result, previous } = entry;
   const status = statusOf(entry, shops);
   const isPreparing = phase === 'prepare';
   return (
@@ -69,6 +69,12 @@ function OwnShop({ shops, entry }: { readonly shops: ShopsView; readonly entry: 
         {result && <LessonOffer round={round} reason={result.reason} />}
         <Controls shops={shops} entry={entry} changes={changes} />
         {isPreparing && <Prediction shops={shops} entry={entry} />}
+        {isPreparing && previous && (
+          <p>
+            <b>{t('own.previous', { status: t(`status.${previous.outcome}`) })}</b>{' '}
+            {t(`reasons.${previous.reason}`, { count: 1, ...previous.facts })}
+          </p>
+        )}
       </section>
       <ShopYaml yaml={shops.yaml ?? ''} changes={changes} />
     </>

@@ -47,7 +47,8 @@ export function ShopWall({ shops, selected, onSelect }: ShopWallProps) {
             isSelected={selected.includes(entry.id)}
             onSelect={() => onSelect(entry.id)}
           >
-            <Placement shops={shops} id={entry.id} /> <span className="shop-tile__note">{noteOf(entry)}</span>
+            <Placement shops={shops} id={entry.id} />{' '}
+            <span className={`shop-tile__note shop-tile__note--${status}`}>{noteOf(entry)}</span>
           </Tile>
         );
       })}

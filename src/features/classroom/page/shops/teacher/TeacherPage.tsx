@@ -39,6 +39,7 @@ export function TeacherPage({ shops: live, code }: { readonly shops: ShopsView; 
       {hasShops && !pair && <ShopWall shops={shops} selected={selected} onSelect={toggle} />}
       {hasShops && !pair && <Selection shops={shops} id={selected.at(-1)} />}
       {hasShops && pair && <Comparison shops={shops} history={history} pair={pair} onChange={setPair} />}
+      {pair && phase === 'result' && <b className="shops-teacher__selection">{t(`rounds.${live.round}.takeaway`)}</b>}
       {!hasShops && <div className="shops-teacher__join">{phase !== 'interrupted' && <JoinCode code={code} />}</div>}
       {hasShops && (
         <div className="shops-teacher__row">
