@@ -1,6 +1,5 @@
 // `kubeglass serve` for benchmarks.ts. It sends its address to the parent process, and answers any message with its usage.
-import { serveClass } from '../server/classroom.plugin.ts';
-import { ClassStore } from '../server/state.ts';
+import { plugin } from '../server/classroom.plugin.ts';
 import { main } from '../../../hosts/node/main.ts';
 
 export interface ServerUsage {
@@ -10,12 +9,11 @@ export interface ServerUsage {
   readonly peakMiB: number;
 }
 
-const store = new ClassStore();
-const server = await main(process.argv.slice(2), '', [(context) => serveClass(context, store)]);
+const server = await main(process.argv.slice(2), '', [plugin]);
 if (!server) process.exit(1);
 process.on('message', () => {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   process.send!({ cpuMs: (userCPUTime + systemCPUTime) / 1000, peakMiB: maxRSS / 1024 } satisfies ServerUsage);
 });
 process.on('disconnect', () => process.exit(0));
-process.send!({ url: server.url, code: store.state.code });
+process.send!({ url: server.url });

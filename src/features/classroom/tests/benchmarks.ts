@@ -1,4 +1,4 @@
-// 100 students in a served class. The server is a process of its own, and this one plays all the students.
+// A served class. The server is a process of its own, and this one plays all the students.
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -14,6 +14,9 @@ import type { Figure } from '../../../../tests/bench/table.ts';
 const STUDENTS = 100;
 /** Each round of joins or commands is spread evenly over this time. */
 const ROUND_MS = 10_000;
+const TOKEN = 'benchmark';
+const AS_TEACHER = { authorization: `Bearer ${TOKEN}` };
+const SHOPS = 30;
 const LINES = ['kubectl create deployment web --image=nginx', 'kubectl get pods', 'kubectl get deployment web -o yaml'];
 
 interface Server {
@@ -23,10 +26,14 @@ interface Server {
 }
 
 async function serve(program: string, flags: readonly string[]): Promise<Server> {
-  const child = fork(program, ['--class', '--headless', '--port', '0', ...flags], { stdio: [0, 'ignore', 2, 'ipc'] });
-  const [ready] = (await Promise.race([once(child, 'message'), once(child, 'exit')])) as [Omit<Server, 'process'>];
+  const child = fork(program, ['--class', '--headless', '--port', '0', '--token', TOKEN, ...flags], {
+    stdio: [0, 'ignore', 2, 'ipc'],
+  });
+  const [ready] = (await Promise.race([once(child, 'message'), once(child, 'exit')])) as [Pick<Server, 'url'>];
   if (typeof ready !== 'object' || ready === null) throw new Error("the server didn't start");
-  return { ...ready, process: child };
+  const response = await fetch(`${ready.url}/kubeglass/v1/class`, { headers: AS_TEACHER });
+  const { code } = (await response.json()) as Pick<Server, 'code'>;
+  return { ...ready, code, process: child };
 }
 
 async function usageOf({ process }: Server): Promise<ServerUsage> {
@@ -34,8 +41,14 @@ async function usageOf({ process }: Server): Promise<ServerUsage> {
   return ((await once(process, 'message')) as [ServerUsage])[0];
 }
 
-/** Joins, connects and waits for the first frame. Returns a function that runs a line in the student's terminal. */
-async function joinClass({ url, code }: Server, name: string): Promise<(line: string) => Promise<void>> {
+interface Page {
+  readonly socket: WebSocket;
+  /** Runs a line in the student's terminal. */
+  readonly type: (line: string) => Promise<void>;
+}
+
+/** Joins, connects and waits for the first frame. */
+async function joinClass({ url, code }: Server, name: string): Promise<Page> {
   const response = await fetch(`${url}/kubeglass/v1/class/join`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
@@ -46,19 +59,20 @@ async function joinClass({ url, code }: Server, name: string): Promise<(line: st
   const socket = new WebSocket(`${url.replace('http', 'ws')}/kubeglass/v1/viewer`, { headers });
   socket.on('message', (data: Buffer) => {
     // Parsing every frame for 100 pages would measure this process instead of the server.
-    const [, type, seq] = /^\{"type":"(\w+)"(?:,"seq":(\d+))?/.exec(data.toString('latin1', 0, 40)) ?? [];
-    if (type === 'frame') socket.send(`{"type":"ack","seq":${seq}}`);
-    socket.emit(`kubeglass-${type}`, data);
+    const [, kind, seq] = /^\{"type":"(\w+)"(?:,"seq":(\d+))?/.exec(data.toString('latin1', 0, 40)) ?? [];
+    if (kind === 'frame') socket.send(`{"type":"ack","seq":${seq}}`);
+    socket.emit(`kubeglass-${kind}`, data);
   });
   socket.on('error', () => undefined);
   await once(socket, 'kubeglass-frame');
-  return async (line) => {
+  const type = async (line: string): Promise<void> => {
     const command = { type: 'terminal', terminal: 'page', input: `${line}\n` };
     socket.send(JSON.stringify({ type: 'command', id: 1, command }));
     const [data] = (await once(socket, 'kubeglass-result')) as [Buffer];
     const { result } = JSON.parse(data.toString()) as Extract<HostMessage, { type: 'result' }>;
     if (result.exitCode !== 0) throw new Error(`${name}: ${line}: ${result.stderr}`);
   };
+  return { socket, type };
 }
 
 /** Starts `work` once for each student during one round, and returns the durations in ms. */
@@ -84,10 +98,10 @@ async function measure(program: string, flags: readonly string[]): Promise<Figur
   const server = await serve(program, flags);
   try {
     const [before, startMs] = [await usageOf(server), performance.now()];
-    const terminals: ((line: string) => Promise<void>)[] = [];
-    const joins = await round(async (at) => (terminals[at] = await joinClass(server, `Student ${at + 1}`)));
+    const pages: Page[] = [];
+    const joins = await round(async (at) => (pages[at] = await joinClass(server, `Student ${at + 1}`)));
     const commands: number[] = [];
-    for (const line of LINES) commands.push(...(await round((at) => terminals[at]!(line))));
+    for (const line of LINES) commands.push(...(await round((at) => pages[at]!.type(line))));
     const { cpuMs, peakMiB } = await usageOf(server);
     return [
       ...percentiles(`class of ${STUDENTS}, ${flags.length > 0 ? 'with' : 'without'} --data: join`, joins),
@@ -101,7 +115,61 @@ async function measure(program: string, flags: readonly string[]): Promise<Figur
   }
 }
 
-async function servedClass(): Promise<Figure[]> {
+/** The third round of "Keep your shop alive" at its peak load: first on the activity's page, then with every stage open. */
+async function shops(program: string, flags: readonly string[]): Promise<Figure[]> {
+  const server = await serve(program, flags);
+  const post = async (path: string, body = {}): Promise<{ virtualTimeMs: number }> => {
+    const request = { method: 'POST', headers: AS_TEACHER, body: JSON.stringify(body) };
+    const response = await fetch(`${server.url}/kubeglass/v1/${path}`, request);
+    if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
+    return (await response.json()) as { virtualTimeMs: number };
+  };
+  try {
+    const pages = await Promise.all(Array.from({ length: SHOPS }, (_, at) => joinClass(server, `Student ${at + 1}`)));
+    let bytes = 0;
+    pages[0]!.socket.on('message', (data: Buffer) => (bytes += data.length));
+    const sample = async () => ({
+      ...(await usageOf(server)),
+      ...(await post('clock', { speed: 1 })),
+      bytes,
+      ms: performance.now(),
+    });
+    await post('class/shops/start', { round: 'load' });
+    await Promise.all(pages.slice(SHOPS / 2).map(({ type }) => type('kubectl scale deployment shop --replicas=4')));
+    await post('class/shops/fail');
+    const figures: Figure[] = [];
+    for (const on of [false, true]) {
+      for (const { socket } of pages) socket.send(JSON.stringify({ type: 'frames', on }));
+      const [from, to] = [await delay(ROUND_MS).then(sample), await delay(3 * ROUND_MS).then(sample)];
+      const perMs = (key: keyof typeof from): number => (to[key] - from[key]) / (to.ms - from.ms);
+      figures.push(
+        {
+          ...figure(`${SHOPS} shops, ${on ? 'stages' : 'activity pages'} open: speed`, perMs('virtualTimeMs'), '×'),
+          target: '1',
+        },
+        { ...figure('… server CPU', 100 * perMs('cpuMs'), '% of a core'), target: '≤ 100' },
+        figure('… data for each page', perMs('bytes'), 'KB/s'),
+      );
+    }
+    return figures;
+  } finally {
+    server.process.kill('SIGKILL');
+    await once(server.process, 'exit');
+  }
+}
+
+async function servedClass(program: string, flags: readonly string[]): Promise<Figure[]> {
+  const figures = [...(await measure(program, [])), ...(await measure(program, flags))];
+  const startMs = performance.now();
+  const { process } = await serve(program, flags);
+  const restart = figure('… restart after kill -9', (performance.now() - startMs) / 1000, 's');
+  process.kill('SIGKILL');
+  await once(process, 'exit');
+  return [...figures, restart];
+}
+
+/** Gives a benchmark the server's program, and the flags for an empty data directory. */
+async function withServer(benchmark: typeof servedClass): Promise<Figure[]> {
   const folder = mkdtempSync(join(tmpdir(), 'kubeglass-bench-'));
   try {
     // A static import would put the bundler in this bundle.
@@ -111,17 +179,10 @@ async function servedClass(): Promise<Figure[]> {
     const program = await bundle('src/features/classroom/tests/benchmark-server.ts', {
       outDir: join(folder, 'server'),
     });
-    const flags = ['--data', join(folder, 'data')];
-    const figures = [...(await measure(program, [])), ...(await measure(program, flags))];
-    const startMs = performance.now();
-    const { process } = await serve(program, flags);
-    const restart = figure('… restart after kill -9', (performance.now() - startMs) / 1000, 's');
-    process.kill('SIGKILL');
-    await once(process, 'exit');
-    return [...figures, restart];
+    return await benchmark(program, ['--data', join(folder, 'data')]);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-export const benchmarks = { class: servedClass };
+export const benchmarks = { class: () => withServer(servedClass), shops: () => withServer(shops) };

@@ -241,7 +241,8 @@ export function explain(problem: Problem, context: Context): Explanation {
   return { ...explanation, text: compact(explanation.text, namespaceText(problem, context)).join(' ') };
 }
 
-function explainCause(problem: Problem, context: Context): Explanation {
+/** Like `explain`, without the sentence that says which namespace is meant. */
+export function explainCause(problem: Problem, context: Context): Explanation {
   const explanation = explainInCluster(problem, context);
   const command = outdatedPodFix(context.store.world, problem.because ?? problem);
   if (command)

@@ -5,7 +5,7 @@ import { withoutLines, wordsOf } from '../../../../mistakes/words.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { type Cause, nodeCauses, podCauses, workloadCauses } from '../../../../app/guide/status/diagnosis/causes.ts';
 import type { Problem } from '../../../../app/guide/status/diagnosis/diagnose.ts';
-import { explain, type Explanation } from '../../../../app/guide/status/diagnosis/explain.ts';
+import { explainCause, type Explanation } from '../../../../app/guide/status/diagnosis/explain.ts';
 import { clusterAt, isBehind, sayIn } from '../../../../app/guide/status/diagnosis/mistakes.ts';
 import { troubledNodes } from '../../../../app/guide/status/diagnosis/node-signs.ts';
 import { podSigns, type PodSigns } from '../../../../app/guide/status/diagnosis/pod-signs.ts';
@@ -80,14 +80,8 @@ function refusalFinding({ t }: Survey, signs: Signs): Finding {
   return { label: cause.id === 'quota' ? t('trouble.quota') : 'FailedCreate', cause, signs };
 }
 
-/** The guide's explanation, without its sentence about which namespace is meant. */
-function explanationOf({ store, language, mistakes }: Survey, problem: Problem): Explanation {
-  const explanation = explain(problem, { store, facts: readFacts(store), language, mistakes });
-  const t = translate('diagnosis', language);
-  const values = { namespace: String(problem.signs.values['namespace']) };
-  const text = explanation.text.replace(t('namespace.hidden', values), '').replace(t('namespace.named', values), '');
-  return { ...explanation, text };
-}
+const explanationOf = ({ store, language, mistakes }: Survey, problem: Problem): Explanation =>
+  explainCause(problem, { store, facts: readFacts(store), language, mistakes });
 
 /** One trouble for each cause and workload. */
 function grouped(found: Survey, findings: readonly Finding[]): Trouble[] {

@@ -5,10 +5,11 @@ import type { ServerHost } from '../../../../hosts/node/server-host.ts';
 import { linesFor } from '../../logic/shops/controls.ts';
 import { judge, lateResult } from '../../logic/shops/judge.ts';
 import { MAX_SHOPS, ROUNDS, SECOND_US } from '../../logic/shops/rounds.ts';
+import { shopManifest } from '../../logic/shops/shop-manifest.ts';
 import type { Classroom } from '../classroom.ts';
 import { type Polls, voterOf } from '../polls.ts';
 import type { ClassStore } from '../state.ts';
-import { createShop, failureCommands, quotaKey, roundSession, sendUsers, startsFailure } from './commands.ts';
+import { createQuota, failureCommands, roundSession, sendUsers, startsFailure } from './commands.ts';
 import { COMPUTER_PLAYERS, computerMove } from './computer-players.ts';
 import { ShopMonitor, sinceFailure } from './monitor.ts';
 import { ShopReader } from './read-shops.ts';
@@ -192,7 +193,7 @@ export class ShopActivity {
     const { failure, previous } = this.record;
     const { shopMoments } = this.store.state;
     const choice = this.polls.choiceOf(pollOf(this.record), voterOf(id));
-    const setup = failure?.[id]?.setup ?? (this.has(quotaKey(id)) ? this.reader?.setup(id) : undefined);
+    const setup = failure?.[id]?.setup ?? (this.reader?.exists(id) ? this.reader.setup(id) : undefined);
     const late = failure && lateResult(id, shopMoments[0]!);
     const result = late ?? this.resultOf(id);
     return { ...player, setup, predictsUp: choice === undefined ? undefined : choice === 0, result, previous: previous?.[id] };
@@ -215,7 +216,7 @@ export class ShopActivity {
     return this.monitor.measure(this.reader, this.players.map(({ id }) => id), this.host.nowUs);
   }
 
-  /** Takes a shop one step further: its namespace, then its objects, and its users once it can serve them. */
+  /** Takes a shop one step further: its namespace, its quota, its objects, and its users once it can serve them. */
   private supply({ id, isComputer }: Player, moment: ShopsMoment): void {
     if (this.creating.has(id)) return;
     const { round } = this.record;
@@ -223,11 +224,14 @@ export class ShopActivity {
       this.creating.add(id);
       void this.host.execute(command).then(() => this.creating.delete(id));
     };
-    const isReady = (app: string) => moment.shops[id]!.pods.some((pod) => pod.app === app && pod.state === 'ready');
     if (!this.classroom.isSetUp(id)) return void (isComputer && this.classroom.setUp(id));
-    if (!this.has(quotaKey(id))) return run(createShop(round, id));
-    if (!this.reader!.requests(id) && this.has(`services/${id}/shop`) && isReady('shop') && isReady('cart'))
-      run(sendUsers(id, ROUNDS[round].rate));
+    const quota = this.host.run.cluster.object(`resourcequotas/${id}/shop`);
+    if (!quota) return run(createQuota(round, id));
+    // The quota controller's first count would miss a pod that is being created.
+    if (!quota.status?.used || this.reader!.requests(id)) return;
+    if (!this.reader!.exists(id)) return run({ type: 'apply', namespace: id, manifest: shopManifest(round) });
+    const isReady = (app: string) => moment.shops[id]!.pods.some((pod) => pod.app === app && pod.state === 'ready');
+    if (isReady('shop') && isReady('cart')) run(sendUsers(id, ROUNDS[round].rate));
   }
 
   private moveComputerPlayers(): void {
@@ -239,10 +243,6 @@ export class ShopActivity {
       for (const line of linesFor(change)) void this.host.execute({ type: 'kubectl', line: `${line} -n ${player.id}` });
       this.polls.answer(poll, voterOf(player.id), predictsUp ? 0 : 1, player.id);
     }
-  }
-
-  private has(key: string): boolean {
-    return this.hasCluster && this.host.run.cluster.object(key) !== undefined;
   }
 
   private async advanceWhile(isWanted: () => boolean): Promise<void> {

@@ -4,7 +4,7 @@ import { freshSession, type LoggedCommand, type SessionFile, type SimulationComm
 import { emptyCluster } from '../../../../protocol/topology.ts';
 import { STUDENT_LABEL, STUDENT_PREFIX } from '../../../../simulation/cluster/api.ts';
 import { CPU_MS_PER_REQUEST, IMAGES, PEAK_RATE, ROUNDS, SHOP_PORT } from '../../logic/shops/rounds.ts';
-import { CART_PORT, shopManifest } from '../../logic/shops/shop-manifest.ts';
+import { CART_PORT } from '../../logic/shops/shop-manifest.ts';
 
 const nodes = emptyCluster.nodes.map((node) => ({ ...node, cpu: '64', memory: '256Gi', pods: 250 }));
 export const NODE_NAMES = nodes.map(({ name }) => name);
@@ -27,17 +27,15 @@ export function roundSession(seed: string): SessionFile {
   return { ...session, commands: [{ atUs: 0, command: { type: 'behavior', behaviors } }] };
 }
 
-export const quotaKey = (namespace: string): string => `resourcequotas/${namespace}/shop`;
-
-export function createShop(round: RoundId, namespace: string): SimulationCommand {
+export function createQuota(round: RoundId, namespace: string): SimulationCommand {
   const { pods, cpu } = ROUNDS[round].quota;
-  const quota = `apiVersion: v1
+  const manifest = `apiVersion: v1
 kind: ResourceQuota
 metadata: {name: shop}
 spec:
   hard: {pods: "${pods}"${cpu ? `, limits.cpu: ${cpu}m` : ''}}
 `;
-  return { type: 'apply', namespace, manifest: shopManifest(round) + `---\n${quota}` };
+  return { type: 'apply', namespace, manifest };
 }
 
 export const sendUsers = (namespace: string, requestsPerSecond: number): SimulationCommand => ({

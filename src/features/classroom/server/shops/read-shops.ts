@@ -73,6 +73,11 @@ export class ShopReader {
     });
   }
 
+  /** Whether the shop has been created. One that has users counts even if the student has deleted it since. */
+  exists(namespace: string): boolean {
+    return (this.requests(namespace) ?? this.cluster.object(`services/${namespace}/shop`)) !== undefined;
+  }
+
   /** Undefined if the shop has no users yet. */
   requests(namespace: string): { total: RequestCounts; lastSecond: RequestCounts } | undefined {
     const stream = this.streams.find(({ service }) => service === `${namespace}/shop`);

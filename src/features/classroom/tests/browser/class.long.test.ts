@@ -197,3 +197,37 @@ test("a student sees the slide's own cluster, can switch to the shared one, and 
   await slideOf(page).getByRole('heading', { name: 'Off' }).waitFor();
   expect(errors).toEqual([]);
 }, 240_000);
+
+test('a student on a phone loses a round, learns why, and wins the next try', { timeout: 300_000 }, async () => {
+  const teacher = await visit(`?token=${TOKEN}`, 1024);
+  await button(teacher, 'Keep your shop alive').click();
+  await button(teacher, 'Start with the class').click();
+  await button(teacher, 'More').click();
+  await teacher.getByRole('menuitem', { name: /round 2/ }).click();
+  await button(teacher, 'Start').click();
+  const kim = await visit(`?join=${String((await read('class'))['code'])}`, 390);
+  await join(kim, 'Kim');
+  const tile = teacher.getByRole('list', { name: 'Students' }).getByRole('button', { name: /^Kim/ });
+  const play = async (probe: string): Promise<void> => {
+    await kim.getByText('Up', { exact: true }).waitFor();
+    await kim.getByRole('checkbox', { name: probe }).check();
+    await kim.locator('pre mark').getByText(`${probe}Probe:`).waitFor();
+    await button(kim, 'Yes').click();
+    await tile.getByText('Predicted').waitFor();
+    expect(await findings(kim)).toEqual([]);
+    await button(teacher, 'Release version 2').click();
+    await button(teacher, 'Skip to the result').click();
+  };
+  await play('liveness');
+  await kim.getByText('A liveness probe only restarts').waitFor();
+  expect(await button(kim, 'Increase shop replicas').isDisabled()).toBe(true);
+  await teacher.getByRole('slider', { name: 'Rewind' }).press('Home');
+  await tile.getByText('0 failed').waitFor();
+  expect(await findings(teacher)).toEqual([]);
+  await kim.getByRole('button', { name: /^Open the lesson/ }).click();
+  await button(teacher, 'Revise, and go again').click();
+  await button(kim, 'Back to class').click();
+  await play('readiness');
+  await kim.getByRole('heading', { name: 'Your shop is up.' }).waitFor();
+  expect(errors).toEqual([]);
+});

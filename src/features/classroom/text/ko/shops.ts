@@ -22,7 +22,7 @@ export const shops: Translation<typeof english> = {
   cancel: '취소',
   close: '닫기',
   start: {
-    text: '학생마다 쇼핑몰을 하나씩 받아 장애에 대비하고 결과를 예측합니다. 선생님이 장애를 일으킨 뒤 함께 토론합니다. 세 라운드에 약 20분이 걸립니다.',
+    text: '학생마다 쇼핑몰을 하나씩 받아 장애에 대비하고 결과를 예측합니다. 강사가 장애를 일으킨 뒤 함께 토론합니다. 세 라운드에 약 20분이 걸립니다.',
     kept: '활동은 별도의 클러스터에서 진행됩니다. 활동을 끝내면 지금의 클러스터와 모든 작업이 돌아옵니다.',
     nobody: '아직 참여한 학생이 없습니다. 다음 화면에 참여 코드가 나옵니다.',
     joined_one: '{{count}}명이 참여했으며 리허설에서도 쇼핑몰을 받습니다. 시작한 뒤에도 참여할 수 있습니다.',
@@ -50,7 +50,7 @@ export const shops: Translation<typeof english> = {
     power: {
       name: '노드 전원 꺼짐',
       task: '노드 하나가 꺼집니다. 대비하세요.',
-      facts: '사용자는 shop에 접속하고, shop은 cart가 있어야 응답할 수 있습니다. 어느 노드를 끌지는 선생님이 정합니다.',
+      facts: '사용자는 shop에 접속하고, shop은 cart가 있어야 응답할 수 있습니다. 어느 노드를 끌지는 강사가 정합니다.',
       begins: '0초: 전원 꺼짐',
       takeaway:
         '필요한 모든 구성 요소의 파드가 다른 노드에도 있어야 노드 장애를 견딥니다. 그래도 쿠버네티스가 알아차리기 전까지는 요청이 일부 실패할 수 있습니다.',
@@ -147,9 +147,9 @@ export const shops: Translation<typeof english> = {
       '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다. 처음부터 다시를 누르면 복구됩니다.',
   },
   legend: {
-    shop: 'shop',
-    cart: 'cart',
-    new: 'shop v2',
+    shop: 'shop 파드',
+    cart: 'cart 파드',
+    new: '버전 2',
     large: 'CPU 2배',
     other: '기타 파드',
     unready: 'Ready 아님',
@@ -200,7 +200,7 @@ export const shops: Translation<typeof english> = {
     previous: '지난 시도: {{status}}.',
     creating: '쇼핑몰을 만드는 중…',
     locked: '준비한 그대로 시험하므로 지금은 바꿀 수 없습니다. 다음 시도에서 바꿀 수 있습니다.',
-    paused: '선생님이 클러스터를 일시 정지했습니다.',
+    paused: '강사가 클러스터를 일시 정지했습니다.',
     lesson: '레슨 열기: {{title}}',
   },
   controls: {
@@ -231,7 +231,7 @@ export const shops: Translation<typeof english> = {
     title: '예측',
     question: '장애 {{seconds}}초 뒤에 정상일까요?',
     hint: '준비가 끝나면 예측하세요.',
-    counted: '제출했습니다. 선생님을 기다리세요.',
+    counted: '제출했습니다. 강사를 기다리세요.',
     up: '정상일 것으로 예측했습니다.',
     down: '정상이 아닐 것으로 예측했습니다.',
   },

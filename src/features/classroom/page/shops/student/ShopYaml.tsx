@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { store } from '../../../../../app/state/index.ts';
-import { Dialog } from '../../../../../app/ui/Dialog.tsx';
 import { Button } from '../../../../../app/ui/index.ts';
+import { Confirmation } from '../Confirmation.tsx';
 import { showShops } from '../show.ts';
 import type { Changes } from './useChanges.ts';
 
@@ -49,19 +49,15 @@ export function ShopYaml({
         <Button onClick={openTerminal}>{t('yaml.terminal')}</Button>
         {!isLocked && <Button onClick={() => setAsking(true)}>{t('yaml.startOver')}</Button>}
       </div>
-      <Dialog
-        open={isAsking}
-        onClose={() => setAsking(false)}
-        title={t('yaml.startOver')}
-        text={t('yaml.startOverText')}
-      >
-        <div className="dialog__buttons">
-          <Button onClick={() => setAsking(false)}>{t('cancel')}</Button>
-          <Button look="danger" onClick={() => (setAsking(false), startOver())}>
-            {t('yaml.startOver')}
-          </Button>
-        </div>
-      </Dialog>
+      {isAsking && (
+        <Confirmation
+          title={t('yaml.startOver')}
+          text={t('yaml.startOverText')}
+          action={t('yaml.startOver')}
+          onConfirm={startOver}
+          onClose={() => setAsking(false)}
+        />
+      )}
     </section>
   );
 }

@@ -2,10 +2,10 @@ import { type ReactNode, useState } from 'react';
 import type { RoundId, ShopsView } from '../../../../../protocol/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { LanguageButton } from '../../../../../app/shell/TopBar.tsx';
-import { Dialog } from '../../../../../app/ui/Dialog.tsx';
 import { Button, Menu, type MenuItem } from '../../../../../app/ui/index.ts';
 import { ROUND_IDS } from '../../../logic/shops/rounds.ts';
 import { askServer } from '../../server-request.ts';
+import { Confirmation } from '../Confirmation.tsx';
 import { showShops } from '../show.ts';
 import type { Send } from '../steps.ts';
 
@@ -18,8 +18,9 @@ interface StepsProps {
 }
 
 /** The buttons that move the whole class on. Leaving a round discards its shops, so that needs a confirmation. */
-export function Steps({ shops: { phase, round, isPaused }, send, isSending, children }: StepsProps) {
+export function Steps({ shops, send, isSending, children }: StepsProps) {
   const { t } = useTexts('shops');
+  const { phase, round } = shops;
   const [leavingFor, setLeavingFor] = useState<RoundId | 'end'>();
   const next = ROUND_IDS[ROUND_IDS.indexOf(round) + 1];
   const titleOf = (id: RoundId): string =>
@@ -31,7 +32,6 @@ export function Steps({ shops: { phase, round, isPaused }, send, isSending, chil
     { id: 'end', label: t('steps.end'), danger: true, onSelect: () => setLeavingFor('end') },
   ];
   const stay = (): void => setLeavingFor(undefined);
-  const isEnding = leavingFor === 'end';
   return (
     <footer className="shops-teacher__steps">
       {phase === 'result' && (
@@ -49,6 +49,38 @@ export function Steps({ shops: { phase, round, isPaused }, send, isSending, chil
       )}
       {phase === 'interrupted' && <Button onClick={() => setLeavingFor('end')}>{t('steps.end')}</Button>}
       <span />
+      <ClockButtons shops={shops} send={send} isSending={isSending} />
+      {children}
+      <Menu items={items} align="end">
+        <Button>{t('steps.more')}</Button>
+      </Menu>
+      <LanguageButton />
+      {leavingFor === 'end' && (
+        <Confirmation
+          title={t('steps.end')}
+          text={t('steps.endText')}
+          action={t('steps.confirmEnd')}
+          onConfirm={() => send('end')}
+          onClose={stay}
+        />
+      )}
+      {leavingFor && leavingFor !== 'end' && (
+        <Confirmation
+          title={titleOf(leavingFor)}
+          text={t('steps.roundText')}
+          action={t('steps.confirmRound')}
+          onConfirm={() => send('start', { round: leavingFor })}
+          onClose={stay}
+        />
+      )}
+    </footer>
+  );
+}
+
+function ClockButtons({ shops: { phase, isPaused }, send, isSending }: Omit<StepsProps, 'children'>) {
+  const { t } = useTexts('shops');
+  return (
+    <>
       {(isPaused || phase === 'failure') && (
         <Button
           look={isPaused ? 'primary' : 'plain'}
@@ -67,29 +99,6 @@ export function Steps({ shops: { phase, round, isPaused }, send, isSending, chil
           {t('steps.skip')}
         </Button>
       )}
-      {children}
-      <Menu items={items} align="end">
-        <Button>{t('steps.more')}</Button>
-      </Menu>
-      <LanguageButton />
-      {leavingFor && (
-        <Dialog
-          open
-          onClose={stay}
-          title={isEnding ? t('steps.end') : titleOf(leavingFor)}
-          text={t(isEnding ? 'steps.endText' : 'steps.roundText')}
-        >
-          <div className="dialog__buttons">
-            <Button onClick={stay}>{t('cancel')}</Button>
-            <Button
-              look="primary"
-              onClick={() => (stay(), isEnding ? send('end') : send('start', { round: leavingFor }))}
-            >
-              {t(isEnding ? 'steps.confirmEnd' : 'steps.confirmRound')}
-            </Button>
-          </div>
-        </Dialog>
-      )}
-    </footer>
+    </>
   );
 }

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import type { RoundId, ShopPod, ShopSettings } from '../../../../protocol/class-shops.ts';
+import { exceededBy } from './controls.ts';
+import { judge } from './judge.ts';
+
+const settings: ShopSettings = { shop: 2, cart: 2, readiness: false, liveness: false, cpu: 100, autoscaler: false };
+
+/** `s1` is a shop pod on node-1, `c` a cart pod and `n` one of the new version. With `?`, it isn't Ready. */
+const podsOf = (text: string): ShopPod[] =>
+  text.split(' ').map(([kind, node, mark]) => ({
+    app: kind === 'c' ? 'cart' : 'shop',
+    node: `node-${node}`,
+    state: mark ? 'unready' : 'ready',
+    cpu: 100,
+    ...(kind === 'n' && { isNew: true }),
+  }));
+
+it.each<[RoundId, string, string, number, string, Partial<ShopSettings>]>([
+  ['power', 's1 s2 c2 c3', 's1 s2? c2? c3', 0, 'up spread', {}],
+  ['power', 's1 s2 c3 c3', 's1 s2? c3 c3', 0, 'lucky oneNode', {}],
+  ['power', 's1 s2 c1 c3?', 's1 s2? c1 c3', 0, 'lucky oneNode', {}],
+  ['power', 's2 c1', 's2? c1', 100, 'down lostAll', {}],
+  ['power', 's2 c2', 's1 c3', 0, 'up replaced', {}],
+  ['power', 's1 s2', 's1 s2?', 100, 'down brokenBefore', {}],
+  ['power', 's1 s2 c2 c3', 's1 s2? c2? c3', 50, 'failing unexplained', {}],
+  ['release', 's1 c1', 's1 n2? c1', 0, 'up heldBack', { readiness: true }],
+  ['release', 's1 c1', 'n2? c1', 100, 'down oldPodsGone', { readiness: true }],
+  ['release', 's1 c1', 'n2 c1', 100, 'down probePassed', { readiness: true }],
+  ['release', 's1 c1', 's1 c1', 0, 'untested noRollout', {}],
+  ['release', 's1 s2 s3 c1 c2 c3', 's1 s2 s3 c1 c2 c3', 0, 'untested noRoom', {}],
+  ['load', 's1 s2 s3 c1', 's1 s2 s3 c1', 2, 'lucky noHeadroom', {}],
+  ['load', 's1 s2 s3 c1', 's1 s2 s3 c1', 3, 'failing noHeadroom', {}],
+  ['load', 's1 s2 c1', 's1 s2 c1', 33, 'failing notScaled', { autoscaler: true }],
+])(
+  '%s: from %s to %s, with %i of the last 100 requests failed, is %s',
+  (round, before, after, failed, expected, own) => {
+    const at = (seconds: number, pods: string, counts: { answered: number; failed: number }) => ({
+      atUs: seconds * 1e6,
+      nodes: [{ name: 'node-2', isPowered: seconds === 0, isReady: true }],
+      shops: { ana: { ...counts, health: 'up' as const, pods: podsOf(pods) } },
+    });
+    const { outcome, reason } = judge(round, 'ana', { settings: { ...settings, ...own } }, [
+      at(0, before, { answered: 0, failed: 0 }),
+      at(70, after, { answered: 50, failed: 50 }),
+      at(90, after, { answered: 150 - failed, failed: 50 + failed }),
+    ]);
+    expect(`${outcome} ${reason}`).toBe(expected);
+  },
+);
+
+it('refuses a tap that exceeds the quota, but not one that goes back toward it', () => {
+  expect(exceededBy('power', settings, { shop: 3 })).toBe('pods');
+  expect(exceededBy('load', settings, { cpu: 300 })).toBe('cpu');
+  expect(exceededBy('power', { ...settings, shop: 9 }, { shop: 8 })).toBeUndefined();
+});
