@@ -25,6 +25,9 @@ const copiedFrom = z.optional(z.array(copySource));
 /** The "What still works?" experiment that gave the command, so that the next can undo it. The simulation ignores it. */
 const experiment = z.optional(text(40));
 
+/** A class's server gave the command by itself, so it isn't recorded as anyone's action. */
+const isSetup = z.optional(z.literal(true));
+
 /** The faults that can be injected into machines, processes, links and containers. */
 export const faultTypes = [
   'power-off',
@@ -125,12 +128,13 @@ export type FetchProblem = (typeof fetchProblems)[number];
 
 const visible = [
   z.object({ ...fault.shape, experiment }),
-  traffic,
+  z.object({ ...traffic.shape, isSetup }),
   standIn,
   behavior,
   /** `kubectl apply -f -` with a manifest of one or more YAML or JSON documents. */
   z.object({
     type: z.literal('apply'),
+    isSetup,
     copiedFrom,
     as,
     manifest,

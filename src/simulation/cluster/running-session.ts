@@ -136,7 +136,7 @@ export class RunningSession {
     cluster.runUntil(entry.atUs);
     const index = this.log.push(entry) - 1;
     this.ownObserver?.onCommand(index, {
-      isSetup: index < givenBefore({ commands: this.log, topology: cluster.topology }),
+      isSetup: 'isSetup' in command || index < givenBefore({ commands: this.log, topology: cluster.topology }),
       isExperiment: 'experiment' in command,
     });
     if (command.type === 'api')

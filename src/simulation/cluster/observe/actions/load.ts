@@ -51,7 +51,11 @@ export function onLoadReading(ledger: Ledger, pod: string, reading: LoadReading 
   ledger.loads.set(pod, reading);
   if (reading.waiting === 0) return;
   const workload = ledger.objects.workloadOf(pod) ?? pod;
-  const causes = ledger.open((action) => action.kind === 'load' && !action.step('rescaled'));
+  // In a class, one student's load doesn't explain another's queue.
+  const ownerOf = (key = '') => ledger.cluster.assembly.students.ownerOf(key.split('/')[1]);
+  const causes = ledger.open(
+    (action) => action.kind === 'load' && !action.step('rescaled') && ownerOf(action.subjects[0]) === ownerOf(pod),
+  );
   const own = causes.filter(({ workloads }) => workloads.has(workload));
   const params = { isThrottled: reading.isThrottled };
   for (const action of own.length > 0 ? own : causes) action.workloads.add(workload);

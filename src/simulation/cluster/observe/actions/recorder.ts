@@ -106,7 +106,9 @@ export class ActionRecorder {
     onAnyWrite(ledger, span);
     const request = resource === 'leases' && write.before ? undefined : requestBehind(ledger.cluster.engine, span);
     const commit: Commit = { ...write, actor: request?.from ?? '', method: request?.method ?? '' };
-    const command = isUser(request?.from) && this.commandOf(request!.id);
+    // Admission control charges a quota during the request for another object.
+    const isCharge = resource === 'resourcequotas' && !commit.method.includes('resourcequotas');
+    const command = isUser(request?.from) && !isCharge && this.commandOf(request!.id);
     // A deleted pod's owners are needed to explain its deletion.
     if (object && !ledger.isLarge) ledger.objects.put(key, resource, object);
     const author = command ? onUserWrite(ledger, commit, command) : undefined;
