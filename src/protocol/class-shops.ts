@@ -60,9 +60,12 @@ export type ShopReason =
   | 'unexplained'
   | 'spread'
   | 'replaced'
+  | 'notReplaced'
+  | 'powerBack'
   | 'oneNode'
   | 'lostAll'
   | 'heldBack'
+  | 'neverReady'
   | 'noRoom'
   | 'noRollout'
   | 'noProbe'
@@ -87,8 +90,11 @@ export interface ShopResult {
 /** How a shop is set up. From the failure on, this is how it was when the failure began. */
 export interface ShopSetup {
   readonly settings: ShopSettings;
-  /** `otherApp` means that a Service selects pods with an image that isn't the activity's. */
-  readonly problem?: 'missing' | 'otherApp' | 'quota' | undefined;
+  /**
+   * `otherApp` means that a Service selects pods with the wrong image, and `selector` that it selects none of its pods.
+   * `otherPods` is a full quota in which something besides the shop has pods.
+   */
+  readonly problem?: 'missing' | 'otherApp' | 'selector' | 'quota' | 'otherPods' | undefined;
 }
 
 export interface ShopEntry {
@@ -102,6 +108,13 @@ export interface ShopEntry {
   readonly result?: ShopResult | undefined;
   /** The result of the last try at this round. */
   readonly previous?: ShopResult | undefined;
+}
+
+/** How many of a finished try's shops were up without luck. */
+export interface ShopsTry {
+  readonly round: RoundId;
+  readonly shops: number;
+  readonly up: number;
 }
 
 /** The teacher gets every shop. A student gets only their own, or none if the cluster is full. */
@@ -118,6 +131,8 @@ export interface ShopsView {
   /** Now, or in `result` the end of the failure. */
   readonly moment: ShopsMoment;
   readonly failedAtUs?: number | undefined;
+  /** For the teacher: the finished tries of all rounds. */
+  readonly tries: readonly ShopsTry[];
   /** For a student: an excerpt of their objects, as they're stored. */
   readonly yaml?: string;
 }

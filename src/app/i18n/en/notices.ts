@@ -170,6 +170,7 @@ export const notices = {
     terminal: 'Go to the terminal',
   },
   teacher: {
+    activityEnded: 'Your teacher has closed the shops.',
     clock: 'Your teacher controls the clock.',
     paused: 'This takes effect when your teacher starts the clock.',
     faults: 'Only your teacher can inject faults in the shared cluster.',

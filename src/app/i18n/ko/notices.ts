@@ -166,6 +166,7 @@ export const notices: Translation<typeof english> = {
     terminal: '터미널로 이동',
   },
   teacher: {
+    activityEnded: '강사가 쇼핑몰 활동을 닫았습니다.',
     clock: '시계는 강사가 제어합니다.',
     paused: '강사가 시계를 재생하면 적용됩니다.',
     faults: '공유 클러스터에는 강사만 장애를 주입할 수 있습니다.',

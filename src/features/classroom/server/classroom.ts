@@ -203,7 +203,7 @@ export class Classroom {
   }
 
   private create(key: string, manifest: string): Promise<unknown> {
-    const applied = this.serverHost.execute({ type: 'apply', manifest }).then(({ exitCode, stderr }) => {
+    const applied = this.serverHost.execute({ type: 'apply', manifest, isSetup: true }).then(({ exitCode, stderr }) => {
       this.applying.delete(key);
       if (exitCode !== 0) console.error(`serve: --class: ${key} wasn't created: ${stderr.trim().split('\n')[0]}`);
     });

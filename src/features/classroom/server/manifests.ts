@@ -1,5 +1,7 @@
 import { STUDENT_LABEL, STUDENT_ROLE } from '../../../simulation/cluster/api.ts';
 
+/** For a student's container that has no limit, in millicores. */
+export const DEFAULT_CPU_LIMIT = 500;
 const RBAC = 'rbac.authorization.k8s.io';
 
 /** Closes what a namespace administrator could use against other namespaces and Pod Security doesn't cover. */
@@ -72,7 +74,7 @@ spec:
   limits:
   - type: Container
     defaultRequest: {cpu: 10m, memory: 16Mi}
-    default: {cpu: 500m, memory: 512Mi}
+    default: {cpu: ${DEFAULT_CPU_LIMIT}m, memory: 512Mi}
     max: {cpu: "1", memory: 1Gi}
 ---
 apiVersion: v1

@@ -42,6 +42,23 @@ describe('Keep your shop alive', { timeout: 60_000 }, () => {
     await eventually(() => expect(JSON.stringify(ben.all('frame').slice(length))).toContain('student-ben/unseen'));
   });
 
+  it("records a student's command without its quota, and the server's set-up as nobody's action", async () => {
+    await ana.type('kubectl create configmap counted; sleep 0.5');
+    const changes = ana.all('frame').flatMap((frame) => frame.changes);
+    const actions = JSON.stringify(changes.filter(({ table }) => table === 'actions'));
+    expect(actions).toContain('configmaps/student-ana/counted');
+    expect(actions).not.toMatch(/resourcequotas|rolebindings|networkpolicies/);
+  });
+
+  it('keeps the predictions when a failure is undone', async () => {
+    const vote = async (choice: number) =>
+      ana.request('PUT', `polls/${(await shopsOf(ana)).poll}/answers/me`, { choice });
+    await vote(0);
+    await step(teacher, 'fail');
+    expect(await step(teacher, 'again')).toMatchObject({ attempt: 1, tries: [], entries: [{ predictsUp: true }, {}] });
+    expect((await vote(1)).status).toBe(200);
+  });
+
   it('refuses changes and predictions once the failure has begun, and says why', async () => {
     await ben.type('kubectl set image deployment/shop shop=nginx');
     const { poll, entries } = await playFailure(teacher);
@@ -58,8 +75,9 @@ describe('Keep your shop alive', { timeout: 60_000 }, () => {
     const late = await served.join('Late');
     expect((await shopsOf(late)).entries[0]!.result).toEqual({ outcome: 'untested', reason: 'late' });
     await ana.type('echo two >> notes.txt');
-    await step(teacher, 'again');
+    expect((await step(teacher, 'again')).tries).toEqual([{ round: 'power', shops: 2, up: 1 }]);
     await eventually(async () => expect((await shopsOf(late)).moment.shops['student-late']!.health).toBe('up'));
+    expect((await shopsOf(late)).moment.shops['student-late']!.failed).toBe(0);
   });
 
   it('brings the earlier work back, also after the teacher has opened another cluster', async () => {

@@ -20,6 +20,8 @@ it.each<[RoundId, string, string, number, string, Partial<ShopSettings>]>([
   ['power', 's1 s2 c3 c3', 's1 s2? c3 c3', 0, 'lucky oneNode', {}],
   ['power', 's1 s2 c1 c3?', 's1 s2? c1 c3', 0, 'lucky oneNode', {}],
   ['power', 's2 c1', 's2? c1', 100, 'down lostAll', {}],
+  ['power', 's2 c1', 'c1', 100, 'down notReplaced', {}],
+  ['release', 's1 c1', 's1 n2? c1', 0, 'up neverReady', {}],
   ['power', 's2 c2', 's1 c3', 0, 'up replaced', {}],
   ['power', 's1 s2', 's1 s2?', 100, 'down brokenBefore', {}],
   ['power', 's1 s2 c2 c3', 's1 s2? c2? c3', 50, 'failing unexplained', {}],
@@ -49,7 +51,9 @@ it.each<[RoundId, string, string, number, string, Partial<ShopSettings>]>([
 );
 
 it('refuses a tap that exceeds the quota, but not one that goes back toward it', () => {
-  expect(exceededBy('power', settings, { shop: 3 })).toBe('pods');
-  expect(exceededBy('load', settings, { cpu: 300 })).toBe('cpu');
-  expect(exceededBy('power', { ...settings, shop: 9 }, { shop: 8 })).toBeUndefined();
+  expect(exceededBy('power', settings, { shop: 3 }, [])).toBe('pods');
+  expect(exceededBy('load', settings, { cpu: 300 }, [])).toBe('cpu');
+  expect(exceededBy('load', settings, { cpu: 250 }, [{ ...podsOf('c1')[0]!, cpu: 10 }])).toBeUndefined();
+  expect(exceededBy('release', settings, { shop: 4 }, [{ ...podsOf('c1')[0]!, app: 'other' }])).toBe('pods');
+  expect(exceededBy('power', { ...settings, shop: 9 }, { shop: 8 }, [])).toBeUndefined();
 });

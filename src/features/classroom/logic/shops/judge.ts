@@ -25,12 +25,18 @@ const ready = (pods: readonly ShopPod[], app: ShopPod['app']): ShopPod[] =>
   pods.filter((pod) => pod.app === app && pod.state === 'ready');
 
 function afterPowerLoss({ outcome, pods, lostNodes }: Evidence): ShopResult | undefined {
+  if (lostNodes.length === 0) return { outcome: 'untested', reason: 'powerBack' };
   const onOneNode = APPS.flatMap((app) => {
     const nodes = ready(pods[0]!, app).map(({ node }) => node);
     return new Set(nodes).size === 1 ? [{ app, node: nodes[0]!, count: nodes.length }] : [];
   });
   const lost = onOneNode.find(({ node }) => lostNodes.includes(node));
-  if (lost) return { outcome, reason: outcome === 'up' ? 'replaced' : 'lostAll', facts: lost };
+  if (lost) {
+    const isEvicted = !pods
+      .at(-1)!
+      .some(({ app, node, state }) => app === lost.app && node === lost.node && state !== 'terminating');
+    return { outcome, reason: outcome === 'up' ? 'replaced' : isEvicted ? 'notReplaced' : 'lostAll', facts: lost };
+  }
   if (outcome !== 'up') return undefined;
   return onOneNode[0] ? { outcome: 'lucky', reason: 'oneNode', facts: onOneNode[0] } : { outcome, reason: 'spread' };
 }
@@ -41,7 +47,7 @@ function afterRelease({ outcome, pods, settings }: Evidence): ShopResult | undef
   if (started.length === 0)
     return outcome === 'up' ? { outcome: 'untested', reason: isFull ? 'noRoom' : 'noRollout' } : undefined;
   if (ready(started, 'shop').length === 0) {
-    if (outcome === 'up') return { outcome, reason: 'heldBack' };
+    if (outcome === 'up') return { outcome, reason: settings.readiness ? 'heldBack' : 'neverReady' };
     return ready(pods.at(-1)!, 'shop').length === 0 ? { outcome, reason: 'oldPodsGone' } : undefined;
   }
   if (outcome === 'up') return { outcome: 'lucky', reason: 'wasReady' };
@@ -78,7 +84,7 @@ export function judge(round: RoundId, id: string, setup: ShopSetup, moments: rea
   if (first.health === 'down' || APPS.some((app) => ready(first.pods, app).length === 0))
     return { outcome: outcome === 'up' ? 'untested' : outcome, reason: 'brokenBefore' };
   const pods = moments.map(({ shops }) => shops[id]!.pods);
-  const lostNodes = moments[1]!.nodes.filter(({ isPowered }) => !isPowered).map(({ name }) => name);
+  const lostNodes = last.nodes.filter(({ isPowered }) => !isPowered).map(({ name }) => name);
   return (
     explanations[round]({ outcome, settings: setup.settings, pods, lostNodes }) ?? { outcome, reason: 'unexplained' }
   );

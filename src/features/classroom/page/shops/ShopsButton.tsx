@@ -6,6 +6,7 @@ import { Button } from '../../../../app/ui/index.ts';
 import { ROUND_IDS } from '../../logic/shops/rounds.ts';
 import { returnToClass } from '../return-to-class.ts';
 import { shopsIn, showShops } from './show.ts';
+import { usePrivate } from '../use-server.ts';
 
 /** Offers the activity to the teacher, and leads anyone back to it while it runs. */
 export function ShopsButton({ view }: { readonly view: ClassView }) {
@@ -27,5 +28,10 @@ export function ShopsButton({ view }: { readonly view: ClassView }) {
 /** Where the activity stands, for someone who has left its page. */
 export function ShopsStatus({ shops: { phase, round } }: { readonly shops: ShopsView }) {
   const { t } = useTexts('shops');
-  return <span role="status">{t(`away.${phase}`, { round: ROUND_IDS.indexOf(round) + 1 })}</span>;
+  const isPrivate = usePrivate();
+  return (
+    <span role="status">
+      {t(`away.${isPrivate && phase === 'prepare' ? 'private' : phase}`, { round: ROUND_IDS.indexOf(round) + 1 })}
+    </span>
+  );
 }

@@ -22,7 +22,7 @@ export function ShopsPage() {
   return (
     <div className="shops">
       {view.role === 'teacher' ? (
-        <TeacherPage key={shops.poll} shops={shops} code={view.code} />
+        <TeacherPage key={`${shops.poll} ${shops.failedAtUs}`} shops={shops} code={view.code} />
       ) : (
         <StudentPage key={shops.poll} shops={shops} student={view.student} />
       )}

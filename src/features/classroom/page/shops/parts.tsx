@@ -34,7 +34,7 @@ export function Countdown({ shops }: ViewProps) {
   const [elapsed, { seconds }] = [elapsedSeconds(shops), ROUNDS[shops.round]];
   return (
     <label className="shops__time">
-      <span>{t('resultIn', { seconds: seconds - elapsed })}</span>
+      <span>{t(shops.isPaused ? 'pausedAt' : 'resultIn', { seconds: seconds - elapsed })}</span>
       <progress value={elapsed} max={seconds} />
     </label>
   );
@@ -55,12 +55,17 @@ export function Happening({ shops: { round, moment } }: ViewProps) {
 }
 
 /** Why a shop got its result. */
-export function Reason({ entry: { result, id }, shops }: ViewProps & { readonly entry: ShopEntry }) {
+export function Reason({ entry: { result, id, setup }, shops }: ViewProps & { readonly entry: ShopEntry }) {
   const { t } = useTexts('shops');
   if (!result) return null;
   const failed = shops.moment.shops[id]?.failed ?? 0;
+  const problem = result.outcome !== 'up' && result.reason !== 'late' && setup?.problem;
   const hadGap = ['spread', 'oneNode'].includes(result.reason) && failed > 0;
-  return [t(`reasons.${result.reason}`, { count: 1, ...result.facts }), hadGap && t('gap', { count: failed })]
+  return [
+    t(`reasons.${result.reason}`, { count: 1, ...result.facts }),
+    hadGap && t('gap', { count: failed }),
+    problem && problem !== 'otherApp' && t(`hadProblem.${problem}`),
+  ]
     .filter(Boolean)
     .join(' ');
 }

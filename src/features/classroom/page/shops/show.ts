@@ -9,12 +9,17 @@ export const shopsIn = (view: ClassView | undefined) => (view?.role === 'guest' 
 export const showShops = (wantsShops: boolean): void => classroomState.setState({ wantsShops });
 
 /** Opens the activity's page when the activity starts, but doesn't interrupt a private cluster. */
-export function followShops({ session, playback }: Store, feed: ServerFeed): void {
+export function followShops(store: Store, feed: ServerFeed): void {
+  const { session, playback } = store;
   const update = (): void => {
     const hasShops = shopsIn(feed.getState().class) !== undefined && session.isServed;
     if (hasShops !== classroomState.getState().hasShops) classroomState.setState({ hasShops, wantsShops: true });
   };
-  feed.subscribe(update);
+  feed.subscribe(({ class: view }, before) => {
+    if (view?.role === 'student' && !view.shops && shopsIn(before.class))
+      store.tell({ tone: 'info', key: 'teacher.activityEnded', params: {} });
+    update();
+  });
   playback.subscribe(({ topology }, before) => topology !== before.topology && queueMicrotask(update));
   update();
 }

@@ -43,7 +43,7 @@ export function StudentDetails({ student, onShown, onRemove, onClose, children }
         </p>
         {canShow && (
           <Button title={t('details.showHint')} onClick={() => (chooseNamespace(store(), id), onShown())}>
-            {t('details.show')}
+            {t(isHidden ? 'details.showNamed' : 'details.show')}
           </Button>
         )}
         <Remove student={student} onRemove={onRemove} />

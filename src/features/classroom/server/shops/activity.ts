@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import type { RoundId, ShopEntry, ShopResult, ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
-import type { SimulationCommand } from '../../../../protocol/index.ts';
+import type { RoundId, ShopEntry, ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
+import type { ApplyCommand, TrafficCommand } from '../../../../protocol/commands.ts';
 import type { ServerHost } from '../../../../hosts/node/server-host.ts';
 import { linesFor } from '../../logic/shops/controls.ts';
-import { judge, lateResult } from '../../logic/shops/judge.ts';
+import { lateResult } from '../../logic/shops/judge.ts';
 import { MAX_SHOPS, ROUNDS, SECOND_US } from '../../logic/shops/rounds.ts';
 import { shopManifest } from '../../logic/shops/shop-manifest.ts';
 import type { Classroom } from '../classroom.ts';
@@ -13,7 +13,7 @@ import { createQuota, failureCommands, roundSession, sendUsers, startsFailure } 
 import { COMPUTER_PLAYERS, computerMove } from './computer-players.ts';
 import { ShopMonitor, sinceFailure } from './monitor.ts';
 import { ShopReader } from './read-shops.ts';
-import { endOf, NO_SHOPS, pollOf, type RoundRecord } from './record.ts';
+import { beforeFailure, isOver, resultOf, triesOf, endOf, NO_SHOPS, pollOf, type RoundRecord } from './record.ts';
 import { filesToCopy } from './files.ts';
 
 const MEASURE_EVERY_US = SECOND_US / 2;
@@ -52,12 +52,12 @@ export class ShopActivity {
 
   /** Undefined while the activity isn't running. */
   get phase(): ShopsView['phase'] | undefined {
-    const { shops, shopMoments } = this.store.state;
+    const { shops } = this.store.state;
     if (!shops) return undefined;
     if (this.isLoading) return 'loading';
     if (!this.hasCluster) return 'interrupted';
     if (!shops.failure) return 'prepare';
-    return shopMoments.at(-1)!.atUs < endOf(shops, shopMoments) ? 'failure' : 'result';
+    return isOver(this.store.state) ? 'result' : 'failure';
   }
 
   /** Starts a round with new shops, and resolves when they're up. */
@@ -66,7 +66,7 @@ export class ShopActivity {
     const beforeShops = store.state.beforeShops ?? { session: host.run.session(), speed: host.speed, paused: host.paused };
     const seed = `shops-${randomBytes(6).toString('hex')}`;
     return this.load(async () => {
-      store.update({ beforeShops, shops: { isRehearsal, round, seed, attempt: 1 }, shopMoments: [] });
+      store.update({ beforeShops, shops: { isRehearsal, round, seed, attempt: 1, tries: triesOf(store.state) }, shopMoments: [] });
       await this.keepingFiles(() => host.restart(roundSession(seed)));
       host.setSpeed(1);
       host.play();
@@ -118,17 +118,17 @@ export class ShopActivity {
     });
   }
 
-  /** Call this when a run starts. A run from before the failure begins the next try. */
+  /** Call this when a run starts. */
   afterReset(): void {
     this.monitor = new ShopMonitor();
     this.reader = undefined;
     this.creating.clear();
     if (this.hasCluster) {
       const { record, store, host } = this;
-      if (record.failure && !host.run.log.some(startsFailure))
-        store.update({ shops: { ...record, attempt: record.attempt + 1, failure: undefined, previous: this.results() }, shopMoments: [] });
-      else store.update({ shopMoments: store.state.shopMoments.filter(({ atUs }) => atUs <= host.nowUs) });
-      this.polls.open(pollOf(this.record), 2);
+      const shopMoments = store.state.shopMoments.filter(({ atUs }) => atUs <= host.nowUs);
+      const isUndone = record.failure && !host.run.log.some(startsFailure);
+      store.update(isUndone ? { shops: beforeFailure(store.state), shopMoments: [] } : { shopMoments });
+      this.polls.open(pollOf(this.record), 2, this.record.failure !== undefined);
       this.measure();
     }
     if (this.phase) this.onChange?.();
@@ -141,7 +141,7 @@ export class ShopActivity {
     if (host.paused === this.wasPaused && host.nowUs < this.monitor.latest!.atUs + MEASURE_EVERY_US) return;
     this.wasPaused = host.paused;
     const moment = this.measure();
-    for (const player of this.players) this.supply(player, moment);
+    for (const player of this.players) this.supply(player);
     if (this.phase === 'prepare' && this.record.isRehearsal) this.moveComputerPlayers();
     if (this.phase === 'failure') {
       const { shopMoments } = store.state;
@@ -170,6 +170,7 @@ export class ShopActivity {
       poll: pollOf(record),
       entries: this.players.filter(({ id }) => id === (student ?? id)).map((player) => this.entryOf(player)),
       moment: phase === 'result' ? visibleTo(student, shopMoments.at(-1)!) : sinceFailure(now, record),
+      tries: student ? [] : triesOf(this.store.state),
       failedAtUs: shopMoments[0]?.atUs,
       ...(student && reader && { yaml: reader.yaml(student) }),
     };
@@ -195,20 +196,8 @@ export class ShopActivity {
     const choice = this.polls.choiceOf(pollOf(this.record), voterOf(id));
     const setup = failure?.[id]?.setup ?? (this.reader?.exists(id) ? this.reader.setup(id) : undefined);
     const late = failure && lateResult(id, shopMoments[0]!);
-    const result = late ?? this.resultOf(id);
+    const result = late ?? resultOf(this.store.state, id);
     return { ...player, setup, predictsUp: choice === undefined ? undefined : choice === 0, result, previous: previous?.[id] };
-  }
-
-  /** Undefined until the failure is over. */
-  private resultOf(id: string): ShopResult | undefined {
-    const { round, failure } = this.record;
-    const { shopMoments } = this.store.state;
-    const isOver = failure?.[id] && shopMoments.at(-1)!.atUs >= endOf(this.record, shopMoments);
-    return isOver ? judge(round, id, failure[id]!.setup, shopMoments) : undefined;
-  }
-
-  private results(): RoundRecord['previous'] {
-    return Object.fromEntries(this.players.map(({ id }) => [id, this.resultOf(id)]));
   }
 
   private measure(): ShopsMoment {
@@ -217,12 +206,12 @@ export class ShopActivity {
   }
 
   /** Takes a shop one step further: its namespace, its quota, its objects, and its users once it can serve them. */
-  private supply({ id, isComputer }: Player, moment: ShopsMoment): void {
+  private supply({ id, isComputer }: Player): void {
     if (this.creating.has(id)) return;
     const { round } = this.record;
-    const run = (command: SimulationCommand): void => {
+    const run = (command: ApplyCommand | TrafficCommand): void => {
       this.creating.add(id);
-      void this.host.execute(command).then(() => this.creating.delete(id));
+      void this.host.execute({ ...command, isSetup: true }).then(() => this.creating.delete(id));
     };
     if (!this.classroom.isSetUp(id)) return void (isComputer && this.classroom.setUp(id));
     const quota = this.host.run.cluster.object(`resourcequotas/${id}/shop`);
@@ -230,8 +219,7 @@ export class ShopActivity {
     // The quota controller's first count would miss a pod that is being created.
     if (!quota.status?.used || this.reader!.requests(id)) return;
     if (!this.reader!.exists(id)) return run({ type: 'apply', namespace: id, manifest: shopManifest(round) });
-    const isReady = (app: string) => moment.shops[id]!.pods.some((pod) => pod.app === app && pod.state === 'ready');
-    if (isReady('shop') && isReady('cart')) run(sendUsers(id, ROUNDS[round].rate));
+    if (this.monitor.canServe(id)) run(sendUsers(id, ROUNDS[round].rate));
   }
 
   private moveComputerPlayers(): void {

@@ -1,6 +1,7 @@
 // The activity's cluster, and the commands that the server runs in it.
 import type { RoundId } from '../../../../protocol/class-shops.ts';
 import { freshSession, type LoggedCommand, type SessionFile, type SimulationCommand } from '../../../../protocol/index.ts';
+import type { ApplyCommand, TrafficCommand } from '../../../../protocol/commands.ts';
 import { emptyCluster } from '../../../../protocol/topology.ts';
 import { STUDENT_LABEL, STUDENT_PREFIX } from '../../../../simulation/cluster/api.ts';
 import { CPU_MS_PER_REQUEST, IMAGES, PEAK_RATE, ROUNDS, SHOP_PORT } from '../../logic/shops/rounds.ts';
@@ -27,7 +28,7 @@ export function roundSession(seed: string): SessionFile {
   return { ...session, commands: [{ atUs: 0, command: { type: 'behavior', behaviors } }] };
 }
 
-export function createQuota(round: RoundId, namespace: string): SimulationCommand {
+export function createQuota(round: RoundId, namespace: string): ApplyCommand {
   const { pods, cpu } = ROUNDS[round].quota;
   const manifest = `apiVersion: v1
 kind: ResourceQuota
@@ -38,7 +39,7 @@ spec:
   return { type: 'apply', namespace, manifest };
 }
 
-export const sendUsers = (namespace: string, requestsPerSecond: number): SimulationCommand => ({
+export const sendUsers = (namespace: string, requestsPerSecond: number): TrafficCommand => ({
   type: 'traffic',
   service: `${namespace}/shop`,
   requestsPerSecond,
@@ -78,5 +79,5 @@ export function failureCommands(round: RoundId, namespaces: readonly string[], n
     release: namespaces.map((id) => ({ type: 'kubectl', line: `set image deployment/shop shop=${IMAGES.broken} -n ${id}` })),
     load: namespaces.map((id) => sendUsers(id, PEAK_RATE)),
   };
-  return [{ type: 'apply', manifest: LOCK }, ...failures[round]];
+  return [{ type: 'apply', manifest: LOCK, isSetup: true }, ...failures[round]];
 }

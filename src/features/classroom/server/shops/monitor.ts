@@ -5,6 +5,7 @@ import type { RoundRecord } from './record.ts';
 
 /** A shop's health describes the requests that ended within this time. */
 const WINDOW_US = 6 * SECOND_US;
+const ROUTING_US = 3 * SECOND_US;
 const NONE: RequestCounts = { answered: 0, failed: 0 };
 
 const since = (now: RequestCounts, before = NONE): RequestCounts => ({
@@ -24,6 +25,12 @@ export class ShopMonitor {
   /** The latest moment, with the requests since each shop's first. */
   get latest(): ShopsMoment | undefined {
     return this.recent.at(-1);
+  }
+
+  /** Whether a shop's pods were Ready long enough ago for every node to route to them. */
+  canServe(id: string): boolean {
+    const pods = this.recent.findLast(({ atUs }) => atUs <= this.latest!.atUs - ROUTING_US)?.shops[id]?.pods ?? [];
+    return ['shop', 'cart'].every((app) => pods.some((pod) => pod.app === app && pod.state === 'ready'));
   }
 
   measure(reader: ShopReader, ids: readonly string[], atUs: number): ShopsMoment {

@@ -22,6 +22,7 @@ import {
 import { toYaml } from '../../../../yaml/index.ts';
 import { IMAGES, ROUNDS } from '../../logic/shops/rounds.ts';
 import { NODE_NAMES } from './commands.ts';
+import { DEFAULT_CPU_LIMIT } from '../manifests.ts';
 
 type Container = NonNullable<PodObject['spec']>['containers'][number];
 
@@ -34,7 +35,7 @@ const APP_OF_IMAGE = new Map<string | undefined, ShopPod['app']>([
 
 const imageOf = (pod: PodObject) => pod.spec?.containers[0]?.image;
 const appOf = (pod: PodObject): ShopPod['app'] => APP_OF_IMAGE.get(imageOf(pod)) ?? 'other';
-const cpuLimitOf = (container: Container | undefined): number => resourcesOf(container?.resources?.limits).milliCpu;
+const cpuLimitOf = (container: Container | undefined): number => resourcesOf(container?.resources?.limits).milliCpu || DEFAULT_CPU_LIMIT;
 const containerOf = (deployment: KubeObject | undefined): Container | undefined =>
   deployment?.spec.template.spec.containers[0];
 
@@ -113,11 +114,11 @@ export class ShopReader {
     const { round } = this;
     const [shop, cart] = this.named('deployments', namespace);
     const autoscaler = this.autoscalerIn(namespace);
-    const { image, livenessProbe, readinessProbe, resources } = containerOf(shop) ?? {};
+    const { image, livenessProbe, readinessProbe, startupProbe, resources } = containerOf(shop) ?? {};
     const container =
       round === 'load'
         ? { resources: { limits: { cpu: resources?.limits?.['cpu'] } } }
-        : { image, livenessProbe, readinessProbe };
+        : { image, livenessProbe, readinessProbe, startupProbe };
     const template = round === 'power' ? undefined : { spec: { containers: [container] } };
     const excerpt = (kind: string, { metadata: { name } }: KubeObject, spec: object): string =>
       toYaml({ kind, metadata: { name }, spec });
@@ -133,18 +134,21 @@ export class ShopReader {
   private problemIn(namespace: string): ShopSetup['problem'] {
     const [deployments, services] = [this.named('deployments', namespace), this.named('services', namespace)];
     const pods = this.podsIn(namespace).filter(isPodActive);
-    const selectsOther = (service: KubeObject | undefined, index: number): boolean => {
+    const selected = services.map((service) => {
       const labels = Object.entries(service?.spec.selector ?? {});
       const isSelected = ({ metadata }: PodObject) => labels.every(([key, value]) => metadata.labels?.[key] === value);
-      return service !== undefined && pods.some((pod) => isSelected(pod) && appOf(pod) !== APPS[index]);
-    };
-    if (services.some(selectsOther)) return 'otherApp';
+      return labels.length > 0 ? pods.filter(isSelected) : [];
+    });
+    const has = (app: ShopPod['app']): boolean => pods.some((pod) => appOf(pod) === app);
+    if (APPS.some((app, index) => selected[index]!.some((pod) => appOf(pod) !== app))) return 'otherApp';
     if ([...deployments, ...services].includes(undefined)) return 'missing';
+    if (APPS.some((app, index) => has(app) && selected[index]!.length === 0)) return 'selector';
     // The condition outlasts its cause until the ReplicaSet controller tries again.
     const { pods: maxPods, cpu: maxCpu = Infinity } = ROUNDS[this.round].quota;
     const usedCpu = pods.reduce((sum, pod) => sum + cpuLimitOf(pod.spec?.containers[0]), 0);
     const hasNoRoom = (one: KubeObject | undefined) => pods.length >= maxPods || usedCpu + cpuLimitOf(containerOf(one)) > maxCpu;
-    return deployments.filter(isOverQuota).some(hasNoRoom) ? 'quota' : undefined;
+    if (!deployments.filter(isOverQuota).some(hasNoRoom)) return undefined;
+    return has('other') ? 'otherPods' : 'quota';
   }
 
   private named(resource: string, namespace: string): (KubeObject | undefined)[] {

@@ -1,7 +1,8 @@
-import type { RequestCounts, RoundId, ShopResult, ShopSetup, ShopsMoment } from '../../../../protocol/class-shops.ts';
+import type { RequestCounts, RoundId, ShopResult, ShopSetup, ShopsMoment, ShopsTry } from '../../../../protocol/class-shops.ts';
 import type { SessionFile } from '../../../../protocol/index.ts';
 import type { Speed } from '../../../../hosts/node/options.ts';
 import { ROUNDS, SECOND_US } from '../../logic/shops/rounds.ts';
+import { judge } from '../../logic/shops/judge.ts';
 
 export interface RoundRecord {
   readonly isRehearsal: boolean;
@@ -9,6 +10,8 @@ export interface RoundRecord {
   /** The seed of the round's cluster, which tells it from any other. */
   readonly seed: string;
   readonly attempt: number;
+  /** The finished tries before this one, in all rounds. */
+  readonly tries: readonly ShopsTry[];
   /** The results of the last try, by namespace. */
   readonly previous?: Readonly<Record<string, ShopResult | undefined>> | undefined;
   /** Each shop when the failure began, by namespace. */
@@ -31,3 +34,28 @@ export const pollOf = ({ seed, attempt }: RoundRecord): string => `${seed}-${att
 /** When the failure that began with the first moment is over. */
 export const endOf = ({ round }: RoundRecord, [first]: readonly ShopsMoment[]): number =>
   first!.atUs + ROUNDS[round].seconds * SECOND_US;
+
+export const isOver = ({ shops, shopMoments }: ShopsState): boolean =>
+  shops?.failure !== undefined && shopMoments.at(-1)!.atUs >= endOf(shops, shopMoments);
+
+/** Undefined until the failure is over, and for a shop that started late. */
+export function resultOf(state: ShopsState, id: string): ShopResult | undefined {
+  const start = state.shops?.failure?.[id];
+  return start && isOver(state) ? judge(state.shops!.round, id, start.setup, state.shopMoments) : undefined;
+}
+
+/** The finished tries, including the current one. */
+export function triesOf(state: ShopsState): readonly ShopsTry[] {
+  if (!state.shops || !isOver(state)) return state.shops?.tries ?? [];
+  const { round, tries, failure = {} } = state.shops;
+  const ids = Object.keys(failure);
+  return [...tries, { round, shops: ids.length, up: ids.filter((id) => resultOf(state, id)!.outcome === 'up').length }];
+}
+
+/** The round after a return to before its failure. An unfinished failure isn't a try, so its predictions stay. */
+export function beforeFailure(state: ShopsState): RoundRecord {
+  const { failure = {}, ...record } = state.shops!;
+  if (!isOver(state)) return record;
+  const previous = Object.fromEntries(Object.keys(failure).map((id) => [id, resultOf(state, id)]));
+  return { ...record, attempt: record.attempt + 1, previous, tries: triesOf(state) };
+}

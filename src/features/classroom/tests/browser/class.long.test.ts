@@ -226,6 +226,7 @@ test('a student on a phone loses a round, learns why, and wins the next try', { 
   expect(await findings(teacher)).toEqual([]);
   await kim.getByRole('button', { name: /^Open the lesson/ }).click();
   await button(teacher, 'Revise, and go again').click();
+  await button(teacher, 'Start').click();
   await button(kim, 'Back to class').click();
   await play('readiness');
   await kim.getByRole('heading', { name: 'Your shop is up.' }).waitFor();

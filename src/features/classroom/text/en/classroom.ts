@@ -21,7 +21,7 @@ export const classroom = {
   },
   join: {
     title: 'Join the class',
-    text: 'You get your own namespace in the shared cluster. Your teacher sees your name, the commands that you run there and your lesson progress.',
+    text: 'You get your own namespace, named after you, which anyone who opens this page can see. Your teacher can see and project your name, the commands that you run there and your lesson progress.',
     removed: "You're no longer in this class. Ask your teacher for the join code to join again.",
     name: 'Your name',
     submit: 'Join',
@@ -130,6 +130,7 @@ export const classroom = {
   details: {
     status: 'Status',
     show: 'Show on the stage',
+    showNamed: 'Show on the stage (reveals the name)',
     showHint: "The stage shows only this student's namespace, including its name.",
     close: 'Close the details',
   },

@@ -28,16 +28,17 @@ export const shops = {
     play: 'Start with the class',
   },
   join: {
-    title: 'Join the class',
     code: 'Join code',
     show: 'Show QR code',
+    hide: 'Hide QR code',
   },
   away: {
     loading: 'The shops are being set up.',
-    prepare: 'Round {{round}}: time to prepare the shop.',
+    prepare: 'Round {{round}} is open for changes.',
     failure: 'Round {{round}}: the failure has begun.',
     result: 'Round {{round}}: the result is in.',
     interrupted: 'The activity is interrupted.',
+    private: 'Round {{round}}: go back to class to prepare.',
   },
   interrupted: {
     title: 'Another cluster has replaced the shops.',
@@ -50,9 +51,9 @@ export const shops = {
       facts: 'Your users visit the shop, and the shop needs the cart to answer them. Your teacher chooses the node.',
       begins: '0 s: power off',
       takeaway:
-        'An app survives a lost node only if every part that it needs has a pod on another node. Even then, some requests can fail until Kubernetes notices.',
+        "Every part of an app needs a pod on a second node, or it's down until that pod is replaced. Even with one, some requests can fail until Kubernetes notices.",
       question:
-        'Discuss: which shops would survive the loss of any node? Select a shop to see the reason for its result, or select two to compare.',
+        'Discuss: which shops would survive the loss of any node? Select a shop to see the reason for its result.',
     },
     release: {
       name: 'A release is broken',
@@ -65,7 +66,7 @@ export const shops = {
       takeaway:
         "A rolling update trusts readiness. A readiness probe keeps a broken version from replacing the old one; restarts and more replicas don't.",
       question:
-        "Discuss: how can Kubernetes tell that a new pod doesn't work? Select a shop to see the reason for its result, or select two to compare.",
+        "Discuss: how can Kubernetes tell that a new pod doesn't work? Select a shop to see the reason for its result.",
     },
     load: {
       name: 'The load triples',
@@ -79,7 +80,7 @@ export const shops = {
       takeaway:
         'Give CPU to the part that does the work, and more than its average load needs. An autoscaler can add it, but only after the load has arrived.',
       question:
-        'Discuss: which pods need the CPU, and how much is enough? Select a shop to see the reason for its result, or select two to compare.',
+        'Discuss: which pods need the CPU, and how much is enough? Select a shop to see the reason for its result.',
     },
   },
   node: {
@@ -117,14 +118,15 @@ export const shops = {
     none: 'No shop was tested.',
     lucky_one: '{{count}} of those was only lucky.',
     lucky_other: '{{count}} of those were only lucky.',
-    predicted_one: '{{count}} predicted that their shop would be up.',
-    predicted_other: '{{count}} predicted that their shops would be up.',
-    untested_one: "{{count}} more wasn't tested.",
-    untested_other: "{{count}} more weren't tested.",
+    predicted_one: '{{count}} predicted Up.',
+    predicted_other: '{{count}} predicted Up.',
+    untested_one: "{{count}} other shop wasn't tested.",
+    untested_other: "{{count}} other shops weren't tested.",
+    previous: 'In the last try, {{up}} of {{shops}} stayed up without luck.',
   },
   hint: {
     prepare:
-      "Each tile shows a shop's pods on the three nodes. Allow about two minutes to prepare and predict, then cause the failure above.",
+      "A tile's three boxes are node-1, node-2 and node-3, with that shop's pods. Allow about two minutes to prepare and predict, then cause the failure above.",
     failure:
       "Each tile counts a shop's failed requests. A Failing shop loses some requests, and a Down shop loses all.",
   },
@@ -136,13 +138,18 @@ export const shops = {
     quota: 'Quota exceeded',
     missing: 'Object deleted',
     otherApp: 'Wrong image',
+    selector: 'Wrong selector',
+    otherPods: 'Quota exceeded',
   },
   problems: {
     quota:
-      'The quota has no room for a pod that a Deployment needs. A rolling update may need an extra one. Lower the replicas.',
+      'The quota has no room for a pod that a Deployment needs. A rolling update may need an extra one. Use fewer or smaller pods.',
     missing: 'A Deployment or Service named shop or cart is missing. Start over creates it again.',
     otherApp:
       "A Service selects pods that don't run its app's image, so the result won't count. Start over repairs that.",
+    selector: "A Service's selector matches none of its pods. Correct it, or select Start over.",
+    otherPods:
+      "Pods that aren't part of the shop use the quota that it needs. Delete their workload, or select Start over.",
   },
   legend: {
     shop: 'shop',
@@ -181,11 +188,14 @@ export const shops = {
     more: 'More',
     stage: 'Show the cluster and the terminal',
     round: 'Start round {{round}}: {{name}}',
-    roundText: 'Everyone gets a new shop. The current shops and their results are discarded.',
+    roundText: 'Everyone gets a new shop. You can no longer compare or rewind the current ones.',
     confirmRound: 'Start',
     end: 'End the activity',
     endText: 'The shops and their results are discarded. The class returns to its earlier cluster.',
     confirmEnd: 'End',
+    stageText: "Namespaces there contain students' names.",
+    againText:
+      'Every shop returns to how it was before the failure, and students predict again. You can no longer compare or rewind this try.',
   },
   own: {
     up: 'Your shop is up.',
@@ -216,10 +226,11 @@ export const shops = {
     },
     less: 'Decrease {{label}}',
     more: 'Increase {{label}}',
+    automatic: 'The autoscaler changes this',
   },
   quota: {
-    pods: 'Quota: {{pods}} of {{maxPods}} pods',
-    both: 'Quota: {{pods}} of {{maxPods}} pods, {{cpu}}m of {{maxCpu}}m CPU',
+    pods: 'Quota in use now: {{pods}} of {{maxPods}} pods',
+    both: 'Quota in use now: {{pods}}/{{maxPods}} pods, {{cpu}}m/{{maxCpu}}m CPU',
     over: {
       pods: 'Your quota is {{pods}} pods. Remove one first.',
       cpu: 'Your quota is {{cpu}}m of CPU. Free some first.',
@@ -238,7 +249,8 @@ export const shops = {
     ran: 'Your last change ran:',
     terminal: 'Use kubectl',
     startOver: 'Start over',
-    startOverText: 'This deletes your shop, and creates the one that the round began with.',
+    startOverText:
+      'This deletes the workloads and Services in your namespace, and creates the shop that the round began with.',
   },
   brief: {
     late: 'Started late',
@@ -246,7 +258,7 @@ export const shops = {
     brokenBefore: 'Down before',
     unexplained: 'Cause unknown',
     spread: 'Both spread out',
-    replaced: 'Recovered',
+    replaced: 'Replaced early',
     oneNode: '{{app}} on one node',
     lostAll: 'No {{app}} left',
     heldBack: 'Rollout stopped',
@@ -262,16 +274,20 @@ export const shops = {
     notScaled: 'HPA fell short',
     noHeadroom: 'No CPU to spare',
     tooLittleCpu: 'Too little CPU',
+    notReplaced: 'Not replaced',
+    powerBack: 'Node came back',
+    neverReady: 'v2 never Ready',
   },
   reasons: {
     late: "This shop wasn't serving yet when the failure began. It takes part in the next try.",
     otherApp: "A Service selected pods that don't run its app's image, so the result doesn't count.",
     brokenBefore:
-      'This shop was already down before the failure. It needs a Ready shop pod, a Ready cart pod, and a Service for each.',
+      'This shop was already down before the failure. The shop and the cart each need a Ready pod, and a Service with the right selector and port.',
     unexplained:
       "Requests failed, but not for one of this round's usual causes. Look at the shop's pods, events and logs with kubectl.",
     spread: 'The shop and the cart each had pods on different nodes, so losing any one node leaves a pod of each.',
-    replaced: 'The loss of {{node}} left no {{app}} pod, but one was Ready again in time.',
+    replaced:
+      'The loss of {{node}} left no {{app}} pod, but another one was Ready in time. By default that takes over five minutes; a short tolerationSeconds makes it faster.',
     oneNode_one:
       'The only Ready {{app}} pod was on {{node}}. If that node had lost power instead, there would have been none left.',
     oneNode_other:
@@ -281,29 +297,51 @@ export const shops = {
     lostAll_other:
       'All {{count}} Ready {{app}} pods were on {{node}}, and every request needs one. Replicas help only on different nodes.',
     heldBack:
-      'The probe kept version 2 from becoming Ready. It got no requests, the rollout stopped, and version 1 kept serving.',
+      'The readiness probe kept version 2 from becoming Ready. It got no requests, the rollout stopped, and version 1 kept serving.',
     noRoom:
       "The quota was full, so the rollout couldn't start a pod of version 2. That would block a good release too, so it doesn't count. Leave room for one pod.",
     noRollout:
       "No pod of version 2 started, so it doesn't count. Check that the Deployment shop isn't paused, and that its new pods can be scheduled.",
     noProbe:
-      'Without a readiness probe, a pod is Ready as soon as it starts. The rollout went on, and the Service sent requests to version 2.',
+      'Without a readiness probe, a pod is Ready as soon as it starts. So version 2 counted as healthy, and the Service sent requests to it.',
     onlyLiveness:
-      'A liveness probe only restarts the broken version. Without a readiness probe, its pods were Ready as soon as they started, so the rollout went on.',
+      'A liveness probe only restarts the broken version. Without a readiness probe, its pods were Ready as soon as they started, and got the requests.',
     probePassed:
       'Version 2 passed the readiness probe, so it got requests. The probe must check the port that users need, 8080.',
     wasReady:
       'A pod of version 2 became Ready, so the Service could use it. It happened to get no requests in the last seconds.',
     oldPodsGone:
       "Version 2 never became Ready, but no Ready pod of version 1 was left either. Check the Deployment's strategy and maxUnavailable.",
-    enoughCpu: 'The shop pods had {{cpu}}m of CPU together, and the load needs {{needed}}m. The rest absorbs bursts.',
+    enoughCpu: 'The shop had {{cpu}}m of CPU in total, and the load uses {{needed}}m. The rest absorbs bursts.',
     scaledUp:
       'The autoscaler raised the shop from {{from}} to {{to}} pods. It acts only after it has measured the load, so requests can fail until then.',
     notScaled:
-      'Despite the autoscaler, the shop pods had only {{cpu}}m of CPU, and the load needs more than {{needed}}m. An autoscaler needs room in the quota for its pods.',
+      'Despite the autoscaler, the shop had only {{cpu}}m of CPU, and the load uses {{needed}}m. An autoscaler is limited by its maxReplicas, its target and the quota.',
     noHeadroom:
-      "The shop pods had exactly the {{needed}}m of CPU that the load needs. Requests don't spread evenly, and a pod that falls behind has no CPU to catch up.",
+      'The shop had exactly the {{needed}}m of CPU that the load uses. With none to spare, any burst at a pod leaves a queue, and a long queue loses requests.',
     tooLittleCpu:
-      "The shop pods had {{cpu}}m of CPU together, but the load needs more than {{needed}}m. The shop does the work, so more cart pods don't help.",
+      "The shop had {{cpu}}m of CPU in total, but the load uses {{needed}}m. It's the shop pods that need the CPU, with some to spare, and not the cart.",
+    notReplaced:
+      'The loss of {{node}} left no {{app}} pod. It was evicted early, but no replacement was Ready in time. A replacement needs quota, and a terminating pod still counts.',
+    powerBack: "The node was powered on again before the end, so this try doesn't count.",
+    neverReady:
+      'Version 2 never became Ready, so the rollout stopped and version 1 kept serving. Besides a readiness probe, a startup probe has that effect.',
+  },
+  pausedAt: 'Paused, {{seconds}} s left',
+  hadProblem: {
+    quota: 'The quota was already blocking a pod before the failure.',
+    otherPods: "Pods that aren't part of the shop used some of its quota.",
+    selector: "A Service's selector matched none of its pods.",
+    missing: 'A Deployment or Service was missing.',
+  },
+  recap: {
+    title: 'Recap',
+    try: 'Try {{attempt}}: {{up}} of {{shops}} up without luck',
+  },
+  briefing: {
+    title: 'What students see',
+    pods: 'The quota is {{pods}} pods.',
+    both: 'The quota is {{pods}} pods and {{cpu}}m of CPU.',
+    text: 'On their own devices, students use these controls or kubectl. Then they predict whether their shop will be up {{seconds}} seconds after the failure.',
   },
 };

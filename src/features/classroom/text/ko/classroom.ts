@@ -24,7 +24,7 @@ export const classroom: Translation<typeof english> = {
   },
   join: {
     title: '수업 참여',
-    text: '공유 클러스터에 내 네임스페이스가 생깁니다. 강사는 내 이름, 공유 클러스터에서 실행한 명령, 레슨 진도를 볼 수 있습니다.',
+    text: '내 이름을 딴 네임스페이스가 생기며, 이 페이지를 여는 누구나 볼 수 있습니다. 강사는 내 이름, 공유 클러스터에서 실행한 명령, 레슨 진도를 보고 화면에 띄울 수 있습니다.',
     removed: '더 이상 이 수업에 참여하고 있지 않습니다. 다시 참여하려면 강사에게 참여 코드를 문의하세요.',
     name: '이름',
     submit: '참여',
@@ -133,6 +133,7 @@ export const classroom: Translation<typeof english> = {
   details: {
     status: '상태',
     show: '스테이지에서 보기',
+    showNamed: '스테이지에서 보기(이름 공개됨)',
     showHint: '스테이지에 이 학생의 네임스페이스만 표시합니다. 네임스페이스 이름도 표시됩니다.',
     close: '세부 정보 닫기',
   },

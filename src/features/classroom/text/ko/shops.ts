@@ -31,16 +31,17 @@ export const shops: Translation<typeof english> = {
     play: '학생들과 시작',
   },
   join: {
-    title: '수업 참여',
     code: '참여 코드',
     show: 'QR 코드 보기',
+    hide: 'QR 코드 숨기기',
   },
   away: {
     loading: '쇼핑몰을 준비하고 있습니다.',
-    prepare: '라운드 {{round}}: 장애에 대비할 시간입니다.',
+    prepare: '라운드 {{round}} 준비 시간입니다.',
     failure: '라운드 {{round}}: 장애가 시작되었습니다.',
     result: '라운드 {{round}}: 결과가 나왔습니다.',
     interrupted: '활동이 중단되었습니다.',
+    private: '라운드 {{round}}: 수업으로 돌아가 대비하세요.',
   },
   interrupted: {
     title: '다른 클러스터가 쇼핑몰 클러스터를 대체했습니다.',
@@ -53,9 +54,8 @@ export const shops: Translation<typeof english> = {
       facts: '사용자는 shop에 접속하고, shop은 cart가 있어야 응답할 수 있습니다. 어느 노드를 끌지는 강사가 정합니다.',
       begins: '0초: 전원 꺼짐',
       takeaway:
-        '필요한 모든 구성 요소의 파드가 다른 노드에도 있어야 노드 장애를 견딥니다. 그래도 쿠버네티스가 알아차리기 전까지는 요청이 일부 실패할 수 있습니다.',
-      question:
-        '토론: 어느 노드가 꺼져도 버틸 쇼핑몰은 어디일까요? 쇼핑몰을 선택하면 결과의 이유가 나오고, 두 개를 선택해 비교할 수 있습니다.',
+        '앱의 모든 구성 요소는 다른 노드에도 파드가 있어야 하며, 없으면 파드가 교체될 때까지 중단됩니다. 있더라도 쿠버네티스가 알아차리기 전에는 요청이 일부 실패할 수 있습니다.',
+      question: '토론: 어느 노드가 꺼져도 버틸 쇼핑몰은 어디일까요? 쇼핑몰을 선택하면 결과의 이유가 나옵니다.',
     },
     release: {
       name: '잘못된 릴리스',
@@ -67,8 +67,7 @@ export const shops: Translation<typeof english> = {
       begins: '0초: 배포',
       takeaway:
         '롤링 업데이트는 Ready 상태를 믿고 진행합니다. 잘못된 버전을 막는 것은 readiness 프로브이며, 재시작이나 레플리카 추가로는 막지 못합니다.',
-      question:
-        '토론: 새 파드의 고장을 쿠버네티스가 어떻게 알 수 있을까요? 쇼핑몰을 선택하면 결과의 이유가 나오고, 두 개를 선택해 비교할 수 있습니다.',
+      question: '토론: 새 파드의 고장을 쿠버네티스가 어떻게 알 수 있을까요? 쇼핑몰을 선택하면 결과의 이유가 나옵니다.',
     },
     load: {
       name: '부하 세 배',
@@ -81,8 +80,7 @@ export const shops: Translation<typeof english> = {
       begins: '0초: 부하 증가',
       takeaway:
         '일을 하는 파드에 평균 부하보다 넉넉한 CPU를 주세요. 오토스케일러도 CPU를 늘려 주지만, 부하가 늘어난 뒤에야 동작합니다.',
-      question:
-        '토론: CPU는 어느 파드에 얼마나 필요할까요? 쇼핑몰을 선택하면 결과의 이유가 나오고, 두 개를 선택해 비교할 수 있습니다.',
+      question: '토론: CPU는 어느 파드에 얼마나 필요할까요? 쇼핑몰을 선택하면 결과의 이유가 나옵니다.',
     },
   },
   node: {
@@ -124,10 +122,11 @@ export const shops: Translation<typeof english> = {
     predicted_other: '{{count}}명이 정상을 예측했습니다.',
     untested_one: '그 밖의 {{count}}개는 판정할 수 없습니다.',
     untested_other: '그 밖의 {{count}}개는 판정할 수 없습니다.',
+    previous: '지난 시도에서는 {{shops}}개 중 {{up}}개가 운 없이도 버텼습니다.',
   },
   hint: {
     prepare:
-      '타일은 세 노드에 놓인 쇼핑몰의 파드를 보여 줍니다. 대비하고 예측할 시간을 2분쯤 준 뒤 위에서 장애를 일으키세요.',
+      '타일의 세 칸은 node-1, node-2, node-3에 놓인 그 쇼핑몰의 파드입니다. 대비하고 예측할 시간을 2분쯤 준 뒤 위에서 장애를 일으키세요.',
     failure: '타일의 숫자는 실패한 요청 수입니다. 모든 요청이 실패하면 중단으로 표시됩니다.',
   },
   tile: {
@@ -138,13 +137,18 @@ export const shops: Translation<typeof english> = {
     quota: '쿼터 초과',
     missing: '오브젝트 삭제됨',
     otherApp: '다른 이미지',
+    selector: '셀렉터 불일치',
+    otherPods: '쿼터 초과',
   },
   problems: {
     quota:
-      '디플로이먼트에 필요한 파드를 만들 쿼터가 없습니다. 롤링 업데이트에는 여분의 파드가 필요할 수 있습니다. 레플리카를 줄이세요.',
+      '디플로이먼트에 필요한 파드를 만들 쿼터가 없습니다. 롤링 업데이트에는 여분의 파드가 필요할 수 있습니다. 파드의 수나 크기를 줄이세요.',
     missing: 'shop 또는 cart 디플로이먼트나 서비스가 없습니다. 처음부터 다시를 누르면 다시 만들어집니다.',
     otherApp:
       '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다. 처음부터 다시를 누르면 복구됩니다.',
+    selector: '서비스의 셀렉터와 일치하는 파드가 없습니다. 셀렉터를 고치거나 처음부터 다시를 누르세요.',
+    otherPods:
+      '쇼핑몰과 무관한 파드가 필요한 쿼터를 차지하고 있습니다. 그 워크로드를 삭제하거나 처음부터 다시를 누르세요.',
   },
   legend: {
     shop: 'shop 파드',
@@ -183,11 +187,14 @@ export const shops: Translation<typeof english> = {
     more: '더 보기',
     stage: '클러스터와 터미널 보기',
     round: '라운드 {{round}} 시작: {{name}}',
-    roundText: '모두 새 쇼핑몰을 받습니다. 지금의 쇼핑몰과 결과는 삭제됩니다.',
+    roundText: '모두 새 쇼핑몰을 받습니다. 지금의 쇼핑몰은 더 이상 비교하거나 되감을 수 없습니다.',
     confirmRound: '시작',
     end: '활동 끝내기',
     endText: '쇼핑몰과 결과가 삭제되고, 모두 활동 전의 클러스터로 돌아갑니다.',
     confirmEnd: '끝내기',
+    stageText: '네임스페이스에 학생 이름이 드러납니다.',
+    againText:
+      '모든 쇼핑몰이 장애 직전으로 돌아가고 학생들이 다시 예측합니다. 이번 시도는 더 이상 비교하거나 되감을 수 없습니다.',
   },
   own: {
     up: '내 쇼핑몰은 정상입니다.',
@@ -218,10 +225,11 @@ export const shops: Translation<typeof english> = {
     },
     less: '{{label}} 줄이기',
     more: '{{label}} 늘리기',
+    automatic: '오토스케일러가 조절합니다',
   },
   quota: {
-    pods: '쿼터: 파드 {{pods}}/{{maxPods}}개',
-    both: '쿼터: 파드 {{pods}}/{{maxPods}}개, CPU {{cpu}}m/{{maxCpu}}m',
+    pods: '현재 쿼터 사용량: 파드 {{pods}}/{{maxPods}}개',
+    both: '현재 쿼터 사용량: 파드 {{pods}}/{{maxPods}}개, CPU {{cpu}}m/{{maxCpu}}m',
     over: {
       pods: '쿼터는 파드 {{pods}}개입니다. 먼저 하나를 줄이세요.',
       cpu: 'CPU 쿼터는 {{cpu}}m입니다. 먼저 다른 값을 줄이세요.',
@@ -240,7 +248,7 @@ export const shops: Translation<typeof english> = {
     ran: '방금 실행한 명령:',
     terminal: 'kubectl 사용',
     startOver: '처음부터 다시',
-    startOverText: '지금의 쇼핑몰을 삭제하고 라운드를 시작할 때의 쇼핑몰을 다시 만듭니다.',
+    startOverText: '내 네임스페이스의 워크로드와 서비스를 삭제하고, 라운드를 시작할 때의 쇼핑몰을 다시 만듭니다.',
   },
   brief: {
     late: '늦게 시작',
@@ -248,7 +256,7 @@ export const shops: Translation<typeof english> = {
     brokenBefore: '이미 중단됨',
     unexplained: '원인 불명',
     spread: '둘 다 분산됨',
-    replaced: '복구됨',
+    replaced: '일찍 교체됨',
     oneNode: '{{app}} 분산 안 됨',
     lostAll: '남은 {{app}} 없음',
     heldBack: '롤아웃 멈춤',
@@ -264,14 +272,19 @@ export const shops: Translation<typeof english> = {
     notScaled: 'HPA 확장 부족',
     noHeadroom: 'CPU 여유 없음',
     tooLittleCpu: 'CPU 부족',
+    notReplaced: '교체 안 됨',
+    powerBack: '노드 복구됨',
+    neverReady: 'v2 Ready 안 됨',
   },
   reasons: {
     late: '장애가 시작될 때 아직 쇼핑몰이 열리지 않았습니다. 다음 시도부터 참여합니다.',
     otherApp: '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다.',
-    brokenBefore: '장애 전부터 중단된 상태였습니다. Ready인 shop 파드와 cart 파드, 그리고 각각의 서비스가 필요합니다.',
+    brokenBefore:
+      '장애 전부터 중단된 상태였습니다. shop과 cart에는 각각 Ready인 파드와, 셀렉터와 포트가 맞는 서비스가 필요합니다.',
     unexplained: '요청이 실패했지만 이 라운드의 일반적인 원인은 아닙니다. kubectl로 파드, 이벤트, 로그를 살펴보세요.',
     spread: 'shop과 cart 모두 파드가 서로 다른 노드에 있어, 어느 노드가 꺼져도 하나씩은 남습니다.',
-    replaced: '{{node}} 노드가 꺼져 {{app}} 파드가 하나도 남지 않았지만, 제때 다시 Ready인 파드가 생겼습니다.',
+    replaced:
+      '{{node}} 노드가 꺼져 {{app}} 파드가 남지 않았지만 다른 파드가 제때 Ready가 되었습니다. 기본값으로는 5분 넘게 걸리며, tolerationSeconds가 짧으면 빨라집니다.',
     oneNode_one:
       'Ready인 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 그 노드가 꺼졌다면 하나도 남지 않았을 것입니다.',
     oneNode_other:
@@ -281,15 +294,15 @@ export const shops: Translation<typeof english> = {
     lostAll_other:
       '모든 요청에 필요한 {{app}} 파드({{count}}개)가 {{node}}에만 있었습니다. 기본 설정에서는 5분 넘게 지나야 파드가 교체됩니다.',
     heldBack:
-      '프로브 때문에 버전 2가 Ready가 되지 못했습니다. 버전 2에는 요청이 가지 않았고, 롤아웃이 멈춰 버전 1이 계속 응답했습니다.',
+      'readiness 프로브 때문에 버전 2가 Ready가 되지 못했습니다. 버전 2에는 요청이 가지 않았고, 롤아웃이 멈춰 버전 1이 계속 응답했습니다.',
     noRoom:
       '쿼터가 가득 차 버전 2 파드를 시작하지 못했습니다. 정상 릴리스도 막히므로 성공으로 치지 않습니다. 파드 한 개의 여유를 남기세요.',
     noRollout:
       '버전 2 파드가 시작되지 않아 성공으로 치지 않습니다. shop 디플로이먼트가 일시 정지 상태는 아닌지, 새 파드를 스케줄할 수 있는지 확인하세요.',
     noProbe:
-      'readiness 프로브가 없으면 파드는 시작하자마자 Ready가 됩니다. 롤아웃이 계속되었고 서비스는 버전 2로 요청을 보냈습니다.',
+      'readiness 프로브가 없으면 파드는 시작하자마자 Ready가 됩니다. 그래서 버전 2가 정상으로 취급되어 서비스가 요청을 보냈습니다.',
     onlyLiveness:
-      'liveness 프로브는 고장 난 버전을 재시작할 뿐입니다. readiness 프로브가 없어 파드가 시작하자마자 Ready가 되었고 롤아웃이 계속되었습니다.',
+      'liveness 프로브는 고장 난 버전을 재시작할 뿐입니다. readiness 프로브가 없어 파드가 시작하자마자 Ready가 되어 요청을 받았습니다.',
     probePassed:
       '버전 2가 readiness 프로브를 통과해 요청을 받았습니다. 프로브는 사용자가 쓰는 8080 포트를 검사해야 합니다.',
     wasReady:
@@ -297,14 +310,36 @@ export const shops: Translation<typeof english> = {
     oldPodsGone:
       '버전 2는 Ready가 되지 못했고 Ready인 버전 1 파드도 남지 않았습니다. 디플로이먼트의 strategy와 maxUnavailable을 확인하세요.',
     enoughCpu:
-      'shop 파드의 CPU는 합계 {{cpu}}m이고 부하에는 {{needed}}m가 필요합니다. 남는 CPU가 순간적으로 몰리는 요청을 처리합니다.',
+      'shop의 CPU는 합계 {{cpu}}m였고 부하는 {{needed}}m를 씁니다. 남는 CPU가 순간적으로 몰리는 요청을 처리합니다.',
     scaledUp:
       '오토스케일러가 shop 파드를 {{from}}개에서 {{to}}개로 늘렸습니다. 부하를 측정한 뒤에야 동작하므로 그 전에는 요청이 실패할 수 있습니다.',
     notScaled:
-      '오토스케일러가 있는데도 shop 파드의 CPU가 {{cpu}}m뿐이고, 부하에는 {{needed}}m보다 많이 필요합니다. 파드를 늘리려면 쿼터에 여유가 있어야 합니다.',
+      '오토스케일러가 있는데도 shop의 CPU는 {{cpu}}m뿐이었고 부하는 {{needed}}m를 씁니다. 오토스케일러는 maxReplicas, 목표값, 쿼터의 제한을 받습니다.',
     noHeadroom:
-      'shop 파드의 CPU가 부하에 필요한 {{needed}}m와 똑같습니다. 요청은 고르게 나뉘지 않으며, 한번 밀린 파드는 따라잡을 CPU가 없습니다.',
+      'shop의 CPU가 부하가 쓰는 {{needed}}m와 똑같았습니다. 여유가 없으면 요청이 조금만 몰려도 대기열이 쌓이고, 대기열이 길어지면 요청이 실패합니다.',
     tooLittleCpu:
-      'shop 파드의 CPU는 합계 {{cpu}}m인데 부하에는 {{needed}}m보다 많이 필요합니다. 일은 shop이 하므로 cart 파드는 늘려도 소용이 없습니다.',
+      'shop의 CPU는 합계 {{cpu}}m였는데 부하는 {{needed}}m를 씁니다. CPU가 넉넉히 필요한 쪽은 cart가 아니라 shop 파드입니다.',
+    notReplaced:
+      '{{node}} 노드가 꺼져 {{app}} 파드가 남지 않았습니다. 파드는 일찍 축출되었지만 새 파드가 제때 Ready가 되지 못했습니다. 새 파드에도 쿼터가 필요하며, 종료 중인 파드도 쿼터를 차지합니다.',
+    powerBack: '끝나기 전에 노드가 다시 켜져 이번 시도는 판정하지 않습니다.',
+    neverReady:
+      '버전 2가 Ready가 되지 못해 롤아웃이 멈추고 버전 1이 계속 응답했습니다. readiness 프로브 외에 startup 프로브도 같은 효과를 냅니다.',
+  },
+  pausedAt: '일시 정지, {{seconds}}초 남음',
+  hadProblem: {
+    quota: '장애 전부터 쿼터 때문에 만들지 못한 파드가 있었습니다.',
+    otherPods: '쇼핑몰과 무관한 파드가 쿼터를 차지하고 있었습니다.',
+    selector: '서비스의 셀렉터와 일치하는 파드가 없었습니다.',
+    missing: '디플로이먼트나 서비스가 없었습니다.',
+  },
+  recap: {
+    title: '정리',
+    try: '{{attempt}}번째 시도: {{shops}}개 중 {{up}}개 정상(운 제외)',
+  },
+  briefing: {
+    title: '학생 화면 보기',
+    pods: '쿼터는 파드 {{pods}}개입니다.',
+    both: '쿼터는 파드 {{pods}}개와 CPU {{cpu}}m입니다.',
+    text: '학생은 각자의 기기에서 이 설정이나 kubectl을 사용합니다. 그런 다음 장애 {{seconds}}초 뒤에 쇼핑몰이 정상일지 예측합니다.',
   },
 };

@@ -13,7 +13,7 @@ const SETTLE_MS = 1_500;
 export type Changes = ReturnType<typeof useChanges>;
 
 /** Runs a student's taps as their own kubectl commands, in order, and shows each new value at once. */
-export function useChanges({ round, phase, isPaused }: ShopsView, { setup }: ShopEntry) {
+export function useChanges({ round, phase, isPaused, moment }: ShopsView, { id, setup }: ShopEntry) {
   const { t } = useTexts('shops');
   const [tapped, setTapped] = useState<Partial<ShopSettings>>({});
   const [running, setRunning] = useState(0);
@@ -43,7 +43,7 @@ export function useChanges({ round, phase, isPaused }: ShopsView, { setup }: Sho
     error,
     isLocked: phase !== 'prepare' || isPaused,
     change(change: Partial<ShopSettings>): void {
-      const exceeded = exceededBy(round, settings!, change);
+      const exceeded = exceededBy(round, settings!, change, moment.shops[id]?.pods ?? []);
       if (exceeded) return setError(t(`quota.over.${exceeded}`, ROUNDS[round].quota));
       const lines = linesFor(change);
       setTapped({ ...tapped, ...change });
@@ -53,7 +53,10 @@ export function useChanges({ round, phase, isPaused }: ShopsView, { setup }: Sho
     startOver(): void {
       setTapped({});
       setLine('');
-      run({ type: 'kubectl', line: 'kubectl delete hpa,deployments,pods,services,networkpolicies --all --now' });
+      run({
+        type: 'kubectl',
+        line: 'kubectl delete hpa,cronjobs,jobs,daemonsets,statefulsets,deployments,replicasets,pods,services,networkpolicies --all --now',
+      });
       run({ type: 'apply', manifest: shopManifest(round) });
     },
   };

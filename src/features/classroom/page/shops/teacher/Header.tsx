@@ -1,9 +1,6 @@
-import { useState } from 'react';
 import type { ShopsView } from '../../../../../protocol/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
-import { Dialog } from '../../../../../app/ui/Dialog.tsx';
 import { ROUNDS } from '../../../logic/shops/rounds.ts';
-import { JoinCode } from '../../JoinCode.tsx';
 import { RoundLabel } from '../parts.tsx';
 import { elapsedSeconds, type ShopStatus, statusOf } from '../status.ts';
 
@@ -18,7 +15,7 @@ function useSummary(shops: ShopsView, isPast: boolean): readonly (string | false
     return [
       t(`rounds.${round}.task`),
       t('summary.votes', { count: votes, all: entries.length }),
-      t('summary.quota', ROUNDS[round].quota),
+      shops.attempt > 1 ? t('summary.previous', { ...shops.tries.at(-1) }) : t('summary.quota', ROUNDS[round].quota),
     ];
   const countOf = (status: ShopStatus): number => entries.filter((entry) => statusOf(entry, shops) === status).length;
   const [lucky, untested] = [countOf('lucky'), countOf('untested')];
@@ -27,8 +24,8 @@ function useSummary(shops: ShopsView, isPast: boolean): readonly (string | false
   return [
     up.all === 0 ? t('summary.none') : t(isPast ? 'summary.wereUp' : 'summary.up', up),
     lucky > 0 && t('summary.lucky', { count: lucky }),
-    votes > 0 && up.all > 0 && t('summary.predicted', { count: hopeful }),
     untested > 0 && up.all > 0 && t('summary.untested', { count: untested }),
+    votes > 0 && up.all > 0 && t('summary.predicted', { count: hopeful }),
   ];
 }
 
@@ -36,12 +33,13 @@ interface HeaderProps {
   readonly shops: ShopsView;
   readonly code: string;
   readonly isPast: boolean;
+  readonly showsCode: boolean;
+  readonly onToggleCode: () => void;
 }
 
-export function Header({ shops, code, isPast }: HeaderProps) {
+export function Header({ shops, code, isPast, showsCode, onToggleCode }: HeaderProps) {
   const { t } = useTexts('shops');
   const [headline, ...sentences] = useSummary(shops, isPast);
-  const [showsCode, setShowsCode] = useState(false);
   return (
     <header className="shops-teacher__header">
       <div>
@@ -52,18 +50,9 @@ export function Header({ shops, code, isPast }: HeaderProps) {
         <h1>{headline}</h1>
         <p role="status">{sentences.filter(Boolean).join(' ')}</p>
       </div>
-      <button type="button" onClick={() => setShowsCode(true)}>
-        {t('join.code')} <b>{code}</b> <u>{t('join.show')}</u>
+      <button type="button" onClick={onToggleCode}>
+        {t('join.code')} <b>{code}</b> <u>{t(showsCode ? 'join.hide' : 'join.show')}</u>
       </button>
-      <Dialog
-        open={showsCode}
-        onClose={() => setShowsCode(false)}
-        title={t('join.title')}
-        closeLabel={t('close')}
-        className="shops-join"
-      >
-        <JoinCode code={code} />
-      </Dialog>
     </header>
   );
 }

@@ -8,6 +8,8 @@ import { askServer } from '../../server-request.ts';
 import { Confirmation } from '../Confirmation.tsx';
 import { showShops } from '../show.ts';
 import type { Send } from '../steps.ts';
+import { Briefing } from './Briefing.tsx';
+import { Recap } from './Recap.tsx';
 
 interface StepsProps {
   readonly shops: ShopsView;
@@ -17,37 +19,40 @@ interface StepsProps {
   readonly children: ReactNode;
 }
 
-/** The buttons that move the whole class on. Leaving a round discards its shops, so that needs a confirmation. */
+/** A step that discards shops or results, and so needs a confirmation. */
+type Move = RoundId | 'again' | 'end';
+
+const isRound = (move: Move): move is RoundId => move !== 'again' && move !== 'end';
+
+/** The buttons that move the whole class on. */
 export function Steps({ shops, send, isSending, children }: StepsProps) {
   const { t } = useTexts('shops');
   const { phase, round } = shops;
-  const [leavingFor, setLeavingFor] = useState<RoundId | 'end'>();
+  const [move, setMove] = useState<Move>();
+  const [dialog, setDialog] = useState<'briefing' | 'recap'>();
   const next = ROUND_IDS[ROUND_IDS.indexOf(round) + 1];
-  const titleOf = (id: RoundId): string =>
-    t('steps.round', { round: ROUND_IDS.indexOf(id) + 1, name: t(`rounds.${id}.name`) });
+  const titleOf = (id: Move): string =>
+    isRound(id)
+      ? t('steps.round', { round: ROUND_IDS.indexOf(id) + 1, name: t(`rounds.${id}.name`) })
+      : t(`steps.${id}`);
+  const button = (id: Move, look: 'plain' | 'primary', label = titleOf(id)) => (
+    <Button look={look} onClick={() => setMove(id)}>
+      {label}
+    </Button>
+  );
   const items: MenuItem[] = [
-    { id: 'stage', label: t('steps.stage'), onSelect: () => showShops(false) },
+    { id: 'stage', label: t('steps.stage'), description: t('steps.stageText'), onSelect: () => showShops(false) },
     { kind: 'separator', id: 'rounds' },
-    ...ROUND_IDS.map((id) => ({ id, label: titleOf(id), onSelect: () => setLeavingFor(id) })),
-    { id: 'end', label: t('steps.end'), danger: true, onSelect: () => setLeavingFor('end') },
+    ...[...ROUND_IDS, 'end' as const].map((id) => ({ id, label: titleOf(id), onSelect: () => setMove(id) })),
   ];
-  const stay = (): void => setLeavingFor(undefined);
   return (
     <footer className="shops-teacher__steps">
-      {phase === 'result' && (
-        <Button look="primary" disabled={isSending} onClick={() => send('again')}>
-          {t('steps.again')}
-        </Button>
-      )}
-      {phase === 'result' && (
-        <Button onClick={() => setLeavingFor(next ?? 'end')}>{t(next ? 'steps.next' : 'steps.end')}</Button>
-      )}
-      {phase === 'interrupted' && (
-        <Button look="primary" onClick={() => setLeavingFor(round)}>
-          {titleOf(round)}
-        </Button>
-      )}
-      {phase === 'interrupted' && <Button onClick={() => setLeavingFor('end')}>{t('steps.end')}</Button>}
+      {phase === 'prepare' && <Button onClick={() => setDialog('briefing')}>{t('briefing.title')}</Button>}
+      {phase === 'result' && button('again', 'primary')}
+      {phase === 'result' && (next ? button(next, 'plain', t('steps.next')) : button('end', 'plain'))}
+      {phase === 'result' && <Button onClick={() => setDialog('recap')}>{t('recap.title')}</Button>}
+      {phase === 'interrupted' && button(round, 'primary')}
+      {phase === 'interrupted' && button('end', 'plain')}
       <span />
       <ClockButtons shops={shops} send={send} isSending={isSending} />
       {children}
@@ -55,22 +60,15 @@ export function Steps({ shops, send, isSending, children }: StepsProps) {
         <Button>{t('steps.more')}</Button>
       </Menu>
       <LanguageButton />
-      {leavingFor === 'end' && (
+      {dialog === 'briefing' && <Briefing shops={shops} onClose={() => setDialog(undefined)} />}
+      {dialog === 'recap' && <Recap shops={shops} onClose={() => setDialog(undefined)} />}
+      {move && (
         <Confirmation
-          title={t('steps.end')}
-          text={t('steps.endText')}
-          action={t('steps.confirmEnd')}
-          onConfirm={() => send('end')}
-          onClose={stay}
-        />
-      )}
-      {leavingFor && leavingFor !== 'end' && (
-        <Confirmation
-          title={titleOf(leavingFor)}
-          text={t('steps.roundText')}
-          action={t('steps.confirmRound')}
-          onConfirm={() => send('start', { round: leavingFor })}
-          onClose={stay}
+          title={titleOf(move)}
+          text={t(`steps.${isRound(move) ? 'round' : move}Text`)}
+          action={t(move === 'end' ? 'steps.confirmEnd' : 'steps.confirmRound')}
+          onConfirm={() => (isRound(move) ? send('start', { round: move }) : send(move))}
+          onClose={() => setMove(undefined)}
         />
       )}
     </footer>

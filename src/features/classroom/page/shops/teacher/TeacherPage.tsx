@@ -25,6 +25,8 @@ export function TeacherPage({ shops: live, code }: { readonly shops: ShopsView; 
   const [pastIndex, setPastIndex] = useState<number>();
   const [selected, setSelected] = useState<readonly string[]>([]);
   const [pair, setPair] = useState<readonly string[]>();
+  // It stays when the first student has joined, because the others are still scanning it.
+  const [showsCode, setShowsCode] = useState(live.entries.length === 0);
   const past = pastIndex === undefined ? undefined : history[pastIndex];
   const shops = past ? rewound(live, past) : live;
   const { phase, entries } = live;
@@ -34,13 +36,21 @@ export function TeacherPage({ shops: live, code }: { readonly shops: ShopsView; 
   if (phase === 'loading') return <Loading />;
   return (
     <main className="shops-teacher">
-      <Header shops={shops} code={code} isPast={past !== undefined} />
+      <Header
+        shops={shops}
+        code={code}
+        isPast={past !== undefined}
+        showsCode={showsCode}
+        onToggleCode={() => setShowsCode(!showsCode)}
+      />
       {hasShops && !pair && <Cause shops={shops} onFail={(node) => send('fail', { node })} />}
-      {hasShops && !pair && <ShopWall shops={shops} selected={selected} onSelect={toggle} />}
+      <div className="shops-teacher__body">
+        {hasShops && !pair && <ShopWall shops={shops} selected={selected} onSelect={toggle} />}
+        {hasShops && pair && <Comparison shops={shops} history={history} pair={pair} onChange={setPair} />}
+        {showsCode && <JoinCode code={code} />}
+      </div>
       {hasShops && !pair && <Selection shops={shops} id={selected.at(-1)} />}
-      {hasShops && pair && <Comparison shops={shops} history={history} pair={pair} onChange={setPair} />}
       {pair && phase === 'result' && <b className="shops-teacher__selection">{t(`rounds.${live.round}.takeaway`)}</b>}
-      {!hasShops && <div className="shops-teacher__join">{phase !== 'interrupted' && <JoinCode code={code} />}</div>}
       {hasShops && (
         <div className="shops-teacher__row">
           <PodLegend shops={shops} />
