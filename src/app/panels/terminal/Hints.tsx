@@ -73,15 +73,19 @@ export function Welcome() {
   const { t } = useTexts('terminal');
   const bare = useBareStep();
   if (!useSuggests() || bare) return null;
+  // The example would use up the quota of a shop in the class activity.
+  const hasShop = store().isInClass && 'shops' in store().options.feed!.getState().class!;
   return (
     <div className="terminal__hint terminal__hint--welcome">
       <span>{t('welcome')}</span>
       <div className="terminal__tries">
-        {tries.map(([key, line]) => (
-          <Button key={key} title={t(key)} onClick={() => store().offerLine(line, true)}>
-            <code>{line}</code>
-          </Button>
-        ))}
+        {tries
+          .filter(([key]) => !hasShop || key !== 'tryApply')
+          .map(([key, line]) => (
+            <Button key={key} title={t(key)} onClick={() => store().offerLine(line, true)}>
+              <code>{line}</code>
+            </Button>
+          ))}
       </div>
     </div>
   );
