@@ -57,11 +57,14 @@ export type ShopReason =
   | 'late'
   | 'otherApp'
   | 'brokenBefore'
+  | 'noPod'
+  | 'wrongProbe'
   | 'unexplained'
   | 'spread'
   | 'replaced'
   | 'notReplaced'
   | 'powerBack'
+  | 'missed'
   | 'oneNode'
   | 'lostAll'
   | 'heldBack'
@@ -75,6 +78,7 @@ export type ShopReason =
   | 'oldPodsGone'
   | 'enoughCpu'
   | 'scaledUp'
+  | 'noRoomToScale'
   | 'notScaled'
   | 'noHeadroom'
   | 'tooLittleCpu';
@@ -90,11 +94,13 @@ export interface ShopResult {
 /** How a shop is set up. From the failure on, this is how it was when the failure began. */
 export interface ShopSetup {
   readonly settings: ShopSettings;
+  /** How many seconds each app's pods stay on an unreachable node, where the student has set that. */
+  readonly tolerations?: Readonly<Record<ShopApp, number | undefined>>;
   /**
    * `otherApp` means that a Service selects pods with the wrong image, and `selector` that it selects none of its pods.
-   * `otherPods` is a full quota in which something besides the shop has pods.
+   * `otherPods` is a full quota in which something besides the shop has pods. A `probe` checks the wrong port.
    */
-  readonly problem?: 'missing' | 'otherApp' | 'selector' | 'quota' | 'otherPods' | undefined;
+  readonly problem?: 'missing' | 'otherApp' | 'selector' | 'probe' | 'quota' | 'otherPods' | undefined;
 }
 
 export interface ShopEntry {
@@ -110,7 +116,7 @@ export interface ShopEntry {
   readonly previous?: ShopResult | undefined;
 }
 
-/** How many of a finished try's shops were up without luck. */
+/** How many of a finished try's tested shops were up without luck. */
 export interface ShopsTry {
   readonly round: RoundId;
   readonly shops: number;

@@ -115,6 +115,7 @@ export type StandInCommand = Taken<typeof standIn>;
 
 const behavior = z.object({
   type: z.literal('behavior'),
+  isSetup,
   behaviors,
   /** Removes the behaviors with the same `image` and `workload`. */
   off: z.optional(z.boolean()),
@@ -148,6 +149,7 @@ const visible = [
   /** A kubectl command line, without or with the leading `kubectl`. */
   z.object({
     type: z.literal('kubectl'),
+    isSetup,
     copiedFrom,
     as,
     line: text(100_000),

@@ -6,9 +6,9 @@ const KEPT = 50_000;
 export const MAX_BOOKMARKS = 1_000;
 const NONE: readonly MarkRecord[] = Object.freeze([]);
 
-/** The traffic that an import starts is part of that import. */
+/** The traffic that an import starts is part of that import, and a class's set-up is nobody's act. */
 const isAct = ({ kind, params }: MarkRecord): boolean =>
-  (kind === 'command' && !params['withImport']) || kind === 'fault';
+  (kind === 'command' && !params['withImport'] && !params['byServer']) || kind === 'fault';
 
 const READ_ONLY =
   /^(k|kubectl) ((-n|--namespace|--context)[ =]\S+ |-A )*(get|describe|logs|top|events|explain|version|api-resources|auth (can-i|whoami)|rollout (status|history))\b|^(cat|ls|clear|Enter)\b[^>]*$/;

@@ -11,8 +11,10 @@ function isForViewer({ kind, subjects, params, steps }: ActionRecord, own: strin
 }
 
 /** The facts without what other students did, or the names that they chose. A class's status may be on a projector. */
-export function forClass(facts: StatusFacts, own: string): StatusFacts {
-  const { news, wait, actions } = facts;
+export function forClass(facts: StatusFacts, own: string, isFiltered: boolean): StatusFacts {
+  const { news, wait } = facts;
+  // A fault's steps count everyone's pods, which a student who sees only their own would take for theirs.
+  const actions = facts.actions.filter(({ steps }) => !isFiltered || !isOthers(JSON.stringify(steps), own));
   return {
     ...facts,
     student: own.startsWith('student-') ? own : undefined,

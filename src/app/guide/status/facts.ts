@@ -156,7 +156,9 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     ...retryFacts(store, actions, nowUs),
     wait: isPast(state) ? undefined : waitOf(store, outage, actions, silentNodes),
   };
-  return store.isInClass ? forClass(facts, currentNamespace()) : facts;
+  return store.isInClass
+    ? forClass(facts, currentNamespace(), store.world.filter.namespace === currentNamespace())
+    : facts;
 }
 
 /** Whether it's the demo shop, and every command that the user has given so far is known to have changed nothing. */

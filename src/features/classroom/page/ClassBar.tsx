@@ -23,6 +23,7 @@ export function ClassBar({ view }: { readonly view: ClassView }) {
         <p>
           <b>{t('bar.code', { code: view.code })}</b>
           <span>{t('connected', { count: view.students.filter(({ connected }) => connected).length })}</span>
+          {view.shops && <ShopsStatus shops={view.shops} />}
         </p>
       )}
       {!isPrivate && <ShopsButton view={view} />}

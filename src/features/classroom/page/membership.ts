@@ -11,9 +11,10 @@ const RECONNECT_MS = 2_000;
 /** Turns the teacher's controls off for everyone else. The server enforces the same limits. */
 export function applyRole({ session, playback, notices }: Store, feed: ServerFeed): void {
   const apply = (): void => {
-    const role = feed.getState().class?.role;
-    if (role === undefined) return;
-    session.isStudent = role !== 'teacher';
+    const view = feed.getState().class;
+    if (!view) return;
+    // During the activity, an undo, a fault or a change of load would decide a student's result.
+    session.isStudent = view.role !== 'teacher' || (!!view.shops && view.shops.phase !== 'interrupted');
     playback.setState({ isLocked: session.isStudent && session.isServed });
     // The class bar tells a guest how to join.
     const { notices: shown, dismiss } = notices.getState();

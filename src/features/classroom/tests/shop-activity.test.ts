@@ -50,6 +50,15 @@ describe('Keep your shop alive', { timeout: 60_000 }, () => {
     expect(actions).not.toMatch(/resourcequotas|rolebindings|networkpolicies/);
   });
 
+  it('reads a toleration and a probe of the wrong port from the Deployment', async () => {
+    const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 }];
+    const containers = [{ name: 'shop', readinessProbe: { httpGet: { port: 80 } } }];
+    await ben.type(
+      `kubectl patch deploy shop -p '${JSON.stringify({ spec: { template: { spec: { tolerations, containers } } } })}'`,
+    );
+    expect((await shopsOf(ben)).entries[0]!.setup).toMatchObject({ problem: 'probe', tolerations: { shop: 5 } });
+  });
+
   it('keeps the predictions when a failure is undone', async () => {
     const vote = async (choice: number) =>
       ana.request('PUT', `polls/${(await shopsOf(ana)).poll}/answers/me`, { choice });
@@ -75,7 +84,7 @@ describe('Keep your shop alive', { timeout: 60_000 }, () => {
     const late = await served.join('Late');
     expect((await shopsOf(late)).entries[0]!.result).toEqual({ outcome: 'untested', reason: 'late' });
     await ana.type('echo two >> notes.txt');
-    expect((await step(teacher, 'again')).tries).toEqual([{ round: 'power', shops: 2, up: 1 }]);
+    expect((await step(teacher, 'again')).tries).toEqual([{ round: 'power', shops: 1, up: 1 }]);
     await eventually(async () => expect((await shopsOf(late)).moment.shops['student-late']!.health).toBe('up'));
     expect((await shopsOf(late)).moment.shops['student-late']!.failed).toBe(0);
   });

@@ -47,7 +47,9 @@ export function perform(
     // This throws before the mark is recorded, so a refused command leaves no mark.
     const act = planOf(cluster, command, onResult);
     const kind = command.type === 'fault' ? 'fault' : 'command';
-    const params = command.type === 'traffic' && command.withImport ? { withImport: true } : undefined;
+    const withImport = command.type === 'traffic' && command.withImport;
+    const params: Record<string, boolean> | undefined =
+      'isSetup' in command ? { isSetup: true, byServer: true } : withImport ? { withImport } : undefined;
     engine.span = engine.trace.mark(
       0,
       kind,

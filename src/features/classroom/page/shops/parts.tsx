@@ -59,7 +59,7 @@ export function Reason({ entry: { result, id, setup }, shops }: ViewProps & { re
   const { t } = useTexts('shops');
   if (!result) return null;
   const failed = shops.moment.shops[id]?.failed ?? 0;
-  const problem = result.outcome !== 'up' && result.reason !== 'late' && setup?.problem;
+  const problem = result.outcome !== 'up' && !['late', 'wrongProbe'].includes(result.reason) && setup?.problem;
   const hadGap = ['spread', 'oneNode'].includes(result.reason) && failed > 0;
   return [
     t(`reasons.${result.reason}`, { count: 1, ...result.facts }),

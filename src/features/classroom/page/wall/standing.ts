@@ -19,7 +19,7 @@ export interface Work {
 }
 
 /** The work by namespace, or why the page doesn't know it. */
-export type ClassWork = ReadonlyMap<string, Work> | 'private' | 'past' | 'large' | 'loading' | 'failed';
+export type ClassWork = ReadonlyMap<string, Work> | 'private' | 'shops' | 'past' | 'large' | 'loading' | 'failed';
 
 export const STATES = ['fine', 'waiting', 'stuck', 'idle'] as const;
 

@@ -5,6 +5,7 @@ import { useLanguage } from '../../../../app/i18n/index.ts';
 import { isPast, type PlaybackState, store } from '../../../../app/state/index.ts';
 import { useThrottled } from '../../../../app/ui/index.ts';
 import { lazyModule } from '../../../../app/ui/lazy.tsx';
+import { classroomState } from '../state.ts';
 import { usePrivate } from '../use-server.ts';
 import type { ClassWork } from './standing.ts';
 
@@ -24,6 +25,7 @@ function obstacleOf(state: PlaybackState) {
 export function useClassWork(): ClassWork {
   const language = useLanguage();
   const isPrivate = usePrivate();
+  const hasShops = useStore(classroomState, (state) => state.hasShops);
   const obstacle = useStore(store().playback, obstacleOf);
   const moment = useThrottled(store().playback, momentOf, REFRESH_MS);
   const [code, setCode] = useState(workCode.current());
@@ -32,6 +34,8 @@ export function useClassWork(): ClassWork {
   return useMemo(() => {
     void moment;
     if (isPrivate) return 'private';
+    // A shop can be down while all its pods are Ready.
+    if (hasShops) return 'shops';
     return obstacle ?? code?.readWork(store(), language) ?? (hasFailed ? 'failed' : 'loading');
-  }, [moment, isPrivate, obstacle, code, hasFailed, language]);
+  }, [moment, isPrivate, hasShops, obstacle, code, hasFailed, language]);
 }

@@ -228,7 +228,7 @@ export class ShopActivity {
     const waiting = COMPUTER_PLAYERS.filter(({ id }) => this.polls.choiceOf(poll, voterOf(id)) === undefined);
     for (const player of waiting.slice(0, COMPUTER_MOVES_AT_ONCE)) {
       const { change, predictsUp } = computerMove(round, attempt, COMPUTER_PLAYERS.indexOf(player));
-      for (const line of linesFor(change)) void this.host.execute({ type: 'kubectl', line: `${line} -n ${player.id}` });
+      for (const line of linesFor(change)) void this.host.execute({ type: 'kubectl', line: `${line} -n ${player.id}`, isSetup: true });
       this.polls.answer(poll, voterOf(player.id), predictsUp ? 0 : 1, player.id);
     }
   }

@@ -25,7 +25,7 @@ const behaviors = [
 /** A round's cluster, without any shops. */
 export function roundSession(seed: string): SessionFile {
   const session = freshSession(seed, { ...emptyCluster, name: 'Keep your shop alive', nodes });
-  return { ...session, commands: [{ atUs: 0, command: { type: 'behavior', behaviors } }] };
+  return { ...session, commands: [{ atUs: 0, command: { type: 'behavior', behaviors, isSetup: true } }] };
 }
 
 export function createQuota(round: RoundId, namespace: string): ApplyCommand {

@@ -1,5 +1,5 @@
 import type { RequestCounts, ShopHealth, ShopsMoment } from '../../../../protocol/class-shops.ts';
-import { SECOND_US } from '../../logic/shops/rounds.ts';
+import { APPS, SECOND_US } from '../../logic/shops/rounds.ts';
 import type { ShopReader } from './read-shops.ts';
 import type { RoundRecord } from './record.ts';
 
@@ -30,7 +30,7 @@ export class ShopMonitor {
   /** Whether a shop's pods were Ready long enough ago for every node to route to them. */
   canServe(id: string): boolean {
     const pods = this.recent.findLast(({ atUs }) => atUs <= this.latest!.atUs - ROUTING_US)?.shops[id]?.pods ?? [];
-    return ['shop', 'cart'].every((app) => pods.some((pod) => pod.app === app && pod.state === 'ready'));
+    return APPS.every((app) => pods.some((pod) => pod.app === app && pod.state === 'ready'));
   }
 
   measure(reader: ShopReader, ids: readonly string[], atUs: number): ShopsMoment {

@@ -20,13 +20,12 @@ import {
   resourcesOf,
 } from '../../../../simulation/cluster/objects.ts';
 import { toYaml } from '../../../../yaml/index.ts';
-import { IMAGES, ROUNDS } from '../../logic/shops/rounds.ts';
+import { APPS, IMAGES, ROUNDS, SHOP_PORT } from '../../logic/shops/rounds.ts';
 import { NODE_NAMES } from './commands.ts';
 import { DEFAULT_CPU_LIMIT } from '../manifests.ts';
 
 type Container = NonNullable<PodObject['spec']>['containers'][number];
 
-const APPS = ['shop', 'cart'] as const;
 const APP_OF_IMAGE = new Map<string | undefined, ShopPod['app']>([
   [IMAGES.shop, 'shop'],
   [IMAGES.broken, 'shop'],
@@ -45,6 +44,19 @@ function stateOf(pod: PodObject): ShopPod['state'] {
   if (isPodTerminating(pod)) return 'terminating';
   if (isPodReady(pod)) return 'ready';
   return pod.status?.phase === 'Running' ? 'unready' : 'starting';
+}
+
+const tolerationsOf = (deployment: KubeObject | undefined): NonNullable<PodObject['spec']>['tolerations'] =>
+  deployment?.spec.template.spec.tolerations;
+
+const tolerationOf = (deployment: KubeObject | undefined): number | undefined =>
+  tolerationsOf(deployment)?.find(({ key }) => !key || key === 'node.kubernetes.io/unreachable')?.tolerationSeconds;
+
+function probesWrongPort({ readinessProbe, startupProbe, ports = [] }: Container): boolean {
+  return [readinessProbe, startupProbe].some((probe) => {
+    const port = (probe?.tcpSocket ?? probe?.httpGet ?? probe?.grpc)?.port ?? SHOP_PORT;
+    return (ports.find(({ name }) => name === port)?.containerPort ?? port) !== SHOP_PORT;
+  });
 }
 
 const isOverQuota = (deployment: KubeObject | undefined): boolean =>
@@ -106,7 +118,7 @@ export class ShopReader {
       cpu: cpuLimitOf(container),
       autoscaler: this.autoscalerIn(namespace) !== undefined,
     };
-    return { settings, problem: this.problemIn(namespace) };
+    return { settings, tolerations: { shop: tolerationOf(shop), cart: tolerationOf(cart) }, problem: this.problemIn(namespace) };
   }
 
   /** The fields of the stored objects that a round is about. */
@@ -119,12 +131,13 @@ export class ShopReader {
       round === 'load'
         ? { resources: { limits: { cpu: resources?.limits?.['cpu'] } } }
         : { image, livenessProbe, readinessProbe, startupProbe };
-    const template = round === 'power' ? undefined : { spec: { containers: [container] } };
+    const tolerating = (one: KubeObject | undefined) => tolerationsOf(one) && { spec: { tolerations: tolerationsOf(one) } };
+    const template = round === 'power' ? tolerating(shop) : { spec: { containers: [container] } };
     const excerpt = (kind: string, { metadata: { name } }: KubeObject, spec: object): string =>
       toYaml({ kind, metadata: { name }, spec });
     return [
       shop && excerpt('Deployment', shop, { replicas: shop.spec.replicas, template }),
-      cart && excerpt('Deployment', cart, { replicas: cart.spec.replicas }),
+      cart && excerpt('Deployment', cart, { replicas: cart.spec.replicas, template: tolerating(cart) }),
       autoscaler && excerpt('HorizontalPodAutoscaler', autoscaler, autoscaler.spec),
     ]
       .filter(Boolean)
@@ -143,6 +156,7 @@ export class ShopReader {
     if (APPS.some((app, index) => selected[index]!.some((pod) => appOf(pod) !== app))) return 'otherApp';
     if ([...deployments, ...services].includes(undefined)) return 'missing';
     if (APPS.some((app, index) => has(app) && selected[index]!.length === 0)) return 'selector';
+    if (probesWrongPort(containerOf(deployments[0])!)) return 'probe';
     // The condition outlasts its cause until the ReplicaSet controller tries again.
     const { pods: maxPods, cpu: maxCpu = Infinity } = ROUNDS[this.round].quota;
     const usedCpu = pods.reduce((sum, pod) => sum + cpuLimitOf(pod.spec?.containers[0]), 0);

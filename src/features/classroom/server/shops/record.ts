@@ -48,7 +48,7 @@ export function resultOf(state: ShopsState, id: string): ShopResult | undefined 
 export function triesOf(state: ShopsState): readonly ShopsTry[] {
   if (!state.shops || !isOver(state)) return state.shops?.tries ?? [];
   const { round, tries, failure = {} } = state.shops;
-  const ids = Object.keys(failure);
+  const ids = Object.keys(failure).filter((id) => resultOf(state, id)!.outcome !== 'untested');
   return [...tries, { round, shops: ids.length, up: ids.filter((id) => resultOf(state, id)!.outcome === 'up').length }];
 }
 

@@ -230,5 +230,14 @@ test('a student on a phone loses a round, learns why, and wins the next try', { 
   await button(kim, 'Back to class').click();
   await play('readiness');
   await kim.getByRole('heading', { name: 'Your shop is up.' }).waitFor();
+  await button(teacher, 'More').click();
+  await teacher.getByRole('menuitem', { name: /^Show the cluster/ }).click();
+  await barOf(teacher).getByText('the result is in').waitFor();
+  expect(await teacher.getByRole('button', { name: /^(Undo|Pause)$/ }).count()).toBe(0);
+  await button(teacher, 'Back to the shops').click();
+  await button(teacher, 'More').click();
+  await teacher.getByRole('menuitem', { name: 'End the activity' }).click();
+  await button(teacher, 'End').click();
+  await button(teacher, 'Pause').waitFor();
   expect(errors).toEqual([]);
 });

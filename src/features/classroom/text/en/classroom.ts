@@ -21,7 +21,7 @@ export const classroom = {
   },
   join: {
     title: 'Join the class',
-    text: 'You get your own namespace, named after you, which anyone who opens this page can see. Your teacher can see and project your name, the commands that you run there and your lesson progress.',
+    text: 'You get your own namespace. Its name may include yours, and anyone who opens this page can see it. Your teacher can see and project your name, the commands that you run there and your lesson progress.',
     removed: "You're no longer in this class. Ask your teacher for the join code to join again.",
     name: 'Your name',
     submit: 'Join',
@@ -122,6 +122,7 @@ export const classroom = {
   },
   unknown: {
     private: "You're in a private cluster. Go back to the class to see who is stuck.",
+    shops: 'Go back to the shops to see how each one is doing.',
     past: "You're viewing the past. Return to the present to see who is stuck.",
     large: "This cluster is too large to show each student's pods.",
     loading: "Loading students' pods…",

@@ -84,7 +84,7 @@ export const shops = {
     },
   },
   node: {
-    drag: 'Drag away to power off',
+    drag: 'Drag to power off',
     drop: 'Let go to power off',
     powerOff: 'Power off',
     powerOffNamed: 'Power off {{node}}',
@@ -96,6 +96,7 @@ export const shops = {
       '{{node}} is off, but Kubernetes waits about 50 seconds for its heartbeat. Until then, Services still send requests to its pods.',
     noticed:
       'Kubernetes has marked {{node}} NotReady, so Services stop using its pods. By default, those are evicted only after five more minutes.',
+    shared: 'All shops share these nodes:',
   },
   status: {
     starting: 'Starting',
@@ -140,16 +141,18 @@ export const shops = {
     otherApp: 'Wrong image',
     selector: 'Wrong selector',
     otherPods: 'Quota exceeded',
+    probe: 'Wrong probe port',
   },
   problems: {
     quota:
-      'The quota has no room for a pod that a Deployment needs. A rolling update may need an extra one. Use fewer or smaller pods.',
+      'A Deployment needs a new pod, for a replica or a rolling update, and the quota has no room for it. Use fewer or smaller pods.',
     missing: 'A Deployment or Service named shop or cart is missing. Start over creates it again.',
     otherApp:
       "A Service selects pods that don't run its app's image, so the result won't count. Start over repairs that.",
     selector: "A Service's selector matches none of its pods. Correct it, or select Start over.",
     otherPods:
       "Pods that aren't part of the shop use the quota that it needs. Delete their workload, or select Start over.",
+    probe: "A probe doesn't check port 8080, where the shop listens. Even a good pod can't become Ready.",
   },
   legend: {
     shop: 'shop',
@@ -172,6 +175,7 @@ export const shops = {
     close: 'All shops',
     left: 'Shop on the left',
     right: 'Shop on the right',
+    default: 'default',
   },
   rewind: {
     label: 'Rewind',
@@ -186,7 +190,7 @@ export const shops = {
     undo: 'Undo the failure',
     resume: 'Resume the clock',
     more: 'More',
-    stage: 'Show the cluster and the terminal',
+    stage: "Show the cluster, with a student's controls",
     round: 'Start round {{round}}: {{name}}',
     roundText: 'Everyone gets a new shop. You can no longer compare or rewind the current ones.',
     confirmRound: 'Start',
@@ -207,9 +211,11 @@ export const shops = {
     failed_other: '{{count}} requests have failed so far.',
     previous: 'Last try: {{status}}.',
     creating: 'Your shop is being created…',
-    locked: 'The failure tests your shop as you prepared it. You can change it again in the next try.',
+    locked: 'Shops are locked until the next try, so that the failure tests them as they were prepared.',
     paused: 'Your teacher has paused the cluster.',
     lesson: 'Open the lesson: {{title}}',
+    recentFailures:
+      'Requests failed in the last few seconds. After a repair, the status takes up to 20 seconds to clear.',
   },
   controls: {
     title: "Your shop's settings",
@@ -277,12 +283,16 @@ export const shops = {
     notReplaced: 'Not replaced',
     powerBack: 'Node came back',
     neverReady: 'v2 never Ready',
+    noPod: 'Down before',
+    wrongProbe: 'Wrong probe port',
+    missed: 'Not hit',
+    noRoomToScale: 'No room for HPA',
   },
   reasons: {
     late: "This shop wasn't serving yet when the failure began. It takes part in the next try.",
     otherApp: "A Service selected pods that don't run its app's image, so the result doesn't count.",
     brokenBefore:
-      'This shop was already down before the failure. The shop and the cart each need a Ready pod, and a Service with the right selector and port.',
+      "Every request was failing even before the failure, although pods were Ready. Check the Services' selectors and ports, and the NetworkPolicies.",
     unexplained:
       "Requests failed, but not for one of this round's usual causes. Look at the shop's pods, events and logs with kubectl.",
     spread: 'The shop and the cart each had pods on different nodes, so losing any one node leaves a pod of each.',
@@ -291,11 +301,11 @@ export const shops = {
     oneNode_one:
       'The only Ready {{app}} pod was on {{node}}. If that node had lost power instead, there would have been none left.',
     oneNode_other:
-      'All {{count}} Ready {{app}} pods were on {{node}}. If that node had lost power instead, there would have been none left.',
+      'All {{count}} {{app}} pods were on {{node}}. If that node had lost power instead, there would have been none left.',
     lostAll_one:
       'The only Ready {{app}} pod was on {{node}}, and every request needs one. By default, Kubernetes waits over five minutes before it replaces the pod.',
     lostAll_other:
-      'All {{count}} Ready {{app}} pods were on {{node}}, and every request needs one. Replicas help only on different nodes.',
+      'All {{count}} {{app}} pods were on {{node}}, and every request needs one. Replicas help only on different nodes.',
     heldBack:
       'The readiness probe kept version 2 from becoming Ready. It got no requests, the rollout stopped, and version 1 kept serving.',
     noRoom:
@@ -314,11 +324,11 @@ export const shops = {
       "Version 2 never became Ready, but no Ready pod of version 1 was left either. Check the Deployment's strategy and maxUnavailable.",
     enoughCpu: 'The shop had {{cpu}}m of CPU in total, and the load uses {{needed}}m. The rest absorbs bursts.',
     scaledUp:
-      'The autoscaler raised the shop from {{from}} to {{to}} pods. It acts only after it has measured the load, so requests can fail until then.',
+      'The autoscaler asked for more replicas, and the shop grew from {{from}} to {{to}} Ready pods, within its quota. It acts only after it has measured the load, so requests can fail until then.',
     notScaled:
       'Despite the autoscaler, the shop had only {{cpu}}m of CPU, and the load uses {{needed}}m. An autoscaler is limited by its maxReplicas, its target and the quota.',
     noHeadroom:
-      'The shop had exactly the {{needed}}m of CPU that the load uses. With none to spare, any burst at a pod leaves a queue, and a long queue loses requests.',
+      'The shop had exactly the {{needed}}m of CPU that the load uses. With none to spare, any burst at a pod can lose requests. This time {{percent}}% failed; up to 2% counts as up.',
     tooLittleCpu:
       "The shop had {{cpu}}m of CPU in total, but the load uses {{needed}}m. It's the shop pods that need the CPU, with some to spare, and not the cart.",
     notReplaced:
@@ -326,6 +336,13 @@ export const shops = {
     powerBack: "The node was powered on again before the end, so this try doesn't count.",
     neverReady:
       'Version 2 never became Ready, so the rollout stopped and version 1 kept serving. Besides a readiness probe, a startup probe has that effect.',
+    noPod: 'There was no Ready {{app}} pod even before the failure, and every request needs one.',
+    wrongProbe:
+      "A probe checks a port where the shop doesn't listen. That would block a good release too, so it doesn't count. Use port 8080.",
+    missed:
+      "The {{app}} runs only on {{node}}, and relies on a short toleration to be replaced quickly. Another node failed, so that wasn't tested.",
+    noRoomToScale:
+      "The quota was full, so the autoscaler couldn't add shop pods. The shop had {{cpu}}m of CPU, and the load uses {{needed}}m. Run fewer other pods, such as carts.",
   },
   pausedAt: 'Paused, {{seconds}} s left',
   hadProblem: {
@@ -333,10 +350,12 @@ export const shops = {
     otherPods: "Pods that aren't part of the shop used some of its quota.",
     selector: "A Service's selector matched none of its pods.",
     missing: 'A Deployment or Service was missing.',
+    probe: 'A probe checked the wrong port.',
   },
   recap: {
     title: 'Recap',
     try: 'Try {{attempt}}: {{up}} of {{shops}} up without luck',
+    untested: 'Try {{attempt}}: no shop was tested',
   },
   briefing: {
     title: 'What students see',

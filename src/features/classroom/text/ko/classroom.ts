@@ -24,7 +24,7 @@ export const classroom: Translation<typeof english> = {
   },
   join: {
     title: '수업 참여',
-    text: '내 이름을 딴 네임스페이스가 생기며, 이 페이지를 여는 누구나 볼 수 있습니다. 강사는 내 이름, 공유 클러스터에서 실행한 명령, 레슨 진도를 보고 화면에 띄울 수 있습니다.',
+    text: '내 네임스페이스가 생깁니다. 그 이름에는 내 이름이 들어갈 수 있고, 이 페이지를 여는 누구나 볼 수 있습니다. 강사는 내 이름, 공유 클러스터에서 실행한 명령, 레슨 진도를 보고 화면에 띄울 수 있습니다.',
     removed: '더 이상 이 수업에 참여하고 있지 않습니다. 다시 참여하려면 강사에게 참여 코드를 문의하세요.',
     name: '이름',
     submit: '참여',
@@ -125,6 +125,7 @@ export const classroom: Translation<typeof english> = {
   },
   unknown: {
     private: '개인 클러스터를 보고 있습니다. 막힌 학생을 확인하려면 수업으로 돌아가세요.',
+    shops: '각 쇼핑몰의 상태는 쇼핑몰 현황에서 확인하세요.',
     past: '과거 시점을 보고 있습니다. 막힌 학생을 확인하려면 현재로 돌아가세요.',
     large: '클러스터가 너무 커서 학생별 파드를 표시할 수 없습니다.',
     loading: '학생의 파드를 불러오는 중…',
@@ -138,7 +139,7 @@ export const classroom: Translation<typeof english> = {
     close: '세부 정보 닫기',
   },
   remove: {
-    button: '내보내기',
+    button: '수업에서 내보내기',
     title: '이 학생을 내보낼까요?',
     text: '{{id}} 네임스페이스와 그 안의 모든 리소스가 삭제됩니다. 다시 참여하지 못하게 하려면 코드도 변경하세요.',
     unnamed:

@@ -96,6 +96,7 @@ export const shops: Translation<typeof english> = {
       '{{node}}의 전원이 꺼졌지만 쿠버네티스는 하트비트를 약 50초 동안 기다립니다. 그동안 서비스는 그 노드의 파드로 계속 요청을 보냅니다.',
     noticed:
       '쿠버네티스가 {{node}} 노드를 NotReady로 표시해 서비스가 그 노드의 파드를 제외합니다. 기본 설정에서는 5분이 더 지나야 파드가 축출됩니다.',
+    shared: '모든 쇼핑몰이 함께 쓰는 노드',
   },
   status: {
     starting: '시작 중',
@@ -122,7 +123,7 @@ export const shops: Translation<typeof english> = {
     predicted_other: '{{count}}명이 정상을 예측했습니다.',
     untested_one: '그 밖의 {{count}}개는 판정할 수 없습니다.',
     untested_other: '그 밖의 {{count}}개는 판정할 수 없습니다.',
-    previous: '지난 시도에서는 {{shops}}개 중 {{up}}개가 운 없이도 버텼습니다.',
+    previous: '지난 시도에서는 {{shops}}개 중 {{up}}개가 운에 기대지 않고 버텼습니다.',
   },
   hint: {
     prepare:
@@ -139,16 +140,17 @@ export const shops: Translation<typeof english> = {
     otherApp: '다른 이미지',
     selector: '셀렉터 불일치',
     otherPods: '쿼터 초과',
+    probe: '프로브 포트 오류',
   },
   problems: {
-    quota:
-      '디플로이먼트에 필요한 파드를 만들 쿼터가 없습니다. 롤링 업데이트에는 여분의 파드가 필요할 수 있습니다. 파드의 수나 크기를 줄이세요.',
+    quota: '레플리카 추가나 롤링 업데이트에 필요한 새 파드를 만들 쿼터가 없습니다. 파드의 수나 크기를 줄이세요.',
     missing: 'shop 또는 cart 디플로이먼트나 서비스가 없습니다. 처음부터 다시를 누르면 다시 만들어집니다.',
     otherApp:
       '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다. 처음부터 다시를 누르면 복구됩니다.',
     selector: '서비스의 셀렉터와 일치하는 파드가 없습니다. 셀렉터를 고치거나 처음부터 다시를 누르세요.',
     otherPods:
       '쇼핑몰과 무관한 파드가 필요한 쿼터를 차지하고 있습니다. 그 워크로드를 삭제하거나 처음부터 다시를 누르세요.',
+    probe: '프로브가 shop의 8080 포트를 검사하지 않습니다. 정상 파드도 Ready가 될 수 없습니다.',
   },
   legend: {
     shop: 'shop 파드',
@@ -171,6 +173,7 @@ export const shops: Translation<typeof english> = {
     close: '전체 보기',
     left: '왼쪽 쇼핑몰',
     right: '오른쪽 쇼핑몰',
+    default: '기본값',
   },
   rewind: {
     label: '되감기',
@@ -185,7 +188,7 @@ export const shops: Translation<typeof english> = {
     undo: '장애 취소',
     resume: '시계 재개',
     more: '더 보기',
-    stage: '클러스터와 터미널 보기',
+    stage: '학생 화면처럼 클러스터 보기',
     round: '라운드 {{round}} 시작: {{name}}',
     roundText: '모두 새 쇼핑몰을 받습니다. 지금의 쇼핑몰은 더 이상 비교하거나 되감을 수 없습니다.',
     confirmRound: '시작',
@@ -206,9 +209,10 @@ export const shops: Translation<typeof english> = {
     failed_other: '지금까지 요청 {{count}}개가 실패했습니다.',
     previous: '지난 시도: {{status}}.',
     creating: '쇼핑몰을 만드는 중…',
-    locked: '준비한 그대로 시험하므로 지금은 바꿀 수 없습니다. 다음 시도에서 바꿀 수 있습니다.',
+    locked: '준비한 그대로 시험하기 위해 다음 시도까지 모든 쇼핑몰의 변경이 잠깁니다.',
     paused: '강사가 클러스터를 일시 정지했습니다.',
     lesson: '레슨 열기: {{title}}',
+    recentFailures: '최근 몇 초 사이에 요청이 실패했습니다. 복구한 뒤에도 정상으로 표시되기까지 최대 20초가 걸립니다.',
   },
   controls: {
     title: '내 쇼핑몰 설정',
@@ -275,12 +279,16 @@ export const shops: Translation<typeof english> = {
     notReplaced: '교체 안 됨',
     powerBack: '노드 복구됨',
     neverReady: 'v2 Ready 안 됨',
+    noPod: '이미 중단됨',
+    wrongProbe: '프로브 포트 오류',
+    missed: '장애가 비껴감',
+    noRoomToScale: 'HPA 자리 없음',
   },
   reasons: {
     late: '장애가 시작될 때 아직 쇼핑몰이 열리지 않았습니다. 다음 시도부터 참여합니다.',
     otherApp: '서비스가 다른 이미지의 파드를 선택하고 있어 결과를 판정할 수 없습니다.',
     brokenBefore:
-      '장애 전부터 중단된 상태였습니다. shop과 cart에는 각각 Ready인 파드와, 셀렉터와 포트가 맞는 서비스가 필요합니다.',
+      '파드는 Ready였지만 장애 전부터 모든 요청이 실패했습니다. 서비스의 셀렉터와 포트, 네트워크 정책을 확인하세요.',
     unexplained: '요청이 실패했지만 이 라운드의 일반적인 원인은 아닙니다. kubectl로 파드, 이벤트, 로그를 살펴보세요.',
     spread: 'shop과 cart 모두 파드가 서로 다른 노드에 있어, 어느 노드가 꺼져도 하나씩은 남습니다.',
     replaced:
@@ -312,11 +320,11 @@ export const shops: Translation<typeof english> = {
     enoughCpu:
       'shop의 CPU는 합계 {{cpu}}m였고 부하는 {{needed}}m를 씁니다. 남는 CPU가 순간적으로 몰리는 요청을 처리합니다.',
     scaledUp:
-      '오토스케일러가 shop 파드를 {{from}}개에서 {{to}}개로 늘렸습니다. 부하를 측정한 뒤에야 동작하므로 그 전에는 요청이 실패할 수 있습니다.',
+      '오토스케일러가 레플리카를 더 요청해, 쿼터 안에서 Ready인 shop 파드가 {{from}}개에서 {{to}}개로 늘었습니다. 부하를 측정한 뒤에야 동작하므로 그 전에는 요청이 실패할 수 있습니다.',
     notScaled:
       '오토스케일러가 있는데도 shop의 CPU는 {{cpu}}m뿐이었고 부하는 {{needed}}m를 씁니다. 오토스케일러는 maxReplicas, 목표값, 쿼터의 제한을 받습니다.',
     noHeadroom:
-      'shop의 CPU가 부하가 쓰는 {{needed}}m와 똑같았습니다. 여유가 없으면 요청이 조금만 몰려도 대기열이 쌓이고, 대기열이 길어지면 요청이 실패합니다.',
+      'shop의 CPU가 부하가 쓰는 {{needed}}m와 똑같았습니다. 여유가 없으면 요청이 조금만 몰려도 실패할 수 있습니다. 이번 실패율은 {{percent}}%이며 2%까지 정상으로 봅니다.',
     tooLittleCpu:
       'shop의 CPU는 합계 {{cpu}}m였는데 부하는 {{needed}}m를 씁니다. CPU가 넉넉히 필요한 쪽은 cart가 아니라 shop 파드입니다.',
     notReplaced:
@@ -324,6 +332,13 @@ export const shops: Translation<typeof english> = {
     powerBack: '끝나기 전에 노드가 다시 켜져 이번 시도는 판정하지 않습니다.',
     neverReady:
       '버전 2가 Ready가 되지 못해 롤아웃이 멈추고 버전 1이 계속 응답했습니다. readiness 프로브 외에 startup 프로브도 같은 효과를 냅니다.',
+    noPod: '모든 요청에 필요한 {{app}} 파드 중 Ready인 것이 장애 전부터 없었습니다.',
+    wrongProbe:
+      '프로브가 shop이 쓰지 않는 포트를 검사합니다. 정상 릴리스도 막히므로 성공으로 치지 않습니다. 8080 포트를 사용하세요.',
+    missed:
+      '{{app}} 파드는 {{node}}에만 있고, 짧은 톨러레이션으로 빨리 교체되도록 설정되어 있습니다. 다른 노드가 꺼져 그 설정은 시험되지 않았습니다.',
+    noRoomToScale:
+      '쿼터가 가득 차 오토스케일러가 shop 파드를 늘리지 못했습니다. shop의 CPU는 {{cpu}}m였고 부하는 {{needed}}m를 씁니다. cart 같은 다른 파드를 줄이세요.',
   },
   pausedAt: '일시 정지, {{seconds}}초 남음',
   hadProblem: {
@@ -331,10 +346,12 @@ export const shops: Translation<typeof english> = {
     otherPods: '쇼핑몰과 무관한 파드가 쿼터를 차지하고 있었습니다.',
     selector: '서비스의 셀렉터와 일치하는 파드가 없었습니다.',
     missing: '디플로이먼트나 서비스가 없었습니다.',
+    probe: '프로브가 잘못된 포트를 검사했습니다.',
   },
   recap: {
-    title: '정리',
+    title: '요약',
     try: '{{attempt}}번째 시도: {{shops}}개 중 {{up}}개 정상(운 제외)',
+    untested: '{{attempt}}번째 시도: 판정 불가',
   },
   briefing: {
     title: '학생 화면 보기',

@@ -6,6 +6,7 @@ import { showShops } from '../show.ts';
 
 const BY_ROUND: Readonly<Record<RoundId, string>> = { power: 'node-dies', release: 'probes', load: 'scale-out' };
 const BY_REASON: Readonly<Partial<Record<ShopReason, string>>> = {
+  noPod: 'pod-dies',
   noRoom: 'deployment',
   noRollout: 'deployment',
   oldPodsGone: 'deployment',

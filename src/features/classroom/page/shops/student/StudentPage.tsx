@@ -6,7 +6,7 @@ import { MAX_SHOPS } from '../../../logic/shops/rounds.ts';
 import { Countdown, Happening, Loading, Reason, RoundLabel, Status } from '../parts.tsx';
 import { Placement, PodLegend } from '../Placement.tsx';
 import { RequestChart } from '../RequestChart.tsx';
-import { statusOf } from '../status.ts';
+import { statusOf, TONES } from '../status.ts';
 import { useHistory } from '../useHistory.ts';
 import { Controls } from './Controls.tsx';
 import { LessonOffer } from './LessonOffer.tsx';
@@ -69,6 +69,7 @@ function OwnShop({ shops, entry }: { readonly shops: ShopsView; readonly entry: 
         {result && <LessonOffer round={round} reason={result.reason} />}
         <Controls shops={shops} entry={entry} changes={changes} />
         {isPreparing && <Prediction shops={shops} entry={entry} />}
+        {isPreparing && TONES[status] === 'bad' && <p>{t('own.recentFailures')}</p>}
         {isPreparing && previous && (
           <p>
             <b>{t('own.previous', { status: t(`status.${previous.outcome}`) })}</b>{' '}

@@ -9,6 +9,8 @@ import { shopManifest } from '../../../logic/shops/shop-manifest.ts';
 
 /** After its command has ended, a tapped value stays this long, until the server's view has it. */
 const SETTLE_MS = 1_500;
+/** An error is about one tap, which changed nothing. */
+const ERROR_MS = 8_000;
 
 export type Changes = ReturnType<typeof useChanges>;
 
@@ -24,6 +26,10 @@ export function useChanges({ round, phase, isPaused, moment }: ShopsView, { id, 
     const timer = running === 0 ? setTimeout(() => setTapped({}), SETTLE_MS) : undefined;
     return () => clearTimeout(timer);
   }, [running]);
+  useEffect(() => {
+    const timer = setTimeout(() => setError(''), ERROR_MS);
+    return () => clearTimeout(timer);
+  }, [error]);
   const run = (command: SimulationCommand): void => {
     setError('');
     setRunning((count) => count + 1);

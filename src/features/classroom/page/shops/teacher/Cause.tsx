@@ -20,6 +20,7 @@ export function Cause({ shops, onFail }: CauseProps) {
   if (round === 'power')
     return (
       <div className="shops-cause">
+        <p>{t('node.shared')}</p>
         {moment.nodes.map((node) => (
           <NodeCard key={node.name} node={node} onPowerOff={canFail ? () => onFail(node.name) : undefined} />
         ))}

@@ -1,7 +1,7 @@
 import type { ShopEntry, ShopSettings, ShopsMoment, ShopsView } from '../../../../../protocol/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Select } from '../../../../../app/ui/index.ts';
-import { ROUNDS } from '../../../logic/shops/rounds.ts';
+import { APPS, ROUNDS } from '../../../logic/shops/rounds.ts';
 import { Reason, Status } from '../parts.tsx';
 import { Placement } from '../Placement.tsx';
 import { RequestChart } from '../RequestChart.tsx';
@@ -25,6 +25,7 @@ export function Comparison({ shops, history, pair, onChange }: ComparisonProps) 
     value: entry.id,
     label: pair.includes(entry.id) ? nameOf(entry) : `${nameOf(entry)} · ${t(`status.${statusOf(entry, shops)}`)}`,
   }));
+  const hasTolerations = entries.some(({ setup }) => APPS.some((app) => setup?.tolerations?.[app] !== undefined));
   const valueOf = ({ setup }: ShopEntry, name: keyof ShopSettings): string => {
     const value = setup?.settings[name] ?? 0;
     return typeof value === 'boolean' ? t(value ? 'yes' : 'no') : `${value}${name === 'cpu' ? 'm' : ''}`;
@@ -54,6 +55,14 @@ export function Comparison({ shops, history, pair, onChange }: ComparisonProps) 
                 <dd>{valueOf(entry, name)}</dd>
               </div>
             ))}
+            {hasTolerations && (
+              <div className="is-different shops-compare__wide">
+                <dt>tolerationSeconds</dt>
+                <dd>
+                  {APPS.map((app) => `${app} ${entry.setup?.tolerations?.[app] ?? t('compare.default')}`).join(', ')}
+                </dd>
+              </div>
+            )}
           </dl>
           <Placement shops={shops} id={entry.id} hasLabels />
           <RequestChart shops={shops} id={entry.id} history={history} />

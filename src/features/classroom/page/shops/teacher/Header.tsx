@@ -15,7 +15,9 @@ function useSummary(shops: ShopsView, isPast: boolean): readonly (string | false
     return [
       t(`rounds.${round}.task`),
       t('summary.votes', { count: votes, all: entries.length }),
-      shops.attempt > 1 ? t('summary.previous', { ...shops.tries.at(-1) }) : t('summary.quota', ROUNDS[round].quota),
+      shops.attempt > 1 && shops.tries.at(-1)!.shops > 0
+        ? t('summary.previous', { ...shops.tries.at(-1) })
+        : t('summary.quota', ROUNDS[round].quota),
     ];
   const countOf = (status: ShopStatus): number => entries.filter((entry) => statusOf(entry, shops) === status).length;
   const [lucky, untested] = [countOf('lucky'), countOf('untested')];

@@ -17,7 +17,7 @@ export function Recap({ shops: { tries }, onClose }: { readonly shops: ShopsView
             .filter(({ round }) => round === id)
             .map(({ up, shops }, index) => (
               <label key={index} className="shops__time">
-                <span>{t('recap.try', { attempt: index + 1, up, shops })}</span>
+                <span>{t(shops > 0 ? 'recap.try' : 'recap.untested', { attempt: index + 1, up, shops })}</span>
                 <progress value={up} max={shops} />
               </label>
             ))}

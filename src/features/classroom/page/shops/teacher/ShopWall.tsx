@@ -61,7 +61,7 @@ export function Selection({ shops, id }: { readonly shops: ShopsView; readonly i
   const { t } = useTexts('shops');
   const nameOf = useShopNames();
   const { phase, round } = shops;
-  const entry = phase === 'failure' ? undefined : shops.entries.find((one) => one.id === id);
+  const entry = shops.entries.find((one) => one.id === id);
   const setup = entry?.setup;
   const general =
     phase === 'result' ? (
