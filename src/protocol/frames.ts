@@ -51,6 +51,8 @@ export interface Bookmark {
 /** The changes since the last frame that the viewer acknowledged, in time order. A frame never holds the full state. */
 export interface Frame {
   readonly type: 'frame';
+  /** In a class: the page is catching up, and these changes don't reach `nowUs` yet. */
+  readonly isPartial?: boolean;
   readonly seq: number;
   /** Increases with every fork. Frames of an older branch must be ignored. */
   readonly branch: number;

@@ -367,7 +367,7 @@ export class Store {
       earliestUs: Math.max(this.world.earliestUs, this.largeCluster.earliestUs),
       upcoming: frame.upcoming,
       ready: true,
-      loading: null,
+      loading: frame.isPartial ? 'connecting' : null,
       ...(frame.bookmarks.length > 0 ? { bookmarks: [...bookmarks, ...frame.bookmarks].slice(-MAX_BOOKMARKS) } : {}),
     });
     // Update messages after the clock, so that subscribers can tell delivered messages from those in flight.

@@ -14,7 +14,8 @@ function isForViewer({ kind, subjects, params, steps }: ActionRecord, own: strin
 export function forClass(facts: StatusFacts, own: string, isFiltered: boolean): StatusFacts {
   const { news, wait } = facts;
   // A fault's steps count everyone's pods, which a student who sees only their own would take for theirs.
-  const actions = facts.actions.filter(({ steps }) => !isFiltered || !isOthers(JSON.stringify(steps), own));
+  const othersPod = new RegExp(`"pods/(?!${own}/)`);
+  const actions = facts.actions.filter(({ steps }) => !isFiltered || !othersPod.test(JSON.stringify(steps)));
   return {
     ...facts,
     student: own.startsWith('student-') ? own : undefined,

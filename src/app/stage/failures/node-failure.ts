@@ -79,7 +79,8 @@ export function nodeFailureOf(world: World, node: string, graceUs: number): Node
   const believed = ready?.status === 'True' ? 'Ready' : ready?.status === 'False' ? 'NotReady' : 'Unknown';
   const pods = movable(world, node);
   const heardUs = parseTime(world.object(`leases/kube-node-lease/${node}`)?.object['spec']?.renewTime);
-  const tolerationUs = Math.min(...pods.map(tolerationOf), Infinity);
+  const shown = pods.filter(({ object }) => object.metadata.namespace === world.filter.namespace);
+  const tolerationUs = Math.min(...(shown.length > 0 ? shown : pods).map(tolerationOf), Infinity);
   const common = {
     node,
     cause,

@@ -42,7 +42,7 @@ async function join() {
   await store.open('');
   feed.setState({ class: { role: 'student', student: { id: ADA, name: 'Ada' } } });
   greet('first');
-  return { store, feed, greet, filter: store.world.filter };
+  return { store, feed, greet, host: host!, filter: store.world.filter };
 }
 
 test('the filter survives a new cluster, and stays wide after reconnecting', async () => {
@@ -95,4 +95,13 @@ test('a student is offered changes only in their namespace, and a guest nowhere'
   expect(keys.filter(mayChange)).toEqual([keys[0]]);
   feed.setState({ class: { role: 'guest' } });
   expect(keys.filter(mayChange)).toEqual([]);
+});
+
+test('a page that is catching up says that it is loading', async () => {
+  const { store, host } = await join();
+  const frame = { ...greeting.findLast((one) => one.type === 'frame')!, changes: [] };
+  host.message({ ...frame, isPartial: true });
+  expect(readFacts(store).cluster).toBe('loading');
+  host.message(frame);
+  expect(readFacts(store).cluster).not.toBe('loading');
 });

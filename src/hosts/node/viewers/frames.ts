@@ -72,7 +72,7 @@ export class Frames {
     const { branch, chronicle, clockState: clock, run } = this.serverHost;
     const { cluster, observer } = run;
     const next = { ...(place ?? chronicle.beginning()) };
-    const { more: _, ...passage } = chronicle.read(next);
+    const { more, ...passage } = chronicle.read(next);
     // A new viewer of a large cluster gets its full state.
     const fleet = place === undefined ? observer.wholeFleet() : passage.fleet;
     const visible = redacted ? redactObservation(passage) : passage;
@@ -83,6 +83,7 @@ export class Frames {
       clock,
       ...(this.isClass ? withProjectableCommands(visible) : visible),
       ...(fleet ? { fleet } : {}),
+      ...(this.isClass && more && { isPartial: true }),
       upcoming: observer.waits.upcoming(cluster.nowUs),
     };
     const shared = this.isClass ? { ...frame, output: undefined } : frame;

@@ -93,7 +93,7 @@ export class ShopActivity {
     return this.advanceWhile(() => this.phase === 'failure');
   }
 
-  /** Returns to just before the failure. No work is lost, because the shops have been locked since then. */
+  /** Returns to just before the failure. No object is lost, because the shops have been locked since then. */
   again(): Promise<void> {
     const { host } = this;
     const { log } = host.run;

@@ -199,7 +199,7 @@ export const shops = {
     confirmEnd: 'End',
     stageText: "Namespaces there contain students' names.",
     againText:
-      'Every shop returns to how it was before the failure, and students predict again. You can no longer compare or rewind this try.',
+      'Every shop returns to how it was before the failure, and students predict again. You can no longer compare or rewind this try, and editors that students opened since then close without saving.',
   },
   own: {
     up: 'Your shop is up.',
