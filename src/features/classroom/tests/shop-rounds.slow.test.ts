@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { RoundId, ShopEntry, ShopSettings } from '../../../protocol/class-shops.ts';
+import type { RoundId, ShopSettings, ShopsView } from '../../../protocol/class-shops.ts';
 import { eventually, type Person, ServedClass } from './served-class.ts';
 import { playFailure, shopsOf, step, tap } from './shop-class.ts';
 
@@ -16,10 +16,8 @@ beforeAll(async () => {
 }, TIMEOUT_MS);
 afterAll(() => served.server.close());
 
-/** With four replicas the quota is full, and the ReplicaSet's back-off decides when the last old pod is replaced. */
-const verdictOf = ({ result }: ShopEntry): string =>
-  `${result!.outcome} ${result!.reason}`.replace(/^(down|failing) noProbe$/, 'down or failing noProbe');
-const verdicts = (entries: readonly ShopEntry[]) => [...new Set(entries.map(verdictOf))].sort();
+const verdicts = (entries: ShopsView['entries']) =>
+  [...new Set(entries.map(({ result }) => `${result!.outcome} ${result!.reason}`))].sort();
 
 /** The students take the answers in turn. Returns the shops of each answer. */
 async function play(round: RoundId, answers: readonly Partial<ShopSettings>[]) {
@@ -52,13 +50,8 @@ it(
 );
 
 it('stops a broken release only with a readiness probe', { timeout: TIMEOUT_MS }, async () => {
-  const groups = await play('release', [{ readiness: true }, { liveness: true }, { shop: 4 }, { shop: 3, cart: 3 }]);
-  expect(groups.map(verdicts)).toEqual([
-    ['up heldBack'],
-    ['down onlyLiveness'],
-    ['down or failing noProbe'],
-    ['untested noRoom'],
-  ]);
+  const groups = await play('release', [{ readiness: true }, { liveness: true }, {}, { shop: 3, cart: 3 }]);
+  expect(groups.map(verdicts)).toEqual([['up heldBack'], ['down onlyLiveness'], ['down noProbe'], ['untested noRoom']]);
 });
 
 it('serves triple the load only with more CPU for the shop', { timeout: TIMEOUT_MS }, async () => {
@@ -76,12 +69,7 @@ it('rehearses with 30 labeled shops that stay out of the roster', { timeout: TIM
     await eventually(async () => expect((await shopsOf(teacher)).entries.at(-1)!.predictsUp).toBeDefined());
     const { entries } = await playFailure(teacher);
     expect(entries.filter(({ isComputer }) => isComputer)).toHaveLength(30);
-    expect(verdicts(entries)).toEqual([
-      'down onlyLiveness',
-      'down or failing noProbe',
-      'untested noRoom',
-      'up heldBack',
-    ]);
+    expect(verdicts(entries)).toEqual(['down noProbe', 'down onlyLiveness', 'untested noRoom', 'up heldBack']);
     expect((await teacher.request('GET', 'class')).body.students).toEqual([]);
   } finally {
     await server.close();

@@ -34,6 +34,8 @@ it.each<[RoundId, string, string, number, string, Partial<ShopSettings>]>([
   ['release', 's1 c1', 's1 n2? c1', 0, 'up heldBack', { readiness: true }],
   ['release', 's1 c1', 'n2? c1', 100, 'down oldPodsGone', { readiness: true }],
   ['release', 's1 c1', 'n2 c1', 100, 'down probePassed', { readiness: true }],
+  ['release', 's1 s1 s2 s3 c1 c2', 'n1 n1 n2 n3 c1 c2', 100, 'down noProbe', { shop: 4 }],
+  ['release', 's1 s1 s2 s3 c1 c2', 's1 n2 n3 c1 c2', 67, 'failing noProbe', { shop: 4 }],
   ['release', 's1 c1', 's1 c1', 0, 'untested noRollout', {}],
   ['release', 's1 s2 s3 c1 c2 c3', 's1 s2 s3 c1 c2 c3', 0, 'untested noRoom', {}],
   ['load', 's1 s2 s3 c1', 's1 s2 s3 c1', 2, 'lucky noHeadroom', {}],

@@ -13,7 +13,7 @@ const ANSWERS: Readonly<Record<RoundId, { readonly good: readonly Change[]; read
   power: { good: [{ shop: 2, cart: 2 }], tempting: [{ shop: 3 }, { shop: 3 }, { shop: 2 }, {}] },
   release: {
     good: [{ shop: 2, cart: 2, readiness: true }, { readiness: true, liveness: true }],
-    tempting: [{ liveness: true }, { liveness: true }, { shop: 3, cart: 3 }, { shop: 4 }],
+    tempting: [{ liveness: true }, { liveness: true }, { shop: 3, cart: 3 }, {}],
   },
   load: {
     good: [{ shop: 4, cart: 2 }, { autoscaler: true }, { cpu: 200 }],
