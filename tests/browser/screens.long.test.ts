@@ -41,7 +41,7 @@ const touchScreen = { size: phone, touch: true, first: true, reducedMotion: true
 
 async function dragsNodeByItsHandle(page: Page): Promise<void> {
   await command(page, { type: 'pause' });
-  const handle = page.getByRole('button', { name: /Pull node-\d out$/ });
+  const handle = page.getByText('Drag to power off');
   const finger = await Finger.on(page);
   const from = await middleOf(handle);
   await finger.pull(from, { x: from.x, y: from.y + 60 });

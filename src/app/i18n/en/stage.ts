@@ -202,7 +202,6 @@ export const stage = {
     left: '{{seconds}} s left',
   },
   pull: 'Drag to power off',
-  pullNode: 'Pull {{node}} out',
   nodeKeys: 'Press Enter to inspect, P to power off or on, and Shift+F10 for more actions.',
   nodeKeysInStorm: 'Press Enter to inspect, and Shift+F10 for more actions.',
   podColors: 'Pod colors',

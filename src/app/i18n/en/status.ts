@@ -6,7 +6,7 @@ export const status = {
   opening: {
     title: 'What happens when a server dies?',
     text: 'This cluster runs an online shop on three servers, called worker nodes. Each colored box is a pod: one running instance of an app. People are shopping right now.',
-    prompt: '**Drag {{node}} down to cut its power.** Then watch how long Kubernetes takes to notice.',
+    prompt: '**Drag {{node}} down to cut its power,** or use the button. Watch how long Kubernetes takes to notice.',
     powerOff: 'Power off {{node}}',
   },
   menu: {

@@ -216,7 +216,6 @@ export const stage: Translation<typeof english> = {
     left: '{{seconds}}초 남음',
   },
   pull: '아래로 끌어 보세요',
-  pullNode: '{{node}} 아래로 끌기',
   nodeKeys: 'Enter 키로 살펴보고, P 키로 전원을 끄거나 켜고, Shift+F10으로 다른 동작을 선택하세요.',
   nodeKeysInStorm: 'Enter 키로 살펴보고, Shift+F10으로 다른 동작을 선택하세요.',
   podColors: '파드 색상',

@@ -58,7 +58,8 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
         <WorkloadLegend style={{ left: ROW_INSET, top: lane.y, width: lane.width - ROW_INSET, height: lane.height }} />
       )}
       {headings && !hasLegend && !grid && hasHeading && !host && (
-        <span className="stage-label" style={{ left, top }}>
+        // This layer comes last, so a screen reader would read the heading after everything that it heads.
+        <span className="stage-label" style={{ left, top }} aria-hidden="true">
           {t('workers')}
         </span>
       )}

@@ -73,10 +73,7 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
     >
       {/* The name and the countdown matter more than the sign. */}
       {(!countdown || free >= 0) && (off ? <PowerOff size={12} aria-hidden="true" /> : <Glyph tone={view.tone} />)}
-      <b className="node-card__name mono" title={name}>
-        <span>{label.slice(0, -TAIL)}</span>
-        {label.slice(-TAIL)}
-      </b>
+      <NodeName name={name} label={label} />
       {isVm && (
         <abbr className="node-card__vm" title={t('vm')}>
           VM
@@ -86,5 +83,16 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
       <span className={status ? 'node-card__status' : 'visually-hidden'}>{status ?? whole}</span>
       {countdown || tag || (hasRing && <LeaseRing node={name} />)}
     </div>
+  );
+}
+
+/** The label is drawn in two parts so that it can be cut in the middle. The page's text has the whole name instead. */
+function NodeName({ name, label }: Pick<NodeHeaderProps, 'name' | 'label'>) {
+  return (
+    <b className="node-card__name mono" title={name}>
+      <span aria-hidden="true" data-text={label.slice(0, -TAIL)} />
+      <span aria-hidden="true" data-text={label.slice(-TAIL)} />
+      <span className="visually-hidden">{name}</span>
+    </b>
   );
 }

@@ -9,7 +9,7 @@ const noHint = createStore<string>()(() => '');
 export const PullHintContext = createContext<StoreApi<string>>(noHint);
 export const usePullHint = (): StoreApi<string> => useContext(PullHintContext);
 
-/** A drag handle on the node. Clicking it powers the node off too. */
+/** A drag handle on the node. Clicking it powers the node off too. Without a pointer, the guide's button does that. */
 export function PullHint({ node }: { readonly node: string }) {
   const { t } = useTexts('stage');
   const powerOff = (event: MouseEvent): void => {
@@ -17,13 +17,7 @@ export function PullHint({ node }: { readonly node: string }) {
     fault('power-off', node);
   };
   return (
-    <button
-      type="button"
-      className="pull-hint nopan"
-      tabIndex={-1}
-      aria-label={`${t('pull')}: ${t('pullNode', { node })}`}
-      onClick={powerOff}
-    >
+    <button type="button" className="pull-hint nopan" tabIndex={-1} aria-hidden="true" onClick={powerOff}>
       {t('pull')}&nbsp;↓
     </button>
   );
