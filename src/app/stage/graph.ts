@@ -87,6 +87,7 @@ function machine(id: string, type: string, rect: Rect & CardShape, name: string,
     label,
     isRow: rect.isRow === true,
     isPlain: rect.isPlain === true,
+    hasLargeDaemons: rect.hasLargeDaemons === true,
   });
   const hints = { 'aria-description': keys, 'aria-keyshortcuts': 'Enter P Shift+F10' };
   return { ...node, className: 'nopan', domAttributes: { ...node.domAttributes, ...hints } };

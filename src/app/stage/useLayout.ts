@@ -20,7 +20,7 @@ import { rulesFor, useEntries } from './traffic/entries.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
 import { usePlayedCards } from './played-cards.ts';
 import { streamsIn } from '../state/traffic.ts';
-import { useHidden } from './useHidden.ts';
+import { useDaemonSize, useHidden } from './useHidden.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
 export function useLayout(
@@ -45,6 +45,7 @@ export function useLayout(
   );
   const { subjects, failed } = useSubjectNodes();
   const { podLines = 0 } = useContext(LayersContext);
+  const daemons = useDaemonSize();
   const input = useMemo((): LayoutInput | undefined => {
     if (controlPlane.controlPlanes.length === 0) return undefined;
     // A control plane machine that runs the user's pods gets a whole card, in place of its name bar.
@@ -63,6 +64,7 @@ export function useLayout(
       namesZones,
       failed,
       podLines,
+      daemons,
       ...controlPlane,
       machineCards,
       ...traffic,
@@ -81,6 +83,7 @@ export function useLayout(
     namesZones,
     failed,
     podLines,
+    daemons,
     controlPlane,
     traffic,
   ]);

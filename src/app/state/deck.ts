@@ -14,6 +14,8 @@ export interface DeckState {
   readonly live?: boolean;
   /** The position of the next Run or Apply button that the clicker presses. */
   readonly ran?: number;
+  /** Set while the stage is on its way from the previous slide's moment to this one's. */
+  readonly change?: 'playing' | 'paused' | undefined;
 }
 
 /** Takes the page to a slide's cluster and moment. */

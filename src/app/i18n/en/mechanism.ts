@@ -24,7 +24,12 @@ export const mechanism = {
   imageHint: 'Type an image such as nginx:1.28, without spaces, and press Enter.',
   autoscalerRange: '{{range}} replicas',
   autoscalerTargets: 'Current value / target value',
-  shortRole: { scheduler: 'Places pods', controllers: 'Watches heartbeats' },
+  shortRole: {
+    kubelet: 'Manages this node’s pods',
+    runtime: 'Runs their containers',
+    scheduler: 'Places pods',
+    controllers: 'Watches heartbeats',
+  },
   everythingMatches: 'Everything matches',
   nothingToSchedule: 'No pods waiting',
   controller: {

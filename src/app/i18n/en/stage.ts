@@ -105,6 +105,7 @@ export const stage = {
     cpu: { long: 'CPU requested', short: 'CPU req.', shortest: 'CPU', used: 'CPU used' },
     memory: { long: 'Memory requested', short: 'Mem. req.', shortest: 'Mem.', used: 'Mem. used' },
   },
+  withPending: '{{percent}}% with the Pending pod',
   requested: '{{percent}}% requested',
   used: '{{percent}}% used',
   layers: {

@@ -20,7 +20,12 @@ export const mechanism: Translation<typeof english> = {
   imageHint: 'nginx:1.28처럼 공백 없이 입력하고 Enter 키를 누르세요.',
   autoscalerRange: '레플리카 {{range}}개',
   autoscalerTargets: '현재 값 / 목표 값',
-  shortRole: { scheduler: '파드 배치', controllers: '하트비트 감시' },
+  shortRole: {
+    kubelet: '이 노드의 파드 관리',
+    runtime: '컨테이너 실행',
+    scheduler: '파드 배치',
+    controllers: '하트비트 감시',
+  },
   everythingMatches: '모두 일치',
   nothingToSchedule: '대기 중인 파드 없음',
   controller: {

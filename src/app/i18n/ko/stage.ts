@@ -113,6 +113,7 @@ export const stage: Translation<typeof english> = {
     cpu: { long: 'CPU 요청', short: 'CPU 요청', shortest: 'CPU', used: 'CPU 사용' },
     memory: { long: '메모리 요청', short: '메모리 요청', shortest: '메모리', used: '메모리 사용' },
   },
+  withPending: 'Pending 파드를 더하면 {{percent}}%',
   requested: '{{percent}}% 요청됨',
   used: '{{percent}}% 사용',
   layers: {

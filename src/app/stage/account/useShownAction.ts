@@ -8,23 +8,26 @@ import type { Store } from '../../state/index.ts';
 export type Remains = 'steps' | 'traces';
 
 /** Free play shows everything that an action leaves. A lesson or a slide shows only what it asks for. */
-export function showsRemains({ highlight, activity, storyPlayer, world }: Store, remains: Remains): boolean {
+export function showsRemains({ highlight, activity, storyPlayer, world, deck }: Store, remains: Remains): boolean {
   const { listedAction, shown, previousSlideUs, explainsFromUs, awaitsAnswer, isAsking } = highlight.getState();
   const { kind, lesson } = activity.current;
   if (world.isConcealed || awaitsAnswer || isAsking) return false;
   const isTaught =
     lesson !== undefined ||
+    deck.state.getState().shown ||
     (previousSlideUs ?? explainsFromUs) !== undefined ||
     storyPlayer.state.getState().story !== null;
   return listedAction !== undefined || (kind === 'sandbox' && !isTaught) || shown.includes(remains);
 }
 
 /** The action that the guide lists, or else the one that it would list. */
-export function currentAction({ highlight, world }: Store): ActionRecord | undefined {
-  const { listedAction } = highlight.getState();
+export function currentAction({ highlight, world, deck }: Store): ActionRecord | undefined {
+  const { listedAction, previousSlideUs = -1 } = highlight.getState();
   if (listedAction !== undefined) return world.get('actions', String(listedAction));
   const action = leadingAction(actionsOf(world));
-  return action?.kind === 'import' ? undefined : action;
+  // Until a slide's own action begins, the latest is that of an earlier slide.
+  const isEarlier = deck.state.getState().change && action?.steps.every(({ atUs }) => atUs <= previousSlideUs);
+  return action?.kind === 'import' || isEarlier ? undefined : action;
 }
 
 /** The current action, if its remains are shown. */
@@ -45,5 +48,6 @@ export function useStageValue<T>(read: (store: Store) => T): T {
   useStore(store.highlight, select);
   useStore(store.activity.state, select);
   useStore(store.storyPlayer.state, select);
+  useStore(store.deck.state, select);
   return useStore(store.playback, select);
 }

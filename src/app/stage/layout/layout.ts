@@ -15,10 +15,18 @@ import { compareNames } from './names.ts';
 import { NODE_ROW, WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutNodeRows } from './node-rows.ts';
 import { FULL_CARD, NARROW_NETWORK, spacingIn, USUAL_SPACING, type Spacing } from './spacing.ts';
-import { plainNodes, subjectLane, withSubject } from './subject.ts';
+import { subjectLane, withSubject } from './subject.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
-import { groupsOf, layoutWorkers, preferredHeight, type Worker, type WorkerLevel, type Workers } from './workers.ts';
+import {
+  groupsOf,
+  layoutWorkers,
+  preferredHeight,
+  shapedNodes,
+  type Worker,
+  type WorkerLevel,
+  type Workers,
+} from './workers.ts';
 import { layoutPlayed, playedQueue, type PlayedCards } from './played.ts';
 
 export type { Point, Rect, Size } from './geometry.ts';
@@ -43,6 +51,8 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   readonly failed?: readonly string[];
   /** The number of lines that layers add to each pod. The nodes keep room for them. */
   readonly podLines?: number;
+  /** Set while a slide builds up the diagram. See `CardShape`. */
+  readonly daemons?: 'hidden' | 'large' | undefined;
   readonly played?: PlayedCards | undefined;
   /** What a folded control plane draws under its name. */
   readonly subject?: SubjectName | undefined;
@@ -128,6 +138,7 @@ function withSpacing(input: LayoutInput, layout: Layout): Layout {
     leastCards: cardHeights(input, false).min,
     nodes: [...layout.nodes.values()],
     podLines: input.podLines ?? 0,
+    isProjected: input.isProjected,
     unused: input.size.height - layout.height,
   });
   return spacing ? arrange(input, { folded: false, spacing }) : layout;
@@ -183,6 +194,7 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, spacing, 
     ? layoutNodeRows(input, area, level)
     : layoutWorkers(input.workers, area, tight, input.detailed || input.namesZones === true, level);
   const { bottom, ...traffic } = layoutTraffic(input, width, workersBottom + networkGap, compact, tight);
+  const isPlain = subject !== undefined || (hasBand && input.fold === 'folded') || input.daemons === 'hidden';
   return {
     width: controlPlane.frame.width,
     height: bottom,
@@ -197,7 +209,8 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, spacing, 
     wires: wiresOf(controlPlane, workers, traffic, input),
     ...controlPlane,
     ...workers,
-    ...((subject || (hasBand && input.fold === 'folded')) && { nodes: plainNodes(workers) }),
+    ...(input.daemons === 'large' && { nodes: shapedNodes(workers, { hasLargeDaemons: true }) }),
+    ...(isPlain && { nodes: shapedNodes(workers, { isPlain: true }) }),
     ...(input.hasCloud && { cloud: layoutCloud({ ...input, band, lane, workersBottom, traffic }, space) }),
     ...traffic,
   };

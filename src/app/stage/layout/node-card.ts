@@ -5,6 +5,8 @@ export interface CardShape extends Size {
   readonly isRow?: boolean;
   /** Whether it leaves out its daemons at any size. */
   readonly isPlain?: boolean;
+  /** Whether the kubelet and the runtime are the subject. They then take kube-proxy's room, and some of the pods'. */
+  readonly hasLargeDaemons?: boolean;
 }
 
 /** The regions of a node's card, relative to its corner. A region is left out if the card is too small for it. */
@@ -23,6 +25,8 @@ export interface NodeRegions {
 
 /** The smallest card that shows its components. */
 export const WITH_DAEMONS = { width: 116, height: 124 };
+/** The room for the kubelet above the runtime, each with its role. */
+export const LARGE_DAEMONS = { width: 150, height: 106 };
 /** A lower card has no room for a failure's status under a named pod. */
 export const WITH_FOOTER_HEIGHT = 100;
 export const STATUS_HEIGHT = 35;
@@ -44,7 +48,10 @@ function rowRegions({ width, height }: Size, hasStatus: boolean): NodeRegions {
 }
 
 /** `hasStatus`: whether the footer must hold two lines of text, even if that takes space from the pods. */
-export function nodeRegions({ width, height, isRow, isPlain }: CardShape, hasStatus = false): NodeRegions {
+export function nodeRegions(
+  { width, height, isRow, isPlain, hasLargeDaemons }: CardShape,
+  hasStatus = false,
+): NodeRegions {
   if (isRow) return rowRegions({ width, height }, hasStatus);
   const padding = width >= 176 ? 7 : 4;
   // The card's border is 1 px wide.
@@ -56,8 +63,9 @@ export function nodeRegions({ width, height, isRow, isPlain }: CardShape, hasSta
   });
   const header = { x: -1, y: -1, width, height: height >= 100 ? 25 : 21 };
   const hasDaemons = !isPlain && width >= WITH_DAEMONS.width && height >= WITH_DAEMONS.height;
-  const daemons = hasDaemons ? row(bottomOf(header) + 4, 19) : undefined;
-  const footerHeight = hasStatus && height >= WITH_STATUS_HEIGHT ? STATUS_HEIGHT : hasDaemons ? 19 : 0;
+  const isLarge = hasLargeDaemons && width >= LARGE_DAEMONS.width && height >= LARGE_DAEMONS.height + 74;
+  const daemons = hasDaemons ? row(bottomOf(header) + 4, isLarge ? LARGE_DAEMONS.height : 19) : undefined;
+  const footerHeight = hasStatus && height >= WITH_STATUS_HEIGHT ? STATUS_HEIGHT : hasDaemons && !isLarge ? 19 : 0;
   // A narrow card has one lane, in its padding.
   const lanes = width >= 176 ? [width - 13, width - 10, width - 7] : [width - 4];
   const textWidth = lanes[0]! - padding - (lanes.length > 1 ? 5 : 2);

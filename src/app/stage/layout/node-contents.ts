@@ -61,7 +61,7 @@ function withFooter(card: CardShape, { status, hint, meters, podsHeight }: NodeN
   const [{ pods, footer }, tall] = [nodeRegions(card), nodeRegions(card, true)];
   const isWide = footer !== undefined && footer.width >= WIDE;
   if (status && isWide && podsHeight > tall.pods.height) return { pods, status: footer };
-  if (status || (hint && !(isWide && !meters && pods.height - podsHeight > HINT.height)))
+  if (status || (hint && !((footer?.width ?? 0) >= HINT.width && !meters && pods.height - podsHeight > HINT.height)))
     return { pods: tall.pods, ...(tall.footer && { [status ? 'status' : 'hint']: tall.footer }) };
   if (!footer) return { pods };
   // Under two narrow pods, it leaves room for a line on each side.

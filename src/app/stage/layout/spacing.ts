@@ -32,9 +32,14 @@ const TWO_ROWS_HEIGHT = 167;
 /** The heights for two rows of pods that have one, two or three more lines. */
 const WITH_LINES_HEIGHTS = [182, 214, 242];
 
+/** The narrowest card with two small pods side by side. A projector makes do with that, for the travelers' sake. */
+const TWO_PODS_WIDTH = 150;
+
 /** The height that a node doesn't give up. A narrow card stacks its pods, so it has a use for all of its height. */
-const keptHeight = ({ width }: Rect, count: number, podLines: number): number =>
-  count > FEW_NODES || width < 176 ? MAX_NODE_HEIGHT : (WITH_LINES_HEIGHTS[podLines - 1] ?? TWO_ROWS_HEIGHT);
+const keptHeight = ({ width }: Rect, count: number, podLines: number, isProjected = false): number =>
+  count > FEW_NODES || width < (isProjected ? TWO_PODS_WIDTH : 176)
+    ? MAX_NODE_HEIGHT
+    : (WITH_LINES_HEIGHTS[podLines - 1] ?? TWO_ROWS_HEIGHT);
 
 interface Room {
   /** The height of the control plane's cards, and the least that they can have. */
@@ -45,16 +50,17 @@ interface Room {
   readonly podLines: number;
   /** The height that is left under everything. */
   readonly unused: number;
+  readonly isProjected?: boolean | undefined;
 }
 
 /**
  * Gives the height that a layout with `USUAL_SPACING` can spare to the wires above the API server, then to the lane
  * under it, and then to its bar. Returns undefined if there is none.
  */
-export function spacingIn({ cards, leastCards, nodes, podLines, unused }: Room): Spacing | undefined {
+export function spacingIn({ cards, leastCards, nodes, podLines, unused, isProjected }: Room): Spacing | undefined {
   const [node] = nodes;
   if (!node || nodes.some(({ y }) => y !== node.y)) return undefined;
-  const ofNodes = unused + node.height - keptHeight(node, nodes.length, podLines);
+  const ofNodes = unused + node.height - keptHeight(node, nodes.length, podLines, isProjected);
   if (ofNodes < 0) return undefined;
   const ofCards = Math.max(0, cards - Math.max(FULL_CARD, leastCards));
   const ofNetwork = Math.min(ofNodes, USUAL_SPACING.network - NARROW_NETWORK);

@@ -1,7 +1,6 @@
 import type { SubjectName } from '../subjects/subject.ts';
 import type { ControlPlane } from './control-plane.ts';
 import { bottomOf } from './geometry.ts';
-import type { Workers } from './workers.ts';
 
 /** In pixels, on a usual stage and on a compact one. */
 const HEIGHTS: Readonly<Record<SubjectName, readonly [number, number]>> = {
@@ -19,7 +18,3 @@ export function withSubject(folded: ControlPlane, name: SubjectName, compact: bo
   const subject = { ...folded.frame, y: bottomOf(folded.frame), height: HEIGHTS[name][compact ? 1 : 0] };
   return { ...folded, subject, bar: subject };
 }
-
-/** Nodes without their daemons, which leaves room for the pods' labels and for lines from above. */
-export const plainNodes = ({ nodes }: Pick<Workers, 'nodes'>): Workers['nodes'] =>
-  new Map([...nodes].map(([name, card]) => [name, { ...card, isPlain: true }]));

@@ -187,3 +187,7 @@ function byZone(workers: readonly Worker[]): Zones {
   }
   return [...zones].sort(([a], [b]) => compareNames(a, b)).map(([zone, names]) => [zone, names.sort(compareNames)]);
 }
+
+/** The same cards with other contents. */
+export const shapedNodes = ({ nodes }: Pick<Workers, 'nodes'>, shape: Partial<CardShape>): Workers['nodes'] =>
+  new Map([...nodes].map(([name, card]) => [name, { ...card, ...shape }]));

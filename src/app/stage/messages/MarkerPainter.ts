@@ -95,12 +95,12 @@ export class MarkerPainter {
   }
 
   /**
-   * Whether messages get markers although the layer is off. A lesson or a slide can be about any of them, and a large or
+   * Whether messages get markers although the layer is off. A lesson can be about any of them, and a large or
    * shared cluster has no travelers.
    */
   private get isGuided(): boolean {
-    const { activity, highlight, session, world } = this.store;
-    const isTaught = activity.current.lesson !== undefined || highlight.getState().previousSlideUs !== undefined;
+    const { activity, session, world } = this.store;
+    const isTaught = activity.current.lesson !== undefined;
     return isTaught || session.isServed || this.layout.grid !== undefined || isCrowded(world);
   }
 

@@ -68,7 +68,7 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
   const pods = keys
     .map((key) => world.object(key)!)
     .map((pod) => ({ color: cssColor(colors.get(versionOf(pod))), requests: requestsOf([pod]), pod }));
-  // A pending pod's share, such as `+15`, takes room from the label.
+  // A pending pod's share, such as `→65`, takes room from the label.
   const each = width / count - (pending ? 36 : 0);
   const length = each >= 134 ? 'long' : each >= 96 ? 'short' : 'shortest';
   const bars = (['cpuMillicores', 'memoryBytes'] as const).map((resource): BarProps => {
@@ -133,6 +133,7 @@ function Bar({ label, segments, requested, pending, used, value }: BarProps) {
   const overflows = pending > 0 && requested + pending > 1.000001;
   const title = [
     t('requested', { percent: percent(requested) }),
+    ...(pending > 0 ? [t('withPending', { percent: percent(requested + pending) })] : []),
     ...(used === undefined ? [] : [t('used', { percent: percent(used) })]),
   ];
   return (
@@ -144,7 +145,7 @@ function Bar({ label, segments, requested, pending, used, value }: BarProps) {
       {used !== undefined && <i className="bars__used" style={{ width: `${used * 100}%` }} />}
       <span>{label}</span>
       <span className="bars__value">
-        {value ?? `${pending > 0 ? `${percent(requested)}+${percent(pending)}` : percent(requested)}%`}
+        {value ?? `${pending > 0 ? `${percent(requested)}→${percent(requested + pending)}` : percent(requested)}%`}
       </span>
     </div>
   );

@@ -9,6 +9,8 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useKubeletText } from '../decisions/useKubeletText.ts';
 import { useActorState, useIsHighlighted } from '../components/useActor.ts';
 import { useHidden } from '../useHidden.ts';
+import { styleOf, type Rect } from '../layout/geometry.ts';
+import { LARGE_DAEMONS } from '../layout/node-card.ts';
 
 export interface DaemonBadgeProps {
   readonly machine: string;
@@ -17,10 +19,18 @@ export interface DaemonBadgeProps {
   readonly activity?: { readonly text: string; readonly bad: boolean } | undefined;
   /** The room that it leaves before its name, in pixels. */
   readonly indent?: number;
+  /** What it's for, under its name. */
+  readonly purpose?: string;
 }
 
 /** A daemon on a node's card. */
-export const DaemonBadge = memo(function DaemonBadge({ machine, component, activity, indent = 0 }: DaemonBadgeProps) {
+export const DaemonBadge = memo(function DaemonBadge({
+  machine,
+  component,
+  activity,
+  indent = 0,
+  purpose,
+}: DaemonBadgeProps) {
   const { t } = useTexts('stage');
   const id = `${machine}/${component}`;
   const { selection, storyPlayer } = useAppStore();
@@ -48,6 +58,7 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
       {...targetAttribute({ kind: 'actor', key: id })}
     >
       <span>{component}</span> {activity && <b data-text={activity.text} />}
+      {purpose && <small data-text={purpose} />}
     </button>
   );
 });
@@ -56,7 +67,7 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
 const BRIEF_WIDTH = 140;
 
 /** The kubelet's badge, which says what it is doing. */
-export function KubeletBadge({ machine, nodeWidth }: { readonly machine: string; readonly nodeWidth: number }) {
+function KubeletBadge({ machine, nodeWidth }: { readonly machine: string; readonly nodeWidth: number }) {
   const numbers = useStageValue((store) => {
     const action = nodeWidth >= ROOMY_NODE && shownAction(store, 'steps');
     return action ? listedSteps(action).filter(({ actors }) => actors.includes(`${machine}/kubelet`)).length : 0;
@@ -72,5 +83,30 @@ export function KubeletBadge({ machine, nodeWidth }: { readonly machine: string;
       indent={numbers * NUMBER_WIDTH}
       activity={isRuntimeNamed || isRuntimeCalled ? undefined : activity}
     />
+  );
+}
+
+interface DaemonsProps {
+  readonly machine: string;
+  readonly runtime: string;
+  readonly rect: Rect;
+  readonly nodeWidth: number;
+}
+
+/** The kubelet and the container runtime. */
+export function Daemons({ machine, runtime, rect, nodeWidth }: DaemonsProps) {
+  const { t } = useTexts('mechanism');
+  if (rect.height === LARGE_DAEMONS.height)
+    return (
+      <div className="node-card__daemons node-card__daemons--large" style={styleOf(rect)}>
+        <DaemonBadge machine={machine} component="kubelet" purpose={t('shortRole.kubelet')} />
+        <DaemonBadge machine={machine} component={runtime} purpose={t('shortRole.runtime')} />
+      </div>
+    );
+  return (
+    <div className="node-card__daemons" style={styleOf(rect)}>
+      <KubeletBadge machine={machine} nodeWidth={nodeWidth} />
+      <DaemonBadge machine={machine} component={runtime} />
+    </div>
   );
 }

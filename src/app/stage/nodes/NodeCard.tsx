@@ -11,7 +11,7 @@ import { styleOf, type Rect } from '../layout/geometry.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import { blockedRangeOf, nodeContents } from '../layout/node-contents.ts';
 import { isLost, nodeView, type NodeView } from '../node-view.ts';
-import { DaemonBadge, KubeletBadge } from './DaemonBadge.tsx';
+import { DaemonBadge, Daemons } from './DaemonBadge.tsx';
 import { NodeFooter } from './NodeFooter.tsx';
 import { NodeHeader } from './NodeHeader.tsx';
 import { exitOf } from './pod-line.ts';
@@ -27,6 +27,7 @@ type WorkerNode = Node<{
   readonly height: number;
   readonly isRow: boolean;
   readonly isPlain: boolean;
+  readonly hasLargeDaemons: boolean;
   readonly isHeld?: boolean;
 }>;
 
@@ -43,12 +44,13 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const hinted = useStore(usePullHint(), (hint) => hint === name) && !failure;
   const off = machine?.powered === false;
   const lost = isLost(machine, view) || failure !== undefined;
-  const { header, daemons, textWidth } = nodeRegions(data);
+  const shape = { ...data, hasLargeDaemons: data.hasLargeDaemons && !failure };
+  const { header, daemons, textWidth } = nodeRegions(shape);
   const runtime = machine?.runtime ?? 'containerd';
   const named = useNamedDaemons(name, daemons ? [] : ['kubelet', runtime, 'kube-proxy']);
   const isPlayed = usePlayedCards() !== undefined;
   const marks = marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, textWidth);
-  const contents = nodeContents(data, {
+  const contents = nodeContents(shape, {
     status: failure !== undefined,
     hint: hinted,
     meters: useContext(LayersContext).meters === true || view.gpus > 0,
@@ -82,10 +84,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
     <div className={className} style={{ width, height }}>
       <NodeHeader name={name} label={label} view={view} off={off} failure={failure} rect={header} isRow={isRow} />
       {daemons && daemons !== marksRect && (
-        <div className="node-card__daemons" style={styleOf(daemons)}>
-          <KubeletBadge machine={name} nodeWidth={width} />
-          <DaemonBadge machine={name} component={runtime} />
-        </div>
+        <Daemons machine={name} runtime={runtime} rect={daemons} nodeWidth={width} />
       )}
       <div className="node-card__pods" style={styleOf(pods)}>
         <PodField node={name} width={pods.width} height={pods.height} lost={podsLost} exit={exit} />

@@ -102,9 +102,12 @@ function Title({
 }: Pick<LabeledProps, 'label' | 'width' | 'record'> & { readonly most?: number }) {
   const Icon = record.object.metadata.deletionTimestamp ? Trash2 : podView(record).tone === 'bad' ? X : Box;
   const size = [18, 15].find((one) => one <= most && textWidth(label, { size: one }) + PADDING <= width) ?? 12;
+  // Large pods of one size all have the usual icon, or none does.
+  const longest = (useContext(NamesContext).width * size) / 12;
+  const nameWidth = Math.max(textWidth(label, { size }), Icon === Box && most > 12 ? longest : 0);
   return (
     <>
-      {textWidth(label, { size }) + PADDING + size * 1.4 <= width && <Icon size={size} aria-hidden="true" />}
+      {nameWidth + PADDING + size * 1.4 <= width && <Icon size={size} aria-hidden="true" />}
       <b className="pod__name" style={{ fontSize: size }} data-text={label} />
     </>
   );

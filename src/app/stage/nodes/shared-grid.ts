@@ -39,7 +39,7 @@ export const isNameless = (shared: SharedGrid | undefined): boolean =>
 
 /** The value for `SharedGridContext`. Undefined if no node has a card. */
 export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
-  const { world } = useAppStore();
+  const { world, deck } = useAppStore();
   const [places] = useState(() => createStore<Places>()(() => ({})));
   const countOn = (node: string): number => listedPods(world.podsByNode.keys(node), world).length;
   const most = useStore(places, (all) => Math.max(1, ...[...nodes.keys()].map((node) => all[node] ?? countOn(node))));
@@ -52,8 +52,12 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
     WIDEST_TEXT,
     Math.max(useContext(NamesContext).width + 12, read > 0 ? WIDEST_TEXT : labels || addresses ? 86 : 0),
   );
-  const field = { width: least('width'), height: least('height'), textWidth };
-  const reserved = reservedIn(field, podHeightFor(Math.max(1, podLines, read && Math.min(4, read + 2))));
+  const podHeight = podHeightFor(Math.max(1, podLines, read && Math.min(4, read + 2)));
+  const wide = { width: least('width'), height: least('height'), textWidth: WIDEST_TEXT };
+  // A slide isn't waiting for more pods, so it gives a node's room to the few that it has.
+  const isRoomy = useStore(deck.state, ({ shown }) => shown) && most <= 2 && gridFor(2, wide).height > podHeight;
+  const field = isRoomy ? wide : { ...wide, textWidth };
+  const reserved = isRoomy ? 2 : reservedIn(field, podHeight);
   const [before, setGrid] = useState(() => gridFor(Math.max(most, reserved), field));
   const grid = nextGrid(before, most, field, reserved);
   if (grid !== before) setGrid(grid);

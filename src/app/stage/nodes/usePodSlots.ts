@@ -12,7 +12,7 @@ const QUIET_MS = 2_000;
 
 /** The slots of a node's pods, including those that are fading out. `waits` is true for the pending pods. */
 export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy {
-  const { playback, world, highlight, lesson } = useAppStore();
+  const { playback, world, highlight, lesson, deck } = useAppStore();
   const [occupancy, setOccupancy] = useState(() => occupy(vacant, keys));
   if (occupancy.keys !== keys) {
     const next = occupy(occupancy, keys);
@@ -35,12 +35,13 @@ export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy 
   }, [round, anybodyLeaves, isCrowded, reserved]);
   // The gaps that deleted pods leave depend on how a slide was reached, so they close once its change has played.
   const isOnSlide = useStore(highlight, (state) => state.previousSlideUs !== undefined);
-  const closesGaps = useStore(playback, (state) => isOnSlide && !anybodyLeaves && state.clock.paused && !isPast(state));
+  const isChanging = useStore(deck.state, ({ change }) => change !== undefined);
+  const closesGaps = useStore(playback, (state) => isOnSlide && !anybodyLeaves && state.clock.paused && !isChanging);
   useEffect(() => {
     if (closesGaps) setOccupancy((before) => ({ ...occupy(vacant, keys), round: before.round }));
   }, [closesGaps, keys]);
-  // A lesson's step starts without the gaps that earlier steps' pods have left.
+  // A lesson's step or a slide's change starts without the gaps that earlier steps' pods have left.
   const step = useStore(lesson, (state) => state.step);
-  useEffect(() => setOccupancy((before) => closeGaps(before, 0)), [step]);
+  useEffect(() => setOccupancy((before) => closeGaps(before, 0)), [step, isChanging]);
   return occupancy;
 }

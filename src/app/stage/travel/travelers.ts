@@ -58,6 +58,8 @@ export function shownTrips(store: Store): TripRecord[] {
   if (moving.length === 0) return moving;
   const { awaitsAnswer, isAsking, previousSlideUs } = highlight.getState();
   const { scene, story } = storyPlayer.state.getState();
+  const { change, live, shown, open } = store.deck.state.getState();
+  if (shown && !scene && !story && (live ? isSlow(store) : change && open)) return moving;
   if (awaitsAnswer || (isAsking && !scene)) return [];
   if (scene) return moving.filter((trip) => messagesOf(trip).some(({ id }) => id === scene.message.id));
   // A slide is about the state at its moment.

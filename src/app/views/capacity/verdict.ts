@@ -36,7 +36,7 @@ export function scoreRows({ parts, total = 0 }: Verdict, rows: number): ScorePar
   if (parts.length === 0 || rows < 2) return [];
   const named = parts.slice(0, rows - 1);
   const points = named.reduce((rest, part) => rest - part.points, total);
-  const label = translate('capacity')(named.length === parts.length ? 'equalScores' : 'otherScores');
+  const label = translate('capacity')('otherScores');
   return [...named, { label, points, share: 0 }];
 }
 

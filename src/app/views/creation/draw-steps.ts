@@ -6,7 +6,7 @@ import { lineHeight } from '../drawing/measure.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { CreationFacts, CreationStep } from './facts.ts';
-import type { Plan } from './plan.ts';
+import type { Plan, Shape } from './plan.ts';
 import { isServer } from '../../stage/travel/paths.ts';
 
 interface Arrow {
@@ -19,14 +19,14 @@ interface Arrow {
 const LABEL = { size: 12, bold: true } as const;
 
 function arrowOf({ id, message }: CreationStep, plan: Plan, node: string): Arrow | undefined {
-  const { server, scheduler, etcd, isWide } = plan;
+  const { server, scheduler, etcd, shape } = plan;
   /** The arrow in one of `of` equal columns of a card. */
   const link = (card: Rect, column: number, of: number): Arrow => {
     const pitch = card.width / of;
-    const x = card.x + pitch * column + (isWide ? 16 : pitch / 2);
+    const x = card.x + pitch * column + { wide: 16, tall: 12, small: pitch / 2 }[shape];
     const [own, bar] = card.y < server.y ? [bottomOf(card), server.y] : [card.y, bottomOf(server)];
     const [from, to] = isServer(message.from) ? [bar, own] : [own, bar];
-    return { from: { x, y: from }, to: { x, y: to }, room: pitch - 30 };
+    return { from: { x, y: from }, to: { x, y: to }, room: pitch - (shape === 'wide' ? 30 : 10) };
   };
   if (id === 'asked')
     return { ...link(message.from.endsWith('-manager') ? plan.controllers : plan.kubectl, 0, 1), room: 100 };
@@ -37,7 +37,7 @@ function arrowOf({ id, message }: CreationStep, plan: Plan, node: string): Arrow
   if (!kubelet || !runtime) return undefined;
   const { y } = centerOf(kubelet);
   if (id === 'started') return { from: { x: rightOf(kubelet), y }, to: { x: runtime.x, y }, room: 70 };
-  const ends = isWide ? { ...kubelet, width: 2 * kubelet.width - 64 } : kubelet;
+  const ends = shape === 'small' ? kubelet : { ...kubelet, width: 2 * kubelet.width - (shape === 'wide' ? 64 : 44) };
   return id === 'told' ? link(ends, 0, 2) : { ...link(ends, 1, 2), room: 150 };
 }
 
@@ -50,18 +50,20 @@ function drawStep(
   sheet: Sheet,
   step: CreationStep,
   { from, to, room }: Arrow,
-  look: { node: string; isWide: boolean; isLatest: boolean },
+  look: { node: string; shape: Shape; isLatest: boolean },
 ): void {
   const t = translate('creationView');
   const { number, message, share } = step;
   const words = message.method === 'list pods' ? 'listed' : step.id;
   const values = { node: look.node, from: componentOf(message.from), to: componentOf(message.to) };
   const along = (part: number): Point => ({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part });
-  const [paint, size] = [look.isLatest ? 'accent' : 'ink', look.isWide ? 24 : 20] as const;
-  const { x, y } = along(0.4);
+  const isSmall = look.shape === 'small';
+  const isStacked = look.shape === 'tall' && from.y !== to.y;
+  const [paint, size] = [look.isLatest ? 'accent' : 'ink', isSmall ? 20 : 24] as const;
+  const { x, y } = isStacked ? { x: from.x, y: Math.min(from.y, to.y) + 28 } : along(0.4);
   const badge = { x: x - size / 2, y: y - size / 2, width: size, height: size };
   const description = t(`step.${words}`, values);
-  const lines = look.isWide ? sheet.wrap(t(`label.${words}`, values), room, LABEL) : [];
+  const lines = isSmall ? [] : sheet.wrap(t(`label.${words}`, values), room, LABEL);
   const [width, height] = [
     Math.max(0, ...lines.map((line) => Math.min(room, sheet.widthOf(line, LABEL)))),
     lines.length * lineHeight(LABEL),
@@ -70,9 +72,10 @@ function drawStep(
     width,
     height,
     ...(from.y === to.y ? { x: x - width / 2, y: y + size / 2 } : { x: x + size / 2 + 4, y: y - height / 2 }),
+    ...(isStacked && { x: x + 6, y: y + size / 2 }),
   };
-  const box = look.isWide ? around(badge, label) : badge;
-  sheet.line([from, along(share)], { stroke: paint, strokeWidth: look.isWide ? 2.5 : 2, arrow: true });
+  const box = isSmall ? badge : around(badge, label);
+  sheet.line([from, along(share)], { stroke: paint, strokeWidth: isSmall ? 2 : 2.5, arrow: true });
   sheet.thing({ ...box, name: t('name', { number }), description, part: `step/${number}` }, () => {
     sheet.shape('pill', badge, { fill: paint });
     sheet.text(String(number), { x, y: y - lineHeight({}) / 2, align: 'center', bold: true, paint: 'card' });
@@ -88,6 +91,6 @@ export function drawSteps(sheet: Sheet, { steps, node }: CreationFacts, plan: Pl
   for (const step of steps) {
     const arrow = arrowOf(step, plan, node);
     const isLatest = step === steps.at(-1) && (step.id !== 'kept' || step.share < 1);
-    if (arrow) drawStep(sheet, step, arrow, { node, isWide: plan.isWide, isLatest });
+    if (arrow) drawStep(sheet, step, arrow, { node, shape: plan.shape, isLatest });
   }
 }

@@ -11,7 +11,7 @@ import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawSteps } from './draw-steps.ts';
 import { creationFacts, type CreationFacts } from './facts.ts';
-import { planOf, type NodePlan, type Plan } from './plan.ts';
+import { planOf, type NodePlan, type Plan, type Shape } from './plan.ts';
 import { readMachine } from '../node/machine.ts';
 
 interface Scene {
@@ -34,7 +34,7 @@ const isStopped = (world: World, id: string): boolean =>
 function drawComponent({ sheet, world, plan }: Scene, id: string, box: Rect, name = componentOf(id)): void {
   const [component, isDown] = [componentOf(id), isStopped(world, id)];
   const isServer = component === 'kube-apiserver';
-  const font = { size: plan.isWide ? 15 : 12, bold: true } as const;
+  const font = { size: plan.shape === 'small' ? 12 : 15, bold: true } as const;
   const lines =
     sheet.widthOf(component, font) <= box.width - 4 ? [component] : component.replace('kube-', '').split('-');
   const state = translate('creationView')('stopped');
@@ -72,12 +72,12 @@ function drawKubectl(scene: Scene): void {
 }
 
 /** Draws the stored pod's node and phase, each after the value that it had at first if there is room. */
-function drawRecord({ sheet, facts, plan: { isWide } }: Scene, pod: ObjectRecord, box: Rect): void {
+function drawRecord({ sheet, facts, plan: { shape } }: Scene, pod: ObjectRecord, box: Rect): void {
   const fields: Readonly<Record<string, (record: ObjectRecord) => string>> = {
     nodeName: (record) => nodeNameOf(record) || translate('creationView')('none'),
     phase: (record) => podView(record).phase,
   };
-  const [pitch, font] = [Math.min(22, box.height / 3), { size: isWide ? 13 : 12, mono: true }] as const;
+  const [pitch, font] = [Math.min(22, box.height / 3), { size: shape === 'small' ? 12 : 13, mono: true }] as const;
   const title = `Pod ${shortPodName(pod.object.metadata.name!)}`;
   sheet.text(title, { ...font, x: box.x, y: box.y, bold: true, maxWidth: box.width });
   Object.entries(fields).forEach(([field, read], at) => {
@@ -99,12 +99,18 @@ function drawRecord({ sheet, facts, plan: { isWide } }: Scene, pod: ObjectRecord
 
 function drawEtcd(scene: Scene, id: string): void {
   const { sheet, world, facts, plan } = scene;
-  const [box, pad] = [plan.etcd, plan.isWide ? 16 : 6];
+  const [box, pad] = [plan.etcd, plan.shape === 'wide' ? 16 : 6];
   const center = centerOf(box);
   sheet.thing({ ...box, name: 'etcd', target: { kind: 'actor', key: id } }, () => {
     sheet.shape('disk', box, isStopped(world, id) ? STOPPED : { fill: 'card', stroke: 'ink-soft' });
-    sheet.text('etcd', { x: center.x, y: box.y + 1, align: 'center', bold: true, size: plan.isWide ? 15 : 12 });
-    const top = plan.isWide ? 24 : 19;
+    sheet.text('etcd', {
+      x: center.x,
+      y: box.y + 1,
+      align: 'center',
+      bold: true,
+      size: plan.shape === 'small' ? 12 : 15,
+    });
+    const top = plan.shape === 'small' ? 19 : 24;
     if (facts.pod)
       drawRecord(scene, facts.pod, {
         x: box.x + pad,
@@ -161,10 +167,10 @@ export function creationFigure(snapshot: Snapshot): Figure | undefined {
   const actors = [...facts.steps.flatMap(({ message }) => [message.from, message.to]), ...world.tables.actors.keys()];
   const idOf = (component: string): string =>
     actors.find((id) => componentOf(id) === component) ?? `${first}/${component}`;
-  const level = (isWide: boolean): Level => ({
-    minWidth: isWide ? 660 : 0,
+  const level = (shape: Shape, minWidth: number): Level => ({
+    minWidth,
     draw(room) {
-      const [sheet, plan] = [new Sheet(room), planOf(room, nodes, isWide)];
+      const [sheet, plan] = [new Sheet(room), planOf(room, nodes, shape)];
       const scene = { sheet, snapshot, world, facts, plan };
       drawKubectl(scene);
       drawComponent(scene, idOf('kube-controller-manager'), plan.controllers);
@@ -181,5 +187,5 @@ export function creationFigure(snapshot: Snapshot): Figure | undefined {
       return sheet.finish();
     },
   });
-  return { subject: facts.key ?? '', levels: [level(true), level(false)] };
+  return { subject: facts.key ?? '', levels: [level('wide', 660), level('tall', 500), level('small', 0)] };
 }

@@ -11,9 +11,11 @@ export interface NodePlan {
   readonly pod: Rect;
 }
 
+/** An arrow's words are beside its number if the diagram is `wide`, under it if `tall`, and otherwise left out. */
+export type Shape = 'wide' | 'tall' | 'small';
+
 export interface Plan {
-  /** Whether the arrows have room for words beside their numbers. */
-  readonly isWide: boolean;
+  readonly shape: Shape;
   readonly kubectl: Rect;
   readonly controllers: Rect;
   readonly scheduler: Rect;
@@ -25,10 +27,32 @@ export interface Plan {
 /** Leaves room for the outline of an answer. */
 const MARGIN = 6;
 
-function nodePlan(name: string, frame: Rect, isWide: boolean): NodePlan {
-  const [pad, link, height] = isWide ? [10, 76, 38] : [5, 38, 26];
+/** The least heights from top to bottom, the cards' shares of the width and their gap, and a node's measures. */
+const SIZES = {
+  wide: {
+    least: { cards: 92, above: 62, bar: 32, below: 44, node: 136 },
+    shares: [9, 12, 17, 25],
+    gap: 14,
+    node: [10, 76, 38],
+  },
+  tall: {
+    least: { cards: 92, above: 92, bar: 32, below: 72, node: 136 },
+    shares: [9, 11, 18, 28],
+    gap: 6,
+    node: [7, 50, 44],
+  },
+  small: {
+    least: { cards: 70, above: 28, bar: 20, below: 24, node: 89 },
+    shares: [10, 13, 13, 31],
+    gap: 8,
+    node: [5, 38, 26],
+  },
+} as const;
+
+function nodePlan(name: string, frame: Rect, shape: Shape): NodePlan {
+  const [pad, link, height] = SIZES[shape].node;
   const inner = { x: frame.x + pad, y: frame.y + pad, width: frame.width - 2 * pad, height };
-  const [kubelet, runtime] = splitColumns(inner, [isWide ? 5 : 4, 5], link) as [Rect, Rect];
+  const [kubelet, runtime] = splitColumns(inner, [shape === 'small' ? 4 : 5, 5], link) as [Rect, Rect];
   const y = bottomOf(runtime) + pad;
   const width = Math.min(inner.width, 170);
   const pod = {
@@ -40,34 +64,33 @@ function nodePlan(name: string, frame: Rect, isWide: boolean): NodePlan {
   return { name, frame, kubelet, runtime, pod };
 }
 
-export function planOf(room: Room, nodes: readonly string[], isWide: boolean): Plan {
-  const least = isWide
-    ? { cards: 92, above: 62, bar: 32, below: 44, node: 136 }
-    : { cards: 70, above: 28, bar: 20, below: 24, node: 89 };
+export function planOf(room: Room, nodes: readonly string[], shape: Shape): Plan {
+  const { least, shares, gap } = SIZES[shape];
+  const isSmall = shape === 'small';
   const spare = clamp(
-    room.height - MARGIN - 2 - Object.values(least).reduce((sum, one) => sum + one),
+    room.height - MARGIN - 2 - Object.values<number>(least).reduce((sum, one) => sum + one),
     0,
-    isWide ? 80 : 120,
+    isSmall ? 120 : 80,
   );
   const across = { x: MARGIN, width: room.width - 2 * MARGIN };
   const row = { ...across, y: MARGIN, height: least.cards + spare * 0.2 };
-  const columns = splitColumns(row, isWide ? [9, 12, 17, 25] : [10, 13, 13, 31], isWide ? 14 : 8);
-  const height = isWide ? 60 : 40;
+  const columns = splitColumns(row, shares, gap);
+  const height = isSmall ? 40 : 60;
   const [kubectl, controllers, scheduler] = columns.map((column) => ({ ...column, y: bottomOf(row) - height, height }));
   const server = { ...across, y: bottomOf(row) + least.above + spare * 0.3, height: least.bar };
   const band = { ...across, y: bottomOf(server) + least.below + spare * 0.25, height: least.node + spare * 0.2 };
   const frames = splitColumns(
     band,
     nodes.map(() => 1),
-    isWide ? 16 : 6,
+    shape === 'wide' ? 16 : 6,
   );
   return {
-    isWide,
+    shape,
     kubectl: kubectl!,
     controllers: controllers!,
     scheduler: scheduler!,
     etcd: columns[3]!,
     server,
-    nodes: nodes.map((name, at) => nodePlan(name, frames[at]!, isWide)),
+    nodes: nodes.map((name, at) => nodePlan(name, frames[at]!, shape)),
   };
 }

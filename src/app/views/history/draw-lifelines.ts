@@ -104,6 +104,23 @@ function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: 
   return [outcome, wait].filter(Boolean).join(', ');
 }
 
+/** The height of the text under a bar. */
+const CAPTION = 15;
+
+/** Whether this is a wait without power whose name doesn't fit into its bar. */
+const needsCaption = (chart: TimeChart, span: Span, lane: Lane, [, name]: readonly string[]): boolean =>
+  span.stage === 'noPower' &&
+  (chart.boxOf(span, lane)?.width ?? Infinity) < chart.sheet.widthOf(name!, { size: 12, bold: true }) + 8;
+
+/** Centers the text under its bar, or else aligns it with one of the bar's ends. */
+function drawCaption(chart: TimeChart, text: string, { x, y, width, height }: Rect): void {
+  const spare = width - chart.sheet.widthOf(text, { size: 12, bold: true });
+  const crossesNow = x + width - spare / 2 > chart.x(chart.nowUs);
+  (crossesNow ? [1] : [0.5, 1, 0]).some((share) =>
+    chart.label(text, { x: x + spare * share, y: y + height + 1, bold: true, paint: 'ink-soft' }),
+  );
+}
+
 function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane, isLast: boolean): string[] {
   const { spans, version, endUs } = lifeline;
   const restarts = spans.filter(
@@ -112,10 +129,18 @@ function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane
   const marks = restarts
     .map(({ fromUs }): Rect => ({ x: chart.x(fromUs) - 8, y: lane.y + lane.height / 2 - 8, width: 16, height: 16 }))
     .filter((box) => lane.height >= 15 && chart.claim(box));
+  const waits =
+    lane.height >= 2 * CAPTION
+      ? spans.filter((span) => needsCaption(chart, span, lane, textsOf(span, lifeline, facts)))
+      : [];
+  const bars = waits.length > 0 ? { ...lane, height: lane.height - CAPTION } : lane;
   for (const span of spans) {
-    const box = chart.boxOf(span, lane);
+    const box = chart.boxOf(span, bars);
     const paint = span.stage === 'ready' ? 'on-accent' : span.stage === 'failing' ? 'bad' : 'ink-soft';
-    if (box) chart.bar(box, styleOf(span.stage, `workload:${version}`), textsOf(span, lifeline, facts), paint);
+    if (!box) continue;
+    const [texts, hasCaption] = [textsOf(span, lifeline, facts), waits.includes(span)];
+    chart.bar(box, styleOf(span.stage, `workload:${version}`), hasCaption ? [] : texts, paint);
+    if (hasCaption) drawCaption(chart, texts[1]!, box);
   }
   for (const { x, y } of marks) chart.restart({ x: x + 8, y: y + 8 });
   const ending = drawEnding(chart, lifeline, facts, lane, isLast);

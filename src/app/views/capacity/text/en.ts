@@ -74,7 +74,6 @@ export const capacity = {
   stays: 'Still runs here',
   placed: 'Runs here',
   notScored: "It's the only node that fits, so the scheduler doesn't score it.",
-  equalScores: 'Same for all',
   otherScores: 'Other scores',
   total: {
     here: 'Here: {{total}} pts',
