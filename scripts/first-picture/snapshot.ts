@@ -58,7 +58,9 @@ export function snapshot(element: Element, key = ''): Part {
       continue;
     }
     const classes = child.getAttribute('class') ?? '';
-    if (child.localName === 'canvas' || LEFT_OUT.test(classes)) continue;
+    // The page reads the name of a node that was dragged before it took over.
+    const isNodeName = element.classList.contains('node-card__name');
+    if (child.localName === 'canvas' || (LEFT_OUT.test(classes) && !isNodeName)) continue;
     const kind = child.getAttribute('data-id') ?? `${child.localName}.${classes.split(' ')[0]}`;
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
     const part = snapshot(child, `${key}/${kind}${counts.get(kind)}`);

@@ -32,12 +32,11 @@ test("the features' entries have their places in the menus, the palette and the 
 
   await app.user.click(screen.getByRole('tab', { name: 'Learn' }));
   const learn = screen.getByRole('tabpanel', { name: 'Learn' });
-  expect(textsOf(await within(learn).findAllByRole('button')).slice(0, 5)).toEqual([
+  expect(textsOf(await within(learn).findAllByRole('button')).slice(0, 4)).toEqual([
     'Lessons',
     'Challenges',
     'Storm',
     'Stories',
-    'Homework',
   ]);
   expect([...learn.querySelectorAll('[id^="learn-"]')].map(({ id }) => id)).toEqual([
     'learn-lessons',

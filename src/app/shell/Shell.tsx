@@ -1,4 +1,4 @@
-import { useEffect, useState, type MouseEvent } from 'react';
+import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import { pageState, store } from '../state/index.ts';
@@ -10,6 +10,7 @@ import { usePanes } from './column/panes.ts';
 import { embedClass, embedIn } from './links/embed.ts';
 import { MainView } from './MainView.tsx';
 import { PhoneBar } from './PhoneBar.tsx';
+import { SkipLinks } from './SkipLinks.tsx';
 import { TimeControls } from './timeline/TimeControls.tsx';
 import { Timeline } from './timeline/Timeline.tsx';
 import { TopBar } from './TopBar.tsx';
@@ -33,12 +34,6 @@ function useNoticesNeeded(): boolean {
   const [isDrawn, setDrawn] = useState(false);
   useEffect(() => void afterFirstPicture().then(() => setDrawn(true)), []);
   return useStore(store().notices, (state) => state.notices.length > 0) || isDrawn;
-}
-
-/** Following the link would add an entry to the browser's history. */
-function focusStage(event: MouseEvent): void {
-  event.preventDefault();
-  document.getElementById('stage')?.focus();
 }
 
 const embed = embedIn(location.search);
@@ -67,8 +62,11 @@ function Frame() {
   useOutOfSight(embed !== undefined);
   const isTyping = screen.hasKeyboard && !embed && panes.includes('drawer');
   const isPhone = screen.isPhone && !embed && !presenting;
-  // The course is a long list that says nothing about the picture.
-  const isBrowsing = useStore(store().settings, ({ railTab }) => railTab === 'learn') && isPhone && panes[0] === 'rail';
+  // Learn and Teach are long lists that say nothing about the picture.
+  const isBrowsing =
+    useStore(store().settings, ({ railTab }) => railTab === 'learn' || railTab === 'teach') &&
+    isPhone &&
+    panes[0] === 'rail';
   const isCovered = screen.isDocked
     ? maximized === 'drawer' && panes.includes('drawer')
     : screen.isStacked && (isTyping || isBrowsing || maximized === panes[0]);
@@ -87,12 +85,7 @@ function Frame() {
   const topBar = <TopBar actions={actions} isRailShown={panes.includes('rail')} isMenu={isPhone} />;
   return (
     <div className={classes.filter(Boolean).join(' ')} style={{ height: screen.heightAboveKeyboard || undefined }}>
-      <a className="skip" href="#stage" onClick={focusStage}>
-        {t('skipToStage')}
-      </a>
-      <button className="skip" onClick={actions.text}>
-        {t('asText')}
-      </button>
+      <SkipLinks onShowText={actions.text} />
       {isPhone ? <PhoneBar hasDrawer={panes.includes('drawer')}>{topBar}</PhoneBar> : topBar}
       <Slot name="belowTopBar" />
       <Column panes={panes} screen={screen} notices={!isCollapsed && notices} />

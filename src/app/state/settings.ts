@@ -27,7 +27,7 @@ export interface Settings {
   /** Kinds of messages that the stage does not show. */
   readonly hiddenMessages: readonly string[];
   /** The rail's open tab, or '' when the rail is collapsed. */
-  readonly railTab: '' | 'learn' | 'build' | 'break' | 'slides';
+  readonly railTab: '' | 'learn' | 'build' | 'break' | 'teach' | 'slides';
   /** Whether the tour was taken or declined. If so, it isn't offered again. */
   readonly tourSeen: boolean;
   /** The IDs of the guide's "Try next" offers that the user has done. */
@@ -77,7 +77,7 @@ function sanitised(value: Readonly<Record<string, unknown>>, language: Language)
     columnCollapsed: flag(value['columnCollapsed'], false),
     layers: texts(value['layers']),
     hiddenMessages: texts(value['hiddenMessages']),
-    railTab: oneOf(value['railTab'], ['', 'learn', 'build', 'break', 'slides'], ''),
+    railTab: oneOf(value['railTab'], ['', 'learn', 'build', 'break', 'teach', 'slides'], ''),
     tourSeen: flag(value['tourSeen'], false),
     tried: texts(value['tried'], 40),
     recentChoices: texts(value['recentChoices'], RECENT),

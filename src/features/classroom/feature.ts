@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { store, useLocked } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
-import { classroomTexts, pollTexts, shopTexts } from './text/index.ts';
+import { classroomTexts, pollTexts, shopTexts, teachTexts } from './text/index.ts';
 import { classroomState } from './page/state.ts';
 import { contributedCode } from '../../app/registry/feature/index.ts';
 
@@ -53,6 +53,11 @@ export const classroomFeature: Feature = {
     role: 'lesson',
   },
   slots: {
+    teachPanel: {
+      View: lazy(() => import('./page/TeachClass.tsx').then((module) => module.TeachClass), {
+        needs: [...withShopText.needs, teachTexts],
+      }),
+    },
     belowTopBar: {
       View: lazy(() => import('./page/Classroom.tsx').then((module) => module.Classroom), withShopText),
       useIsShown: () => useStore(classroomState, (state) => state.hasClass),

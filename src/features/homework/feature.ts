@@ -4,7 +4,6 @@ import { useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { withGradedText } from '../lesson/page/startup.ts';
 import { editorTexts } from '../lesson/text/index.ts';
-import { openTeacherDialog } from './page/open.ts';
 import { homeworkTexts, texts } from './text/index.ts';
 
 declare module '../../app/state/page-state.ts' {
@@ -17,6 +16,7 @@ const withText = { needs: [homeworkTexts] };
 const gradeText = lazyAction(() => import('./page/teacher.ts').then((module) => module.gradeText), withText);
 const handOut = lazyAction(() => import('./page/teacher.ts').then((module) => module.handOut), withText);
 const openLink = lazyAction(() => import('./page/link.ts').then((module) => module.openHomeworkLink), withText);
+const openFile = lazyAction(() => import('./page/link.ts').then((module) => module.openHomeworkFile), withText);
 const assignments = lazyModule(() => import('./page/assignment.ts').then((module) => module.findAssignment), withText);
 
 export const homeworkFeature: Feature = {
@@ -30,15 +30,14 @@ export const homeworkFeature: Feature = {
     },
   },
   slots: {
+    teachPanel: {
+      id: 'homework',
+      View: lazy(() => import('./page/TeachHomework.tsx').then((module) => module.TeachHomework)),
+    },
     aboveGuide: {
       View: lazy(() => import('./page/HomeworkGuide.tsx').then((module) => module.HomeworkGuide), withText),
       useIsShown: () => ['homework', 'hand-in'].includes(useCurrentActivity().kind),
     },
-  },
-  menus: {
-    learn: () => [
-      { id: 'homework', label: translate('homeworkMenu')('homework'), run: openTeacherDialog, opensDialog: true },
-    ],
   },
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.homeworkChoices)),
   links: {
@@ -48,7 +47,12 @@ export const homeworkFeature: Feature = {
   },
   mergeWork: lazyModule(() => import('./page/kept-homework.ts').then((module) => module.mergeHomework)),
   describeWork: lazyModule(() => import('./page/describe-work.ts').then((module) => module.describeHomework), withText),
-  files: { openText: (name, text) => /^\s*\{\s*"kubeglass":\s*"hand-in"/.test(text) && gradeText(name, text) },
+  files: {
+    openText: (name, text) => {
+      const kind = /^\s*\{\s*"kubeglass":\s*"([\w-]+)"/.exec(text)?.[1];
+      return kind === 'homework' ? openFile(text) : kind === 'hand-in' && gradeText(name, text);
+    },
+  },
   HandInPage: lazy(() => import('./page/GradedHandIn.tsx').then((module) => module.GradedHandIn), withText),
   findAssignment: async (key) => (key.startsWith('homework:') ? (await assignments.load())(key) : undefined),
   lessonEditorAction: { label: () => translate('homeworkMenu')('fromEditor'), run: ({ files }) => void handOut(files) },

@@ -12,6 +12,7 @@ import { loadSlidePlayer } from './page/load-player.ts';
 declare module '../../app/state/page-state.ts' {
   interface DialogNames {
     handout: true;
+    slideOverview: true;
     /** A QR code for the audience. Presenting offers it if another feature has this dialog. */
     classCode: true;
   }
@@ -23,6 +24,7 @@ export const slidesFeature: Feature = {
   texts,
   useStartup: useSlidesStartup,
   dialogs: {
+    slideOverview: { View: lazy(() => import('./page/present/Overview.tsx').then((module) => module.Overview)) },
     handout: {
       View: lazy(() => import('./page/handout/HandoutDialog.tsx').then((module) => module.HandoutDialog), {
         needs: [handoutTexts],
@@ -36,6 +38,10 @@ export const slidesFeature: Feature = {
     editedIn: 'slides',
   },
   slots: {
+    teachPanel: {
+      before: 'homework',
+      View: lazy(() => import('./page/TeachSlides.tsx').then((module) => module.TeachSlides)),
+    },
     overStage: {
       View: lazy(() => import('./page/Slide.tsx').then((module) => module.SlideCover)),
       useIsShown: useHasSlide,

@@ -136,6 +136,7 @@ function FooterButton({ action, side }: { readonly action: Action; readonly side
       look={side === 'next' && run && primary ? 'primary' : 'plain'}
       className={`guide__${side}`}
       aria-disabled={!run}
+      tabIndex={side === 'back' && !run ? -1 : undefined}
       aria-keyshortcuts={shortcut}
       title={shortcut ? `${label} (${shortcut.toUpperCase()})` : description}
       onClick={() => run?.()}

@@ -25,7 +25,7 @@ export const shell = {
   rail: {
     name: 'Rail',
     close: 'Close {{tab}}',
-    tabs: { learn: 'Learn', build: 'Build', break: 'Break', explore: 'Explore' },
+    tabs: { learn: 'Learn', build: 'Build', break: 'Break', explore: 'Explore', teach: 'Teach' },
     exploreHint: 'Shows a graph of the objects in place of the stage.',
   },
   panelTitles: {
@@ -38,6 +38,7 @@ export const shell = {
   },
   phone: { menu: 'Menu', view: 'Shows the other views and the controls of this one.', time: 'Tempo, rewind and undo' },
   asText: 'The stage as text',
+  skipToGuide: 'Skip to the guide',
   skipToStage: 'Skip to the stage',
   brand: 'Kubeglass',
   home: 'Go to the first screen',
@@ -170,6 +171,11 @@ export const shell = {
       forward: 'Next slide, step or event',
       back: 'Go back one step',
       code: 'QR code for the class',
+      jump: 'Go to a slide by number, or to the first or last',
+      overview: 'List the slides',
+      pause: 'Pause or resume',
+      again: 'Watch again',
+      vote: 'Show the votes, or vote again',
       blank: 'Blank the screen',
       start: 'Start presenting',
       spotlight: 'Spotlight',

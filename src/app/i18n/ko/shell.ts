@@ -28,7 +28,7 @@ export const shell: Translation<typeof english> = {
   rail: {
     name: '도구 모음',
     close: '{{tab}} 닫기',
-    tabs: { learn: '배우기', build: '만들기', break: '장애', explore: '탐색' },
+    tabs: { learn: '배우기', build: '만들기', break: '장애', explore: '탐색', teach: '가르치기' },
     exploreHint: '스테이지 대신 오브젝트 그래프를 표시합니다.',
   },
   panelTitles: {
@@ -41,6 +41,7 @@ export const shell: Translation<typeof english> = {
   },
   phone: { menu: '메뉴', view: '다른 뷰와 이 뷰의 도구를 표시합니다.', time: '속도, 되감기, 실행 취소' },
   asText: '텍스트로 보기',
+  skipToGuide: '가이드로 건너뛰기',
   skipToStage: '스테이지로 건너뛰기',
   brand: 'Kubeglass',
   home: '첫 화면으로 이동',
@@ -168,6 +169,11 @@ export const shell: Translation<typeof english> = {
       forward: '다음 슬라이드, 단계 또는 이벤트',
       back: '한 단계 뒤로',
       code: '학생용 QR 코드',
+      jump: '해당 번호, 처음 또는 마지막 슬라이드로 이동',
+      overview: '슬라이드 목록',
+      pause: '일시 정지 또는 재생',
+      again: '다시 보기',
+      vote: '투표 결과 보기 또는 다시 투표',
       blank: '화면 가리기',
       start: '발표 시작',
       spotlight: '스포트라이트',

@@ -86,6 +86,8 @@ export interface SlotProps {
   readonly aboveGuide: object;
   /** A section of the Learn panel. `onDone` closes the panel. */
   readonly learnPanel: { readonly onDone: () => void };
+  /** A `TeachSection` of the Teach panel. */
+  readonly teachPanel: object;
   /** Above the items of the Build panel. */
   readonly buildPanel: object;
   /** Above the faults of the Break panel. */
@@ -160,7 +162,7 @@ export interface Menus {
   /** What the status offers after a node's failure. `isNext` is the main button, and `isVisible` avoids the menu. */
   readonly ending?: (ending: Ending) => Actions<{ readonly isNext?: boolean; readonly isVisible?: boolean }>;
   /** The buttons at the top of the Learn panel. */
-  readonly learn?: () => Actions<{ readonly opensDialog?: boolean }>;
+  readonly learn?: () => Actions;
 }
 
 export interface LinkRoute {

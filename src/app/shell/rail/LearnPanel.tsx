@@ -11,8 +11,8 @@ export function LearnPanel({ onDone }: { readonly onDone: () => void }) {
   return (
     <>
       <div className="rail__contents">
-        {arrange<(typeof links)[number]>([], links).map(({ id, label, run, opensDialog }) => (
-          <Button key={id} aria-haspopup={opensDialog ? 'dialog' : undefined} onClick={run}>
+        {arrange<(typeof links)[number]>([], links).map(({ id, label, run }) => (
+          <Button key={id} onClick={run}>
             {label}
           </Button>
         ))}

@@ -7,6 +7,7 @@ import { Icon, IconButton } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { contributions } from '../../registry/feature/index.ts';
 import { slotCode } from '../../registry/feature/Slot.tsx';
+import { useMayTeach } from '../teach/useMayTeach.ts';
 import './rail.css';
 
 const LearnPanel = lazy(() => import('./LearnPanel.tsx').then((module) => module.LearnPanel), {
@@ -16,8 +17,11 @@ const BuildPanel = lazy(() => import('./BuildPanel.tsx').then((module) => module
 const BreakPanel = lazy(() => import('./BreakPanel.tsx').then((module) => module.BreakPanel), {
   needs: [slotCode('breakPanel')],
 });
+const TeachPanel = lazy(() => import('../teach/TeachPanel.tsx').then((module) => module.TeachPanel), {
+  needs: [slotCode('teachPanel')],
+});
 
-const TABS = ['learn', 'build', 'break', 'explore'] as const;
+const TABS = ['learn', 'build', 'break', 'explore', 'teach'] as const;
 const PANEL_ID = 'rail-panel';
 
 export interface RailPanelProps {
@@ -39,7 +43,9 @@ export function Rail({ isShown, onOpen }: RailProps) {
   const railTab = useStore(store().settings, (settings) => settings.railTab);
   const isExploring = useStore(pageState, ({ mode }) => mode === 'explore');
   const added = contributions('railTab').filter((tab) => tab.useIsListed() || tab.id === railTab);
-  const tabs = [...TABS.map((id) => ({ id, label: () => t(`rail.tabs.${id}`) })), ...added];
+  const mayTeach = useMayTeach();
+  const own = TABS.filter((id) => id !== 'teach' || mayTeach);
+  const tabs = [...own.map((id) => ({ id, label: () => t(`rail.tabs.${id}`) })), ...added];
   const current = isExploring ? 'explore' : isShown ? railTab : '';
   const select = (event: SyntheticEvent, id: 'explore' | Settings['railTab']): void => {
     event.preventDefault();
@@ -84,7 +90,7 @@ export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
   const tab = useStore(store().settings, (settings) => settings.railTab);
   if (tab === '') return null;
   const added = contributions('railTab').find(({ id }) => id === tab);
-  const name = tab === 'build' || tab === 'break' ? t(`rail.tabs.${tab}`) : added?.label();
+  const name = tab === 'build' || tab === 'break' || tab === 'teach' ? t(`rail.tabs.${tab}`) : added?.label();
   const sheet = isSheet ? { close: closeRail } : undefined;
   const close = (): void => {
     closeRail();
@@ -100,6 +106,7 @@ export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
       {tab === 'learn' && <LearnPanel onDone={closeRail} />}
       {tab === 'build' && <BuildPanel sheet={sheet} />}
       {tab === 'break' && <BreakPanel sheet={sheet} />}
+      {tab === 'teach' && <TeachPanel onClose={closeRail} />}
       {added && <added.View />}
     </div>
   );

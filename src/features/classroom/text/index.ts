@@ -2,10 +2,11 @@ import { textBundle } from '../../../app/i18n/index.ts';
 import type * as classroom from './en/classroom.ts';
 import type * as poll from './en/poll.ts';
 import type * as shops from './en/shops.ts';
+import type * as teach from './en/teach.ts';
 
 declare module '../../../app/i18n/texts.ts' {
   interface TextOwners {
-    classroom: typeof classroom & typeof poll & typeof shops;
+    classroom: typeof classroom & typeof poll & typeof shops & typeof teach;
   }
 }
 
@@ -22,4 +23,9 @@ export const pollTexts = textBundle(
 export const shopTexts = textBundle(
   () => import('./en/shops.ts'),
   () => import('./ko/shops.ts'),
+);
+
+export const teachTexts = textBundle(
+  () => import('./en/teach.ts'),
+  () => import('./ko/teach.ts'),
 );

@@ -10,21 +10,19 @@ import { choiceOf } from '../logic/exam-homework.ts';
 import { useIsBuiltIn } from './built-in.ts';
 import { Checked } from './Checked.tsx';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
+import { homeworkFileText } from './homework-file.ts';
 import { original, type Original } from './original.ts';
 
-/** The link for the students, and the original for the teacher to keep. */
+/** The link or file for the students, and the original for the teacher to keep. */
 export function HandOut() {
-  const { t } = useTexts('homework');
   const chosen = useStore(original);
   const isBuiltIn = useIsBuiltIn(chosen);
   return (
     <div className="homework__stack">
-      {chosen ? (
+      {chosen && (
         <Checked original={chosen} isBuiltIn={isBuiltIn}>
           <Steps {...chosen} isBuiltIn={isBuiltIn === true} />
         </Checked>
-      ) : (
-        <p>{t('handOut.choose')}</p>
       )}
     </div>
   );
@@ -38,13 +36,30 @@ function Steps({ files, lesson, isBuiltIn }: Original & { readonly isBuiltIn: bo
   // The Secrets in built-in text are made up and public, so only what the teacher wrote needs a warning.
   const ownPart = (text: string): string => (isBuiltIn ? lesson.text.title : text);
   const download = (name: string, text: string): void => void exportFile(name, text, [ownPart(text)]);
+  const content = ownPart(linkedText(sent));
+  const isLong = link.length > LONG_LINK;
+  const saveForStudents = (): void => void exportFile(`${lesson.id}-homework.json`, homeworkFileText(sent), [content]);
   const isLocal = isOnlyHere() || location.protocol === 'file:';
   return (
     <>
-      <p>{t(lesson.graded ? 'handOut.sendGraded' : 'handOut.send')}</p>
-      <CopyLink link={link} content={ownPart(linkedText(sent))} label={t('handOut.link')} primary />
+      <p>
+        {t(isLong ? 'handOut.sendFile' : 'handOut.sendLink')}{' '}
+        {t(lesson.graded ? 'handOut.doTasks' : 'handOut.doLesson')}
+      </p>
+      {isLong && (
+        <>
+          <div className="homework__row">
+            <Button look="primary" onClick={saveForStudents}>
+              <Icon name="download" />
+              {t('handOut.file')}
+            </Button>
+            <p className="homework__note">{t('handOut.openFile')}</p>
+          </div>
+          <p className="homework__note">{t('handOut.long')}</p>
+        </>
+      )}
+      <CopyLink link={link} content={content} label={t('handOut.link')} primary={!isLong} />
       {isLocal && <p className="homework__note">{t('handOut.onlyHere')}</p>}
-      {link.length > LONG_LINK && <p className="homework__note">{t('handOut.long')}</p>}
       <p>{t('handOut.keep')}</p>
       <div className="homework__row">
         <Button onClick={() => download(`${lesson.id}.md`, files.source)}>

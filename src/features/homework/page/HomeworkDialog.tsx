@@ -1,7 +1,8 @@
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { Tabs } from '../../../app/ui/index.ts';
+import { Button, Tabs } from '../../../app/ui/index.ts';
+import { LessonPicker } from '../../lesson/page/picker/LessonPicker.tsx';
 import { Frame } from './Frame.tsx';
 import { GradedStart } from './GradedStart.tsx';
 import { Grading } from './Grading.tsx';
@@ -9,6 +10,7 @@ import { HandIn } from './HandIn.tsx';
 import { HandOut } from './HandOut.tsx';
 import { LessonChooser } from './LessonChooser.tsx';
 import { homeworkView } from './open.ts';
+import { original } from './original.ts';
 import { Start } from './Start.tsx';
 import { TaskPicker } from './TaskPicker.tsx';
 import { useTeacherInput } from './useTeacherInput.ts';
@@ -26,11 +28,28 @@ export function HomeworkDialog(): ReactNode {
 
 function Teacher({ view, opener }: { readonly view: 'handOut' | 'grade'; readonly opener: Element | null }) {
   const { t } = useTexts('homework');
+  const { t: tMenu } = useTexts('homeworkMenu');
   const input = useTeacherInput();
-  const tabs = (['handOut', 'grade'] as const).map((id) => ({ id, label: t(`tabs.${id}`) }));
+  const tabs = (['handOut', 'grade'] as const).map((id) => ({ id, label: tMenu(`tabs.${id}`) }));
+  const mustPick = useStore(original) === undefined && view === 'handOut';
+  const [isPicking, setPicking] = useState(false);
+  useEffect(() => {
+    const stops = [original, homeworkView].map((source) => source.subscribe(() => setPicking(false)));
+    return () => stops.forEach((stop) => stop());
+  }, []);
+  const chooseButton = (id: string) => (
+    <Button look="primary" onClick={() => input.chooseBuiltIn(id)}>
+      {t('lesson.use')}
+    </Button>
+  );
+  const tab = view === 'handOut' ? <HandOut /> : <Grading input={input} />;
   return (
     <Frame title={t('title')} className="homework--teacher" opener={opener}>
-      <LessonChooser input={input} />
+      <LessonChooser
+        input={input}
+        isPicking={isPicking}
+        onToggle={mustPick ? undefined : () => setPicking(!isPicking)}
+      />
       <p className="homework__error" role="alert">
         {input.error}
       </p>
@@ -40,7 +59,7 @@ function Teacher({ view, opener }: { readonly view: 'handOut' | 'grade'; readonl
         onChange={(id) => homeworkView.setState({ view: id as typeof view }, true)}
         label={t('title')}
       >
-        {view === 'handOut' ? <HandOut /> : <Grading input={input} />}
+        {mustPick || isPicking ? <LessonPicker actions={chooseButton} /> : tab}
       </Tabs>
     </Frame>
   );

@@ -23,7 +23,3 @@ export function openHomework(view: HomeworkView): void {
   homeworkView.setState(view, true);
   navigate({ dialog: 'homework' });
 }
-
-/** Opens the teacher's dialog at the tab that it showed last. */
-export const openTeacherDialog = (): void =>
-  openHomework({ view: homeworkView.getState().view === 'grade' ? 'grade' : 'handOut' });

@@ -3,7 +3,7 @@ import { tasksOf } from '../../lesson/logic/index.ts';
 import { openReview } from '../../lesson/page/graded/index.ts';
 import { lessonOf, replayOf } from '../logic/hand-in.ts';
 import { noteText } from '../logic/report.ts';
-import { openTeacherDialog } from './open.ts';
+import { openHomework } from './open.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
@@ -39,7 +39,7 @@ function reviewTasks(original: LoadedLesson, { name, studentId = '', handIn, gra
     answers: handIn!.answers,
     scores: grade!.scores!,
     remarks: Object.fromEntries(remarks),
-    back: { label: () => translate('homework')('replay.table'), run: openTeacherDialog },
+    back: { label: () => translate('homework')('replay.table'), run: () => openHomework({ view: 'grade' }) },
   };
   void openReview(reviewed, tasks[0]!);
 }

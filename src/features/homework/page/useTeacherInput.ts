@@ -111,7 +111,10 @@ export function useTeacherInput(): TeacherInput {
       else actions.addLinks(transfer.getData('text/plain'));
     };
     const onDrop = (event: DragEvent): void => take(event, event.dataTransfer);
-    const onPaste = (event: ClipboardEvent): void => take(event, event.clipboardData);
+    const onPaste = (event: ClipboardEvent): void => {
+      const isSearch = event.target instanceof HTMLInputElement && event.target.type === 'search';
+      if (!isSearch) take(event, event.clipboardData);
+    };
     addEventListener('drop', onDrop);
     addEventListener('paste', onPaste);
     return () => {

@@ -23,8 +23,8 @@ const rowOf = (source: string): string =>
 
 test('graded homework goes from hand-out to CSV, with an honest, a partial and a cheating hand-in', async () => {
   const app = await openApp();
-  await click('tab', 'Learn');
-  await press('Homework');
+  await click('tab', 'Teach');
+  await press('Hand out');
   await drop({ 'quiz.md': example });
   const { hash } = new URL(((await find('textbox', 'Homework link')) as HTMLInputElement).value);
   expect(filesInLink(hash.slice('#homework='.length))!.source).not.toMatch(/solution|printenv|correct/);
@@ -55,8 +55,8 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
   const { seed } = lessonFor(lessonFrom(example), 'Cy').session;
   const copied = JSON.stringify({ ...(JSON.parse(honest) as HandIn), name: 'Cy', studentId: '009', seed });
   await press('Leave');
-  await click('tab', 'Learn');
-  await press('Homework');
+  await click('tab', 'Teach');
+  await press('Hand out');
   await drop({ 'honest.json': honest, 'partial.json': partial.replace('"007"', '"008"'), 'copied.json': copied });
   await shows('Graded 3 of 3');
   expect(rowOf('honest.json')).toMatch(/^Ada007honest.json\|6 of 10\|6 · 0 · 0\|/);
@@ -80,8 +80,8 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
 
 test('exam tasks become homework, whose original is kept when the next one replaces it', async () => {
   const app = await openApp();
-  await click('tab', 'Learn');
-  await press('Homework');
+  await click('tab', 'Teach');
+  await press('Hand out');
   await press('Choose exam tasks');
   expect(await find('button', 'Create homework')).toBeDisabled();
   await fill('Title', 'Week 5');

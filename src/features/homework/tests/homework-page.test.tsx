@@ -30,8 +30,8 @@ async function openElsewhere(app: App, hash: string): Promise<void> {
 }
 
 async function handOut(): Promise<{ readonly link: string; readonly original: string }> {
-  await click('tab', 'Learn');
-  await press('Homework');
+  await click('tab', 'Teach');
+  await press('Hand out');
   await drop({ 'example.md': example });
   return { link: await linkIn('Homework link'), original: await download('Download the original') };
 }

@@ -149,7 +149,9 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
   const { lesson, step } = player;
   const { at, waiting, stuck, restarted, continuedAt, updatedAt, isSolved } = player.state.getState();
   const { title, summary, steps } = textIn(lesson, language);
-  const total = steps.filter((text) => text.title.length > 0).length;
+  const titled = steps.filter((text) => text.title.length > 0).length;
+  // Homework counts the steps that are graded, which leaves out the ending.
+  const total = lesson.assignment ? Math.max(1, steps.length - 1) : titled;
   const current = Math.min(Math.max(0, at) + 1, total);
   const frame = {
     source: 'lesson',

@@ -1,10 +1,12 @@
+import { useState } from 'react';
 import { useStore } from 'zustand';
-import { course, loadLesson } from '../../lesson/page/index.ts';
-import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
+import { loadLesson } from '../../lesson/page/index.ts';
+import { useTexts } from '../../../app/i18n/index.ts';
 import { pickLesson } from '../../lesson/page/editor/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Button, Icon, Menu, type MenuItem } from '../../../app/ui/index.ts';
 import { readyStories } from '../../story/page/ready.ts';
+import { LessonDialog } from './LessonDialog.tsx';
 import { slidesOfStory } from './of-story.ts';
 import { insertFrom, lessonSource, making } from './present-lesson.ts';
 
@@ -15,9 +17,12 @@ const insertFile = (key: string): void =>
 export function ReadySlides() {
   const { t } = useTexts('slides');
   const { t: tStories } = useTexts('stories');
-  const language = useLanguage();
+  const { t: tTeach } = useTexts('teachSlides');
+  const [isChoosing, setChoosing] = useState(false);
+  const insert = { label: tTeach('insert'), run: (id: string) => insertFrom(lessonSource(id)) };
   const progress = useStore(making);
   const items: MenuItem[] = [
+    { id: 'lesson', label: `${tTeach('choose')}…`, onSelect: () => setChoosing(true) },
     { id: 'file', label: t('fromFile'), onSelect: () => pickLesson(insertFile) },
     { kind: 'label', id: 'stories', label: t('stories') },
     ...readyStories.map((story) => {
@@ -25,12 +30,6 @@ export function ReadySlides() {
       const onSelect = () => void insertFrom({ title, make: (options) => slidesOfStory(store(), story, options) });
       return { id: story.id, label: title, onSelect };
     }),
-    { kind: 'label', id: 'lessons', label: t('lessons') },
-    ...course.map(({ id, title }) => ({
-      id,
-      label: title[language],
-      onSelect: () => void insertFrom(lessonSource(id)),
-    })),
   ];
   if (progress)
     return (
@@ -43,11 +42,14 @@ export function ReadySlides() {
       </div>
     );
   return (
-    <Menu items={items}>
-      <Button look="quiet" className="slides__ready">
-        {t('from')}
-        <Icon name="chevronDown" size={12} />
-      </Button>
-    </Menu>
+    <>
+      <Menu items={items}>
+        <Button look="quiet" className="slides__ready">
+          {t('from')}
+          <Icon name="chevronDown" size={12} />
+        </Button>
+      </Menu>
+      {isChoosing && <LessonDialog actions={[insert]} onClose={() => setChoosing(false)} />}
+    </>
   );
 }

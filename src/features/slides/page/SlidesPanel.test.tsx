@@ -25,9 +25,8 @@ async function openPanel() {
 
 async function insertStory(): Promise<void> {
   await userEvent.click(await screen.findByRole('button', { name: 'Insert a lesson or story' }));
-  // A lesson has the same title, further down.
-  const [story] = await screen.findAllByRole('menuitem', { name: 'How a pod is created' });
-  await userEvent.click(story!);
+  const story = await screen.findByRole('menuitem', { name: 'How a pod is created' });
+  await userEvent.click(story);
 }
 
 test('an open question hides later titles, and a slide hides the later part of the timeline', async () => {

@@ -98,7 +98,9 @@ test('five slides are made, reordered and shown with PageDown alone, and the not
 test('a lesson is inserted as slides, each at its own moment and in order', async () => {
   const { app, panel } = await openSlidesPanel();
   await press('Insert a lesson or story', panel);
-  await click('menuitem', builtInLesson(FIRST_LESSON).text.title);
+  await click('menuitem', 'Choose a lesson…');
+  await click('radio', new RegExp(`^${builtInLesson(FIRST_LESSON).text.title}`));
+  await press('Insert');
   const moments: number[] = [];
   for (const name of [/etcd stores the change/, /The scheduler picks/, /The kubelet starts the pod/]) {
     await shows(name, panel);

@@ -19,8 +19,8 @@ const openLink = (page: Page, link: string): Promise<void> =>
 
 test('homework is handed out, started, reloaded, handed in, graded in a worker and downloaded as CSV', async () => {
   const { page, complaints } = await kubeglass.open({ reducedMotion: true });
-  await page.getByRole('tab', { name: 'Learn' }).click();
-  await button(page, 'Homework').click();
+  await page.getByRole('tab', { name: 'Teach' }).click();
+  await button(page, 'Hand out').click();
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Open a lesson file').click()]);
   await chooser.setFiles(examplePath);
   await openLink(page, await page.getByRole('textbox', { name: 'Homework link' }).inputValue());

@@ -1,1 +1,2 @@
 export { lesson } from './lesson.ts';
+export { lessonPicker } from './picker.ts';

@@ -2,3 +2,4 @@ export { lecture } from './lecture.ts';
 export { present } from './present.ts';
 export { presenter } from './presenter.ts';
 export { slides } from './slides.ts';
+export { teachSlides } from './teach.ts';

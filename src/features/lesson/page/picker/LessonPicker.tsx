@@ -1,0 +1,81 @@
+import { useId, useMemo, useState, type ReactNode } from 'react';
+import { translate, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { createSearch } from '../../../../app/search/search.ts';
+import { catalog, type CatalogEntry, type Chapter } from '../course/catalog.ts';
+import { LessonPreview } from './LessonPreview.tsx';
+import './picker.css';
+
+const CHAPTERS = [...new Set(catalog.map(({ chapter }) => chapter))];
+
+const chapterName = (chapter: Chapter): string =>
+  chapter === 'tour' || chapter === 'challenges'
+    ? translate('lessonPicker')(chapter)
+    : translate('lesson')(`course.chapters.${chapter}`);
+
+function useMatches(query: string): readonly CatalogEntry[] {
+  const language = useLanguage();
+  const search = useMemo(
+    () =>
+      createSearch(
+        catalog.map((entry) => ({
+          entry,
+          label: entry.title.en,
+          translation: entry.title.ko,
+          words: entry.keywords,
+          description: entry.summary[language],
+        })),
+      ),
+    [language],
+  );
+  return query.trim() === '' ? catalog : search(query).map(({ entry }) => entry);
+}
+
+/** Finds a built-in lesson by search or chapter, and previews it. `actions` renders the buttons that use it. */
+export function LessonPicker({ actions }: { readonly actions: (id: string) => ReactNode }) {
+  const [{ t }, { t: tLesson }] = [useTexts('lessonPicker'), useTexts('lesson')];
+  const language = useLanguage();
+  const group = useId();
+  const [query, setQuery] = useState('');
+  const [chapter, setChapter] = useState('');
+  const [chosen, setChosen] = useState<CatalogEntry>();
+  const entries = useMatches(query).filter((entry) => chapter === '' || entry.chapter === chapter);
+  const selected = entries.find((entry) => entry === chosen) ?? entries[0];
+  return (
+    <div className="lesson-picker">
+      <div className="lesson-picker__filters">
+        <input
+          type="search"
+          aria-label={t('search')}
+          placeholder={t('search')}
+          value={query}
+          onChange={({ target }) => setQuery(target.value)}
+        />
+        <select aria-label={t('chapter')} value={chapter} onChange={({ target }) => setChapter(target.value)}>
+          <option value="">{t('all')}</option>
+          {CHAPTERS.map((id) => (
+            <option key={id} value={id}>
+              {chapterName(id)}
+            </option>
+          ))}
+        </select>
+      </div>
+      {selected ? (
+        <>
+          <div key={`${chapter} ${query}`} className="lesson-picker__list" role="radiogroup" aria-label={t('list')}>
+            {entries.map((entry) => (
+              <label key={entry.id}>
+                <input type="radio" name={group} checked={entry === selected} onChange={() => setChosen(entry)} />
+                <span>{entry.title[language]}</span>{' '}
+                <small>{tLesson('course.minutes', { count: entry.minutes })}</small>
+              </label>
+            ))}
+          </div>
+          <LessonPreview key={selected.id} entry={selected} chapter={chapterName(selected.chapter)} />
+          <div className="lesson-picker__actions">{actions(selected.id)}</div>
+        </>
+      ) : (
+        <p role="status">{t('none')}</p>
+      )}
+    </div>
+  );
+}
