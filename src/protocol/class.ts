@@ -58,6 +58,36 @@ export type ClassView =
 /** The `reason` in the response to a request to join that failed. */
 export type JoinProblem = 'wrong-code' | 'invalid-name' | 'name-taken' | 'full' | 'too-fast';
 
+/** How far a poll is. Without these fields, its first vote is open. */
+export interface PollPhase {
+  /** The poll takes no answers, and everyone may see its counts. */
+  readonly closed?: boolean | undefined;
+  readonly round?: 2 | undefined;
+}
+
+/** The correct choice and each choice's explanation, as plain text, for phones that don't get the slides. */
+export interface PollSolution {
+  readonly right: number;
+  readonly explanations: readonly string[];
+}
+
+/** The body of `PUT /polls/ID`, besides `choices`. Absent fields stay as they are. */
+export interface PollChange extends PollPhase {
+  readonly revealed?: boolean | undefined;
+  readonly solution?: PollSolution | undefined;
+}
+
+/** What one client may know about a poll. `firstCounts` and `firstChoice` are there once the second vote has begun. */
+export interface PollView extends PollPhase {
+  /** The number of votes for each choice. */
+  readonly counts?: readonly number[] | undefined;
+  readonly firstCounts?: readonly number[] | undefined;
+  /** The student's own answer. */
+  readonly choice?: number | undefined;
+  readonly firstChoice?: number | undefined;
+  readonly solution?: PollSolution | undefined;
+}
+
 /** The slide that is being presented. `at` is its index, or -1 for none. */
 export interface DeckPosition {
   readonly at: number;
@@ -80,6 +110,8 @@ export interface DeckView extends DeckPosition {
    * and absent if the slide shows the shared cluster or covers the stage.
    */
   readonly cluster?: SlideCluster | 'withheld';
+  /** In a class, the phase of the poll that the current slide asks. */
+  readonly poll?: PollPhase | undefined;
   /** The number of slides in the whole deck. */
   readonly count: number;
 }

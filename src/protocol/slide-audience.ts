@@ -3,6 +3,10 @@ import type { OwnBookmark, SlideCluster } from './slide-file.ts';
 /** A slide's message has been received and handled this long after it was halfway. */
 export const MESSAGE_US = 50_000;
 
+/** How far the simulation has to run for a slide. The Pod creation view needs the stored pod to draw its request. */
+export const endOf = ({ atUs, message, view }: OwnBookmark): number =>
+  atUs + (message !== undefined || view === 'creation' ? MESSAGE_US : 0);
+
 /** The cluster without what happened after that time. */
 export const cutAt = (cluster: SlideCluster, us: number): SlideCluster => ({
   ...cluster,
@@ -10,7 +14,7 @@ export const cutAt = (cluster: SlideCluster, us: number): SlideCluster => ({
   playheadUs: us,
 });
 
-/** A question as the audience may see it. `right` and `why` are there only once the answer is revealed. */
+/** A question as the audience may see it. `right` and the explanations are there only once the answer is revealed. */
 export interface SlideQuestion {
   /** The index of the slide that asks it. */
   readonly at: number;
@@ -18,7 +22,14 @@ export interface SlideQuestion {
   readonly choices: readonly string[];
   readonly right?: number | undefined;
   readonly why?: string | undefined;
+  readonly whyNot?: readonly string[] | undefined;
 }
+
+/** The explanation of one choice, in Markdown. */
+export const explanationOf = (
+  { right, why, whyNot }: Pick<SlideQuestion, 'right' | 'why' | 'whyNot'>,
+  choice: number,
+): string | undefined => (choice === right ? why : whyNot?.[choice]) || undefined;
 
 /** What the audience may see of a slide: no notes, no cluster and no answer that is still hidden. */
 export interface AudienceSlide {
@@ -40,8 +51,8 @@ export function audienceSlide(slides: readonly OwnBookmark[], at: number, open: 
   const slide = slides[at];
   if (!slide) return undefined;
   const questionAt = (index: number, isAnswered: boolean): SlideQuestion | undefined => {
-    const { name = '', choices, right, why } = slides[index] ?? {};
-    return choices && { at: index, name, choices, ...(isAnswered && { right, why }) };
+    const { name = '', choices, right, why, whyNot } = slides[index] ?? {};
+    return choices && { at: index, name, choices, ...(isAnswered && { right, why, whyNot }) };
   };
   const asked = slides.slice(0, at).findLastIndex(({ predict }) => predict !== undefined && predict === slide.reveal);
   return {

@@ -96,6 +96,8 @@ export const ownBookmark = z
     right: z.optional(z.number()),
     /** Explains the correct choice, in Markdown. It is shown with the answer. */
     why: z.optional(text(MAX_NOTES)),
+    /** Explains each wrong choice to those who chose it, by index. It's empty for the correct one. */
+    whyNot: z.optional(list(text(MAX_NOTES), MAX_CHOICES)),
     /** Makes the question a prediction with this ID. Its answer is shown by the slide that has the ID as `reveal`. */
     predict: z.optional(text(63)),
     reveal: z.optional(text(63)),

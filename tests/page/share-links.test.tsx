@@ -81,7 +81,11 @@ test('between a prediction and its answer, the class QR code has nothing that co
     { ...slide, atUs: 1, predict: 'a' },
     { atUs: 2, name: 'Watch' },
   ];
-  store.deck.put([{ ...asked, right: 1, why: 'Because' }, between, { atUs: 3, name: 'The answer', reveal: 'a' }]);
+  store.deck.put([
+    { ...asked, right: 1, why: 'Because', whyNot: ['No', ''] },
+    between,
+    { atUs: 3, name: 'The answer', reveal: 'a' },
+  ]);
   store.deck.state.setState({ at: 1, shown: true, open: true });
   render(<ClassCode onClose={close} />);
   const link = await qrText();

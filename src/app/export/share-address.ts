@@ -31,10 +31,10 @@ export type ShareLink =
   | { readonly status: 'loading' | 'too-long' | 'withheld' };
 
 function forAudience(session: SessionFile, included: Included): SessionFile {
-  const bookmarks = session.bookmarks?.map(({ notes, right, why, ...slide }) => ({
+  const bookmarks = session.bookmarks?.map(({ notes, right, why, whyNot, ...slide }) => ({
     ...slide,
     ...(included.notes && notes !== undefined ? { notes } : {}),
-    ...(included.answers && right !== undefined ? { right, why } : {}),
+    ...(included.answers && right !== undefined ? { right, why, whyNot } : {}),
   }));
   return bookmarks ? { ...session, bookmarks } : session;
 }

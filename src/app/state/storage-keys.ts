@@ -57,6 +57,7 @@ export type StateKey =
   | 'kubeglass.lessons.unreadable'
   | 'kubeglass.lent-slides'
   | 'kubeglass.visited'
+  | `kubeglass.poll.${string}`
   | 'kubeglass.voter'
   | 'kubeglass.empty-cluster-offer'
   | 'kubeglass.eviction-notice';

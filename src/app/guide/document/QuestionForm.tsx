@@ -42,8 +42,8 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
                     {typeof text === 'string' ? text : <Text text={text} />}
                   </GlossaryContext>
                 </span>
-                {votes !== undefined && <span title={t('votes', { count: votes })}>{votes}</span>}
                 {result && <span role="img" aria-label={t(result)} data-text={result === 'correct' ? '✓' : '✕'} />}
+                {votes}
               </label>
             </li>
           );

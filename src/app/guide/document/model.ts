@@ -29,7 +29,7 @@ export interface Choice {
   /** What stands for the choice on the stage, such as `pod/web-*`, `kubelet/node-1` or `stage/validation`. */
   readonly target?: string | undefined;
   /** How many people in the audience chose it. */
-  readonly votes?: number | undefined;
+  readonly votes?: ReactNode;
 }
 
 export interface Verdict {

@@ -50,7 +50,7 @@ export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocume
     setPage({ guideHeight: measure() });
   }, [ref, needsControls, controls]);
   const content = JSON.stringify([document.notice, document.step], (key, value: unknown) =>
-    key === 'content' ? undefined : value,
+    key === 'content' || key === 'votes' ? undefined : value,
   );
   useLayoutEffect(fit, [fit, content]);
   useEffect(() => {

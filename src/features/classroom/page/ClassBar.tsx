@@ -3,7 +3,7 @@ import { useTexts } from '../../../app/i18n/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
 import { CONTROL_API } from './server-request.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
-import { pollsOf } from './polls.ts';
+import { pollsOf } from '../logic/polls.ts';
 import { returnToClass } from './return-to-class.ts';
 import { ShopsButton, ShopsStatus } from './shops/ShopsButton.tsx';
 import { shopsIn } from './shops/show.ts';

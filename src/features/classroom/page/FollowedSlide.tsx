@@ -1,16 +1,19 @@
+import { useRef } from 'react';
 import { actionOf, type CodeBlock } from '../../lesson/logic/index.ts';
 import { audienceSlide, type SlideQuestion } from '../../../protocol/slide-audience.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
-import type { Block } from '../../../app/guide/document/model.ts';
+import { type Block, compact, type GuideDocument, letterOf } from '../../../app/guide/document/model.ts';
+import { useFit } from '../../../app/guide/document/useFit.ts';
 import { editManifest, performVisibly } from '../../lesson/page/index.ts';
 import { slideContent } from '../../slides/page/blocks.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { showSharedForNow } from './state.ts';
 import { useHiddenCountdowns } from '../../slides/page/useHiddenCountdowns.ts';
-import { pollIdOf, pollsOf } from './polls.ts';
+import { pollIdOf, pollsOf } from '../logic/polls.ts';
 import { useClassView, useDeckView } from './use-server.ts';
-import { answerOf, useResults, Vote } from './Vote.tsx';
+import { usePollView } from './poll/usePollView.ts';
+import { Vote } from './Vote.tsx';
 import '../../slides/page/deck.css';
 import './classroom.css';
 
@@ -28,30 +31,53 @@ export function FollowedSlide() {
   const { t: tGuide } = useTexts('guide');
   const language = useLanguage();
   const view = useClassView();
-  const { slides = [], at = -1, open = true, count = 0, current, cluster } = useDeckView() ?? {};
+  const { slides = [], at = -1, open = true, count = 0, current, cluster, poll: phase } = useDeckView() ?? {};
   useHiddenCountdowns(slides, at);
   const slide = audienceSlide(slides, at, open);
-  const { asked, revealed } = pollsOf({ slides, at, open });
-  const resultOf = (question: SlideQuestion | undefined): string | undefined =>
-    view && question && revealed.some((one) => one.at === question.at) ? pollIdOf(question) : undefined;
-  const [votes, revealedVotes] = [useResults(resultOf(slide?.question)), useResults(resultOf(slide?.revealed))];
-  if (!slide) return null;
+  const { asked } = pollsOf({ slides, at, open });
+  const { closed = false, round } = phase ?? {};
   const student = view?.role === 'student' ? view.student.id : undefined;
+  const idOf = (question: SlideQuestion | undefined) =>
+    view && question && question.choices.length > 1 ? pollIdOf(question) : undefined;
+  const version = [at, open, closed, round, student].join();
+  const [votes, revealedVotes] = [
+    usePollView(idOf(slide?.question), version),
+    usePollView(idOf(slide?.revealed), version),
+  ];
+  if (!slide) return null;
   // A student's commands run in the shared cluster, which lacks the objects of a slide's own. A cover hides which it is.
   const isAboutShared = cluster === undefined && (open || !slides[at]?.covered);
   const content = slideContent({ ...slide, images: current?.images }, language, {
-    votes,
+    votes: asked && !closed ? undefined : votes,
     revealedVotes,
     ...(student && isAboutShared && { run: press }),
   });
-  const blocks = content.blocks.flatMap((block): Block[] => {
-    if (block.kind !== 'question' || !view) return [block];
-    if (!student) return asked ? [block, { kind: 'note', text: t('poll.joinFirst') }] : [block];
-    const poll = pollIdOf(slide.question ?? slide.revealed!);
-    if (!asked) return [{ ...block, answer: answerOf(poll, student) }];
-    return [{ kind: 'figure', content: <Vote key={poll} poll={poll} student={student} choices={asked.choices} /> }];
+  const choice = votes?.round === round ? votes?.choice : undefined;
+  const body = content.blocks.flatMap((block): Block[] => {
+    if (block.kind !== 'question' || !view || !asked || closed) return [block];
+    if (!student) return [block, { kind: 'note', text: t('poll.joinFirst') }];
+    const poll = pollIdOf(asked);
+    const vote = <Vote poll={poll} student={student} choices={asked.choices} counted={choice} />;
+    return [{ kind: 'figure', id: `${poll} ${round}`, content: vote }];
   });
+  const closedText = choice === undefined ? t('poll.closed') : t('poll.closedWith', { letter: letterOf(choice) });
+  const blocks = compact<Block>(
+    (closed || round === 2) && { kind: 'hint', text: closed ? closedText : t('poll.second') },
+    ...body,
+  );
   const progress = { current: at + 1, total: count, label: tGuide('progress', { current: at + 1, total: count }) };
-  const step = { id: String(at), title: content.title, blocks };
-  return <DocumentView document={{ source: 'slides', label: t('slide'), eyebrow: t('slide'), progress, step }} />;
+  const step = { id: version, title: content.title, blocks };
+  return (
+    <Sheet
+      isVoting={student !== undefined && asked !== undefined && !closed}
+      document={{ source: 'slides', label: t('slide'), eyebrow: t('slide'), progress, step }}
+    />
+  );
+}
+
+/** On a phone, the guide grows to show every choice of an open vote. */
+function Sheet({ document, isVoting }: { readonly document: GuideDocument; readonly isVoting: boolean }) {
+  const root = useRef<HTMLElement>(null);
+  useFit(root, document, isVoting);
+  return <DocumentView ref={root} document={document} />;
 }

@@ -1,7 +1,7 @@
 import { showGuide } from '../../../app/shell/column/panes.ts';
 import { hasLesson, type Store } from '../../../app/state/index.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
-import { pollsOf } from './polls.ts';
+import { pollsOf } from '../logic/polls.ts';
 import { classroomState, showSharedForNow } from './state.ts';
 
 /** Shows the presenter's slide to students and read-only viewers while they view the shared cluster. */
@@ -11,7 +11,7 @@ export function followSlides(store: Store, feed: ServerFeed): void {
     const { deck, readOnly, class: view } = feed.getState();
     const isAudience = view ? view.role !== 'teacher' : readOnly === true;
     const slide = isAudience && store.session.isServed ? deck?.slides[deck.at] : undefined;
-    const key = slide ? `${deck!.at} ${deck!.open}` : '';
+    const key = slide ? `${deck!.at} ${deck!.open} ${deck!.poll?.round}` : '';
     if (key === followed) return;
     followed = key;
     classroomState.setState(({ showsShared }) => ({

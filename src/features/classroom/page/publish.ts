@@ -1,14 +1,13 @@
 import type { DeckPosition, OwnBookmark } from '../../../protocol/index.ts';
 import { isShareable } from '../logic/shareable.ts';
-import { cutAt, MESSAGE_US, type SlideQuestion } from '../../../protocol/slide-audience.ts';
+import { cutAt, MESSAGE_US } from '../../../protocol/slide-audience.ts';
 import { pageState, type Store } from '../../../app/state/index.ts';
 import { markLent, textOf } from './served-deck.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
-import { pollIdOf, pollsOf } from './polls.ts';
-import { showCounts } from '../../slides/page/votes.ts';
+import { pollIdOf, pollsOf } from '../logic/polls.ts';
+import { PresentedPolls } from './poll/presented-polls.ts';
 
-const COUNT_MS = 1_000;
 const NOWHERE: DeckPosition = { at: -1, open: true };
 
 /** The slide that the audience may see. Previews in the slide editor or in a private cluster aren't published. */
@@ -33,24 +32,16 @@ function lentSlides({ deck }: Store): readonly OwnBookmark[] {
 export function publishSlides(store: Store, feed: ServerFeed, request: ServerRequest): void {
   let published = NOWHERE;
   let queue = Promise.resolve();
-  let timer: ReturnType<typeof setInterval> | undefined;
-  const count = async (question: SlideQuestion, revealed?: boolean): Promise<void> => {
-    const [id, { name: text, choices }] = [pollIdOf(question), question];
-    const change = revealed === undefined ? undefined : { choices: choices.length, revealed };
-    const { counts } = (await request(change ? 'PUT' : 'GET', `polls/${id}`, change)).body;
-    if (counts) showCounts({ text, choices }, id, counts as number[]);
+  const size = (): number | undefined => {
+    const { class: view } = feed.getState();
+    return view?.role === 'teacher' ? view.students.length : undefined;
   };
+  const polls = new PresentedPolls({ request, idOf: pollIdOf, size });
   const publish = async (position: DeckPosition): Promise<void> => {
-    clearInterval(timer);
     const slides = store.session.isServed ? store.deck.slides : lentSlides(store);
     const { class: view, deck } = feed.getState();
     // The polls come first, so that they are ready when the students see the slide.
-    if (view) {
-      const { asked, revealed } = pollsOf({ slides, ...position });
-      for (const question of revealed) await count(question, true);
-      if (asked) await count(asked, false);
-      if (asked) timer = setInterval(() => void count(asked), COUNT_MS);
-    }
+    if (view) await polls.show(pollsOf({ slides, ...position }));
     const lends = position.at >= 0 && !store.session.isServed && textOf(slides) !== textOf(deck?.slides ?? []);
     if (lends) markLent(textOf(slides));
     await request('PUT', 'deck', { ...position, ...(lends && { slides }) });

@@ -1,5 +1,6 @@
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { keep, kept } from '../../../app/state/local-storage.ts';
+import { checksumOf } from '../logic/checksum.ts';
 
 const LENT_KEY = 'kubeglass.lent-slides';
 
@@ -10,13 +11,6 @@ export const textOf = (slides: readonly OwnBookmark[]): string =>
       ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
       : value,
   );
-
-/** A short checksum that tells texts apart. It isn't cryptographic. */
-export const checksumOf = (text: string): string =>
-  new TextEncoder()
-    .encode(text)
-    .reduce((hash, byte) => (Math.imul(hash, 31) + byte) >>> 0, 0)
-    .toString(36);
 
 /**
  * Records that a deck from a private cluster is on the server only while the teacher presents it. Their own deck stays

@@ -4,6 +4,7 @@ import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import { askServer } from './server-request.ts';
 import { followSlides } from './follow.ts';
 import { applyRole, reportProgress, showOwnNamespace, stayPresent } from './membership.ts';
+import { followPolls } from './poll/poll.ts';
 import { publishSlides } from './publish.ts';
 import { serverTag } from '../../../app/ui/server-tags.ts';
 import { classroomTexts } from '../text/index.ts';
@@ -24,7 +25,7 @@ export async function startServed(store: Store, feed: ServerFeed): Promise<void>
     showOwnNamespace(store, feed);
     stayPresent(store, feed);
     reportProgress(store, feed, askServer);
-  }
+  } else followPolls(store);
   await classroomTexts.load();
   classroomState.setState({ hasClass });
   followSlides(store, feed);

@@ -1,6 +1,6 @@
 import type { ConnectedPage } from '../../../hosts/node/plugin.ts';
 import type { Classroom, Member } from './classroom.ts';
-import { deckView } from './deck.ts';
+import { askedPhase, deckView } from './deck.ts';
 import { ClassSeat } from './seat.ts';
 import type { ClassState, ClassStore } from './state.ts';
 
@@ -10,6 +10,8 @@ const SEND_EVERY_MS = 200;
 /** Keeps the pages up to date on the deck and the class. */
 export class Announcer {
   private timer: ReturnType<typeof setTimeout> | undefined;
+  /** The phase of the current slide's poll that the pages know, as JSON. */
+  private phase: string;
   private readonly pages = new Map<ConnectedPage, ClassSeat | undefined>();
   private readonly due = new Set<Member['role']>();
   private readonly store: ClassStore;
@@ -18,6 +20,7 @@ export class Announcer {
   constructor(store: ClassStore, classroom: Classroom | undefined) {
     this.store = store;
     this.classroom = classroom;
+    this.phase = JSON.stringify(askedPhase(store.state) ?? {});
     store.subscribe((changes) => this.changed(changes));
   }
 
@@ -41,7 +44,9 @@ export class Announcer {
   }
 
   private changed({ slides, position, removed, students, code, actions, polls }: Partial<ClassState>): void {
-    if (slides ?? position) {
+    const phase = JSON.stringify(askedPhase(this.store.state) ?? {});
+    if (slides || position || phase !== this.phase) {
+      this.phase = phase;
       const [whole, shown] = [deckView(this.store.state, true), deckView(this.store.state, false)];
       for (const page of this.pages.keys()) page.send({ type: 'deck', view: page.readOnly ? shown : whole });
     }

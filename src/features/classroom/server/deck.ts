@@ -1,8 +1,9 @@
 import { Hono } from 'hono';
 import { parseDeckChange } from './requests.ts';
 import type { DeckView, OwnBookmark } from '../../../protocol/index.ts';
+import { pollIdOf, pollsOf } from '../logic/polls.ts';
 import { isShareable } from '../logic/shareable.ts';
-import { audienceSlide, cutAt, MESSAGE_US } from '../../../protocol/slide-audience.ts';
+import { audienceSlide, cutAt, endOf } from '../../../protocol/slide-audience.ts';
 import { problemText } from '../../../hosts/node/scenario.ts';
 import { type Env, senderOf } from './member.ts';
 import type { ClassState, ClassStore } from './state.ts';
@@ -14,8 +15,16 @@ function audienceCluster({ slides, position }: ClassState): DeckView['cluster'] 
   const whole = slides.slice(0, position.at + 1).findLast(({ cluster }) => cluster)?.cluster;
   if (!whole) return position.private ? 'withheld' : undefined;
   const cluster = cutAt(whole, slide.atUs);
-  const playheadUs = slide.atUs + (slide.message === undefined ? 0 : MESSAGE_US);
+  const playheadUs = endOf(slide);
   return isShareable(cluster) ? { ...cluster, playheadUs } : 'withheld';
+}
+
+/** The phase of the poll that the current slide asks, if it has been started. */
+export function askedPhase({ slides, position, polls }: ClassState): DeckView['poll'] {
+  const { asked } = pollsOf({ slides, ...position });
+  const askedId = asked && pollIdOf(asked);
+  const poll = polls.find(({ id }) => id === askedId);
+  return poll && { closed: poll.closed, round: poll.round };
 }
 
 /** The deck for the presenter or for the audience. A field of a slide stays hidden unless it's listed here. */
@@ -26,11 +35,11 @@ export function deckView(state: ClassState, isPresenter: boolean): DeckView {
   if (isPresenter) return { ...view, slides };
   const shown = slides.slice(0, position.at + 1).map((slide, at): OwnBookmark => {
     const { atUs, name, text, show, selected, panel, choices, covered, predict, reveal } = slide;
-    const { right, why } = [current?.question, current?.revealed].find((question) => question?.at === at) ?? {};
+    const { right, why, whyNot } = [current?.question, current?.revealed].find((question) => question?.at === at) ?? {};
     const stage = { view: slide.view, subject: slide.subject, message: slide.message };
-    return { atUs, name, text, show, selected, panel, choices, covered, predict, reveal, right, why, ...stage };
+    return { atUs, name, text, show, selected, panel, choices, covered, predict, reveal, right, why, whyNot, ...stage };
   });
-  return { ...view, slides: shown, cluster: audienceCluster(state) };
+  return { ...view, slides: shown, cluster: audienceCluster(state), poll: askedPhase(state) };
 }
 
 /** Replaces the deck with a session's slides, if it has any. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { isAnswer, pollRoutes, Polls } from './polls.ts';
+import { ClassStore } from './state.ts';
 
 const app = pollRoutes();
 const from = (remoteAddress: string) => ({ incoming: { socket: { remoteAddress } } });
@@ -23,6 +24,8 @@ test('a poll counts the last answer of each telephone', async () => {
 
 test.each([
   ['/q', { choices: 7 }, 'choices: must be a number from 2 to 6'],
+  ['/q', { choices: 3, round: 3 }, 'round:'],
+  ['/q', { choices: 3, closed: 'yes' }, 'closed:'],
   ['/q', null, 'choices:'],
   ['/a%20b', { choices: 2 }, 'poll: must be'],
   ['/q/answers/c', { choice: 3 }, 'choice: must be a number from 0 to 2'],
@@ -88,4 +91,20 @@ test('who may only watch answers, and begins no poll', () => {
     ['PUT', '/api/v1/nodes/kubeglass/v1/polls/q/answers/a'],
   ])
     expect(isAnswer(method, url)).toBe(false);
+});
+
+test('a second vote starts only once, and both votes survive a restart', () => {
+  const store = new ClassStore();
+  const polls = new Polls(undefined, store);
+  polls.open('q', 2);
+  for (const choice of [0, 1]) {
+    polls.answer('q', 'ada', choice, '192.0.2.1');
+    polls.change('q', { round: 2 });
+  }
+  expect(new Polls(undefined, store).view('q', 'ada')).toEqual({ round: 2, firstCounts: [1, 0], counts: [0, 1], firstChoice: 0, choice: 1 });
+});
+
+test('a question that was skipped can still be asked, without its solution', async () => {
+  await put('/skipped', { choices: 2, revealed: true, closed: true, solution: { right: 1, explanations: [] } });
+  expect(await put('/skipped', { choices: 2, revealed: false })).toEqual([200, { counts: [0, 0] }]);
 });

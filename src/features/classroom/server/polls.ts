@@ -1,6 +1,9 @@
 import { Hono, type Context } from 'hono';
+import { problemText } from '../../../hosts/node/scenario.ts';
+import type { PollChange, PollView } from '../../../protocol/class.ts';
 import { type Env, senderOf } from './member.ts';
-import { ClassStore } from './state.ts';
+import { parsePollChange } from './requests.ts';
+import { ClassStore, type PollRecord } from './state.ts';
 import { MAX_VOTERS_PER_CLIENT, VoteLimit } from './vote-limit.ts';
 
 /** These limits exceed the size of a class and the number of questions in a lesson. */
@@ -9,9 +12,7 @@ const MOST_POLLS = 200;
 const MOST_CHOICES = 6;
 const ID = /^[\w-]{1,64}$/;
 
-interface Poll {
-  readonly choices: number;
-  revealed: boolean;
+interface Poll extends Omit<PollRecord, 'id' | 'answers'> {
   readonly answers: Map<string, number>;
   readonly limit: VoteLimit;
 }
@@ -27,6 +28,12 @@ const overLimit = {
   'too-fast': { status: 429, error: 'voter: too many new voters from this address; try again in a second' },
   'too-many': { status: 403, error: `voter: this address already has ${MAX_VOTERS_PER_CLIENT} voters in this poll` },
 } as const;
+
+function countsOf(choices: number, answers: Iterable<readonly [string, number]>): number[] {
+  const counts = Array.from({ length: choices }, () => 0);
+  for (const [, choice] of answers) counts[choice]! += 1;
+  return counts;
+}
 
 /** Audience polls that people answer on their phones. They aren't part of the cluster. */
 export class Polls {
@@ -49,8 +56,37 @@ export class Polls {
       if (this.polls.size >= MOST_POLLS) this.polls.delete(this.polls.keys().next().value!);
       this.polls.set(id, { choices, revealed: false, answers: new Map(), limit: new VoteLimit(this.nowMs) });
     } else if (revealed === undefined) return;
-    this.polls.get(id)!.revealed = revealed ?? false;
+    this.change(id, { revealed });
+  }
+
+  /** Changes a poll that exists. One that nobody has answered stays open, so that a skipped question can still be asked. */
+  change(id: string, change: PollChange): void {
+    const poll = this.polls.get(id)!;
+    const hasAnswers = poll.answers.size > 0 || poll.round === 2;
+    const startsSecond = hasAnswers && change.round === 2 && poll.round !== 2;
+    const { revealed = poll.revealed, closed = poll.closed && !startsSecond, solution = poll.solution } = change;
+    this.polls.set(id, {
+      ...poll,
+      revealed,
+      closed: (closed && hasAnswers) || undefined,
+      solution: revealed ? solution : undefined,
+      ...(startsSecond && { round: 2, firstAnswers: [...poll.answers], answers: new Map(), limit: new VoteLimit(this.nowMs) }),
+    });
     this.save(id);
+  }
+
+  /** Everything about a poll that exists, with the answers of `voter`. */
+  view(id: string, voter = ''): PollView {
+    const { choices, answers, firstAnswers, closed, round, solution } = this.polls.get(id)!;
+    return {
+      closed,
+      round,
+      solution,
+      counts: countsOf(choices, answers),
+      firstCounts: firstAnswers && countsOf(choices, firstAnswers),
+      choice: answers.get(voter),
+      firstChoice: firstAnswers?.find(([one]) => one === voter)?.[1],
+    };
   }
 
   isRevealed(id: string): boolean {
@@ -63,8 +99,8 @@ export class Polls {
 
   private save(changed: string): void {
     const before = new Map(this.store.state.polls.map((poll) => [poll.id, poll]));
-    const polls = [...this.polls].map(([id, { choices, revealed, answers }]) =>
-      id === changed ? { id, choices, revealed, answers: [...answers] } : before.get(id)!,
+    const polls = [...this.polls].map(([id, { answers, limit: _, ...poll }]) =>
+      id === changed ? { id, ...poll, answers: [...answers] } : before.get(id)!,
     );
     this.store.update({ polls });
   }
@@ -73,6 +109,7 @@ export class Polls {
   answer(id: string, voter: string, choice: unknown, address: string): Rejection | undefined {
     const poll = this.polls.get(id);
     if (!poll) return invalid('poll: it has ended or was never started');
+    if (poll.closed) return { status: 403, error: 'poll: the vote is closed' };
     if (!Number.isInteger(choice) || (choice as number) < 0 || (choice as number) >= poll.choices)
       return invalid(`choice: must be a number from 0 to ${poll.choices - 1}`);
     if (!poll.answers.has(voter)) {
@@ -88,10 +125,7 @@ export class Polls {
   /** The number of votes for each choice, or undefined if the poll doesn't exist. */
   counts(id: string): readonly number[] | undefined {
     const poll = this.polls.get(id);
-    if (!poll) return undefined;
-    const counts = Array.from({ length: poll.choices }, () => 0);
-    for (const choice of poll.answers.values()) counts[choice]! += 1;
-    return counts;
+    return poll && countsOf(poll.choices, poll.answers);
   }
 }
 
@@ -103,8 +137,8 @@ export const isAnswer = (method = 'GET', url = ''): boolean =>
 export const voterOf = (student: string): string => `student:${student}`;
 
 /**
- * `PUT /ID {choices, revealed?}` starts a poll, `PUT /ID/answers/VOTER {choice}` votes, and `GET /ID` returns the
- * counts. In a class, only the teacher gets the counts before they're revealed, and only members vote until then.
+ * `PUT /ID {choices, ...}` starts or changes a poll, `PUT /ID/answers/VOTER {choice}` votes, and `GET /ID` returns the
+ * counts. In a class, only members vote, and only the teacher gets the counts of an open vote.
  */
 export function pollRoutes(polls = new Polls(), isClass = false): Hono<Env> {
   const app = new Hono<Env>();
@@ -113,14 +147,15 @@ export function pollRoutes(polls = new Polls(), isClass = false): Hono<Env> {
     return ID.test(value) ? value : undefined;
   };
   app.put('/:poll', async (c) => {
-    const [id, { choices, revealed }] = [named(c, 'poll'), await bodyOf(c)];
+    const [id, { choices, ...rest }] = [named(c, 'poll'), await bodyOf(c)];
     if (id === undefined) return c.json({ error: 'poll: must be up to 64 letters, digits, - and _' }, 400);
     if (!Number.isInteger(choices) || (choices as number) < 2 || (choices as number) > MOST_CHOICES)
       return c.json({ error: `choices: must be a number from 2 to ${MOST_CHOICES}` }, 400);
-    if (revealed !== undefined && typeof revealed !== 'boolean')
-      return c.json({ error: 'revealed: must be true or false' }, 400);
-    polls.open(id, choices as number, revealed);
-    return c.json({ counts: polls.counts(id) });
+    const change = parsePollChange(rest);
+    if (!change.ok) return c.json({ error: problemText(change.refusal) }, 400);
+    polls.open(id, choices as number);
+    polls.change(id, change.value);
+    return c.json(polls.view(id));
   });
   app.put('/:poll/answers/:voter', async (c) => {
     const [id, voter] = [named(c, 'poll'), named(c, 'voter')];
@@ -143,12 +178,14 @@ export function pollRoutes(polls = new Polls(), isClass = false): Hono<Env> {
     const id = c.req.param('poll');
     const counts = polls.counts(id);
     if (!counts) return c.json({ error: 'poll: it has ended or was never started' }, 404);
-    if (!isClass) return c.json({ counts });
+    if (!isClass) return c.json(polls.view(id));
     const sender = senderOf(c);
+    const view = polls.view(id, sender.role === 'student' ? voterOf(sender.id) : undefined);
+    const showsCounts = sender.role === 'teacher' || view.closed === true || polls.isRevealed(id);
     return c.json({
       answers: counts.reduce((sum, count) => sum + count),
-      ...((sender.role === 'teacher' || polls.isRevealed(id)) && { counts }),
-      ...(sender.role === 'student' && { choice: polls.choiceOf(id, voterOf(sender.id)) }),
+      ...view,
+      ...(!showsCounts && { counts: undefined, firstCounts: undefined }),
     });
   });
   return app;

@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
-import type { DeckPosition, LessonProgress } from '../../../protocol/class.ts';
+import type { DeckPosition, LessonProgress, PollChange } from '../../../protocol/class.ts';
 import { type Checked, list, take, text, whole } from '../../../protocol/schema.ts';
 import { type OwnBookmark, ownBookmark } from '../../../protocol/slide-file.ts';
+import { MAX_CHOICES, MAX_NOTES } from '../../../protocol/slide.ts';
 
 const MAX_SLIDES = 500;
 
@@ -31,3 +32,13 @@ const deckChange = z.object({
 export const parseDeckChange = (
   value: unknown,
 ): Checked<Partial<DeckPosition> & { readonly slides?: readonly OwnBookmark[] }> => take(deckChange, value, 'body');
+
+const pollChange = z.object({
+  revealed: z.optional(z.boolean()),
+  closed: z.optional(z.boolean()),
+  round: z.optional(z.literal(2)),
+  solution: z.optional(z.object({ right: whole(0, MAX_CHOICES - 1), explanations: list(text(MAX_NOTES), MAX_CHOICES) })),
+});
+
+/** The body of `PUT /polls/ID`, besides `choices`. */
+export const parsePollChange = (value: unknown): Checked<PollChange> => take(pollChange, value, 'body');

@@ -1,5 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import type { DeckPosition, LessonProgress, OwnBookmark, Student, StudentAction } from '../../../protocol/index.ts';
+import type { PollChange } from '../../../protocol/class.ts';
 import { NO_SHOPS, type ShopsState } from './shops/record.ts';
 
 export interface StudentRecord extends Student {
@@ -9,11 +10,13 @@ export interface StudentRecord extends Student {
   readonly actions: number;
 }
 
-export interface PollRecord {
+export interface PollRecord extends PollChange {
   readonly id: string;
   readonly choices: number;
   readonly revealed: boolean;
   readonly answers: readonly (readonly [voter: string, choice: number])[];
+  /** The answers of the first vote, once the second has begun. */
+  readonly firstAnswers?: PollRecord['answers'];
 }
 
 /** What a server knows besides its session, as plain JSON. It contains credentials. */

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { pollIdOf } from '../logic/polls.ts';
 import { ClassStore } from '../server/state.ts';
 import { eventually, type Person, ServedClass } from './served-class.ts';
 
@@ -105,7 +106,15 @@ test('poll results are hidden until revealed, and a student has one vote', async
 
 const slides = [
   { atUs: 0, name: 'Question', notes: 'the-notes', choices: ['a', 'b'], right: 1, why: 'first-answer' },
-  { atUs: 0, name: 'Prediction', choices: ['a', 'b'], right: 1, why: 'second-answer', predict: 'p' },
+  {
+    atUs: 0,
+    name: 'Prediction',
+    choices: ['a', 'b'],
+    right: 1,
+    why: 'second-answer',
+    whyNot: ['second-answer-wrong', ''],
+    predict: 'p',
+  },
   { atUs: 0, name: 'last-slide', reveal: 'p' },
 ];
 
@@ -121,9 +130,28 @@ test('students get no notes, later slides or unrevealed answers', async () => {
   await show({ at: 1, open: true }, 1, true);
   expect(ana.text + (await served.guest().request('GET', 'deck')).text).not.toMatch(/second-answer|last-slide/);
   await show({ at: 2 }, 2, false);
-  expect(ana.text).toContain('second-answer');
+  expect(ana.text).toContain('"second-answer"');
+  expect(ana.text).toContain('second-answer-wrong');
   expect(ana.text).not.toContain('the-notes');
   expect((await teacher.request('PUT', 'deck', { at: 3 })).body.error).toBe('at: must be a number from -1 to 2');
+});
+
+test('students learn that a vote has closed or started again, and see its counts only while it is closed', async () => {
+  const poll = `polls/${pollIdOf({ at: 1, name: 'Prediction', choices: ['a', 'b'] })}`;
+  const vote = async (choice: number) => (await ana.request('PUT', `${poll}/answers/me`, { choice })).status;
+  const change = async (phase: object) => {
+    await teacher.request('PUT', poll, { choices: 2, ...phase });
+    await eventually(() => expect(ana.all('deck').at(-1)!.view.poll).toEqual(phase));
+    expect(JSON.stringify(ana.all('deck').at(-1))).not.toMatch(/second-answer|"right"/);
+    return (await ana.request('GET', poll)).body;
+  };
+  await teacher.request('PUT', poll, { choices: 2 });
+  await teacher.request('PUT', 'deck', { slides, at: 1 });
+  await vote(0);
+  expect(await change({ closed: true })).toEqual({ answers: 1, closed: true, counts: [1, 0], choice: 0 });
+  expect(await vote(1)).toBe(403);
+  expect(await change({ round: 2 })).toEqual({ answers: 0, round: 2, firstChoice: 0 });
+  expect(await vote(1)).toBe(200);
 });
 
 test('without --class, the server keeps the slides and has no class', async () => {

@@ -1,6 +1,7 @@
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES, parseScenario } from '../../../protocol/index.ts';
 import type { OwnBookmark, SessionFile, SlideCluster } from '../../../protocol/index.ts';
 import type { Images, Lesson, Step, StepText } from '../../lesson/logic/index.ts';
+import { explanationFields } from './explanations.ts';
 import { carryImages } from './images.ts';
 import { blocksOf } from './markdown.ts';
 
@@ -15,7 +16,7 @@ export const clusterOf = ({ seed, naming, revision, topology, commands, playhead
 
 /** Leaves out empty fields, and shortens texts to what a session file allows. */
 export function tidySlide(slide: OwnBookmark): OwnBookmark {
-  const { name, text, notes, why, choices, right, show } = slide;
+  const { name, text, notes, why, whyNot, choices, right, show } = slide;
   const long = (value: string | undefined) => value?.slice(0, MAX_NOTES) || undefined;
   const fields = Object.entries({
     ...slide,
@@ -23,6 +24,7 @@ export function tidySlide(slide: OwnBookmark): OwnBookmark {
     text: long(text),
     notes: long(notes),
     why: long(why),
+    whyNot: whyNot?.some(Boolean) ? whyNot.slice(0, MAX_CHOICES).map((one) => long(one) ?? '') : undefined,
     show: show?.length ? show : undefined,
     choices: choices?.slice(0, MAX_CHOICES).map((choice) => choice.slice(0, MAX_NAME)),
     right: right !== undefined && right >= 0 && right < MAX_CHOICES ? right : undefined,
@@ -40,7 +42,7 @@ export function sharedFields({ id, show, view, subject, panel, choices, predict,
     panel,
     choices: choices?.map(({ text }) => String(text)),
     right,
-    why: choices?.[right!]?.why,
+    ...explanationFields(choices?.map(({ why }) => why) ?? [], right),
     predict: predict ? id : undefined,
     reveal,
   };

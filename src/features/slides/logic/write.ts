@@ -1,5 +1,6 @@
 import { CORE_SCHEMA, dump } from 'js-yaml';
 import type { OwnBookmark, SlideCluster } from '../../../protocol/index.ts';
+import { explanationOf } from '../../../protocol/slide-audience.ts';
 import { joinImages, type LessonLanguage, type Problem, sectionsOf, stepBlock } from '../../lesson/logic/index.ts';
 import { blocksOf, fenceFor, markdownOf } from './markdown.ts';
 
@@ -28,6 +29,7 @@ function stepOf(slide: OwnBookmark, isFirst: boolean): string {
     choices,
     right,
     why,
+    whyNot,
     predict,
     reveal,
     panel,
@@ -43,7 +45,11 @@ function stepOf(slide: OwnBookmark, isFirst: boolean): string {
     view,
     subject,
     panel: isStepPanel ? panel : undefined,
-    choices: choices?.map((choice, at) => (at === right ? { text: choice, correct: true, why } : { text: choice })),
+    choices: choices?.map((choice, at) => ({
+      text: choice,
+      correct: at === right || undefined,
+      why: explanationOf({ right, why, whyNot }, at),
+    })),
     predict: predict === undefined ? undefined : true,
     reveal,
     notes,

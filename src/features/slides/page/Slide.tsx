@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/slide-audience.ts';
+import { audienceSlide, isPrediction } from '../../../protocol/slide-audience.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
@@ -13,12 +13,10 @@ import { useHiddenCountdowns } from './useHiddenCountdowns.ts';
 import { useSlide } from './useSlide.ts';
 import { playerOf } from './deck-player.ts';
 import { contextOf, NO_SLIDE, type SlideContext } from './slide-context.ts';
-import { useCounts } from './votes.ts';
+import { VoteControls } from './VoteControls.tsx';
+import { usePoll } from './votes.ts';
 import { WhatHappened } from '../../lesson/page/index.ts';
 import './deck.css';
-
-const useVotes = (question: SlideQuestion | undefined) =>
-  useCounts({ text: question?.name ?? '', choices: question?.choices ?? [] });
 
 /** Shows the current slide in the guide. */
 export function Slide({ presenting }: { readonly presenting: boolean }) {
@@ -29,7 +27,7 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const { at, open, ran = 0 } = useStore(deck.state);
   const slides = useStore(playback, (state) => state.ownBookmarks);
   const [slide, visible, total] = [slides[at], audienceSlide(slides, at, open), slides.length];
-  const [votes, revealedVotes] = [useVotes(visible?.question), useVotes(visible?.revealed)];
+  const [votes, revealedVotes] = [usePoll(visible?.question), usePoll(visible?.revealed)];
   const awaited = useStore(playerOf(store()).awaited);
   const figure = useStore(shownFigure, () => figureShownBy(slides));
   useSubjects(figure?.played?.context ?? contextOf(slides, at));
@@ -39,18 +37,17 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   if (!slide || !visible) return null;
   const isLast = at === total - 1 && open && ran >= commandsOn(slide).length;
   const leave = (): void => deck.leave();
-  const showsVotes = open && !isPrediction(slides, at);
+  const isAnswered = open && !isPrediction(slides, at);
   const { title, blocks: text } = slideContent(visible, language, {
     run: (block) => void playerOf(store()).inTurn(() => pressButton(store(), block)),
     // Votes would sway those who haven't answered yet.
-    votes: showsVotes ? votes : undefined,
+    votes: isAnswered || votes?.closed ? votes : undefined,
     revealedVotes,
   });
   const hasNumbers = slide.show?.includes('steps') && !visible.question;
   const blocks = compact<Block>(...text, hasNumbers && { kind: 'figure', content: <WhatHappened /> });
   const ending = compact<Block>(
-    votes &&
-      !showsVotes && { kind: 'note', text: tGuide('votes', { count: votes.reduce((sum, one) => sum + one, 0) }) },
+    votes && !isAnswered && { kind: 'figure', id: 'vote', content: <VoteControls poll={votes} /> },
     // A presentation hides the notice that says this.
     presenting && awaited !== undefined && { kind: 'note', text: t('pending.one', { at: awaited + 1 }) },
     isLast && !presenting && { kind: 'actions', actions: [{ label: t('explore'), run: leave }] },
@@ -59,7 +56,7 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const document: GuideDocument = {
     source: 'slides',
     label: t('place', { at: at + 1, count: total }),
-    eyebrow: ready < total ? t('pending.progress', { ready }) : t('title'),
+    eyebrow: ready < total && !presenting ? t('pending.progress', { ready }) : t('title'),
     progress: { current: at + 1, total, label: tGuide('progress', { current: at + 1, total }) },
     step: { id: String(at), title, blocks: [...blocks, ...ending] },
     back: { label: tGuide('back'), run: at > 0 ? () => void deck.walk(-1) : undefined },

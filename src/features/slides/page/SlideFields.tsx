@@ -1,4 +1,6 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { letterOf } from '../../../app/guide/document/model.ts';
+import { explanationFields, explanationsAfterEdit, explanationsOn } from '../logic/explanations.ts';
 import { blocksOf } from '../logic/markdown.ts';
 import type { Problem } from '../../lesson/logic/index.ts';
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES, type OwnBookmark } from '../../../protocol/index.ts';
@@ -114,6 +116,18 @@ function QuestionFields({ index, slides }: FieldProps) {
   const change = (changes: SlideChanges): void => changeSlide(store(), index, changes);
   const answers = (at: number): boolean => slide.predict !== undefined && slides[at]!.reveal === slide.predict;
   const later = [...slides.keys()].filter((at) => at > index && (slides[at]!.reveal === undefined || answers(at)));
+  const explanations = explanationsOn(slide);
+  const earlier = useRef(new Map<string, string | undefined>());
+  const changeChoices = (text: string): void => {
+    const { choices, right } = choicesIn(text);
+    slide.choices?.forEach((choice, at) => earlier.current.set(choice, explanations[at]));
+    change({
+      choices,
+      right,
+      ...explanationFields(explanationsAfterEdit(slide, choices ?? [], earlier.current), right),
+    });
+  };
+  const labelOf = (at: number): string => (at === slide.right ? t('why') : t('whyNot', { letter: letterOf(at) }));
   return (
     <>
       <textarea
@@ -122,21 +136,22 @@ function QuestionFields({ index, slides }: FieldProps) {
         rows={2}
         aria-label={t('choices')}
         placeholder={`${t('choices')}: ${t('choicesHint')}`}
-        onChange={(event) => {
-          const question = choicesIn(event.target.value);
-          change(question.right === undefined ? { ...question, why: undefined } : question);
-        }}
+        onChange={(event) => changeChoices(event.target.value)}
       />
-      {slide.right !== undefined && (
-        <input
-          className="entry"
-          defaultValue={slide.why}
-          maxLength={MAX_WHY}
-          aria-label={t('why')}
-          placeholder={t('why')}
-          onChange={(event) => change({ why: event.target.value })}
-        />
-      )}
+      {slide.right !== undefined &&
+        explanations.map((why = '', at) => (
+          <label key={at} className="slides__why">
+            {letterOf(at)}
+            <input
+              className="entry"
+              value={why}
+              maxLength={MAX_WHY}
+              aria-label={labelOf(at)}
+              placeholder={labelOf(at)}
+              onChange={(event) => change(explanationFields(explanations.with(at, event.target.value), slide.right))}
+            />
+          </label>
+        ))}
       {slide.choices && later.length > 0 && (
         <Select
           label={t('revealAt')}

@@ -18,6 +18,7 @@ import {
   type Visit,
   waitUntil,
 } from '../../lesson/logic/index.ts';
+import { explanationFields } from '../logic/explanations.ts';
 import { carryImages } from '../logic/images.ts';
 import { blocksOf, markdownOf } from '../logic/markdown.ts';
 import { placeholderSubject } from '../logic/placeholders.ts';
@@ -127,7 +128,10 @@ function slideOf(lesson: LoadedLesson, at: number, visit: Visit, language: Langu
     subject: fillAll(shared.subject, values),
     panel: panelOf(lesson, at),
     choices: step.choices && text.step.choices.map((choice) => text.plain(choice.text)),
-    why: line(text.step.choices[shared.right ?? -1]?.why),
+    ...explanationFields(
+      text.step.choices.map(({ why }) => line(why)),
+      shared.right,
+    ),
   });
 }
 

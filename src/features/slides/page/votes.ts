@@ -1,29 +1,68 @@
 // The audience's answers to the slides' questions. Whoever runs a poll reports them here.
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { translate, type Language } from '../../../app/i18n/index.ts';
+import type { Store } from '../../../app/state/index.ts';
+import type { PollPhase, PollView } from '../../../protocol/class.ts';
+import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/slide-audience.ts';
 
-interface Question {
-  readonly text: string;
-  readonly choices: readonly string[];
-}
-
-interface Poll {
-  readonly id: string;
-  /** The number of votes for each choice so far. */
-  readonly counts: readonly number[];
+export interface Poll extends PollView {
+  /** The number of students, in a class. */
+  readonly size: number | undefined;
+  /** Takes effect here at once, and then on the server. */
+  readonly change: (phase: PollPhase) => void;
 }
 
 /** Keyed by question. */
 const polls = createStore<Readonly<Record<string, Poll>>>()(() => ({}));
-const keyOf = ({ text, choices }: Question): string => JSON.stringify([text, ...choices]);
+const keyOf = ({ at, name, choices }: SlideQuestion): string => JSON.stringify([at, name, ...choices]);
 
-/** Sets what `useCounts` returns for a question. */
-export const showCounts = (question: Question, id: string, counts: readonly number[]): void =>
-  polls.setState({ [keyOf(question)]: { id, counts } });
+export const reportPoll = (question: SlideQuestion, poll: Poll): void => polls.setState({ [keyOf(question)]: poll });
 
-/** The ID of the poll that has counted answers to a question. */
-export const pollIdOf = (question: Question): string | undefined => polls.getState()[keyOf(question)]?.id;
+/** A question's poll, or undefined if its answers aren't being counted. */
+export const pollOf = (question: SlideQuestion): Poll | undefined => polls.getState()[keyOf(question)];
 
-/** Returns the votes for each choice, or undefined if they aren't being counted. */
-export const useCounts = (question: Question): readonly number[] | undefined =>
-  useStore(polls, (state) => state[keyOf(question)]?.counts);
+export const usePoll = (question: SlideQuestion | undefined): Poll | undefined =>
+  useStore(polls, (state) => question && state[keyOf(question)]);
+
+export const totalOf = (counts: readonly number[] = []): number => counts.reduce((sum, count) => sum + count, 0);
+
+/** The counts of each vote that someone took part in, oldest first. */
+export const roundsOf = ({ firstCounts = [], counts = [] }: PollView = {}): (readonly number[])[] =>
+  [firstCounts, counts].filter((round) => totalOf(round) > 0);
+
+/** Such as "18 of 30 answered". */
+export function turnoutText({ counts, size }: Poll, language: Language): string {
+  const answers = totalOf(counts);
+  // The answer of a student who was removed still counts.
+  if (size) return translate('slides', language)('vote.answered', { answers, size: Math.max(size, answers) });
+  return translate('guide', language)('votes', { count: answers });
+}
+
+/** The poll of the current slide, until its answer is revealed. */
+function askedPoll({ deck }: Store): Poll | undefined {
+  const { at, shown, open } = deck.state.getState();
+  const question = audienceSlide(deck.slides, at, open)?.question;
+  return shown && question && (!open || isPrediction(deck.slides, at)) ? pollOf(question) : undefined;
+}
+
+/** Closes an open vote that has answers, which shows how they are split. Returns whether that used up a press of Next. */
+export function showSplitFirst(store: Store): boolean {
+  const poll = askedPoll(store);
+  if (!poll || poll.closed || totalOf(poll.counts) === 0) return false;
+  const { slides, state } = store.deck;
+  const { at } = state.getState();
+  // Without a correct choice, revealing the slide shows the same.
+  if (slides[at]!.right === undefined && !isPrediction(slides, at)) return false;
+  poll.change({ closed: true });
+  return true;
+}
+
+/** How many have answered the current slide's question, for the notes window. */
+export function currentTurnout(store: Store, language: Language): string | undefined {
+  const poll = askedPoll(store);
+  return poll && turnoutText(poll, language);
+}
+
+/** Returns a function that unsubscribes. */
+export const subscribeToVotes = (listener: () => void): (() => void) => polls.subscribe(listener);

@@ -49,7 +49,7 @@ notes: Ask who uses **namespaces**.
 id: guess
 predict: true
 values: {node: {get: nodes, pick: last}}
-choices: [{text: Nothing}, {text: It loses power, correct: true, why: Someone unplugs it.}]
+choices: [{text: Nothing, why: It stops.}, {text: It loses power, correct: true, why: Someone unplugs it.}]
 \`\`\`
 
 ## {{node}} is off
@@ -104,8 +104,12 @@ test('a lesson becomes slides without touching the open cluster, and its predict
     { predict: 'guess', right: 1 },
     { name: 'node-1 is off', reveal: 'guess', show: ['node/node-1'] },
   ]);
-  expect(JSON.stringify(audienceSlide(slides, 1, true))).not.toMatch(/right|unplugs/);
-  expect(audienceSlide(slides, 2, true)!.revealed).toMatchObject({ right: 1, why: 'Someone unplugs it.' });
+  expect(JSON.stringify(audienceSlide(slides, 1, true))).not.toMatch(/right|unplugs|It stops/);
+  expect(audienceSlide(slides, 2, true)!.revealed).toMatchObject({
+    right: 1,
+    why: 'Someone unplugs it.',
+    whyNot: ['It stops.', ''],
+  });
 });
 
 test('inserted slides bring their cluster, and each slide shows its own moment in any order', async () => {

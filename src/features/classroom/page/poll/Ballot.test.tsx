@@ -9,12 +9,32 @@ test('a rate-limited answer is sent again until it is counted', async () => {
   await pollTexts.load();
   const fetch = vi.spyOn(globalThis, 'fetch');
   onTestFinished(() => fetch.mockRestore());
-  fetch.mockResolvedValueOnce(new Response('{}', { status: 429 })).mockResolvedValueOnce(new Response('{}'));
+  const sent: unknown[] = [];
+  fetch.mockImplementation((_, request) => {
+    const isFirstAnswer = request?.method === 'PUT' && sent.push(request.body) === 1;
+    return Promise.resolve(new Response('{}', { status: isFirstAnswer ? 429 : 200 }));
+  });
   const { hash } = new URL(questionAddress(location.href, { text: 'Who?', choices: ['etcd', 'kubelet'] }, 'p1'));
   render(<Ballot hash={hash} />);
 
   await userEvent.click(await screen.findByRole('button', { name: /kubelet/ }));
   expect(screen.getByRole('status')).toHaveTextContent('Sending your answer');
   await screen.findByText(/Your answer was counted/);
-  expect(fetch.mock.calls.map(([, request]) => request?.body)).toEqual(['{"choice":1}', '{"choice":1}']);
+  expect(sent).toEqual(['{"choice":1}', '{"choice":1}']);
+});
+
+test("a ballot explains the voter's choice, also after a reload", async () => {
+  await pollTexts.load();
+  let poll = {};
+  const fetch = vi.spyOn(globalThis, 'fetch').mockImplementation(() => Promise.resolve(Response.json(poll)));
+  onTestFinished(() => fetch.mockRestore());
+  const { hash } = new URL(questionAddress(location.href, { text: 'Who?', choices: ['etcd', 'kubelet'] }, 'p2'));
+  const { unmount } = render(<Ballot hash={hash} />);
+  await userEvent.click(screen.getByRole('button', { name: /etcd/ }));
+  await screen.findByText(/was counted/);
+  unmount();
+  poll = { closed: true, solution: { right: 1, explanations: ['It only stores.', 'It runs pods.'] } };
+  render(<Ballot hash={hash} />);
+  await screen.findByText('It runs pods.');
+  expect(screen.getByRole('status')).toHaveTextContent(/Your answer.*only stores.*Correct answer/);
 });

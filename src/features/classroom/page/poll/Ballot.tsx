@@ -4,6 +4,8 @@ import { keep, kept } from '../../../../app/state/local-storage.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { LETTERS, pollIn, type Question, questionIn } from './question-link.ts';
 import { randomId, sendAnswer } from './answer.ts';
+import { BallotResult } from './BallotResult.tsx';
+import { usePollView } from './usePollView.ts';
 import './ballot.css';
 
 const VOTER = 'kubeglass.voter';
@@ -15,11 +17,27 @@ const VOTER = 'kubeglass.voter';
 export function Ballot({ hash }: { readonly hash: string }) {
   const { t } = useTexts('poll');
   const question = questionIn(hash);
+  const poll = pollIn(hash);
+  const { closed, round = 1, solution } = usePollView(poll) ?? {};
   return (
     <main className="ballot">
-      {question ? <Choosing question={question} poll={pollIn(hash)} /> : <h1>{t('cut')}</h1>}
+      {!question ? (
+        <h1>{t('cut')}</h1>
+      ) : closed || solution ? (
+        <BallotResult question={question} own={countedIn(poll, 2) ?? countedIn(poll, 1)} solution={solution} />
+      ) : (
+        <Choosing key={`${hash} ${round}`} question={question} poll={poll} round={round} />
+      )}
     </main>
   );
+}
+
+const keyOf = (poll: string, round: number) => `kubeglass.answer.${round}.${poll}` as const;
+
+/** The choice that the server counted for this phone. It survives a reload. */
+function countedIn(poll: string | undefined, round: number): number | undefined {
+  const choice = poll && kept(keyOf(poll, round), 'tab');
+  return choice ? Number(choice) : undefined;
 }
 
 /** Returns a stable ID for this phone, so that reopening the question doesn't add a second vote. */
@@ -32,22 +50,25 @@ function voter(): string {
 interface ChoosingProps {
   readonly question: Question;
   readonly poll: string | undefined;
+  readonly round: number;
 }
 
-function Choosing({ question: { text, choices }, poll }: ChoosingProps) {
+function Choosing({ question: { text, choices }, poll, round }: ChoosingProps) {
   const { t } = useTexts('poll');
   const [own] = useState(voter);
-  const [chosen, setChosen] = useState<number>();
-  const [status, setStatus] = useState<'sending' | 'counted' | 'hold'>('hold');
+  const [chosen, setChosen] = useState(() => countedIn(poll, round));
+  const [status, setStatus] = useState<'sending' | 'counted' | 'hold'>(chosen === undefined ? 'hold' : 'counted');
+  const isSending = status === 'sending';
   useEffect(() => {
-    if (poll === undefined || chosen === undefined) return undefined;
+    if (poll === undefined || chosen === undefined || !isSending) return undefined;
     // An answer that is still being retried must not overwrite a newer one.
     const request = new AbortController();
     void sendAnswer(poll, own, chosen, request.signal).then((counted) => {
+      if (counted) keep(keyOf(poll, round), String(chosen), 'tab');
       if (!request.signal.aborted) setStatus(counted ? 'counted' : 'hold');
     });
     return () => request.abort();
-  }, [poll, own, chosen]);
+  }, [poll, round, own, chosen, isSending]);
   const choose = (index: number): void => {
     setChosen(index);
     setStatus(poll === undefined ? 'hold' : 'sending');
@@ -64,6 +85,7 @@ function Choosing({ question: { text, choices }, poll }: ChoosingProps) {
   return (
     <>
       <h1>{text}</h1>
+      {round === 2 && <p role="status">{t('second')}</p>}
       {choices.map((choice, index) => (
         <button
           key={index}

@@ -2,24 +2,17 @@ import { useEffect, useState } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button, useKeyBindings } from '../../../../app/ui/index.ts';
-import { type Question, questionAddress } from './question-link.ts';
+import type { SlideQuestion } from '../../../../protocol/slide-audience.ts';
+import { questionAddress } from './question-link.ts';
 import { LinkProblem } from '../../../share/page/LinkProblem.tsx';
-import { beginPoll } from './poll.ts';
+import { beginPoll, shownPolls } from './poll.ts';
 import { QrCode } from '../../../share/page/QrCode.tsx';
 import { isOnlyHere, roomAddress } from '../../../../app/ui/page-address.ts';
 import { useShareLink } from '../../../../app/export/share-address.ts';
-import { useCounts } from '../../../slides/page/votes.ts';
+import { totalOf, usePoll } from '../../../slides/page/votes.ts';
 import { classroomState } from '../state.ts';
 import '../../../share/page/export.css';
 import './class-code.css';
-
-/** Returns the current slide's question, or undefined if it has none or its answer is revealed. */
-function askedNow(): Question | undefined {
-  const { deck, playback } = store();
-  const { at, shown, open } = deck.state.getState();
-  const { name = '', choices = [] } = playback.getState().ownBookmarks[at] ?? {};
-  return shown && !open && choices.length > 1 ? { text: name, choices } : undefined;
-}
 
 /** The session's link. If the session contains Secrets, the presenter has to confirm before the code appears. */
 function SessionCode() {
@@ -32,15 +25,15 @@ function SessionCode() {
 }
 
 /** A link to the question and its choices only. */
-function QuestionCode({ question }: { readonly question: Question }) {
+function QuestionCode({ question }: { readonly question: SlideQuestion }) {
   const { t } = useTexts('poll');
   // Undefined while checking whether the server counts votes.
   const [poll, setPoll] = useState<{ readonly id: string | undefined } | undefined>();
   useEffect(() => {
-    void beginPoll(question, () => askedNow()?.text === question.text).then((id) => setPoll({ id }));
+    void beginPoll(question).then((id) => setPoll({ id }));
   }, [question]);
   if (!poll) return null;
-  const link = questionAddress(roomAddress(), question, poll.id);
+  const link = questionAddress(roomAddress(), { text: question.name, choices: question.choices }, poll.id);
   return (
     <a href={link} target="_blank" rel="noreferrer" title={t('open')}>
       <QrCode text={link} label={t('code')} tooLong={t('tooLong')} />
@@ -55,7 +48,7 @@ function QuestionCode({ question }: { readonly question: Question }) {
 export function ClassCode({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('poll');
   const { t: tShare } = useTexts('share');
-  const [question] = useState(askedNow);
+  const [question] = useState(() => shownPolls(store()).asked);
   useKeyBindings('overlay', { Escape: onClose });
   return (
     <section className={question ? 'class-code class-code--question' : 'class-code'} aria-label={tShare('code')}>
@@ -70,15 +63,15 @@ export function ClassCode({ onClose }: { readonly onClose: () => void }) {
 }
 
 /** Shows how to answer and the number of answers so far. */
-function Answers({ question }: { readonly question: Question }) {
+function Answers({ question }: { readonly question: SlideQuestion }) {
   const { t } = useTexts('poll');
-  const counts = useCounts(question);
+  const counts = usePoll(question)?.counts;
   if (!counts) return <p>{t('hint')}</p>;
   return (
     <>
       <p>{t('scan')}</p>
       <p className="class-code__count" role="status">
-        {t('answers', { count: counts.reduce((sum, one) => sum + one, 0) })}
+        {t('answers', { count: totalOf(counts) })}
       </p>
     </>
   );

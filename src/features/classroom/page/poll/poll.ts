@@ -1,32 +1,48 @@
+// Anonymous polls, which a server without a class counts once the presenter has shown a question's QR code.
+import { keep, kept, type Store } from '../../../../app/state/index.ts';
 import { serverTag } from '../../../../app/ui/server-tags.ts';
-import { pollIdOf, showCounts } from '../../../slides/page/votes.ts';
-import { POLLS_PATH, randomId } from './answer.ts';
-import type { Question } from './question-link.ts';
+import type { PollSolution } from '../../../../protocol/class.ts';
+import { explanationOf, type SlideQuestion } from '../../../../protocol/slide-audience.ts';
+import { inlineOf, plainText } from '../../../lesson/logic/index.ts';
+import { pollOf } from '../../../slides/page/votes.ts';
+import { pollIdOf, pollsOf, type SlidePolls } from '../../logic/polls.ts';
+import { askServer } from '../server-request.ts';
+import { randomId } from './answer.ts';
+import { PresentedPolls } from './presented-polls.ts';
 
-const COUNT_MS = 1_000;
+/** The IDs are also in the tab's storage, if there is any, so that they survive a reload. */
+const ids = new Map<string, string>();
+const keyOf = (question: SlideQuestion) => `kubeglass.poll.${pollIdOf(question)}` as const;
+const idOf = (question: SlideQuestion): string | undefined => ids.get(keyOf(question)) ?? kept(keyOf(question), 'tab');
 
-async function ask(path: string, body?: object): Promise<{ readonly counts?: readonly number[] } | undefined> {
-  const request = body && { method: 'PUT', body: JSON.stringify(body) };
-  const response = await fetch(`${POLLS_PATH}/${path}`, request).catch(() => undefined);
-  return response?.ok ? ((await response.json()) as { counts?: readonly number[] }) : undefined;
+function solutionOf(question: SlideQuestion): PollSolution | undefined {
+  const { right, choices } = question;
+  if (right === undefined) return undefined;
+  return { right, explanations: choices.map((_, index) => plainText(inlineOf(explanationOf(question, index) ?? ''))) };
 }
 
-/**
- * Starts a poll on the server and fetches its counts while `isAsked` is true. Resolves to the poll ID, or to undefined
- * on a static host or for a read-only viewer.
- */
-export async function beginPoll(question: Question, isAsked: () => boolean): Promise<string | undefined> {
+const presented = new PresentedPolls({ request: askServer, idOf, solutionOf });
+
+/** The polls of the slide that the page shows. */
+export function shownPolls({ deck }: Store): SlidePolls {
+  const { at, shown, open } = deck.state.getState();
+  return pollsOf({ slides: deck.slides, at: shown ? at : -1, open });
+}
+
+/** Starts the current slide's poll. Resolves to its ID, or to undefined on a static host or for a read-only viewer. */
+export async function beginPoll(asked: SlideQuestion): Promise<string | undefined> {
   if (serverTag('served') === undefined) return undefined;
-  const id = pollIdOf(question) ?? randomId();
-  const take = (answer: Awaited<ReturnType<typeof ask>>): void =>
-    void (answer?.counts && showCounts(question, id, answer.counts));
-  const begun = await ask(id, { choices: question.choices.length });
-  if (!begun) return undefined;
-  take(begun);
-  const timer = setInterval(() => {
-    // Count once more after the question closes, for the answers of its last second.
-    void ask(id).then(take);
-    if (!isAsked()) clearInterval(timer);
-  }, COUNT_MS);
+  const id = idOf(asked) ?? randomId();
+  ids.set(keyOf(asked), id);
+  await presented.show({ asked, revealed: [] });
+  if (!pollOf(asked)) return void ids.delete(keyOf(asked));
+  keep(keyOf(asked), id, 'tab');
   return id;
+}
+
+/** Counts and reveals the polls that were begun, as their slides are shown. */
+export function followPolls(store: Store): void {
+  const update = (): void => void presented.show(shownPolls(store));
+  store.deck.state.subscribe(update);
+  update();
 }

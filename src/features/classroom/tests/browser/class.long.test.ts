@@ -96,12 +96,15 @@ async function poll(teacher: Page, ada: Page, eve: Page): Promise<void> {
   await button(ada, 'The node controller').click();
   for (const choice of ['The scheduler', 'The node controller', 'The scheduler']) await button(eve, choice).click();
   const projected = teacher.getByRole('region', { name: 'Slide 2 of 2' });
-  await projected.getByText('2 answers').waitFor();
+  await projected.getByText('2 of 3 answered').waitFor();
   for (const slide of [projected, slideOf(ada)]) expect(await slide.getByTitle(/answer/).count()).toBe(0);
   expect(await findings(ada)).toEqual([]);
   await teacher.keyboard.press('PageDown');
   for (const slide of [projected, slideOf(ada), slideOf(eve)])
     await expect.poll(() => slide.getByTitle(/answer/).allInnerTexts()).toEqual(['1', '1']);
+  await slideOf(eve).getByText('The vote is closed.').waitFor();
+  await teacher.keyboard.press('PageDown');
+  await slideOf(eve).getByText('Your answer: A. The scheduler').waitFor();
   // The slide's moment is in the past. A command there must not start a branch without the students' work.
   await teacher.evaluate("kubeglass.command({ type: 'kubectl', line: 'get nodes' })");
   await teacher.getByRole('button', { name: /\(Esc\)/ }).click();

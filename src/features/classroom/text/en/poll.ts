@@ -11,6 +11,11 @@ export const poll = {
   sending: 'Sending your answer…',
   hold: 'Hold up your phone so your answer can be counted.',
   again: 'Choose another answer',
+  closed: 'The vote is closed. Watch the main screen.',
+  second: 'Second vote. Choose again, even if your answer is the same.',
+  own: 'Your answer',
+  ownCorrect: 'Your answer is correct',
+  solution: 'Correct answer',
   cut: 'This link is incomplete. Scan the code again.',
   classHint: 'Everyone who opens this gets their own copy of the cluster, as it is now.',
   onlyHere:

@@ -13,6 +13,11 @@ export const poll: Translation<typeof english> = {
   sending: '답을 보내는 중입니다…',
   hold: '셀 수 있도록 높이 들어 보이세요.',
   again: '다른 답 고르기',
+  closed: '투표가 마감되었습니다. 앞의 화면을 보세요.',
+  second: '2차 투표입니다. 답이 같아도 다시 선택하세요.',
+  own: '내 답',
+  ownCorrect: '정답입니다',
+  solution: '정답',
   cut: '링크의 일부가 빠졌습니다. 코드를 다시 찍으세요.',
   classHint: '링크를 여는 사람마다 현재 상태의 클러스터 사본을 받습니다.',
   onlyHere:

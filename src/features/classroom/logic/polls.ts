@@ -1,6 +1,6 @@
 import type { DeckView } from '../../../protocol/index.ts';
 import { audienceSlide, type SlideQuestion } from '../../../protocol/slide-audience.ts';
-import { checksumOf } from './served-deck.ts';
+import { checksumOf } from './checksum.ts';
 
 /** The ID of a question's poll. Every page of a class derives the same one. */
 export const pollIdOf = ({ at, name, choices }: SlideQuestion): string =>

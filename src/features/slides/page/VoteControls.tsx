@@ -1,0 +1,28 @@
+import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
+import { Button, useKeyBindings } from '../../../app/ui/index.ts';
+import { type Poll, roundsOf, turnoutText } from './votes.ts';
+import './votes.css';
+
+/** How many have answered, and the button that closes the vote or starts the second one. */
+export function VoteControls({ poll }: { readonly poll: Poll }) {
+  const { t } = useTexts('slides');
+  const language = useLanguage();
+  const { closed, round } = poll;
+  const hasVotes = roundsOf(poll).length > 0;
+  const press = (): void => {
+    if (hasVotes) poll.change(closed ? { closed: false, round: 2 } : { closed: true });
+  };
+  useKeyBindings('presenting', { v: (event) => void (event.repeat || press()) });
+  return (
+    <div className={closed ? 'vote-controls' : 'vote-controls vote-controls--open'}>
+      <p role="status">
+        {round && !closed && <span>{t('vote.second')} </span>}
+        <b>{turnoutText(poll, language)}</b>
+      </p>
+      <Button aria-disabled={!hasVotes} aria-keyshortcuts="v" onClick={press}>
+        {t(!closed ? 'vote.show' : round ? 'vote.reopen' : 'vote.again')}
+        <span aria-hidden="true">(V)</span>
+      </Button>
+    </div>
+  );
+}
