@@ -18,7 +18,13 @@ export async function playLecture(board: Storyboard): Promise<void> {
       await button.click();
       await board.capture(`Slide ${slide}, after its command`, 3_000);
     }
-    if (slide < total) await pressIfShown(page, (await readGuide(page)).next);
+    if (slide === total) return;
+    await pressIfShown(page, (await readGuide(page)).next);
+    await page.locator('.presenter__place[aria-busy="false"]').waitFor();
+    await waitForGuide(page, 'the clock to stop', () => isAtRest(page));
+    if ((await readGuide(page)).place > slide) continue;
+    await board.capture(`Slide ${slide}, with its answer`, 400);
+    await pressIfShown(page, (await readGuide(page)).next);
   }
 }
 

@@ -5,7 +5,7 @@ import { creationFacts } from '../../src/app/views/creation/facts.ts';
 import { creationTexts } from '../../src/app/views/creation/text/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { workers } from '../../src/protocol/topology.ts';
-import { fitEverywhere } from '../harness/drawing.ts';
+import { defectsOf, fitEverywhere, rooms, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -34,6 +34,13 @@ test('a node has a started container before etcd says so', async () => {
     expect.arrayContaining(['etcd, Pod hello, phase: Pending', 'node-1, hello: Container started']),
   );
   store.toPresent();
+});
+
+test("a small projector's narrow stage still has words for each arrow", () => {
+  const room = { ...rooms.projector, width: 520, height: 500 };
+  const drawing = fitEverywhere(creationFigure(snapshotOf(store))!, room);
+  expect(defectsOf(drawing, room)).toEqual([]);
+  expect(textsOf(drawing).join(' ')).toMatch(/1 Create the pod 2 Store the pod .* 9 Store its status/);
 });
 
 test.each([

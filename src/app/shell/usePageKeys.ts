@@ -4,7 +4,7 @@ import type { PageActions } from './palette/choice.ts';
 import { stepClock } from '../state/close-look.ts';
 
 /** Space activates or moves these. */
-const TAKES_SPACE =
+export const TAKES_SPACE =
   'button, a, summary, [role="button"], [role="tab"], [role="slider"], [role="separator"], [data-target]';
 
 const isReady = (): boolean => store().playback.getState().ready;

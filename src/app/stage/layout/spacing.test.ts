@@ -38,6 +38,27 @@ test.each([
   ['1920×1080', roomOf(1456, 944), { above: 40, bar: 26, below: 38 }],
 ])('at %s, the API server has room above and below it', (_, size, gaps) => expect(gapsOf(shop(size))).toEqual(gaps));
 
+test('a small projector has room for travelers, and for four named pods on a failed node', () => {
+  const layout = shop(roomOf(717, 676, 16), { isProjected: true });
+  expect(gapsOf(layout).above).toBe(36);
+  expect(gridFor(4, nodeRegions(layout.nodes.get('node-1')!, true).pods).height).toBeGreaterThanOrEqual(
+    podHeightFor(1),
+  );
+});
+
+test.each([
+  ['hidden', undefined],
+  ['large', 106],
+] as const)('%s daemons move no card, and leave room for two named pods', (daemons, height) => {
+  const [usual, layout] = [undefined, daemons].map((one) =>
+    shop(roomOf(717, 776, 16), { isProjected: true, daemons: one }),
+  );
+  const card = layout!.nodes.get('node-1')!;
+  expect(card).toMatchObject(usual!.nodes.get('node-1')!);
+  expect(nodeRegions(card).daemons?.height).toBe(height);
+  expect(gridFor(2, nodeRegions(card).pods).size).toBe('large');
+});
+
 test('wider gaps leave whole cards and two rows of named pods, also on a failed node', () => {
   const anySize = fc.record({
     width: fc.integer({ min: 500, max: 1400 }),
@@ -60,7 +81,6 @@ test('wider gaps leave whole cards and two rows of named pods, also on a failed 
 test.each<[string, Size, Partial<LayoutInput>]>([
   ['above a panel', roomOf(928, 411), {}],
   ['on a phone', roomOf(390, 408), {}],
-  ['on a small projector', roomOf(717, 676, 16), { isProjected: true }],
   ['with six nodes', viewportOf({ width: 928, height: 584 }, undefined).size, { workers: workers(6) }],
   ['with two rows of nodes', roomOf(1044, 764), { workers: workers(12) }],
   ['with a role', LAPTOP, { played: { 'kube-scheduler': { nodes: 3, sets: 0 } } }],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { elapsedAt, timeAt, timingOf } from './timing.ts';
+import { timingWithFlights, elapsedAt, timeAt, timingOf } from './timing.ts';
 
 const S = 1_000_000;
 
@@ -22,4 +22,17 @@ test('any number of events plays in five seconds, and only forward', () => {
   const times = Array.from({ length: 51 }, (_, tenth) => timeAt(keyframes, tenth * 100));
   expect(times).toEqual(times.toSorted((a, b) => a - b));
   expect([times[0], keyframes[1]!.us, timeAt(keyframes, 5_001)]).toEqual([0, 1, 3_600 * S]);
+});
+
+test('each arrow gets the same real time, however short its flight is', () => {
+  const flights = [
+    { sentUs: 100, receivedUs: 400 },
+    { sentUs: 4_000_000, receivedUs: 4_002_000 },
+  ];
+  const keyframes = timingWithFlights(0, 4_002_500, [], flights);
+  const halves = flights.map(
+    ({ sentUs, receivedUs }) => elapsedAt(keyframes, (sentUs + receivedUs) / 2) - elapsedAt(keyframes, sentUs),
+  );
+  expect(halves.map(Math.round)).toEqual([650, 650]);
+  expect(keyframes.at(-1)!.us).toBe(4_002_500);
 });

@@ -10,6 +10,8 @@ const MAX_STRETCHES = 8;
 const STRETCH_MS = 450;
 const WAIT_MS = 650;
 const MAX_MS = 5_000;
+/** How long a message takes to reach its receiver, in real ms. */
+const FLIGHT_MS = 1_300;
 /** If less virtual time than this passes without an event, there is nothing to see. */
 const LEAST_US = 1_000_000;
 
@@ -33,6 +35,29 @@ export function timingOf(fromUs: number, toUs: number, eventsUs: readonly number
     return { ms: totalMs, us };
   });
   return keyframes.map(({ ms, us }) => ({ ms: ms * Math.min(1, MAX_MS / totalMs), us }));
+}
+
+/** Like `timingOf`, but each of the `flights` gets the time to be followed to its receiver. They are in order. */
+export function timingWithFlights(
+  fromUs: number,
+  toUs: number,
+  eventsUs: readonly number[],
+  flights: readonly { readonly sentUs: number; readonly receivedUs: number }[],
+): Keyframe[] {
+  if (flights.length === 0) return timingOf(fromUs, toUs, eventsUs);
+  const keyframes: Keyframe[] = [{ ms: 0, us: fromUs }];
+  const runTo = (endUs: number): void => {
+    const { ms, us } = keyframes.at(-1)!;
+    const between = eventsUs.filter((one) => one >= us && one <= endUs);
+    if (endUs > us) keyframes.push(...timingOf(us, endUs, between).map((one) => ({ ...one, ms: ms + one.ms })));
+  };
+  for (const { sentUs, receivedUs } of flights) {
+    runTo(sentUs);
+    const { ms, us } = keyframes.at(-1)!;
+    if (receivedUs > us) keyframes.push({ ms: ms + FLIGHT_MS, us: receivedUs });
+  }
+  runTo(toUs);
+  return keyframes;
 }
 
 function interpolate(

@@ -16,6 +16,8 @@ import { contextOf, NO_SLIDE, type SlideContext } from './slide-context.ts';
 import { VoteControls } from './VoteControls.tsx';
 import { usePoll } from './votes.ts';
 import { WhatHappened } from '../../lesson/page/index.ts';
+import { useControlValue } from './present/useControlValue.ts';
+import { hasLeftSlide } from './present/controls.ts';
 import './deck.css';
 
 /** Shows the current slide in the guide. */
@@ -28,7 +30,8 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const slides = useStore(playback, (state) => state.ownBookmarks);
   const [slide, visible, total] = [slides[at], audienceSlide(slides, at, open), slides.length];
   const [votes, revealedVotes] = [usePoll(visible?.question), usePoll(visible?.revealed)];
-  const awaited = useStore(playerOf(store()).awaited);
+  // The slide's own command is part of it.
+  const isOffScript = useControlValue(hasLeftSlide) && presenting && ran === 0;
   const figure = useStore(shownFigure, () => figureShownBy(slides));
   useSubjects(figure?.played?.context ?? contextOf(slides, at));
   useComparison(figure?.opensComparison === true);
@@ -48,8 +51,6 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const blocks = compact<Block>(...text, hasNumbers && { kind: 'figure', content: <WhatHappened /> });
   const ending = compact<Block>(
     votes && !isAnswered && { kind: 'figure', id: 'vote', content: <VoteControls poll={votes} /> },
-    // A presentation hides the notice that says this.
-    presenting && awaited !== undefined && { kind: 'note', text: t('pending.one', { at: awaited + 1 }) },
     isLast && !presenting && { kind: 'actions', actions: [{ label: t('explore'), run: leave }] },
   );
   const ready = total - slides.filter(isPlaceholder).length;
@@ -57,6 +58,7 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
     source: 'slides',
     label: t('place', { at: at + 1, count: total }),
     eyebrow: ready < total && !presenting ? t('pending.progress', { ready }) : t('title'),
+    ...(isOffScript && { notice: t('left') }),
     progress: { current: at + 1, total, label: tGuide('progress', { current: at + 1, total }) },
     step: { id: String(at), title, blocks: [...blocks, ...ending] },
     back: { label: tGuide('back'), run: at > 0 ? () => void deck.walk(-1) : undefined },

@@ -97,7 +97,7 @@ export function SlidesPanel() {
         ))}
       </ol>
       {slides.length > 0 && (
-        <Button onClick={() => (edit(-1), void playerOf(store()).startTalk(), present())}>
+        <Button onClick={() => (edit(-1), void playerOf(store()).jumpTo(0), present())}>
           <Icon name="present" />
           {t('present')}
         </Button>

@@ -1,11 +1,12 @@
-import type { MessageRecord } from '../../../protocol/index.ts';
+import { TripClock, type MessageRecord } from '../../../protocol/index.ts';
 import { isNews } from '../../../app/state/marks.ts';
 import type { Store } from '../../../app/state/store.ts';
 import { sceneOf } from '../../lesson/page/index.ts';
-import { elapsedAt, timeAt, timingOf, type Keyframe } from '../logic/timing.ts';
+import { elapsedAt, timeAt, timingWithFlights, type Keyframe } from '../logic/timing.ts';
+import { shownTrips } from '../../../app/stage/travel/travelers.ts';
 
-/** How long a slide's message takes to reach its receiver, in real ms. */
-const FLIGHT_MS = 1_300;
+/** A room follows a traveler at this share of its usual speed. */
+const TRIP_HASTE = 0.7;
 /** A slow frame counts as this long, so that a busy computer doesn't skip the whole change. */
 const LONGEST_FRAME_MS = 250;
 
@@ -19,10 +20,28 @@ interface ChangeOptions {
   readonly fromUs: number | undefined;
   readonly toUs: number;
   /** A message that is in transit at `toUs`, which the stage follows to its receiver. */
-  readonly message: MessageRecord | undefined;
+  readonly message?: MessageRecord | undefined;
+  /** The messages that the slide's view draws as arrows, as far as they are recorded. */
+  readonly arrows: () => readonly MessageRecord[];
   /** Called once. `isComplete` is false if something else moved the page in time or replaced its history. */
   readonly onEnd: (isComplete: boolean) => void;
 }
+
+type Span = Omit<ChangeOptions, 'onEnd'>;
+
+function keyframesOf({ playback, marks }: Store, { fromUs, toUs, message, arrows }: Span): Keyframe[] {
+  const endUs = message?.sentUs ?? toUs;
+  const startUs = Math.min(Math.max(fromUs ?? endUs, playback.getState().earliestUs), endUs);
+  const times = marks
+    .between(startUs, endUs)
+    .filter(isNews)
+    .map(({ atUs }) => atUs);
+  const flights = message ? [message] : arrows().filter(({ sentUs }) => sentUs >= startUs && sentUs < endUs);
+  return timingWithFlights(startUs, endUs, times, flights);
+}
+
+/** Whether there is anything to play. */
+export const hasChange = (store: Store, span: Span): boolean => keyframesOf(store, span).length > 1;
 
 /** Plays the page's history from one slide's moment to the next one's. It waits for history that is still to come. */
 export class Change {
@@ -37,6 +56,7 @@ export class Change {
   /** The playhead as this change left it. */
   private playheadUs: number | null = null;
   private hasEnded = false;
+  private readonly tripClock = new TripClock();
 
   constructor(store: Store, options: ChangeOptions) {
     this.store = store;
@@ -46,22 +66,14 @@ export class Change {
   }
 
   private plan(): void {
-    const { store } = this;
-    const { fromUs, toUs, message } = this.options;
-    const { earliestUs, nowUs } = store.playback.getState();
-    this.plannedUs = nowUs;
-    const endUs = message?.sentUs ?? toUs;
-    const startUs = Math.min(Math.max(fromUs ?? endUs, earliestUs), endUs);
-    const events = store.marks.between(startUs, endUs).filter(isNews);
-    const times = events.map(({ atUs }) => atUs);
-    const keyframes = timingOf(startUs, endUs, times);
-    const flight = message && { ms: keyframes.at(-1)!.ms + FLIGHT_MS, us: message.receivedUs };
-    this.keyframes = flight ? [...keyframes, flight] : keyframes;
+    this.plannedUs = this.store.playback.getState().nowUs;
+    this.keyframes = keyframesOf(this.store, this.options);
   }
 
   /** A change with nothing to play ends at once. */
   start(): void {
-    if (this.keyframes.length === 1 || isMotionReduced(this.store)) return this.finish();
+    if (this.keyframes.length === 1) return this.finish();
+    this.store.deck.state.setState({ change: 'playing' });
     this.look(this.keyframes[0]!.us);
     this.store.options.nextFrame(this.step);
   }
@@ -90,13 +102,28 @@ export class Change {
       this.elapsedMs = elapsedAt(this.keyframes, us);
     }
     const nowMs = performance.now();
-    this.elapsedMs += Math.min(LONGEST_FRAME_MS, nowMs - this.lastMs);
-    if (nowUs < toUs) this.elapsedMs = Math.min(this.elapsedMs, elapsedAt(this.keyframes, nowUs));
+    const frameMs = Math.min(LONGEST_FRAME_MS, nowMs - this.lastMs);
     this.lastMs = nowMs;
-    if (this.elapsedMs >= this.keyframes.at(-1)!.ms) return this.finish();
-    this.look(timeAt(this.keyframes, this.elapsedMs));
+    if (this.store.deck.state.getState().change === 'playing') {
+      const us = this.advance(frameMs, nowUs < toUs ? nowUs : Infinity);
+      if (us >= this.keyframes.at(-1)!.us) return this.finish();
+      this.look(us);
+    }
     this.store.options.nextFrame(this.step);
   };
+
+  /** The time to show after `frameMs`, up to `limitUs`. A traveler that is drawn sets the pace, and none is passed over. */
+  private advance(frameMs: number, limitUs: number): number {
+    const { store, keyframes } = this;
+    const us = this.playheadUs ?? limitUs;
+    const follows = store.motion.drawn.trips && !this.options.message && us < store.playback.getState().nowUs - 1;
+    const tripUs = follows ? this.tripClock.advance(shownTrips(store), us, frameMs, TRIP_HASTE) : undefined;
+    const plannedUs = timeAt(keyframes, this.elapsedMs + frameMs);
+    const nextTripUs = follows ? store.trips.nextStartUs(us) : undefined;
+    const nextUs = Math.min(tripUs === undefined ? plannedUs : us + tripUs, nextTripUs ?? Infinity, limitUs);
+    this.elapsedMs = nextUs === plannedUs ? this.elapsedMs + frameMs : elapsedAt(keyframes, nextUs);
+    return nextUs;
+  }
 
   private look(us: number): void {
     const { playback, storyPlayer, marks } = this.store;
@@ -110,6 +137,7 @@ export class Change {
 
   private end(isComplete: boolean): void {
     this.hasEnded = true;
+    this.store.deck.state.setState({ change: undefined });
     this.options.onEnd(isComplete);
   }
 }

@@ -23,6 +23,10 @@ export const hasSameStart = (one: SlideCluster, other: SlideCluster): boolean =>
 const continues = (log: Log, { commands, playheadUs }: SlideCluster): boolean =>
   isPrefix(commands, log) && (log[commands.length]?.atUs ?? Infinity) >= playheadUs;
 
+/** Like `continues`, but also without a command at the recording's last instant, as one that was given on its slide is. */
+const shows = (log: Log, cluster: SlideCluster): boolean =>
+  continues(log, { ...cluster, playheadUs: cluster.playheadUs + 1 });
+
 /** Whether everything in `part` also happens in `whole`. */
 export const contains = (whole: SlideCluster, part: SlideCluster): boolean =>
   hasSameStart(whole, part) && continues(whole.commands, part);
@@ -88,7 +92,7 @@ export async function runOn(store: Store, { commands }: SlideCluster, toUs: numb
 /** Switches to another branch of the open session. */
 async function switchBranch(store: Store, cluster: SlideCluster): Promise<boolean> {
   const { playback, branches, session } = store;
-  const find = () => playback.getState().ghosts.find(({ commands }) => continues(commands, cluster));
+  const find = () => playback.getState().ghosts.find(({ commands }) => shows(commands, cluster));
   if (!find())
     branches.take([...(session.file.futures ?? []), { commands: cluster.commands, toUs: cluster.playheadUs }]);
   const { id, toUs } = find()!;
@@ -135,7 +139,7 @@ export async function goToCluster(store: Store, cluster: SlideCluster): Promise<
   const isSameSession = hasSameStart(store.deck.cluster(), cluster);
   const open = store.session.isServed ? await openCluster(store) : store.deck.cluster();
   if (!isSameSession) return switchCluster(store, open, cluster);
-  if (continues(open.commands, cluster)) return true;
+  if (shows(open.commands, cluster)) return true;
   // Switching a class's cluster to another branch would discard the students' work.
   return store.isInClass ? switchCluster(store, open, cluster) : switchBranch(store, cluster);
 }

@@ -1,11 +1,11 @@
 import { createStore } from 'zustand/vanilla';
 import { hiddenComponents, viewOfScene } from '../../../protocol/stage-subjects.ts';
 import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
-import { cutAt, isPrediction, MESSAGE_US } from '../../../protocol/slide-audience.ts';
+import { cutAt, endOf, isPrediction, MESSAGE_US } from '../../../protocol/slide-audience.ts';
 import { wordsOf } from '../../../app/state/command-words.ts';
 import { Change, isMotionReduced } from './change.ts';
 import { advance, canRunOn, goToCluster, hasSameStart, replayUpTo, runOn, unlessCanceled } from './deck-clusters.ts';
-import type { SlidePlayer } from '../../../app/state/deck.ts';
+import type { DeckState, SlidePlayer } from '../../../app/state/deck.ts';
 import { mayWrite } from '../../../app/state/marks.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
 import { isPast, viewUs, type PlaybackState } from '../../../app/state/playback.ts';
@@ -14,6 +14,9 @@ import type { Store } from '../../../app/state/store.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { SCRIPTED } from '../../../app/state/index.ts';
+import { arrowsOf } from './arrows.ts';
+import { showSplitFirst } from './votes.ts';
+import { previousMomentUs } from './slide-context.ts';
 
 const completeDeck = lazyAction(() => import('./complete-deck.ts').then((module) => module.completeDeck));
 const waitForSlides = lazyAction(() => import('./complete-deck.ts').then((module) => module.waitForSlides));
@@ -27,12 +30,9 @@ const viewOf = (selected: OwnBookmark['selected']): InspectorTab | undefined =>
 /** These details and views are drawn from a component's memory, which only has its latest work. */
 const MEMORY_DETAILS = /^(kube-scheduler|cri|rules|watch|kube-apiserver\/stages)$/;
 // A view doesn't imply a detail or the reverse: the Cluster view also draws the scheduler and the watches.
-const MEMORY_VIEWS = /^(control-plane|node|network|storage|config)$/;
+const MEMORY_VIEWS = /^(control-plane|node|network|storage|config|creation)$/;
 
 const isStill = ({ tempo, story }: OwnBookmark): boolean => (tempo ?? story) === undefined;
-
-/** How far the simulation has to run for a slide. */
-const endOf = ({ atUs, message }: OwnBookmark): number => atUs + (message === undefined ? 0 : MESSAGE_US);
 
 /** Whether the slide's moment has to be the present. A long replay doesn't keep early messages either. */
 const needsPresent = (slide: OwnBookmark): boolean =>
@@ -45,6 +45,10 @@ interface Move {
   readonly leftUs?: number | undefined;
   /** False for a jump to any slide, as in the slide editor, unless the recording is incomplete. */
   readonly isWalk?: boolean;
+  /** The user asked to see the change, so it plays even if motion is reduced. */
+  readonly isAskedFor?: boolean;
+  /** How far the presenter had got on this slide. */
+  readonly kept?: Pick<DeckState, 'open' | 'ran'>;
 }
 
 /** Simulating a longer change takes a noticeable time, so it starts to play meanwhile. */
@@ -62,8 +66,8 @@ export function playerOf(store: Store): DeckPlayer {
 class DeckPlayer implements SlidePlayer {
   /** Presses a slide's Run or Apply button, by position. Resolves to false if there is none. The slide's view sets it. */
   press: ((slide: OwnBookmark, index: number) => Promise<boolean>) | undefined;
-  /** The index of the slide that is being waited for, because it hasn't been made yet. */
-  readonly awaited = createStore<number | undefined>()(() => undefined);
+  /** The index of the slide that the page is on its way to. */
+  readonly target = createStore<number | undefined>()(() => undefined);
   private readonly store: Store;
   /** How many commands lead up to the current slide's moment. */
   private prepared = 0;
@@ -92,7 +96,8 @@ class DeckPlayer implements SlidePlayer {
    */
   walk(by: 1 | -1): Promise<void> {
     // Someone who sees no change presses again, and doesn't mean to skip slides.
-    if (by > 0 && this.awaited.getState() !== undefined) return this.queue.then(() => undefined);
+    if (by > 0 && isPlaceholder(this.store.deck.slides[this.target.getState() ?? -1]))
+      return this.queue.then(() => undefined);
     const { saved } = this.store.session;
     const { present } = saved;
     return this.inTurn(async (hasFinishedChange) => {
@@ -102,6 +107,7 @@ class DeckPlayer implements SlidePlayer {
       const slide = deck.slides[at];
       if (!shown || !slide) return this.goWhenReady(by > 0 ? at + 1 : at);
       if (by < 0) return this.goWhenReady(at - 1);
+      if (showSplitFirst(this.store)) return undefined;
       const hasNothingToShow = isPrediction(deck.slides, at) && !slide.covered && isStill(slide);
       if (!open && !hasNothingToShow) return deck.open();
       if (await this.press?.(slide, ran)) return undefined;
@@ -123,9 +129,36 @@ class DeckPlayer implements SlidePlayer {
     return this.inTurn(() => this.goWhenReady(index, { isWalk: this.store.deck.slides.some(isPlaceholder) }));
   }
 
-  /** Shows the first slide without waiting for a replay of the whole recording. */
-  startTalk(): Promise<void> {
-    return this.inTurn(() => this.goWhenReady(0));
+  /** Shows a slide without playing a change, and without waiting for a replay of the whole recording. */
+  jumpTo(index: number): Promise<void> {
+    return this.inTurn(() => this.goWhenReady(index));
+  }
+
+  /**
+   * Takes the stage back to the current slide, and keeps an answer that was revealed. With `playsChange`, it gets there
+   * from the previous slide's moment.
+   */
+  restore(playsChange = false): Promise<void> {
+    return this.inTurn(async () => {
+      const { deck } = this.store;
+      const { at, open, shown, ran = 0 } = deck.state.getState();
+      const leftUs = playsChange ? previousMomentUs(deck.slides, at) : undefined;
+      await this.goWhenReady(at, { leftUs, isAskedFor: playsChange, ...(shown && { kept: { open, ran } }) });
+    });
+  }
+
+  /** Pauses or resumes what is playing. On a still slide, it lets the cluster run on from the slide's moment. */
+  async togglePause(): Promise<void> {
+    const { deck, replay, branches, session } = this.store;
+    const { at, shown, live, change } = deck.state.getState();
+    if (change) return deck.state.setState({ change: change === 'paused' ? 'playing' : 'paused' });
+    if (deck.isMoving) return;
+    if (!shown || live || session.isServed || !isStill(deck.slides[at]!)) return replay.toggle();
+    await this.inTurn(async () => {
+      deck.state.setState({ live: true });
+      await branches.forkHere();
+      this.store.runInNewBranch();
+    });
   }
 
   async whenComplete(): Promise<void> {
@@ -156,8 +189,8 @@ class DeckPlayer implements SlidePlayer {
     // A link starts the clock, which would run past the slide's moment. The page may not know yet that it runs.
     if (!shown && !store.session.isServed && deck.slides.some(isPlaceholder)) store.clock({ type: 'pause' });
     if (isPlaceholder(deck.slides[index])) {
-      this.awaited.setState(index, true);
-      const isOpen = await waitForSlides(store, index).finally(() => this.awaited.setState(undefined, true));
+      this.target.setState(index, true);
+      const isOpen = await waitForSlides(store, index).finally(() => this.target.setState(undefined, true));
       if (!isOpen || shown !== deck.state.getState().shown) return;
     }
     await this.goTo(index, move);
@@ -165,7 +198,7 @@ class DeckPlayer implements SlidePlayer {
   }
 
   /** Resolves when the change to the slide has started. */
-  private async goTo(index: number, { leftUs, isWalk = true }: Move = {}): Promise<void> {
+  private async goTo(index: number, { leftUs, isWalk = true, isAskedFor = false, kept }: Move = {}): Promise<void> {
     const { store } = this;
     const { deck } = store;
     const slide = withClusters(deck.slides)[index];
@@ -177,26 +210,31 @@ class DeckPlayer implements SlidePlayer {
     // A diagram that is being built up must stay in place, and later pods and Services would rearrange it.
     const isPartial = hiddenComponents(slide.show ?? []).length > 0;
     const isCut = isStill(slide) && (isWalk || isPartial || needsPresent(slide));
+    const isAnimated = isAskedFor || !isMotionReduced(store);
     deck.isMoving = true;
+    this.target.setState(index, true);
     try {
       store.replay.pause();
+      // A clock that the presenter has started would run on past the slide's moment.
+      if (deck.state.getState().live && !store.session.isServed) store.clock({ type: 'pause' });
       if (isCut && slide.cluster && canRunOn(store, slide.cluster, endOf(slide))) {
         // This can't be canceled, so the text doesn't have to wait for the simulation.
-        this.turnTo(slide, index, fromUs);
+        this.turnTo(slide, index, fromUs, kept);
         const isLong = fromUs !== undefined && slide.atUs - fromUs > LONG_CHANGE_US;
-        const startsEarly = isLong && slide.message === undefined && !isMotionReduced(store);
-        if (startsEarly) this.arrive(slide, fromUs);
+        const startsEarly = isLong && slide.message === undefined && isAnimated;
+        if (startsEarly) this.arrive(slide, fromUs, isAnimated);
         await runOn(store, slide.cluster, endOf(slide));
-        if (!startsEarly) this.arrive(slide, fromUs);
+        if (!startsEarly) this.arrive(slide, fromUs, isAnimated);
       } else if (await this.reach(slide, index, isCut)) {
         // A shared cluster may not have got to the slide's moment yet.
         const startUs = slide.atUs <= store.playback.getState().nowUs ? fromUs : undefined;
-        this.turnTo(slide, index, startUs);
-        this.arrive(slide, startUs);
+        this.turnTo(slide, index, startUs, kept);
+        this.arrive(slide, startUs, isAnimated);
       } else return deck.state.setState({ shown: false, open: true });
       this.prepared = indexAfter(store.session.file.commands, endOf(slide));
     } finally {
       deck.isMoving = false;
+      this.target.setState(undefined, true);
     }
   }
 
@@ -255,7 +293,7 @@ class DeckPlayer implements SlidePlayer {
   }
 
   /** Shows the slide's text and view. The stage is held at `fromUs`, if that is given. */
-  private turnTo(slide: OwnBookmark, index: number, fromUs: number | undefined): void {
+  private turnTo(slide: OwnBookmark, index: number, fromUs: number | undefined, kept: Move['kept']): void {
     const { subject, selected, panel, story } = slide;
     const { store } = this;
     if (!story) store.storyPlayer.over();
@@ -266,11 +304,11 @@ class DeckPlayer implements SlidePlayer {
       .getState()
       .change(panel === undefined ? { drawerOpen: false } : { drawerOpen: true, drawerPanel: panel });
     const open = !(slide.covered === true || slide.choices !== undefined);
-    store.deck.state.setState({ at: index, shown: true, open, live: false, ran: 0 });
+    store.deck.state.setState({ at: index, shown: true, open, live: false, ran: 0, ...kept });
   }
 
   /** Takes the stage to the slide's moment. */
-  private arrive(slide: OwnBookmark, fromUs: number | undefined): void {
+  private arrive(slide: OwnBookmark, fromUs: number | undefined, isAnimated: boolean): void {
     const { store } = this;
     const { deck, messages } = store;
     const { atUs: toUs } = slide;
@@ -281,8 +319,9 @@ class DeckPlayer implements SlidePlayer {
       if (isComplete && shown && open) this.begin(slide);
       else if (!isComplete && !live) deck.state.setState({ shown: false, open: true });
     };
-    this.change = new Change(store, { fromUs, toUs, message, onEnd });
-    this.change.start();
+    this.change = new Change(store, { fromUs, toUs, message, arrows: () => arrowsOf(store, slide), onEnd });
+    if (isAnimated) this.change.start();
+    else this.change.finish();
   }
 
   /** Starts the slide's story or playback, if it has one. */

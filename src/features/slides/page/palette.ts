@@ -3,6 +3,7 @@ import type { Placed } from '../../../app/registry/feature/arrange.ts';
 import { action, type Choice } from '../../../app/shell/palette/choice.ts';
 import { LECTURE } from '../../lesson/page/index.ts';
 import { presenterActions, presentLesson } from './actions.ts';
+import { navigate, store } from '../../../app/state/index.ts';
 
 const ENTRIES = [
   { id: 'present', before: 'action text', words: ['presenter', 'full screen', 'present'] },
@@ -14,11 +15,17 @@ export function slidesChoices(language: Language): (Choice & Placed)[] {
   const t = translate('lecture', language);
   const actions = presenterActions(language);
   const lecture = action('lecture', t('open'), () => void presentLesson(LECTURE), ['teach', 'class', 'slides', 'deck']);
+  const openOverview = (): void => navigate({ dialog: 'slideOverview' });
+  const overview = action('slide-overview', translate('present', language)('overview'), openOverview, [
+    'slide',
+    'jump',
+  ]);
   return [
     ...ENTRIES.flatMap(({ id, before, words }) => {
       const found = actions.find((one) => one.id === id);
       return found ? { ...action(id, found.label, found.run, words), shortcut: found.shortcut, before } : [];
     }),
     { ...lecture, description: t('about') },
+    ...(store().deck.slides.length > 1 ? [overview] : []),
   ];
 }

@@ -4,7 +4,7 @@ import { withClusters } from '../../../app/state/slide-clusters.ts';
 import { hasSameStart } from './deck-clusters.ts';
 
 /** The moment that the deck showed before this slide's. Undefined if the slide goes back in time or to another cluster. */
-function previousMomentUs(slides: readonly OwnBookmark[], at: number): number | undefined {
+export function previousMomentUs(slides: readonly OwnBookmark[], at: number): number | undefined {
   const all = withClusters(slides);
   const slide = all[at];
   const before = all.slice(0, at).findLast(({ atUs }) => atUs !== slide?.atUs);

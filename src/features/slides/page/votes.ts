@@ -63,6 +63,3 @@ export function currentTurnout(store: Store, language: Language): string | undef
   const poll = askedPoll(store);
   return poll && turnoutText(poll, language);
 }
-
-/** Returns a function that unsubscribes. */
-export const subscribeToVotes = (listener: () => void): (() => void) => polls.subscribe(listener);

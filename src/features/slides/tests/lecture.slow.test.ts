@@ -38,3 +38,9 @@ test('no position holds most of the correct choices', () => {
   const counts = positions.map((position) => positions.filter((other) => other === position).length);
   expect(Math.max(...counts)).toBeLessThan(positions.length / 2);
 });
+
+test('the class answers a question at least every five minutes', () => {
+  const asked = text.steps.flatMap(({ notes }, at) => (steps[at]!.choices ? Number(/\d+/.exec(notes!)![0]) : []));
+  const gaps = [...asked, 45].map((minute, at) => minute - (asked[at - 1] ?? 0));
+  expect(Math.max(...gaps)).toBeLessThanOrEqual(5);
+});

@@ -1,9 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Connect } from '../../../app/state/session/index.ts';
 import { Store, viewUs } from '../../../app/state/index.ts';
-import { freshSession, type SessionFile, workers } from '../../../protocol/index.ts';
+import { legAt, freshSession, type SessionFile, workers } from '../../../protocol/index.ts';
 import { openTab, type Tab } from '../../../../tests/harness/tab.ts';
 import { retakeSlide } from '../page/edit.ts';
+import { playerOf } from '../page/deck-player.ts';
+import { canWatchAgain, hasLeftSlide, isPlaying } from '../page/present/controls.ts';
+import { shownTrips } from '../../../app/stage/travel/travelers.ts';
 
 const S = 1_000_000;
 const lecture: SessionFile = {
@@ -168,4 +171,51 @@ test("a view of a component's memory stops at its own moment, even if the last s
   await show(tab, 0);
   await finish(tab, deck.walk(1));
   expect(playback.getState().nowUs).toBe(atUs);
+});
+
+test('a change can be paused, resumed and watched again, also with reduced motion', async () => {
+  const tab = await openLecture();
+  const { deck, playback, settings } = tab.store;
+  const player = playerOf(tab.store);
+  settings.getState().change({ motion: 'reduced' });
+  await show(tab, 0);
+  expect(canWatchAgain(tab.store)).toBe(false);
+  await show(tab, 2);
+  expect(canWatchAgain(tab.store)).toBe(true);
+  await finish(tab, player.restore(true));
+  await tab.until(() => viewUs(playback.getState()) > 40 * S);
+  await player.togglePause();
+  const paused = place(tab);
+  const untilMs = performance.now() + 300;
+  await tab.until(() => performance.now() > untilMs);
+  expect([isPlaying(tab.store), paused[1]! < 50, place(tab)]).toEqual([false, true, paused]);
+  await player.togglePause();
+  await tab.until(() => !deck.state.getState().change);
+  expect([hasLeftSlide(tab.store), ...place(tab)]).toEqual([false, 2, 50]);
+});
+
+test('returning to a slide drops a command that was given at its very moment, and keeps its revealed answer', async () => {
+  const tab = await openLecture();
+  const { deck, session } = tab.store;
+  deck.put(deck.slides.with(1, { ...deck.slides[1]!, choices: ['Yes', 'No'], right: 0 }));
+  await show(tab, 1);
+  deck.open();
+  await finish(tab, tab.store.act({ type: 'kubectl', line: 'create namespace live' }));
+  expect(hasLeftSlide(tab.store)).toBe(true);
+  await finish(tab, playerOf(tab.store).restore());
+  expect(JSON.stringify(session.file.commands)).not.toContain('live');
+  expect([hasLeftSlide(tab.store), deck.state.getState().open, ...place(tab)]).toEqual([false, true, 1, 40]);
+});
+
+test("a change shows each leg of a traveler's trip, although that takes only milliseconds", async () => {
+  const tab = await openLecture();
+  const { deck, playback, motion } = tab.store;
+  motion.draw({ trips: true, messages: false });
+  await show(tab, 1);
+  const legs = new Set<number>();
+  playback.subscribe((state) => shownTrips(tab.store).forEach((trip) => legs.add(legAt(trip, viewUs(state)))));
+  await finish(tab, deck.walk(1));
+  await tab.until(() => !deck.state.getState().change);
+  expect([...legs].slice(0, 2)).toEqual([0, 1]);
+  expect(place(tab)).toEqual([2, 50]);
 });

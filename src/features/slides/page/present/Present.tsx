@@ -1,7 +1,6 @@
-import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { LectureButton } from '../LectureButton.tsx';
-import { useSlide } from '../useSlide.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { presentedTextSize } from '../../../../app/stage/layout/viewport.ts';
 import { navigate, pageState, store, useCurrentActivity, type Pane } from '../../../../app/state/index.ts';
@@ -22,23 +21,31 @@ import { closePane } from '../../../../app/shell/column/panes.ts';
 import { Clock } from '../../../../app/shell/timeline/TimeControls.tsx';
 import { findDialog } from '../../../../app/registry/feature/index.ts';
 import { openNotes } from '../notes.ts';
+import { SlidePlace } from './SlidePlace.tsx';
+import { PlaybackButtons } from './PlaybackButtons.tsx';
+import { hasLeftSlide } from './controls.ts';
+import { playerOf } from '../deck-player.ts';
 import './present.css';
 
+/** Space would otherwise press the button that was last clicked. */
+const keepFocus = (event: MouseEvent): void => event.preventDefault();
 const leave = (): void => navigate({ presenting: false });
 const toggleCode = (): void => navigate({ dialog: pageState.getState().dialog === 'classCode' ? null : 'classCode' });
 
-/** Closes the QR code, the drawer or the inspector. If none of them is shown, stops presenting. */
+/** Closes a dialog, the drawer or the inspector, or else returns to the slide, or else stops presenting. */
 function closeTopmost(panes: readonly Pane[]): void {
   const pane = panes.findLast((shown) => shown !== 'guide');
-  if (pageState.getState().dialog === 'classCode') toggleCode();
+  if (pageState.getState().dialog !== null) navigate({ dialog: null });
   else if (pane) closePane(pane);
+  else if (hasLeftSlide(store()) && store().deck.state.getState().shown) void playerOf(store()).restore();
   else leave();
 }
 
-/** The bar below the stage during a presentation: the clock, the pointers and the way out. */
+/** The bar below the stage during a presentation: the slide's controls, the clock, the pointers and the way out. */
 export function Present({ panes }: { readonly panes: readonly Pane[] }) {
   const { t } = useTexts('present');
   const [look, setLook] = useState<PointerLook | null>(null);
+  const count = useStore(store().playback, (state) => state.ownBookmarks.length);
   const toggle = useCallback((wanted: PointerLook) => setLook((now) => (now === wanted ? null : wanted)), []);
   const escape = (): void => closeTopmost(panes);
   const stayOnce = useFullScreen(escape);
@@ -49,21 +56,28 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
   const showNotes = (): void => (stayOnce(), openNotes());
   return (
     <>
-      <section className="presenter" aria-label={t('region')}>
+      <section className="presenter" aria-label={t('region')} onMouseDownCapture={keepFocus}>
         {/* The page's own heading is hidden along with the top bar. */}
         <h1 className="visually-hidden">{t('region')}</h1>
         <ColumnToggle />
-        <SlidePlace />
+        {count > 0 && <SlidePlace count={count} />}
+        <PlaybackButtons hasDrawer={panes.includes('drawer')} />
         <LectureOffer />
         <Clock />
         <IconButton
+          className="presenter__desktop"
           label={`${t('spotlight')} (S)`}
           aria-pressed={look === 'spotlight'}
           onClick={() => toggle('spotlight')}
         >
           <Icon name="spotlight" size={20} />
         </IconButton>
-        <IconButton label={`${t('laser')} (L)`} aria-pressed={look === 'laser'} onClick={() => toggle('laser')}>
+        <IconButton
+          className="presenter__desktop"
+          label={`${t('laser')} (L)`}
+          aria-pressed={look === 'laser'}
+          onClick={() => toggle('laser')}
+        >
           <Icon name="laser" size={20} />
         </IconButton>
         {findDialog('classCode') && (
@@ -71,7 +85,7 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
             <Icon name="code" size={20} />
           </IconButton>
         )}
-        <IconButton label={t('notes')} onClick={showNotes}>
+        <IconButton className="presenter__desktop" label={t('notes')} onClick={showNotes}>
           <Icon name="notes" size={20} />
         </IconButton>
         <IconButton label={`${t('stop')} (Esc)`} onClick={leave}>
@@ -108,19 +122,6 @@ function LectureOffer() {
   return (
     <span className="presenter__lecture">
       <LectureButton />
-    </span>
-  );
-}
-
-/** Shows the current slide number. */
-function SlidePlace() {
-  const { t } = useTexts('slides');
-  const count = useStore(store().playback, (state) => state.ownBookmarks.length);
-  const shown = useSlide();
-  if (!shown) return null;
-  return (
-    <span className="presenter__place" title={t('place', { at: shown.at + 1, count })}>
-      {shown.at + 1}/{count}
     </span>
   );
 }

@@ -2,7 +2,8 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { changeLanguage, formatVirtual, useTexts } from '../../../../app/i18n/index.ts';
 import { Button, Icon, IconButton, Select } from '../../../../app/ui/index.ts';
 import { channelOf, SPEEDS, type NotesWord, type StageWord } from './channel.ts';
-import { NotesText, TitleText } from './NotesText.tsx';
+import { SlideNotes } from './SlideNotes.tsx';
+import { TalkTime } from './TalkTime.tsx';
 import { OwnNotes } from './OwnNotes.tsx';
 import './notes.css';
 
@@ -33,9 +34,10 @@ export function Notes({
           {t('silent')}
         </p>
       )}
-      {stage && <Controls stage={stage} say={say} />}
-      {stage?.slide && <Slide slide={stage.slide} />}
+      <TalkTime />
+      {stage?.slide && <SlideNotes slide={stage.slide} paused={stage.paused} say={say} />}
       {stage?.lesson && <Lesson lesson={stage.lesson} />}
+      {stage && <Controls stage={stage} say={say} />}
       {stage && <Happened happened={stage.happened} />}
       <OwnNotes />
     </main>
@@ -72,34 +74,42 @@ function Controls({ stage, say }: { readonly stage: StageWord; readonly say: (wo
     speed === 'auto' || speed === 'max'
       ? tTime(speed)
       : tTime('times', { speed: Number(speed).toLocaleString('en-US') });
-  const clock = (type: 'play' | 'pause' | 'step' | 'next') => () => say({ type: 'clock', command: { type } });
   const choose = (speed: string): void =>
     say({
       type: 'clock',
       command: { type: 'speed', speed: speed === 'auto' || speed === 'max' ? speed : Number(speed) },
     });
   return (
-    <header className="notes__head">
-      <time className="notes__clock mono" role="timer" aria-label={tTime('virtualTime')}>
+    <section className="notes__part">
+      <h2>{tTime('virtualTime')}</h2>
+      <time className="mono" role="timer" aria-label={tTime('virtualTime')}>
         {formatVirtual(stage.us)}
-      </time>
+      </time>{' '}
       <span className="notes__state">
         {stage.past ? tTime('past') : stage.paused ? t('paused') : t('runs')} · {stage.cluster}
       </span>
       <div className="notes__hands">
-        <IconButton label={t('back')} look="plain" onClick={() => say({ type: 'walk', by: -1 })}>
-          <Icon name="start" />
-        </IconButton>
-        <Button look="primary" className="notes__play" onClick={clock(stage.paused ? 'play' : 'pause')}>
-          <Icon name={stage.paused ? 'play' : 'pause'} />
-          {stage.paused ? tTime('play') : tTime('pause')}
-        </Button>
-        <IconButton label={tTime('step')} look="plain" onClick={clock('step')}>
-          <Icon name="step" />
-        </IconButton>
-        <IconButton label={tTime('next')} look="plain" onClick={() => say({ type: 'walk', by: 1 })}>
-          <Icon name="next" />
-        </IconButton>
+        {!stage.slide && (
+          <>
+            <IconButton label={t('back')} look="plain" onClick={() => say({ type: 'walk', by: -1 })}>
+              <Icon name="start" />
+            </IconButton>
+            <Button look="primary" className="notes__play" onClick={() => say({ type: 'pause' })}>
+              <Icon name={stage.paused ? 'play' : 'pause'} />
+              {stage.paused ? tTime('play') : tTime('pause')}
+            </Button>
+            <IconButton
+              label={tTime('step')}
+              look="plain"
+              onClick={() => say({ type: 'clock', command: { type: 'step' } })}
+            >
+              <Icon name="step" />
+            </IconButton>
+            <IconButton label={tTime('next')} look="plain" onClick={() => say({ type: 'walk', by: 1 })}>
+              <Icon name="next" />
+            </IconButton>
+          </>
+        )}
         <Select
           label={tTime('tempo')}
           value={stage.tempo}
@@ -110,56 +120,7 @@ function Controls({ stage, say }: { readonly stage: StageWord; readonly say: (wo
           {t('code')}
         </Button>
       </div>
-    </header>
-  );
-}
-
-/** Shows the current slide's notes and the next slide. */
-function Slide({ slide: { at, count, name, notes, next } }: { readonly slide: NonNullable<StageWord['slide']> }) {
-  const { t } = useTexts('presenter');
-  return (
-    <section className="notes__part notes__slide" aria-label={t('slide')}>
-      <h2>
-        {t('slide')} {at}/{count} <TalkTime />
-      </h2>
-      {name !== '' && (
-        <p className="notes__step">
-          <TitleText title={name} />
-        </p>
-      )}
-      {notes !== '' && <NotesText notes={notes} />}
-      <p className="notes__next">
-        {next === null ? (
-          t('last')
-        ) : (
-          <>
-            <strong>{t('next')}</strong> <TitleText title={next} />
-          </>
-        )}
-      </p>
     </section>
-  );
-}
-
-/** The time of day, and how long this window has been open. */
-function TalkTime() {
-  const { t } = useTexts('presenter');
-  const [sinceMs] = useState(() => Date.now());
-  const [nowMs, setNowMs] = useState(sinceMs);
-  useEffect(() => {
-    const timer = setInterval(() => setNowMs(Date.now()), 1_000);
-    return () => clearInterval(timer);
-  }, []);
-  const seconds = Math.floor((nowMs - sinceMs) / 1_000);
-  const passed = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
-  const day = new Date(nowMs);
-  return (
-    <span className="notes__time">
-      <time aria-label={t('timeOfDay')}>
-        {String(day.getHours()).padStart(2, '0')}:{String(day.getMinutes()).padStart(2, '0')}
-      </time>{' '}
-      · <time aria-label={t('sinceStart')}>{passed}</time>
-    </span>
   );
 }
 

@@ -34,6 +34,12 @@ export interface StageWord {
     readonly count: number;
     readonly name: string;
     readonly notes: string;
+    /** Every slide's title. */
+    readonly outline: readonly string[];
+    /** Such as "18 of 30 answered". */
+    readonly turnout: string | undefined;
+    readonly canWatchAgain: boolean;
+    readonly hasLeft: boolean;
     readonly next: string | null;
   } | null;
   /** Whether the share link's QR code is shown to the class. */
@@ -42,7 +48,8 @@ export interface StageWord {
 
 /** A request from the presenter window. */
 export type NotesWord =
-  | { readonly type: 'hello' }
+  | { readonly type: 'hello' | 'pause' | 'again' | 'return' }
+  | { readonly type: 'jump'; readonly number: number }
   | { readonly type: 'clock'; readonly command: ClockCommand }
   | { readonly type: 'walk'; readonly by: 1 | -1 }
   | { readonly type: 'code'; readonly shown: boolean };

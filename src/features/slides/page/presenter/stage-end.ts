@@ -4,6 +4,10 @@ import { translate, whyText } from '../../../../app/i18n/index.ts';
 import { store, isNews, isPast, viewUs } from '../../../../app/state/index.ts';
 import { channelOf, type Happening, type NotesWord, type StageWord } from './channel.ts';
 import { walk } from './walk.ts';
+import { canWatchAgain, goToSlide, hasLeftSlide, isPlaying, watchAgain } from '../present/controls.ts';
+import { outlineOf } from '../present/outline.ts';
+import { currentTurnout } from '../votes.ts';
+import { playerOf } from '../deck-player.ts';
 
 const SAY_MS = 400;
 const TOLD = 8;
@@ -32,6 +36,14 @@ function obey(word: NotesWord, code: ClassCode): void {
       return store().clock(word.command);
     case 'walk':
       return walk(word.by);
+    case 'jump':
+      return goToSlide(store(), word.number);
+    case 'pause':
+      return void playerOf(store()).togglePause();
+    case 'again':
+      return watchAgain(store());
+    case 'return':
+      return void playerOf(store()).restore();
     case 'code':
       return code.show(word.shown);
     case 'hello':
@@ -41,7 +53,7 @@ function obey(word: NotesWord, code: ClassCode): void {
 function wordOf(code: ClassCode): StageWord {
   const state = store().playback.getState();
   const { language, theme } = store().settings.getState();
-  const { mode, speed, paused } = state.clock;
+  const { mode, speed } = state.clock;
   return {
     type: 'stage',
     language,
@@ -49,7 +61,7 @@ function wordOf(code: ClassCode): StageWord {
     cluster: state.topology?.name ?? '',
     us: viewUs(state),
     past: isPast(state),
-    paused,
+    paused: !isPlaying(store()),
     tempo: mode === 'fixed' ? String(speed || state.fixedSpeed) : mode,
     happened: happened(),
     lesson: lessonOf(),
@@ -84,6 +96,10 @@ function slideOf(): StageWord['slide'] {
     count: deck.slides.length,
     name: at < 0 ? '' : slide.name,
     notes: at < 0 ? '' : (slide.notes ?? ''),
+    outline: outlineOf(deck.slides, at),
+    turnout: currentTurnout(store(), store().settings.getState().language),
+    canWatchAgain: canWatchAgain(store()),
+    hasLeft: hasLeftSlide(store()),
     // This window may be on a mirrored screen.
     next: next ? (isAnswerHidden(deck.slides, at, open) ? translate('slides')('hidden') : next.name) : null,
   };

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Kubeglass } from '../../../../../tests/browser/page.ts';
+import { lecturePath, lessonAt } from '../../../../../tests/harness/lessons.ts';
 import { textUnder } from '../../../../../tests/browser/text-sizes.ts';
 
 let kubeglass: Kubeglass;
@@ -59,8 +60,8 @@ const INTRODUCED = [
 ];
 
 /** The place of each component that is drawn, by its name. */
-async function placesOn(page: Page): Promise<Record<string, unknown>> {
-  const places: Record<string, unknown> = {};
+async function placesOn(page: Page): Promise<Record<string, { height: number } | null>> {
+  const places: Record<string, { height: number } | null> = {};
   for (const name of [...INTRODUCED, 'kube-proxy']) {
     const card = page.locator('#stage').getByLabel(name, { exact: true }).first();
     if (await card.isVisible()) places[name] = await card.boundingBox();
@@ -68,24 +69,27 @@ async function placesOn(page: Page): Promise<Record<string, unknown>> {
   return places;
 }
 
-test('each of the first slides adds one component in its final place, also going back and as a figure', async () => {
+/** How many components each of the first slides draws. The sixth asks a question. */
+const DRAWN = [0, 1, 2, 3, 4, 4, 5, 6, 7];
+
+test('the first slides add the components one by one, and nothing moves, also going back and as a figure', async () => {
   const view = { size: { width: 1024, height: 768 }, first: true, reducedMotion: true };
   const { page, complaints } = await kubeglass.open(view, '#slides=lecture');
-  for (let place = 1; place <= INTRODUCED.length; place++)
+  for (let place = 1; place < DRAWN.length; place++)
     await slide(page, place).getByRole('button', { name: 'Next' }).click();
   const namesOn = async (shown: Page): Promise<string[]> => Object.keys(await placesOn(shown));
   await expect.poll(() => namesOn(page)).toEqual(INTRODUCED);
-  const final = Object.entries(await placesOn(page));
-  for (let place = INTRODUCED.length; place >= 1; place--) {
-    await slide(page, place + 1)
-      .getByRole('button', { name: 'Back' })
-      .click();
-    await page
-      .locator('#stage')
-      .getByLabel(INTRODUCED[place - 1]!, { exact: true })
-      .first()
-      .waitFor({ state: 'hidden' });
-    expect(Object.entries(await placesOn(page))).toEqual(final.slice(0, place - 1));
+  const usual = await placesOn(page);
+  await slide(page, DRAWN.length).getByRole('button', { name: 'Back' }).click();
+  await page.locator('.node-card__daemons--large').first().waitFor();
+  // A node's daemons are large while they are the subject.
+  const { kubelet, containerd } = await placesOn(page);
+  expect(kubelet!.height).toBeGreaterThan(2 * usual['kubelet']!.height);
+  const final = Object.entries({ ...usual, kubelet, containerd });
+  for (let place = DRAWN.length - 1; place >= 1; place--) {
+    await expect.poll(() => namesOn(page)).toEqual(INTRODUCED.slice(0, DRAWN[place - 1]));
+    expect(Object.entries(await placesOn(page))).toEqual(final.slice(0, DRAWN[place - 1]));
+    if (place > 1) await slide(page, place).getByRole('button', { name: 'Back' }).click();
   }
   expect([await page.locator('.wire').count(), await page.locator('.pod').count(), complaints]).toEqual([0, 5, []]);
   const figure = await kubeglass.open(view, '#step=add-etcd&slides=lecture');
@@ -104,15 +108,25 @@ test('the lecture is given with a clicker alone, in text that the back row can r
   await page.keyboard.press('F5');
   await page.getByRole('region', { name: 'Presenting' }).waitFor();
 
+  const { steps } = lessonAt(lecturePath);
+  const arrows = [1, 2, 3, 5, 7, 9, 9];
   const seen = { questions: 0, answers: 0, commands: 0 };
   for (let place = 1; place <= count; place++) {
     const shown = slide(page, place);
     await shown.waitFor();
+    await page.locator('.presenter__place[aria-busy="false"]').waitFor();
     await expectTextOf(page, 16, `slide ${place}`);
+    if (steps[place - 1]!.view === 'creation')
+      await expect.poll(() => page.locator('#stage [aria-label^="Arrow "]').count()).toBe(arrows.shift());
     seen.answers += await shown.locator('.guide__verdict').count();
     if (await shown.getByRole('group', { name: 'Question' }).isVisible()) {
       seen.questions++;
       expect(await shown.getByRole('img', { name: 'Correct', exact: true }).count()).toBe(0);
+      if (!steps[place - 1]!.predict) {
+        await click(page, 'PageDown');
+        await shown.getByRole('img', { name: 'Correct', exact: true }).waitFor();
+        seen.answers++;
+      }
     }
     if (await shown.getByRole('button', { name: 'Run' }).isVisible()) {
       await runCommand(page);
@@ -121,6 +135,7 @@ test('the lecture is given with a clicker alone, in text that the back row can r
     // Some clickers send arrow keys.
     await click(page, seen.commands > 1 ? 'ArrowRight' : 'PageDown');
   }
+  expect(arrows).toEqual([]);
   expect(seen.questions).toBeGreaterThan(0);
   expect(seen.answers).toBe(seen.questions);
   expect(seen.commands).toBeGreaterThan(1);

@@ -78,5 +78,6 @@ export const slides = {
   place: 'Slide {{at}} of {{count}}',
   explore: 'Explore this cluster',
   leave: 'Leave the slides',
+  left: 'The picture has left this slide.',
   uncover: 'Show the stage',
 } as const;

@@ -80,5 +80,6 @@ export const slides: Translation<typeof english> = {
   place: '슬라이드 {{count}}개 중 {{at}}번째',
   explore: '이 클러스터 살펴보기',
   leave: '슬라이드 닫기',
+  left: '그림이 이 슬라이드와 달라졌습니다.',
   uncover: '스테이지 보기',
 };

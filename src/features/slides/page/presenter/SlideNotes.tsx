@@ -1,0 +1,74 @@
+import { useTexts } from '../../../../app/i18n/index.ts';
+import { Button, Icon, IconButton, useKeyBindings } from '../../../../app/ui/index.ts';
+import type { NotesWord, StageWord } from './channel.ts';
+import { NotesText, TitleText } from './NotesText.tsx';
+
+interface SlideNotesProps {
+  readonly slide: NonNullable<StageWord['slide']>;
+  readonly paused: boolean;
+  readonly say: (word: NotesWord) => void;
+}
+
+/** The controls for the slides, the current slide's notes, and the next slide. */
+export function SlideNotes({ slide, paused, say }: SlideNotesProps) {
+  const { at, count, name, notes, next, outline, turnout, canWatchAgain, hasLeft } = slide;
+  const { t } = useTexts('presenter');
+  const { t: tBar } = useTexts('present');
+  const { t: tGuide } = useTexts('guide');
+  const { t: tTime } = useTexts('timeline');
+  const [back, forward] = ([-1, 1] as const).map((by) => () => say({ type: 'walk', by }));
+  const [pause, again, restore] = (['pause', 'again', 'return'] as const).map((type) => () => say({ type }));
+  // A clicker sends its keys to whichever window has the focus.
+  useKeyBindings('page', { PageDown: forward, ArrowRight: forward, PageUp: back, ArrowLeft: back, k: pause, r: again });
+  return (
+    <section className="notes__part notes__slide" aria-label={t('slide')}>
+      <div className="notes__hands">
+        <Button disabled={at <= 1} onClick={back}>
+          {tGuide('back')}
+        </Button>
+        <Button look="primary" className="notes__play" onClick={forward}>
+          {tGuide('next')}
+        </Button>
+        <IconButton label={tTime(paused ? 'play' : 'pause')} look="plain" onClick={pause}>
+          <Icon name={paused ? 'play' : 'pause'} />
+        </IconButton>
+        <Button disabled={!canWatchAgain} onClick={again}>
+          {tBar('again')}
+        </Button>
+        {hasLeft && <Button onClick={restore}>{tBar('return', { number: at })}</Button>}
+      </div>
+      <h2>
+        {t('slide')} {at}/{count}
+      </h2>
+      {name !== '' && (
+        <p className="notes__step">
+          <TitleText title={name} />
+        </p>
+      )}
+      {turnout !== undefined && <strong>{turnout}</strong>}
+      {notes !== '' && <NotesText notes={notes} />}
+      <p className="notes__next">
+        {next === null ? (
+          t('last')
+        ) : (
+          <>
+            <strong>{t('next')}</strong> <TitleText title={next} />
+          </>
+        )}
+      </p>
+      <details className="notes__outline">
+        <summary>{tBar('overview')}</summary>
+        {outline.map((title, index) => (
+          <Button
+            key={index}
+            look="quiet"
+            aria-current={index + 1 === at}
+            onClick={() => say({ type: 'jump', number: index + 1 })}
+          >
+            {index + 1}. {title}
+          </Button>
+        ))}
+      </details>
+    </section>
+  );
+}
