@@ -59,7 +59,7 @@ export type ClassView =
 export type JoinProblem = 'wrong-code' | 'invalid-name' | 'name-taken' | 'full' | 'too-fast';
 
 /** How far a poll is. Without these fields, its first vote is open. */
-export interface PollPhase {
+interface PollPhase {
   /** The poll takes no answers, and everyone may see its counts. */
   readonly closed?: boolean | undefined;
   readonly round?: 2 | undefined;
@@ -74,6 +74,8 @@ export interface PollSolution {
 /** The body of `PUT /polls/ID`, besides `choices`. Absent fields stay as they are. */
 export interface PollChange extends PollPhase {
   readonly revealed?: boolean | undefined;
+  /** Discards both votes first. */
+  readonly clear?: boolean | undefined;
   readonly solution?: PollSolution | undefined;
 }
 

@@ -108,3 +108,13 @@ test('a question that was skipped can still be asked, without its solution', asy
   await put('/skipped', { choices: 2, revealed: true, closed: true, solution: { right: 1, explanations: [] } });
   expect(await put('/skipped', { choices: 2, revealed: false })).toEqual([200, { counts: [0, 0] }]);
 });
+
+test('clearing a poll discards both votes, and opens the first one again', () => {
+  const polls = new Polls();
+  polls.open('q', 2);
+  polls.answer('q', 'ada', 0, 'ada');
+  polls.change('q', { round: 2, closed: true });
+  polls.change('q', { clear: true });
+  polls.answer('q', 'bo', 1, 'bo');
+  expect(polls.view('q', 'ada')).toEqual({ counts: [0, 1] });
+});

@@ -54,14 +54,19 @@ export class Polls {
     if (this.polls.get(id)?.choices !== choices) {
       this.polls.delete(id);
       if (this.polls.size >= MOST_POLLS) this.polls.delete(this.polls.keys().next().value!);
-      this.polls.set(id, { choices, revealed: false, answers: new Map(), limit: new VoteLimit(this.nowMs) });
+      this.polls.set(id, this.emptyPoll(choices));
     } else if (revealed === undefined) return;
     this.change(id, { revealed });
   }
 
+  private emptyPoll(choices: number): Poll {
+    return { choices, revealed: false, answers: new Map(), limit: new VoteLimit(this.nowMs) };
+  }
+
   /** Changes a poll that exists. One that nobody has answered stays open, so that a skipped question can still be asked. */
   change(id: string, change: PollChange): void {
-    const poll = this.polls.get(id)!;
+    const before = this.polls.get(id)!;
+    const poll = change.clear ? this.emptyPoll(before.choices) : before;
     const hasAnswers = poll.answers.size > 0 || poll.round === 2;
     const startsSecond = hasAnswers && change.round === 2 && poll.round !== 2;
     const { revealed = poll.revealed, closed = poll.closed && !startsSecond, solution = poll.solution } = change;

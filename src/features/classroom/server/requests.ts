@@ -35,6 +35,7 @@ export const parseDeckChange = (
 
 const pollChange = z.object({
   revealed: z.optional(z.boolean()),
+  clear: z.optional(z.boolean()),
   closed: z.optional(z.boolean()),
   round: z.optional(z.literal(2)),
   solution: z.optional(z.object({ right: whole(0, MAX_CHOICES - 1), explanations: list(text(MAX_NOTES), MAX_CHOICES) })),

@@ -6,7 +6,7 @@ export { viewOf } from './cluster-view.ts';
 export { concealEarly } from './conceal-early.ts';
 export type { Assignment, PlayToStep } from './contributions.ts';
 export { editManifest } from './controls.tsx';
-export { catalog, type CatalogEntry, course, findEntry } from './course/catalog.ts';
+export { catalog, type CatalogEntry, findEntry } from './course/catalog.ts';
 export { LECTURE, type LoadedLesson, loadedLesson, loadLesson, sourcesOf, textIn } from './course/load.ts';
 export { findOwnLesson, type OwnLesson } from './course/own-lessons.ts';
 export { earlierSource } from './course/earlier-lessons.ts';

@@ -1,5 +1,5 @@
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { Button, useKeyBindings } from '../../../app/ui/index.ts';
+import { Button, Icon, IconButton, useKeyBindings } from '../../../app/ui/index.ts';
 import { type Poll, roundsOf, turnoutText } from './votes.ts';
 import './votes.css';
 
@@ -23,6 +23,12 @@ export function VoteControls({ poll }: { readonly poll: Poll }) {
         {t(!closed ? 'vote.show' : round ? 'vote.reopen' : 'vote.again')}
         <span aria-hidden="true">(V)</span>
       </Button>
+      {/* A class's poll outlasts the page, so it may still have the votes of a rehearsal. */}
+      {closed && poll.size !== undefined && (
+        <IconButton label={t('vote.clear')} onClick={() => poll.change({ clear: true })}>
+          <Icon name="trash" size={18} />
+        </IconButton>
+      )}
     </div>
   );
 }

@@ -67,9 +67,9 @@ test('Next waits for its slide', () =>
 test("more presses during that wait don't skip slides", () =>
   present(async ({ store }) => {
     const first = store.deck.walk(1);
-    await new Promise((resolve) => playerOf(store).awaited.subscribe(resolve));
+    await new Promise((resolve) => playerOf(store).target.subscribe(resolve));
     await Promise.all([first, store.deck.walk(1), store.deck.walk(1)]);
-    expect([store.deck.state.getState().at, playerOf(store).awaited.getState()]).toEqual([1, undefined]);
+    expect([store.deck.state.getState().at, playerOf(store).target.getState()]).toEqual([1, undefined]);
   }));
 
 test('a deck that was edited and saved early is completed after it is opened again', async () => {

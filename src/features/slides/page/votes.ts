@@ -3,14 +3,14 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { Store } from '../../../app/state/index.ts';
-import type { PollPhase, PollView } from '../../../protocol/class.ts';
+import type { PollChange, PollView } from '../../../protocol/class.ts';
 import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/slide-audience.ts';
 
 export interface Poll extends PollView {
   /** The number of students, in a class. */
   readonly size: number | undefined;
   /** Takes effect here at once, and then on the server. */
-  readonly change: (phase: PollPhase) => void;
+  readonly change: (phase: PollChange) => void;
 }
 
 /** Keyed by question. */

@@ -1,5 +1,5 @@
 const RETRY_MS = 1_000;
-export const POLLS_PATH = 'kubeglass/v1/polls';
+const POLLS_PATH = 'kubeglass/v1/polls';
 
 export const randomId = (): string =>
   [...crypto.getRandomValues(new Uint8Array(12))].map((byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -1,4 +1,4 @@
-import type { PollChange, PollPhase, PollSolution, PollView } from '../../../../protocol/class.ts';
+import type { PollChange, PollSolution, PollView } from '../../../../protocol/class.ts';
 import type { SlideQuestion } from '../../../../protocol/slide-audience.ts';
 import { pollOf, reportPoll } from '../../../slides/page/votes.ts';
 import type { SlidePolls } from '../../logic/polls.ts';
@@ -38,7 +38,7 @@ export class PresentedPolls {
     return this.queue;
   }
 
-  private change(question: SlideQuestion, phase: PollPhase): void {
+  private change(question: SlideQuestion, phase: PollChange): void {
     const poll = pollOf(question)!;
     const startsSecond = phase.round === 2 && poll.round !== 2;
     reportPoll(question, { ...poll, ...phase, ...(startsSecond && { firstCounts: poll.counts, counts: [] }) });

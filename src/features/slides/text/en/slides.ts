@@ -51,6 +51,7 @@ export const slides = {
     second: 'Second vote',
     show: 'Show the votes',
     again: 'Vote again',
+    clear: 'Clear the votes',
     reopen: 'Reopen the vote',
     correct: 'Your answer is correct: {{choice}}',
     incorrect: 'Your answer: {{choice}}',

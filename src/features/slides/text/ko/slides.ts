@@ -53,6 +53,7 @@ export const slides: Translation<typeof english> = {
     second: '2차 투표',
     show: '투표 결과 보기',
     again: '다시 투표',
+    clear: '투표 지우기',
     reopen: '투표 재개',
     correct: '정답입니다: {{choice}}',
     incorrect: '내 답: {{choice}}',
