@@ -64,6 +64,17 @@ export type SlideCluster = Taken<typeof cluster>;
 export const isSlideImage = (url: string): boolean =>
   url.length <= 700_000 && /^data:image\/(png|jpeg|gif|webp|svg\+xml);base64,[\w+/=]+$/.test(url);
 
+const slider = z.object({
+  label: key,
+  object: key,
+  namespace: z.optional(key),
+  field: key,
+  min: z.number(),
+  max: z.number(),
+  step: z.optional(z.number()),
+  unit: z.optional(z.enum(['m', 'Mi', 'Gi', '%'])),
+});
+
 export const ownBookmark = z
   .object({
     atUs: instant,
@@ -78,6 +89,8 @@ export const ownBookmark = z
     ...stageView,
     /** The cluster of this slide and the following ones. Slides before the first `cluster` show the session's own. */
     cluster: z.optional(cluster),
+    /** Changes a field of an object, as in a lesson step. */
+    slider: z.optional(slider),
     /** Speaker notes, in Markdown. */
     notes: z.optional(text(MAX_NOTES)),
     selected: z.optional(target),

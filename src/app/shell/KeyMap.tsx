@@ -43,6 +43,7 @@ const MAP: Readonly<Record<KeyPlace, Readonly<Record<string, readonly string[]>>
     overview: ['O'],
     pause: ['K', SPACE],
     again: ['R'],
+    notes: ['N'],
     vote: ['V'],
     blank: ['.', 'B'],
     spotlight: ['S'],

@@ -125,7 +125,7 @@ export class Branches {
     this.store.toPresent();
     this.store.clock({ type: 'pause' });
     const { commands } = await session.whole();
-    const ghost = await this.branch(this.ghost(commands, atUs), atUs);
+    const ghost = await this.branch(this.ghost(commands, atUs), atUs, undefined, true);
     this.keep(
       [...playback.getState().ghosts, ghost],
       commands.filter((entry) => entry.atUs <= atUs),
@@ -143,10 +143,10 @@ export class Branches {
   }
 
   /** Leaves the present, which `ghost` describes. Resolves to `ghost` plus the commands given during the replay. */
-  private async branch(ghost: GhostLane, atUs: number, future?: SavedBranch): Promise<GhostLane> {
+  private async branch(ghost: GhostLane, atUs: number, future?: SavedBranch, resends = false): Promise<GhostLane> {
     const { session, playback } = this.store;
     this.store.deck.keepMoments(ghost.commands, atUs);
-    const commands = await session.branch(atUs, future, atUs < playback.getState().earliestUs);
+    const commands = await session.branch(atUs, future, resends || atUs < playback.getState().earliestUs);
     if (commands.length <= ghost.commands.length) return ghost;
     return { ...ghost, commands, toUs: Math.max(ghost.toUs, commands.at(-1)!.atUs) };
   }

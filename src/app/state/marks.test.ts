@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MarkRecord } from '../../protocol/index.ts';
-import { Marks } from './marks.ts';
+import { mayWrite, Marks } from './marks.ts';
 
 const mark = (id: number, atUs: number, about: string): MarkRecord => ({
   id,
@@ -51,3 +51,9 @@ test('what somebody did is found behind any number of reasons, and forgotten wit
   marks.truncate(25);
   expect(marks.lastAct(30)?.id).toBe(1);
 });
+
+test.each([
+  ['clear; kubectl scale deploy shop --replicas=8', true],
+  ['kubectl get pods && kubectl delete pod a', true],
+  ['clear; kubectl get pods', false],
+])('mayWrite(%j) is %s', (line, writes) => expect(mayWrite(line)).toBe(writes));

@@ -17,7 +17,7 @@ const READ_ONLY =
  * Whether a command line can do more than read. It's for decisions that can't wait until the command has run. What a
  * command did is in its action's record: see `actions.ts`.
  */
-export const mayWrite = (line: string): boolean => !READ_ONLY.test(line);
+export const mayWrite = (line: string): boolean => line.split(/; |&&/).some((part) => !READ_ONLY.test(part.trim()));
 
 /** Reasons that are recorded for every pod and would drown out the others. */
 const QUIET = /^(kube-proxy|endpointslice)\.|^kubelet\.unconfigured$/;

@@ -46,6 +46,7 @@ export type StateKey =
   | 'kubeglass.lesson.own'
   | 'kubeglass.lesson-source.played'
   | 'kubeglass.notes-window'
+  | 'kubeglass.presented-slide'
   | 'kubeglass.drill'
   | 'kubeglass.drill.open'
   | 'kubeglass.experiments'

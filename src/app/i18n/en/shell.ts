@@ -175,6 +175,7 @@ export const shell = {
       overview: 'List the slides',
       pause: 'Pause or resume',
       again: 'Watch again',
+      notes: 'Notes in a second window',
       vote: 'Show the votes, or vote again',
       blank: 'Blank the screen',
       start: 'Start presenting',

@@ -173,6 +173,7 @@ export const shell: Translation<typeof english> = {
       overview: '슬라이드 목록',
       pause: '일시 정지 또는 재생',
       again: '다시 보기',
+      notes: '두 번째 창에 노트',
       vote: '투표 결과 보기 또는 다시 투표',
       blank: '화면 가리기',
       start: '발표 시작',

@@ -94,7 +94,8 @@ export function Trace({ node, label, path, ageUs, hasWord, children }: TraceProp
   // Without the API server or etcd, a healthy node's heartbeats aren't stored either.
   const isBlocked = useApiOutage() !== undefined && !failure;
   const state = Number.isNaN(ageUs) ? 'none' : ageUs > LATE_US ? 'expired' : 'fresh';
-  const phase = !children && failure?.untilUs !== undefined && failure.recoveryPhase;
+  const awaitsAnswer = useStore(useAppStore().highlight, (now) => now.awaitsAnswer);
+  const phase = !children && !awaitsAnswer && failure?.untilUs !== undefined && failure.recoveryPhase;
   const word =
     phase === 'silent' || phase === 'toleration'
       ? t(`failure.countdown.${phase}`)

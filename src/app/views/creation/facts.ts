@@ -24,6 +24,8 @@ export interface CreationFacts {
   /** The pod as it was first stored, and as it is now. Undefined until it's stored. */
   readonly first: ObjectRecord | undefined;
   readonly pod: ObjectRecord | undefined;
+  /** When it is stored, which may be after the time being viewed. */
+  readonly storedUs?: number;
   /** The node that it has, or will get. */
   readonly node: string;
   readonly steps: readonly CreationStep[];
@@ -120,6 +122,7 @@ export function creationFacts(snapshot: Snapshot): CreationFacts {
   return {
     key,
     first: life[0].record!,
+    storedUs: life[0].atUs,
     pod,
     node,
     container: containerAt(calls, atUs),

@@ -69,13 +69,13 @@ export function FollowedSlide() {
   const step = { id: version, title: content.title, blocks };
   return (
     <Sheet
-      isVoting={student !== undefined && asked !== undefined && !closed}
+      isVoting={student !== undefined && asked !== undefined}
       document={{ source: 'slides', label: t('slide'), eyebrow: t('slide'), progress, step }}
     />
   );
 }
 
-/** On a phone, the guide grows to show every choice of an open vote. */
+/** On a phone, the guide grows to show every choice of a vote. */
 function Sheet({ document, isVoting }: { readonly document: GuideDocument; readonly isVoting: boolean }) {
   const root = useRef<HTMLElement>(null);
   useFit(root, document, isVoting);

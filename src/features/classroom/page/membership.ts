@@ -64,7 +64,7 @@ export function stayPresent({ session, playback, options }: Store, feed: ServerF
 }
 
 /** Tells the server the furthest step that a student has reached in their current lesson. */
-export function reportProgress({ lesson }: Store, feed: ServerFeed, request: ServerRequest): void {
+export function reportProgress({ lesson, activity }: Store, feed: ServerFeed, request: ServerRequest): void {
   let furthest: LessonProgress | undefined;
   let queue: Promise<unknown> = Promise.resolve();
   const send = (): void => {
@@ -75,11 +75,13 @@ export function reportProgress({ lesson }: Store, feed: ServerFeed, request: Ser
     const { id, step, steps, titles } = lesson.getState();
     if (id === '' || !titles) return;
     const reached = step + 1;
+    // As in its guide, homework doesn't count the ending.
+    const total = activity.current.kind === 'homework' ? Math.max(1, steps) : steps + 1;
     const progress = {
       lesson: id,
       title: titles.lesson,
-      step: reached,
-      steps: steps + 1,
+      step: Math.min(reached, total),
+      steps: total,
       done: step >= steps,
     };
     if (furthest?.lesson === id && furthest.step >= reached) return;

@@ -4,12 +4,13 @@ import { createStore } from 'zustand/vanilla';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { loadTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
-import { currentTurnout, pollOf, showSplitFirst } from '../../slides/page/votes.ts';
+import { pollOf, showSplitFirst } from '../../slides/page/votes.ts';
 import { pollsOf } from '../logic/polls.ts';
 import { FollowedSlide } from '../page/FollowedSlide.tsx';
 import { PresentedPolls } from '../page/poll/presented-polls.ts';
 import { askServer } from '../page/server-request.ts';
 import { classroomTexts } from '../text/index.ts';
+import { notedQuestion } from '../../slides/page/presenter/question.ts';
 
 const choices = ['etcd', 'kubelet', 'kubectl'];
 const whyNot = ['It only stores.', '', 'It only asks.'];
@@ -54,7 +55,11 @@ test('Next shows the split once, without the answer, and only if someone has vot
   poll.counts = [10, 8, 0];
   await show(0);
   const slide = within(await screen.findByRole('region', { name: 'Slide 1 of 1' }));
-  expect(currentTurnout(store(), 'en')).toBe('18 of 30 answered');
+  expect(slide.getByRole('status')).toHaveTextContent('18 of 30 answered');
+  expect(notedQuestion(store())).toMatchObject({
+    vote: { turnout: '18 of 30 answered', action: 'Show the votes' },
+    choices: [{ votes: '10' }, { votes: '8', isCorrect: true }, { votes: '0' }],
+  });
   expect(slide.queryAllByTitle(/answer/)).toEqual([]);
   act(() => expect([showSplitFirst(store()), showSplitFirst(store())]).toEqual([true, false]));
   expect(slide.getAllByTitle(/answer/).map(({ textContent }) => textContent)).toEqual(['10', '8', '0']);

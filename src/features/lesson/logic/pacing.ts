@@ -8,7 +8,7 @@ import { taskTimeoutUs } from './script.ts';
 /** Slow enough that the reader misses nothing, while messages still move. */
 const READING_SPEED = 0.01;
 /** Outside a task, the effect of a change plays for this long, so that the step's text doesn't go out of date. */
-const READING_EFFECT_US = 12_000_000;
+export const READING_EFFECT_US = 12_000_000;
 const STRIDE_US = 500_000;
 
 /** Nearly stops the clock. */

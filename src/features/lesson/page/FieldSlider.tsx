@@ -7,18 +7,19 @@ import { Slider } from '../../../app/ui/Slider.tsx';
 import { viewOf } from './cluster-view.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
+import { READING_EFFECT_US } from '../logic/pacing.ts';
 
 interface FieldSliderProps {
   readonly slider: SliderField;
   readonly label: string;
   /** The most virtual time that races after each change. */
-  readonly effectUs: number;
+  readonly effectUs?: number;
   /** Moving it is the step's task. */
-  readonly focus: boolean;
+  readonly focus?: boolean;
 }
 
 /** A slider that shows a field of an object, and changes it with kubectl as it moves. */
-export function FieldSlider({ slider, label, effectUs, focus }: FieldSliderProps) {
+export function FieldSlider({ slider, label, effectUs = READING_EFFECT_US, focus = false }: FieldSliderProps) {
   const { t } = useTexts('lesson');
   const actual = useStore(store().playback, () => sliderValue(slider, viewOf(store())));
   const { dragged, move, hold } = useSliderGesture({

@@ -26,3 +26,4 @@ export { namesIn } from './step-names.ts';
 export { keepsPanel } from './step-panel.ts';
 export { explainedFromUs } from './step-period.ts';
 export { WhatHappened } from './WhatHappened.tsx';
+export { FieldSlider } from './FieldSlider.tsx';

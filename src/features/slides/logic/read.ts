@@ -33,13 +33,14 @@ export function tidySlide(slide: OwnBookmark): OwnBookmark {
 }
 
 /** The fields that a step and a slide have in common, as they are written. */
-export function sharedFields({ id, show, view, subject, panel, choices, predict, reveal }: Step) {
+export function sharedFields({ id, show, view, subject, panel, choices, predict, reveal, slider }: Step) {
   const right = choices?.findIndex(({ correct }) => correct);
   return {
     show,
     view,
     subject,
     panel,
+    slider,
     choices: choices?.map(({ text }) => String(text)),
     right,
     ...explanationFields(choices?.map(({ why }) => why) ?? [], right),

@@ -33,6 +33,7 @@ function stepOf(slide: OwnBookmark, isFirst: boolean): string {
     predict,
     reveal,
     panel,
+    slider,
     cluster,
     images: _,
     ...moment
@@ -52,6 +53,7 @@ function stepOf(slide: OwnBookmark, isFirst: boolean): string {
     })),
     predict: predict === undefined ? undefined : true,
     reveal,
+    slider,
     notes,
     slide: {
       ...moment,

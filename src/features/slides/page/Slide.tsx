@@ -15,7 +15,7 @@ import { playerOf } from './deck-player.ts';
 import { contextOf, NO_SLIDE, type SlideContext } from './slide-context.ts';
 import { VoteControls } from './VoteControls.tsx';
 import { usePoll } from './votes.ts';
-import { WhatHappened } from '../../lesson/page/index.ts';
+import { FieldSlider, WhatHappened } from '../../lesson/page/index.ts';
 import { useControlValue } from './present/useControlValue.ts';
 import { hasLeftSlide } from './present/controls.ts';
 import './deck.css';
@@ -30,8 +30,8 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const slides = useStore(playback, (state) => state.ownBookmarks);
   const [slide, visible, total] = [slides[at], audienceSlide(slides, at, open), slides.length];
   const [votes, revealedVotes] = [usePoll(visible?.question), usePoll(visible?.revealed)];
-  // The slide's own command is part of it.
-  const isOffScript = useControlValue(hasLeftSlide) && presenting && ran === 0;
+  // The slide's own command or slider is part of it.
+  const isOffScript = useControlValue(hasLeftSlide) && presenting && ran === 0 && !slide?.slider;
   const figure = useStore(shownFigure, () => figureShownBy(slides));
   useSubjects(figure?.played?.context ?? contextOf(slides, at));
   useComparison(figure?.opensComparison === true);
@@ -48,7 +48,13 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
     revealedVotes,
   });
   const hasNumbers = slide.show?.includes('steps') && !visible.question;
-  const blocks = compact<Block>(...text, hasNumbers && { kind: 'figure', content: <WhatHappened /> });
+  const { slider } = slide;
+  const blocks = compact<Block>(
+    ...text,
+    slider &&
+      !figure && { kind: 'figure', id: `slider ${at}`, content: <FieldSlider slider={slider} label={slider.label} /> },
+    hasNumbers && { kind: 'figure', content: <WhatHappened /> },
+  );
   const ending = compact<Block>(
     votes && !isAnswered && { kind: 'figure', id: 'vote', content: <VoteControls poll={votes} /> },
     isLast && !presenting && { kind: 'actions', actions: [{ label: t('explore'), run: leave }] },

@@ -69,7 +69,13 @@ export function SlidesPanel() {
         <Icon name="build" size={14} />
         {t('add')}
       </Button>
-      {slides.length === 0 && <p className="rail__hint">{t('hint')}</p>}
+      {slides.length > 0 && (
+        <Button onClick={() => (edit(-1), void playerOf(store()).jumpTo(0), present())}>
+          <Icon name="present" />
+          {t('present')}
+        </Button>
+      )}
+      <p className="rail__hint">{t(slides.length === 0 ? 'hint' : 'selectHint')}</p>
       <ol className="slides__list">
         {slides.map(({ name }, index) => (
           <li key={index} className={index === edited ? 'slides__slide slides__slide--chosen' : 'slides__slide'}>
@@ -96,12 +102,6 @@ export function SlidesPanel() {
           </li>
         ))}
       </ol>
-      {slides.length > 0 && (
-        <Button onClick={() => (edit(-1), void playerOf(store()).jumpTo(0), present())}>
-          <Icon name="present" />
-          {t('present')}
-        </Button>
-      )}
       {slides.length === 0 && <LectureButton />}
       <ReadySlides />
       {slides.length > 0 && <FileButtons />}

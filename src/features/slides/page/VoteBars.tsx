@@ -8,7 +8,7 @@ interface VoteBarsProps {
   readonly choice: number;
 }
 
-/** One choice's share of each vote. */
+/** One choice's count in each vote. Both votes have one scale. */
 export function VoteBars({ rounds, choice }: VoteBarsProps) {
   const { t } = useTexts('guide');
   const [first = 0, last = 0] = [rounds[0]![choice], rounds.at(-1)![choice]];
@@ -16,7 +16,7 @@ export function VoteBars({ rounds, choice }: VoteBarsProps) {
     <span className="vote-bars">
       <span className="vote-bars__tracks" aria-hidden="true">
         {rounds.map((counts, round) => (
-          <i key={round} style={{ width: `${(100 * counts[choice]!) / totalOf(counts)}%` }} />
+          <i key={round} style={{ width: `${(100 * counts[choice]!) / Math.max(...rounds.map(totalOf))}%` }} />
         ))}
       </span>
       {rounds.length > 1 && <span className="vote-bars__first">{first} →</span>}

@@ -1,6 +1,6 @@
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../../../app/ui/index.ts';
-import { type Poll, roundsOf, turnoutText } from './votes.ts';
+import { nextStepOf, stepPoll, type Poll, roundsOf, turnoutText } from './votes.ts';
 import './votes.css';
 
 /** How many have answered, and the button that closes the vote or starts the second one. */
@@ -9,9 +9,7 @@ export function VoteControls({ poll }: { readonly poll: Poll }) {
   const language = useLanguage();
   const { closed, round } = poll;
   const hasVotes = roundsOf(poll).length > 0;
-  const press = (): void => {
-    if (hasVotes) poll.change(closed ? { closed: false, round: 2 } : { closed: true });
-  };
+  const press = (): void => stepPoll(poll);
   useKeyBindings('presenting', { v: (event) => void (event.repeat || press()) });
   return (
     <div className={closed ? 'vote-controls' : 'vote-controls vote-controls--open'}>
@@ -20,7 +18,7 @@ export function VoteControls({ poll }: { readonly poll: Poll }) {
         <b>{turnoutText(poll, language)}</b>
       </p>
       <Button aria-disabled={!hasVotes} aria-keyshortcuts="v" onClick={press}>
-        {t(!closed ? 'vote.show' : round ? 'vote.reopen' : 'vote.again')}
+        {t(`vote.${nextStepOf(poll)}`)}
         <span aria-hidden="true">(V)</span>
       </Button>
       {/* A class's poll outlasts the page, so it may still have the votes of a rehearsal. */}

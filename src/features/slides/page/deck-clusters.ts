@@ -36,7 +36,7 @@ export const openCluster = async ({ deck, session }: Store): Promise<SlideCluste
   deck.cluster((await session.whole()).commands);
 
 /** Resolves to true when the replay has ended, or to false if the user canceled it. */
-export function unlessCanceled({ playback }: Store, replay: Promise<unknown>): Promise<boolean> {
+function unlessCanceled({ playback }: Store, replay: Promise<unknown>): Promise<boolean> {
   return new Promise((resolve, reject) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stop = playback.subscribe((state, before) => {
@@ -153,10 +153,15 @@ export async function replayUpTo(store: Store, index: number, toUs: number): Pro
   deck.keepMoments(session.file.commands, 0);
   const cluster = withClusters(deck.slides)[index]!.cluster!;
   // Commands that were given after the end of the recording are kept as a branch.
-  if (!isPrefix(session.file.commands, cluster.commands)) return unlessCanceled(store, store.branches.replayTo(toUs));
+  if (!isPrefix(session.file.commands, cluster.commands)) return replayed(store, store.branches.replayTo(toUs));
   store.clock({ type: 'pause' });
   const commands = cluster.commands.filter(({ atUs }) => atUs <= toUs);
-  if (!(await unlessCanceled(store, session.branch(toUs, { commands, toUs }, true)))) return false;
+  return replayed(store, session.branch(toUs, { commands, toUs }, true));
+}
+
+/** Waits for a replay that replaces the page's history, and for that history. Resolves to false if the user canceled. */
+export async function replayed(store: Store, replay: Promise<unknown>): Promise<boolean> {
+  if (!(await unlessCanceled(store, replay))) return false;
   await when(store, () => hasFirstFrame(store));
   return true;
 }

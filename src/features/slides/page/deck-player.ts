@@ -4,7 +4,7 @@ import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
 import { cutAt, endOf, isPrediction, MESSAGE_US } from '../../../protocol/slide-audience.ts';
 import { wordsOf } from '../../../app/state/command-words.ts';
 import { Change, isMotionReduced } from './change.ts';
-import { advance, canRunOn, goToCluster, hasSameStart, replayUpTo, runOn, unlessCanceled } from './deck-clusters.ts';
+import { advance, canRunOn, goToCluster, hasSameStart, replayUpTo, runOn, replayed } from './deck-clusters.ts';
 import type { DeckState, SlidePlayer } from '../../../app/state/deck.ts';
 import { mayWrite } from '../../../app/state/marks.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
@@ -14,7 +14,7 @@ import type { Store } from '../../../app/state/store.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { SCRIPTED } from '../../../app/state/index.ts';
-import { arrowsOf } from './arrows.ts';
+import { arrowsOf, recoverArrows } from './arrows.ts';
 import { showSplitFirst } from './votes.ts';
 import { previousMomentUs } from './slide-context.ts';
 
@@ -30,7 +30,7 @@ const viewOf = (selected: OwnBookmark['selected']): InspectorTab | undefined =>
 /** These details and views are drawn from a component's memory, which only has its latest work. */
 const MEMORY_DETAILS = /^(kube-scheduler|cri|rules|watch|kube-apiserver\/stages)$/;
 // A view doesn't imply a detail or the reverse: the Cluster view also draws the scheduler and the watches.
-const MEMORY_VIEWS = /^(control-plane|node|network|storage|config|creation)$/;
+const MEMORY_VIEWS = /^(control-plane|node|network|storage|config)$/;
 
 const isStill = ({ tempo, story }: OwnBookmark): boolean => (tempo ?? story) === undefined;
 
@@ -54,6 +54,9 @@ interface Move {
 /** Simulating a longer change takes a noticeable time, so it starts to play meanwhile. */
 const LONG_CHANGE_US = 10_000_000;
 
+/** A shorter change before a question is a message that it asks about. */
+const SET_UP_US = 200_000;
+
 const players = new WeakMap<Store, DeckPlayer>();
 
 /** Returns the store's only player. */
@@ -68,6 +71,8 @@ class DeckPlayer implements SlidePlayer {
   press: ((slide: OwnBookmark, index: number) => Promise<boolean>) | undefined;
   /** The index of the slide that the page is on its way to. */
   readonly target = createStore<number | undefined>()(() => undefined);
+  /** The titles of the slides that have been shown. */
+  readonly seen = new Set<string>();
   private readonly store: Store;
   /** How many commands lead up to the current slide's moment. */
   private prepared = 0;
@@ -91,13 +96,14 @@ class DeckPlayer implements SlidePlayer {
   }
 
   /**
-   * Forward, a press finishes the change that is playing, or reveals the slide, or runs its next command, or else plays
-   * the change to the next slide.
+   * Forward, a press resumes or finishes the change, or shows the votes, or reveals the slide, or runs its next command,
+   * or else plays the change to the next slide.
    */
   walk(by: 1 | -1): Promise<void> {
     // Someone who sees no change presses again, and doesn't mean to skip slides.
     if (by > 0 && isPlaceholder(this.store.deck.slides[this.target.getState() ?? -1]))
       return this.queue.then(() => undefined);
+    if (by > 0 && this.store.deck.state.getState().change === 'paused') return this.togglePause();
     const { saved } = this.store.session;
     const { present } = saved;
     return this.inTurn(async (hasFinishedChange) => {
@@ -205,7 +211,9 @@ class DeckPlayer implements SlidePlayer {
     if (!slide) return;
     const isSameRun = !slide.cluster || hasSameStart(deck.cluster(), slide.cluster);
     const plays = isSameRun && !slide.covered && !slide.story && leftUs !== undefined && leftUs < slide.atUs;
-    const fromUs = plays ? leftUs : undefined;
+    // A question is about its own moment, and what leads up to that would mislead those who are voting.
+    const isSetUp = plays && slide.choices && !slide.reveal && slide.atUs - leftUs > SET_UP_US && !isAskedFor;
+    const fromUs = plays && !isSetUp ? leftUs : undefined;
     // A talk runs the cluster no further than each slide needs. The slide editor gets the whole recording if it can.
     // A diagram that is being built up must stay in place, and later pods and Services would rearrange it.
     const isPartial = hiddenComponents(slide.show ?? []).length > 0;
@@ -218,14 +226,16 @@ class DeckPlayer implements SlidePlayer {
       // A clock that the presenter has started would run on past the slide's moment.
       if (deck.state.getState().live && !store.session.isServed) store.clock({ type: 'pause' });
       if (isCut && slide.cluster && canRunOn(store, slide.cluster, endOf(slide))) {
-        // This can't be canceled, so the text doesn't have to wait for the simulation.
-        this.turnTo(slide, index, fromUs, kept);
+        // The text of a change doesn't have to wait for the simulation. Before a jump, the last slide stays whole.
+        if (fromUs === undefined) this.holdStage();
+        else this.turnTo(slide, index, fromUs, kept);
         const isLong = fromUs !== undefined && slide.atUs - fromUs > LONG_CHANGE_US;
         const startsEarly = isLong && slide.message === undefined && isAnimated;
         if (startsEarly) this.arrive(slide, fromUs, isAnimated);
         await runOn(store, slide.cluster, endOf(slide));
+        if (fromUs === undefined) this.turnTo(slide, index, fromUs, kept);
         if (!startsEarly) this.arrive(slide, fromUs, isAnimated);
-      } else if (await this.reach(slide, index, isCut)) {
+      } else if ((await this.reach(slide, index, isCut)) && (await recoverArrows(store, index))) {
         // A shared cluster may not have got to the slide's moment yet.
         const startUs = slide.atUs <= store.playback.getState().nowUs ? fromUs : undefined;
         this.turnTo(slide, index, startUs, kept);
@@ -253,8 +263,7 @@ class DeckPlayer implements SlidePlayer {
     if (needsPresent(slide) && isCut && latestUs < playback.getState().nowUs && !session.isServed)
       return replayUpTo(store, index, toUs);
     // The slides keep their log, so the next one returns to it.
-    if (atUs < playback.getState().earliestUs && !session.isServed)
-      return unlessCanceled(store, branches.replayTo(atUs));
+    if (atUs < playback.getState().earliestUs && !session.isServed) return replayed(store, branches.replayTo(toUs));
     // A story is told from what happened after its moment.
     const untilUs = story && cluster ? cluster.playheadUs : toUs;
     // A shared clock may be someone else's to move.
@@ -292,6 +301,11 @@ class DeckPlayer implements SlidePlayer {
       this.store.clock({ type: 'pause' });
   }
 
+  private holdStage(): void {
+    const state = this.store.playback.getState();
+    this.store.seek(Math.min(viewUs(state), state.nowUs - 1));
+  }
+
   /** Shows the slide's text and view. The stage is held at `fromUs`, if that is given. */
   private turnTo(slide: OwnBookmark, index: number, fromUs: number | undefined, kept: Move['kept']): void {
     const { subject, selected, panel, story } = slide;
@@ -303,6 +317,7 @@ class DeckPlayer implements SlidePlayer {
     store.settings
       .getState()
       .change(panel === undefined ? { drawerOpen: false } : { drawerOpen: true, drawerPanel: panel });
+    this.seen.add(slide.name);
     const open = !(slide.covered === true || slide.choices !== undefined);
     store.deck.state.setState({ at: index, shown: true, open, live: false, ran: 0, ...kept });
   }

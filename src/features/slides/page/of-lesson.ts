@@ -126,6 +126,7 @@ function slideOf(lesson: LoadedLesson, at: number, visit: Visit, language: Langu
     show: fillAll(shared.show, values),
     view: viewOfStep(step),
     subject: fillAll(shared.subject, values),
+    slider: step.slider && { ...fillAll(step.slider, values), label: text.step.slider ?? step.slider.label },
     panel: panelOf(lesson, at),
     choices: step.choices && text.step.choices.map((choice) => text.plain(choice.text)),
     ...explanationFields(

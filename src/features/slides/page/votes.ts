@@ -32,15 +32,17 @@ export const roundsOf = ({ firstCounts = [], counts = [] }: PollView = {}): (rea
   [firstCounts, counts].filter((round) => totalOf(round) > 0);
 
 /** Such as "18 of 30 answered". */
-export function turnoutText({ counts, size }: Poll, language: Language): string {
-  const answers = totalOf(counts);
+export function turnoutText(poll: Poll, language: Language): string {
+  const { counts, size, closed } = poll;
+  // The bars leave out a second vote in which nobody took part.
+  const answers = totalOf(closed ? roundsOf(poll).at(-1) : counts);
   // The answer of a student who was removed still counts.
   if (size) return translate('slides', language)('vote.answered', { answers, size: Math.max(size, answers) });
   return translate('guide', language)('votes', { count: answers });
 }
 
 /** The poll of the current slide, until its answer is revealed. */
-function askedPoll({ deck }: Store): Poll | undefined {
+export function askedPoll({ deck }: Store): Poll | undefined {
   const { at, shown, open } = deck.state.getState();
   const question = audienceSlide(deck.slides, at, open)?.question;
   return shown && question && (!open || isPrediction(deck.slides, at)) ? pollOf(question) : undefined;
@@ -58,8 +60,11 @@ export function showSplitFirst(store: Store): boolean {
   return true;
 }
 
-/** How many have answered the current slide's question, for the notes window. */
-export function currentTurnout(store: Store, language: Language): string | undefined {
-  const poll = askedPoll(store);
-  return poll && turnoutText(poll, language);
+/** What the presenter can do next with a poll. */
+export const nextStepOf = ({ closed, round }: Poll): 'show' | 'again' | 'reopen' =>
+  !closed ? 'show' : round ? 'reopen' : 'again';
+
+/** Takes that step, if anyone has voted. */
+export function stepPoll(poll: Poll | undefined): void {
+  if (poll && roundsOf(poll).length > 0) poll.change(poll.closed ? { closed: false, round: 2 } : { closed: true });
 }

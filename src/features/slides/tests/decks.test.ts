@@ -186,6 +186,11 @@ test('a deck survives being saved as a lesson file, whatever its slides hold', a
     { atUs: 2, name: 'C#', text: '## Heading\n\n```open', panel: 'causes', tempo: 0.1, covered: true },
     { atUs: 3, name: '', selected: { kind: 'actor', key: 'node-1/kubelet', view: 'why' }, show: ['etcd'] },
     { atUs: 3, name: 'A view', view: 'capacity', subject: 'pods/default/web' },
+    {
+      atUs: 3,
+      name: 'A slider',
+      slider: { label: 'Pods', object: 'deployment/web', field: 'spec.replicas', min: 1, max: 4 },
+    },
     { atUs: 4, name: 'A story', story: { id: 'birth', about: 'pods/default/web', step: 2 }, message: 7 },
   ];
   const poll = { atUs: 5, name: 'A poll', choices: ['No', '3', 'a: b'] };

@@ -219,3 +219,12 @@ test("a change shows each leg of a traveler's trip, although that takes only mil
   expect([...legs].slice(0, 2)).toEqual([0, 1]);
   expect(place(tab)).toEqual([2, 50]);
 });
+
+test("a question doesn't play the long change before it", async () => {
+  const tab = await openLecture();
+  const { deck } = tab.store;
+  deck.put(deck.slides.with(2, { ...deck.slides[2]!, choices: ['Yes', 'No'] }));
+  await show(tab, 1);
+  await finish(tab, deck.walk(1));
+  expect(place(tab)).toEqual([2, 50]);
+});

@@ -71,7 +71,7 @@ export const homework = {
     otherName: 'Or start under another name',
     missing: 'Enter your name to start.',
     note: "Use the name that your teacher knows. It determines the generated names in your cluster, so you can't change it later.",
-    saved: 'Your work is saved in this browser, and nothing is sent to anyone.',
+    saved: 'Your work is saved only in this browser. In a live class, your teacher sees which step you’ve reached.',
     id: 'Student ID',
     wrongId: 'Enter your student ID. It can have letters, digits and the characters . _ @ + -',
     gradedNote: "Use the name and ID that your teacher knows. You can't change them later.",
@@ -141,7 +141,7 @@ export const homework = {
     spreadsheet: 'For a spreadsheet',
     gradebook: 'For {{name}}',
     csv: 'Download CSV',
-    note: "Each hand-in is replayed from your original, in this browser. A replay shows that the commands work, but not who wrote them. Hints and time are as the student's browser reports them.",
+    note: "Each hand-in is replayed from your original, in this browser. A replay shows that the commands work, but not who wrote them. Predictions count as answers only if the lesson scores them. Hints and time are as the student's browser reports them.",
   },
   table: {
     label: 'Results',

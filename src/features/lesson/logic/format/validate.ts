@@ -169,16 +169,7 @@ function checkSlide(steps: readonly Step[], at: number, report: Report): void {
   const step = steps[at]!;
   if (!steps[0]!.slide) report('slide', 'needs', 'slide (## 1)');
   if (steps.findIndex(({ id }) => id === step.id) < at) report('id', 'duplicateId', step.id);
-  for (const field of [
-    ...conditionFields,
-    'tests',
-    'setup',
-    'values',
-    'message',
-    'slider',
-    'manifest',
-    'slow',
-  ] as const)
+  for (const field of [...conditionFields, 'tests', 'setup', 'values', 'message', 'manifest', 'slow'] as const)
     if (Object.keys(step[field] ?? {}).length > 0) report(field, 'misplaced', 'slide');
   if ((step.choices ?? []).filter(({ correct }) => correct).length > 1) report('choices', 'choices');
   for (const [index, name] of (step.show ?? []).entries())

@@ -1,4 +1,4 @@
-import { useId, useMemo, useState, type ReactNode } from 'react';
+import { useId, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { translate, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { createSearch } from '../../../../app/search/search.ts';
 import { catalog, type CatalogEntry, type Chapter } from '../course/catalog.ts';
@@ -30,6 +30,12 @@ function useMatches(query: string): readonly CatalogEntry[] {
   return query.trim() === '' ? catalog : search(query).map(({ entry }) => entry);
 }
 
+function goToResults(event: KeyboardEvent): void {
+  if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'ArrowDown')) return;
+  event.preventDefault();
+  event.currentTarget.closest('.lesson-picker')!.querySelector<HTMLElement>('input:checked')?.focus();
+}
+
 /** Finds a built-in lesson by search or chapter, and previews it. `actions` renders the buttons that use it. */
 export function LessonPicker({ actions }: { readonly actions: (id: string) => ReactNode }) {
   const [{ t }, { t: tLesson }] = [useTexts('lessonPicker'), useTexts('lesson')];
@@ -49,6 +55,7 @@ export function LessonPicker({ actions }: { readonly actions: (id: string) => Re
           placeholder={t('search')}
           value={query}
           onChange={({ target }) => setQuery(target.value)}
+          onKeyDown={goToResults}
         />
         <select aria-label={t('chapter')} value={chapter} onChange={({ target }) => setChapter(target.value)}>
           <option value="">{t('all')}</option>

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { commandLines, keyOf, takesKey, useKeyBindings } from '../../../../app/ui/index.ts';
+import { store } from '../../../../app/state/index.ts';
 
 /** What a clicker's blank button sends, depending on the model. */
 const BLANK_KEYS = ['.', 'b'];
@@ -32,6 +33,14 @@ export function Blank() {
   return blank && <BlankScreen retype={blank.retype} onEnd={() => setBlank(undefined)} />;
 }
 
+/** Pauses a slide's change, which nobody could see. Returns the function that resumes it. */
+function holdChange(): (() => void) | undefined {
+  const { state } = store().deck;
+  if (state.getState().change !== 'playing') return undefined;
+  state.setState({ change: 'paused' });
+  return () => state.setState(({ change }) => ({ change: change && 'playing' }));
+}
+
 interface BlankScreenProps {
   readonly retype: (() => void) | undefined;
   readonly onEnd: () => void;
@@ -39,6 +48,7 @@ interface BlankScreenProps {
 
 function BlankScreen({ retype, onEnd }: BlankScreenProps) {
   const { t } = useTexts('presenter');
+  useEffect(holdChange, []);
   useKeyBindings('overlay', {
     '*': (event) => {
       onEnd();

@@ -5,6 +5,7 @@ import { navigate, store } from '../../../../app/state/index.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { goToSlide } from './controls.ts';
 import { outlineOf } from './outline.ts';
+import { playerOf } from '../deck-player.ts';
 import './overview.css';
 
 const close = (): void => navigate({ dialog: null });
@@ -46,7 +47,7 @@ function SlideList() {
   useEffect(() => current.current?.focus(), []);
   return (
     <ol className="overview__list">
-      {outlineOf(slides, at).map((title, index) => (
+      {outlineOf(slides, playerOf(store()).seen).map((title, index) => (
         <li key={index}>
           <button
             type="button"

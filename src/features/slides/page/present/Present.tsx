@@ -5,6 +5,7 @@ import { useTexts } from '../../../../app/i18n/index.ts';
 import { presentedTextSize } from '../../../../app/stage/layout/viewport.ts';
 import { navigate, pageState, store, useCurrentActivity, type Pane } from '../../../../app/state/index.ts';
 import {
+  useKeyBindings,
   enterFullScreen,
   Icon,
   IconButton,
@@ -25,6 +26,7 @@ import { SlidePlace } from './SlidePlace.tsx';
 import { PlaybackButtons } from './PlaybackButtons.tsx';
 import { hasLeftSlide } from './controls.ts';
 import { playerOf } from '../deck-player.ts';
+import { keepPlace } from './place.ts';
 import './present.css';
 
 /** Space would otherwise press the button that was last clicked. */
@@ -54,6 +56,8 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
   useMinText();
   // Another window ends the full screen, not the presentation.
   const showNotes = (): void => (stayOnce(), openNotes());
+  useKeyBindings('presenting', { n: showNotes });
+  useEffect(keepPlace, []);
   return (
     <>
       <section className="presenter" aria-label={t('region')} onMouseDownCapture={keepFocus}>
@@ -85,7 +89,7 @@ export function Present({ panes }: { readonly panes: readonly Pane[] }) {
             <Icon name="code" size={20} />
           </IconButton>
         )}
-        <IconButton className="presenter__desktop" label={t('notes')} onClick={showNotes}>
+        <IconButton className="presenter__desktop" label={t('notes')} title={`${t('notes')} (N)`} onClick={showNotes}>
           <Icon name="notes" size={20} />
         </IconButton>
         <IconButton label={`${t('stop')} (Esc)`} onClick={leave}>

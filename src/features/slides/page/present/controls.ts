@@ -31,7 +31,7 @@ export function canWatchAgain(store: Store): boolean {
   return !slide.covered && hasChange(store, { fromUs, toUs: slide.atUs, arrows: () => arrowsOf(store, slide) });
 }
 
-export const watchAgain = (store: Store): void => void (canWatchAgain(store) && playerOf(store).restore(true));
+export const watchAgain = (store: Store): void => void playerOf(store).restore(true);
 
 /** Goes to a slide by its number, counted from 1. A number outside the deck means its first or last slide. */
 export function goToSlide(store: Store, number: number): void {

@@ -61,3 +61,8 @@ test('a command on a slide is answered, and another future brings none', () => {
   turn(moment({ paused: true, done: 1 }));
   expect(now.clock.paused).toBe(false);
 });
+
+test('the clock runs on after a long wait, because the node controller acts only at its next check', () => {
+  turn({ ...moment({ nowUs: 50 * SECOND_US }), upcoming: [{}] as unknown as Moment['upcoming'] });
+  expect(runs(100)).toBe(16);
+});

@@ -15,6 +15,8 @@ export class Stillness {
   /** True if the next resume is caused by a command. */
   private obeys = false;
   private commandUs = 0;
+  /** When a wait was last under way. Its result can come a few seconds after its end. */
+  private waitUs = 0;
   /** When the user last pressed Play. */
   private playUs = -1;
 
@@ -27,12 +29,13 @@ export class Stillness {
       return 'play';
     }
     if (before.clock.paused && !clock.paused) this.run(nowUs);
+    this.waitUs = upcoming.length > 0 || before.upcoming.length > 0 ? nowUs : Math.min(this.waitUs, nowUs);
     const stirredUs = Math.max(newsUs, this.commandUs);
     // If the user pressed Play while the cluster was idle, keep running.
     const isWanted = this.playUs >= stirredUs;
     const goesByItself = !clock.paused && clock.mode === 'auto' && playheadUs === null;
     if (!goesByItself || upcoming.length > 0 || progress || isWanted || this.stands) return undefined;
-    if (nowUs - stirredUs < CALM_US) return undefined;
+    if (nowUs - Math.max(stirredUs, this.waitUs) < CALM_US) return undefined;
     this.stands = true;
     return 'pause';
   }

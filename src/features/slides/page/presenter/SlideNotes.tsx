@@ -1,6 +1,6 @@
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../../../../app/ui/index.ts';
-import type { NotesWord, StageWord } from './channel.ts';
+import type { NotedQuestion, NotesWord, StageWord } from './channel.ts';
 import { NotesText, TitleText } from './NotesText.tsx';
 
 interface SlideNotesProps {
@@ -11,7 +11,7 @@ interface SlideNotesProps {
 
 /** The controls for the slides, the current slide's notes, and the next slide. */
 export function SlideNotes({ slide, paused, say }: SlideNotesProps) {
-  const { at, count, name, notes, next, outline, turnout, canWatchAgain, hasLeft } = slide;
+  const { at, count, name, notes, next, outline, question, canWatchAgain, hasLeft } = slide;
   const { t } = useTexts('presenter');
   const { t: tBar } = useTexts('present');
   const { t: tGuide } = useTexts('guide');
@@ -45,8 +45,8 @@ export function SlideNotes({ slide, paused, say }: SlideNotesProps) {
           <TitleText title={name} />
         </p>
       )}
-      {turnout !== undefined && <strong>{turnout}</strong>}
       {notes !== '' && <NotesText notes={notes} />}
+      {question && <Question question={question} onVote={() => say({ type: 'vote' })} />}
       <p className="notes__next">
         {next === null ? (
           t('last')
@@ -70,5 +70,37 @@ export function SlideNotes({ slide, paused, say }: SlideNotesProps) {
         ))}
       </details>
     </section>
+  );
+}
+
+/** The answer starts out folded, because this window may be on a mirrored screen. */
+function Question({
+  question: { choices, vote },
+  onVote,
+}: {
+  readonly question: NotedQuestion;
+  readonly onVote: () => void;
+}) {
+  const { t } = useTexts('presenter');
+  useKeyBindings('page', { v: (event) => void (event.repeat || onVote()) });
+  return (
+    <>
+      {vote && (
+        <p className="notes__head notes__vote">
+          <strong>{vote.turnout}</strong> {vote.action && <Button onClick={onVote}>{vote.action}</Button>}
+        </p>
+      )}
+      <details className="notes__outline">
+        <summary>{t('answers')}</summary>
+        {choices.map(({ text, isCorrect, why, votes }) => (
+          <p key={text} className="notes__choice">
+            <strong>{text}</strong> {isCorrect && <mark>{t('correct')}</mark>}{' '}
+            {votes !== '' && `(${t('votes', { votes })})`}
+            <br />
+            <TitleText title={why} />
+          </p>
+        ))}
+      </details>
+    </>
   );
 }

@@ -7,6 +7,17 @@ export interface Happening {
   readonly text: string;
 }
 
+export interface NotedQuestion {
+  readonly choices: readonly {
+    readonly text: string;
+    readonly isCorrect: boolean;
+    readonly why: string;
+    readonly votes: string;
+  }[];
+  /** Set until the answer is revealed. `turnout` is a text such as "18 of 30 answered", and `action` a button's label. */
+  readonly vote: { readonly turnout: string; readonly action: string | undefined } | undefined;
+}
+
 /** The state sent to the presenter window a few times per second. */
 export interface StageWord {
   readonly type: 'stage';
@@ -36,8 +47,7 @@ export interface StageWord {
     readonly notes: string;
     /** Every slide's title. */
     readonly outline: readonly string[];
-    /** Such as "18 of 30 answered". */
-    readonly turnout: string | undefined;
+    readonly question: NotedQuestion | undefined;
     readonly canWatchAgain: boolean;
     readonly hasLeft: boolean;
     readonly next: string | null;
@@ -48,7 +58,7 @@ export interface StageWord {
 
 /** A request from the presenter window. */
 export type NotesWord =
-  | { readonly type: 'hello' | 'pause' | 'again' | 'return' }
+  | { readonly type: 'hello' | 'pause' | 'again' | 'return' | 'vote' }
   | { readonly type: 'jump'; readonly number: number }
   | { readonly type: 'clock'; readonly command: ClockCommand }
   | { readonly type: 'walk'; readonly by: 1 | -1 }

@@ -6,8 +6,9 @@ import { channelOf, type Happening, type NotesWord, type StageWord } from './cha
 import { walk } from './walk.ts';
 import { canWatchAgain, goToSlide, hasLeftSlide, isPlaying, watchAgain } from '../present/controls.ts';
 import { outlineOf } from '../present/outline.ts';
-import { currentTurnout } from '../votes.ts';
+import { askedPoll, stepPoll } from '../votes.ts';
 import { playerOf } from '../deck-player.ts';
+import { notedQuestion } from './question.ts';
 
 const SAY_MS = 400;
 const TOLD = 8;
@@ -44,6 +45,8 @@ function obey(word: NotesWord, code: ClassCode): void {
       return watchAgain(store());
     case 'return':
       return void playerOf(store()).restore();
+    case 'vote':
+      return stepPoll(askedPoll(store()));
     case 'code':
       return code.show(word.shown);
     case 'hello':
@@ -96,8 +99,8 @@ function slideOf(): StageWord['slide'] {
     count: deck.slides.length,
     name: at < 0 ? '' : slide.name,
     notes: at < 0 ? '' : (slide.notes ?? ''),
-    outline: outlineOf(deck.slides, at),
-    turnout: currentTurnout(store(), store().settings.getState().language),
+    outline: outlineOf(deck.slides, playerOf(store()).seen),
+    question: notedQuestion(store()),
     canWatchAgain: canWatchAgain(store()),
     hasLeft: hasLeftSlide(store()),
     // This window may be on a mirrored screen.

@@ -109,7 +109,7 @@ test('the lecture is given with a clicker alone, in text that the back row can r
   await page.getByRole('region', { name: 'Presenting' }).waitFor();
 
   const { steps } = lessonAt(lecturePath);
-  const arrows = [1, 2, 3, 5, 7, 9, 9];
+  const arrows = [0, 1, 2, 3, 5, 7, 9, 9];
   const seen = { questions: 0, answers: 0, commands: 0 };
   for (let place = 1; place <= count; place++) {
     const shown = slide(page, place);
@@ -141,5 +141,15 @@ test('the lecture is given with a clicker alone, in text that the back row can r
   expect(seen.commands).toBeGreaterThan(1);
   await page.keyboard.press('PageUp');
   await slide(page, count - 1).waitFor();
+  // The diagram's messages are long forgotten, and the cluster has left the lecture's.
+  await page.getByRole('button', { name: 'Scale shop up' }).click();
+  await page.getByRole('button', { name: `Return to slide ${count - 1}` }).waitFor();
+  const running = steps.findIndex(({ id }) => id === 'running') + 1;
+  for (const go of [() => page.keyboard.type(`${running}\n`), () => page.reload()]) {
+    await go();
+    await slide(page, running).waitFor();
+    await page.getByRole('region', { name: 'Presenting' }).waitFor();
+    await page.locator('#stage [aria-label="Arrow 9"]').waitFor();
+  }
   expect(complaints).toEqual([]);
 }, 480_000);

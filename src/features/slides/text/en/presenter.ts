@@ -15,7 +15,10 @@ export const presenter = {
   resetTimer: 'Reset the timer',
   happened: 'What just happened',
   nothing: 'Nothing has happened except routine heartbeats.',
+  answers: 'The answer, and why',
+  correct: 'Correct',
+  votes: 'votes: {{votes}}',
   own: 'Your notes',
   ownNotSaved: 'This browser couldn’t save your notes. Copy them before you close this window.',
-  ownHint: 'Write your talking points here. They stay in this browser.',
+  ownHint: 'Write talking points for the whole talk here. They stay in this browser.',
 } as const;

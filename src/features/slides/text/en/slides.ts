@@ -79,6 +79,7 @@ export const slides = {
   place: 'Slide {{at}} of {{count}}',
   explore: 'Explore this cluster',
   leave: 'Leave the slides',
-  left: 'The picture has left this slide.',
+  left: "You're exploring beyond this slide.",
+  selectHint: 'Select a slide to read or edit its text and notes.',
   uncover: 'Show the stage',
 } as const;

@@ -17,7 +17,10 @@ export const presenter: Translation<typeof english> = {
   resetTimer: '타이머 초기화',
   happened: '방금 일어난 일',
   nothing: '하트비트만 오갑니다.',
+  answers: '정답과 해설',
+  correct: '정답',
+  votes: '{{votes}}표',
   own: '내 노트',
   ownNotSaved: '노트를 이 브라우저에 저장하지 못했습니다. 창을 닫기 전에 복사해 두세요.',
-  ownHint: '말하고 싶은 것을 적으세요. 이 브라우저에만 남습니다.',
+  ownHint: '발표 전체에서 말하고 싶은 것을 적으세요. 이 브라우저에만 남습니다.',
 };

@@ -81,6 +81,7 @@ export const slides: Translation<typeof english> = {
   place: '슬라이드 {{count}}개 중 {{at}}번째',
   explore: '이 클러스터 살펴보기',
   leave: '슬라이드 닫기',
-  left: '그림이 이 슬라이드와 달라졌습니다.',
+  left: '슬라이드를 벗어나 살펴보는 중입니다.',
+  selectHint: '슬라이드를 선택하면 본문과 노트를 읽거나 고칠 수 있습니다.',
   uncover: '스테이지 보기',
 };
