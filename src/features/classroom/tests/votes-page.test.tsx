@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { loadTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
-import { pollOf, showSplitFirst } from '../../slides/page/votes.ts';
+import { turnoutText, pollOf, showSplitFirst } from '../../slides/page/votes.ts';
 import { pollsOf } from '../logic/polls.ts';
 import { FollowedSlide } from '../page/FollowedSlide.tsx';
 import { PresentedPolls } from '../page/poll/presented-polls.ts';
@@ -86,3 +86,13 @@ test.each([{ firstChoice: 0, choice: 2 }, { firstChoice: 2 }])(
     unmount();
   },
 );
+
+test("a question says so if the server doesn't answer", async () => {
+  await openApp();
+  const request = () => Promise.resolve({ ok: false, status: 0, body: {} });
+  const presented = new PresentedPolls({ request, idOf: () => 'q', size: () => 30 });
+  const asking = pollsOf({ slides, at: 0, open: false });
+  await presented.show(asking);
+  await presented.show({ asked: undefined, revealed: [] });
+  expect(turnoutText(pollOf(asking.asked!)!, 'en')).toBe('Server not reachable');
+});

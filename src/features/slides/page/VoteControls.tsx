@@ -1,5 +1,6 @@
+import { useState } from 'react';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { Button, Icon, IconButton, useKeyBindings } from '../../../app/ui/index.ts';
+import { Button, Icon, useKeyBindings } from '../../../app/ui/index.ts';
 import { nextStepOf, stepPoll, type Poll, roundsOf, turnoutText } from './votes.ts';
 import './votes.css';
 
@@ -22,11 +23,26 @@ export function VoteControls({ poll }: { readonly poll: Poll }) {
         <span aria-hidden="true">(V)</span>
       </Button>
       {/* A class's poll outlasts the page, so it may still have the votes of a rehearsal. */}
-      {closed && poll.size !== undefined && (
-        <IconButton label={t('vote.clear')} onClick={() => poll.change({ clear: true })}>
-          <Icon name="trash" size={18} />
-        </IconButton>
-      )}
+      {closed && poll.size !== undefined && <ClearButton onClear={() => poll.change({ clear: true })} />}
     </div>
+  );
+}
+
+/** Takes a second press, because the votes can't be restored. */
+function ClearButton({ onClear }: { readonly onClear: () => void }) {
+  const { t } = useTexts('slides');
+  const [isAsking, setAsking] = useState(false);
+  const label = t(isAsking ? 'vote.confirmClear' : 'vote.clear');
+  return (
+    <Button
+      look="quiet"
+      aria-label={label}
+      title={label}
+      onClick={isAsking ? onClear : () => setAsking(true)}
+      onBlur={() => setAsking(false)}
+    >
+      <Icon name="trash" size={18} />
+      {isAsking && label}
+    </Button>
   );
 }

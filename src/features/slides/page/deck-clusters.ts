@@ -1,4 +1,4 @@
-import type { LoggedCommand, SessionFile, SlideCluster } from '../../../protocol/index.ts';
+import type { LoggedCommand, OwnBookmark, SessionFile, SlideCluster } from '../../../protocol/index.ts';
 import { backUp } from '../../../app/state/backup.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
 import { isPrefix } from '../../../app/state/branches.ts';
@@ -164,4 +164,14 @@ export async function replayed(store: Store, replay: Promise<unknown>): Promise<
   if (!(await unlessCanceled(store, replay))) return false;
   await when(store, () => hasFirstFrame(store));
   return true;
+}
+
+/** With the clock paused, a new command has the same time as the slides just made. They move to the µs before it. */
+export function keepBeforeCommand({ deck, session }: Store): void {
+  const [last, earlier] = session.file.commands.slice(-2).reverse();
+  if (!last || last.atUs === (earlier?.atUs ?? 0)) return;
+  const slides = withClusters(deck.slides);
+  const isAffected = ({ cluster, atUs }: OwnBookmark): boolean => !cluster && atUs === last.atUs;
+  if (slides.some(isAffected))
+    deck.put(slides.map((slide) => (isAffected(slide) ? { ...slide, atUs: slide.atUs - 1 } : slide)));
 }

@@ -4,7 +4,16 @@ import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
 import { cutAt, endOf, isPrediction, MESSAGE_US } from '../../../protocol/slide-audience.ts';
 import { wordsOf } from '../../../app/state/command-words.ts';
 import { Change, isMotionReduced } from './change.ts';
-import { advance, canRunOn, goToCluster, hasSameStart, replayUpTo, runOn, replayed } from './deck-clusters.ts';
+import {
+  keepBeforeCommand,
+  advance,
+  canRunOn,
+  goToCluster,
+  hasSameStart,
+  replayUpTo,
+  runOn,
+  replayed,
+} from './deck-clusters.ts';
 import type { DeckState, SlidePlayer } from '../../../app/state/deck.ts';
 import { mayWrite } from '../../../app/state/marks.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
@@ -83,6 +92,9 @@ class DeckPlayer implements SlidePlayer {
   constructor(store: Store) {
     this.store = store;
     store.playback.subscribe((state, before) => this.leaveIfMoved(state, before));
+    store.playback.subscribe(({ done, branch }, before) => {
+      if (done > before.done && branch === before.branch && !store.deck.isMoving) keepBeforeCommand(store);
+    });
     store.transcript.subscribe(({ records }, before) => {
       if (records !== before.records && records.at(-1)?.kind === 'prompt') this.pauseAfterReading();
     });
@@ -230,9 +242,10 @@ class DeckPlayer implements SlidePlayer {
         if (fromUs === undefined) this.holdStage();
         else this.turnTo(slide, index, fromUs, kept);
         const isLong = fromUs !== undefined && slide.atUs - fromUs > LONG_CHANGE_US;
-        const startsEarly = isLong && slide.message === undefined && isAnimated;
+        const startsEarly = isLong && endOf(slide) === slide.atUs && isAnimated;
         if (startsEarly) this.arrive(slide, fromUs, isAnimated);
         await runOn(store, slide.cluster, endOf(slide));
+        if (!startsEarly) await recoverArrows(store, index);
         if (fromUs === undefined) this.turnTo(slide, index, fromUs, kept);
         if (!startsEarly) this.arrive(slide, fromUs, isAnimated);
       } else if ((await this.reach(slide, index, isCut)) && (await recoverArrows(store, index))) {

@@ -9,6 +9,8 @@ import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protoc
 export interface Poll extends PollView {
   /** The number of students, in a class. */
   readonly size: number | undefined;
+  /** The server didn't answer the last request. */
+  readonly isOffline?: boolean;
   /** Takes effect here at once, and then on the server. */
   readonly change: (phase: PollChange) => void;
 }
@@ -34,6 +36,7 @@ export const roundsOf = ({ firstCounts = [], counts = [] }: PollView = {}): (rea
 /** Such as "18 of 30 answered". */
 export function turnoutText(poll: Poll, language: Language): string {
   const { counts, size, closed } = poll;
+  if (poll.isOffline) return translate('slides', language)('vote.offline');
   // The bars leave out a second vote in which nobody took part.
   const answers = totalOf(closed ? roundsOf(poll).at(-1) : counts);
   // The answer of a student who was removed still counts.

@@ -14,6 +14,7 @@ import { freshSession, workers, type OwnBookmark, type SessionFile } from '../..
 import { parseSessionFile } from '../../../protocol/session-file.ts';
 import { audienceSlide } from '../../../protocol/slide-audience.ts';
 import { connectConcurrently, openTab, type Tab } from '../../../../tests/harness/tab.ts';
+import { arrowsOf } from '../page/arrows.ts';
 import '../../../../tests/harness/features.ts';
 
 const S = 1_000_000;
@@ -229,4 +230,21 @@ test("slides carry their lesson's images, also in a file where two images had th
   expect(parseSessionFile({ ...talk, bookmarks: [remote] }).ok).toBe(false);
   const { slides: read } = await made(tab, deckFile(slides, clusterOf(talk), 'en'));
   expect([read[0]!.images, read[2]!.images]).toEqual([{ 'map.png': one }, { 'slide-3-map.png': other }]);
+});
+
+test('a diagram gets back the arrows whose messages the page has lost', async () => {
+  const command = { type: 'kubectl', line: 'run hello --image=nginx:1.27' } as const;
+  const slide: OwnBookmark = { atUs: 42 * S, name: 'Running', view: 'creation', show: ['pod/hello'] };
+  const tab = await open({
+    ...freshSession('arrows', workers({ count: 1 })),
+    commands: [{ atUs: 30 * S, command }],
+    playheadUs: 200 * S,
+    bookmarks: [{ ...slide, atUs: 30.1 * S }, slide],
+  });
+  await show(tab, 0);
+  const arrows = arrowsOf(tab.store, slide);
+  expect(arrows).toHaveLength(6);
+  tab.store.messages.truncate(arrows[1]!.sentUs);
+  await show(tab, 1);
+  expect(arrowsOf(tab.store, slide)).toHaveLength(9);
 });

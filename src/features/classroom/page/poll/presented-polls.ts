@@ -54,11 +54,12 @@ export class PresentedPolls {
     pending.set(id, (pending.get(id) ?? 0) + 1);
     this.queue = this.queue.then(async () => {
       const sent = change && { choices: question.choices.length, ...change };
-      const { ok, body } = await request(sent ? 'PUT' : 'GET', `polls/${id}`, sent);
+      const { ok, status, body } = await request(sent ? 'PUT' : 'GET', `polls/${id}`, sent);
       pending.set(id, pending.get(id)! - 1);
       // This response would undo a later change on the slide.
-      if (!ok || pending.get(id)) return;
-      reportPoll(question, { ...(body as PollView), size: size?.(), change: (phase) => this.change(question, phase) });
+      if ((!ok && status !== 0) || pending.get(id)) return;
+      const view = ok ? (body as PollView) : { ...pollOf(question), isOffline: true };
+      reportPoll(question, { ...view, size: size?.(), change: (phase) => this.change(question, phase) });
     });
   }
 }

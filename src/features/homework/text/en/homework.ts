@@ -63,7 +63,7 @@ export const homework = {
     noAnswers:
       'The link leaves out the solutions, the correct choices and the hidden tests. Keep the original private.',
     noHidden: 'The link leaves out the hidden tests. It contains the solutions, because this lesson offers them.',
-    solutions: 'The link contains the whole lesson, including its hints and solutions.',
+    solutions: 'Students get the whole lesson, including its hints and solutions.',
   },
   start: {
     titled: 'Homework: {{title}}',

@@ -58,7 +58,7 @@ export const homework: Translation<typeof english> = {
     download: '원본 내려받기',
     translation: { en: '영어 번역 내려받기', ko: '한국어 번역 내려받기' },
     grade: '3. 제출물이 모이면 이 창의 채점 탭을 여세요.',
-    solutions: '링크에는 힌트와 풀이를 포함한 레슨 전체가 들어 있습니다.',
+    solutions: '학생은 힌트와 풀이를 포함한 레슨 전체를 받습니다.',
   },
   start: {
     id: '학번',

@@ -53,11 +53,13 @@ test('a lesson can be played from the list to its end with the keyboard alone', 
   await lesson(page).getByText('Your prediction was correct.').waitFor();
   await keys('Enter');
   await skipTo(page, 'Recover within two minutes');
-  for (const name of ['Hint', 'Hint', 'Show the solution', 'Run'])
+  for (const name of ['Hint', 'Hint', 'Show the solution'])
     await lesson(page).getByRole('button', { name, exact: true }).press('Enter');
+  await page.getByRole('button', { name: 'Put it in the editor' }).press('Enter');
+  await lesson(page).getByRole('button', { name: 'Apply', exact: true }).press('Enter');
   await says(page, /^Solved/);
   await keys('Enter');
-  await says(page, 'Will users see fewer errors?');
+  await says(page, 'Which wait hurts the users?');
   await keys('ArrowDown', 'Enter');
   await skipTo(page, /^This time it took \d\d seconds$/);
   await keys('Enter');

@@ -11,6 +11,9 @@ import { useControlValue } from './useControlValue.ts';
 
 const togglePause = (): void => void playerOf(store()).togglePause();
 
+/** A slide that is still loading would close it again. */
+const openTerminal = (): void => void playerOf(store()).inTurn(() => Promise.resolve(store().offerLine()));
+
 /** Space pauses and resumes. Where nothing moves, it goes on, as in other slide programs. */
 function pressSpace(): void {
   const { deck } = store();
@@ -23,13 +26,14 @@ function pressSpace(): void {
 export function PlaybackButtons({ hasDrawer }: { readonly hasDrawer: boolean }) {
   const { t } = useTexts('present');
   const { t: tTime } = useTexts('timeline');
-  const at = useStore(store().deck.state, (state) => state.at);
+  const { at } = useStore(store().deck.state);
   const [plays, hasLeft] = [useControlValue(isPlaying), useControlValue(hasLeftSlide)];
-  // The answer takes a search of the history, and only a move to a slide changes it.
+  // The answer takes a search of the history, so it isn't read on every frame.
   const canRepeat = useStore(playerOf(store()).target, () => canWatchAgain(store()));
   const hasTerminal = useStore(store().settings, ({ drawerPanel }) => drawerPanel === 'terminal') && hasDrawer;
   useKeyBindings('presenting', {
     ' ': (event) => !isPressedIn(event, TAKES_SPACE) && void pressSpace(),
+    '`': openTerminal,
     k: togglePause,
     r: () => watchAgain(store()),
   });
@@ -49,7 +53,7 @@ export function PlaybackButtons({ hasDrawer }: { readonly hasDrawer: boolean }) 
         look="quiet"
         title={`${t('terminal')} (\`)`}
         aria-pressed={hasTerminal}
-        onClick={() => (hasTerminal ? closePane('drawer') : store().offerLine())}
+        onClick={() => (hasTerminal ? closePane('drawer') : openTerminal())}
       >
         <Terminal size={18} aria-hidden="true" />
         <span className="presenter__label">{t('terminal')}</span>

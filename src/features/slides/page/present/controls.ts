@@ -21,17 +21,23 @@ export function hasLeftSlide({ deck, view }: Store): boolean {
   return !shown || live === true || (!slide.story && view.getState().name !== viewOfScene(slide));
 }
 
+/** The presenter has run something of their own, which playing the slide again would drop. */
+function isExperimenting({ deck }: Store): boolean {
+  const { live = false, ran = 0 } = deck.state.getState();
+  return live && ran === 0;
+}
+
 /** Whether anything happened between the previous slide and this one. */
 export function canWatchAgain(store: Store): boolean {
   const { at } = store.deck.state.getState();
   const slide = store.deck.slides[at];
-  if (!slide) return false;
+  if (!slide || isExperimenting(store)) return false;
   if ((slide.message ?? slide.tempo ?? slide.story) !== undefined) return true;
   const fromUs = previousMomentUs(store.deck.slides, at);
   return !slide.covered && hasChange(store, { fromUs, toUs: slide.atUs, arrows: () => arrowsOf(store, slide) });
 }
 
-export const watchAgain = (store: Store): void => void playerOf(store).restore(true);
+export const watchAgain = (store: Store): void => void (isExperimenting(store) || playerOf(store).restore(true));
 
 /** Goes to a slide by its number, counted from 1. A number outside the deck means its first or last slide. */
 export function goToSlide(store: Store, number: number): void {

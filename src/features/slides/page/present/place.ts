@@ -15,7 +15,7 @@ export function keepPlace(): () => void {
   const write = (place: string | undefined): void => void (keep(KEY, place), keep(KEY, place, 'tab'));
   const update = (): void => {
     const { at } = deck.state.getState();
-    write(at < 0 ? undefined : placeIn(deck.slides, at));
+    if (at >= 0) write(placeIn(deck.slides, at));
   };
   const stop = deck.state.subscribe(update);
   update();
@@ -34,7 +34,9 @@ export async function returnToPlace(hasLink: boolean): Promise<void> {
     addEventListener(type, () => (hasActed = true), { once: true, capture: true });
   await when(store(), () => hasActed || (isLoaded(store()) && placeIn(deck.slides, at) === place));
   if (hasActed || (own === undefined && session.isServed)) return;
-  await playerOf(store()).jumpTo(at);
   if (own !== undefined) navigate({ presenting: true });
   else keep(KEY, undefined);
+  await playerOf(store()).jumpTo(at);
+  // It gives the time at which the cluster was saved, which isn't the slide's.
+  store().forget(({ key }) => key === 'restored');
 }

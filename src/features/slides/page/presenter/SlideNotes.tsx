@@ -19,7 +19,8 @@ export function SlideNotes({ slide, paused, say }: SlideNotesProps) {
   const [back, forward] = ([-1, 1] as const).map((by) => () => say({ type: 'walk', by }));
   const [pause, again, restore] = (['pause', 'again', 'return'] as const).map((type) => () => say({ type }));
   // A clicker sends its keys to whichever window has the focus.
-  useKeyBindings('page', { PageDown: forward, ArrowRight: forward, PageUp: back, ArrowLeft: back, k: pause, r: again });
+  useKeyBindings('overlay', { PageDown: forward, PageUp: back });
+  useKeyBindings('page', { ArrowRight: forward, ArrowLeft: back, k: pause, r: again });
   return (
     <section className="notes__part notes__slide" aria-label={t('slide')}>
       <div className="notes__hands">
@@ -56,7 +57,7 @@ export function SlideNotes({ slide, paused, say }: SlideNotesProps) {
           </>
         )}
       </p>
-      <details className="notes__outline">
+      <details key={at} className="notes__outline">
         <summary>{tBar('overview')}</summary>
         {outline.map((title, index) => (
           <Button

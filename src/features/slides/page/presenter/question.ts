@@ -12,12 +12,13 @@ export function notedQuestion(store: Store): NotedQuestion | undefined {
   const question = visible?.question ?? visible?.revealed;
   if (!question) return undefined;
   const [slide, poll, rounds] = [slides[question.at]!, askedPoll(store), roundsOf(pollOf(question))];
+  const votes = poll?.round === 2 ? [poll.firstCounts, poll.counts] : rounds;
   return {
     choices: question.choices.map((text, at) => ({
       text: `${letterOf(at)}. ${text}`,
       isCorrect: at === slide.right,
       why: explanationOf(slide, at) ?? '',
-      votes: rounds.map((counts) => counts[at]).join(' → '),
+      votes: votes.map((counts) => counts?.[at] ?? 0).join(' → '),
     })),
     vote: poll && {
       turnout: turnoutText(poll, store.settings.getState().language),

@@ -52,6 +52,8 @@ export const slides = {
     show: 'Show the votes',
     again: 'Vote again',
     clear: 'Clear the votes',
+    confirmClear: 'Yes, clear the votes',
+    offline: 'Server not reachable',
     reopen: 'Reopen the vote',
     correct: 'Your answer is correct: {{choice}}',
     incorrect: 'Your answer: {{choice}}',

@@ -54,6 +54,8 @@ export const slides: Translation<typeof english> = {
     show: '투표 결과 보기',
     again: '다시 투표',
     clear: '투표 지우기',
+    confirmClear: '투표 삭제 확인',
+    offline: '서버 연결 끊김',
     reopen: '투표 재개',
     correct: '정답입니다: {{choice}}',
     incorrect: '내 답: {{choice}}',
