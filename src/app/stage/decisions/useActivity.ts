@@ -9,6 +9,7 @@ import { useThrottled } from '../../ui/index.ts';
 import { showsRemains, useStageValue } from '../account/useShownAction.ts';
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
 import { keepsDecisionsOf } from '../../state/highlight.ts';
+import { useDaemonSize } from '../useHidden.ts';
 
 const REFRESH_MS = 120;
 /** While nothing is recorded, decisions are searched again after this much virtual time, because they expire. */
@@ -99,6 +100,8 @@ export function useNews(
     ({ setupUntilUs = 0, stepFromUs = 0 }) => (latest?.atUs ?? 0) < Math.min(setupUntilUs, stepFromUs),
   );
   const isHandedOn = useStageValue((store) => latest !== undefined && hasBeenHandedOn(store, latest));
-  const isShown = current || (hasActed && ((isNamed && !isSetup) || isSelected));
+  // A slide that builds up the diagram names a component to introduce it, not for what it once did.
+  const isIntroduced = useDaemonSize() !== undefined;
+  const isShown = current || (hasActed && ((isNamed && !isSetup && !isIntroduced) || isSelected));
   return { mark: isShown ? latest : undefined, current: current && !isHandedOn };
 }

@@ -43,11 +43,15 @@ const MEMORY_VIEWS = /^(control-plane|node|network|storage|config)$/;
 
 const isStill = ({ tempo, story }: OwnBookmark): boolean => (tempo ?? story) === undefined;
 
+/** Whether the slide only adds one component to a diagram that is being built up, and isn't about its work. */
+const isIntroduction = ({ show = [] }: OwnBookmark): boolean =>
+  show.includes('hide/kubelet') && show.length === hiddenComponents(show).length + 1;
+
 /** Whether the slide's moment has to be the present. A long replay doesn't keep early messages either. */
 const needsPresent = (slide: OwnBookmark): boolean =>
   slide.message !== undefined ||
   MEMORY_VIEWS.test(viewOfScene(slide)) ||
-  (slide.show ?? []).some((name) => MEMORY_DETAILS.test(name));
+  (!isIntroduction(slide) && (slide.show ?? []).some((name) => MEMORY_DETAILS.test(name)));
 
 interface Move {
   /** Plays the change from this time of the open cluster. */

@@ -89,6 +89,7 @@ test('the first slides add the components one by one, and nothing moves, also go
   for (let place = DRAWN.length - 1; place >= 1; place--) {
     await expect.poll(() => namesOn(page)).toEqual(INTRODUCED.slice(0, DRAWN[place - 1]));
     expect(Object.entries(await placesOn(page))).toEqual(final.slice(0, DRAWN[place - 1]));
+    expect(await page.locator('#stage .heartbeat:visible').count()).toBe(place >= 4 ? 3 : 0);
     if (place > 1) await slide(page, place).getByRole('button', { name: 'Back' }).click();
   }
   expect([await page.locator('.wire').count(), await page.locator('.pod').count(), complaints]).toEqual([0, 5, []]);

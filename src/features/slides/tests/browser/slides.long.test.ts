@@ -64,7 +64,7 @@ async function presentsWithNotes(page: Page, context: BrowserContext): Promise<v
   ]);
   const current = notes.getByRole('region', { name: 'Slide' });
   await current.getByText('Who has bought here?').waitFor();
-  await current.getByText('Who notices first?').waitFor();
+  await current.getByText('Who notices first?', { exact: true }).waitFor();
   await page.bringToFront();
   await page.keyboard.press('PageDown');
   await page.getByRole('region', { name: 'Slide 2 of 2' }).waitFor();
