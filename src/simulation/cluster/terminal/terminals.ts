@@ -350,7 +350,7 @@ export class Terminals {
     try {
       const stdin = !isHelm && readsInput(argv, call.input.isTerminal) ? yield* readAll(call.input) : undefined;
       const exitCode = isHelm
-        ? yield* helmTool(call, context, error)
+        ? yield* helmTool(call, context, this.callers.leniency, error)
         : (yield* runKubectl(context, argv, stdin)).exitCode;
       for (const note of notes) call.err(`${note}\n`);
       return exitCode;

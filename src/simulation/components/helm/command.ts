@@ -15,6 +15,8 @@ export interface HelmContext extends Omit<KubectlContext, FileAccess>, Required<
   readonly variables: ReadonlyMap<string, string>;
   /** Why the kubeconfig can't be used. Only commands that need the cluster fail with it. */
   readonly connectionError?: string;
+  /** See `ProgramLeniency`. */
+  readonly skipsInputChecks: boolean;
   /** Receives the base64 values of Secrets that contain nothing of the user's, before they're sent. */
   readonly onGenerated: (values: readonly string[]) => void;
 }
