@@ -46,7 +46,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'simulation/apimachinery',
     mayImport: ['simulation/apimachinery/duration', 'simulation/loading', versions],
-    packages: [...types, 're2js', 'fflate'],
+    packages: [...types, 're2js', 'fflate', 'pako'],
   },
   { room: 'simulation/contracts', mayImport: [], typesOnly: [versions], packages: types },
   { room: 'simulation/linux', mayImport: ['simulation/engine'], typesOnly: shown, packages: [] },

@@ -72,6 +72,13 @@ export interface ProgramLeniency {
    * `docker load`, and only a few minikube commands.
    */
   readonly lacksLabTools?: boolean;
+  /**
+   * Archives are read despite damage, Helm accepts flags and input that the real one rejects, and `base64` and
+   * `sha256sum` take binary data for text.
+   */
+  readonly skipsInputChecks?: boolean;
+  /** minikube's nodes have a zone and a region, and `minikube start --nodes` adds nodes to an existing cluster. */
+  readonly misreadsMinikube?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */
   readonly ignoresCorefile?: boolean;
   /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { packArchive, unpackArchive } from './archive.ts';
+import { packArchive } from './archive.ts';
+import { unpackArchive } from './unpack-archive.ts';
 
 it('gives back what went in, by bytes', () => {
   const members = [
@@ -9,11 +10,11 @@ it('gives back what went in, by bytes', () => {
     { path: 'b', isDirectory: false, content: 'x'.repeat(512) },
   ];
   const archive = packArchive(members);
-  expect(unpackArchive(archive)).toEqual(members);
+  expect(unpackArchive(archive).members).toEqual(members);
   expect(Buffer.byteLength(archive) % 512).toBe(0);
 });
 
 it('is no archive', () => {
-  expect(unpackArchive('')).toEqual([]);
-  expect(unpackArchive('some text')).toBeUndefined();
+  expect(unpackArchive('').members).toEqual([]);
+  expect(unpackArchive('some text').problem).toBe('short');
 });

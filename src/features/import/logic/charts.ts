@@ -1,10 +1,5 @@
 import { isSubstitute, remoteChart } from '../../../simulation/components/helm/chart/catalog.ts';
-import {
-  type ChartFiles,
-  filesInArchive,
-  loadChart,
-  missingDependencies,
-} from '../../../simulation/components/helm/chart/chart.ts';
+import { type ChartFiles, loadSource, missingDependencies } from '../../../simulation/components/helm/chart/chart.ts';
 import { definitionsOf, joinDocuments, sortDocuments } from '../../../simulation/components/helm/chart/manifests.ts';
 import { apiVersionsOf } from '../../../simulation/components/helm/chart/objects.ts';
 import { renderTemplates } from '../../../simulation/components/helm/chart/render.ts';
@@ -19,7 +14,7 @@ import type { ImportFile, ImportProblem } from './types.ts';
  */
 export function renderChart(path: string, source: ChartFiles | string, problems: ImportProblem[]): ImportFile[] {
   try {
-    const own = loadChart(typeof source === 'string' ? filesInArchive(source, path) : source);
+    const own = loadSource(source, path);
     const added = missingDependencies(own).map(({ repository = '', name }) => remoteChart(repository, name));
     const chart = withDependencies({ ...own, subcharts: [...own.subcharts, ...added] }, {});
     for (const { metadata } of chart.subcharts.filter(isSubstitute))

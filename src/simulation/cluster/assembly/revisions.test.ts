@@ -269,6 +269,7 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: `kubectl get ns default -o go-template='{{if true}}{{$n := len .none}}{{end}}{{printf "n=%s" $n}}'`,
     works: 'n=0',
   },
+  skipsInputChecks: succeeds('echo text | gzip | sed s/text/next/ | gunzip'),
   hidesPlaceholders: {
     setup: 'kubectl run own --image=ghcr.io/acme/own:1',
     line: 'echo "[$(kubectl logs own)]"',

@@ -1,7 +1,7 @@
-import { gunzipText } from '../../apimachinery/gzip.ts';
 import type { ImageManifest } from '../../contracts/registry.ts';
-import { packArchive, unpackArchive } from '../../linux/archive.ts';
+import { packArchive } from '../../linux/archive.ts';
 import { type ImageStore, wholeName } from './store.ts';
+import { unpackArchive } from '../../linux/unpack-archive.ts';
 
 const blobPath = (digest: string): string => `blobs/${digest.replace(':', '/')}`;
 
@@ -31,8 +31,9 @@ export const shortName = (name: string): string => name.replace(/^docker\.io\/(l
 
 /** The images in an archive, by full name. Undefined if `archiveOf` didn't write it. */
 export function imagesInArchive(store: ImageStore, archive: string): ReadonlyMap<string, ImageManifest> | undefined {
-  const index =
-    unpackArchive(gunzipText(archive) ?? archive)?.find(({ path }) => path === 'manifest.json')?.content ?? '';
+  const { members, problem } = unpackArchive(archive);
+  if (problem) return undefined;
+  const index = members.find(({ path }) => path === 'manifest.json')?.content ?? '';
   const images = new Map<string, ImageManifest>();
   for (const [, config, name] of index.matchAll(/"Config":"([^"]+)","RepoTags":\["([^"]+)"/g)) {
     const manifest = store.saved.get(config);

@@ -1,5 +1,5 @@
 import type { Process } from '../../engine/index.ts';
-import { decodeBase64Url, encodeBase64Url } from '../../apimachinery/base64-url.ts';
+import { decodeBase64Url } from '../../apimachinery/base64-url.ts';
 import { sha256 } from '../../apimachinery/sha256.ts';
 import { readAll } from '../shell/streams.ts';
 import { countOf, isLenient, reject } from './arguments.ts';
@@ -7,6 +7,15 @@ import type { ToolCall } from './call.ts';
 import { md5 } from './md5.ts';
 import { optionsOf } from './options.ts';
 import { sources } from './sources.ts';
+import { binaryString } from '../../apimachinery/binary.ts';
+import { byteString } from '../../apimachinery/utf8.ts';
+
+// Browsers and Node.js both have it, but the simulation includes the types of neither.
+declare function btoa(binary: string): string;
+
+/** A saved command may contain a password that an earlier one derived from /dev/urandom. */
+const bytesIn = ({ world }: ToolCall, content: string): string =>
+  world.leniency?.skipsInputChecks ? byteString(content) : binaryString(content);
 
 /** `base64 [-d] [-w COLUMNS] [FILE]`. */
 export function* base64(call: ToolCall): Process<number> {
@@ -27,8 +36,7 @@ export function* base64(call: ToolCall): Process<number> {
       }
       continue;
     }
-    const code = encodeBase64Url(text).replace(/-/g, '+').replace(/_/g, '/');
-    const whole = code.padEnd(Math.ceil(code.length / 4) * 4, '=');
+    const whole = btoa(bytesIn(call, text));
     call.out(width === 0 ? whole : whole.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n'));
   }
   return Number(failed);
@@ -38,9 +46,7 @@ export function* base64(call: ToolCall): Process<number> {
 export function* digestSum(call: ToolCall): Process<number> {
   const { inputs, failed } = sources(call, optionsOf(call.words).rest);
   for (const { name, input } of inputs) {
-    const bytes = encodeURIComponent(yield* readAll(input)).replace(/%(..)/g, (_, code: string) =>
-      String.fromCharCode(parseInt(code, 16)),
-    );
+    const bytes = bytesIn(call, yield* readAll(input));
     const digest = call.words[0].endsWith('md5sum')
       ? md5(bytes)
       : sha256(bytes)

@@ -45,8 +45,8 @@ grep egrep fgrep | E,extended-regexp F,fixed-strings G,basic-regexp P,perl-regex
     c,count A,after-context: B,before-context: C,context: y a,text I color,colour? binary-files: no-ignore-case
     +b,byte-offset +label: +include: +exclude: +exclude-dir: +Z,null +group-separator: +no-group-separator |
     line-buffered U,binary | | z,null-data d,directories: D,devices: exclude-from: T,initial-tab V
-gzip gunzip zcat | c,stdout d,decompress k,keep | f,force n,no-name N,name q,quiet 1,fast 2 3 4 5 6 7 8 9,best |
-    v,verbose | l,list L,license r,recursive rsyncable S,suffix: synchronous t,test
+gzip gunzip zcat | c,stdout d,decompress k,keep t,test | f,force n,no-name N,name q,quiet 1,fast 2 3 4 5 6 7 8 9,best |
+    v,verbose | l,list L,license r,recursive rsyncable S,suffix: synchronous
 head | c,bytes: n,lines: q,quiet,silent v,verbose | | | z,zero-terminated
 hostname | d,domain f,fqdn,long i,ip-address I,all-ip-addresses s,short | | | a,alias A,all-fqdns b,boot y,yp,nis
     F,file:

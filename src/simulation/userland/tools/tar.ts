@@ -1,11 +1,14 @@
-import { gunzipText, GZIP_HEADER } from '../../apimachinery/gzip.ts';
+import { gzipContent, isGzip } from '../../apimachinery/gzip.ts';
 import type { Process } from '../../engine/index.ts';
-import { type ArchiveMember, packArchive, unpackArchive } from '../../linux/index.ts';
+import { type ArchiveMember, packArchive } from '../../linux/index.ts';
 import { readAll } from '../shell/streams.ts';
 import { baseName, type Files, isDirectory, paddingOf, normal, parentOf } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
+import { type ArchiveProblem, unpackArchive } from '../../linux/unpack-archive.ts';
+import { gzipErrors } from './gzip.ts';
+import { notSimulatedNote } from '../../contracts/support.ts';
 
 const LONG_OPTIONS: ReadonlyMap<string, string> = new Map([
   ['create', 'c'],
@@ -19,6 +22,12 @@ const LONG_OPTIONS: ReadonlyMap<string, string> = new Map([
 /** The last ones are about times, owners and permissions, which archives don't keep here. */
 const SUPPORTED = /^([cxtzvfC]|strip-components|[mpo]|no-same-owner)$/;
 
+const archiveErrors: Readonly<Record<ArchiveProblem, string>> = {
+  ...gzipErrors,
+  short: 'short read',
+  header: 'invalid tar header checksum',
+};
+
 interface TarRequest {
   readonly options: ReadonlyMap<string, string>;
   readonly paths: readonly string[];
@@ -30,7 +39,8 @@ interface TarRequest {
 
 /**
  * Creates, lists and extracts archives, also for `kubectl cp`. The messages are BusyBox's.
- * Differs: `tar` keeps no times, owners or permissions, and `tar -tv` lists only names.
+ * Differs: `tar` keeps no times, owners, permissions or links, extracts nothing from a damaged archive,
+ * and `tar -tv` lists only names.
  */
 export function* tar(call: ToolCall): Process<number> {
   const given = optionsOf(withDashes(call.words), 'fC', ['file', 'directory', 'strip-components']);
@@ -70,7 +80,7 @@ function create(call: ToolCall, { options, paths, folder, file }: TarRequest): n
     membersAt(call.files, normal(path, folder), path.replace(/^(\/|\.\.\/)+|\/+$/g, '') || '.', call.path(file)),
   );
   const members = found.flatMap((some) => some ?? []);
-  const archive = (options.has('z') ? GZIP_HEADER : '') + packArchive(members);
+  const archive = options.has('z') ? gzipContent(packArchive(members)) : packArchive(members);
   if (!isQuiet) {
     if (options.has('v')) for (const member of members) (file === '-' ? call.err : call.out)(`${nameOf(member)}\n`);
     for (const path of paths.filter((_, i) => !found[i])) fail(call, `${path}: No such file or directory`);
@@ -119,10 +129,11 @@ function* read(call: ToolCall, request: TarRequest): Process<number> {
   if (file === '-' && call.input.isTerminal) return fail(call, 'name the archive with -f FILE');
   const text = file === '-' ? yield* readAll(call.input) : call.files.read(call.path(file));
   if (text === undefined) return fail(call, `can't open '${file}': No such file or directory`);
-  const isCompressed = text.startsWith(GZIP_HEADER);
-  if (options.has('z') && !isCompressed) return fail(call, 'invalid magic');
-  const members = text === '' ? undefined : unpackArchive(gunzipText(text) ?? text);
-  if (members === undefined) return fail(call, 'short read');
+  if (options.has('z') && !isGzip(text)) return fail(call, 'invalid magic');
+  const { members, skipped, problem: damage } = unpackArchive(text, call.world.leniency);
+  if (text === '' || damage) return fail(call, archiveErrors[damage ?? 'short']);
+  for (const path of skipped)
+    call.err(`${notSimulatedNote('a link or device in an archive', `${path} was left out`)}\n`);
   const isBelow = ({ path }: ArchiveMember, wanted: string): boolean =>
     `/${path}/`.startsWith(normal(wanted, '/').replace(/\/?$/, '/'));
   for (const member of members) {

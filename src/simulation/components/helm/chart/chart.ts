@@ -2,12 +2,13 @@ import { toYaml, tryYaml } from '../../../../yaml/index.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
 import { copyOf, type Dict, isDict, kindOf, type Value } from '../../../apimachinery/go-template/values.ts';
-import { gunzipText, GZIP_HEADER } from '../../../apimachinery/gzip.ts';
+import { gzipContent } from '../../../apimachinery/gzip.ts';
 import { limitMessage } from '../../../apimachinery/limit-error.ts';
-import { packArchive, unpackArchive } from '../../../linux/archive.ts';
+import { packArchive } from '../../../linux/archive.ts';
 import { fail } from '../error.ts';
 import { parseVersion } from '../functions/versions.ts';
 import { isIgnored } from './glob.ts';
+import { ArchiveReader } from './archive-reader.ts';
 
 /** Texts by their paths in a chart's folder. */
 export type ChartFiles = ReadonlyMap<string, string>;
@@ -89,15 +90,16 @@ const filesBelow = (files: ChartFiles, prefix: string): ChartFiles =>
   new Map([...files].flatMap(([path, text]) => (path.startsWith(prefix) ? [[path.slice(prefix.length), text]] : [])));
 
 /** Reads a chart and its subcharts. Throws HelmError. Source: helm.sh/docs/topics/charts. */
-export function loadChart(given: ChartFiles, depth = 0): Chart {
+export function loadChart(given: ChartFiles, archives = new ArchiveReader(), depth = 0): Chart {
   if (depth > MAX_NESTING) fail(limitMessage('the subcharts are nested too deeply', `${MAX_NESTING} levels`));
   const rules = (depth === 0 && given.get('.helmignore')) || '';
   const paths = [...given.keys()].filter((path) => !isIgnored(rules, path)).sort(compareStrings);
   const files = new Map(paths.map((path) => [path, given.get(path)!.replace(/^\ufeff/, '')]));
   const subcharts = paths.flatMap((path) => {
-    if (/^charts\/[^/_.][^/]*\.tgz$/.test(path)) return loadChart(filesInArchive(files.get(path)!, path), depth + 1);
+    if (/^charts\/[^/_.][^/]*\.tgz$/.test(path))
+      return loadChart(archives.read(files.get(path)!, path), archives, depth + 1);
     const folder = /^(charts\/[^/_.][^/]*\/)Chart\.yaml$/.exec(path)?.[1];
-    return folder ? loadChart(filesBelow(files, folder), depth + 1) : [];
+    return folder ? loadChart(filesBelow(files, folder), archives, depth + 1) : [];
   });
   return {
     metadata: metadataOf(files),
@@ -107,17 +109,18 @@ export function loadChart(given: ChartFiles, depth = 0): Chart {
   };
 }
 
-/** The files of a packaged chart. See `gunzipText` for the format of `archive`. Throws HelmError. */
-export function filesInArchive(archive: string, path: string): ChartFiles {
-  const tar = gunzipText(archive) ?? fail(`file '${path}' does not appear to be a gzipped archive`);
-  const members =
-    unpackArchive(tar) ?? fail(`file '${path}' can't be unpacked. Unpack it on your computer, and bring the folder.`);
-  return new Map(members.flatMap((one) => (one.isDirectory ? [] : [[one.path.replace(/^[^/]*\//, ''), one.content]])));
+/** Like `loadChart`, for a folder's files or the content of an archive at `path`. */
+export function loadSource(source: ChartFiles | string, path: string, skipsInputChecks = false): Chart {
+  const archives = new ArchiveReader(skipsInputChecks);
+  return loadChart(typeof source === 'string' ? archives.read(source, path) : source, archives);
 }
 
 export const archiveOf = ({ metadata, files }: Chart): string =>
-  GZIP_HEADER +
-  packArchive([...files].map(([path, content]) => ({ path: `${metadata.name}/${path}`, content, isDirectory: false })));
+  gzipContent(
+    packArchive(
+      [...files].map(([path, content]) => ({ path: `${metadata.name}/${path}`, content, isDirectory: false })),
+    ),
+  );
 
 /** Such as `nginx-1.2.0`. */
 export const versionedName = ({ name, version }: Metadata): string => `${name}-${version}`;

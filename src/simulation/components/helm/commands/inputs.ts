@@ -3,7 +3,7 @@ import type { Dict } from '../../../apimachinery/go-template/values.ts';
 import type { Process } from '../../../engine/index.ts';
 import { type Flag, strings, text, texts } from '../../kubectl/arguments/flags.ts';
 import { remoteChart } from '../chart/catalog.ts';
-import { type Chart, filesInArchive, loadChart, readMap } from '../chart/chart.ts';
+import { type Chart, loadSource, readMap } from '../chart/chart.ts';
 import { applySet, setFlags } from '../chart/set-values.ts';
 import { overlay } from '../chart/values.ts';
 import type { Helm, HelmContext } from '../command.ts';
@@ -22,9 +22,8 @@ function filesIn(context: HelmContext, folder: string, prefix = ''): [string, st
 
 /** The chart in a folder or an archive. */
 export function localChart({ context }: Helm, path: string): Chart {
-  const archive = context.readFile(path);
-  if (archive !== undefined) return loadChart(filesInArchive(archive, path));
-  return context.listFiles(path) ? loadChart(new Map(filesIn(context, path))) : fail(`path "${path}" not found`);
+  const source = context.readFile(path) ?? (context.listFiles(path) && new Map(filesIn(context, path)));
+  return loadSource(source ?? fail(`path "${path}" not found`), path, context.skipsInputChecks);
 }
 
 /** A built-in chart, named as `REPO/CHART`, by its URL, or with `--repo`. */

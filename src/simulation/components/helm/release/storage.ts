@@ -1,6 +1,6 @@
 import { gzipSync, strToU8 } from 'fflate';
 import type { Dict } from '../../../apimachinery/go-template/values.ts';
-import { gunzipText } from '../../../apimachinery/gzip.ts';
+import { gunzipContent, isGzip } from '../../../apimachinery/gzip.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import { isDNS1123Subdomain } from '../../../apimachinery/validation.ts';
@@ -75,7 +75,7 @@ export function storedChart(chart: Chart): Release['chart'] {
 /** Like Helm, this skips a Secret that isn't a release. */
 function releaseIn({ data, metadata }: KubeObject): Release[] {
   const bytes = decodeBase64(decodeBase64(String(data?.release ?? '')));
-  const parsed = tryJson(gunzipText(bytes) ?? bytes);
+  const parsed = tryJson(isGzip(bytes) ? gunzipContent(bytes).content : bytes);
   const release = ('value' in parsed ? parsed.value : null) as Partial<Release> | null;
   return release?.info?.status && release.chart?.metadata
     ? [{ manifest: '', hooks: [], ...release, labels: metadata.labels } as Release]

@@ -3,7 +3,7 @@ import { isStatusFailure } from '../../../apimachinery/status.ts';
 import type { WatchAnswer } from '../../../client-go/index.ts';
 import type { ContainerOutput } from '../../../contracts/kubelet.ts';
 import type { Process } from '../../../engine/index.ts';
-import { type ArchiveMember, packArchive, unpackArchive } from '../../../linux/index.ts';
+import { type ArchiveMember, packArchive } from '../../../linux/index.ts';
 import { bool, text } from '../arguments/flags.ts';
 import { builtIn } from '../arguments/mapping.ts';
 import type { Command } from '../command.ts';
@@ -12,6 +12,7 @@ import { Mailbox } from '../mailbox.ts';
 import { defaultContainer } from '../pod-target.ts';
 import { placeOf, type Session } from '../session.ts';
 import { NO_SPACE } from '../../../contracts/no-space.ts';
+import { goArchiveErrors, unpackArchive } from '../../../linux/unpack-archive.ts';
 
 /** `[[namespace/]pod:]path`. */
 interface CopyPlace {
@@ -90,7 +91,9 @@ function* toPod(
 function* fromPod(session: Session, run: Run, from: string, to: string): Process<void> {
   const { output } = yield* run(['tar', 'cf', '-', from]);
   const prefix = from.replace(/^\/+|\/+$/g, '');
-  for (const { path, isDirectory, content } of unpackArchive(output) ?? fail('archive/tar: invalid tar header')) {
+  const { members, problem: damage } = unpackArchive(output);
+  if (damage) fail(goArchiveErrors[damage]);
+  for (const { path, isDirectory, content } of members) {
     const place = `${to.replace(/\/+$/, '')}${path.slice(prefix.length)}`;
     if (isDirectory) continue;
     if (session.context.listFiles?.(place) !== undefined) fail(`open ${place}: is a directory`);

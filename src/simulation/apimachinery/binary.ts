@@ -1,0 +1,35 @@
+import { strFromU8, strToU8 } from 'fflate';
+
+// Files and pipes hold strings. Valid UTF-8 is stored as its text, and other data with one character per byte.
+
+const WIDE_CHARACTER = /[\u0100-\uffff]/;
+/** Control characters that text doesn't have. */
+const BINARY_CHARACTER = /[^\t-\r\x1b -\x7e\xa0-\xff]/;
+
+/** Whether each character could be one byte. */
+const fitsBytes = (content: string): boolean => !WIDE_CHARACTER.test(content);
+
+/** Converts bytes to the content of a file. A byte order mark is kept. */
+export function contentOf(bytes: Uint8Array): string {
+  const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
+  const text = (hasMark ? '\ufeff' : '') + strFromU8(bytes);
+  if (!text.includes('\ufffd')) return text;
+  const again = strToU8(text);
+  return again.length === bytes.length && again.every((byte, i) => byte === bytes[i]) ? text : strFromU8(bytes, true);
+}
+
+/**
+ * Reverses `contentOf`. Differs: data that is neither UTF-8 nor has control characters, such as Latin-1 text, becomes
+ * UTF-8 when it's compressed, hashed or encoded.
+ */
+export function bytesOfContent(content: string): Uint8Array {
+  const raw = fitsBytes(content) && BINARY_CHARACTER.test(content) ? strToU8(content, true) : undefined;
+  return raw && contentOf(raw) === content ? raw : strToU8(content);
+}
+
+/** The two ways in which a content may stand for bytes: as UTF-8, and with one character per byte. */
+export const readingsOf = (content: string): Uint8Array[] =>
+  fitsBytes(content) && /[\x80-\xff]/.test(content) ? [strToU8(content), strToU8(content, true)] : [strToU8(content)];
+
+/** The bytes of a file's content, with one character for each. */
+export const binaryString = (content: string): string => strFromU8(bytesOfContent(content), true);
