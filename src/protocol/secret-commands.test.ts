@@ -36,3 +36,7 @@ test.each<SimulationCommand>([
 test('a packaged chart may contain a Secret', () => {
   expect(mayContainSecret({ type: 'write-files', files: [{ path: 'web.tgz', text: '\x1f\x8b' }] })).toBe(true);
 });
+
+test.each(['docker login -u a -p b', 'htpasswd -cb auth a b'])('"%s" may hold a password', (input) => {
+  expect(mayContainSecret({ type: 'terminal', terminal: 'main', input })).toBe(true);
+});

@@ -1,9 +1,12 @@
 import type { SimulationCommand } from './commands.ts';
 import { textsOf } from './excess.ts';
 
-/** A Secret in YAML or JSON (also inside a quoted string), a Kustomize generator, or a kubectl command that writes one. */
+/**
+ * A Secret in YAML or JSON (also inside a quoted string), a Kustomize generator, a kubectl command that writes one, or
+ * a command that takes a password.
+ */
 const SECRET_TEXT =
-  /\bkind\\*["']?\s*:\s*\\*["']?Secret\b|\bstringData\b|\bsecretGenerator\b|\b(?:create|patch)\s+(?:-\S+\s+(?:[^\s-]\S*\s+)?){0,4}secrets?\b/;
+  /\bkind\\*["']?\s*:\s*\\*["']?Secret\b|\bstringData\b|\bsecretGenerator\b|\b(?:create|patch)\s+(?:-\S+\s+(?:[^\s-]\S*\s+)?){0,4}secrets?\b|\b(?:docker|podman|nerdctl|buildah)\s+login\b|\bhtpasswd\s/;
 
 /** Whether a text may hold a Secret's values. */
 export const mentionsSecret = (text: string): boolean => SECRET_TEXT.test(text);

@@ -24,7 +24,7 @@ describe('the minikube preset', () => {
     run('kubectl create service nodeport web --tcp=80:80 --node-port=30123; sleep 3');
     for (const host of ['localhost', '127.0.0.1', '$(minikube ip)', '192.168.49.2'])
       expect(run(`wget -qO- ${host}:30123`)).toContain('It works');
-    expect(run('minikube service list')).toMatch(/web +\| http:\S+:30123/);
+    expect(run('minikube service list')).toMatch(/web +\| 80-80\/80 +\| http:\S+:30123/);
     expect(run('kubectl delete service web; sleep 3; curl -sS localhost:30123')).toContain('curl: (7)');
   });
 
@@ -58,11 +58,13 @@ describe('the minikube preset', () => {
 
   test('start takes its usual flags, stop keeps the objects, and delete erases them', () => {
     const { run } = laptop();
-    expect(run('minikube start --driver=docker --memory 4096 -n 2 --addons metrics-server')).toMatch(
+    expect(run('minikube start --driver=docker --memory 4096 --addons metrics-server')).toMatch(
       /Done![^]*--memory isn't simulated/,
     );
-    expect(run('kubectl get nodes')).toMatch(/minikube-m02 +Ready/);
-    expect(run('minikube start --memroy=1')).toBe('minikube: unknown flag: --memroy\n');
+    expect(run('minikube node add; kubectl get nodes')).toMatch(/minikube-m02 +Ready/);
+    expect(run('minikube start --memroy=1')).toBe(
+      "Error: unknown flag: --memroy\nSee 'minikube start --help' for usage.\n",
+    );
     expect(run('minikube stop; minikube status')).toContain('host: Stopped');
     expect(run('minikube start; kubectl get deploy -o name')).toContain('deployment.apps/web');
     run('minikube delete');

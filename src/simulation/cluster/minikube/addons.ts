@@ -1,7 +1,9 @@
 import type { Process } from '../../engine/index.ts';
 import { ingressManifest, minikubeIngressManifest } from '../../userland/ingress-nginx/manifest.ts';
 import { silentKubectl } from '../kubectl/silent-kubectl.ts';
-import { fail, type Invocation, table } from './command.ts';
+import { exit, fail, type Invocation, isEarlier, table } from './command.ts';
+import { minikubeOf } from './lifecycle.ts';
+import { isOff, needs } from './preconditions.ts';
 
 const METRICS_URL = 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 const CONTROLLER = ['deployment/ingress-nginx-controller', '-n', 'ingress-nginx'];
@@ -19,6 +21,12 @@ const alternatives: ReadonlyMap<string, string> = new Map([
   ['ingress-dns', 'Add the host name and the address from minikube ip to /etc/hosts.'],
   ['registry', 'Run minikube image load, or push the image to you/NAME.'],
 ]);
+
+const refuseAddon = ({ call }: Invocation, name: string): number =>
+  fail(
+    call,
+    `the "${name}" addon is not simulated. ${alternatives.get(name) ?? 'You can enable ingress and metrics-server.'}`,
+  );
 
 function* exists({ cluster }: Invocation, what: readonly string[]): Process<boolean> {
   return (yield* silentKubectl(cluster.assembly, ['get', ...what])).exitCode === 0;
@@ -51,10 +59,7 @@ export function* enableAddon(invocation: Invocation, name: string): Process<numb
     if (!cluster.topology.minikube)
       call.out('* In Kubeglass, the controller listens on port 30080 instead of 80: curl $(minikube ip):30080\n');
   } else if (!evidence.has(name) || !(yield* exists(invocation, evidence.get(name)!)))
-    return fail(
-      call,
-      `the "${name}" addon is not simulated. ${alternatives.get(name) ?? 'You can enable ingress and metrics-server.'}`,
-    );
+    return refuseAddon(invocation, name);
   return (call.out(`* The '${name}' addon is enabled\n`), 0);
 }
 
@@ -67,13 +72,47 @@ function* disableAddon(invocation: Invocation, name: string): Process<number> {
   return (call.out(`* The '${name}' addon is disabled\n`), 0);
 }
 
+function* addonStates(invocation: Invocation): Process<Map<string, boolean>> {
+  const states = new Map<string, boolean>();
+  for (const [name, what] of evidence) states.set(name, yield* exists(invocation, what));
+  return states;
+}
+
+/** Call this before stopping, so that addons can be listed and changed without the API server. */
+export function* rememberAddons(invocation: Invocation): Process<void> {
+  minikubeOf(invocation.cluster)!.stoppedAddons = yield* addonStates(invocation);
+}
+
+/** Enables and disables the addons that were changed while the cluster was stopped. */
+export function* applyStoppedAddons(invocation: Invocation): Process<void> {
+  const changes = minikubeOf(invocation.cluster)!.addonChanges;
+  minikubeOf(invocation.cluster)!.stoppedAddons = undefined;
+  for (const [name, isEnabled] of changes) yield* (isEnabled ? enableAddon : disableAddon)(invocation, name);
+  changes.clear();
+}
+
+function list({ call }: Invocation, states: ReadonlyMap<string, boolean>): number {
+  const rows = [...states].map(([name, isEnabled]) => [name, 'minikube', isEnabled ? 'enabled' : 'disabled']);
+  return (call.out(table([['ADDON NAME', 'PROFILE', 'STATUS'], ...rows])), 0);
+}
+
+function* whileRunning(invocation: Invocation): Process<number> {
+  const [verb, name] = invocation.args;
+  if (verb === 'list') return list(invocation, yield* addonStates(invocation));
+  return yield* (verb === 'enable' ? enableAddon : disableAddon)(invocation, name);
+}
+
 export function* addons(invocation: Invocation): Process<number> {
-  const { call, args } = invocation;
-  if (args.length > 1 && args[0] === 'enable') return yield* enableAddon(invocation, args[1]);
-  if (args.length > 1 && args[0] === 'disable') return yield* disableAddon(invocation, args[1]);
-  if (args[0] !== 'list') return fail(call, 'run minikube addons list, enable NAME or disable NAME.');
-  const rows = [['ADDON NAME', 'PROFILE', 'STATUS']];
-  for (const [name, what] of evidence)
-    rows.push([name, 'minikube', (yield* exists(invocation, what)) ? 'enabled' : 'disabled']);
-  return (call.out(table(rows)), 0);
+  const { call, args, cluster } = invocation;
+  const [verb, name] = args;
+  if (!/^(list|enable|disable)$/.test(verb))
+    return fail(call, 'only "addons list", "enable NAME" and "disable NAME" are simulated.');
+  if (verb !== 'list' && (args.length < 2 || (args.length > 2 && !isEarlier(invocation))))
+    return exit(call, 'MK_USAGE', `usage: minikube addons ${verb} ADDON_NAME`);
+  const minikube = minikubeOf(cluster);
+  if (!minikube?.stoppedAddons || !isOff(invocation)) return yield* needs('host', whileRunning)(invocation);
+  if (verb === 'list') return list(invocation, new Map([...minikube.stoppedAddons, ...minikube.addonChanges]));
+  if (!evidence.has(name)) return refuseAddon(invocation, name);
+  minikube.addonChanges.set(name, verb === 'enable');
+  return (call.out(`* The '${name}' addon is ${verb}d\n`), 0);
 }

@@ -5,8 +5,9 @@ import type { Process } from '../../engine/index.ts';
 import { imagesInArchive } from '../../userland/build/image-archive.ts';
 import { wholeName } from '../../userland/build/store.ts';
 import type { Tool } from '../../userland/terminal/index.ts';
-import { fail, flagValue, type Invocation, type Workstation } from './command.ts';
+import { fail, flagValue, type Invocation, isEarlier, type Workstation } from './command.ts';
 import { copyImage, mainNode, nodesOf } from './nodes.ts';
+import { needs } from './preconditions.ts';
 
 const ACTIVE = 'MINIKUBE_ACTIVE_DOCKERD';
 
@@ -29,7 +30,11 @@ export function* loadImages(invocation: Invocation, names: readonly string[]): P
   const unknown = chosen?.find((name) => !machines.some((machine) => machine.name === name));
   if (unknown !== undefined) return fail(call, `unknown node: "${unknown}"`);
   const off = machines.find(({ powered }) => !powered);
-  if (off) return fail(call, `${off.name} is powered off. Power it on, and try again.`);
+  if (off)
+    return fail(
+      call,
+      `${off.name} is powered off. ${cluster.topology.minikube ? 'Run minikube start' : 'Power it on'}, and try again.`,
+    );
   if (names.length === 0) return fail(call, 'name the image to load.');
   for (const name of names) {
     const images = imagesNamed(invocation, name);
@@ -43,8 +48,10 @@ export function* loadImages(invocation: Invocation, names: readonly string[]): P
 export function* image(invocation: Invocation): Process<number> {
   const { call, cluster, options } = invocation;
   const [verb, ...names] = invocation.args;
-  const stores = nodesOf(cluster).map(({ machine }) => storeOf(machine));
-  switch (verb) {
+  const stores = nodesOf(cluster).flatMap(({ machine }) =>
+    machine.powered || isEarlier(invocation) ? [storeOf(machine)] : [],
+  );
+  switch (verb === 'load' && (options.has('pull') || options.has('remote')) ? 'pull' : verb) {
     case 'load':
       return yield* loadImages(invocation, names);
     case 'add':
@@ -78,8 +85,13 @@ export function* image(invocation: Invocation): Process<number> {
   }
 }
 
-export function* dockerEnv({ call, options }: Invocation): Process<number> {
+export function* dockerEnv(invocation: Invocation): Process<number> {
+  const { call, options } = invocation;
   if (options.has('u') || options.has('unset')) return (call.out(`unset ${ACTIVE};\n`), 0);
+  return yield* needs('host', printDockerEnv)(invocation);
+}
+
+function* printDockerEnv({ call }: Invocation): Process<number> {
   call.out(
     `export ${ACTIVE}="minikube"\n\n# To build images for minikube's node, run:\n# eval $(minikube -p minikube docker-env)\n`,
   );

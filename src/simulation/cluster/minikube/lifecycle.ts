@@ -6,6 +6,7 @@ import { ImageStore } from '../../userland/build/store.ts';
 import { manifestOf } from '../../userland/build/transfer.ts';
 import type { Host } from '../assembly/assembly.ts';
 import type { ClusterControl } from '../assembly/cluster-parts.ts';
+import { removeWorker } from '../assembly/remove-worker.ts';
 import { kubectlModule } from '../kubectl/lazy.ts';
 import { silentKubectl } from '../kubectl/silent-kubectl.ts';
 import { silentKubeadm } from '../node-tools/machine-tools.ts';
@@ -24,20 +25,32 @@ const hasJoined = (machine: Machine): boolean => machineFiles(machine).has('etc/
 /**
  * The cluster of a `minikube` topology. As in minikube, kubeadm builds it from preloaded images, so its control plane
  * runs as static pods. Differs: minikube's API server listens on port 6443 instead of 8443, its storage provisioner has
- * no pod, and `minikube delete` keeps the nodes' images and files.
+ * no pod, and `minikube delete` keeps the first node's images and files. kubectl works on every node.
  */
 class Minikube {
   readonly loadBalancers: LoadBalancers;
+  /** The profiles that were started since the last `delete`. They all stand for this cluster. */
+  readonly profiles = new Set(['minikube']);
+  /** Whether each addon was enabled when the cluster stopped. */
+  stoppedAddons: Map<string, boolean> | undefined;
+  /** The addons to enable (true) or disable at the next start. */
+  readonly addonChanges = new Map<string, boolean>();
   private readonly cluster: ClusterControl;
   private readonly actor: Actor;
   private latest: Future<string | undefined> | undefined;
   private isCreated = false;
+  private wasStopped = false;
 
   constructor(cluster: ClusterControl) {
     this.cluster = cluster;
     this.actor = new Actor(cluster.engine, cluster.assembly.kubectl.machine, 'minikube', function* () {});
     this.actor.start();
     this.loadBalancers = new LoadBalancers(cluster);
+  }
+
+  /** Whether `stop` or `delete` powered off the control plane, and it's still off. */
+  get isStopped(): boolean {
+    return this.wasStopped && !nodesOf(this.cluster)[0].machine.powered;
   }
 
   /** Powers on the nodes, and creates whatever is missing. Resolves to the reason if that fails. */
@@ -49,9 +62,17 @@ class Minikube {
     return this.enqueue(this.stopAll());
   }
 
-  /** Erases the cluster's objects, and powers off the nodes. */
+  /** Erases the cluster's objects, powers off the first node, and removes the others. */
   delete(): Future<string | undefined> {
+    this.profiles.clear();
+    this.addonChanges.clear();
+    this.stoppedAddons = undefined;
     return this.enqueue(this.deleteAll());
+  }
+
+  changeNode(host: Host, change: 'start' | 'stop' | 'delete'): Future<string | undefined> {
+    if (change === 'stop') return this.enqueue(this.powerOff([host]));
+    return this.enqueue(change === 'start' ? this.startNode(host) : this.deleteNode(host));
   }
 
   /** Joins a machine that was just added. */
@@ -88,6 +109,7 @@ class Minikube {
 
   private *startAll(): Process<void> {
     const [first, ...others] = nodesOf(this.cluster);
+    this.wasStopped = false;
     yield* this.boot(first);
     if (!this.isCreated || !hasJoined(first.machine)) yield* this.create(first);
     yield* this.untilSuccess(['get', '--raw', '/readyz']);
@@ -101,6 +123,7 @@ class Minikube {
     if (hasJoined(machine)) yield* this.kubeadm(machine, 'reset --force');
     yield* this.prepare(machine);
     yield* this.kubeadm(machine, 'init --pod-network-cidr=10.244.0.0/16 --skip-phases=preflight,mark-control-plane');
+    this.configureKubectl(machine);
     const labels = [
       'node-role.kubernetes.io/control-plane=',
       'minikube.k8s.io/name=minikube',
@@ -128,10 +151,44 @@ class Minikube {
     yield* this.prepare(host.machine);
     const line = yield* this.kubeadm(nodesOf(this.cluster)[0].machine, 'token create --print-join-command');
     yield* this.kubeadm(host.machine, line.trim().replace(/^kubeadm /, ''));
+    this.configureKubectl(host.machine);
+    if (this.cluster.assembly.leniency.misreadsMinikube) return;
+    const labels = ['minikube.k8s.io/name=minikube', 'minikube.k8s.io/primary=false'];
+    yield* this.untilSuccess(['label', 'node', host.machine.name, ...labels]);
+  }
+
+  private configureKubectl(machine: Machine): void {
+    const config = machineFiles(nodesOf(this.cluster)[0].machine).get('etc/kubernetes/admin.conf');
+    if (config !== undefined && !this.cluster.assembly.leniency.misreadsMinikube)
+      machineFiles(machine).set('root/.kube/config', config);
+  }
+
+  private *startNode(host: Host): Process<void> {
+    yield* this.joinNode(host);
+    if (nodesOf(this.cluster)[0].machine.powered)
+      yield* this.untilSuccess(['wait', 'node', host.machine.name, '--for=condition=Ready']);
+  }
+
+  private *deleteNode(host: Host): Process<void> {
+    const { name } = host.machine;
+    const [caller, pods] = [
+      { ...this.cluster.assembly, kubectl: this.actor },
+      `--field-selector=spec.nodeName=${name}`,
+    ];
+    yield* silentKubectl(caller, ['cordon', name]);
+    yield* silentKubectl(caller, ['delete', 'pods', '-A', pods, '--grace-period=1', '--timeout=10s']);
+    yield* this.powerOff([host]);
+    yield* this.untilSuccess(['delete', 'node', name, '--ignore-not-found']);
+    if (this.cluster.assembly.hosts.has(name)) removeWorker(this.cluster, name);
   }
 
   private *stopAll(): Process<void> {
-    for (const host of nodesOf(this.cluster)) this.cluster.supervisor.powerOff(host);
+    this.wasStopped = true;
+    yield* this.powerOff(nodesOf(this.cluster));
+  }
+
+  private *powerOff(hosts: readonly Host[]): Process<void> {
+    for (const host of hosts) this.cluster.supervisor.powerOff(host);
     this.cluster.onFault?.();
   }
 
@@ -142,6 +199,8 @@ class Minikube {
       yield* this.kubeadm(host.machine, 'reset --force');
     }
     yield* this.stopAll();
+    if (this.cluster.assembly.leniency.misreadsMinikube) return;
+    for (const { machine } of nodesOf(this.cluster).slice(1)) removeWorker(this.cluster, machine.name);
   }
 
   private *boot(host: Host): Process<void> {

@@ -1,42 +1,80 @@
-import { notSimulatedNote, splitNames } from '../../contracts/support.ts';
+import { notSimulatedNote, splitNames, type Support } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
-import { hostAddress } from '../../linux/index.ts';
 import type { Tool } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
-import { silentKubectl } from '../kubectl/silent-kubectl.ts';
 import { addons } from './addons.ts';
-import { type Command, fail, flagValue, type Invocation, table, type Workstation } from './command.ts';
+import {
+  type Command,
+  exitCodes,
+  fail,
+  type Invocation,
+  isEarlier,
+  profileOf,
+  table,
+  TOO_EARLY,
+  USE_PRESET,
+  type Workstation,
+} from './command.ts';
 import { dockerEnv, image } from './images.ts';
+import { updateKubeconfig } from './kubeconfig.ts';
+import { minikubeOf } from './lifecycle.ts';
+import { ip, node, ssh } from './node-commands.ts';
 import { mainNode, nodesOf } from './nodes.ts';
+import { needs } from './preconditions.ts';
 import { service, tunnel } from './services.ts';
-import { deleteCluster, start, startWith, stop } from './start.ts';
+import { deleteCluster, start, stop } from './start.ts';
+import { status } from './status.ts';
+import {
+  addonsFlagSupport,
+  deleteFlagSupport,
+  dockerEnvFlagSupport,
+  globalFlagSupport,
+  imageFlagSupport,
+  ipFlagSupport,
+  nodeFlagSupport,
+  profileFlagSupport,
+  serviceFlagSupport,
+  sshFlagSupport,
+  startFlagSupport,
+  statusFlagSupport,
+  stopFlagSupport,
+  tunnelFlagSupport,
+  versionFlagSupport,
+} from './support.ts';
 
-/** Each command, and its flags besides `--profile`. `start` checks its own. */
-const commands = new Map(
-  Object.entries<readonly [run: Command, flags?: string]>({
-    start: [start],
-    status: [status],
-    stop: [stop, 'all'],
-    delete: [deleteCluster, 'all purge'],
-    ip: [ip, 'n node'],
-    service: [service, 'n namespace url all https'],
-    tunnel: [tunnel, 'c cleanup bind-address'],
-    addons: [addons],
-    image: [image, 't tag f file overwrite daemon all'],
-    cache: [image],
-    'docker-env': [dockerEnv, 'u unset shell'],
-    ssh: [ssh, 'n node'],
-    node: [node, 'worker'],
-    profile: [profile],
+/** Each command, and its flags besides the global ones. */
+export const commands = new Map(
+  Object.entries<readonly [run: Command, flags?: Support]>({
+    start: [start, startFlagSupport],
+    status: [needs('profile', status), statusFlagSupport],
+    stop: [stop, stopFlagSupport],
+    delete: [deleteCluster, deleteFlagSupport],
+    ip: [needs('host', ip), ipFlagSupport],
+    service: [needs('apiserver', service), serviceFlagSupport],
+    tunnel: [needs('apiserver', tunnel), tunnelFlagSupport],
+    addons: [needs('profile', addons), addonsFlagSupport],
+    image: [needs('profile', image), imageFlagSupport],
+    cache: [image, imageFlagSupport],
+    'docker-env': [dockerEnv, dockerEnvFlagSupport],
+    ssh: [needs('host', ssh), sshFlagSupport],
+    node: [needs('profile', node), nodeFlagSupport],
+    profile: [profile, profileFlagSupport],
+    'update-context': [needs('host', updateContext)],
     config: [config],
-    version: [version, 'short'],
+    version: [version, versionFlagSupport],
   }),
 );
+const OTHER_COMMANDS =
+  splitNames(`dashboard pause unpause podman-env mount cp ssh-key ssh-host logs update-check options
+  completion license`);
 const SUPPORTED = `${[...commands.keys()].join(', ')} and kubectl`;
-const VALUED_FLAGS = splitNames('namespace profile node nodes addons tag file shell bind-address');
+const VALUED_FLAGS = splitNames(`namespace profile node nodes addons tag file shell bind-address output format wait
+  interval images registries bootstrapper user v vmodule stderrthreshold log_dir log_file log_file_max_size
+  log_backtrace_at`);
 /** All that sessions with `lacksLabTools` can run. */
 const EARLIER_COMMANDS =
   /^(ip|status|start|service (?!list( |$))\S+|addons enable (ingress|metrics-server)|image load)( |$)/;
+const EARLIER_FLAGS = 'p profile all purge c cleanup bind-address n node';
 
 const hints: ReadonlyMap<string, string> = new Map([
   ['dashboard', 'The cluster diagram shows the same objects.'],
@@ -52,74 +90,73 @@ const hints: ReadonlyMap<string, string> = new Map([
  */
 export const minikubeTool = (workstation: Workstation): Tool =>
   function* (call) {
-    const { options, rest } = optionsOf(call.words, call.words.includes('start') ? 'npdmcbvgo' : 'nptf', VALUED_FLAGS);
+    const letters = call.words.includes('start') ? 'npbvodmcg' : 'npbvotf';
+    const { options, rest } = optionsOf(call.words, letters, VALUED_FLAGS);
     const [name = 'help', ...args] = rest;
     if (name === 'kubectl') {
       const words = call.words.slice(call.words.indexOf(name) + 1);
       return yield* call.call([name, ...words.slice(Number(words[0] === '--'))]);
     }
-    if (name === 'help' || options.has('help')) return (call.out(`Kubeglass simulates minikube ${SUPPORTED}.\n`), 0);
+    if (name === 'help' || options.last('h', 'help'))
+      return (call.out(`Kubeglass simulates minikube ${SUPPORTED}.\n`), 0);
     const [run, flags] = commands.get(name) ?? [];
+    if (!run && !OTHER_COMMANDS.includes(name)) {
+      call.err(`Error: unknown command "${name}" for "minikube"\nRun 'minikube --help' for usage.\n`);
+      return exitCodes.MK_USAGE;
+    }
     if (!run) return fail(call, `${name} is not simulated. ${hints.get(name) ?? `You can use ${SUPPORTED}.`}`);
     const flagBesides = (known: string): string | undefined =>
       [...options.keys()].find((one) => !splitNames(known).includes(one));
-    const isEarlier =
-      EARLIER_COMMANDS.test(rest.join(' ')) && !flagBesides(name === 'service' ? 'n namespace url' : '');
-    if (call.world.leniency?.lacksLabTools && !isEarlier)
-      return fail(call, 'this session was saved before that command was simulated. Start a new cluster to use it.');
-    const flag = name === 'start' ? undefined : flagBesides(`p profile ${flags ?? ''}`);
-    if (flag !== undefined) return fail(call, `the flag "${flag}" is not simulated. Run minikube ${name} without it.`);
-    return yield* run({ ...workstation, call, args, options });
+    const wasKnown = EARLIER_COMMANDS.test(rest.join(' ')) && !flagBesides(name === 'service' ? 'n namespace url' : '');
+    if (call.world.leniency?.lacksLabTools && !wasKnown) return fail(call, TOO_EARLY);
+    // These lines used to fail, and would now stop or erase the cluster, or take the input that follows them.
+    if (isEarlier(workstation) && /^(stop|delete|tunnel|ssh)$/.test(name) && flagBesides(EARLIER_FLAGS))
+      return fail(call, TOO_EARLY);
+    const invocation = { ...workstation, call, args, options };
+    return checkFlags(invocation, name, flags) ?? (yield* run(invocation));
   };
 
-/** The node in `--node`, which may be just the end of its name, such as `m02`. */
-function chosenNode({ cluster, options }: Invocation): string | undefined {
-  const wanted = flagValue(options, 'n', 'node');
-  const isWanted = (name: string): boolean => name === wanted || name === `minikube-${wanted}`;
-  return (wanted ? nodesOf(cluster).find(({ machine }) => isWanted(machine.name)) : mainNode(cluster))?.machine.name;
-}
-
-const NO_NODE = 'there is no such node. Run minikube node list.';
-
-function* ip(invocation: Invocation): Process<number> {
-  const name = chosenNode(invocation);
-  return name ? (invocation.call.out(`${hostAddress(name)}\n`), 0) : fail(invocation.call, NO_NODE);
-}
-
-function* ssh(invocation: Invocation): Process<number> {
-  const name = chosenNode(invocation);
-  return name ? yield* invocation.call.call(['ssh', name, ...invocation.args]) : fail(invocation.call, NO_NODE);
-}
-
-function* status({ call, cluster }: Invocation): Process<number> {
-  const host = mainNode(cluster);
-  const kubelet = host?.actors.find(({ component }) => component === 'kubelet');
-  const isOff = cluster.topology.minikube && !host?.machine.powered;
-  const isServing = !isOff && (yield* silentKubectl(cluster.assembly, ['get', '--raw', '/readyz'])).exitCode === 0;
-  const running = [host?.machine.powered === true, kubelet?.alive === true, isServing];
-  const lines = ['host', 'kubelet', 'apiserver'].map((name, i) => `${name}: ${running[i] ? 'Running' : 'Stopped'}\n`);
-  call.out(`minikube\ntype: Control Plane\n${lines.join('')}kubeconfig: Configured\n\n`);
-  return running.reduce((code, isRunning, i) => code + (isRunning ? 0 : 1 << i), 0);
-}
-
-function* node(invocation: Invocation): Process<number> {
-  const { call, cluster, args } = invocation;
-  if (args[0] === 'add') return yield* startWith(invocation, nodesOf(cluster).length + 1);
-  if (args[0] !== 'list')
-    return fail(
-      call,
-      'only "node add" and "node list" are simulated. Power off or remove a node in the cluster diagram.',
-    );
-  for (const { machine } of nodesOf(cluster)) call.out(`${machine.name}\t${hostAddress(machine.name)}\n`);
-  return 0;
+/** Prints the flags' notes, and drops those that are `false`. Returns an exit code if the command can't run. */
+function checkFlags(invocation: Invocation, command: string, flags = globalFlagSupport): number | undefined {
+  const { call, options } = invocation;
+  for (const [name, value] of options) {
+    const flag = name.length === 1 ? `-${name}` : `--${name}`;
+    if (globalFlagSupport.check(flag).status !== 'unknown') continue;
+    const verdict = flags.check(flag);
+    if (verdict.status === 'unknown') {
+      const what = name.length === 1 ? `shorthand flag: '${name}' in ${flag}` : `flag: ${flag}`;
+      call.err(`Error: unknown ${what}\nSee 'minikube ${command} --help' for usage.\n`);
+      return exitCodes.MK_USAGE;
+    }
+    if (value === 'false') {
+      if (/^(overwrite|worker|cni|install-addons)$/.test(name)) call.err(`${notSimulatedNote(`${flag}=false`)}\n`);
+      options.delete(name);
+      continue;
+    }
+    if (verdict.note) call.err(`${verdict.note}\n`);
+    if (verdict.status === 'unsupported') return 1;
+  }
+  if (profileOf(invocation) !== 'minikube')
+    call.err(`${notSimulatedNote('a second cluster', 'every profile that you start is the "minikube" cluster')}\n`);
+  return undefined;
 }
 
 function* profile({ call, cluster, args: [name = 'minikube'] }: Invocation): Process<number> {
   if (name === 'minikube') return (call.out('minikube\n'), 0);
   if (name !== 'list') return fail(call, 'only the "minikube" profile is simulated.');
+  const names = [...(minikubeOf(cluster)?.profiles ?? ['minikube'])];
+  if (names.length === 0) return fail(call, 'no profile was found. Create one with minikube start.');
   const state = mainNode(cluster)?.machine.powered ? 'Running' : 'Stopped';
-  const row = ['minikube', cluster.release.gitVersion, state, String(nodesOf(cluster).length)];
-  return (call.out(table([['Profile', 'Version', 'Status', 'Nodes'], row])), 0);
+  const rows = names.map((one) => [one, cluster.release.gitVersion, state, String(nodesOf(cluster).length)]);
+  return (call.out(table([['Profile', 'Version', 'Status', 'Nodes'], ...rows])), 0);
+}
+
+function* updateContext(invocation: Invocation): Process<number> {
+  const { call, cluster } = invocation;
+  if (!cluster.topology.minikube) return fail(call, `update-context is not simulated in this cluster. ${USE_PRESET}`);
+  if (isEarlier(invocation)) return fail(call, TOO_EARLY);
+  updateKubeconfig(invocation, 'add');
+  return (call.out('* Current context is "minikube"\n'), 0);
 }
 
 function* config({ call }: Invocation): Process<number> {

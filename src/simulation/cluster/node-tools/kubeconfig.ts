@@ -1,4 +1,6 @@
 import type { KubectlContext } from '../../components/kubectl/index.ts';
+import { kubeglassNote } from '../../contracts/support.ts';
+import { hostAddress } from '../../linux/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
 import type { Assembly } from '../assembly/assembly.ts';
@@ -25,7 +27,12 @@ const refused = (address: string): string =>
  * Differs: kubectl acts as the cluster administrator with any kubeconfig that has the right server and no token. It
  * doesn't merge several kubeconfig files.
  */
-export function findKubeconfig(call: ToolCall, servers: Servers, preconfigured?: string): Found {
+export function findKubeconfig(
+  call: ToolCall,
+  servers: Servers,
+  preconfigured?: string,
+  minikube?: { readonly isStopped: boolean },
+): Found {
   const isLenient = servers.leniency.ignoresKubectlSettings;
   if (isLenient && preconfigured) return { kubeconfig: preconfigured };
   const { options, rest } = optionsOf(call.words, 'n', ['kubeconfig', 'context', 'namespace']);
@@ -46,6 +53,15 @@ export function findKubeconfig(call: ToolCall, servers: Servers, preconfigured?:
   const [kubeconfig] = usable;
   if (isOffline || isLenient || !exists(kubeconfig)) return { kubeconfig };
   const error = connectionError(call, servers, kubeconfig, options.get('context'), preconfigured !== undefined);
+  // `minikube stop` removes its context, and kubectl then tries its default address.
+  const lacksContext = error?.includes('no configuration has been provided');
+  if (minikube && (lacksContext || (minikube.isStopped && error === undefined))) {
+    if (options.get('dry-run') === 'client' && /^(create|run)$/.test(rest[0]) && !options.last('f', 'filename', 'k'))
+      return { kubeconfig };
+    const address = lacksContext ? 'localhost:8080' : `${hostAddress(servers.apiservers[0].machine.name)}:6443`;
+    const cause = minikube.isStopped ? "the cluster isn't running" : 'kubectl has no context for the cluster';
+    return { error: `${refused(address)}\n${kubeglassNote(`${cause}. Run \`minikube start\`.`)}` };
+  }
   return error === undefined ? { kubeconfig } : { error };
 }
 

@@ -1,20 +1,9 @@
 import { toYaml } from '../../../yaml/index.ts';
-import { initialKubeconfig, type Kubeconfig } from '../../components/kubectl/commands/config/kubeconfig.ts';
-import { hostAddress } from '../../linux/index.ts';
+import { initialKubeconfig } from '../../components/kubectl/commands/config/kubeconfig.ts';
 import { systemFilesOf } from '../../linux/system-files.ts';
 import { type Home, HOME, newHome } from '../../userland/terminal/index.ts';
 import type { AssembledCluster } from '../assembly/cluster-parts.ts';
-
-function minikubeConfig(node: string): Kubeconfig {
-  const [config, name] = [initialKubeconfig(), 'minikube'];
-  return {
-    ...config,
-    clusters: [{ name, cluster: { ...config.clusters[0].cluster, server: `https://${hostAddress(node)}:6443` } }],
-    users: [{ ...config.users[0], name }],
-    contexts: [{ name, context: { cluster: name, namespace: 'default', user: name } }],
-    'current-context': name,
-  };
-}
+import { minikubeConfig } from '../minikube/kubeconfig.ts';
 
 /** The files that the terminal's machine starts with, for the administrator or for a student in a class. */
 export function initialFiles({ assembly: { leniency }, topology }: AssembledCluster, student?: string): Home {

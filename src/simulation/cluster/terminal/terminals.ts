@@ -29,6 +29,7 @@ import { ClosableClient } from '../kubectl/closable-client.ts';
 import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
 import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
 import { runKubectl } from '../kubectl/run-kubectl.ts';
+import { minikubeOf } from '../minikube/lifecycle.ts';
 import { findKubeconfig } from '../node-tools/kubeconfig.ts';
 import { machineTools } from '../node-tools/machine-tools.ts';
 import { nslookupOn } from '../node-tools/network.ts';
@@ -49,7 +50,7 @@ import { machineNetwork, usersNetwork } from './users-network.ts';
 import { writeFiles } from './write-files.ts';
 import { requestNotes } from './request-notes.ts';
 
-export { minikubeOf } from '../minikube/lifecycle.ts';
+export { minikubeOf };
 
 /** The maximum length of stdout, and of stderr, in a command's result. */
 const MAX_ANSWER = 1_000_000;
@@ -324,7 +325,8 @@ export class Terminals {
 
   /** Runs kubectl or Helm as a shell command. */
   private *runClient(call: ToolCall, own: Terminal, download: Downloader, isHelm: boolean): Process<number> {
-    const found = findKubeconfig(call, this.callers.cluster().assembly, `${HOME}/.kube/config`);
+    const cluster = this.callers.cluster();
+    const found = findKubeconfig(call, cluster.assembly, `${HOME}/.kube/config`, minikubeOf(cluster));
     const error = 'error' in found ? found.error : undefined;
     if (error !== undefined && !isHelm) return (call.err(`${error}\n`), 1);
     const { engine } = this.callers.kubectl;

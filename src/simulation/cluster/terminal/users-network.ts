@@ -13,6 +13,7 @@ import {
 } from '../../linux/index.ts';
 import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { minikubeOf } from '../minikube/lifecycle.ts';
+import { tunnelDestination } from '../minikube/services.ts';
 import { throttle } from '../policies/student-throttle.ts';
 
 type Reply = PacketAnswer | { readonly outcome: 'timeout' };
@@ -32,7 +33,9 @@ export function usersNetwork(cluster: ClusterControl, student?: string) {
     if (student) yield* throttle(kubectl.engine, student, 'request');
     const kernel = kernelOf(kubectl.engine, kubectl.machine);
     const isLocal = ip.startsWith('127.') && kernel.host.daemons.has(port);
-    const to = (!isLocal && minikubeOf(cluster)?.loadBalancers.destination({ ip, port })) || { ip, port };
+    const asked = { ip, port };
+    const tunneled = student ? undefined : tunnelDestination(cluster, asked);
+    const to = isLocal ? asked : (tunneled ?? minikubeOf(cluster)?.loadBalancers.destination(asked) ?? asked);
     const packet = { ...to, protocol, path, ...(secure ? { secure } : {}), ...headers, trail: { hops: [] } };
     const gate = isServiceIp(to.ip) ? visits.gates.find((machine) => runningKernel(machine)) : undefined;
     const sending = gate ? tunnel(kernel, gate, packet, timeoutUs) : kernel.routing.send('', packet, '', timeoutUs);

@@ -7,6 +7,7 @@ import { optionsOf } from '../tools/options.ts';
 import { readAll } from '../shell/streams.ts';
 import { archiveOf, imagesInArchive, shortName } from './image-archive.ts';
 import { Builder } from './builder.ts';
+import { isPodman, login, logout } from './login.ts';
 import { wholeName } from './store.ts';
 import { buildFlagSupport } from './support.ts';
 import { configOf, fetchLayers, type Line, manifestOf, push } from './transfer.ts';
@@ -25,6 +26,8 @@ const HELP = `Usage:  {} COMMAND
   rmi NAME[:TAG]                                    Take a name away
   save -o FILE NAME[:TAG]...                        Write images to a tar archive
   load -i FILE                                      Read images from a tar archive
+  login [-u USER] [-p PASSWORD] [REGISTRY]          Store credentials for a registry
+  logout [REGISTRY]                                 Remove them
 `;
 
 /** Maps Docker commands that users type out of habit to their kubectl equivalents. */
@@ -85,6 +88,9 @@ export function imageTool(line: Line): Tool {
       line.actor.touch();
       return exitCode;
     }
+    // In an earlier session, a prompt would take the commands that follow it.
+    if (/^log(in|out)$/.test(rest[0]) && !call.world.leniency?.misreadsMinikube)
+      return name === 'login' ? yield* login(call) : logout(call);
     if (/^(--)?help$/.test(name)) return (call.out(HELP.replace('{}', program)), 0);
     if (/^(--)?version$/.test(name)) return (call.out(`${program} on the users' machine\n`), 0);
     call.err(
@@ -157,8 +163,6 @@ function* build(call: ToolCall, line: Line, args: readonly string[]): Process<nu
   else tell(`naming to ${whole} done\n`);
   return 0;
 }
-
-const isPodman = ({ words }: ToolCall): boolean => /(podman|buildah)$/.test(words[0]);
 
 /** The full name for a new tag. Podman and Buildah put a name without a registry under `localhost/`. */
 function newName(call: ToolCall, name: string): string {

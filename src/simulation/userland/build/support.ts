@@ -29,3 +29,11 @@ export const buildFlagSupport = new Support({
   },
   unsupported: { '-o --output --build-context --call --check': 'build without it' },
 });
+
+/** Source: the command references of Docker and Podman. */
+export const loginFlagSupport = new Support({
+  title: 'docker login and logout flags',
+  implemented: '-u --username -p --password --password-stdin --authfile --compat-auth-file --get-login -a --all --help',
+  inert: '--tls-verify --cert-dir --insecure-registry -v --verbose',
+  unsupported: { '--secret': 'use --password-stdin' },
+});

@@ -7,6 +7,7 @@ import type { Input } from '../shell/streams.ts';
 import { SyntaxProblem } from '../shell/syntax.ts';
 import type { Tool } from '../tools/call.ts';
 import { HOME, type Home } from './home.ts';
+import { htpasswd } from './htpasswd.ts';
 import { MachineDisk } from './machine-place.ts';
 import { kustomize, sudo } from './lab-tools.ts';
 import { toolsOf } from './own-tools.ts';
@@ -118,7 +119,7 @@ export class Terminal {
     this.leniency = leniency;
     this.listener = listener;
     this.home = home;
-    const labTools = leniency?.lacksLabTools ? [] : Object.entries({ sudo, kustomize });
+    const labTools = leniency?.lacksLabTools ? [] : Object.entries({ sudo, kustomize, htpasswd });
     this.own = new Map([...toolsOf(this), ...labTools, ...tools(this)]);
     this.shell = this.freshShell();
   }
