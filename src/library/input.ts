@@ -7,7 +7,7 @@ import {
   type SessionFile,
 } from '../protocol/index.ts';
 import { refusalText } from '../protocol/refusal-text.ts';
-import { contentOf, readScenarioText } from '../protocol/scenario-text.ts';
+import { contentOf, readScenarioText, wrongFileProblem } from '../protocol/scenario-text.ts';
 import { parseGoDuration } from '../session/index.ts';
 import { positionAt } from '../yaml/index.ts';
 
@@ -26,8 +26,11 @@ export function valueOf<T>(checked: Checked<T>): T {
 }
 
 function dataOf(text: string): unknown {
+  const wrongFile = wrongFileProblem(text);
+  if (wrongFile) throw new Error(`scenario: ${wrongFile}`);
   if (contentOf(text) === 'objects') throw new Error('scenario: has Kubernetes objects; put them under "manifests"');
-  const { value, broken, at } = readScenarioText(text);
+  const { value, broken, cause, at } = readScenarioText(text);
+  if (cause !== undefined) throw new Error(`scenario: ${broken}`);
   if (broken !== undefined) throw new Error(`scenario: line ${positionAt(text, at!.from).line}: ${broken}`);
   return value;
 }

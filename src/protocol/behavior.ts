@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { parseCallAddress } from './call-address.ts';
 import { decimal, form, list, meets, only, refused, type Taken, text, whole, written } from './schema.ts';
 import { MAX_CALLS, MAX_STARTUP_SECONDS } from './stand-in.ts';
+import { QUANTITY } from './workload-file.ts';
 
 /** An address with a variable can only be checked in its container. */
 const address = text(2_000).check(
@@ -32,8 +33,15 @@ const addressOrCall = z.pipe(
   z.union([address, call]),
 );
 
-/** A unit is required, because `120` would be bytes and `120m` a fraction of one. */
-const bytes = written(form(/^(0|\d{1,9}(\.\d{1,9})?(k|Ki|Mi?|Gi?))$/, '120Mi, 1Gi'));
+/** `120` would be bytes and `120m` a fraction of one, so small amounts need a unit. */
+const isMemory = (amount: string): boolean =>
+  /[ikMGTPE]$/.test(amount) || Number(amount) === 0 || Number(amount) >= 1e6;
+const bytes = written(
+  form(QUANTITY, '120Mi, 1Gi', 32).check(
+    meets((amount) => !amount.startsWith('-'), 'positive'),
+    meets(isMemory, 'unit', '120Mi, 1Gi'),
+  ),
+);
 
 export const behavior = only({
   /** Without a tag, it means every tag. */

@@ -8,6 +8,8 @@ const problems: Readonly<Record<Refusal['code'], string>> = {
   flag: 'must be true or false',
   choice: 'must be one of: LIMIT',
   format: 'has the wrong format; expected something like: LIMIT',
+  positive: 'must be greater than 0',
+  unit: 'needs a unit of memory, as in: LIMIT',
   range: 'must be a whole number in LIMIT',
   between: 'must be a number in LIMIT',
   long: 'is longer than LIMIT',

@@ -21,3 +21,13 @@ test.each([
   ['nodes:\u00a03\n', 'line 1 has a no-break space'],
   ['name: a\nnodes:\n- name: a\n\u00a0\u00a0cpu: 2\n', 'line 4 has a no-break space'],
 ])('the pasted scenario %j names its cause', (text, cause) => expect(readScenarioText(text).broken).toContain(cause));
+
+test.each(['900Ti', '2P', '.5Gi', '129e6', '134217728'])('%s is an amount of memory', (memory) => {
+  const text = `memory: '${memory}'\nbehaviors: [{image: a, memory: '${memory}'}]`;
+  expect(readScenarioText(text).session).toBeDefined();
+});
+
+test.each([
+  ['nodes: 1', '1 worker'],
+  ['nodes: [{name: a}]', '1 node'],
+])('"%s" is named "%s"', (text, name) => expect(readScenarioText(text).session!.topology.name).toBe(name));

@@ -16,6 +16,7 @@ import { IMPLIED_VERSION } from '../simulation/versions/names.ts';
 import type { Refusal } from './schema.ts';
 import type { SessionFile } from './session-file.ts';
 import { parseScenario, type ScenarioOptions } from './scenario.ts';
+import { IS_LESSON, isLessonText } from './lesson-text.ts';
 
 /** The result of reading a scenario's text. `session` is set if it's valid. */
 export interface ScenarioReading {
@@ -26,6 +27,8 @@ export interface ScenarioReading {
   readonly refusal?: Refusal;
   /** The parser's message if the text isn't valid YAML, or else what went wrong when it was pasted. */
   readonly broken?: string;
+  /** For a pasting mistake, `broken` without its line, for messages that give the line themselves. */
+  readonly cause?: string;
   /** Unknown fields and their positions in the text. */
   readonly unknown?: readonly ({ readonly field: string } & Range)[];
   /** The position of the error in the text. */
@@ -41,7 +44,12 @@ export function readScenarioText(text: string, options: ScenarioOptions = {}): S
     noBreakKeyIn(document, reading.value) ?? pasteMistakeAt(document, positionAt(text, reading.at.from).line);
   if (!mistake) return reading;
   const from = lineStart(text, mistake.line);
-  return { value: undefined, broken: `line ${mistake.line} ${mistake.cause}`, at: { from, to: from } };
+  return {
+    value: undefined,
+    broken: `line ${mistake.line} ${mistake.cause}`,
+    cause: mistake.cause,
+    at: { from, to: from },
+  };
 }
 
 function readingOf(text: string, options: ScenarioOptions): ScenarioReading {
@@ -87,8 +95,15 @@ function placeOf(text: string, field: string): Range {
     : rangeOf(root, stepsOf(field.replace(/^(session|scenario)(?=$|[.[])/, '')));
 }
 
+/** Says that a file is empty or a lesson, which the parser's error wouldn't. It continues the file's name. */
+export function wrongFileProblem(text: string): string | undefined {
+  if (isLessonText(text)) return IS_LESSON;
+  return contentOf(text) === 'nothing' ? 'is empty; describe a cluster, such as "nodes: 3"' : undefined;
+}
+
 /** Classifies a file by its content, not its name: a session or scenario, Kubernetes objects, empty, or unknown. */
 export function contentOf(text: string): 'cluster' | 'objects' | 'nothing' | 'unknown' {
+  if (text.trim() === '') return 'nothing';
   const data = /^\s*\{/.test(text) ? dataOf(text) : firstData(text);
   if ('error' in data || data.value === undefined) return 'unknown';
   const { value } = data;

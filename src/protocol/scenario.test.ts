@@ -81,7 +81,7 @@ test.each([
     'range',
     '1–5000',
   ],
-  [{ nodes: [{ name: 'a', cpu: 0 }] }, 'nodes[0].cpu', 'format', '4, 500m, 8Gi'],
+  [{ nodes: [{ name: 'a', cpu: 0 }] }, 'nodes[0].cpu', 'positive', undefined],
   [
     { nodes: [{ name: 'a', extended: { gpu: 1 } }] },
     'nodes[0].extended.gpu',

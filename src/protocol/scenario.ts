@@ -100,7 +100,7 @@ function clusterOf(fields: Scenario): Topology {
   const usual = workers({
     count: typeof nodes === 'number' ? nodes : 1,
     zones: among,
-    name: name ?? (listed && `${listed.length} nodes`),
+    name: name ?? (listed && (listed.length === 1 ? '1 node' : `${listed.length} nodes`)),
     cpu,
     memory,
     pods,

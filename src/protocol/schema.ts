@@ -13,6 +13,8 @@ export interface Refusal {
     | 'choice'
     | 'format'
     | 'needs'
+    | 'positive'
+    | 'unit'
     | 'range'
     | 'between'
     | 'long'

@@ -97,7 +97,7 @@ export function workers(options: WorkersOptions): Topology {
     pods,
   }));
   return {
-    name: options.name ?? `${count} workers`,
+    name: options.name ?? (count === 1 ? '1 worker' : `${count} workers`),
     ...(options.kubernetesVersion ? { kubernetesVersion: options.kubernetesVersion } : {}),
     region: 'region-1',
     controlPlane: {

@@ -4,15 +4,12 @@ import { MAX_PODS, MAX_WORKLOADS } from './topology.ts';
 
 const label = (longest: number) => form(/^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/, 'RFC 1123: a-z, 0-9, "-"', longest);
 
-/** A positive quantity in Kubernetes' format. */
+/** A quantity in Kubernetes' format. */
+export const QUANTITY = /^[+-]?(\d+\.?\d*|\.\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d{1,2})?$/;
+
+/** A positive quantity. */
 export const quantity = written(
-  text(32).check(
-    meets(
-      (amount) => /^\d+(\.\d+)?(m|k|Ki|M|Mi|G|Gi|T|Ti|P|Pi|E|Ei)?$/.test(amount) && parseFloat(amount) > 0,
-      'format',
-      '4, 500m, 8Gi',
-    ),
-  ),
+  form(QUANTITY, '4, 500m, 8Gi', 32).check(meets((amount) => !(parseFloat(amount) <= 0), 'positive')),
 );
 
 const workload = z.object({

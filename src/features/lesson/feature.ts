@@ -66,6 +66,7 @@ export const lessonFeature: Feature = {
       },
     ],
   },
+  files: { claim: lazyAction(() => import('./page/editor/claim.ts').then((module) => module.claimLesson)) },
   menus: lessonMenus,
   palette: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonChoices)),
   course: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonCourse)),

@@ -114,6 +114,7 @@ commands:
     ['a: [', 'world.yaml:1: '],
     ['timings: {sameZoneLatencyMs: -1}', 'world.yaml:1: timings.sameZoneLatencyMs: must be a number in 0–10000'],
     ['nodes:\n  - {name: gpu, count: 6000}', 'world.yaml:2: nodes[0].count: must be a whole number in 1–5000'],
+    ['nodes: 1\n```', 'world.yaml:2: is a Markdown code fence'],
     ['- 1', 'world.yaml:1: scenario: must be an object'],
     [
       '{"seed": "a",\n"version": 2}',

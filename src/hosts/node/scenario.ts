@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { MAX_FILE_BYTES, type Refusal, type SessionFile } from '../../protocol/index.ts';
 import { encodingOf } from '../../protocol/encoding.ts';
 import { refusalText } from '../../protocol/refusal-text.ts';
-import { contentOf, readScenarioText } from '../../protocol/scenario-text.ts';
+import { contentOf, readScenarioText, wrongFileProblem } from '../../protocol/scenario-text.ts';
 import { positionAt } from '../../yaml/index.ts';
 
 /**
@@ -29,12 +29,13 @@ export function scenarioFrom(
   seed: string | undefined,
   warn: (problem: string) => void = () => undefined,
 ): SessionFile {
-  if (contentOf(text) === 'nothing') throw new Error(`${path}: is empty; describe a cluster, such as "nodes: 3"`);
-  const { session, refusal, broken, unknown = [], at } = readScenarioText(text, { seed });
+  const wrongFile = wrongFileProblem(text);
+  if (wrongFile) throw new Error(`${path}: ${wrongFile}`);
+  const { session, refusal, broken, cause = broken, unknown = [], at } = readScenarioText(text, { seed });
   const placeOf = (offset: number): string => `${path}:${positionAt(text, offset).line}`;
   if (!session && contentOf(text) === 'objects')
     throw new Error(`${path}: holds Kubernetes objects: apply it with kubectl, or put it under "manifests: |"`);
-  if (!session) throw new Error(`${placeOf(at!.from)}: ${refusal ? problemText(refusal) : broken}`);
+  if (!session) throw new Error(`${placeOf(at!.from)}: ${refusal ? problemText(refusal) : cause}`);
   for (const { field, from } of unknown) warn(`${placeOf(from)}: ${field}: unknown field, has no effect`);
   return seed === undefined ? session : { ...session, seed };
 }

@@ -29,6 +29,7 @@ export const backup = {
   failed_one: '1 item is damaged or couldn’t be saved. Keep the file, free up storage and try again.',
   failed_other: '{{count}} items are damaged or couldn’t be saved. Keep the file, free up storage and try again.',
   nothingNew: 'This browser already has everything in the backup.',
+  empty: '{{file}} is empty. Choose a file that you saved with “Back up everything”.',
   invalid: '{{file}} is damaged or isn’t a backup. Choose a file that you saved with “Back up everything”.',
   newer: '{{file}} requires a newer version of Kubeglass. Reload this page to update.',
   error: 'Something went wrong: {{message}}',

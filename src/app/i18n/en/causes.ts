@@ -9,8 +9,10 @@ export const causes = {
   commit: 'etcd stored {{key}}',
   forgotten: 'This is too old to be in the history. Replay from an earlier time to see it.',
   spans: 'Spans by component',
-  spansText: '{{count}} spans, in one lane per component. The list next to it has the same information as text.',
-  more: "{{count}} later spans aren't shown. Export the trace to see them.",
+  spansText_one: '{{count}} span, in one lane per component. The list next to it has the same information as text.',
+  spansText_other: '{{count}} spans, in one lane per component. The list next to it has the same information as text.',
+  more_one: "{{count}} later span isn't shown. Export the trace to see it.",
+  more_other: "{{count}} later spans aren't shown. Export the trace to see them.",
   stations: 'Steps in kube-apiserver',
   station: {
     authentication: 'authentication',

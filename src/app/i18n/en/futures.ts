@@ -6,7 +6,8 @@ export const futures = {
   span: 'Began at {{time}} and ran for {{span}}',
   named: '{{side}}: {{name}}',
   unchanged: 'No changes',
-  long: '{{first}}, made {{count}} more changes, then {{last}}',
+  long_one: '{{first}}, made {{count}} more change, then {{last}}',
+  long_other: '{{first}}, made {{count}} more changes, then {{last}}',
   faults: {
     'power-off': 'Powered off {{name}}',
     'power-on': 'Powered on {{name}}',

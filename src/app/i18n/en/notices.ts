@@ -187,6 +187,8 @@ export const notices = {
     text: 'must be text',
     number: 'must be a number',
     flag: 'must be true or false',
+    positive: 'must be greater than 0',
+    unit: 'needs a unit of memory, as in: {{limit}}',
     format: 'has the wrong format; expected something like: {{limit}}',
     choice: 'must be one of: {{limit}}',
     range: 'must be a whole number in {{limit}}',

@@ -10,7 +10,8 @@ export const requests = {
   anybody: 'Any client',
   nobody: 'anonymous',
   heartbeats: 'Heartbeats',
-  count: '{{count}} requests',
+  count_one: '{{count}} request',
+  count_other: '{{count}} requests',
   empty: "kube-apiserver hasn't handled any requests yet.",
   nothingFound: 'No requests match these filters.',
   columns: {

@@ -25,7 +25,7 @@ export const sessions = {
   backup: '{{name}} (backup)',
   earlierVersion: 'saved by an earlier version',
   import: 'Open a file',
-  importHint: 'or drop one here: a downloaded session, homework, a cluster in YAML, or manifests.',
+  importHint: 'or drop one here: a downloaded session, a lesson, homework, a cluster in YAML, or manifests.',
   refused: '{{file}} cannot be opened: {{field}} {{problem}}.',
   broken: '{{file}} is neither JSON nor YAML: {{message}}',
   empty: '{{file}} is empty.',

@@ -40,6 +40,7 @@ export const homeFiles = {
   cancel: 'Cancel',
   close: 'Close',
   undo: 'Undo',
+  lesson: '{{file}} is a lesson. To start it, select “Open a lesson” under Learn, or drop it on the cluster diagram.',
   undone: 'The copy was undone. The home directory is as it was before.',
   cannotUndo: 'Another command ran after the copy. Use Undo on the timeline to go back one command at a time.',
   copiedOne: 'Copied 1 file to the home directory (~). Nothing was applied to the cluster.',

@@ -31,6 +31,7 @@ export const backup: Translation<typeof english> = {
   failed_other:
     '항목 {{count}}개는 손상되었거나 저장하지 못했습니다. 파일을 보관하고, 저장 공간을 확보한 뒤 다시 시도하세요.',
   nothingNew: '백업에 있는 항목이 모두 이 브라우저에 이미 있습니다.',
+  empty: '{{file}} 파일이 비어 있습니다. “전체 백업”으로 저장한 파일을 선택하세요.',
   invalid: '{{file}} 파일은 손상되었거나 백업이 아닙니다. “전체 백업”으로 저장한 파일을 선택하세요.',
   newer: '{{file}} 파일을 열려면 더 새로운 버전의 Kubeglass가 필요합니다. 페이지를 새로 고쳐 업데이트하세요.',
   error: '문제가 발생했습니다: {{message}}',

@@ -183,6 +183,8 @@ export const notices: Translation<typeof english> = {
     text: '문자열이어야 합니다',
     number: '숫자여야 합니다',
     flag: 'true 또는 false여야 합니다',
+    positive: '0보다 커야 합니다',
+    unit: '메모리 단위가 필요합니다. 예: {{limit}}',
     format: '형식이 올바르지 않습니다. 다음과 같이 쓰세요: {{limit}}',
     choice: '다음 중 하나여야 합니다: {{limit}}',
     range: '{{limit}} 사이의 정수여야 합니다',

@@ -27,7 +27,7 @@ export const sessions: Translation<typeof english> = {
   backup: '{{name}} (백업)',
   earlierVersion: '이전 버전에서 저장됨',
   import: '파일 열기',
-  importHint: '또는 세션 파일, 숙제 파일, 클러스터 YAML, 매니페스트를 여기에 끌어다 놓으세요.',
+  importHint: '또는 세션 파일, 레슨, 숙제 파일, 클러스터 YAML, 매니페스트를 여기에 끌어다 놓으세요.',
   refused: '{{file}} 파일을 열지 못합니다. {{field}} 값은 {{problem}}.',
   broken: '{{file}} 파일은 JSON이나 YAML 형식이 아닙니다: {{message}}',
   empty: '{{file}} 파일은 비어 있습니다.',

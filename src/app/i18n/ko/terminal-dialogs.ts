@@ -41,6 +41,8 @@ export const homeFiles: Translation<typeof english.homeFiles> = {
   cancel: '취소',
   close: '닫기',
   undo: '실행 취소',
+  lesson:
+    '{{file}} 파일은 레슨입니다. 시작하려면 레슨 목록 아래의 “레슨 열기”를 선택하거나 클러스터 그림에 끌어다 놓으세요.',
   undone: '복사를 취소했습니다. 홈 디렉터리가 이전 상태로 돌아갔습니다.',
   cannotUndo: '복사한 뒤에 다른 명령이 실행되었습니다. 타임라인의 실행 취소로 명령을 하나씩 되돌리세요.',
   copiedOne: '홈 디렉터리(~)에 파일 1개를 복사했습니다. 클러스터에는 아무것도 적용하지 않았습니다.',

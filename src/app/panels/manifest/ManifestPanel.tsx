@@ -14,6 +14,7 @@ import { readDropped } from './dropped.ts';
 import { Gallery } from './Gallery.tsx';
 import { Outcome } from './Outcome.tsx';
 import { useManifest } from './useManifest.ts';
+import { claimFiles } from '../../shell/files/claim-files.ts';
 import './manifest.css';
 
 /**
@@ -33,14 +34,20 @@ export function ManifestPanel() {
     if (!holdsFiles(event.dataTransfer)) return;
     event.preventDefault();
     event.stopPropagation();
-    const dropped = await readDropped(sourcesOf(event.dataTransfer));
+    const sources = sourcesOf(event.dataTransfer);
+    if (await claimFiles(sources)) return;
+    const dropped = await readDropped(sources);
     if ('refusal' in dropped) return refuse(t(`manifest.${dropped.refusal}`, dropped.params));
     const reason = excessOf(dropped.manifest);
     if (reason) refuse(tNotices(`excess.${reason}`));
     else draft.replace(dropped.manifest, 'file');
   };
   return (
-    <div className="manifest" onDragOver={(event) => event.preventDefault()} onDrop={(event) => void drop(event)}>
+    <div
+      className="manifest"
+      onDragOver={(event) => event.preventDefault()}
+      onDropCapture={(event) => void drop(event)}
+    >
       <div className="manifest__editor">
         <YamlEditor
           label={t('manifest.label')}

@@ -192,6 +192,8 @@ export interface SessionDescription {
 }
 
 export interface FileHandlers {
+  /** Is offered the files of every file picker and drop zone first. Resolves to true if it took them. */
+  readonly claim?: (sources: readonly FileSource[]) => Promise<boolean | undefined>;
   /** Is offered the text of a single file before the page parses it. Resolves to false if the file isn't its own. */
   readonly openText?: (name: string, text: string) => false | Promise<boolean | void>;
   /** Opens a manifest, which the page would otherwise apply. */

@@ -89,7 +89,7 @@ function Form({ scenario }: Pick<ViewProps, 'scenario'>) {
   if (scenario.broken !== undefined)
     return (
       <p className="build__broken" role="alert">
-        {t('broken', { message: scenario.broken })}
+        {t('broken', { message: scenario.broken.replace(/\.$/, '') })}
       </p>
     );
   return <ClusterForm scenario={scenario} />;

@@ -9,7 +9,7 @@ export function useClusterName(): (name: string) => string {
     if (name === shop.topology.name) return t('clusterNames.presets.shop');
     const day = /^Storm of \d{4}-(\d\d-\d\d)$/.exec(name)?.[1];
     if (day !== undefined) return t('clusterNames.storm', { day });
-    const count = /^(\d+) (workers|nodes)$/.exec(name)?.[1];
+    const count = /^(\d+) (worker|node)s?$/.exec(name)?.[1];
     const known =
       presetIds.find((id) => presetNames[id] === name) ??
       livePresetIds.find((id) => livePresets[id].topology.name === name);

@@ -6,6 +6,7 @@ import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../
 import { pageState, store } from '../../state/index.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
 import { labFilesFirst } from './copy-order.ts';
+import { isLessonText } from '../../../protocol/lesson-text.ts';
 
 /** In the units that the dialog shows. A session's log has room for about four full copies. */
 export const LIMITS = { fileMb: 1, totalMb: 4, files: 5_000 } as const;
@@ -72,7 +73,12 @@ async function copyFiles(sources: readonly FileSource[], signal: AbortSignal, sh
   show({ phase: 'copying' });
   const { stdout, stderr } = await store().act({ type: 'write-files', files: read.files });
   if (stdout === '') throw new Error(stderr);
-  show({ phase: 'done', report: reportOf(read, stdout) });
+  const lesson = read.files.find(({ text }) => isLessonText(text));
+  show({
+    phase: 'done',
+    report: reportOf(read, stdout),
+    ...(lesson && { message: t('lesson', { file: lesson.path }) }),
+  });
 }
 
 /** Copies `pageState.droppedFiles` to the home directory. Unmounting cancels a copy that is still reading files. */

@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { findDialog } from '../../registry/feature/index.ts';
 import { pageState } from '../../state/index.ts';
 import { takeHomeDrop } from './drop-target.ts';
+import { claimFiles } from './claim-files.ts';
 
 /** Whether the open dialog takes whatever is dropped or pasted. */
 export const dialogTakesFiles = (): boolean => findDialog(pageState.getState().dialog)?.takesFiles === true;
@@ -18,16 +19,22 @@ function onDrop(event: DragEvent): void {
 const allowFiles = (event: DragEvent): void =>
   void (event.dataTransfer?.types.includes('Files') && event.preventDefault());
 
+/** Handles a drop outside every drop zone. */
+function onStrayDrop(event: DragEvent): void {
+  if (!event.defaultPrevented && !dialogTakesFiles()) void claimFiles([...(event.dataTransfer?.files ?? [])]);
+  allowFiles(event);
+}
+
 /** Allows dropping files anywhere, and takes folders and the files that are meant for the terminal. */
 export function usePageDrop(): void {
   useEffect(() => {
     addEventListener('drop', onDrop, true);
     addEventListener('dragover', allowFiles);
-    addEventListener('drop', allowFiles);
+    addEventListener('drop', onStrayDrop);
     return () => {
       removeEventListener('drop', onDrop, true);
       removeEventListener('dragover', allowFiles);
-      removeEventListener('drop', allowFiles);
+      removeEventListener('drop', onStrayDrop);
     };
   }, []);
 }

@@ -4,6 +4,7 @@ import { isStoragePersistent } from '../../state/session/persistence.ts';
 import { Button } from '../../ui/Button.tsx';
 import { FileButton } from '../../ui/FileButton.tsx';
 import { downloadBackup, restoreFile, saveAndReload, type RestoreReport } from './backup-actions.ts';
+import { claimFiles } from '../files/claim-files.ts';
 
 /** Says how long the browser keeps the user's work, and downloads or restores a backup of all of it. */
 export function BackupSection({ onRestored }: { readonly onRestored: () => void }) {
@@ -18,6 +19,7 @@ export function BackupSection({ onRestored }: { readonly onRestored: () => void 
     );
   };
   const restore = async (files: readonly File[]): Promise<void> => {
+    if (await claimFiles(files)) return;
     for (const file of files) setReport(await restoreFile(file.name, await file.text()));
     onRestored();
   };

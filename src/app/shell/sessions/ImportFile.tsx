@@ -6,16 +6,18 @@ import { pageState } from '../../state/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import { openSources } from '../files/drop-target.ts';
 import { openFile } from '../files/open-file.ts';
+import { claimFiles } from '../files/claim-files.ts';
 
-/** Imports a session, scenario or manifest file from a file picker or a drop, and shows any errors. */
+/** Imports a session, lesson, scenario or manifest file from a file picker or a drop, and shows any errors. */
 export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {
   const { t } = useTexts('sessions');
   const { t: tPanels } = useTexts('panels');
   const input = useRef<HTMLInputElement>(null);
   const [over, setOver] = useState(false);
   const [problem, setProblem] = useState<string>();
-  const open = async (file: File | undefined): Promise<void> => {
-    if (!file) return;
+  const open = async (files: readonly File[]): Promise<void> => {
+    const [file] = files;
+    if (!file || (await claimFiles(files))) return;
     if (/\.gz$/i.test(file.name)) return openSources([file]);
     if (file.size > MAX_FILE_BYTES) return setProblem(t('large', { file: file.name, limit: '48 MiB' }));
     const read = await fileText(file);
@@ -28,7 +30,7 @@ export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {
   const drop = (event: DragEvent): void => {
     event.preventDefault();
     setOver(false);
-    void open(event.dataTransfer.files[0]);
+    void open([...event.dataTransfer.files]);
   };
   return (
     <div
@@ -43,9 +45,13 @@ export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {
       <input
         ref={input}
         type="file"
-        accept=".json,.yaml,.yml,.gz"
+        accept=".json,.yaml,.yml,.gz,.md,.markdown,.txt"
         hidden
-        onChange={(event) => void open(event.target.files?.[0])}
+        onChange={({ target }) => {
+          void open([...target.files!]);
+          // Otherwise, choosing the same file again does nothing.
+          target.value = '';
+        }}
       />
       {problem !== undefined && (
         <p className="sessions__problem" role="alert">

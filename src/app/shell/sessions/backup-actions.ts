@@ -21,7 +21,7 @@ export async function downloadBackup(): Promise<void> {
 
 export async function restoreFile(file: string, text: string): Promise<RestoreReport> {
   const t = translate('backup');
-  const backup = readBackup(text);
+  const backup = text.trim() === '' ? 'empty' : readBackup(text);
   if (typeof backup === 'string') return { message: t(backup, { file }), isProblem: true, needsReload: false };
   const { restored, differs, failed } = await restoreBackup(backup, store().session.saved);
   const sentences = [

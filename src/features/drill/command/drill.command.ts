@@ -40,7 +40,8 @@ function obstacleLines({ options, scope }: Job, result: ImportResult, plan: Dril
 
 async function run(job: Job, runner: DrillRunner, { session }: ImportResult, plan: DrillPlan): Promise<DrillResults> {
   const ask = askerOf(runner);
-  const onProgress = (done: number): void => showProgress(`Tried ${done} of ${plan.failures.length} failures`);
+  const onProgress = (done: number): void =>
+    showProgress(`Tried ${done} of ${plan.failures.length} failure${plan.failures.length === 1 ? '' : 's'}`);
   onProgress(0);
   const all = await tryFailures(ask, session, plan.failures, onProgress);
   const scoped = withinScope(job.scope, plan, all);

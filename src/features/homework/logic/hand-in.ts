@@ -7,6 +7,7 @@ import { instant, list, meets, take, text, whole, type Taken } from '../../../pr
 import { commandLog, revision as simulationRevision } from '../../../protocol/slide-file.ts';
 import { cleanName, type Lesson, lessonFor, MAX_NAME_LENGTH, type Visit } from '../../lesson/logic/index.ts';
 import type { HandInProblem, Note } from './result.ts';
+import { studentIdProblem } from './student-id.ts';
 
 // docs/FORMATS.md describes each field.
 
@@ -29,9 +30,6 @@ export type StepRecord = Taken<typeof stepRecord>;
 
 const countByStep = z.record(text(), whole(0, 1_000));
 
-/** It's written to CSV files inside a formula, so it must never contain a quote. */
-export const STUDENT_ID = /^[\p{L}\p{N}][\p{L}\p{N}._@+-]{0,79}$/u;
-
 const handIn = z.object({
   kubeglass: z.literal('hand-in'),
   version: z.literal(VERSION),
@@ -49,7 +47,7 @@ const handIn = z.object({
   steps: list(stepRecord, 1_000),
   endUs: instant,
   commands: commandLog,
-  studentId: z.optional(text(MAX_NAME_LENGTH).check(meets((id) => STUDENT_ID.test(id), 'text'))),
+  studentId: z.optional(text(MAX_NAME_LENGTH).check(meets((id) => !studentIdProblem(id), 'text'))),
   tasks: z.optional(z.record(text(), z.object({ startUs: instant, endUs: instant, commands: commandLog }))),
 });
 /** What a student hands in. None of it is trusted: only a replay from the original lesson decides what passes. */
@@ -149,7 +147,7 @@ export function readHandIns(source: string): ReadHandIn[] {
   if (source.length > MAX_HAND_IN_BYTES) return [failure('tooLarge')];
   const content = source.trim();
   const codes = [...content.matchAll(/(?:#|%23)handin(?:=|%3D)([\w-]*)/gi)].map(([, code]) => code!);
-  const file = content.startsWith('{') ? readJson(content) : failure('notHandIn');
+  const file = content.startsWith('{') ? readJson(content) : failure(content === '' ? 'empty' : 'notHandIn');
   if (file.ok || codes.length === 0) return [file];
   // Each link gets an equal share of the limit, so that many small decompression bombs can't exhaust the memory.
   const distinct = [...new Set(codes)];

@@ -6,7 +6,7 @@ import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/index.ts';
 import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/index.ts';
 import { attemptsStartingWith, openAttempt, type Student } from '../../lesson/page/graded/index.ts';
-import { STUDENT_ID } from '../logic/hand-in.ts';
+import { MAX_ID_LENGTH, studentIdProblem } from '../logic/student-id.ts';
 import { Frame } from './Frame.tsx';
 import { homeworkKey } from './kept-homework.ts';
 import { offerAgain } from './Start.tsx';
@@ -23,17 +23,19 @@ export function GradedStart({ lesson, files }: { readonly lesson: LoadedLesson; 
   const [wrong, setWrong] = useState<keyof Student>();
   const start = (student: Student): void =>
     void openAttempt(homeworkKey(lesson, `${student.id}/${student.name}`), { lesson: files, student });
+  const typedId = typed.id.normalize('NFKC').trim();
+  // `cleanName` would cut a long ID short.
+  const idProblem = studentIdProblem(typedId.length > MAX_ID_LENGTH ? typedId : cleanName(typedId));
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const student = { name: cleanName(typed.name), id: cleanName(typed.id.normalize('NFKC')) };
+    const student = { name: cleanName(typed.name), id: cleanName(typedId) };
     if (student.name === '') setWrong('name');
-    else if (!STUDENT_ID.test(student.id)) setWrong('id');
+    else if (idProblem) setWrong('id');
     else start(student);
   };
   const field = (name: keyof Student) => ({
     id: `${id}-${name}`,
     value: typed[name],
-    maxLength: MAX_NAME_LENGTH,
     'aria-invalid': wrong === name,
     onChange: ({ target }: { target: HTMLInputElement }) => (
       setTyped({ ...typed, [name]: target.value }),
@@ -50,7 +52,7 @@ export function GradedStart({ lesson, files }: { readonly lesson: LoadedLesson; 
       ))}
       <form className="homework__stack" onSubmit={submit}>
         <label htmlFor={`${id}-name`}>{t(started.length > 0 ? 'start.otherName' : 'start.name')}</label>
-        <input {...field('name')} autoComplete="name" />
+        <input {...field('name')} maxLength={MAX_NAME_LENGTH} autoComplete="name" />
         <label htmlFor={`${id}-id`}>{t('start.id')}</label>
         <div className="homework__row">
           <input {...field('id')} autoComplete="off" autoCapitalize="none" spellCheck={false} />
@@ -59,7 +61,10 @@ export function GradedStart({ lesson, files }: { readonly lesson: LoadedLesson; 
           </Button>
         </div>
         <p className="homework__error" role="alert">
-          {wrong && t(wrong === 'name' ? 'start.missing' : 'start.wrongId')}
+          {wrong === 'name' && t('start.missing')}
+          {wrong === 'id' &&
+            idProblem &&
+            t(`start.wrongId.${idProblem.rule}`, { character: idProblem.character ?? '', limit: MAX_ID_LENGTH })}
         </p>
         <p className="homework__note">
           {t('start.gradedNote')} {t(canSaveWork() ? 'start.saved' : 'work.notSaved')}

@@ -30,7 +30,7 @@ export function LessonChooser({ input, isPicking, onToggle }: LessonChooserProps
         </Button>
       )}
       <Button onClick={() => openHomework({ view: 'tasks' })}>{t('tasks.open')}</Button>
-      <FileButton label={t('lesson.open')} accept=".md,image/*" onFiles={input.addFiles} />
+      <FileButton label={t('lesson.open')} accept=".md,.markdown,.txt,image/*" onFiles={input.addFiles} />
     </div>
   );
 }

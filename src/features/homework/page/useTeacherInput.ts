@@ -9,6 +9,7 @@ import { sourcesOf, type FileSource } from '../../../app/ui/dropped-files.ts';
 import { homeworkView } from './open.ts';
 import { chooseOriginal, original } from './original.ts';
 import { grader } from './page-grader.ts';
+import { isLessonText } from '../../../protocol/lesson-text.ts';
 
 const LIMITS = { maxFileBytes: MAX_HAND_IN_BYTES, maxTotalBytes: 200_000_000, maxFiles: 2_000 };
 const HIDDEN = /(^|\/)(\.[^/]*|Thumbs\.db|desktop\.ini)$/;
@@ -25,7 +26,7 @@ export interface TeacherInput {
 
 type TextFile = ReadFiles['files'][number];
 
-const isLesson = ({ text }: TextFile): boolean => /^\s*---/.test(text) && /^kubeglass:/m.test(text);
+const isLesson = ({ text }: TextFile): boolean => isLessonText(text);
 
 function translates({ text }: TextFile): boolean {
   const file = splitFile(text, []);

@@ -33,6 +33,16 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
   await fill('Your name', 'Ada');
   await press('Next');
   await shows('Enter your student ID.');
+  for (const [id, rule] of [
+    ['@S-0003', 'must start with a letter'],
+    ['S 3', "can't contain spaces"],
+    ['S/3', "can't contain “/”"],
+    ['3'.repeat(81), 'at most 80 characters'],
+  ] as const) {
+    await fill('Student ID', id);
+    await press('Next');
+    await shows(rule);
+  }
   await fill('Student ID', '007');
   await press('Next');
   await press('Start');

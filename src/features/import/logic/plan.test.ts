@@ -53,6 +53,15 @@ describe('reading', () => {
   });
 
   test.each([
+    ['', 'is empty'],
+    ['\t\n', 'is empty'],
+    ['---\n# a\n', 'except for comments'],
+    ['---\nkubeglass: 1\n---\n```yaml step\n```', 'is a lesson'],
+  ])('the refusal of %j names the cause', (text, cause) =>
+    expect(planImport([file(text)])).toMatchObject({ problems: [{ message: expect.stringContaining(cause) }] }),
+  );
+
+  test.each([
     ['empty', [file('# nothing')]],
     ['empty', [file('NAME  READY\nweb   1/1')]],
     ['kubeconfig', [file('apiVersion: v1\nkind: Config\nusers: [{name: me, user: {token: abc}}]')]],

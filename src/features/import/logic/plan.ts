@@ -37,6 +37,7 @@ import { simulateStorage } from './storage.ts';
 import { versionFor } from './version.ts';
 import { secretHiderFor } from './written/hide-secrets.ts';
 import { WrittenFiles } from './written/written-files.ts';
+import { IS_LESSON, isLessonText } from '../../../protocol/lesson-text.ts';
 
 /** What an import will do. It holds no value of a Secret. */
 export interface ImportPlan {
@@ -79,7 +80,18 @@ export function planImport(
   const found = files.flatMap((file) => readObjects(file, problems));
   if (found.length > 0) return planObjects(found, manifests, inventory, options);
   const isKubeconfig = problems.some(({ message }) => message === KUBECONFIG_MESSAGE);
-  return { code: hasChart ? 'helm-chart' : isKubeconfig ? 'kubeconfig' : 'empty', problems };
+  if (hasChart || isKubeconfig) return { code: hasChart ? 'helm-chart' : 'kubeconfig', problems };
+  const causes = given.flatMap(wrongFile);
+  const explained = new Set<string | undefined>(causes.map(({ path }) => path));
+  return { code: 'empty', problems: [...causes, ...problems.filter(({ path }) => !explained.has(path))] };
+}
+
+/** Why a file has no objects, where the parser would say nothing or mislead. */
+function wrongFile({ path, text }: ImportFile): { readonly path: string; readonly message: string }[] {
+  if (text.trim() === '') return [{ path, message: 'is empty' }];
+  if (isLessonText(text)) return [{ path, message: IS_LESSON }];
+  const hasData = text.split('\n').some((line) => !/^(#|---$|$)/.test(line.trim()));
+  return hasData ? [] : [{ path, message: 'is empty except for comments and separators' }];
 }
 
 const isDumped = ({ object }: Found): boolean =>

@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { dialogTakesFiles, leaveDropZone } from '../../../app/shell/files/usePageDrop.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { openLessonFiles } from './editor/pick.ts';
+import { isLessonText } from '../../../protocol/lesson-text.ts';
 
 const openLesson = lazyAction(() => import('./editor/open.ts').then((module) => module.openLesson));
 const offerLesson = lazyAction(() => import('./editor/open.ts').then((module) => module.offerLesson));
@@ -25,7 +26,7 @@ function onDrop(event: DragEvent): void {
 function onPaste(event: ClipboardEvent): void {
   if (dialogTakesFiles()) return;
   const text = event.clipboardData?.getData('text/plain') ?? '';
-  if (takeFiles(event, event.clipboardData) || !/^\s*---/.test(text) || !/^kubeglass:/m.test(text)) return;
+  if (takeFiles(event, event.clipboardData) || !isLessonText(text)) return;
   const field = (event.target as Partial<Element>).closest?.('input, textarea, [contenteditable="true"]');
   if (field && !field.closest('.manifest')) return;
   event.preventDefault();

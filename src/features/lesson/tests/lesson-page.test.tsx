@@ -1,5 +1,6 @@
-import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { navigate } from '../../../app/state/index.ts';
 import { openApp, type App } from '../../../../tests/harness/app.tsx';
 import { select } from '../../../../tests/harness/app/select.ts';
 import { click, find, press, region, shows } from '../../../../tests/harness/app/find.ts';
@@ -123,6 +124,24 @@ test("a challenge accepts a real fix that isn't its solution, but not a fake one
   await answer(review, right!);
   await press('Done', review);
   expect(await region('Course')).not.toHaveTextContent('Review');
+});
+
+test.each(['.sessions__import', '.sessions__backup'])('a lesson with any name opens from %s', async (place) => {
+  await openApp();
+  act(() => navigate({ dialog: 'sessions' }));
+  const input = (await screen.findByRole('dialog', { name: 'Sessions' })).querySelector(`${place} input`)!;
+  const files = [new File([`\uFEFF${example.replaceAll('\n', '\r\n')}`], 'bakery.txt')];
+  fireEvent.change(input, { target: { files } });
+  await says('Get the pods running');
+});
+
+test('a broken lesson with the name of a manifest opens in the editor', async () => {
+  await openApp();
+  const files = [new File([example.replace('---', '')], 'bakery.yaml')];
+  fireEvent.drop(screen.getAllByRole('banner')[0]!, { dataTransfer: { files, types: ['Files'] } });
+  expect(await screen.findByRole('dialog', { name: 'Write a lesson' })).toHaveTextContent(
+    'must start with front matter',
+  );
 });
 
 test('the example lesson, saved on Windows, is dropped on the page and solved', async () => {

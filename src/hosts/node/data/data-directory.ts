@@ -71,7 +71,7 @@ export class DataDirectory implements PluginStorage {
     const { session } = this.saved;
     if (session && (session.playheadUs > SLOW_REPLAY_US || this.file.bytes > COMPACT_ABOVE_BYTES))
       console.error(
-        `Replaying ${session.commands.length} commands and ${Math.round(session.playheadUs / 60e6)} min of virtual time from ${path}…`,
+        `Replaying ${session.commands.length} command${session.commands.length === 1 ? '' : 's'} and ${Math.round(session.playheadUs / 60e6)} min of virtual time from ${path}…`,
       );
   }
 

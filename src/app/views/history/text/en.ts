@@ -53,7 +53,8 @@ export const history = {
   counts: {
     title: 'Ready pods',
     desired: 'Desired: {{count}}',
-    most: 'At most {{count}} pods',
+    most_one: 'At most {{count}} pod',
+    most_other: 'At most {{count}} pods',
     least: 'At least {{count}} ready',
   },
   hpa: {

@@ -56,7 +56,8 @@ export const history: Translation<typeof en> = {
   counts: {
     title: 'Ready 파드 수',
     desired: '목표: {{count}}',
-    most: '파드 최대 {{count}}개',
+    most_one: '파드 최대 {{count}}개',
+    most_other: '파드 최대 {{count}}개',
     least: 'Ready 최소 {{count}}개',
   },
   hpa: {

@@ -62,7 +62,13 @@ export const homework: Translation<typeof english> = {
   },
   start: {
     id: '학번',
-    wrongId: '학번을 입력하세요. 글자, 숫자와 . _ @ + - 기호를 쓸 수 있습니다.',
+    wrongId: {
+      empty: '학번을 입력하세요.',
+      space: '학번에는 공백을 넣을 수 없습니다.',
+      character: '학번에는 “{{character}}” 문자를 쓸 수 없습니다. 글자, 숫자와 . _ @ + - 기호를 사용하세요.',
+      start: '학번은 글자나 숫자로 시작해야 합니다.',
+      long: '학번은 최대 {{limit}}자입니다.',
+    },
     gradedNote: '강사가 아는 이름과 학번을 쓰세요. 나중에 바꿀 수 없습니다.',
     saved: '작업은 이 브라우저에만 저장됩니다. 실시간 수업에서는 강사가 진행 단계를 볼 수 있습니다.',
     next: '다음',

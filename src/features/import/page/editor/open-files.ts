@@ -7,6 +7,7 @@ import { isDump } from '../own-app.ts';
 import { isPackage, readInput } from '../read-input.ts';
 import { merged, ownFiles, replaceFiles, changeFiles } from './files.ts';
 import { runFiles, runNewFiles, withUnixLines } from './run.ts';
+import { claimFiles } from '../../../../app/shell/files/claim-files.ts';
 
 /** Among several files, an import reads only those with such a name. */
 const asManifest = (path: string): string => path.replace(/\.gz$/i, '').replace(/(?<!\.(ya?ml|json|txt))$/i, '.yaml');
@@ -16,7 +17,7 @@ const asManifest = (path: string): string => path.replace(/\.gz$/i, '').replace(
  * opens in the import dialog, which also explains input that can't be read.
  */
 export async function openFiles(dropped: readonly FileSource[], adds = false): Promise<void> {
-  if (dropped.length === 0) return;
+  if (dropped.length === 0 || (await claimFiles(dropped))) return;
   const input = await readInput(dropped, new AbortController().signal);
   if (typeof input === 'string' || input.files.length === 0 || input.files.some(({ text }) => isDump(text)))
     return navigate({ dialog: 'import', droppedFiles: dropped });

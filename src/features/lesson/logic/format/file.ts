@@ -21,6 +21,7 @@ export function splitFile(source: string, problems: Problem[]): LessonFile | und
   if (utf8Length(text) > MAX_LESSON_BYTES || bytesOf(images) > MAX_IMAGE_BYTES) return void problems.push(tooLarge);
   const lines = text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
   const start = lines.findIndex((line) => line.trim() !== '');
+  if (start < 0) return void problems.push({ line: 1, field: '', reason: 'emptyFile' });
   const end = lines.findIndex((line, index) => index > start && line.trimEnd() === '---');
   if (lines[start]?.trimEnd() !== '---' || end < 0)
     return void problems.push({ line: 1, field: '', reason: 'noFrontMatter' });

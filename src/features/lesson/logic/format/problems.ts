@@ -6,6 +6,7 @@ export const MAX_LESSON_BYTES = 256 * 1_024;
 
 const messages = {
   tooLarge: 'the file is larger than DETAIL, or its images than 512 KB',
+  emptyFile: 'the file is empty; a lesson starts with front matter between two lines of ---',
   noFrontMatter: 'a lesson must start with front matter between two lines of ---',
   noSteps: 'a lesson needs at least one step, which starts with a ## heading',
   yaml: 'invalid YAML: DETAIL',

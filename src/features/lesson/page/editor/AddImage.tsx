@@ -6,6 +6,7 @@ import { IMAGE_FILE } from '../../logic/format/images.ts';
 import { addImage, readImage } from './add-images.ts';
 import { drafts } from './drafts.ts';
 import { cursor } from './Source.tsx';
+import { claimFiles } from '../../../../app/shell/files/claim-files.ts';
 
 /** The end of the line after which an image can go: that of the cursor, but not in front matter or a code block. */
 function placeIn(text: string, line: number): number {
@@ -37,6 +38,7 @@ function insert(view: EditorView, name: string): void {
 }
 
 async function addFiles(files: readonly File[], onMessage: (text: string) => void): Promise<void> {
+  if (await claimFiles(files)) return;
   const messages: string[] = [];
   for (const file of files) {
     const bytes = await readImage(file);

@@ -13,7 +13,7 @@ import { readFiles } from './reading.ts';
 import { showLesson } from '../activity.ts';
 import { editorTexts } from '../../text/index.ts';
 
-type Refusal = 'tooLarge' | 'encoding' | 'unreadable' | 'several' | 'onlyTranslation' | 'link';
+type Refusal = 'empty' | 'tooLarge' | 'encoding' | 'unreadable' | 'several' | 'onlyTranslation' | 'link';
 
 async function texts(): Promise<Translate<'lessonEditor'>> {
   await editorTexts.load();
@@ -90,6 +90,7 @@ export async function openLessonFiles(all: readonly File[], use = play): Promise
   for (const file of files) {
     const text = await textOf(file, file.name);
     if (text === undefined) return;
+    if (text.trim() === '' && files.length === 1) return refuse('empty', { file: file.name });
     // The name identifies a translation whose front matter has a mistake.
     const isSecond = translates(text) || (files.length === 2 && /\.ko\.md$/i.test(file.name));
     (isSecond ? translations : originals).push(text);

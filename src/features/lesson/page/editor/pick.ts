@@ -7,7 +7,11 @@ export const openLessonEditor = (): void => navigate({ dialog: 'lessonEditor' })
 
 /** Asks for a lesson file, its translation and its images, and opens them or passes on the lesson's key. Call it from a user gesture. */
 export function pickLesson(use?: (key: string) => void): void {
-  const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.md,image/*', multiple: true });
+  const input = Object.assign(document.createElement('input'), {
+    type: 'file',
+    accept: '.md,.markdown,.txt,image/*',
+    multiple: true,
+  });
   input.addEventListener('change', () => {
     void openLessonFiles([...(input.files ?? [])], use);
   });

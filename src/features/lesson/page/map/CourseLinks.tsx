@@ -7,6 +7,7 @@ import { store } from '../../../../app/state/index.ts';
 import { lazy, lazyAction } from '../../../../app/ui/lazy.tsx';
 import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from '../progress.ts';
 import { allUnfinished } from '../stored-unfinished.ts';
+import { claimFiles } from '../../../../app/shell/files/claim-files.ts';
 
 const GlossaryDialog = lazy(() =>
   import('../../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog),
@@ -23,10 +24,12 @@ export function CourseLinks() {
   const state = useStore(progress());
   const [showsGlossary, setShowsGlossary] = useState(false);
   const load = async (file: File | undefined): Promise<void> => {
-    if (!file) return;
-    const loaded = file.size < MAX_FILE_BYTES ? readProgress(await file.text()) : undefined;
-    if (loaded) saveProgress(loaded);
-    else store().tell({ tone: 'error', key: 'refused', params: { message: t('course.badFile', { file: file.name }) } });
+    if (!file || (await claimFiles([file]))) return;
+    const text = file.size < MAX_FILE_BYTES ? await file.text() : undefined;
+    const loaded = text === undefined ? undefined : readProgress(text);
+    if (loaded) return void saveProgress(loaded);
+    const message = t(text?.trim() === '' ? 'course.emptyFile' : 'course.badFile', { file: file.name });
+    store().tell({ tone: 'error', key: 'refused', params: { message } });
   };
   return (
     <p className="course__links">

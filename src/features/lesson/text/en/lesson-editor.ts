@@ -64,6 +64,7 @@ export const lessonEditor = {
   },
   problem: {
     tooLarge: 'The file is larger than {{detail}}, or its images than 512 KB',
+    emptyFile: 'The file is empty. A lesson starts with front matter between two lines of ---',
     noFrontMatter: 'A lesson must start with front matter between two lines of ---',
     noSteps: 'A lesson needs at least one step, which starts with a ## heading',
     yaml: 'Invalid YAML: {{detail}}',
@@ -92,6 +93,7 @@ export const lessonEditor = {
   },
   pasted: "This text is a lesson, not a manifest, so it wasn't pasted. You can open it as a lesson.",
   refused: {
+    empty: '{{file}} is empty.',
     tooLarge: "The lesson wasn't opened, because it is larger than {{limit}} KB, or its images than {{images}} KB.",
     encoding: "{{file}}, line {{line}}: this isn't UTF-8 text. Save the file as UTF-8 and open it again.",
     unreadable: "{{file}} couldn't be read. Open it again.",

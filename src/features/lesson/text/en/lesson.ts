@@ -133,6 +133,7 @@ export const lesson = {
     backToEditor: 'Back to the editor',
     save: 'Save progress',
     load: 'Load progress',
+    emptyFile: '{{file}} is empty.',
     badFile: "{{file}} isn't a Kubeglass progress file, or it is damaged.",
   },
 } as const;

@@ -66,6 +66,7 @@ export const lessonEditor: Translation<typeof english> = {
   },
   problem: {
     tooLarge: '파일이 {{detail}}보다 크거나 이미지가 512KB보다 큽니다',
+    emptyFile: '파일이 비어 있습니다. 레슨은 --- 두 줄로 감싼 프런트 매터(front matter)로 시작합니다',
     noFrontMatter: '레슨은 --- 두 줄로 감싼 프런트 매터(front matter)로 시작해야 합니다',
     noSteps: '## 제목으로 시작하는 단계가 하나 이상 있어야 합니다',
     yaml: 'YAML 문법 오류: {{detail}}',
@@ -94,6 +95,7 @@ export const lessonEditor: Translation<typeof english> = {
   },
   pasted: '매니페스트가 아니라 레슨이므로 붙여 넣지 않았습니다. 레슨으로 열 수 있습니다.',
   refused: {
+    empty: '{{file}} 파일이 비어 있습니다.',
     tooLarge: '레슨이 {{limit}}KB보다 크거나 이미지가 {{images}}KB보다 커서 열지 않았습니다.',
     encoding: '{{file}} {{line}}번째 줄: UTF-8 텍스트가 아닙니다. 파일을 UTF-8로 저장한 뒤 다시 여세요.',
     unreadable: '{{file}} 파일을 읽지 못했습니다. 다시 여세요.',

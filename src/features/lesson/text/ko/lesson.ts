@@ -135,6 +135,7 @@ export const lesson: Translation<typeof english> = {
     backToEditor: '편집기로 돌아가기',
     save: '진도 저장',
     load: '진도 불러오기',
+    emptyFile: '{{file}} 파일이 비어 있습니다.',
     badFile: '{{file}}은(는) Kubeglass의 진도 파일이 아니거나 손상되었습니다.',
   },
 };
