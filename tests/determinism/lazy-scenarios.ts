@@ -68,7 +68,7 @@ spec:
             color: { type: string, pattern: '^b', x-kubernetes-validations: [{ rule: 'self.size() > 2' }] }`;
 
 const containers = ['container tools', 'container images'];
-const everyProgram = [...containers, 'shell', 'Python', 'JavaScript', 'regular expressions'];
+const everyProgram = [...containers, 'shell', 'Python', 'JavaScript', 'regular expressions', 'nginx notes'];
 const named = (name: string): Scenario => scenarios.find((one) => one.name === name)!;
 
 export const lazyScenarios: readonly LazyScenario[] = [
@@ -108,7 +108,7 @@ export const lazyScenarios: readonly LazyScenario[] = [
   ),
   scenario(
     'a configured server, and a command run in it',
-    ['kubectl', 'regular expressions', 'more kubectl commands', ...containers],
+    ['kubectl', 'regular expressions', 'nginx notes', 'more kubectl commands', ...containers],
     [apply(regexpLocation), kubectl('get pods'), kubectl('exec web -- ls /etc/nginx')],
   ),
   scenario(

@@ -64,6 +64,7 @@ export function runWords(words: readonly string[], options: ScriptOptions = {}):
     processes,
     work: (us) => us,
     onTerminate: (what) => (heard = what?.heard),
+    note: (line) => io.print(line),
     nowUs: now,
     print: (line) => lines.push(line),
     random: (bound) => engine.random.stream('script').int(bound),

@@ -116,6 +116,9 @@ export const clusterRules = {
     title: "The {{object}} doesn't set {{name}}.",
     text: '`{{image}}`§1 exits on its first start without the variable `{{name}}`.',
     text_similar: 'It sets `{{first}}`§1, and `{{image}}`§2 needs `{{name}}`.',
+    title_unknownUser: 'The {{object}} needs an image that does not run as root.',
+    text_unknownUser:
+      "It has `runAsNonRoot: true`§1 and no `runAsUser`. Kubeglass doesn't know the user of `{{second}}`§2 and guesses root, so it may start in a real cluster.",
     title_root: 'The {{object}} sets MYSQL_USER to root.',
     text_root:
       '`{{image}}` refuses `MYSQL_USER=root`§1. That variable creates a second user, and root needs only `{{name}}`.',

@@ -251,7 +251,7 @@ export function* fileErrors(cluster: Cluster): Generator<Mistake> {
       const fixes = [set(program.at('securityContext.runAsUser'), 1_000), set(nonRoot, false)];
       yield {
         rule: 'user',
-        variant: 'root',
+        variant: trouble.message.includes('Kubeglass note') ? 'unknownUser' : 'root',
         sides: [nonRoot, program.at('image')],
         symptom: trouble.symptom,
         detail: trouble.message,

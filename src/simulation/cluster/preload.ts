@@ -36,6 +36,7 @@ import {
   imagesModule,
   javascriptModule,
   jqModule,
+  nginxNotesModule,
   pythonModule,
   shellModule,
   toolsModule,
@@ -43,6 +44,7 @@ import {
 import * as python from '../userland/python/python.ts';
 import * as shell from '../userland/shell/language.ts';
 import * as tools from '../userland/tools/containers.ts';
+import * as nginxNotes from '../userland/nginx/notes.ts';
 import * as jq from '../userland/tools/jq/jq.ts';
 import * as cloud from './assembly/cloud-module.ts';
 import * as completions from './queries/completions.ts';
@@ -82,6 +84,7 @@ imagesModule.provide(images);
 importModule.provide(importCommand);
 javascriptModule.provide(javascript);
 jqModule.provide(jq);
+nginxNotesModule.provide(nginxNotes);
 kubeadmModule.provide(kubeadm);
 kubectlModule.provide(kubectl);
 kustomizeModule.provide(kustomize);

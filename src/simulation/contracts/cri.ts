@@ -179,6 +179,8 @@ export interface Image {
   readonly sizeBytes: number;
   /** The image's user, as a number or a name. Defaults to root. */
   readonly user?: string;
+  /** Set if root is only a guess, because the registry doesn't list the image. */
+  readonly isUserGuessed?: true;
 }
 
 /** The response to `ImageFsInfo`: the file system that holds images and containers' writable layers. */

@@ -79,6 +79,11 @@ export interface ProgramLeniency {
   readonly skipsInputChecks?: boolean;
   /** minikube's nodes have a zone and a region, and `minikube start --nodes` adds nodes to an existing cluster. */
   readonly misreadsMinikube?: boolean;
+  /**
+   * Responses, logs and events have no notes on placeholders and ignored settings, so saved and graded copies stay the
+   * same. A server's program starts the server, whatever its arguments ask for.
+   */
+  readonly omitsServerNotes?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */
   readonly ignoresCorefile?: boolean;
   /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */

@@ -1,5 +1,6 @@
 import type { ProgramAccount, ProgramWait } from './program-account.ts';
 import type { ProgramLeniency } from './leniency.ts';
+import type { ProgramFiles } from './program-files.ts';
 import type { NfsReply } from './nfs.ts';
 import type { Binding } from './bindings.ts';
 import type { LookupNote } from './lookup-note.ts';
@@ -28,57 +29,10 @@ export interface ProgramSpec {
 }
 
 export type { ProgramWait };
+export type * from './program-files.ts';
 
 /** A program's main routine; its value is the exit code. */
 export type ProgramMain = Generator<ProgramWait, number, unknown>;
-
-/**
- * A program's view of its container's files. Paths are absolute and normalized. Errors are errno strings such as `No
- * such file or directory`.
- */
-export interface ProgramFiles {
-  read(path: string): string | undefined;
-  /** Returns an error string, or undefined on success. */
-  write(path: string, content: string, append: boolean): string | undefined;
-  remove(path: string): boolean;
-  /** Lists the mounted file systems, starting with the root. */
-  mounted(): readonly ProgramSpace[];
-  /** Creates a file of `bytes` zeros, or as many as fit. */
-  fill(path: string, bytes: number): { readonly written: number; readonly problem?: string };
-  /** Appends `bytes` zeros to a file that was just written, or as many as fit. Returns an error string on failure. */
-  pad(path: string, bytes: number): string | undefined;
-  /** In bytes; 0 when there is no such file. */
-  sizeOf(path: string): number;
-  /** Returns the file system that contains a path. */
-  space(path: string): ProgramSpace;
-  /** Returns an error string, or undefined on success. */
-  makeDirectory(path: string): string | undefined;
-  /** Removes a directory recursively. */
-  removeDirectory(path: string): void;
-  /** Returns the sorted names in a directory, or undefined if it doesn't exist. */
-  list(path: string): readonly string[] | undefined;
-  /** Returns why the container's user can't access a file, or undefined if it can. `read` and `list` don't check. */
-  denial(path: string, access: FileAccess): string | undefined;
-  isVolume(path: string): boolean;
-  ownerOf(path: string): FileAttributes;
-  /** Changes the mode, or the owner and group. Returns an error string, or undefined on success. */
-  change(path: string, change: Partial<FileAttributes>): string | undefined;
-  /** Creates a symbolic link. Returns an error string, or undefined on success. */
-  link(path: string, target: string): string | undefined;
-  /** Returns the target of a symbolic link, or undefined for any other path. */
-  linkOf(path: string): string | undefined;
-  /** When a file was last written, in virtual time. */
-  changedAtUs(path: string): number;
-}
-
-export type FileAccess = 'r' | 'w' | 'x';
-
-/** A file's numeric owner and group, and its mode, such as 0o755. */
-export interface FileAttributes {
-  readonly uid: number;
-  readonly gid: number;
-  readonly mode: number;
-}
 
 /** The processes of a container. */
 export interface ProgramProcesses {
@@ -97,16 +51,6 @@ export interface StartedProcess {
   readonly pid: number;
   /** Ends it with this exit code. */
   stop(exitCode: number): void;
-}
-
-/** A file system's size and usage. */
-export interface ProgramSpace {
-  readonly device: string;
-  readonly type: string;
-  readonly mountPoint: string;
-  readonly isReadOnly: boolean;
-  readonly totalBytes: number;
-  readonly usedBytes: number;
 }
 
 /** Standard input of a program. */
@@ -173,6 +117,13 @@ export interface ProgramIo extends ProgramAccount {
   readonly print: (line: string) => void;
   /** Writes one line to the main process's log. Absent if `print` already does that. */
   readonly firstPrint?: (line: string) => void;
+  /**
+   * Shows a `kubeglassNote` once: on the standard error of `kubectl exec`, or else in the log. It bypasses the
+   * container's pipes and redirections, so it never becomes data.
+   */
+  readonly note: (line: string) => void;
+  /** True for the command of an exec probe or a lifecycle hook. */
+  readonly isProbe?: boolean;
   /** If absent, stdin is at EOF. */
   readonly stdin?: ProgramInput;
   /** Writes text without a newline, such as a prompt. */
@@ -234,6 +185,8 @@ export interface HttpAnswer {
   readonly body: string;
   /** Tells observers that the image's real program didn't write it. Clients can't see this. */
   readonly placeholder?: { readonly pod: string; readonly image: string };
+  /** Notes for a simulated client to show beside the response. */
+  readonly notes?: readonly string[];
   /** The redirect target. */
   readonly location?: string;
   /** Headers that the server chooses. A client adds `Date`, `Content-Length` and a missing `Content-Type`. */
@@ -297,6 +250,10 @@ export interface Listener {
   readonly grpc?: boolean;
   /** The ports on which the real server would use TLS. By default, those that end in 443. */
   readonly tlsPorts?: readonly number[];
+  /** It answers both HTTP and HTTPS on each port, as a placeholder does. */
+  readonly answersHttps?: boolean;
+  /** How it differs from the real server. They're added to its HTTP responses and to the events of failed probes. */
+  readonly notes?: readonly string[];
 }
 
 /** `value` is an address, a name, or `priority weight port name` for an SRV record. Names end in a dot. */
@@ -309,6 +266,12 @@ export interface DnsRecord {
 export interface DnsAnswer {
   readonly code: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED';
   readonly records: readonly DnsRecord[];
+}
+
+/** A request's place among the calls that one original request causes. They all share `total`. */
+export interface CallChain {
+  readonly depth: number;
+  readonly total: { calls: number; refusal?: string };
 }
 
 /** A request packet sent to a pod. */
@@ -324,6 +287,8 @@ export interface PacketRequest extends RequestHeaders {
   readonly isPortForward?: boolean;
   /** True if the request uses TLS. */
   readonly secure?: boolean;
+  /** Set if a server sends it in order to answer another request. */
+  readonly chain?: CallChain;
   /** The record of its path, for observers. The last hop is the server's machine. */
   readonly trail?: { readonly hops: readonly object[] };
 }

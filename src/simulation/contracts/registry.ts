@@ -33,6 +33,8 @@ export interface ImageManifest {
   readonly startUpUs: number;
   /** The image's user, as a number or a name. Defaults to root. */
   readonly user?: string;
+  /** Set if root is only a guess, because the registry doesn't list the image. */
+  readonly isUserGuessed?: true;
   /** Absent for images in the built-in catalog. */
   readonly config?: ImageConfig;
 }

@@ -30,11 +30,34 @@ type Entry =
   | { readonly status: 'implemented' | 'inert' }
   | { readonly status: 'noted' | 'unsupported'; readonly consequence: string };
 
-/** A line that the real program wouldn't print. Write it to stderr or a log, never to stdout or a response body. */
+/** A line that the real program wouldn't print. Write it to stderr or a log, never into a real program's data. */
 export const kubeglassNote = (text: string): string => `Kubeglass note: ${text}`;
 
 export const notSimulatedNote = (what: string, consequence = 'it has no effect'): string =>
   kubeglassNote(`${what} isn't simulated, so ${consequence}.`);
+
+const MAX_LISTED = 12;
+
+/** One note for all of the settings that a server ignores. Undefined if there are none. */
+export function ignoredSettingsNote(title: string, ignored: readonly string[]): string | undefined {
+  const names = [...new Set(ignored)];
+  if (names.length === 0) return undefined;
+  const more = names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : '';
+  return kubeglassNote(
+    `these ${title} aren't simulated, and have no effect: ${names.slice(0, MAX_LISTED).join(', ')}${more}.`,
+  );
+}
+
+const shownNotes = new WeakMap<object, Set<string>>();
+const MAX_NOTES = 100;
+
+/** Whether `reader`, such as a log or a command, hasn't been shown this note yet. From now on, it has. */
+export function isNewNote(reader: object, note: string): boolean {
+  const shown = shownNotes.get(reader) ?? new Set();
+  if (shown.has(note) || shown.size >= MAX_NOTES) return false;
+  shownNotes.set(reader, shown.add(note));
+  return true;
+}
 
 export const splitNames = (names: Names = ''): string[] => names.split(/\s+/).filter((name) => name !== '');
 

@@ -44,6 +44,8 @@ export interface ProcessOptions {
   readonly answer: (packet: unknown, process: LinuxProcess) => unknown;
   /** If set, the process passes every probe once it has run for this long, unless it hangs. */
   readonly passesProbesAfterUs?: number | undefined;
+  /** How its servers differ from the real ones. */
+  readonly notes?: readonly string[];
   /** Called once, when the process has exited. */
   readonly onExit: (process: LinuxProcess) => void;
 }

@@ -25,7 +25,13 @@ export const pretending: ProgramDescription = {
  */
 export function listenerOf(io: ProgramIo, words: readonly string[]): Listener {
   let found: Listener | undefined;
-  const silent = { print: () => {}, firstPrint: () => {}, onTerminate: () => {}, startedAtUs: -Infinity };
+  const silent = {
+    print: () => {},
+    firstPrint: () => {},
+    note: () => {},
+    onTerminate: () => {},
+    startedAtUs: -Infinity,
+  };
   const listen = (server: Listener) => {
     found ??= server;
     return () => {};

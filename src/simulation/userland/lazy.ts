@@ -7,6 +7,7 @@ export const imagesModule = new LazyModule('container images', () => import('./i
 export const daemonsModule = new LazyModule('add-ons', () => import('./daemons/index.ts'));
 export const pythonModule = new LazyModule('Python', () => import('./python/python.ts'));
 export const javascriptModule = new LazyModule('JavaScript', () => import('./javascript/javascript.ts'));
+export const nginxNotesModule = new LazyModule('nginx notes', () => import('./nginx/notes.ts'));
 export const jqModule = new LazyModule('jq', () => import('./tools/jq/jq.ts'));
 
 /** Everything that a program in a container can need. */
@@ -17,4 +18,5 @@ export const programModules: readonly LazyModule[] = [
   pythonModule,
   javascriptModule,
   regexpModule,
+  nginxNotesModule,
 ];

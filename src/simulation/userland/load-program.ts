@@ -5,6 +5,7 @@ import { imageOf, isBasicImage, type toolOf } from './images/find.ts';
 import { daemonsModule, imagesModule, programModules, toolsModule } from './lazy.ts';
 import { runInContainer } from './shell/container-shell.ts';
 import { catalogName } from './images/contents.ts';
+import { notSimulatedNote } from '../contracts/support.ts';
 
 /** Loads what `runProgram` needs to describe and start a container. Interpreters load when a script is run. */
 export function* loadProgram(spec: ProgramSpec): Process<void> {
@@ -23,9 +24,23 @@ export function* loadProgram(spec: ProgramSpec): Process<void> {
 /** Runs an additional command in a container, for `kubectl exec`, a probe or a lifecycle hook. */
 export function* execInContainer(command: readonly string[], io: ProgramIo, find?: typeof toolOf): ProgramMain {
   yield* loadTools();
-  const { shellNote } = imageOf(catalogName(io.spec));
+  const { shellNote, otherwise } = imageOf(catalogName(io.spec));
   if (shellNote !== undefined && /(^|\/)(ba)?sh$/.test(command[0])) io.print(shellNote);
-  return yield* runInContainer(io, command, find);
+  return yield* runInContainer(otherwise ? withMissingFileNote(io) : io, command, find);
+}
+
+/** A placeholder has none of its image's files, so "No such file" may be false. */
+function withMissingFileNote(io: ProgramIo): ProgramIo {
+  const { write } = io;
+  if (!write) return io;
+  return {
+    ...io,
+    write: (text) => {
+      write(text);
+      if (/No such file or directory|can't cd to|: (command )?not found/.test(text))
+        io.note(notSimulatedNote(io.spec.image, "this container has none of the real image's own files"));
+    },
+  };
 }
 
 /** The tools need the images because a package manager can install another image's programs. */

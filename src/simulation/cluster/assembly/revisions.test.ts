@@ -275,6 +275,10 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: 'echo "[$(kubectl logs own)]"',
     works: '[]',
   },
+  omitsServerNotes: {
+    line: 'echo "[$(kubectl exec own -- wget -qO- localhost 2>&1)]"',
+    works: '[own 1 on own]',
+  },
   ignoresEtcdDataDirectory: {
     line: 'etcdctl snapshot save a.db; kubectl create cm late; etcdutl snapshot restore a.db --data-dir=new; sleep 30; kubectl get cm late 2>&1',
     works: 'NotFound',

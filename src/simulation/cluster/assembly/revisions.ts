@@ -135,9 +135,10 @@ export const removedInRevision = {
   guessesImageContents: 6,
   usesBusyboxNslookup: 6,
 
-  // Revision 7: what the real tools refuse. `ProgramLeniency` describes them.
+  // Revision 7: what the real tools refuse, and what servers ignore. `ProgramLeniency` describes them.
   skipsInputChecks: 7,
   misreadsMinikube: 7,
+  omitsServerNotes: 7,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */

@@ -69,7 +69,8 @@ export class Call {
     if (path === undefined && this.spec.keepAlive) this.connectedUs = io.nowUs();
     if (path === undefined) return undefined;
     if (!answer.http) return this.failure("the response isn't HTTP");
-    return answer.http.status < 400 ? undefined : this.failure(`status ${answer.http.status}`);
+    const { status, notes = [] } = answer.http;
+    return status < 400 ? undefined : this.failure([`status ${status}`, ...notes].join(': '));
   }
 
   private *lookUp(host: string, requests: number): Waiting<string | undefined> {

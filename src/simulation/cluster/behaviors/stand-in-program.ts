@@ -32,10 +32,10 @@ function* run(io: ProgramIo, startupUs: number, port: number | undefined): Progr
   yield isTask ? TASK_US : startupUs;
   if (isTask) return 0;
   const answer = placeholderAnswer(io.spec, `Kubeglass stand-in for ${image} on ${podName}\n`);
-  const server: Listener = { ports: containerPorts, anyPort: true, grpc: true, http: () => answer };
+  const server: Listener = { ports: containerPorts, anyPort: true, grpc: true, answersHttps: true, http: () => answer };
   // Another container of the pod may have one of the declared ports.
   const isListening = port
-    ? io.listen({ ...server, ports: [port], anyPort: false, tlsPorts: [port] })
+    ? io.listen({ ...server, ports: [port], anyPort: false })
     : io.listen(server) || io.listen({ ...server, ports: [] });
   if (!isListening) return (io.print(`error: port ${port} is already in use`), 1);
   yield new Future();

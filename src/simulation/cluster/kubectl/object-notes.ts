@@ -40,6 +40,15 @@ const statefulSetNotes = ({ kind, spec }: KubeObject, release: Release): string[
       ]
     : [];
 
+const volumeNotes = ({ kind, spec }: KubeObject): string[] =>
+  kind === 'PersistentVolume' && (spec?.local || /^(?!DirectoryOrCreate$)./.test(spec?.hostPath?.type ?? ''))
+    ? [
+        kubeglassNote(
+          `${(spec.local ?? spec.hostPath).path} isn't checked on the node, and is created as a directory if it's missing. A real kubelet keeps a pod in ContainerCreating until the path is right.`,
+        ),
+      ]
+    : [];
+
 /** Each source is called for every object, and returns no notes for kinds that it doesn't read. */
 const sources: readonly ((object: KubeObject, release: Release) => readonly string[])[] = [
   // Built-in kinds
@@ -47,6 +56,7 @@ const sources: readonly ((object: KubeObject, release: Release) => readonly stri
   webhookNotes,
   apiServiceNotes,
   statefulSetNotes,
+  volumeNotes,
   laterKindNotes,
   // Add-ons
   ingressNotes,

@@ -24,6 +24,12 @@ export class Console {
     this.send({ stdout: this.tty ? text.replace(/\n/g, '\r\n') : text });
   }
 
+  /** A TTY has only one output stream. */
+  writeError(text: string): void {
+    if (this.tty) this.write(text);
+    else this.send({ stderr: text });
+  }
+
   /** Sends the terminal's own echo without converting it. */
   echo(text: string): void {
     this.send({ stdout: text });

@@ -11,6 +11,7 @@ import type { ContainerdOptions } from './options.ts';
 import type { ContainerRecord, SandboxRecord } from './store.ts';
 import { hostnameOf } from './system-files.ts';
 import { runExtended } from './extension.ts';
+import { serverNotes } from './notes.ts';
 
 /** The kernel's view of a container's main process. It's kept small because every container has one. */
 export class ContainerProcess implements ProcessOptions {
@@ -54,6 +55,10 @@ export class ContainerProcess implements ProcessOptions {
 
   get passesProbesAfterUs(): number | undefined {
     return this.record.program.passesProbesAfterUs;
+  }
+
+  get notes(): readonly string[] {
+    return serverNotes(this.containers.runtime, this.record);
   }
 
   listens(port: number, packet?: unknown): boolean {

@@ -12,7 +12,7 @@ import { withImageFiles } from './image-volumes.ts';
 import { listen } from './listening.ts';
 import { withMachine } from './machine-root.ts';
 import { outlive, outlived } from './outlive.ts';
-import { flushOutput, writeLine, writeText } from './output.ts';
+import { writeNote, flushOutput, writeLine, writeText } from './output.ts';
 import { request } from './network.ts';
 import type { Images } from './images.ts';
 import { callsOf } from './calls.ts';
@@ -30,6 +30,7 @@ import { hardwareFiles, identityIn, procFiles } from './proc-files.ts';
 import { seenFiles, seenProcesses, signalSeen } from './shared-processes.ts';
 import { systemFiles } from './system-files.ts';
 import { reportLookup } from './lookups.ts';
+import { showsNote } from './notes.ts';
 
 /** How long a program runs before it exceeds its memory limit. */
 const OOM_AFTER_US = 400_000;
@@ -311,6 +312,7 @@ export class Containers {
       },
       nowUs: () => engine.nowUs,
       print,
+      note: (line) => void (showsNote(runtime, record, line) && writeNote(runtime, record, line)),
       random: (bound) => engine.random.stream(`${runtime.self.id}/programs`).int(bound),
       request: (ip, port, protocol, path, timeoutUs, secure, headers) =>
         request(

@@ -43,10 +43,10 @@ function* prepared(
 /** Runs the command of an exec probe or a hook. An extension treats its requests as probes. */
 export function runProbe(record: ContainerRecord, command: readonly string[], io: ProgramIo): ProgramMain {
   if (record.program.passesExecProbes) return checkServer(record, io);
-  if (!record.extension) return record.program.exec(command, io);
+  if (!record.extension) return record.program.exec(command, { ...io, isProbe: true });
   const request: ProgramIo['request'] = (ip, port, protocol, path, timeoutUs, secure, headers) =>
     io.request(ip, port, protocol, path, timeoutUs, secure, { ...headers, isProbe: true });
-  return record.program.exec(command, { ...io, request });
+  return record.program.exec(command, { ...io, request, isProbe: true });
 }
 
 function* checkServer({ process, listeners }: ContainerRecord, io: ProgramIo): ProgramMain {

@@ -18,6 +18,8 @@ import type { Runtime } from './runtime.ts';
 import { bindingsOf, socketsOf } from './sockets.ts';
 import type { ContainerRecord } from './store.ts';
 import { accepts, type Binding, conflicts, isAssignable, isLoopback, LOCALHOST } from '../../contracts/bindings.ts';
+import { limitCalls } from './call-limit.ts';
+import { respondWithNotes } from './notes.ts';
 
 /** Longer than any client's timeout. */
 const NEVER_US = 120_000_000;
@@ -81,7 +83,8 @@ export function answer(
   const broken = (error: unknown): PacketAnswer => (outlive(runtime, record, error), { outcome: 'open' });
   try {
     const isInside = packet.isPortForward && !runtime.options.leniency?.ignoresBindAddresses;
-    const answered = ask(runtime, record, isInside ? { ...packet, ip: LOCALHOST, source: LOCALHOST } : packet, process);
+    const seen = isInside ? { ...packet, ip: LOCALHOST, source: LOCALHOST } : packet;
+    const answered = limitCalls(packet, () => ask(runtime, record, seen, process));
     return 'next' in answered ? outliving(answered, broken) : answered;
   } catch (error) {
     return broken(error);
@@ -131,7 +134,7 @@ function ask(
         : ({ outcome: 'open', text, ...(server?.http && ({ speaksHttp: true } as const)) } as const);
     return delayed(said, costsNothing || (text === undefined && protocol !== 'GRPC') ? undefined : charge());
   }
-  const http = server?.http?.(requestOf(record, packet, kernel.host.address));
+  const http = server?.http && respondWithNotes(runtime, server, requestOf(record, packet, kernel.host.address));
   const afterUs = charge();
   const tls = packet.secure ? tlsOf(record, server, packet.port, options.leniency) : undefined;
   if (http !== undefined && 'next' in http) return later(http, afterUs ?? 0, tls);
@@ -153,7 +156,7 @@ function* extended(
   const queue = (maxWaitUs: number): number | undefined =>
     chargeRequests(runtime, record, request.requests, requestCpuUsOf(record) || 1, maxWaitUs);
   const own = yield* record.extension!.attached.intercept(request, queue) as Process<HttpAnswer | undefined>;
-  const response = own ?? server.http!(request);
+  const response = own ?? respondWithNotes(runtime, server, request);
   const http = 'next' in response ? yield* response as Process<HttpAnswer> : response;
   return { outcome: 'open', http, ...(packet.secure && tlsOf(record, server, packet.port, runtime.options.leniency)) };
 }
@@ -170,10 +173,10 @@ function* after(afterUs: number, asking: Process<PacketAnswer>): Process<PacketA
   return yield* asking;
 }
 
-type Tls = { readonly tls: 'absent' | 'unsimulated' } | undefined;
+type Tls = { readonly tls: 'absent' | 'unsimulated' } | { readonly secure: true } | undefined;
 
-/** A placeholder for an unknown program might use TLS on any port. */
 function tlsOf(record: ContainerRecord, server: Listener | undefined, port: number, leniency?: ProgramLeniency): Tls {
+  if (server?.answersHttps) return { secure: true };
   if (leniency?.ignoresTlsSettings) return undefined;
   const isUnknown = record.program.anyPort || server?.anyPort;
   return { tls: isUnknown || (server?.tlsPorts?.includes(port) ?? port % 1000 === 443) ? 'unsimulated' : 'absent' };

@@ -2,9 +2,10 @@ import type { PacketAnswer, PacketRequest, ProgramWait } from '../../contracts/p
 import { followed } from '../../linux/index.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
-import type { Process, Task } from '../../engine/index.ts';
+import type { Process } from '../../engine/index.ts';
 import { LOOPBACK } from '../../linux/routing.ts';
 import { callsOf } from './calls.ts';
+import { countCall, refusalOf } from './call-limit.ts';
 
 type Waiting<T> = Generator<ProgramWait, T, unknown>;
 type Answer = PacketAnswer | { readonly outcome: 'timeout' };
@@ -20,12 +21,15 @@ export function* request(
   timeoutUs: number,
   isCommand: boolean,
 ): Waiting<Answer> {
+  const chain = countCall(packet);
+  const refusal = refusalOf(packet, chain);
+  if (refusal) return refusal;
   const { kernel, options } = runtime;
   const { podNamespace, podName } = record.sandbox.status;
   const about = `pods/${podNamespace}/${podName}`;
   const delayUs = options.requestDelayUs?.(podNamespace) ?? 0;
   if (delayUs > 0) yield delayUs;
-  const sent = { ...packet, trail: { hops: [] } };
+  const sent = { ...packet, ...(chain && { chain }), trail: { hops: [] } };
   const sending = kernel.routing.send(networkOf(record), sent, about, timeoutUs);
   const sentUs = runtime.nowUs;
   const waiting = record.extension ? until(runtime, sentUs + timeoutUs, sending) : sending;
@@ -41,16 +45,8 @@ export function* request(
   return answer;
 }
 
-/** Calls on one machine share a stack. A cycle must end before that overflows, which differs between browsers. */
-const MAX_NESTING = 20;
-const nesting = new WeakMap<Task, number>();
-
 /** A server on the same machine runs in its client's task, so the network's timeout doesn't cover its delays. */
 function* until(runtime: Runtime, deadlineUs: number, sending: Process<unknown>): Process<unknown> {
-  const task = runtime.kernel.actor.engine.task!;
-  const depth = nesting.get(task) ?? 0;
-  if (depth >= MAX_NESTING) return { outcome: 'refused' };
-  nesting.set(task, depth + 1);
   try {
     let step = sending.next();
     for (; !step.done; step = sending.next(yield step.value)) {
@@ -61,6 +57,5 @@ function* until(runtime: Runtime, deadlineUs: number, sending: Process<unknown>)
     return step.value;
   } finally {
     sending.return(undefined);
-    nesting.set(task, depth);
   }
 }

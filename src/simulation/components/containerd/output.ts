@@ -16,6 +16,12 @@ export function writeLine(runtime: Runtime, record: ContainerRecord, line: strin
   record.console?.write(`${line}\n`);
 }
 
+/** Writes a line that isn't part of the process's output, so it doesn't join an unfinished line. */
+export function writeNote(runtime: Runtime, record: ContainerRecord, line: string): void {
+  append(runtime, record, line);
+  record.console?.writeError(`${line}\n`);
+}
+
 /** Writes output that may end mid-line. Attached clients see it at once, but the log waits for the line's end. */
 export function writeText(runtime: Runtime, record: ContainerRecord, text: string): void {
   if (text === '') return;

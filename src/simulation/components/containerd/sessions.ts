@@ -7,6 +7,7 @@ import { missingCommand } from './missing-command.ts';
 import type { Runtime } from './runtime.ts';
 import { Stdin } from './stdin.ts';
 import type { ContainerRecord } from './store.ts';
+import { showsNote } from './notes.ts';
 
 const KILLED = 137;
 
@@ -32,7 +33,9 @@ export class Sessions {
     const input = stdin ? new Stdin(tty, (text) => console.echo(text), this.runtime.options.leniency) : undefined;
     console.join(stream);
     const write = (text: string): void => console.write(text);
-    const io = { ...this.containers.ioOf(record, (line) => write(`${line}\n`)), write, stdin: input };
+    const note = (line: string): void =>
+      void (showsNote(this.runtime, console, line) && console.writeError(`${line}\n`));
+    const io = { ...this.containers.ioOf(record, (line) => write(`${line}\n`)), write, note, stdin: input };
     // Start after the response is sent, so that the client has the stream before any output arrives.
     const begin = function* (this: Sessions): Process<void> {
       this.follow(

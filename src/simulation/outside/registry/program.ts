@@ -178,7 +178,7 @@ class ImageRegistry {
       sizeBytes: baseBytes + own,
       layers,
       startUpUs: entry.startUpUs,
-      ...(user === undefined ? {} : { user }),
+      ...(user === undefined ? entry === unknownEntry && { isUserGuessed: true } : { user }),
     };
   }
 

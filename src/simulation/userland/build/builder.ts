@@ -36,6 +36,7 @@ interface Stage {
   readonly config: { -readonly [K in keyof ImageConfig]: ImageConfig[K] };
   startUpUs: number;
   user: string | undefined;
+  readonly isUserGuessed?: true | undefined;
   folder: string;
   readonly arguments: Variable[];
   /** Whether a step skipped a program, so that files may be missing. */
@@ -105,7 +106,7 @@ export class Builder {
     return end < 0 ? all : all.slice(0, end);
   }
 
-  private image({ layers, config, startUpUs, user }: Stage): ImageManifest {
+  private image({ layers, config, startUpUs, user, isUserGuessed }: Stage): ImageManifest {
     let sizeBytes = 0;
     for (const layer of layers) sizeBytes += layer.sizeBytes;
     const digest = digestOf(
@@ -115,7 +116,14 @@ export class Builder {
         user ?? '',
       ].join('\n'),
     );
-    return { digest, sizeBytes, layers, startUpUs, config, ...(user === undefined ? {} : { user }) };
+    return {
+      digest,
+      sizeBytes,
+      layers,
+      startUpUs,
+      config,
+      ...(user === undefined ? isUserGuessed && { isUserGuessed } : { user }),
+    };
   }
 
   private *carryOut(instruction: Instruction, title: string): Process<string | undefined> {
@@ -232,6 +240,7 @@ export class Builder {
       config: { ...base, files: new Map(base.files) },
       startUpUs: manifest.startUpUs,
       user: manifest.user,
+      isUserGuessed: manifest.isUserGuessed,
       folder: base.workingDir ?? '/',
       arguments: [],
       hasSkipped: manifest.config !== undefined,

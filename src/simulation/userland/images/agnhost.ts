@@ -3,8 +3,15 @@ import { optionsOf } from '../tools/options.ts';
 import type { Image, ProgramCall } from './image.ts';
 import { clock, mebibytes } from './serve.ts';
 import { web } from './web.ts';
+import { serverProgram } from './server-program.ts';
+import { agnhostSettings } from './server-support.ts';
+import { missingPage } from './placeholder.ts';
 
 const FINE_US = 10_000_000;
+const OTHER_COMMANDS = `audit-proxy connect crd-conversion-webhook dns-server-list dns-suffix entrypoint-tester etc-hosts
+  fake-gitserver guestbook inclusterclient logs-generator mounttest net nettest no-snat-test port-forward-tester porter
+  stress tcp-reset webhook`;
+const OTHER_PATHS = 'dial exit header redirect shell shutdown upload';
 const notFound: HttpAnswer = { status: 404, body: '404 page not found\n' };
 
 /**
@@ -14,7 +21,7 @@ const notFound: HttpAnswer = { status: 404, body: '404 page not found\n' };
 export const agnhost = (): Image => ({
   entrypoint: ['/agnhost'],
   cmd: ['pause'],
-  programs: { agnhost: run },
+  programs: { agnhost: serverProgram({ support: agnhostSettings, commands: OTHER_COMMANDS }, run) },
   needs: { memoryBytes: mebibytes(6), cpuMillicores: 1, requestCpuUs: 80 },
 });
 
@@ -102,7 +109,7 @@ function netexec({ path, source }: HttpRequest, io: ProgramIo): HttpAnswer | str
     case '/readyz':
       return '';
     default:
-      return notFound;
+      return missingPage(io.spec, path, OTHER_PATHS, notFound.body);
   }
 }
 

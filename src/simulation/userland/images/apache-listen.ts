@@ -12,12 +12,8 @@ export const DEFAULT_CONF = '# Kubeglass reads only the Listen directives of thi
  * Returns where Apache listens. Differs: Apache reads only `Listen` from its configuration, doesn't follow `Include`,
  * and uses port 80 if it finds none.
  */
-export function apacheBindings({ io, words, variables }: ProgramCall, path: string): Bound {
-  const { options } = optionsOf(words, 'fCcDdk');
-  const file = io.files.read(normal(options.get('f') ?? path, parentOf(parentOf(path)))) ?? '';
-  const text = [file, ...options.all('C', 'c').map(([, line]) => line)]
-    .join('\n')
-    .replace(/\$\{(\w+)\}/g, (whole, name: string) => variables.get(name) ?? whole);
+export function apacheBindings(call: ProgramCall, path: string): Bound {
+  const [{ io }, text] = [call, apacheConfiguration(call, path)];
   const found = [...text.matchAll(/^[ \t]*Listen[ \t]+"?([^\s"]+)/gim)].map(([, one]) => splitAddress(one, 80));
   return boundTo(io, found.length === 0 || io.spec.leniency?.ignoresBindAddresses ? [splitAddress('80')] : found);
 }
@@ -27,3 +23,12 @@ export const apacheBindError = (failure: BindFailure): string[] => [
   'no listening sockets available, shutting down',
   'AH00015: Unable to open logs',
 ];
+
+/** The text of the configuration file, which `path` is by default, and of `-C` and `-c`. */
+export function apacheConfiguration({ io, words, variables }: ProgramCall, path: string): string {
+  const { options } = optionsOf(words, 'fCcDdk');
+  const file = io.files.read(normal(options.get('f') ?? path, parentOf(parentOf(path)))) ?? '';
+  return [file, ...options.all('C', 'c').map(([, line]) => line)]
+    .join('\n')
+    .replace(/\$\{(\w+)\}/g, (whole, name: string) => variables.get(name) ?? whole);
+}

@@ -5,6 +5,8 @@ import type { Image, ProgramCall } from './image.ts';
 import { mebibytes, serve, versionOf } from './serve.ts';
 import { boundTo, splitAddress } from '../bind.ts';
 import type { Binding } from '../../contracts/bindings.ts';
+import { serverProgram, type ServerCommand } from './server-program.ts';
+import { haproxySettings } from './server-support.ts';
 
 type Waiting<T> = Generator<ProgramWait, T, unknown>;
 
@@ -40,15 +42,29 @@ export function haproxy(tag: string): Image {
       return words[0].startsWith('-') ? ['haproxy', ...words] : words;
     },
     cmd: ['haproxy', '-f', CONFIGURATION],
-    programs: { haproxy: (call) => run(call, version) },
+    programs: { haproxy: serverProgram(commandOf(version), (call) => run(call, version)) },
     needs: { memoryBytes: mebibytes(12), cpuMillicores: 1, requestCpuUs: 60 },
     env: { HAPROXY_VERSION: version },
   };
 }
 
+const pathOf = ({ words }: ProgramCall): string => words[words.indexOf('-f') + 1] ?? CONFIGURATION;
+
+const commandOf = (version: string): ServerCommand => ({
+  support: haproxySettings,
+  version: { line: `HAProxy version ${version} - https://haproxy.org/`, flags: '-v -vv' },
+  // The options of a `server` or a `bind` count as settings of their own.
+  configuration: (call) => [
+    call.io.files
+      .read(pathOf(call))
+      ?.replace(/#.*/g, '')
+      .replace(/ (?=(weight|backup|disabled|ssl|\w+-proxy)(\s|$))/g, '\n'),
+  ],
+});
+
 function* run(call: ProgramCall, version: string): ProgramMain {
   const { io, out, err, words } = call;
-  const path = words[words.indexOf('-f') + 1] ?? CONFIGURATION;
+  const path = pathOf(call);
   const fail = (text: string): number => {
     err(`[NOTICE]   (1) : haproxy version is ${version}\n[ALERT]    (1) : ${text}\n`);
     return 1;

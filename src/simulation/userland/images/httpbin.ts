@@ -1,9 +1,12 @@
 import { compareStrings } from '../../apimachinery/equality.ts';
-import type { HttpAnswer, HttpRequest } from '../../contracts/programs.ts';
+import type { HttpAnswer, HttpRequest, ProgramSpec } from '../../contracts/programs.ts';
 import type { Family } from './image.ts';
 import { combined, mebibytes } from './serve.ts';
 import { web } from './web.ts';
 import { bodyOfType, capitalizedHeaders, fieldsOf, jsonBodyOf } from './request-headers.ts';
+import { serverProgram } from './server-program.ts';
+import { httpbinSettings } from './server-support.ts';
+import { missingPage } from './placeholder.ts';
 
 /** httpbin, which echoes the request or returns the response that the path asks for. The Go version listens on 8080. */
 export const httpbin: Family = (_tag, repository) => {
@@ -11,14 +14,15 @@ export const httpbin: Family = (_tag, repository) => {
   return {
     entrypoint: ['httpbin'],
     programs: {
-      httpbin: (call) =>
+      httpbin: serverProgram({ support: httpbinSettings, variables: 'PORT PREFIX' }, (call) =>
         web(call, {
           ports: [port],
           startUpUs: 600_000,
-          page,
+          page: (request) => page(request, call.io.spec),
           line: (request, answer) => combined(call.io, request, answer),
           end: { exitCode: 0, afterUs: 50_000 },
         }),
+      ),
     },
     needs: { memoryBytes: mebibytes(40), cpuMillicores: 1, requestCpuUs: 800 },
   };
@@ -32,7 +36,11 @@ function bodyOf(request: HttpRequest): object {
   return { data, form: Object.fromEntries(fieldsOf(form ?? '')), json: jsonBodyOf(request) ?? null };
 }
 
-function page(request: HttpRequest): HttpAnswer | string {
+const OTHER_PATHS = `absolute-redirect base64 basic-auth bearer brotli bytes cache cookies deflate delay deny digest-auth drip
+  encoding etag forms gzip hostname html image json links range redirect redirect-to relative-redirect response-headers
+  robots.txt stream stream-bytes uuid xml`;
+
+function page(request: HttpRequest, spec: ProgramSpec): HttpAnswer | string {
   const { path, method, host, agent, source } = request;
   const [plain, query = ''] = path.split('?');
   const [, first, second] = plain.split('/');
@@ -64,6 +72,6 @@ function page(request: HttpRequest): HttpAnswer | string {
         url: `http://${host}${path}`,
       });
     default:
-      return { status: 404, body: '' };
+      return missingPage(spec, path, OTHER_PATHS, '');
   }
 }

@@ -2,7 +2,9 @@ import type { HttpAnswer, ProgramFiles, ProgramMain } from '../../contracts/prog
 import type { Image, ProgramCall } from './image.ts';
 import { clock, combined, longDate, mebibytes, printEach, serve, versionOf } from './serve.ts';
 import { rootLacks } from './data-directory.ts';
-import { apacheBindError, apacheBindings, DEFAULT_CONF, HTTPD_CONF } from './apache-listen.ts';
+import { apacheConfiguration, apacheBindError, apacheBindings, DEFAULT_CONF, HTTPD_CONF } from './apache-listen.ts';
+import { serverProgram, type ServerCommand } from './server-program.ts';
+import { apacheSettings } from './server-support.ts';
 
 const days = ['Wed', 'Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue'];
 
@@ -74,9 +76,16 @@ export function httpd(tag: string): Image {
       },
     );
   };
+  const command: ServerCommand = {
+    support: apacheSettings,
+    version: { line: `Server version: Apache/${version} (Unix)`, flags: '-v -V' },
+    commands: '-t -S -M -l -L graceful graceful-stop restart stop',
+    configuration: (call) => [apacheConfiguration(call, HTTPD_CONF)],
+  };
+  const program = serverProgram(command, run);
   return {
     cmd: ['httpd-foreground'],
-    programs: { 'httpd-foreground': run, httpd: run },
+    programs: { 'httpd-foreground': program, httpd: program },
     needs: { memoryBytes: mebibytes(8), cpuMillicores: 1, requestCpuUs: 250 },
     files: { [HTTPD_CONF]: DEFAULT_CONF },
     env: { HTTPD_PREFIX: '/usr/local/apache2', HTTPD_VERSION: version },

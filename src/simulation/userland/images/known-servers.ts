@@ -3,9 +3,11 @@ import { demandOf, volumeRefusalOf } from './demands.ts';
 import type { Family, ImageProgram, ProgramCall } from './image.ts';
 import { serverRows } from './known-servers-table.ts';
 import { saidBindings, saidPorts } from './said-ports.ts';
-import { clock, mebibytes } from './serve.ts';
+import { isServing, clock, mebibytes } from './serve.ts';
 import { isTask, work } from './unknown.ts';
 import { web } from './web.ts';
+import { notSimulatedNote } from '../../contracts/support.ts';
+import { withNoteLine } from './placeholder.ts';
 
 /** A server that is simulated only by its ports, startup time and startup log line. */
 interface KnownServer {
@@ -74,6 +76,7 @@ const nodetool: ImageProgram = function* ({ io, words, out, err }) {
       ),
       1
     );
+  io.note(notSimulatedNote('nodetool', 'it changes nothing, and always reports one healthy node'));
   if (words.includes('status'))
     out(
       `Datacenter: datacenter1\n=======================\nStatus=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n--  Address      Load        Tokens  Owns (effective)  Host ID                               Rack\nUN  ${io.ip}  104.36 KiB  16      100.0%            5d2f3c1e-8f7a-4f2b-9d52-0a1b2c3d4e5f  rack1\n`,
@@ -81,30 +84,72 @@ const nodetool: ImageProgram = function* ({ io, words, out, err }) {
   return 0;
 };
 
+/** Servers that use TLS on their usual ports by default. */
+const TLS_BY_DEFAULT = /^(argocd|cockroach|elasticsearch|opensearch|vault)$/;
+const SERVER_COMMAND =
+  /^(-|\/|(agent|console|foreground|run|serve|server|standalone|start|web)\b|.*-(server|start|proxy)$)/;
+
+/** Those in its arguments, or else the usual ones, and the declared ones that it probably has too. */
+function portsOf({ io: { spec }, words }: ProgramCall, usual: readonly number[]): readonly number[] {
+  const said = saidPorts(words).ports;
+  const ports = said.length > 0 ? said : usual;
+  if (spec.leniency?.omitsServerNotes) return ports;
+  // The variables that the kubelet adds for Services name other pods' ports.
+  const settings = spec.env.filter(
+    ({ name, value }) => !/_SERVICE_PORT|_PORT_\d/.test(name) && !value.startsWith('tcp:'),
+  );
+  const numbers = [...words, ...settings.map(({ value }) => value)].join(' ').split(/\D+/).map(Number);
+  const isLikely = (port: number): boolean =>
+    numbers.includes(port) || (usual.length > said.length && usual.includes(port));
+  return [...new Set([...ports, ...(spec.containerPorts ?? []).filter(isLikely)])];
+}
+
+function run(call: ProgramCall, name: string, server: KnownServer): ProgramMain {
+  const [{ io }, { startUpUs, line, memoryMi, page }] = [call, server];
+  const address = call.variables.get(addressVariables[name]);
+  const words = address ? [...call.words, `--listen=${address}`] : call.words;
+  const ports = portsOf(call, server.ports);
+  const note = notSimulatedNote(io.spec.image, `a placeholder with fixed responses listens on ${ports.join(', ')}`);
+  io.note(`${note} It ignores most settings, and uses a typical ${memoryMi}Mi of memory.`);
+  const settings = [...words, ...io.spec.env.map((one) => one.name).filter((one) => !one.includes('_SERVICE_'))];
+  return web(call, {
+    ...saidBindings(io, words, ports),
+    isLocal: saidPorts(call.words).isLocal,
+    answersHttps:
+      TLS_BY_DEFAULT.test(name) ||
+      ports.some((port) => port % 1000 === 443) ||
+      /tls|ssl|https|cert/i.test(settings.join()),
+    notes: [note],
+    startUpUs,
+    ready: () => {
+      const { date, time } = clock(io);
+      return [line.replace('%t', `${date}T${time}Z`)];
+    },
+    page: ({ path }) => {
+      // Scripts parse JSON and health checks, so their note stays outside the body.
+      if (path === '/' && page !== undefined)
+        return page.startsWith('<') ? withNoteLine(io.spec, `${page}\n`, note) : `${page}\n`;
+      if (HEALTH.test(path)) return /search$/.test(name) ? '{"status":"green","timed_out":false}\n' : 'OK\n';
+      return { status: page === undefined ? 404 : 200, body: withNoteLine(io.spec, '', note) };
+    },
+    end: { exitCode: 143, afterUs: 300_000 },
+  });
+}
+
+/** Whether the server's own program is used as a client, as in `vault status`. */
+function isClientCommand(call: ProgramCall): boolean {
+  const { io, words } = call;
+  if (io.spec.leniency?.omitsServerNotes) return false;
+  if (words.some((word) => /^-*(version|help)$/.test(word)) || /^-[vVh]$/.test(words.slice(1).join())) return true;
+  return !SERVER_COMMAND.test(words[1] ?? '-') && (isTask(call) || isServing(io));
+}
+
 /** The family of servers that are defined by a table row instead of their own file. */
 export const knownServer: Family = (_tag, repository) => {
   const name = serverName(repository);
-  const { ports, startUpUs, line, memoryMi, page } = servers().get(name)!;
-  const run = (call: ProgramCall): ProgramMain => {
-    const address = call.variables.get(addressVariables[name]);
-    const words = address ? [...call.words, `--listen=${address}`] : call.words;
-    const said = saidPorts(call.words);
-    return web(call, {
-      ...saidBindings(call.io, words, said.ports.length > 0 ? said.ports : ports),
-      isLocal: said.isLocal,
-      startUpUs,
-      ready: () => {
-        const { date, time } = clock(call.io);
-        return [line.replace('%t', `${date}T${time}Z`)];
-      },
-      page: ({ path }) => {
-        if (path === '/' && page !== undefined) return `${page}\n`;
-        if (HEALTH.test(path)) return /search$/.test(name) ? '{"status":"green","timed_out":false}\n' : 'OK\n';
-        return { status: page === undefined ? 404 : 200, body: '' };
-      },
-      end: { exitCode: 143, afterUs: 300_000 },
-    });
-  };
+  const server = servers().get(name)!;
+  const { ports, memoryMi } = server;
+  const own: ImageProgram = (call) => (isClientCommand(call) ? work(call) : run(call, name, server));
   return {
     prepare: function* ({ words, variables, out, io }) {
       const demand = demandOf(name, variables, io.files) ?? volumeRefusalOf(name, io);
@@ -112,9 +157,9 @@ export const knownServer: Family = (_tag, repository) => {
       return words[0].startsWith('-') ? [name, ...words] : words;
     },
     cmd: [name],
-    programs: { [name]: run, ...(ports.includes(9042) ? { nodetool } : {}) },
+    programs: { [name]: own, ...(ports.includes(9042) ? { nodetool } : {}) },
     // Any other command is assumed to be one of the image's scripts.
-    otherwise: (call) => (isTask(call) ? work(call) : run(call)),
+    otherwise: (call) => (isTask(call) ? work(call) : own(call)),
     needs: { memoryBytes: mebibytes(memoryMi), cpuMillicores: 3, requestCpuUs: 500 },
   };
 };

@@ -2,6 +2,8 @@ import { optionsOf } from '../tools/options.ts';
 import type { Image } from './image.ts';
 import { mebibytes, serve } from './serve.ts';
 import { boundTo, splitAddress } from '../bind.ts';
+import { serverProgram } from './server-program.ts';
+import { memcachedSettings } from './server-support.ts';
 
 /** Implements memcached's text protocol, one line at a time. Source: memcached doc/protocol.txt, in part. */
 function conversation(nowUs: () => number): (line: string) => string {
@@ -28,7 +30,9 @@ function conversation(nowUs: () => number): (line: string) => string {
   };
 }
 
-/** memcached. It logs nothing unless it's started with `-v`. */
+const command = { support: memcachedSettings, version: { line: 'memcached 1.6.39', flags: '-V' } };
+
+/** memcached, which logs nothing. */
 export function memcached(): Image {
   return {
     prepare: function* ({ words }) {
@@ -36,7 +40,7 @@ export function memcached(): Image {
     },
     cmd: ['memcached'],
     programs: {
-      memcached: (call) => {
+      memcached: serverProgram(command, (call) => {
         const { options } = optionsOf(call.words, 'pmctIlu', ['listen']);
         const port = Number(options.get('p') ?? '11211');
         const given = options.all('l', 'listen').flatMap(([, list]) => list.split(','));
@@ -54,7 +58,7 @@ export function memcached(): Image {
           bindExitCode: 71,
           end: { exitCode: 0, afterUs: 10_000, lines: () => ['Signal handled: Terminated.'] },
         });
-      },
+      }),
     },
     needs: { memoryBytes: mebibytes(3), cpuMillicores: 1, requestCpuUs: 10 },
   };

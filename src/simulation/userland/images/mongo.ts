@@ -5,10 +5,12 @@ import { MongoData } from './mongo-data.ts';
 import { mongoShell } from './mongo-shell.ts';
 import { clock, mebibytes, print, serve, versionOf } from './serve.ts';
 import { databaseRefusal } from './data-directory.ts';
-import { mongoHosts } from './database-addresses.ts';
+import { configuredPort, mongoConfiguration, mongoHosts } from './database-addresses.ts';
 import { boundToList } from '../bind.ts';
 import { isFull } from '../write-file.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
+import { serverProgram } from './server-program.ts';
+import { mongoSettings } from './server-support.ts';
 
 const versions = ['8.2.3', '8.0.17', '7.0.28', '6.0.27', '5.0.31', '4.4.29', '4.2.24', '4.0.28', '3.6.23'];
 
@@ -32,7 +34,19 @@ export function mongo(tag: string): Image {
       return bindsAll && !io.spec.leniency?.ignoresBindAddresses ? [...command, '--bind_ip_all'] : command;
     },
     cmd: ['mongod', '--bind_ip_all'],
-    programs: { mongod: (call) => run(call, version), mongosh: mongoShell, mongo: mongoShell },
+    programs: {
+      mongod: serverProgram(
+        {
+          support: mongoSettings,
+          version: { line: `db version v${version}` },
+          commands: '--repair --shutdown',
+          configuration: mongoConfiguration,
+        },
+        (call) => run(call, version),
+      ),
+      mongosh: mongoShell,
+      mongo: mongoShell,
+    },
     needs: { memoryBytes: mebibytes(120), cpuMillicores: 8, requestCpuUs: 300 },
     env: { MONGO_MAJOR: version.split('.').slice(0, 2).join('.'), MONGO_VERSION: version },
   };
@@ -54,7 +68,7 @@ function* run({ words, io, out }: ProgramCall, version: string): ProgramMain {
   const [major, minor] = version.split('.').map(Number);
   const log = logger(io, major > 4 || (major === 4 && minor >= 4));
   const { options } = optionsOf(words, '', ['port', 'bind_ip', 'replSet', 'dbpath']);
-  const port = Number(options.get('port') ?? '27017');
+  const port = Number(options.get('port') ?? configuredPort(io, mongoConfiguration({ io, words }), 27_017));
   const data = new MongoData(io);
   print(out, [
     log('CONTROL', 4615611, 'initandlisten', 'MongoDB starting', {

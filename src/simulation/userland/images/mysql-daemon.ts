@@ -6,7 +6,7 @@ import { wordsOn } from './client.ts';
 import type { ProgramCall } from './image.ts';
 import { sealed } from './saved.ts';
 import { clock, print, serve } from './serve.ts';
-import { mysqlBindings } from './database-addresses.ts';
+import { configuredPort, mysqlConfiguration, mysqlBindings } from './database-addresses.ts';
 import { isFull } from '../write-file.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
 
@@ -77,7 +77,10 @@ export function* daemon(call: ProgramCall, flavour: Flavour, name: string): Prog
       ? `${date}T${time}.${ms}000Z 0 [${level}] [${code}] [Server] ${text}`
       : `${date} ${time} 0 [${level === 'ERROR' ? level : 'Note'}] ${text}`;
   };
-  const port = Number(words.find((word) => word.startsWith('--port='))?.slice(7) ?? '3306');
+  const port = Number(
+    words.find((word) => word.startsWith('--port='))?.slice(7) ??
+      configuredPort(io, [...mysqlConfiguration(call), words.join(' ').replaceAll(' --', '\n')], 3306),
+  );
   const socket = title === 'MySQL' ? '/var/run/mysqld/mysqld.sock' : '/run/mysqld/mysqld.sock';
   const edition = title === 'MySQL' ? 'MySQL Community Server - GPL' : 'mariadb.org binary distribution';
   out(`${log('System', 'MY-010116', `/usr/sbin/${name} (${name} ${version}) starting as process 1`)}\n`);

@@ -8,6 +8,9 @@ import { clock, mebibytes, print, versionOf } from './serve.ts';
 import { databaseRefusal } from './data-directory.ts';
 import { isFull } from '../write-file.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
+import { serverProgram, type ServerCommand } from './server-program.ts';
+import { mysqlSettings } from './server-support.ts';
+import { mysqlConfiguration } from './database-addresses.ts';
 
 /** MySQL. If there is no database yet, it requires a root password and initializes one. */
 export function mysql(tag: string): Image {
@@ -52,6 +55,14 @@ function image(flavour: Flavour): Image {
   const name = flavour.title.toLowerCase();
   const own = name === 'mysql' ? 'mysqld' : 'mariadbd';
   const run = (call: ProgramCall): ProgramMain => daemon(call, flavour, own);
+  const command: ServerCommand = {
+    support: mysqlSettings,
+    version: { line: `/usr/sbin/${own}  Ver ${flavour.version} for Linux on x86_64`, flags: '-V' },
+    commands: '--print-defaults --validate-config',
+    configuration: mysqlConfiguration,
+    variables: 'MYSQL_TCP_PORT',
+  };
+  const server = serverProgram(command, run);
   return {
     prepare: function* (call) {
       const words = call.words[0].startsWith('-') ? [own, ...call.words] : call.words;
@@ -59,14 +70,14 @@ function image(flavour: Flavour): Image {
     },
     cmd: [own],
     programs: {
-      mysqld: run,
+      mysqld: server,
       mysqladmin: mysqlAdmin,
       mysql: mysqlClient,
       mysqldump: mysqlDump,
       ...(name === 'mariadb'
         ? {
             'mariadb-dump': mysqlDump,
-            mariadbd: run,
+            mariadbd: server,
             mariadb: mysqlClient,
             'mariadb-admin': mysqlAdmin,
             'healthcheck.sh': mysqlAdmin,

@@ -69,7 +69,7 @@ const masters = new WeakMap<object, (loaded: Loaded) => void>();
 function* run({ io, out, words }: ProgramCall, build: Build): ProgramMain {
   const { version, port, notices } = build;
   const { options } = optionsOf(words, 'cgsp');
-  if (options.has('v')) return (out(`nginx version: nginx/${version}\n`), 0);
+  if (options.has('v') || options.has('V')) return (out(`nginx version: nginx/${version}\n`), 0);
   const path = options.get('c') ?? CONFIGURATION;
   const loaded = yield* load(io, port, path);
   const emerg = (...texts: string[]): number => {
@@ -193,6 +193,7 @@ function served(
     answer = answering(io, version, next, complain);
     logAccess = accessLog(io, next.site, out);
     listener.ports = next.site.ports;
+    listener.notes = next.notes;
     listener.tlsPorts = next.site.tlsPorts;
     listener.bindings = bindingsOf(next.site);
   });
@@ -203,6 +204,7 @@ function served(
   const listener: { -readonly [Key in keyof Listener]: Listener[Key] } = {
     ports: first.site.ports,
     bindings: bindingsOf(first.site),
+    notes: first.notes,
     tlsPorts: first.site.tlsPorts,
     http: (request) => {
       connections++;

@@ -7,11 +7,13 @@ import { pgDump, pgIsReady, psql } from './postgres-clients.ts';
 import { listenerOf, serverOf } from './postgres-server.ts';
 import { clock, mebibytes, print, serve, versionOf } from './serve.ts';
 import { databaseRefusal } from './data-directory.ts';
-import { postgresBindings, POSTGRESQL_CONF } from './database-addresses.ts';
+import { postgresConfiguration, postgresBindings, POSTGRESQL_CONF } from './database-addresses.ts';
 import { type BindFailure, isInUse, unassignable } from '../bind.ts';
 import type { Binding } from '../../contracts/bindings.ts';
 import { isFull } from '../write-file.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
+import { serverProgram, type ServerCommand } from './server-program.ts';
+import { postgresSettings } from './server-support.ts';
 
 const versions = ['18.1', '17.7', '16.11', '15.15', '14.20', '13.23', '12.22', '11.22', '10.23', '9.6.24'];
 const FOLDER = '/var/lib/postgresql/data';
@@ -26,7 +28,7 @@ export function postgres(tag: string): Image {
     },
     cmd: ['postgres'],
     programs: {
-      postgres: (call) => run(call, version),
+      postgres: serverProgram(commandOf(version), (call) => run(call, version)),
       pg_isready: pgIsReady,
       psql,
       pg_dump: pgDump,
@@ -36,6 +38,14 @@ export function postgres(tag: string): Image {
     env: { PG_MAJOR: version.split('.')[0], PG_VERSION: version, PGDATA: FOLDER },
   };
 }
+
+const commandOf = (version: string): ServerCommand => ({
+  support: postgresSettings,
+  version: { line: `postgres (PostgreSQL) ${version}`, flags: '-V' },
+  commands: '-C --describe-config --single',
+  configuration: (call) => postgresConfiguration(call, call.variables.get('PGDATA') ?? FOLDER),
+  variables: 'PGPORT POSTGRES_INITDB_ARGS POSTGRES_INITDB_WALDIR',
+});
 
 const log = (io: ProgramCall['io'], text: string, pid = 1): string => {
   const { date, time, ms } = clock(io);

@@ -2,6 +2,8 @@ import type { ProgramMain } from '../../contracts/programs.ts';
 import { say } from './client.ts';
 import type { Image, ProgramCall } from './image.ts';
 import { clock, mebibytes, print, serve, versionOf } from './serve.ts';
+import { serverProgram, type ServerCommand } from './server-program.ts';
+import { rabbitmqSettings } from './server-support.ts';
 
 /** RabbitMQ, with its web UI if the tag contains `management`. */
 export function rabbitmq(tag: string): Image {
@@ -22,7 +24,7 @@ export function rabbitmq(tag: string): Image {
     },
     cmd: ['rabbitmq-server'],
     programs: {
-      'rabbitmq-server': (call) => run(call, version, tag.includes('management')),
+      'rabbitmq-server': serverProgram(serverCommand, (call) => run(call, version, tag.includes('management'))),
       'rabbitmq-diagnostics': client,
       rabbitmqctl: client,
     },
@@ -30,6 +32,15 @@ export function rabbitmq(tag: string): Image {
     env: { RABBITMQ_VERSION: version },
   };
 }
+
+const serverCommand: ServerCommand = {
+  support: rabbitmqSettings,
+  configuration: ({ io: { files } }) =>
+    ['rabbitmq.conf', ...(files.list('/etc/rabbitmq/conf.d') ?? []).map((name) => `conf.d/${name}`)].map((name) =>
+      files.read(`/etc/rabbitmq/${name}`),
+    ),
+  variables: 'RABBITMQ_CONFIG_FILE RABBITMQ_NODE_PORT',
+};
 
 function run({ io, out }: ProgramCall, version: string, management: boolean): ProgramMain {
   const log = (text: string): string => {

@@ -31,6 +31,7 @@ const noPassword =
 /** Redis. It saves its data under /data on shutdown and loads it at startup. */
 export function redis(tag: string, repository = 'redis'): Image {
   const version = versionOf(tag, versions);
+  const start = (call: ProgramCall): ProgramMain => (call.words.length > 1 ? runWithSettings : run)(call, version);
   return {
     prepare: function* ({ words, variables, out, io }) {
       const server = words[0].startsWith('-') || words[0].endsWith('.conf') ? ['redis-server', ...words] : words;
@@ -42,10 +43,18 @@ export function redis(tag: string, repository = 'redis'): Image {
       return variables.get('ALLOW_EMPTY_PASSWORD') === 'yes' ? server : (out(noPassword), 1);
     },
     cmd: ['redis-server'],
-    programs: { 'redis-server': (call) => run(call, version), 'redis-cli': redisCli },
+    programs: {
+      'redis-server': start,
+      'redis-cli': redisCli,
+      ...(repository.endsWith('valkey') && { 'valkey-server': start, 'valkey-cli': redisCli }),
+    },
     needs: { memoryBytes: mebibytes(8), cpuMillicores: 2, requestCpuUs: 20 },
     env: { REDIS_VERSION: version },
   };
+}
+
+function* runWithSettings(call: ProgramCall, version: string): ProgramMain {
+  return yield* (yield* toolsModule.load()).redisServer(version, (checked) => run(checked, version))(call);
 }
 
 function* redisCli(call: ProgramCall): ProgramMain {

@@ -45,6 +45,9 @@ export function* serve({ io, out }: Pick<ProgramCall, 'io' | 'out'>, service: Se
   }
 }
 
+/** Whether a program in this container listens on a port. */
+export const isServing = (io: ProgramIo): boolean => io.sockets().some(({ program }) => program !== undefined);
+
 export function print(out: (text: string) => void, lines: readonly string[]): void {
   for (const line of lines) out(`${line}\n`);
 }

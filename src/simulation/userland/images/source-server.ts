@@ -3,6 +3,7 @@ import type { ProgramCall } from './image.ts';
 import { unsupported, unsupportedMessage } from './unsupported.ts';
 import { web } from './web.ts';
 import { boundTo } from '../bind.ts';
+import { notSimulatedNote } from '../../contracts/support.ts';
 
 const WORK_US = 2_000_000;
 /** A call that binds to a literal address in Python, JavaScript or Go. Captures the host, and a port that follows it. */
@@ -18,9 +19,11 @@ const BIND_CALL =
 export function* sourceServer(call: ProgramCall, source: string, what = ''): ProgramMain {
   const { io, variables } = call;
   const [, address = '', ownPort] = (!io.spec.leniency?.ignoresBindAddresses && BIND_CALL.exec(source)) || [];
+  const program = `the program that ${call.words[0]} runs`;
   const port = portIn(source, variables);
   if (!io.isFirst || io.spec.isTask || (port === undefined && !/listen|serve|run\(/.test(source))) {
     if (what !== '' && !io.spec.leniency?.skipsUnsupportedScripts) return unsupported(call, what);
+    io.note(notSimulatedNote(program, "it didn't run, and is assumed to succeed"));
     yield WORK_US;
     return 0;
   }
@@ -28,6 +31,8 @@ export function* sourceServer(call: ProgramCall, source: string, what = ''): Pro
     io.why('program.not-played', { program: call.words.join(' '), what });
     call.err(`${unsupportedMessage(call, what)} A placeholder server answers requests instead of this program.\n`);
   }
+  const notes = [notSimulatedNote(program, 'a placeholder runs instead')];
+  if (what === '') io.note(notes[0]);
   const named = ownPort === undefined ? port : Number(ownPort);
   const ports = named === undefined ? (io.spec.containerPorts ?? []) : [named];
   const bound = boundTo(
@@ -36,7 +41,14 @@ export function* sourceServer(call: ProgramCall, source: string, what = ''): Pro
   );
   const [, , said = 'ok'] = /(?:\.(?:end|send|write)\(|return )\s*b?(["'`])((?:[^\\]|\\.)*?)\1/.exec(source) ?? [];
   const body = said.replaceAll('\\n', '\n');
-  return yield* web(call, { ...bound, startUpUs: 400_000, page: () => body, end: { exitCode: 143, afterUs: 0 } });
+  return yield* web(call, {
+    ...bound,
+    notes,
+    answersHttps: true,
+    startUpUs: 400_000,
+    page: () => body,
+    end: { exitCode: 143, afterUs: 0 },
+  });
 }
 
 function portIn(source: string, variables: ReadonlyMap<string, string>): number | undefined {

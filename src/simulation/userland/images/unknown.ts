@@ -5,7 +5,7 @@ import type { Image, ProgramCall } from './image.ts';
 import { saidBindings, saidPorts } from './said-ports.ts';
 import { mebibytes } from './serve.ts';
 import { web } from './web.ts';
-import { placeholderAnswer } from './placeholder.ts';
+import { placeholderNote, withNoteLine, placeholderAnswer } from './placeholder.ts';
 import { unmarked } from './contents.ts';
 
 /** How long an unknown program takes when it runs as a task. */
@@ -40,12 +40,14 @@ function* grpcHealthProbe({ io, words, out }: ProgramCall): ProgramMain {
 }
 
 /** `cp -r /assets /out`. Unknown source files are assumed to exist in the image, and contain its name and version. */
-function* copy({ words, io: { files }, err }: ProgramCall, title: string): ProgramMain {
+function* copy({ words, io: { files, note, spec }, err }: ProgramCall, title: string): ProgramMain {
   const paths = words.slice(1).filter((word) => !word.startsWith('-'));
   const target = normal(paths.pop() ?? '/', '/');
   const isFolder = files.list(target) !== undefined;
   const put = (from: string, to: string): string | undefined => {
     const names = files.read(from) === undefined ? files.list(from) : undefined;
+    if (!names && files.read(from) === undefined)
+      note(notSimulatedNote(`${from} in ${spec.image}`, 'cp made up a file'));
     if (!names) return files.write(to, files.read(from) ?? `${title}\n`, false);
     files.makeDirectory(to);
     return names.map((name) => put(`${from}/${name}`, `${to}/${name}`)).find((problem) => problem !== undefined);
@@ -81,6 +83,7 @@ const escaped = (text: string): string => text.replace(/[^\w/]/g, '\\$&');
 
 function server(call: ProgramCall, title: string): ProgramMain {
   const [place, { spec }] = [placeOf(call), call.io];
+  const note = placeholderNote(spec);
   return web(call, {
     ...place,
     ...saidBindings(call.io, call.words, place.ports),
@@ -88,8 +91,10 @@ function server(call: ProgramCall, title: string): ProgramMain {
     anyPort: place.ports.length === 0,
     startUpUs: 200_000,
     grpc: true,
+    answersHttps: true,
+    notes: [note],
     lines: spec.leniency?.hidesPlaceholders ? [] : [notSimulatedNote(spec.image, ADVICE)],
-    page: () => placeholderAnswer(spec, `${title} on ${spec.podName}\n`),
+    page: () => placeholderAnswer(spec, withNoteLine(spec, `${title} on ${spec.podName}\n`, note)),
     end: { exitCode: 0, afterUs: 50_000 },
   });
 }

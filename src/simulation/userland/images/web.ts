@@ -3,7 +3,10 @@ import type { ProgramCall } from './image.ts';
 import { print, printEach, serve, type Service } from './serve.ts';
 
 /** A small web server, for sample and test images. */
-export interface WebServer extends Pick<Listener, 'ports' | 'anyPort' | 'bindings' | 'isLocal'> {
+export interface WebServer extends Pick<
+  Listener,
+  'ports' | 'anyPort' | 'bindings' | 'isLocal' | 'answersHttps' | 'notes'
+> {
   readonly startUpUs?: number;
   /** Printed before it listens. */
   readonly lines?: readonly string[];
@@ -39,6 +42,8 @@ export function web({ io, out }: Pick<ProgramCall, 'io' | 'out'>, server: WebSer
       listener: {
         ports,
         bindings: server.bindings,
+        answersHttps: server.answersHttps,
+        notes: server.notes,
         ...(isLocal ? { isLocal } : {}),
         ...(server.anyPort ? { anyPort: true } : {}),
         ...(grpc ? { grpc } : {}),

@@ -3,22 +3,18 @@ import { goLog } from './samples.ts';
 import { mebibytes } from './serve.ts';
 import { web } from './web.ts';
 import { headersAndBody } from './request-headers.ts';
+import { serverProgram, flagValue } from './server-program.ts';
+import { whoamiSettings } from './server-support.ts';
 
 /** Traefik's `whoami`, which responds with its pod's name and the request's details. */
 export const whoami = (): Image => ({
   entrypoint: ['/whoami'],
   isBare: true,
   programs: {
-    whoami: (call) => {
+    whoami: serverProgram({ support: whoamiSettings }, (call) => {
       const { io, words, variables } = call;
-      const given = words[words.findIndex((word) => /^--?port$/.test(word)) + 1 || words.length] as string | undefined;
-      const port = Number(
-        given ??
-          words.find((word) => /^--?port=/.test(word))?.split('=')[1] ??
-          variables.get('WHOAMI_PORT_NUMBER') ??
-          80,
-      );
-      const name = variables.get('WHOAMI_NAME');
+      const port = Number(flagValue(words, 'port') || (variables.get('WHOAMI_PORT_NUMBER') ?? 80));
+      const name = flagValue(words, 'name') ?? variables.get('WHOAMI_NAME');
       return web(call, {
         ports: [port],
         startUpUs: 20_000,
@@ -34,7 +30,7 @@ export const whoami = (): Image => ({
             headersAndBody(request),
           ].join('\n'),
       });
-    },
+    }),
   },
   needs: { memoryBytes: mebibytes(4), cpuMillicores: 1, requestCpuUs: 50 },
 });

@@ -2,10 +2,12 @@ import { matches } from '../shell/pattern.ts';
 import type { ProgramFiles } from '../../contracts/programs.ts';
 import { problemIn } from './directives.ts';
 import { type Directive, parseConfiguration } from './syntax.ts';
+import { limitMessage } from '../../apimachinery/limit-error.ts';
 
 type Reading = Pick<ProgramFiles, 'read' | 'list'>;
 
 export const CONFIGURATION = '/etc/nginx/nginx.conf';
+const MAX_INCLUDES = 500;
 
 /** Resolves an `include` to one file, or to all files in a directory that match a glob. */
 function included(files: Reading, pattern: string): readonly string[] | undefined {
@@ -21,11 +23,15 @@ export function readConfiguration(files: Reading, path = CONFIGURATION): readonl
   const text = files.read(path);
   if (text === undefined) return `open() "${path}" failed (2: No such file or directory)`;
   const parsed = parseConfiguration(text, path);
-  const whole = typeof parsed === 'string' ? parsed : withIncluded(files, parsed);
+  const whole = typeof parsed === 'string' ? parsed : withIncluded(files, parsed, { count: 0 });
   return typeof whole === 'string' ? whole : (problemIn(whole) ?? whole);
 }
 
-function withIncluded(files: Reading, directives: readonly Directive[]): readonly Directive[] | string {
+function withIncluded(
+  files: Reading,
+  directives: readonly Directive[],
+  read: { count: number },
+): readonly Directive[] | string {
   const whole: Directive[] = [];
   for (const directive of directives) {
     if (directive.name === 'include') {
@@ -33,13 +39,15 @@ function withIncluded(files: Reading, directives: readonly Directive[]): readonl
       if (paths === undefined)
         return `open() "${directive.args[0]}" failed (2: No such file or directory) in ${directive.place}`;
       for (const path of paths) {
+        if (++read.count > MAX_INCLUDES)
+          return limitMessage(`too many includes, or a cycle, in ${directive.place}`, `${MAX_INCLUDES} files`);
         const parsed = parseConfiguration(files.read(path) ?? '', path);
-        const inner = typeof parsed === 'string' ? parsed : withIncluded(files, parsed);
+        const inner = typeof parsed === 'string' ? parsed : withIncluded(files, parsed, read);
         if (typeof inner === 'string') return inner;
         whole.push(...inner);
       }
     } else if (directive.block) {
-      const block = withIncluded(files, directive.block);
+      const block = withIncluded(files, directive.block, read);
       if (typeof block === 'string') return block;
       whole.push({ ...directive, block });
     } else whole.push(directive);

@@ -39,7 +39,7 @@ const PLACES: Readonly<Record<string, readonly string[]>> = {
   root: ['http', 'server', 'location', 'if'],
 };
 /** Blocks that contain data instead of directives. */
-const DATA = new Set(['map', 'geo', 'types', 'split_clients', 'match']);
+export const DATA_BLOCKS = new Set(['map', 'geo', 'types', 'split_clients', 'match']);
 
 /** Returns nginx's error for the first unknown or misplaced directive, or undefined if there is none. */
 export function problemIn(directives: readonly Directive[], where = 'main'): string | undefined {
@@ -51,7 +51,7 @@ export function problemIn(directives: readonly Directive[], where = 'main'): str
       return `directive "${name}" has no opening "{" in ${place}`;
     if (/^(listen|root|proxy_pass|return|index|try_files)$/.test(name) && args.length === 0)
       return `invalid number of arguments in "${name}" directive in ${place}`;
-    const inner = block && !DATA.has(name) ? problemIn(block, name) : undefined;
+    const inner = block && !DATA_BLOCKS.has(name) ? problemIn(block, name) : undefined;
     if (inner !== undefined) return inner;
   }
   return undefined;

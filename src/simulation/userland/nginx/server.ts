@@ -14,6 +14,7 @@ import type { Directive } from './syntax.ts';
 import type { VisitSurroundings, Waiting } from './visit.ts';
 import { regexpModule } from '../../apimachinery/regexp/lazy.ts';
 import { addressOf, joinAddress } from '../bind.ts';
+import { nginxNotesModule } from '../lazy.ts';
 
 /** `proxy_connect_timeout`. */
 const PATIENCE_US = 60_000_000;
@@ -25,6 +26,7 @@ export interface Loaded {
   readonly isInFront: boolean;
   /** The addresses of its upstream hosts, resolved when it was loaded. */
   readonly known: ReadonlyMap<string, string>;
+  readonly notes?: readonly string[];
 }
 
 const packaged = new Map<number, Loaded>();
@@ -67,13 +69,15 @@ export function* load(io: ProgramIo, port: number, path = CONFIGURATION): Waitin
   const unknown = bindingsOf(site).find(({ address }) => !isAddress(address) && !address.includes(':'));
   if (unknown) return `host not found in "${joinAddress(unknown)}" of the "listen" directive`;
   if (site.tlsPorts.length > 0) io.print(notSimulatedNote('TLS in nginx', 'its ssl ports serve plain HTTP'));
+  const notes = (yield* nginxNotesModule.load()).configurationNotes(read);
+  notes.forEach((note) => io.note(note));
   const known = new Map<string, string>();
   for (const { host, place } of hostsIn(read, site)) {
     const ip = isAddress(host) ? host : (known.get(host) ?? (yield* resolve(io, host)));
     if (ip === undefined) return `host not found in upstream "${host}" in ${place}`;
     known.set(host, ip);
   }
-  return { site, isInFront: read.some(({ name, args }) => name === 'daemon' && args[0] === 'off'), known };
+  return { site, isInFront: read.some(({ name, args }) => name === 'daemon' && args[0] === 'off'), known, notes };
 }
 
 function missingCertificate(directives: readonly Directive[], io: ProgramIo): string | undefined {

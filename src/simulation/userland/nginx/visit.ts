@@ -102,6 +102,8 @@ const BUILT_IN: ReadonlyMap<string, Variable> = new Map(
   }),
 );
 
+export const isBuiltInVariable = (name: string): boolean => BUILT_IN.has(name) || /^(arg|http)_/.test(name);
+
 export function valueOf(name: string, visit: VisitVariables): string {
   return visit.variables.get(name) ?? variableFor(name, visit.server)(visit);
 }

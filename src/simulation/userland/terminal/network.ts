@@ -5,6 +5,7 @@ import type { Tool } from '../tools/call.ts';
 import { curl } from '../tools/curl/curl.ts';
 import type { NetworkIo } from '../tools/network-io.ts';
 import { wget } from '../tools/wget.ts';
+import { isNewNote } from '../../contracts/support.ts';
 
 const HOSTS = '/etc/hosts';
 const RESOLVER = '/etc/resolv.conf';
@@ -44,7 +45,11 @@ export function networkIo(
 
 /** The HTTP clients on the user's machine, which is outside the cluster. */
 export function networkTools(options: NetworkOptions): readonly (readonly [string, Tool])[] {
-  const io = ({ files }: Parameters<Tool>[0]): NetworkIo => networkIo(options, files);
+  const io = ({ files, err }: Parameters<Tool>[0]): NetworkIo => ({
+    ...networkIo(options, files),
+    // A command line shows each note once, even if it has a loop.
+    note: (line) => void (isNewNote(options.actor.engine.task?.origin ?? err, line) && err(`${line}\n`)),
+  });
   return [
     ['curl', (call) => curl(Object.assign(call, { io: io(call) }))],
     ['wget', (call) => wget(Object.assign(call, { io: io(call) }))],

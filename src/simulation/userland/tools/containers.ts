@@ -30,6 +30,8 @@ import { telnet } from './telnet.ts';
 import { wget } from './wget.ts';
 import { whoami } from './whoami.ts';
 import { isDistroless, unmarked } from '../images/contents.ts';
+import { isOwnTool } from '../images/own-tools.ts';
+import { unsimulatedCommand } from '../images/unsimulated-command.ts';
 
 export { isSystemProgram };
 
@@ -114,17 +116,20 @@ export function findTool(path: string, image: string, isInstalled: boolean): Con
   // The debug variants of distroless images keep their tools in /busybox.
   const isDebugTool = path === `/busybox/${name}` && image.includes('debug');
   if (path.includes('/') && !isDebugTool && !/^\/(usr\/)?(local\/)?s?bin\/[^/]+$/.test(path))
-    return programOf(image, name, undefined);
+    return programOf(image, name, undefined) ?? ownTool(name, image);
   const tool =
     containerTools.get(name) ??
     sharedTools.get(name) ??
     (hasPacketTools.test(image) || name === 'ip' ? packetTools.get(name) : undefined) ??
     (hasBindTools(unmarked(image)) ? bindTools.get(name) : undefined) ??
     managerOf(name, image);
-  const found = programOf(image, name, isMissing(name, image) ? undefined : tool);
+  const found = programOf(image, name, isMissing(name, image) ? undefined : tool) ?? ownTool(name, image);
   if (found || !baseProgramsOf(image).includes(name)) return found;
   return name === 'zsh' || name === 'dash' ? sharedTools.get('sh') : unsimulated;
 }
+
+const ownTool = (name: string, image: string): ContainerTool | undefined =>
+  isOwnTool(name, image) ? instant((call: ContainerCall) => unsimulatedCommand(call, name)) : undefined;
 
 /** Stands for a program of the real image, because "not found" would blame the image. */
 const unsimulated = instant(({ words, err }: ContainerCall): number => {
@@ -140,3 +145,4 @@ export function programsAt(directory: string, image: string): readonly string[] 
 }
 
 export { redisCli } from '../images/redis-cli.ts';
+export { redisServer } from '../images/redis-server.ts';

@@ -4,6 +4,7 @@ import type { ContainerCall } from './call.ts';
 import { optionsOf } from './options.ts';
 import { targetOf } from './reach.ts';
 import { resolve } from './resolver.ts';
+import { kubeglassNote } from '../../contracts/support.ts';
 
 const CLONE_US = 1_500_000;
 
@@ -37,6 +38,11 @@ export function* git(call: ContainerCall): Process<number> {
   }
   yield CLONE_US;
   io.why('internet.stood-in', { host });
+  io.note(
+    kubeglassNote(
+      "pods can't reach the real Internet, so git assumed that this repository exists, and made up two files.",
+    ),
+  );
   if (!isDirectory(files, path)) files.makeDirectory(path);
   const text = `This cluster is a simulation and has no way out. Here would be ${url}\n`;
   for (const [name, body] of [

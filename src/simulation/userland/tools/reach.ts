@@ -110,6 +110,7 @@ export function* reach(
   );
   if (answer.outcome !== 'open') return { ip, failed: answer.outcome };
   const { http, secure = false, isPublic = false } = answer;
+  for (const note of http?.notes ?? []) if (!http!.body.includes(note)) io.note?.(note);
   // A site's home page stays simulated, because people request it to test the connection.
   if (isPublic && io.download && target.path !== '/') {
     if (!/^(GET|HEAD)$/.test(headers.method ?? 'GET'))
@@ -152,5 +153,6 @@ const reasons = new Map([
   [502, 'Bad Gateway'],
   [503, 'Service Unavailable'],
   [504, 'Gateway Time-out'],
+  [508, 'Loop Detected'],
 ]);
 export const reason = (status: number): string => reasons.get(status) ?? 'Unknown';

@@ -6,11 +6,14 @@ import { kernelOf, type LinuxProcess } from '../../../linux/index.ts';
 import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
 import { containerField } from '../runtime/fields.ts';
 import type { ProbeType } from '../../../../protocol/insides/kubelet.ts';
+import { processOf } from './process.ts';
 
 /** The result of one probe attempt. */
 interface ProbeTry {
   readonly ok: boolean;
   readonly output: string;
+  /** The notes of an HTTP response. */
+  readonly notes?: readonly string[] | undefined;
 }
 
 const OK: ProbeTry = Object.freeze({ ok: true, output: '' });
@@ -47,9 +50,17 @@ export class Prober {
         containerField(pod, spec.name),
         'Warning',
         'Unhealthy',
-        `${title[type]} probe failed: ${result.output}`,
+        `${title[type]} probe failed: ${this.withNotes(result, containerId)}`,
       );
     return result.ok;
+  }
+
+  /** The real server might have passed, unless a fault made this one hang. */
+  private withNotes({ output, notes }: ProbeTry, containerId: string): string {
+    const process = processOf(this.context, containerId);
+    return [output, ...(process?.hangs ? [] : (notes ?? process?.options.notes ?? [])).map((note) => `(${note})`)].join(
+      ' ',
+    );
   }
 
   private *run(
@@ -108,8 +119,10 @@ export class Prober {
         ok: false,
         output: `Get "${url}": net/http: HTTP/1.x transport connection broken: malformed HTTP response`,
       };
-    const { status } = answer.http;
-    return status >= 200 && status < 400 ? OK : { ok: false, output: `HTTP probe failed with statuscode: ${status}` };
+    const { status, notes } = answer.http;
+    return status >= 200 && status < 400
+      ? OK
+      : { ok: false, output: `HTTP probe failed with statuscode: ${status}`, notes };
   }
 
   private *tcp(pod: PodObject, host: string, port: number, probe: Probe): Process<ProbeTry> {

@@ -2,13 +2,14 @@ import type { Container as ContainerSpec, ContainerStatus, PodStatus, Probe } fr
 import { parseTime } from '../../../apimachinery/time.ts';
 import { Future, type Process, type Task } from '../../../engine/index.ts';
 import { mayRestart } from '../../../kinds/core/pod/restart-rules.ts';
-import { kernelOf, type LinuxProcess } from '../../../linux/index.ts';
+import type { LinuxProcess } from '../../../linux/index.ts';
 import type { KubeletContext, PodObject } from '../context.ts';
 import { ownPolicyHolder } from '../runtime/restart.ts';
 import type { Prober } from './prober.ts';
 import type { ProbeInspection, ProbeResult, ProbeType } from '../../../../protocol/insides/kubelet.ts';
 import type { ProbeReading } from '../../../../protocol/insides/readings.ts';
 import type { Results } from './results.ts';
+import { processOf } from './process.ts';
 
 /**
  * The latency of a program's first probe response, long enough for the pod to be seen as running but not ready. Later
@@ -119,16 +120,8 @@ export class ProbeWorker {
 
   private findOverride(): LinuxProcess | undefined {
     if (!this.host.context.options.imageOverride?.({ image: this.spec.image! })) return undefined;
-    const process = this.findProcess();
+    const process = processOf(this.host.context, this.containerId);
     return process?.options.passesProbesAfterUs === undefined ? undefined : process;
-  }
-
-  private findProcess(): LinuxProcess | undefined {
-    const { self } = this.host.context;
-    const id = this.containerId.slice(this.containerId.indexOf('://') + 2);
-    return [...kernelOf(self.engine, self.machine).processes.values()].find(({ options }) =>
-      options.cgroup.endsWith(id),
-    );
   }
 
   /** False when there is nothing left to probe. */
@@ -207,7 +200,9 @@ export class ProbeWorker {
       probe: this.type,
       passed: result === 'success',
       tookUs,
-      ...(result === 'failure' && { cpu: this.findProcess()?.cpu?.strain?.(this.host.context.nowUs) }),
+      ...(result === 'failure' && {
+        cpu: processOf(this.host.context, this.containerId)?.cpu?.strain?.(this.host.context.nowUs),
+      }),
       inARow: this.run,
     }));
     if (this.run < (result === 'failure' ? (this.probe.failureThreshold ?? 3) : (this.probe.successThreshold ?? 1)))

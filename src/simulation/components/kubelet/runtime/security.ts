@@ -6,6 +6,7 @@ import { type Image, isCriError } from '../../../contracts/cri.ts';
 import type { Process } from '../../../engine/index.ts';
 import { type KubeletContext, podAbout, type PodObject, podText } from '../context.ts';
 import { roleOf } from './role.ts';
+import { kubeglassNote } from '../../../contracts/support.ts';
 
 const runtimeClasses: Resource<Typed<RuntimeClass>> = {
   group: 'node.k8s.io',
@@ -13,6 +14,10 @@ const runtimeClasses: Resource<Typed<RuntimeClass>> = {
   resource: 'runtimeclasses',
   namespaced: false,
 };
+
+const GUESSED_USER = kubeglassNote(
+  "this image's user isn't known, so root is a guess. If the real image has another user, set runAsUser to run it here.",
+);
 
 /**
  * Returns an error if the container would run as root despite runAsNonRoot. Source: kubernetes v1.32
@@ -31,8 +36,9 @@ export function* breaksNonRoot(
   const where = `(pod: "${podText(pod)}", container: ${spec.name})`;
   if (asked !== undefined) return asked === 0 ? `container's runAsUser breaks non-root policy ${where}` : undefined;
   const found = yield* cri.call<Image | null>({ method: 'ImageStatus', ...roleOf(pod, spec), image }, podAbout(pod));
-  const user = found === null || isCriError(found) ? '' : (found.user ?? '');
-  if (user === '' || user === '0') return `container has runAsNonRoot and image will run as root ${where}`;
+  const { user = '', isUserGuessed }: Partial<Image> = found === null || isCriError(found) ? {} : found;
+  const note = isUserGuessed ? ` (${GUESSED_USER})` : '';
+  if (user === '' || user === '0') return `container has runAsNonRoot and image will run as root ${where}${note}`;
   return /^\d+$/.test(user)
     ? undefined
     : `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root ${where}`;

@@ -117,6 +117,9 @@ export const clusterRules = {
     title: '{{object}}에 {{name}} 변수가 설정되지 않았습니다.',
     text: '`{{image}}`은(는)§1 처음 시작할 때 `{{name}}` 변수가 없으면 종료됩니다.',
     text_similar: '`{{first}}` 변수를§1 설정했지만, `{{image}}`에§2 필요한 변수는 `{{name}}`입니다.',
+    title_unknownUser: '{{object}}에는 root로 실행되지 않는 이미지가 필요합니다.',
+    text_unknownUser:
+      '`runAsNonRoot: true`가§1 있고 `runAsUser`는 없습니다. Kubeglass는 `{{second}}` 이미지의§2 사용자를 몰라 root로 추정하므로, 실제 클러스터에서는 시작될 수도 있습니다.',
     title_root: '{{object}}의 MYSQL_USER가 root로 설정되어 있습니다.',
     text_root:
       '`{{image}}`은(는) `MYSQL_USER=root` 설정을§1 거부합니다. 이 변수는 별도의 사용자를 만들 때 쓰며, root에는 `{{name}}`만 있으면 됩니다.',
