@@ -14,7 +14,7 @@ import { readDropped } from './dropped.ts';
 import { Gallery } from './Gallery.tsx';
 import { Outcome } from './Outcome.tsx';
 import { useManifest } from './useManifest.ts';
-import { claimFiles } from '../../shell/files/claim-files.ts';
+import { claimFiles } from '../claim-files.ts';
 import './manifest.css';
 
 /**

@@ -4,7 +4,7 @@ import { store } from '../../state/index.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
 import { openFiles, openSources } from './drop-target.ts';
 import { openFile } from './open-file.ts';
-import { claimFiles } from './claim-files.ts';
+import { claimFiles } from '../../panels/claim-files.ts';
 
 const refuse = (message: string): void => store().tell({ tone: 'error', key: 'refused', params: { message } });
 

@@ -6,7 +6,7 @@ import { pageState } from '../../state/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import { openSources } from '../files/drop-target.ts';
 import { openFile } from '../files/open-file.ts';
-import { claimFiles } from '../files/claim-files.ts';
+import { claimFiles } from '../../panels/claim-files.ts';
 
 /** Imports a session, lesson, scenario or manifest file from a file picker or a drop, and shows any errors. */
 export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {

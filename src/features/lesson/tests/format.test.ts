@@ -61,7 +61,8 @@ test.each([
 });
 
 test.each([
-  ['', 'must start with front matter'],
+  ['', 'the file is empty'],
+  ['Hello', 'must start with front matter'],
   [example.replace('title: The bakery is down\n', ''), 'title: is required'],
   [example.split('## ')[0]!, 'needs at least one step'],
   [example.replace('  correct: true\n', ''), 'exactly one has `correct: true`'],

@@ -7,7 +7,7 @@ import { store } from '../../../../app/state/index.ts';
 import { lazy, lazyAction } from '../../../../app/ui/lazy.tsx';
 import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from '../progress.ts';
 import { allUnfinished } from '../stored-unfinished.ts';
-import { claimFiles } from '../../../../app/shell/files/claim-files.ts';
+import { claimFiles } from '../../../../app/panels/claim-files.ts';
 
 const GlossaryDialog = lazy(() =>
   import('../../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog),

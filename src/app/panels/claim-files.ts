@@ -1,5 +1,5 @@
-import { contributions } from '../../registry/feature/index.ts';
-import type { FileSource } from '../../ui/dropped-files.ts';
+import { contributions } from '../registry/feature/index.ts';
+import type { FileSource } from '../ui/dropped-files.ts';
 
 /**
  * Lets a feature open its own files, such as a lesson, wherever they were chosen or dropped. Every place that opens
