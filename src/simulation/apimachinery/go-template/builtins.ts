@@ -1,6 +1,19 @@
-import { byteString } from '../utf8.ts';
+import { byteString, utf8Length } from '../utf8.ts';
+import type { Budget } from './budget.ts';
 import { sprint, sprintf, textOf } from './format.ts';
-import { entry, fn, type Functions, isDict, isTrue, kindOf, refuse, typeOf, type Value } from './values.ts';
+import {
+  entry,
+  fn,
+  type Functions,
+  isDict,
+  isTrue,
+  keysOf,
+  kindOf,
+  metered,
+  refuse,
+  typeOf,
+  type Value,
+} from './values.ts';
 
 function checkComparable(a: Value, b: Value): void {
   if (kindOf(a) !== kindOf(b)) refuse(`incompatible types for comparison: ${typeOf(a)} and ${typeOf(b)}`);
@@ -18,7 +31,7 @@ function isLess(a: Value, b: Value): boolean {
   return (a as number) < (b as number);
 }
 
-function itemOf(value: Value, key: Value, position: number): Value {
+function itemOf(budget: Budget, value: Value, key: Value, position: number): Value {
   if (value === null) refuse(position === 0 ? 'index of untyped nil' : 'index of nil pointer');
   if (isDict(value))
     return typeof key === 'string'
@@ -27,14 +40,17 @@ function itemOf(value: Value, key: Value, position: number): Value {
   if (typeof value !== 'string' && !Array.isArray(value)) refuse(`can't index item of type ${typeOf(value)}`);
   if (typeof key !== 'bigint') refuse(`cannot index slice/array with type ${typeOf(key)}`);
   if (key < 0 || key >= value.length) refuse(`index out of range: ${key}`);
-  return typeof value === 'string' ? BigInt(byteString(value).charCodeAt(Number(key))) : value[Number(key)];
+  if (typeof value !== 'string') return value[Number(key)];
+  const start = value.slice(0, Number(key) + 2);
+  budget.spend(utf8Length(start) - start.length + start.length / 32);
+  return BigInt(byteString(start).charCodeAt(Number(key)));
 }
 
-function lengthOf(value: Value): number {
+function lengthOf(budget: Budget, value: Value): number {
   if (value === null) refuse('len of nil pointer');
-  if (typeof value === 'string') return byteString(value).length;
+  if (typeof value === 'string') return utf8Length(value);
   if (Array.isArray(value)) return value.length;
-  return isDict(value) ? Object.keys(value).length : refuse(`len of type ${typeOf(value)}`);
+  return isDict(value) ? keysOf(budget, value).length : refuse(`len of type ${typeOf(value)}`);
 }
 
 export function slice(value: Value, ...[from = 0, to]: (number | undefined)[]): Value {
@@ -67,19 +83,27 @@ export const builtins: Functions = {
   le: fn('aa', (a, b) => isLess(a, b) || a === b),
   gt: fn('aa', (a, b) => !isLess(a, b) && a !== b),
   ge: fn('aa', (a, b) => !isLess(a, b)),
-  len: fn('a', (value) => BigInt(lengthOf(value))),
-  index: fn('aa*', (value, ...keys) => keys.reduce<Value>(itemOf, value)),
+  len: metered('a', (budget, value) => BigInt(lengthOf(budget, value))),
+  index: metered('aa*', (budget, value, ...keys) =>
+    keys.reduce<Value>((at, key, i) => itemOf(budget, at, key, i), value),
+  ),
   slice: fn('ai*', slice),
   print: fn('d*', sprint),
-  printf: fn('sd*', sprintf),
+  printf: metered('sd*', sprintf),
   println: fn('d*', (...values) => `${values.map(textOf).join(' ')}\n`),
-  html: fn('d*', (...values) => sprint(...values).replace(/[<>&"']/g, (rune) => entities[rune])),
-  js: fn('d*', (...values) =>
-    sprint(...values)
-      .replace(/[\\'"]/g, '\\$&')
-      .replace(/[<>&=\0-\x1f]/g, (rune) => `\\u${hex(rune, 4)}`),
+  html: fn('d*', (...values) => sprint(...values).replace(/[<>&"']/g, (rune) => entities[rune]), { character: 1 / 2 }),
+  js: fn(
+    'd*',
+    (...values) =>
+      sprint(...values)
+        .replace(/[\\'"]/g, '\\$&')
+        .replace(/[<>&=\0-\x1f]/g, (rune) => `\\u${hex(rune, 4)}`),
+    { character: 1 },
   ),
-  urlquery: fn('d*', (...values) =>
-    byteString(sprint(...values)).replace(/[^\w.~-]/g, (byte) => (byte === ' ' ? '+' : `%${hex(byte, 2)}`)),
+  urlquery: fn(
+    'd*',
+    (...values) =>
+      byteString(sprint(...values)).replace(/[^\w.~-]/g, (byte) => (byte === ' ' ? '+' : `%${hex(byte, 2)}`)),
+    { character: 4 },
   ),
 };

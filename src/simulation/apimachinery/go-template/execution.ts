@@ -1,18 +1,19 @@
+import { compareStrings } from '../equality.ts';
 import { LimitError } from '../limit-error.ts';
+import { BASE_COST, type Budget, type Cost } from './budget.ts';
 import { positionIn, TemplateError } from './error.ts';
 import { textOf } from './format.ts';
 import type { Branch, Node, Operand, Pipeline, Span, Template } from './parser.ts';
 import {
-  CHARACTERS_PER_STEP,
   checkItems,
   checkLength,
   entry,
   FunctionError,
   isDict,
   isTrue,
+  keysOf,
   kindOf,
   methodOf,
-  sortedKeys,
   type TemplateFunction,
   typeOf,
   type Value,
@@ -24,32 +25,14 @@ export interface TemplateOptions {
   readonly missingKey: 'invalid' | 'zero' | 'error';
   /** All variables share one scope, and a field of, or a range over, something without entries isn't an error. */
   readonly isLenient?: boolean | undefined;
+  /** Literals such as `08` are accepted, and an escaped byte is a character. */
+  readonly hasLooseLiterals?: boolean | undefined;
 }
 
 export interface Environment extends TemplateOptions {
   readonly functions: ReadonlyMap<string, TemplateFunction>;
   readonly templates: ReadonlyMap<string, Template>;
   readonly budget: Budget;
-}
-
-const MAX_STEPS = 5_000_000;
-/** Blocks and pipelines, across template calls. This stays well within the stack of a browser's worker. */
-const MAX_DEPTH = 600;
-
-export class Budget {
-  depth = 0;
-  private steps = 0;
-
-  spend(steps: number): void {
-    this.steps += steps;
-    if (this.steps > MAX_STEPS) throw new LimitError('the template does too much work', `${MAX_STEPS} steps`);
-  }
-
-  enter(): void {
-    this.spend(1);
-    if (++this.depth > MAX_DEPTH)
-      throw new LimitError('exceeded maximum template depth, so check for endless recursion', `${MAX_DEPTH} levels`);
-  }
 }
 
 type Jump = 'break' | 'continue' | undefined;
@@ -101,6 +84,7 @@ export class Execution {
 
   private write(text: string): void {
     checkLength(this.output.length + text.length);
+    this.environment.budget.spend((1 + text.length * BASE_COST.character) / 4);
     this.output += text;
   }
 
@@ -161,7 +145,7 @@ export class Execution {
     const { isLenient, budget } = this.environment;
     if (value === undefined || (isLenient && typeof value !== 'object')) return false;
     if (typeof value !== 'object' && typeof value !== 'bigint') this.fail(`range can't iterate over ${textOf(value)}`);
-    const keys = isDict(value) ? sortedKeys(value) : undefined;
+    const keys = isDict(value) ? keysOf(budget, value).sort(compareStrings) : undefined;
     const items = isDict(value) ? keys!.map((key) => value[key]) : Array.isArray(value) ? value : undefined;
     budget.spend(keys?.length ?? 0);
     const [count, known] = [items?.length ?? Number(value), this.variables.length];
@@ -177,7 +161,9 @@ export class Execution {
   }
 
   private variable(name: string): { value: Value } {
-    const found = this.variables.findLast((one) => one.name === name);
+    const index = this.variables.findLastIndex((one) => one.name === name);
+    this.environment.budget.spend(((this.variables.length - index) * (1 + name.length * BASE_COST.character)) / 16);
+    const found = index < 0 ? undefined : this.variables[index];
     if (found || !this.environment.isLenient) return found ?? this.fail(`undefined variable: ${name}`);
     return this.variables[this.variables.push({ name, value: undefined }) - 1];
   }
@@ -198,16 +184,19 @@ export class Execution {
 
   /** `piped` has the previous command's result, if there is one. */
   private command(operands: readonly Operand[], dot: Value, piped: readonly Value[]): Value {
-    const [first] = operands;
+    const first = operands[0];
     const { fields } = first;
     this.span = first;
+    this.environment.budget.spend((1 + fields.length) / 4);
     if (first.kind === 'function' && fields.length === 0)
       return this.call(first.name, this.environment.functions.get(first.name)!, operands, dot, piped);
     const hasArguments = operands.length + piped.length > 1 && !this.environment.isLenient;
     if (hasArguments && fields.length === 0) this.fail(`can't give argument to non-function ${first.text}`);
     let value = this.term(first, dot);
-    for (const [i, name] of fields.entries()) {
-      const [method, isLast] = [methodOf(value, name), i === fields.length - 1];
+    for (let i = 0; i < fields.length; i++) {
+      const name = fields[i];
+      const method = methodOf(value, name);
+      const isLast = i === fields.length - 1;
       this.span = first;
       if (isLast && hasArguments && !method && isDict(value)) this.fail(`${name} is not a method but has arguments`);
       value = method
@@ -238,7 +227,7 @@ export class Execution {
 
   private call(
     name: string,
-    { signature, run }: TemplateFunction,
+    { signature, run, cost, isMetered }: TemplateFunction,
     operands: readonly Operand[],
     dot: Value,
     piped: readonly Value[],
@@ -252,10 +241,12 @@ export class Execution {
       const operand = operands.at(i + 1);
       const value = operand ? this.command([operand], dot, []) : piped[0];
       if ((name === 'and' || name === 'or') && isTrue(value) === (name === 'or')) return value;
+      this.payFor(signature[Math.min(i, fixed)], value, cost);
       args.push(this.argument(signature[Math.min(i, fixed)], value, operand));
     }
     try {
-      return this.counted(run(...args));
+      this.environment.budget.spend(cost.call);
+      return this.counted(isMetered ? run(this.environment.budget, ...args) : run(...args));
     } catch (error) {
       this.span = { at: operands[0].at, text: operands.map(({ text }) => text).join(' ') };
       // A limit is reported once, and not again by each call that led to it.
@@ -270,14 +261,19 @@ export class Execution {
     const [length, items] = [typeof value === 'string' ? value.length : 0, Array.isArray(value) ? value.length : 0];
     checkLength(length);
     checkItems(items);
-    this.environment.budget.spend(1 + length / CHARACTERS_PER_STEP + items / 8);
+    this.environment.budget.spend(length * BASE_COST.character + items / 8);
     return value;
   }
 
-  private argument(letter: string, value: Value, operand: Operand | undefined): Value {
+  /** Passing a map or a list on is free, so that `include` costs the same for any size of `.Values`. */
+  private payFor(letter: string, value: Value, cost: Cost): void {
     const { budget } = this.environment;
-    if (letter === 'd') budget.spend(weightOf(value));
-    else if (letter !== 'a') this.counted(value);
+    if (letter === 'd') budget.spend(weightOf(value, cost));
+    else if (typeof value === 'string') budget.spend(value.length * cost.character);
+    else if (letter === 'l' && Array.isArray(value)) budget.spend((value.length * cost.item) / 8);
+  }
+
+  private argument(letter: string, value: Value, operand: Operand | undefined): Value {
     const expected = expectedTypes[letter] as string | undefined;
     if (expected === undefined) return value ?? null;
     if (typeOf(value) === expected) return letter === 'i' ? Number(value) : value;

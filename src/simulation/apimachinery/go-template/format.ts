@@ -1,6 +1,7 @@
 import { byteString } from '../utf8.ts';
 import { quote } from '../go-format.ts';
-import { checkLength, isDict, methodOf, sortedKeys, typeOf, type Value } from './values.ts';
+import type { Budget } from './budget.ts';
+import { checkLength, isDict, methodOf, sortedKeys, typeOf, type Value, weightOf } from './values.ts';
 
 const exponential = (value: number, digits?: number): string =>
   value.toExponential(digits).replace(/(?<=e[+-])\d$/, '0$&');
@@ -17,6 +18,7 @@ function nested(value: Value, scalar: (value: Value) => string): string {
 }
 
 function scalarText(value: Value): string {
+  if (Object.is(value, -0)) return '-0';
   const isExtreme = typeof value === 'number' && value !== 0 && (Math.abs(value) >= 1e6 || Math.abs(value) < 1e-4);
   return isExtreme ? exponential(value) : String((value as string | null) ?? '<nil>');
 }
@@ -55,8 +57,10 @@ function formatted(verb: string, value: Value, precision: number | undefined): s
   return verb === 'f' ? value.toFixed(digits) : verb === 'e' ? exponential(value, digits) : undefined;
 }
 
+const widthOf = (value: Value): number => (typeof value === 'object' ? 0 : Math.max(0, Number(value) || 0));
+
 /** Go's fmt.Sprintf, including what it prints for a wrong verb or a wrong number of operands. */
-export function sprintf(format: string, ...values: Value[]): string {
+export function sprintf(budget: Budget, format: string, ...values: Value[]): string {
   let [next, length, isIndexed] = [0, 0, false];
   const replace = (
     _: string,
@@ -66,15 +70,18 @@ export function sprintf(format: string, ...values: Value[]): string {
     index: string | undefined,
     verb: string,
   ): string => {
+    budget.spend(6);
     if (verb === '%' || verb === '') return verb || '%!(NOVERB)';
     const [width, precision] = [
-      Number(wide === '*' ? values[next++] : wide),
+      wide === '*' ? widthOf(values[next++]) : Number(wide),
       precise === undefined ? undefined : Number(precise),
     ];
     if (index !== undefined) [next, isIndexed] = [Number(index) - 1, true];
     if (next >= values.length) return `%!${verb}(MISSING)`;
     const operand = values[next++];
     if (verb === 'T') return typeOf(operand);
+    // An index can print the same operand any number of times.
+    budget.spend(weightOf(operand, { call: 0, item: 2, character: /[qxX]/.test(verb) || flags.includes('#') ? 1 : 0 }));
     return nested(operand, (value) => {
       checkLength((length += width + (precision ?? 0) + (typeof value === 'string' ? value.length : 0)));
       const bare = formatted(

@@ -1,3 +1,4 @@
+import { BASE_COST, type Budget } from './budget.ts';
 import { type Source, syntaxError } from './error.ts';
 
 export interface Token {
@@ -7,11 +8,12 @@ export interface Token {
   readonly at: number;
 }
 
+const STEPS_PER_TOKEN = 4;
 const patterns: readonly (readonly [Token['kind'] | 'space', RegExp])[] = [
   ['close', /[ \t\r\n]+-\}\}[ \t\r\n]*|\}\}/y],
   ['space', /[ \t\r\n]+/y],
   ['string', /"(?:[^"\\\n]|\\.)*"|`[^`]*`|'(?:[^'\\\n]|\\.)*'/y],
-  ['number', /[+-]?\.?\d(?:[eE][+-]|[\w.])*/y],
+  ['number', /[+-]?\.?\d(?:[eEpP][+-]|[\w.])*/y],
   ['field', /\.[\p{L}\p{N}_]*/uy],
   ['variable', /\$[\p{L}\p{N}_]*/uy],
   ['word', /[\p{L}_][\p{L}\p{N}_]*/uy],
@@ -23,7 +25,12 @@ const unterminated: Readonly<Record<string, string>> = {
   "'": 'character constant',
 };
 
-function tokenAt(source: Source, at: number): { readonly kind: Token['kind'] | 'space'; readonly text: string } {
+function tokenAt(
+  budget: Budget,
+  source: Source,
+  at: number,
+): { readonly kind: Token['kind'] | 'space'; readonly text: string } {
+  budget.spend(STEPS_PER_TOKEN);
   for (const [kind, pattern] of patterns) {
     pattern.lastIndex = at;
     const text = pattern.exec(source.text)?.[0];
@@ -41,16 +48,17 @@ function tokenAt(source: Source, at: number): { readonly kind: Token['kind'] | '
   throw syntaxError(source, at, 'unclosed action');
 }
 
-function endOfComment(source: Source, at: number): number {
+function endOfComment(budget: Budget, source: Source, at: number): number {
   const end = source.text.indexOf('*/', at + 2);
   if (end < 0) throw syntaxError(source, at, 'unclosed comment');
-  const { kind, text } = tokenAt(source, end + 2);
+  const { kind, text } = tokenAt(budget, source, end + 2);
   if (kind !== 'close') throw syntaxError(source, at, 'comment ends before closing delimiter');
   return end + 2 + text.length;
 }
 
 /** Splits a template into tokens, without comments and the white space that `{{-` and `-}}` trim. */
-export function tokensOf(source: Source): Token[] {
+export function tokensOf(budget: Budget, source: Source): Token[] {
+  budget.spend(source.text.length * BASE_COST.character);
   const tokens: Token[] = [];
   for (let at = 0; ;) {
     const open = source.text.indexOf('{{', at);
@@ -59,48 +67,12 @@ export function tokensOf(source: Source): Token[] {
     tokens.push({ kind: 'text', text: trims ? before.trimEnd() : before, at });
     if (open < 0) return [...tokens, { kind: 'end', text: '', at: source.text.length }];
     at = open + (trims ? 4 : 2);
-    if (source.text.startsWith('/*', at)) at = endOfComment(source, at);
+    if (source.text.startsWith('/*', at)) at = endOfComment(budget, source, at);
     else
       while (tokens.at(-1)!.kind !== 'close') {
-        const { kind, text } = tokenAt(source, at);
+        const { kind, text } = tokenAt(budget, source, at);
         if (kind !== 'space') tokens.push({ kind, text, at });
         at += text.length;
       }
   }
-}
-
-const escapes: Readonly<Record<string, string>> = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-  '\\': '\\',
-  '"': '"',
-  "'": "'",
-};
-
-/** The value of a string or number token. */
-export function constantOf(source: Source, { kind, text, at }: Token): string | bigint | number {
-  if (kind === 'number') {
-    const digits = text.replace(/^[+-]|_/g, '');
-    if (/^(0[0-7]*|[1-9]\d*|0x[\da-f]+|0o[0-7]+|0b[01]+)$/i.test(digits))
-      return BigInt.asIntN(64, BigInt(digits.replace(/^0(?=\d)/, '0o')) * (text.startsWith('-') ? -1n : 1n));
-    if (Number.isNaN(Number(text))) throw syntaxError(source, at, `bad number syntax: "${text}"`);
-    return Number(text);
-  }
-  if (text.startsWith('`')) return text.slice(1, -1).replaceAll('\r', '');
-  const value = text
-    .slice(1, -1)
-    .replace(/\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U000[\da-fA-F]{5}|[0-7]{3}|.)/g, (_, code: string) => {
-      if (code.length > 1)
-        return String.fromCodePoint(/^\d/.test(code) ? parseInt(code, 8) : parseInt(code.slice(1), 16));
-      if (code in escapes) return escapes[code];
-      throw syntaxError(source, at, 'invalid syntax');
-    });
-  if (text.startsWith('"')) return value;
-  if ([...value].length !== 1) throw syntaxError(source, at, `malformed character constant: ${text}`);
-  return BigInt(value.codePointAt(0)!);
 }

@@ -1,6 +1,8 @@
 import { limitMessage } from '../limit-error.ts';
+import type { Budget } from './budget.ts';
 import { type Source, syntaxError } from './error.ts';
-import { constantOf, type Token, tokensOf } from './lexer.ts';
+import { type Token, tokensOf } from './lexer.ts';
+import { constantOf } from './literals.ts';
 import type { Value } from './values.ts';
 
 /** The part of the source that an error quotes, and the offset that it reports. */
@@ -44,12 +46,19 @@ export interface Template {
   readonly body: readonly Node[];
 }
 
+/** See `TemplateOptions`. */
+interface Options {
+  readonly budget: Budget;
+  readonly isLenient?: boolean | undefined;
+  readonly hasLooseLiterals?: boolean | undefined;
+}
+
 const MAX_NESTING = 200;
 const literals = new Map<string, Value>(Object.entries({ true: true, false: false, nil: null }));
 
 /** Parses a source into the templates that it defines, followed by its own. Throws TemplateError. */
-export function parse(source: Source, isFunction: (name: string) => boolean, hasOneScope = false): Template[] {
-  const parser = new Parser(source, isFunction, hasOneScope);
+export function parse(source: Source, isFunction: (name: string) => boolean, options: Options): Template[] {
+  const parser = new Parser(source, isFunction, options);
   const body = parser.list();
   if (parser.next.kind !== 'end') parser.fail(`unexpected {{${parser.next.text}}}`);
   return [...parser.defined, { name: source.name, source, body }];
@@ -59,18 +68,18 @@ class Parser {
   readonly defined: Template[] = [];
   private readonly source: Source;
   private readonly isFunction: (name: string) => boolean;
-  private readonly hasOneScope: boolean;
+  private readonly options: Options;
   private readonly tokens: readonly Token[];
   private index = 0;
   private variables = ['$'];
   private depth = 0;
   private loops = 0;
 
-  constructor(source: Source, isFunction: (name: string) => boolean, hasOneScope: boolean) {
+  constructor(source: Source, isFunction: (name: string) => boolean, options: Options) {
     this.source = source;
     this.isFunction = isFunction;
-    this.hasOneScope = hasOneScope;
-    this.tokens = tokensOf(source);
+    this.options = options;
+    this.tokens = tokensOf(options.budget, source);
   }
 
   get next(): Token {
@@ -152,7 +161,7 @@ class Parser {
     if (kind === 'define' && this.depth > 0) this.fail('unexpected <define> in command');
     if (token.kind !== 'string') this.unexpected(`${kind} clause`);
     this.index++;
-    const name = String(constantOf(this.source, token));
+    const name = String(constantOf(this.options.budget, this.source, token));
     const pipeline = kind === 'define' || this.next.kind === 'close' ? undefined : this.pipeline(`${kind} clause`);
     const span = { at: token.at, text: `{{template ${this.source.text.slice(token.at, this.next.at).trim()}}}` };
     this.close(`${kind} clause`);
@@ -197,7 +206,7 @@ class Parser {
     const at = isChained() ? this.next.at : first.at;
     while (isChained())
       fields.push(this.next.text === '.' ? this.unexpected('operand') : this.tokens[this.index++].text.slice(1));
-    return { ...term, fields, at, text: this.source.text.slice(first.at, endOfLast()) };
+    return { fields, at, text: this.source.text.slice(first.at, endOfLast()), ...term };
   }
 
   private term(context: string): Term {
@@ -208,13 +217,18 @@ class Parser {
     const token = this.next;
     const { kind, text: name } = token;
     if (kind === 'mark') this.unexpected(context);
-    if (kind === 'variable' && !this.variables.includes(name) && !this.hasOneScope)
+    if (kind === 'variable') this.options.budget.spend(this.variables.length / 16);
+    if (kind === 'variable' && !this.variables.includes(name) && !this.options.isLenient)
       this.fail(`undefined variable "${name}"`);
     if (kind === 'word' && !literals.has(name) && !this.isFunction(name)) this.fail(`function "${name}" not defined`);
     this.index++;
     if (kind === 'field') return { kind: 'dot' };
     if (kind === 'variable') return { kind, name };
-    if (kind !== 'word') return { kind: 'constant', value: constantOf(this.source, token) };
+    if (kind !== 'word')
+      return {
+        kind: 'constant',
+        value: constantOf(this.options.budget, this.source, token, this.options.hasLooseLiterals),
+      };
     return literals.has(name) ? { kind: 'constant', value: literals.get(name) } : { kind: 'function', name };
   }
 }

@@ -1,7 +1,8 @@
 import { LimitError } from '../limit-error.ts';
+import { Budget } from './budget.ts';
 import { builtins } from './builtins.ts';
 import type { Source } from './error.ts';
-import { Budget, type Environment, Execution, type TemplateOptions } from './execution.ts';
+import { type Environment, Execution, type TemplateOptions } from './execution.ts';
 import { parse, type Template } from './parser.ts';
 import { type Functions, refuse, type Value } from './values.ts';
 
@@ -12,19 +13,19 @@ import { type Functions, refuse, type Value } from './values.ts';
 export class Templates {
   private environment: Environment & { readonly templates: Map<string, Template> };
 
-  constructor(functions: Functions, options: TemplateOptions) {
+  constructor(functions: Functions, options: TemplateOptions, budget = new Budget()) {
     this.environment = {
       ...options,
       functions: new Map(Object.entries({ ...builtins, ...functions })),
       templates: new Map(),
-      budget: new Budget(),
+      budget,
     };
   }
 
-  /** Parses a source. Its templates replace earlier ones with the same names, unless they're blank. */
+  /** Parses a source. Its templates replace earlier ones with the same names, unless they're blank. Can throw LimitError. */
   add(source: Source): Template {
-    const { functions, templates, isLenient } = this.environment;
-    const parsed = parse(source, (name) => functions.has(name), isLenient);
+    const { functions, templates } = this.environment;
+    const parsed = parse(source, (name) => functions.has(name), this.environment);
     for (const template of parsed) {
       const isBlank = template.body.every((node) => node.kind === 'text' && node.text.trim() === '');
       if (!isBlank || !templates.has(template.name)) templates.set(template.name, template);
@@ -42,8 +43,9 @@ export class Templates {
   /** Executes a source that can use this set's templates. Those that it defines are forgotten afterward. */
   executeOnce(source: Source, data: Value): string {
     const outer = this.environment;
-    outer.budget.spend((outer.templates.size + source.text.length) / 4);
-    this.environment = { ...outer, templates: new Map(outer.templates) };
+    const defines = /\{\{-?\s*(define|block)\b/.test(source.text);
+    outer.budget.spend(defines ? outer.templates.size : 0);
+    if (defines) this.environment = { ...outer, templates: new Map(outer.templates) };
     try {
       return new Execution(this.environment, this.add(source), data).run();
     } catch (error) {

@@ -40,6 +40,8 @@ export interface Command {
   readonly usage: string;
   readonly summary: string;
   readonly flags?: readonly Flag[];
+  /** With `skipsInputChecks`, these add to `flags`, or replace those with the same names. */
+  readonly lenientFlags?: readonly Flag[];
   /** True if it doesn't need the cluster. */
   readonly offline?: boolean;
   /** Comes before its error messages. */
@@ -49,7 +51,10 @@ export interface Command {
 
 export const note = ({ context }: Helm, message: string): void => context.onNote?.(kubeglassNote(message));
 
-export const isDryRun = ({ flags }: Helm): boolean => !/^(none|false|)$/.test(flags.text('dry-run'));
+/** Whether the session is from before Helm's checks, and must keep the releases that it had. */
+export const isLenient = ({ context }: Helm): boolean => context.skipsInputChecks;
+
+export const isDryRun = ({ flags }: Helm): boolean => !/^(none|false|f|0|)$/i.test(flags.text('dry-run'));
 
 /** Returns a successful reply, and throws HelmError for a failure. */
 export function checked<T>(reply: T | Status, context: string): T {

@@ -1,7 +1,6 @@
 import { splitNames } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
-import { bool, type Flag, text } from '../kubectl/arguments/flags.ts';
-import { type Flags, parseArguments } from '../kubectl/arguments/parse.ts';
+import { bool, text } from '../kubectl/arguments/flags.ts';
 import { KubectlError } from '../kubectl/errors.ts';
 import { openSession } from '../kubectl/run.ts';
 import { HELM_VERSION } from './chart/objects.ts';
@@ -13,13 +12,14 @@ import { releaseCommands } from './commands/releases.ts';
 import { repositoryCommands } from './commands/repositories.ts';
 import { templateCommands } from './commands/template.ts';
 import { fail, HelmError, messageOf } from './error.ts';
-import { helmSupport } from './support.ts';
+import { commonFlags, parseLine } from './flags.ts';
+import { helmFlags, helmSupport } from './support.ts';
 
 const version: Command = {
   name: 'version',
   usage: '',
   summary: 'Print the version of Helm that is simulated',
-  flags: [bool('short')],
+  flags: [bool('short'), text('template')],
   offline: true,
   *run({ session, flags }) {
     session.line(
@@ -28,7 +28,7 @@ const version: Command = {
   },
 };
 
-const commands = [
+export const commands = [
   ...installCommands,
   ...releaseCommands,
   ...templateCommands,
@@ -46,18 +46,6 @@ const connectionFlags = {
   'kube-as-group': 'as-group',
   'kube-token': 'token',
 };
-const commonFlags: readonly Flag[] = [
-  ...Object.keys(connectionFlags).map((name) => text(name, name === 'namespace' ? 'n' : undefined)),
-  text('kubeconfig'),
-  bool('debug'),
-  bool('help', 'h'),
-];
-const choices = {
-  output: 'table json yaml',
-  'dry-run': 'none client server true false',
-  wait: 'watcher hookOnly legacy true false',
-  'server-side': 'auto true false',
-};
 
 const pathOf = ({ name }: Command): string => `helm ${name.replace(/\|\S*/g, '')}`;
 const usageOf = (command: Command): string =>
@@ -66,7 +54,8 @@ const usageOf = (command: Command): string =>
 /** The commands that start with the line's words, and the rest of the line. */
 function match(argv: readonly string[]): { readonly found: readonly Command[]; readonly rest: readonly string[] } {
   const rest = argv[0] === 'help' ? [...argv.slice(1), '--help'] : [...argv];
-  const takesValue = (word = ''): boolean => /^(-n|--namespace|--kube[\w-]+)$/.test(word);
+  const takesValue = (word = ''): boolean =>
+    word === '-n' || commonFlags.some(({ name, kind }) => word === `--${name}` && kind !== 'bool');
   let found: readonly Command[] = commands;
   for (let level = 0; found.length > 1; level++) {
     const at = rest.findIndex((word, i) => !word.startsWith('-') && !takesValue(rest[i - 1]));
@@ -91,7 +80,9 @@ function match(argv: readonly string[]): { readonly found: readonly Command[]; r
 function helpOf(found: readonly Command[]): string {
   if (found.length > 1)
     return `${found.map((one) => `  ${pathOf(one).padEnd(24)}${one.summary}\n`).join('')}\nAdd --help to a command to see its flags.\n`;
-  const flags = [...(found[0].flags ?? []), ...commonFlags].filter(({ deprecated }) => !deprecated);
+  const flags = [...(found[0].flags ?? []), ...commonFlags].filter(
+    ({ name, deprecated }) => !deprecated && helmFlags.check(`--${name}`).status === 'implemented',
+  );
   const lines = flags.map(
     ({ name, short, kind }) =>
       `  ${short ? `-${short},` : '   '} --${name}${kind === 'bool' || kind === 'optional' ? '' : ' VALUE'}\n`,
@@ -99,7 +90,7 @@ function helpOf(found: readonly Command[]): string {
   return `${found[0].summary}.\n\n${usageOf(found[0])}\n\nFlags:\n${lines.join('')}`;
 }
 
-function checkLine(command: Command, args: readonly string[], flags: Flags): void {
+function checkArguments(command: Command, args: readonly string[]): void {
   const names = splitNames(command.usage);
   const [min, max] = [
     names.filter((name) => !name.startsWith('[')).length,
@@ -110,11 +101,6 @@ function checkLine(command: Command, args: readonly string[], flags: Flags): voi
     fail(
       `"${pathOf(command)}" requires ${min === max ? '' : bound}${count || 'no'} argument${count === 1 ? '' : 's'}\n\n${usageOf(command)}`,
     );
-  for (const [name, allowed] of Object.entries(choices))
-    if (flags.changed(name) && !splitNames(allowed).includes(flags.text(name)))
-      fail(
-        `invalid argument "${flags.text(name)}" for "--${name}" flag: must be one of ${splitNames(allowed).join(', ')}`,
-      );
 }
 
 function* execute(context: HelmContext, argv: readonly string[]): Process<void> {
@@ -122,8 +108,8 @@ function* execute(context: HelmContext, argv: readonly string[]): Process<void> 
   if (found.length > 1 || rest.includes('--help') || rest.includes('-h'))
     return context.onOutput?.('stdout', helpOf(found));
   const [command] = found;
-  const { args, flags } = parseArguments(rest, [...(command.flags ?? []), ...commonFlags], pathOf(command));
-  checkLine(command, args, flags);
+  const { args, flags } = parseLine(context, command, rest);
+  checkArguments(command, args);
   if (context.connectionError !== undefined && !command.offline)
     fail(`kubernetes cluster unreachable: ${context.connectionError}`);
   const namespace = context.variables.get('HELM_NAMESPACE');
@@ -163,8 +149,7 @@ export function* runHelm(context: HelmContext, argv: readonly string[]): Process
     // A bug in Helm ends only the command, as one in kubectl does.
     const isExpected = error instanceof HelmError || error instanceof KubectlError;
     const message = (error as Error).message.replace(/^error: /i, '');
-    const unsupported = helmSupport.check(/^unknown flag: (\S+)/.exec(message)?.[1] ?? '').note;
-    context.onOutput?.('stderr', `${isExpected ? 'Error' : 'panic'}: ${unsupported ?? message}\n`);
+    context.onOutput?.('stderr', `${isExpected ? 'Error' : 'panic'}: ${message}\n`);
     return isExpected ? 1 : 2;
   }
 }

@@ -1,9 +1,11 @@
 import { compareStrings } from '../../../apimachinery/equality.ts';
+import { Budget, MAX_STEPS } from '../../../apimachinery/go-template/budget.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
-import type { Value } from '../../../apimachinery/go-template/values.ts';
+import { type Value, weightOf } from '../../../apimachinery/go-template/values.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { splitNames } from '../../../contracts/support.ts';
-import { type Chart, type ChartFiles, readMap } from './chart.ts';
+import type { Chart, ChartFiles } from './chart.ts';
+import { pasteNotes, readPastedMap } from './paste-mistakes.ts';
 
 /** One YAML document, and the template that it came from. */
 export interface Document {
@@ -29,27 +31,52 @@ const INSTALL_ORDER = splitNames(`PriorityClass Namespace NetworkPolicy Resource
   CronJob IngressClass Ingress APIService MutatingWebhookConfiguration ValidatingWebhookConfiguration`);
 const HOOK_EVENT = /^((pre|post)-(install|upgrade|rollback|delete)|test)$/;
 
-const rankOf = (kind: string): number =>
-  INSTALL_ORDER.includes(kind) ? INSTALL_ORDER.indexOf(kind) : INSTALL_ORDER.length;
+/** The reverse, except that Services go before the workloads. Source: helm v4.2.0 kind_sorter.go. */
+const UNINSTALL_ORDER = INSTALL_ORDER.toReversed().flatMap((kind) =>
+  kind === 'Service' ? [] : kind === 'CronJob' ? ['Service', kind] : kind,
+);
+const STEPS_PER_DOCUMENT = 500;
+
+function compareIn(order: readonly string[], a: string, b: string): number {
+  const rankOf = (kind: string): number => (order.includes(kind) ? order.indexOf(kind) : order.length);
+  return rankOf(a) - rankOf(b) || compareStrings(a, b);
+}
+
+/** Sorts kinds into the order in which they're deleted. */
+export const compareForUninstall = (a: string, b: string): number => compareIn(UNINSTALL_ORDER, a, b);
+
 const listIn = (text: Value): string[] =>
   textOf(text ?? '')
     .toLowerCase()
     .split(/[\s,]+/)
     .filter(Boolean);
 
-/** Splits rendered templates into ordinary objects and hooks, in the order of installation. Throws HelmError. */
-export function sortDocuments(outputs: ChartFiles): { readonly documents: Document[]; readonly hooks: Hook[] } {
-  const all = [...outputs].flatMap(([path, text]) => {
-    const parts = path.endsWith('NOTES.txt') ? [] : text.trimStart().split(/(?:^|\n)---/);
-    return parts
-      .map((part) => part.trimStart())
-      .filter(Boolean)
-      .map((manifest) => {
-        const object = readMap(manifest, `YAML parse error on ${path}`) as Partial<KubeObject>;
-        return { path, manifest, kind: textOf(object.kind ?? ''), metadata: object.metadata };
-      });
+function documentsIn(budget: Budget, path: string, text: string, onNote?: (note: string) => void) {
+  const parts = text
+    .trimStart()
+    .split(/(?:^|\n)---/)
+    .map((part) => part.trimStart())
+    .filter(Boolean);
+  return parts.map((manifest, i) => {
+    const name = `${parts.length > 1 ? `document ${i + 1} in ` : ''}the output of ${path}`;
+    const fields = readPastedMap(manifest, `YAML parse error on ${path}`, name);
+    budget.spend(STEPS_PER_DOCUMENT + 2 * weightOf(fields));
+    for (const note of pasteNotes(manifest, name)) onNote?.(note);
+    const { kind, metadata } = fields as Partial<KubeObject>;
+    return { path, manifest, kind: textOf(kind ?? ''), metadata };
   });
-  all.sort((a, b) => rankOf(a.kind) - rankOf(b.kind) || compareStrings(a.kind, b.kind));
+}
+
+/** Splits rendered templates into objects and hooks, in the order of installation. Throws HelmError or LimitError. */
+export function sortDocuments(
+  outputs: ChartFiles,
+  onNote?: (note: string) => void,
+): { readonly documents: Document[]; readonly hooks: Hook[] } {
+  const budget = new Budget(MAX_STEPS, 'the rendered manifests are too large');
+  const all = [...outputs].flatMap(([path, text]) =>
+    path.endsWith('NOTES.txt') ? [] : documentsIn(budget, path, text, onNote),
+  );
+  all.sort((a, b) => compareIn(INSTALL_ORDER, a.kind, b.kind));
   const [documents, hooks] = [[] as Document[], [] as Hook[]];
   for (const { path, manifest, kind, metadata } of all) {
     const annotation = (name: string): Value => metadata?.annotations?.[`helm.sh/${name}`];

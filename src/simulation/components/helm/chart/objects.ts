@@ -1,4 +1,12 @@
-import { copyOf, type Dict, entry, fn, isDict, withMethods } from '../../../apimachinery/go-template/values.ts';
+import {
+  copyOf,
+  type Dict,
+  entry,
+  fn,
+  isDict,
+  metered,
+  withMethods,
+} from '../../../apimachinery/go-template/values.ts';
 import { splitNames } from '../../../contracts/support.ts';
 import { apiVersionOfMapping, type Mapping } from '../../kubectl/arguments/mapping.ts';
 import { base64 } from '../../kubectl/base64.ts';
@@ -35,7 +43,9 @@ export function capabilitiesObject({ kubeVersion, apiVersions }: Capabilities): 
       { Version, Major: String(major), Minor: String(minor) },
       { GitVersion: text, String: text },
     ),
-    APIVersions: withMethods([...apiVersions], { Has: fn('s', (version) => apiVersions.includes(version)) }),
+    APIVersions: withMethods([...apiVersions], {
+      Has: fn('s', (version) => apiVersions.includes(version), { call: 5 }),
+    }),
     HelmVersion: { Version: HELM_VERSION },
   };
 }
@@ -63,12 +73,25 @@ export const chartObject = ({ metadata }: Chart, IsRoot: boolean): Dict => ({
 export function filesObject(files: ChartFiles): Dict {
   const Get = fn('s', (path) => files.get(path) ?? '');
   const asData = (encode: (text: string) => string) =>
-    fn('', () => yamlOf(Object.fromEntries([...files].map(([path, text]) => [baseName(path), encode(text)]))));
+    metered('', (budget) => {
+      for (const [path, text] of files) budget.spend(20 + path.length + text.length);
+      return yamlOf(Object.fromEntries([...files].map(([path, text]) => [baseName(path), encode(text)])));
+    });
+  const Glob = metered('s', (budget, pattern) => {
+    budget.spend(30);
+    budget.spendOnce(pattern, 300 + pattern.length * (100 + pattern.length / 8));
+    for (const path of files.keys()) budget.spend(10 + pattern.length * (1 + path.length / 32));
+    return filesObject(new Map([...files].filter(([path]) => matchesGlob(pattern, path))));
+  });
+  const Lines = metered('s', (budget, path) => {
+    budget.spend((files.get(path)?.length ?? 0) / 8);
+    return files.get(path)?.replace(/\n$/, '').split('\n') ?? [];
+  });
   return withMethods(Object.fromEntries(files), {
     Get,
     GetBytes: Get,
-    Glob: fn('s', (pattern) => filesObject(new Map([...files].filter(([path]) => matchesGlob(pattern, path))))),
-    Lines: fn('s', (path) => files.get(path)?.replace(/\n$/, '').split('\n') ?? []),
+    Glob,
+    Lines,
     AsConfig: asData(String),
     AsSecrets: asData(base64),
   });

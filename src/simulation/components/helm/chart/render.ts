@@ -1,4 +1,5 @@
 import { compareStrings } from '../../../apimachinery/equality.ts';
+import { Budget } from '../../../apimachinery/go-template/budget.ts';
 import { type Source, TemplateError } from '../../../apimachinery/go-template/error.ts';
 import { Templates } from '../../../apimachinery/go-template/templates.ts';
 import {
@@ -7,10 +8,12 @@ import {
   FunctionError,
   type Functions,
   type Value,
+  weightOf,
   withMethods,
 } from '../../../apimachinery/go-template/values.ts';
 import { RandomStream } from '../../../engine/index.ts';
 import { fail } from '../error.ts';
+import { payForYaml } from '../functions/encodings.ts';
 import { libraryFunctions } from '../functions/index.ts';
 import { baseName } from '../functions/strings.ts';
 import { meets } from '../functions/versions.ts';
@@ -26,6 +29,8 @@ export interface RenderOptions extends Capabilities {
   readonly nowUs: number;
   /** Decides what the random functions return. */
   readonly seed: string;
+  /** See `TemplateOptions`. */
+  readonly hasLooseLiterals?: boolean;
   /** Without it, `lookup` finds nothing. */
   readonly lookup?: (apiVersion: string, kind: string, namespace: string, name: string) => Value;
   /** If set, `required` and `fail` call this instead of failing. */
@@ -45,24 +50,25 @@ const isPartial = (path: string): boolean => baseName(path).startsWith('_');
 
 /**
  * Renders the templates of a chart from `withDependencies`. Returns their output by path, such as
- * `web/charts/db/templates/service.yaml`. Throws HelmError.
+ * `web/charts/db/templates/service.yaml`. Throws HelmError or LimitError.
  */
-export function renderTemplates(chart: Chart, given: Dict, options: RenderOptions): ChartFiles {
+export function renderTemplates(chart: Chart, given: Dict, options: RenderOptions, budget = new Budget()): ChartFiles {
   const { kubeVersion } = chart.metadata;
   if (kubeVersion && !meets(options.kubeVersion, kubeVersion))
     fail(`chart requires kubeVersion: ${kubeVersion} which is incompatible with Kubernetes ${options.kubeVersion}`);
   const depthOf = ({ name }: Source): number => name.split('/').length;
   // The last definition of a name wins, so a parent's comes after its subcharts'.
-  const all = renderablesOf(chart, given, options).sort(
+  const all = renderablesOf(budget, chart, given, options).sort(
     (a, b) => depthOf(b) - depthOf(a) || compareStrings(b.name, a.name),
   );
-  const templates = templatesFor(options);
+  const templates = templatesFor(options, budget);
   try {
     for (const source of all) templates.add(source);
     const outputs = new Map<string, string>();
     for (const { name, scope, folder } of all.filter((one) => !isPartial(one.name))) {
       scope['Template'] = { Name: name, BasePath: `${folder}/templates` };
       outputs.set(name, templates.execute(name, scope).replaceAll(NO_VALUE, ''));
+      payForYaml(budget, outputs.get(name)!);
     }
     return new Map([...outputs].sort(([a], [b]) => compareStrings(a, b)));
   } catch (error) {
@@ -71,7 +77,7 @@ export function renderTemplates(chart: Chart, given: Dict, options: RenderOption
   }
 }
 
-function renderablesOf(root: Chart, given: Dict, options: RenderOptions): Renderable[] {
+function renderablesOf(budget: Budget, root: Chart, given: Dict, options: RenderOptions): Renderable[] {
   const { name: Name, namespace: Namespace, revision, isUpgrade } = options;
   const shared = {
     Release: {
@@ -90,6 +96,7 @@ function renderablesOf(root: Chart, given: Dict, options: RenderOptions): Render
       const { name } = subchart.metadata;
       return [name, visit(subchart, values[name] as Dict, `${folder}/charts/${name}`)] as const;
     });
+    budget.spend(20 * chart.files.size);
     const scope = {
       ...shared,
       Values: withMethods(values, { AsMap: fn('', () => values) }),
@@ -102,25 +109,40 @@ function renderablesOf(root: Chart, given: Dict, options: RenderOptions): Render
         all.push({ name: `${folder}/${path}`, text, scope, folder });
     return scope;
   };
-  visit(root, computeValues(root, given), root.metadata.name);
+  const values = computeValues(root, given, budget);
+  visit(root, values, root.metadata.name);
   return all;
 }
 
-function templatesFor({ nowUs, seed, lookup = () => ({}), onRefusal }: RenderOptions): Templates {
+function templatesFor(
+  { nowUs, seed, lookup = () => ({}), onRefusal, hasLooseLiterals }: RenderOptions,
+  budget: Budget,
+): Templates {
   const random = new RandomStream(seed);
   const refuseValues = (message: string): string => {
     if (!onRefusal) throw new Refusal(message);
+    budget.spend(100 + message.length);
     return (onRefusal(message), '');
   };
   const functions: Functions = {
     ...libraryFunctions(nowUs, (bound) => random.int(bound)),
     include: fn('sa', (name, data) => templates.execute(name, data)),
-    tpl: fn('sa', (text, data) => templates.executeOnce({ name: 'gotpl', text }, data).replaceAll(NO_VALUE, '')),
+    tpl: fn('sa', (text, data) => templates.executeOnce({ name: 'gotpl', text }, data).replaceAll(NO_VALUE, ''), {
+      call: 10,
+    }),
     required: fn('sa', (message, value) => (value === null || value === '' ? refuseValues(message) : value)),
     fail: fn('s', refuseValues),
-    lookup: fn('ssss', lookup),
+    lookup: fn(
+      'ssss',
+      (...query) => {
+        const found = lookup(...query);
+        budget.spend(2 * weightOf(found));
+        return found;
+      },
+      { call: 10, character: 1 / 4 },
+    ),
   };
-  const templates: Templates = new Templates(functions, { missingKey: 'zero' });
+  const templates: Templates = new Templates(functions, { missingKey: 'zero', hasLooseLiterals }, budget);
   return templates;
 }
 

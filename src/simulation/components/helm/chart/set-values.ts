@@ -1,3 +1,4 @@
+import type { Budget } from '../../../apimachinery/go-template/budget.ts';
 import { type Dict, entry, isDict, put, type Value } from '../../../apimachinery/go-template/values.ts';
 import { fail, messageOf } from '../error.ts';
 import { tryJson } from '../functions/encodings.ts';
@@ -47,21 +48,33 @@ function readValue(flag: SetFlag, text: string, readFile: (path: string) => stri
   return [items.split(/(?<!\\),/).map(convert), list.length];
 }
 
-function withValue(target: Value, [step, ...rest]: readonly (string | undefined)[], value: Value): Value {
+function withValue(
+  budget: Budget,
+  target: Value,
+  [step, ...rest]: readonly (string | undefined)[],
+  value: Value,
+): Value {
   if (step === undefined) return value;
   if (!step.startsWith('[')) {
     const [dict, key] = [isDict(target) ? target : {}, unescape(step)];
-    return put(dict, key, withValue(entry(dict, key), rest, value));
+    return put(dict, key, withValue(budget, entry(dict, key), rest, value));
   }
   const [list, index] = [Array.isArray(target) ? target : [], Number(/^\[(\d+)\]$/.exec(step)?.[1])];
   if (!(index <= MAX_INDEX)) fail(`the index ${step} must be a number from 0 to ${MAX_INDEX}`);
+  budget.spend(index - list.length);
   while (list.length <= index) list.push(null);
-  list[index] = withValue(list[index], rest, value);
+  list[index] = withValue(budget, list[index], rest, value);
   return list;
 }
 
 /** Applies an argument such as `a.b=1,c[0]={x,y}`. Throws HelmError. Source: helm.sh/docs/intro/using_helm. */
-export function applySet(values: Dict, flag: SetFlag, line: string, readFile: (path: string) => string): Dict {
+export function applySet(
+  budget: Budget,
+  values: Dict,
+  flag: SetFlag,
+  line: string,
+  readFile: (path: string) => string,
+): Dict {
   try {
     if (flag === 'set-json' && line.trimStart().startsWith('{'))
       return overlay(values, readValue(flag, line, readFile)[0] as Dict);
@@ -72,7 +85,7 @@ export function applySet(values: Dict, flag: SetFlag, line: string, readFile: (p
       if (steps.length > MAX_LEVELS)
         fail(`value name nested level is greater than maximum supported nested level of ${MAX_LEVELS}`);
       const [value, length] = readValue(flag, rest.slice(key.length + 1), readFile);
-      withValue(values, steps, value);
+      withValue(budget, values, steps, value);
       rest = rest.slice(key.length + 1 + length).replace(/^,/, '');
     }
     return values;

@@ -1,11 +1,27 @@
+import { Budget, MAX_STEPS } from '../../../apimachinery/go-template/budget.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
-import { copyOf, type Dict, entry, isDict, put, type Value } from '../../../apimachinery/go-template/values.ts';
+import {
+  copyOf,
+  type Dict,
+  entry,
+  isDict,
+  put,
+  type Value,
+  weightOf,
+} from '../../../apimachinery/go-template/values.ts';
 import { limitMessage } from '../../../apimachinery/limit-error.ts';
 import { fail } from '../error.ts';
 import { textsOf } from '../functions/strings.ts';
 import { type Chart, copyDict, type Dependency } from './chart.ts';
 
 const MAX_CHARTS = 500;
+
+/** Limits the copying of values, which YAML aliases, list indexes and subcharts multiply. */
+export const valuesBudget = (): Budget => new Budget(MAX_STEPS, 'the values are too large');
+
+/** Pays for merging two maps, which copies each several times. Throws LimitError. */
+export const payForMerge = (budget: Budget, base: Dict, over: Dict): void =>
+  budget.spend(3 * (weightOf(base) + weightOf(over)));
 
 /** Merges two sources of values into a new map. Maps are merged, and anything else in `over` wins, including null. */
 export function overlay(base: Dict, over: Dict): Dict {
@@ -30,12 +46,24 @@ export function withDefaults(defaults: Dict, given: Dict, subcharts: readonly st
   return merged;
 }
 
+/** Like `overlay`, for an upgrade that reuses values: a null removes the earlier value, and isn't kept itself. */
+export function withEarlier(earlier: Dict, given: Dict): Dict {
+  const merged = copyDict(earlier);
+  for (const [key, value] of Object.entries(given)) {
+    const old = entry(earlier, key);
+    if (value === null && old !== undefined && old !== null) delete merged[key];
+    else put(merged, key, isDict(old) && isDict(value) ? withEarlier(old, value) : copyOf(value));
+  }
+  return merged;
+}
+
 const valueAt = (values: Dict, path: string): Value =>
   path.split('.').reduce<Value>((at, key) => (isDict(at) ? entry(at, key) : undefined), values);
 const dictOr = (value: Value): Dict => (isDict(value) ? value : {});
 
 /** The values that a chart's templates see. Each subchart's are under its name, and include the globals. */
-export function computeValues({ values: defaults, subcharts }: Chart, given: Dict): Dict {
+export function computeValues({ values: defaults, subcharts }: Chart, given: Dict, budget = valuesBudget()): Dict {
+  payForMerge(budget, defaults, given);
   const values = withDefaults(
     defaults,
     given,
@@ -45,7 +73,7 @@ export function computeValues({ values: defaults, subcharts }: Chart, given: Dic
     const { name } = subchart.metadata;
     const own = entry(values, name) ?? {};
     if (!isDict(own)) fail(`type mismatch on ${name}: the values of a subchart must be a map`);
-    put(values, name, computeValues(subchart, overlay(own, { global: dictOr(values['global']) })));
+    put(values, name, computeValues(subchart, overlay(own, { global: dictOr(values['global']) }), budget));
   }
   return values;
 }
@@ -53,8 +81,9 @@ export function computeValues({ values: defaults, subcharts }: Chart, given: Dic
 /** Applies the aliases, conditions, tags and imports of a chart's dependencies. Source: helm.sh/docs/topics/charts. */
 export function withDependencies(chart: Chart, given: Dict): Chart {
   const aliased = withAliases(chart, { charts: 0 });
-  const values = computeValues(aliased, given);
-  return enabledPart(aliased, values, dictOr(values['tags']));
+  const budget = valuesBudget();
+  const values = computeValues(aliased, given, budget);
+  return enabledPart(budget, aliased, values, dictOr(values['tags']));
 }
 
 function withAliases(chart: Chart, count: { charts: number }): Chart {
@@ -77,21 +106,26 @@ function isEnabled({ condition = '', tags = [] }: Partial<Dependency>, values: D
   return decided ?? (choices.includes(true) || !choices.includes(false));
 }
 
-function enabledPart(chart: Chart, values: Dict, tags: Dict): Chart {
+function enabledPart(budget: Budget, chart: Chart, values: Dict, tags: Dict): Chart {
   const dependencyOf = ({ metadata }: Chart): Partial<Dependency> =>
     chart.metadata.dependencies?.find(({ name, alias }) => (alias || name) === metadata.name) ?? {};
   const subcharts = chart.subcharts
     .filter((subchart) => isEnabled(dependencyOf(subchart), values, tags))
-    .map((subchart) => enabledPart(subchart, dictOr(values[subchart.metadata.name]), tags));
+    .map((subchart) => enabledPart(budget, subchart, dictOr(values[subchart.metadata.name]), tags));
   let defaults = chart.values;
+  let exported: Dict | undefined;
   for (const subchart of subcharts)
     for (const item of [dependencyOf(subchart)['import-values'] ?? []].flat()) {
       const [child, parent] = isDict(item)
         ? [textOf(item['child']), textOf(item['parent'])]
         : [`exports.${textOf(item)}`, '.'];
       const imported = dictOr(
-        valueAt(computeValues({ ...chart, subcharts }, {}), `${subchart.metadata.name}.${child}`),
+        valueAt(
+          (exported ??= computeValues({ ...chart, subcharts }, {}, budget)),
+          `${subchart.metadata.name}.${child}`,
+        ),
       );
+      payForMerge(budget, imported, defaults);
       defaults = overlay(
         parent
           .split('.')

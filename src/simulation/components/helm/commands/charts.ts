@@ -6,9 +6,11 @@ import { definitionsOf } from '../chart/manifests.ts';
 import { starterChart } from '../built-in/starter.ts';
 import { type Command, type Helm, note, writeFile } from '../command.ts';
 import { fail } from '../error.ts';
+import { textFlags } from '../flags.ts';
 import { baseName } from '../functions/strings.ts';
 import { completeChart } from './dependencies.ts';
 import { chartFlags, findChart, namedChart } from './inputs.ts';
+import { downloadFlags } from './repositories.ts';
 
 function writeFolder(helm: Helm, folder: string, files: Iterable<readonly [string, string]>): void {
   for (const [path, content] of files) {
@@ -43,7 +45,7 @@ const show = (part: string): Command => ({
   name: `show|inspect ${part}`,
   usage: 'CHART',
   summary: part === 'all' ? 'Print everything about a chart' : `Print a chart's ${parts[part][0]}`,
-  flags: chartFlags,
+  flags: part === 'values' ? [...chartFlags, text('jsonpath')] : chartFlags,
   offline: true,
   *run(helm) {
     const chart = findChart(helm, helm.args[0]);
@@ -64,6 +66,7 @@ export const chartCommands: readonly Command[] = [
     name: 'create',
     usage: 'NAME',
     summary: 'Write a new chart to start from',
+    flags: [text('starter', 'p')],
     offline: true,
     *run(helm) {
       const [folder] = helm.args;
@@ -79,7 +82,7 @@ export const chartCommands: readonly Command[] = [
     name: 'pull|fetch',
     usage: 'CHART...',
     summary: 'Save a built-in chart as an archive, or with --untar, as a folder',
-    flags: [bool('untar'), text('untardir', undefined, '.'), destination, ...chartFlags],
+    flags: [bool('untar'), bool('prov'), text('untardir', undefined, '.'), destination, ...chartFlags],
     offline: true,
     *run(helm) {
       const { flags } = helm;
@@ -98,7 +101,13 @@ export const chartCommands: readonly Command[] = [
     name: 'package',
     usage: 'CHART...',
     summary: "Save a chart's folder as an archive",
-    flags: [destination, text('version'), text('app-version'), bool('dependency-update', 'u')],
+    flags: [
+      destination,
+      ...textFlags('version app-version key passphrase-file'),
+      bool('dependency-update', 'u'),
+      bool('sign'),
+      ...downloadFlags,
+    ],
     offline: true,
     *run(helm) {
       const [version, appVersion] = [helm.flags.text('version'), helm.flags.text('app-version')];

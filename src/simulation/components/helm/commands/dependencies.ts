@@ -3,14 +3,14 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { strToU8 } from 'fflate';
 import { toYaml } from '../../../../yaml/index.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
-import { bool } from '../../kubectl/arguments/flags.ts';
+import { bool, int } from '../../kubectl/arguments/flags.ts';
 import { remoteChart } from '../chart/catalog.ts';
 import { archiveOf, type Chart, missingDependencies, versionedName } from '../chart/chart.ts';
 import { type Command, type Helm, writeFile } from '../command.ts';
 import { fail } from '../error.ts';
 import { meets } from '../functions/versions.ts';
 import { findChart, localChart } from './inputs.ts';
-import { table } from './output.ts';
+import { shortened, table } from './output.ts';
 import { downloadFlags, urlOf } from './repositories.ts';
 
 /** Packages a chart's dependencies into its `charts` folder. Differs: `helm dependency build` ignores Chart.lock. */
@@ -63,7 +63,8 @@ export const dependencyCommands: readonly Command[] = [
     name: 'dependency|dep|dependencies update|up|build',
     usage: '[CHART]',
     summary: "Put the dependencies of Chart.yaml into the chart's charts folder",
-    flags: [bool('skip-refresh'), ...downloadFlags],
+    flags: [bool('skip-refresh'), bool('verify'), ...downloadFlags],
+    lenientFlags: [bool('devel'), bool('pass-credentials')],
     offline: true,
     *run(helm) {
       updateDependencies(helm, helm.args[0] ?? '.');
@@ -73,6 +74,7 @@ export const dependencyCommands: readonly Command[] = [
     name: 'dependency|dep|dependencies list|ls',
     usage: '[CHART]',
     summary: "List a chart's dependencies",
+    flags: [int('max-col-width', 80)],
     offline: true,
     *run(helm) {
       const [folder = '.'] = helm.args;
@@ -86,7 +88,7 @@ export const dependencyCommands: readonly Command[] = [
           version,
           repository,
           !found ? 'missing' : meets(found, version || '*') ? present : 'wrong version',
-        ];
+        ].map((cell) => shortened(helm, cell));
       });
       helm.session.line(table([['NAME', 'VERSION', 'REPOSITORY', 'STATUS'], ...rows]));
     },

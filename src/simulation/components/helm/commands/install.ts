@@ -4,67 +4,63 @@ import { isAlreadyExists } from '../../../apimachinery/status.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
 import { splitNames } from '../../../contracts/support.ts';
 import type { Process } from '../../../engine/index.ts';
-import { bool, duration, type Flag, int, optional, strings, text } from '../../kubectl/arguments/flags.ts';
 import { placeOf } from '../../kubectl/session.ts';
 import { type Chart, readMap } from '../chart/chart.ts';
 import { definitionsOf, type Document, joinDocuments, sortDocuments } from '../chart/manifests.ts';
-import { overlay, withDependencies } from '../chart/values.ts';
-import { checked, type Command, type Helm, isDryRun } from '../command.ts';
-import { fail } from '../error.ts';
+import { overlay, withDependencies, withEarlier } from '../chart/values.ts';
+import { checked, type Command, type Helm, isDryRun, isLenient } from '../command.ts';
+import { fail, messageOf } from '../error.ts';
 import { unixSeconds } from '../functions/dates.ts';
 import { baseName } from '../functions/strings.ts';
-import { applyMethod, deploy, removeRelease, rollBack, rollsBack } from '../release/deploy.ts';
+import { applyMethod, deploy, plan, rollBack, rollsBack } from '../release/deploy.ts';
 import { resourcesIn } from '../release/resources.ts';
 import { historyOf, type Release, storedChart } from '../release/storage.ts';
+import { removeRelease } from '../release/uninstall.ts';
 import { readiness, waitFor } from '../release/wait.ts';
 import { completeChart } from './dependencies.ts';
-import { chartFlags, givenValues, valueFlags } from './inputs.ts';
-import { computedValues, outputFlag, printRelease } from './output.ts';
-import { render } from './rendering.ts';
+import { givenValues } from './inputs.ts';
+import {
+  installFlags,
+  lenientDeployFlags,
+  lenientRollbackFlags,
+  lenientUninstallFlags,
+  rollbackFlags,
+  uninstallFlags,
+  upgradeFlags,
+} from './install-flags.ts';
+import { computedValues, printRelease } from './output.ts';
+import { render, renderName } from './rendering.ts';
 
-const hookFlags = [
-  bool('no-hooks'),
-  duration('timeout', '5m0s'),
-  optional('wait', 'watcher'),
-  optional('dry-run', 'client'),
-];
-const applyFlags = [
-  ...hookFlags,
-  ...splitNames('wait-for-jobs force-conflicts force-replace cleanup-on-fail').map((name) => bool(name)),
-  { ...bool('force'), deprecated: 'use --force-replace instead' },
-  optional('server-side', 'true', 'auto'),
-  int('history-max', 10),
-];
-const deployFlags = [
-  ...valueFlags,
-  ...chartFlags,
-  ...applyFlags,
-  ...splitNames(`create-namespace dependency-update rollback-on-failure take-ownership skip-crds hide-notes hide-secret
-    render-subchart-notes skip-schema-validation disable-openapi-validation`).map((name) => bool(name)),
-  { ...bool('atomic'), deprecated: 'use --rollback-on-failure instead' },
-  text('description'),
-  strings('labels', 'l'),
-  outputFlag,
-];
-export const installFlags: readonly Flag[] = [
-  ...deployFlags,
-  bool('generate-name', 'g'),
-  text('name-template'),
-  bool('replace'),
-];
+const SYSTEM_LABELS = 'name owner status version createdAt modifiedAt';
 
-/** The release name in the arguments or the flags, or '' if there is none. */
-export function releaseName({ args, flags, session }: Helm): string {
-  if (args.length > 1)
-    return flags.bool('generate-name') ? fail('cannot set --generate-name and also specify a name') : args[0];
+/** The release name in the arguments or the flags, or '' if there is none. `fallback` wins over `--generate-name`. */
+export function releaseName(helm: Helm, fallback = ''): string {
+  const { args, flags, session } = helm;
+  if (args.length > 1) {
+    if (flags.bool('generate-name')) fail('cannot set --generate-name and also specify a name');
+    if (flags.text('name-template') && !isLenient(helm)) fail('cannot set --name-template and also specify a name');
+    return args[0];
+  }
+  const generates = flags.bool('generate-name') && (!fallback || isLenient(helm));
   return (
-    flags.text('name-template') ||
-    (flags.bool('generate-name') ? `${baseName(args[0]).split('.')[0] || 'chart'}-${unixSeconds(session.nowUs)}` : '')
+    renderName(helm) ||
+    (generates ? `${baseName(args[0]).split('.')[0] || 'chart'}-${unixSeconds(session.nowUs)}` : fallback)
   );
+}
+
+const givenLabels = ({ flags }: Helm): Record<string, string> =>
+  Object.fromEntries(flags.list('labels').map((pair) => pair.split('=') as [string, string]));
+
+function checkOptions(helm: Helm): void {
+  if (isLenient(helm)) return;
+  if (helm.flags.bool('hide-secret') && !isDryRun(helm)) fail('hiding Kubernetes secrets requires a dry-run mode');
+  if (splitNames(SYSTEM_LABELS).some((name) => name in givenLabels(helm)))
+    fail(`user supplied labels contains system reserved label name. System labels: [${SYSTEM_LABELS}]`);
 }
 
 export function installableChart(helm: Helm): Chart {
   const chart = completeChart(helm, helm.args.at(-1)!);
+  if ((chart.metadata as Dict)['deprecated'] === true) helm.session.err('level=WARN msg="this chart is deprecated"\n');
   return chart.metadata.type === 'library' ? fail('library charts are not installable') : chart;
 }
 
@@ -83,11 +79,13 @@ function* nextRevision(
     chart,
     values,
     name,
-    revision: version,
+    // An installation that replaces a release gets its number after it's rendered.
+    revision: current || isLenient(helm) ? version : 1,
     isUpgrade: current !== undefined,
     isOnline: true,
   });
-  const { documents, hooks } = sortDocuments(outputs);
+  const { documents, hooks } = sortDocuments(outputs, helm.context.onNote);
+  const latest = isLenient(helm) ? current : current && history.at(-1);
   const notes = [...outputs].filter(([path]) =>
     flags.bool('render-subchart-notes')
       ? path.endsWith('/NOTES.txt')
@@ -115,11 +113,10 @@ function* nextRevision(
     hooks,
     version,
     namespace: session.namespace,
-    apply_method: applyMethod(helm, current),
-    labels: {
-      ...current?.labels,
-      ...Object.fromEntries(flags.list('labels').map((pair) => pair.split('=') as [string, string])),
-    },
+    apply_method: applyMethod(helm, latest),
+    labels: Object.fromEntries(
+      Object.entries({ ...latest?.labels, ...givenLabels(helm) }).filter(([, value]) => !current || value !== 'null'),
+    ),
   };
 }
 
@@ -147,15 +144,27 @@ function printResult(helm: Helm, release: Release): void {
   });
 }
 
+/** Makes the checks of a dry run that can ask the server. */
+function* tryOut(helm: Helm, release: Release, current?: Release): Process<undefined> {
+  if (!isLenient(helm) && (current || helm.flags.text('dry-run') === 'server'))
+    yield* plan(helm, current ? 'upgrade' : 'install', release, current);
+  return undefined;
+}
+
 function* install(helm: Helm, name: string, replaces: boolean): Process<void> {
   const {
     flags,
     session: { namespace },
   } = helm;
+  checkOptions(helm);
   const [given, values] = [installableChart(helm), yield* givenValues(helm)];
   const chart = withDependencies(given, values);
   const history = yield* historyOf(helm, name);
-  if (isDryRun(helm)) return printResult(helm, yield* nextRevision(helm, name, chart, values, []));
+  if (isDryRun(helm)) {
+    const release = yield* nextRevision(helm, name, chart, values, []);
+    yield* tryOut(helm, release);
+    return printResult(helm, release);
+  }
   if (history.length > 0 && !(replaces && /^(uninstalled|failed)$/.test(history.at(-1)!.info.status)))
     fail('release name check failed: cannot reuse a name that is still in use');
   if (!flags.bool('skip-crds')) yield* createMissing(helm, joinDocuments(definitionsOf(chart)));
@@ -168,16 +177,21 @@ function* install(helm: Helm, name: string, replaces: boolean): Process<void> {
   const problem = yield* deploy(helm, 'install', release, history);
   if (problem === undefined) return printResult(helm, release);
   if (!rollsBack(helm)) fail(problem);
-  yield* removeRelease(helm, [...history, release]);
+  try {
+    yield* removeRelease(helm, [...history, release]);
+  } catch (error) {
+    fail(`an error occurred while uninstalling the release. original install error: ${problem}: ${messageOf(error)}`);
+  }
   fail(`release ${name} failed, and has been uninstalled due to rollback-on-failure being set: ${problem}`);
 }
 
 /** Without a flag, an upgrade keeps the earlier values only if it's given none at all. */
-function upgradeInputs({ flags }: Helm, chart: Chart, given: Dict, current: Release): readonly [Chart, Dict] {
-  const { config = {} } = current;
+function upgradeInputs(helm: Helm, chart: Chart, given: Dict, current: Release): readonly [Chart, Dict] {
+  const { flags } = helm;
+  const merged = (isLenient(helm) ? overlay : withEarlier)(current.config ?? {}, given);
   if (flags.bool('reset-values')) return [chart, given];
-  if (flags.bool('reuse-values')) return [{ ...chart, values: computedValues(current) }, overlay(config, given)];
-  return [chart, flags.bool('reset-then-reuse-values') || !isTrue(given) ? overlay(config, given) : given];
+  if (flags.bool('reuse-values')) return [{ ...chart, values: computedValues(current) }, merged];
+  return [chart, flags.bool('reset-then-reuse-values') || !isTrue(given) ? merged : given];
 }
 
 function* upgrade(helm: Helm): Process<void> {
@@ -193,16 +207,27 @@ function* upgrade(helm: Helm): Process<void> {
     say(`Release "${name}" does not exist. Installing it now.`);
     return yield* install(helm, name, true);
   }
+  checkOptions(helm);
   if (status.startsWith('uninstall')) fail(`"${name}" has no deployed releases`);
   if (status.startsWith('pending')) fail('another operation (install/upgrade/rollback) is in progress');
   const current = history.findLast(({ info }) => info.status === 'deployed') ?? history.at(-1)!;
   const [chart, values] = upgradeInputs(helm, installableChart(helm), yield* givenValues(helm), current);
   const release = yield* nextRevision(helm, name, withDependencies(chart, values), values, history, current);
-  const problem = isDryRun(helm) ? undefined : yield* deploy(helm, 'upgrade', release, history, current);
+  const problem = isDryRun(helm)
+    ? yield* tryOut(helm, release, current)
+    : yield* deploy(helm, 'upgrade', release, history, current);
   if (problem === undefined)
     return (say(`Release "${name}" has been upgraded. Happy Helming!`), printResult(helm, release));
-  if (!rollsBack(helm) || current.info.status === 'failed') fail(problem);
-  yield* rollBack(helm, name, current.version);
+  if (!rollsBack(helm) || (isLenient(helm) && current.info.status === 'failed')) fail(problem);
+  const original = `original upgrade error: ${problem}`;
+  const target =
+    history.findLast(({ info }) => info.status === 'deployed' || info.status === 'superseded') ??
+    fail(`unable to find a previously successful release when attempting to rollback. ${original}`);
+  try {
+    yield* rollBack(helm, name, target.version);
+  } catch (error) {
+    fail(`an error occurred while rolling back the release. ${original}: ${messageOf(error)}`);
+  }
   fail(`release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${problem}`);
 }
 
@@ -212,6 +237,7 @@ export const installCommands: readonly Command[] = [
     usage: '[NAME] CHART',
     summary: 'Install a chart as a new release',
     flags: installFlags,
+    lenientFlags: lenientDeployFlags,
     failure: 'INSTALLATION FAILED',
     *run(helm) {
       yield* install(
@@ -225,13 +251,8 @@ export const installCommands: readonly Command[] = [
     name: 'upgrade',
     usage: 'RELEASE CHART',
     summary: "Change a release's chart or values",
-    flags: [
-      ...deployFlags,
-      bool('install', 'i'),
-      bool('reuse-values'),
-      bool('reset-values'),
-      bool('reset-then-reuse-values'),
-    ],
+    flags: upgradeFlags,
+    lenientFlags: lenientDeployFlags,
     failure: 'UPGRADE FAILED',
     run: upgrade,
   },
@@ -239,7 +260,8 @@ export const installCommands: readonly Command[] = [
     name: 'rollback',
     usage: 'RELEASE [REVISION]',
     summary: 'Deploy an earlier revision again',
-    flags: applyFlags,
+    flags: rollbackFlags,
+    lenientFlags: lenientRollbackFlags,
     *run(helm) {
       const [name, revision = '0'] = helm.args;
       if (!/^\d+$/.test(revision)) fail(`could not convert revision to a number: "${revision}"`);
@@ -251,12 +273,13 @@ export const installCommands: readonly Command[] = [
     name: 'uninstall|un|del|delete',
     usage: 'RELEASE...',
     summary: 'Delete releases and their objects',
-    flags: [...hookFlags, bool('keep-history'), bool('ignore-not-found'), text('cascade'), text('description')],
+    flags: uninstallFlags,
+    lenientFlags: lenientUninstallFlags,
     *run(helm) {
       for (const name of helm.args) {
         const history = yield* historyOf(helm, name);
         if (history.length === 0 && !helm.flags.bool('ignore-not-found'))
-          fail(`uninstall: Release not loaded: ${name}: release: not found`);
+          fail(`${isDryRun(helm) ? '' : `uninstall: Release not loaded: ${name}: `}release: not found`);
         const kept = history.length === 0 || isDryRun(helm) ? [] : yield* removeRelease(helm, history);
         const lines = kept.map((one) => `[${one.mapping.kind}] ${one.name}\n`).join('');
         helm.session.line(

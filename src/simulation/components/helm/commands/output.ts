@@ -19,6 +19,12 @@ export function table(rows: readonly (readonly string[])[]): string {
     .join('');
 }
 
+/** Cuts a cell to `--max-col-width`. */
+export function shortened({ flags }: Helm, cell: string): string {
+  const width = flags.int('max-col-width') || Infinity;
+  return cell.length > width ? `${cell.slice(0, width - 3)}...` : cell;
+}
+
 /** Prints `data` for `-o json` and `-o yaml`, and otherwise `plain`. */
 export function printAs({ flags, session }: Helm, data: unknown, plain: string): void {
   const format = flags.text('output');

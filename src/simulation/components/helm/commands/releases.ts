@@ -1,12 +1,13 @@
 import { toYaml } from '../../../../yaml/index.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
+import { isSelectorError, parseSelector } from '../../../apimachinery/label-selector-parser.ts';
 import { compileGoRegExp } from '../../../apimachinery/regexp/safe-regexp.ts';
 import type { ApiQuery, Table } from '../../../apimachinery/request.ts';
 import { isStatusFailure } from '../../../apimachinery/status.ts';
 import { outputOf } from '../../../contracts/kubelet.ts';
 import { splitNames } from '../../../contracts/support.ts';
 import type { Process } from '../../../engine/index.ts';
-import { bool, duration, type Flag, int, text } from '../../kubectl/arguments/flags.ts';
+import { bool, duration, type Flag, int, strings, text } from '../../kubectl/arguments/flags.ts';
 import { builtIn, type Mapping } from '../../kubectl/arguments/mapping.ts';
 import type { LogAnswer } from '../../kubectl/commands/log-text.ts';
 import { printTable } from '../../kubectl/printers/table.ts';
@@ -33,8 +34,10 @@ function* list(helm: Helm): Process<void> {
   const { flags, session } = helm;
   const filter = compileGoRegExp(flags.text('filter'));
   if (typeof filter === 'string') fail(filter);
+  const selector = parseSelector(flags.text('selector'));
+  if (isSelectorError(selector)) fail(selector.error);
   const states = STATES.filter((state) => flags.bool(state));
-  const all = yield* listRevisions(helm, flags.bool('all-namespaces') ? '' : session.namespace, flags.text('selector'));
+  const all = yield* listRevisions(helm, flags.bool('all-namespaces') ? '' : session.namespace);
   const latest =
     states.join() === 'superseded'
       ? all
@@ -45,9 +48,10 @@ function* list(helm: Helm): Process<void> {
     .filter(
       ({ name, info }) => filter.test(name) && (states.length === 0 || states.includes(info.status.split('-')[0])),
     )
+    .filter(({ labels }) => selector.matches(labels))
     .sort((a, b) => compareStrings(keyOf(a), keyOf(b)) * (flags.bool('reverse') ? -1 : 1))
     .slice(flags.int('offset'))
-    .slice(0, flags.int('max') || undefined)
+    .slice(0, flags.int('max') > 0 ? flags.int('max') : undefined)
     .map((one) => ({
       name: one.name,
       namespace: one.namespace,
@@ -68,9 +72,9 @@ function* list(helm: Helm): Process<void> {
 }
 
 function* history(helm: Helm): Process<void> {
-  const revisions = (yield* historyOf(helm, helm.args[0])).slice(-helm.flags.int('max'));
+  const revisions = yield* historyOf(helm, helm.args[0]);
   if (revisions.length === 0) fail('release: not found');
-  const rows = revisions.map((one) => ({
+  const rows = revisions.slice(Math.max(0, revisions.length - helm.flags.int('max'))).map((one) => ({
     revision: one.version,
     updated: one.info.last_deployed,
     ...chartColumns(one),
@@ -104,11 +108,17 @@ function* resourceTables(helm: Helm, release: Release): Process<string> {
   return [...tables].map(([title, found]) => `==> ${title}\n${printTable(found, {}).trimEnd()}\n\n`).join('');
 }
 
+/** `name=a` runs only the tests that are named, and `!name=a` skips one. */
+const passesFilter = (filters: readonly string[], name: string): boolean =>
+  !filters.includes(`!name=${name}`) &&
+  (filters.includes(`name=${name}`) || !filters.some((one) => one.startsWith('name=')));
+
 function* test(helm: Helm): Process<void> {
   const release = yield* findRevision(helm, helm.args[0]);
+  const hooks = release.hooks.filter(({ name }) => passesFilter(helm.flags.list('filter'), name));
   let [logs, problem] = ['', ''];
   function* readLogs(): Process<void> {
-    for (const { name } of release.hooks.filter(({ kind, events }) => kind === 'Pod' && events.includes('test'))) {
+    for (const { name } of hooks.filter(({ kind, events }) => kind === 'Pod' && events.includes('test'))) {
       const reply = yield* helm.session.send<LogAnswer>({
         ...placeOf(builtIn('', 'pods'), release.namespace),
         verb: 'get',
@@ -120,7 +130,7 @@ function* test(helm: Helm): Process<void> {
     }
   }
   try {
-    yield* runHooks(helm, release, 'test', helm.flags.bool('logs') ? readLogs() : undefined);
+    yield* runHooks(helm, { ...release, hooks }, 'test', helm.flags.bool('logs') ? readLogs() : undefined);
   } catch (error) {
     problem = messageOf(error);
   }
@@ -210,8 +220,8 @@ export const releaseCommands: readonly Command[] = [
       text('time-format', undefined, GO_LAYOUT),
       outputFlag,
       ...STATES.map((state) => bool(state)),
-      { ...bool('all', 'a'), deprecated: 'and the real Helm 4 rejects it, because it lists every status by default' },
     ],
+    lenientFlags: [bool('all', 'a')],
     run: list,
   },
   {
@@ -241,14 +251,17 @@ export const releaseCommands: readonly Command[] = [
     session.out(info.notes ? `NOTES:\n${info.notes}\n` : ''),
   ),
   getter('metadata', "Print a release's chart, revision and status", printMetadata, [outputFlag]),
-  getter('all', 'Print everything about a release', (helm, release) =>
-    printRelease(helm, release, { hasChart: true, hasValues: true, hasManifest: true }),
+  getter(
+    'all',
+    'Print everything about a release',
+    (helm, release) => printRelease(helm, release, { hasChart: true, hasValues: true, hasManifest: true }),
+    [text('template')],
   ),
   {
     name: 'test',
     usage: 'RELEASE',
     summary: "Run a release's test hooks",
-    flags: [bool('logs'), duration('timeout', '5m0s')],
+    flags: [bool('logs'), strings('filter'), duration('timeout', '5m0s')],
     run: test,
   },
 ];

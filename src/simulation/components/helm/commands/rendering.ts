@@ -1,3 +1,6 @@
+import { Budget, MAX_STEPS } from '../../../apimachinery/go-template/budget.ts';
+import { TemplateError } from '../../../apimachinery/go-template/error.ts';
+import { Templates } from '../../../apimachinery/go-template/templates.ts';
 import { type Dict, fromObject, type Value } from '../../../apimachinery/go-template/values.ts';
 import { limitMessage } from '../../../apimachinery/limit-error.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
@@ -11,9 +14,14 @@ import { apiVersionsOf } from '../chart/objects.ts';
 import { type RenderOptions, renderTemplates } from '../chart/render.ts';
 import { checked, type Helm, isDryRun, note } from '../command.ts';
 import { fail } from '../error.ts';
+import { libraryFunctions } from '../functions/index.ts';
 import { mappingFor } from '../release/resources.ts';
 
 const MAX_LOOKUPS = 100;
+/** The renderings that `lookup` cuts short can use this many budgets in all. */
+const REPEATED_BUDGETS = 2;
+/** Older sessions weren't charged for most work, so their charts get a larger budget. */
+const LENIENT_STEPS = 20 * MAX_STEPS;
 
 type Query = Parameters<NonNullable<RenderOptions['lookup']>>;
 
@@ -48,6 +56,20 @@ function noteLimits(helm: Helm, { chart, values }: Rendering): void {
     note(helm, "values.schema.json isn't simulated, so the values aren't checked against it.");
 }
 
+/** The result of `--name-template`, or '' without it. */
+export function renderName({ flags, session }: Helm): string {
+  const text = flags.text('name-template');
+  if (!text.includes('{{')) return text;
+  const draw = session.client.actor.engine.naming.next('helm', 'name-template');
+  const templates = new Templates(libraryFunctions(session.nowUs, draw), { missingKey: 'invalid' });
+  try {
+    return templates.executeOnce({ name: 'name-template', text }, undefined);
+  } catch (error) {
+    if (error instanceof TemplateError) fail(error.message);
+    throw error;
+  }
+}
+
 /** Renders a chart for the current cluster and namespace. */
 export function* render(helm: Helm, rendering: Rendering): Process<ChartFiles> {
   const { session, flags, context } = helm;
@@ -63,17 +85,22 @@ export function* render(helm: Helm, rendering: Rendering): Process<ChartFiles> {
   const options: RenderOptions = {
     ...rendering,
     namespace: session.namespace,
+    hasLooseLiterals: context.skipsInputChecks,
     nowUs: session.nowUs,
     seed: String(session.client.actor.engine.naming.next('helm', `${session.namespace}/${name}`)(0x7fffffff)),
     kubeVersion: flags.text('kube-version') || (context.serverRelease ?? session.release).gitVersion,
     apiVersions: [...new Set([...served, ...flags.list('api-versions')])],
     ...(isOnline && (!isDryRun(helm) || flags.text('dry-run') === 'server') && { lookup }),
   };
+  const limit = context.skipsInputChecks ? LENIENT_STEPS : MAX_STEPS;
+  const repeated = new Budget(REPEATED_BUDGETS * limit, 'the template does too much work between its lookups');
   while (answers.size <= MAX_LOOKUPS) {
+    const budget = new Budget(limit);
     try {
-      return renderTemplates(chart, values, options);
+      return renderTemplates(chart, values, options, budget);
     } catch (error) {
       if (!(error instanceof PendingLookup)) throw error;
+      repeated.spend(budget.steps);
       answers.set(error.message, yield* lookUp(helm, JSON.parse(error.message) as Query));
     }
   }

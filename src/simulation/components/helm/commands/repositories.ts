@@ -3,21 +3,22 @@ import { compareStrings } from '../../../apimachinery/equality.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
 import { isDict } from '../../../apimachinery/go-template/values.ts';
 import { compileGoRegExp } from '../../../apimachinery/regexp/safe-regexp.ts';
-import { splitNames } from '../../../contracts/support.ts';
-import { bool, type Flag, int, text } from '../../kubectl/arguments/flags.ts';
+import { bool, duration, type Flag, int, text } from '../../kubectl/arguments/flags.ts';
 import { chartsAt, howToBring, remoteChart } from '../chart/catalog.ts';
 import { readMap } from '../chart/chart.ts';
 import { builtInCharts } from '../built-in/index.ts';
 import { type Command, type Helm, note, writeFile } from '../command.ts';
 import { fail } from '../error.ts';
-import { outputFlag, printAs, table } from './output.ts';
+import { boolFlags, textFlags } from '../flags.ts';
+import { outputFlag, printAs, shortened, table } from './output.ts';
 
 interface Repository {
   readonly name: string;
   readonly url: string;
 }
 
-const pathOf = ({ context }: Helm): string => `${context.variables.get('HOME')}/.config/helm/repositories.yaml`;
+const pathOf = ({ context, flags }: Helm): string =>
+  flags.text('repository-config') || `${context.variables.get('HOME')}/.config/helm/repositories.yaml`;
 
 function repositoriesOf(helm: Helm): Repository[] {
   const { repositories } = readMap(helm.context.readFile(pathOf(helm)) ?? '', pathOf(helm));
@@ -34,10 +35,8 @@ const save = (helm: Helm, repositories: readonly Repository[]): void =>
   writeFile(helm, pathOf(helm), toYaml({ repositories }));
 
 /** These have no effect, because nothing is downloaded. */
-export const downloadFlags: readonly Flag[] = [
-  ...splitNames('username password ca-file cert-file key-file').map((name) => text(name)),
-  ...splitNames('devel insecure-skip-tls-verify pass-credentials plain-http').map((name) => bool(name)),
-];
+const accessFlags = [...textFlags('username password ca-file cert-file key-file'), bool('insecure-skip-tls-verify')];
+export const downloadFlags: readonly Flag[] = [...accessFlags, bool('plain-http'), text('keyring')];
 
 function search(helm: Helm, repositories: readonly Repository[], heading: string): void {
   const { flags, args } = helm;
@@ -59,13 +58,8 @@ function search(helm: Helm, repositories: readonly Repository[], heading: string
       app_version: appVersion,
       description,
     }));
-  const width = flags.int('max-col-width') || Infinity;
-  const rows = found.map((one) =>
-    Object.values({
-      ...one,
-      description: one.description.length > width ? `${one.description.slice(0, width - 3)}...` : one.description,
-    }),
-  );
+  if (found.length === 0 && flags.bool('fail-on-no-result')) fail('no results found');
+  const rows = found.map((one) => Object.values({ ...one, description: shortened(helm, one.description) }));
   printAs(
     helm,
     found,
@@ -81,21 +75,20 @@ function search(helm: Helm, repositories: readonly Repository[], heading: string
   );
 }
 
-const searchFlags = [
-  outputFlag,
-  bool('regexp', 'r'),
-  bool('versions', 'l'),
-  text('version'),
-  bool('devel'),
-  int('max-col-width', 50),
-];
+const searchFlags = [outputFlag, bool('fail-on-no-result'), int('max-col-width', 50)];
+const searchRepoFlags = [...searchFlags, bool('regexp', 'r'), bool('versions', 'l'), text('version'), bool('devel')];
 
 export const repositoryCommands: readonly Command[] = [
   {
     name: 'repo add',
     usage: 'NAME URL',
     summary: 'Give a chart repository a name',
-    flags: [bool('force-update'), ...downloadFlags],
+    flags: [
+      ...boolFlags('force-update allow-deprecated-repos pass-credentials password-stdin'),
+      duration('timeout'),
+      ...accessFlags,
+    ],
+    lenientFlags: boolFlags('devel plain-http'),
     offline: true,
     *run(helm) {
       const [name, url] = helm.args;
@@ -116,7 +109,7 @@ export const repositoryCommands: readonly Command[] = [
     name: 'repo list|ls',
     usage: '',
     summary: 'List your repositories',
-    flags: [outputFlag],
+    flags: [outputFlag, bool('no-headers')],
     offline: true,
     *run(helm) {
       const all = repositoriesOf(helm);
@@ -125,7 +118,10 @@ export const repositoryCommands: readonly Command[] = [
         all,
         all.length === 0
           ? 'no repositories to show\n'
-          : table([['NAME', 'URL'], ...all.map(({ name, url }) => [name, url])]),
+          : table([
+              ...(helm.flags.bool('no-headers') ? [] : [['NAME', 'URL']]),
+              ...all.map(({ name, url }) => [name, url]),
+            ]),
       );
     },
   },
@@ -151,6 +147,7 @@ export const repositoryCommands: readonly Command[] = [
     name: 'repo update|up',
     usage: '[NAME...]',
     summary: 'Refresh the lists of charts, which never change here',
+    flags: [duration('timeout')],
     offline: true,
     *run(helm) {
       const names =
@@ -167,7 +164,7 @@ export const repositoryCommands: readonly Command[] = [
     name: 'search repo',
     usage: '[KEYWORD...]',
     summary: 'Find charts in your repositories',
-    flags: searchFlags,
+    flags: searchRepoFlags,
     offline: true,
     *run(helm) {
       if (repositoriesOf(helm).length === 0) fail('no repositories configured');
@@ -178,7 +175,8 @@ export const repositoryCommands: readonly Command[] = [
     name: 'search hub',
     usage: '[KEYWORD...]',
     summary: 'Find built-in charts and their repositories',
-    flags: [...searchFlags, bool('list-repo-url')],
+    flags: [...searchFlags, bool('list-repo-url'), text('endpoint')],
+    lenientFlags: searchRepoFlags,
     offline: true,
     *run(helm) {
       const urls = new Set(builtInCharts.map(({ repositories }) => repositories[0]));

@@ -1,7 +1,10 @@
 import { compareStrings, deepEqual } from '../../../apimachinery/equality.ts';
+import type { Budget } from '../../../apimachinery/go-template/budget.ts';
 import { slice } from '../../../apimachinery/go-template/builtins.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
 import {
+  checkItems,
+  checkNesting,
   copyOf,
   type Dict,
   entry,
@@ -9,11 +12,13 @@ import {
   type Functions,
   isDict,
   isTrue,
+  keysOf,
   kindOf,
+  metered,
   put,
   refuse,
-  sortedKeys,
   typeOf,
+  unset,
   type Value,
   weightOf,
 } from '../../../apimachinery/go-template/values.ts';
@@ -22,27 +27,47 @@ import { textsOf } from './strings.ts';
 
 const listOf = (value: Value): Value[] =>
   Array.isArray(value) ? value : refuse(`expected a list; got ${typeOf(value)}`);
-const keyOf = (value: Value): string => (weightOf(value), textOf(value));
-const filtered = (dict: Dict, keeps: (key: string) => boolean): Dict =>
-  Object.fromEntries(Object.entries(dict).filter(([key]) => keeps(key)));
+const keyOf = (budget: Budget, value: Value): string => (budget.spend(weightOf(value)), textOf(value));
+
+/** The entries whose keys are among `keys`, or those whose keys aren't. */
+function filtered(budget: Budget, dict: Dict, keys: readonly string[], isAmong: boolean): Dict {
+  const named = new Set(keys);
+  const kept = keysOf(budget, dict).filter((key) => named.has(key) === isAmong);
+  budget.spend(2 * kept.length);
+  return Object.fromEntries(kept.map((key) => [key, dict[key]]));
+}
+
+function includes(budget: Budget, items: readonly Value[], item: Value): boolean {
+  const stepsFor = (one: Value): number =>
+    typeof one === 'object' ? weightOf(one) + weightOf(item) : weightOf(one) / 8;
+  return items.some((one) => (budget.spend(stepsFor(one)), deepEqual(one, item)));
+}
+
+function concat(...lists: Value[][]): Value[] {
+  checkItems(lists.reduce((sum, { length }) => sum + length, 0));
+  return ([] as Value[]).concat(...lists);
+}
 
 /** Changes `target`. Without `overwrites`, only its empty values are replaced, which include `false` and 0. */
-function merge(target: Dict, source: Dict, overwrites: boolean): Dict {
-  for (const [key, value] of Object.entries(source)) {
-    const old = entry(target, key);
-    if (isDict(old) && isDict(value)) merge(old, value, overwrites);
+function merge(budget: Budget, target: Dict, source: Dict, overwrites: boolean, depth = 0): Dict {
+  // A source that shares maps with the target can grow during the merge.
+  checkNesting(depth);
+  for (const key of keysOf(budget, source)) {
+    budget.spend(1);
+    const [old, value] = [entry(target, key), source[key]];
+    if (isDict(old) && isDict(value)) merge(budget, old, value, overwrites, depth + 1);
     else if (overwrites || (!isTrue(old) && value !== null)) put(target, key, value);
   }
   return target;
 }
 
 const merging = (overwrites: boolean) =>
-  fn('md*', (target, ...sources) =>
+  metered('md*', (budget, target, ...sources) =>
     sources.reduce<Dict>(
       (all, source) =>
         source === null
           ? all
-          : merge(all, isDict(source) ? source : refuse(`expected a map; got ${typeOf(source)}`), overwrites),
+          : merge(budget, all, isDict(source) ? source : refuse(`expected a map; got ${typeOf(source)}`), overwrites),
       target,
     ),
   );
@@ -81,7 +106,7 @@ export const collectionFunctions: Functions = {
   append,
   push: append,
   prepend: fn('la', (items, item) => [item, ...items]),
-  concat: fn('l*', (...lists) => ([] as Value[]).concat(...lists)),
+  concat: fn('l*', concat),
   first: fn('l', (items) => items[0]),
   last: fn('l', (items) => items.at(-1)),
   rest: fn('l', (items) => items.slice(1)),
@@ -89,32 +114,42 @@ export const collectionFunctions: Functions = {
   reverse: fn('l', (items) => items.toReversed()),
   compact: fn('l', (items) => items.filter(isTrue)),
   uniq: fn('d', unique),
-  has: fn('dd', (item, items) => listOf(items ?? []).some((one) => deepEqual(one, item))),
-  without: fn('dd*', (items, ...others) => listOf(items).filter((item) => !others.some((one) => deepEqual(one, item)))),
+  has: metered('dd', (budget, item, items) => includes(budget, listOf(items ?? []), item)),
+  without: metered('dd*', (budget, items, ...others) =>
+    listOf(items).filter((item) => !includes(budget, others, item)),
+  ),
   slice: fn('la*', (items, ...ends) =>
     items.length === 0 ? null : slice(items, ...ends.map((end) => Number(toInteger(end)))),
   ),
-  chunk: fn('il', (size, items) => items.flatMap((_, i) => (i % size === 0 ? [items.slice(i, i + size)] : []))),
+  chunk: fn('il', (size, items) =>
+    size < 1
+      ? refuse('the size must be positive')
+      : items.flatMap((_, i) => (i % size === 0 ? [items.slice(i, i + size)] : [])),
+  ),
   sortAlpha: fn('d', (items) => textsOf(items).sort(compareStrings)),
 
-  dict: fn('a*', (...items) =>
+  dict: metered('a*', (budget, ...items) =>
     Object.fromEntries(
-      items.flatMap((key, i) => (i % 2 === 0 ? [[keyOf(key), i + 1 < items.length ? items[i + 1] : '']] : [])),
+      items.flatMap((key, i) => (i % 2 === 0 ? [[keyOf(budget, key), i + 1 < items.length ? items[i + 1] : '']] : [])),
     ),
   ),
   get: fn('ms', (dict, key) => (Object.hasOwn(dict, key) ? dict[key] : '')),
   set: fn('msa', put),
-  unset: fn('ms', (dict, key) => (delete dict[key], dict)),
+  unset: metered('ms', unset),
   hasKey: fn('ms', Object.hasOwn),
-  keys: fn('m*', (...dicts) => dicts.flatMap(sortedKeys)),
-  values: fn('m', (dict) => sortedKeys(dict).map((key) => dict[key])),
+  keys: metered('m*', (budget, ...dicts) => dicts.flatMap((dict) => keysOf(budget, dict).sort(compareStrings))),
+  values: metered('m', (budget, dict) =>
+    keysOf(budget, dict)
+      .sort(compareStrings)
+      .map((key) => dict[key]),
+  ),
   pluck: fn('sm*', (key, ...dicts) => dicts.filter((dict) => Object.hasOwn(dict, key)).map((dict) => dict[key])),
-  pick: fn('ms*', (dict, ...keys) => filtered(dict, (key) => keys.includes(key))),
-  omit: fn('ms*', (dict, ...keys) => filtered(dict, (key) => !keys.includes(key))),
-  dig: fn('saaa*', (...args) => {
+  pick: metered('ms*', (budget, dict, ...keys) => filtered(budget, dict, keys, true)),
+  omit: metered('ms*', (budget, dict, ...keys) => filtered(budget, dict, keys, false)),
+  dig: metered('saaa*', (budget, ...args) => {
     const found = args
       .slice(0, -2)
-      .reduce<Value>((at, key) => (isDict(at) ? entry(at, keyOf(key)) : undefined), args.at(-1));
+      .reduce<Value>((at, key) => (isDict(at) ? entry(at, keyOf(budget, key)) : undefined), args.at(-1));
     return found === undefined ? args.at(-2) : found;
   }),
   merge: merging(false),

@@ -3,6 +3,7 @@ import {
   fn,
   type Functions,
   isDict,
+  metered,
   refuse,
   type Value,
   withMethods,
@@ -45,9 +46,9 @@ function timeValue(us: number): Value {
   return withMethods(
     { Unix: BigInt(unixSeconds(us)), Year: toInteger(formatLayout('2006', us)) },
     {
-      String: fn('', () => formatLayout(GO_LAYOUT, us)),
-      Format: fn('s', (layout) => formatLayout(layout, us)),
-      UTC: fn('', () => timeValue(us)),
+      String: fn('', () => formatLayout(GO_LAYOUT, us), { call: 50 }),
+      Format: fn('s', (layout) => formatLayout(layout, us), { call: 30, character: 2 }),
+      UTC: fn('', () => timeValue(us), { call: 30 }),
     },
   );
 }
@@ -57,7 +58,11 @@ export function dateFunctions(nowUs: number): Functions {
     const seconds = isDict(time) ? time['Unix'] : time;
     return typeof seconds === 'bigint' ? (Number(seconds) - EPOCH_UNIX_SECONDS) * SECOND_US : nowUs;
   };
-  const dateModify = fn('sa', (change, time) => timeValue(usOf(time) + (parseGoDuration(change) ?? 0)));
+  const dateModify = metered('sa', (budget, change, time) => {
+    // Parsing an invalid duration takes quadratic time.
+    budget.spend((change.length * change.length) / 32);
+    return timeValue(usOf(time) + (parseGoDuration(change) ?? 0));
+  });
   return {
     now: fn('', () => timeValue(nowUs)),
     date: fn('sa', (layout, time) => formatLayout(layout, usOf(time))),

@@ -3,16 +3,20 @@ import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { strToU8 } from 'fflate';
 import { toYaml, tryYaml } from '../../../../yaml/index.ts';
+import type { Budget } from '../../../apimachinery/go-template/budget.ts';
 import {
   copyOf,
   fn,
   type Functions,
   isDict,
   kindOf,
+  metered,
   refuse,
   toPlain,
   type Value,
+  weightOf,
 } from '../../../apimachinery/go-template/values.ts';
+import { utf8Length } from '../../../apimachinery/utf8.ts';
 import { base64, fromBase64 } from '../../kubectl/base64.ts';
 import { goJson, goJsonIndented } from '../../kubectl/printers/json.ts';
 
@@ -26,11 +30,21 @@ export function tryJson(text: string): Parsed {
   }
 }
 
+/** Pays for parsing a text, by its length and by the characters that can start a value. Throws LimitError. */
+export function payForYaml(budget: Budget, text: string): void {
+  budget.spend(text.length / 4);
+  for (const marks = /[\n,[{]|[:-] /g; marks.test(text);) budget.spend(5);
+}
+
+const parseJson = (_: Budget, text: string): Parsed => tryJson(text);
+const parseYaml = (budget: Budget, text: string): Parsed => (payForYaml(budget, text), tryYaml(text));
+
 /** Helm returns the error in place of the data. */
-const reader = (parse: (text: string) => Parsed, isList: boolean) =>
-  fn('s', (text) => {
-    const parsed = parse(text);
+const reader = (parse: (budget: Budget, text: string) => Parsed, isList: boolean) =>
+  metered('s', (budget, text) => {
+    const parsed = parse(budget, text);
     const value = 'value' in parsed ? ((parsed.value as Value) ?? (isList ? [] : {})) : undefined;
+    budget.spend(2 * weightOf(value));
     if (isList ? Array.isArray(value) : isDict(value)) return copyOf(value);
     const message =
       'error' in parsed ? parsed.error.message : `cannot unmarshal ${kindOf(value)} into a ${isList ? 'list' : 'map'}`;
@@ -50,15 +64,17 @@ export const encodingFunctions: Functions = {
       code ? String.fromCharCode(parseInt(code, 16)) : all,
     ),
   ),
-  fromYaml: reader(tryYaml, false),
-  fromYamlArray: reader(tryYaml, true),
-  fromJson: reader(tryJson, false),
-  fromJsonArray: reader(tryJson, true),
-  mustFromJson: fn('s', (text) => {
+  fromYaml: reader(parseYaml, false),
+  fromYamlArray: reader(parseYaml, true),
+  fromJson: reader(parseJson, false),
+  fromJsonArray: reader(parseJson, true),
+  mustFromJson: metered('s', (budget, text) => {
     const parsed = tryJson(text);
-    return 'value' in parsed ? (parsed.value as Value) : refuse(parsed.error.message);
+    return 'value' in parsed
+      ? (budget.spend(weightOf(parsed.value as Value)), parsed.value as Value)
+      : refuse(parsed.error.message);
   }),
-  b64enc: fn('s', base64),
+  b64enc: metered('s', (budget, text) => (budget.spend(2 * utf8Length(text)), base64(text))),
   b64dec: fn('s', (text) => {
     const at = text.search(/[^A-Za-z\d+/=\r\n]/);
     return at < 0 ? fromBase64(text) : `illegal base64 data at input byte ${at}`;

@@ -1,9 +1,11 @@
 import { fn, type Functions, refuse } from '../../../apimachinery/go-template/values.ts';
 import { splitNames } from '../../../contracts/support.ts';
 import { collectionFunctions } from './collections.ts';
+import { functionCosts } from './costs.ts';
 import { dateFunctions } from './dates.ts';
 import { encodingFunctions } from './encodings.ts';
 import { numberFunctions } from './numbers.ts';
+import { patternFunctions } from './patterns.ts';
 import { randomFunctions } from './random.ts';
 import { stringFunctions } from './strings.ts';
 import { versionFunctions } from './versions.ts';
@@ -26,6 +28,7 @@ const NOT_SIMULATED =
 export function libraryFunctions(nowUs: number, draw: (bound: number) => number): Functions {
   const all = {
     ...stringFunctions,
+    ...patternFunctions,
     ...collectionFunctions,
     ...numberFunctions,
     ...encodingFunctions,
@@ -33,6 +36,8 @@ export function libraryFunctions(nowUs: number, draw: (bound: number) => number)
     ...dateFunctions(nowUs),
     ...randomFunctions(draw),
   };
+  for (const [names, cost] of Object.entries(functionCosts))
+    for (const name of splitNames(names)) all[name] = { ...all[name], cost: { ...all[name].cost, ...cost } };
   for (const name of WITH_MUST) all[`must${name[0].toUpperCase()}${name.slice(1)}`] = all[name];
   for (const name of NOT_SIMULATED)
     all[name] = fn('a*', () => refuse(`Kubeglass doesn't simulate the function "${name}"`));

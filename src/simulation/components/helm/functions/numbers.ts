@@ -1,4 +1,12 @@
-import { checkItems, fn, type Functions, refuse, type Value } from '../../../apimachinery/go-template/values.ts';
+import type { Budget } from '../../../apimachinery/go-template/budget.ts';
+import {
+  checkItems,
+  fn,
+  type Functions,
+  metered,
+  refuse,
+  type Value,
+} from '../../../apimachinery/go-template/values.ts';
 
 /** As in Sprig, whatever isn't a number counts as 0. */
 export function toInteger(value: Value): bigint {
@@ -24,9 +32,10 @@ const floats = (combine: (a: number, b: number) => number) =>
   );
 const divisor = <T>(value: T): T => value || refuse('runtime error: integer divide by zero');
 
-function steps(from: number, to: number, step: number): bigint[] {
+function steps(budget: Budget, from: number, to: number, step: number): bigint[] {
   const length = step === 0 ? 0 : Math.max(0, Math.ceil((to - from) / step));
   checkItems(length);
+  budget.spend(2 * length);
   return Array.from({ length }, (_, i) => BigInt(from + i * step));
 }
 
@@ -53,11 +62,11 @@ export const numberFunctions: Functions = {
   floor: fn('a', (value) => Math.floor(toFloat(value))),
   ceil: fn('a', (value) => Math.ceil(toFloat(value))),
   round: fn('ai', (value, digits) => Math.round(toFloat(value) * Number(`1e${digits}`)) / Number(`1e${digits}`)),
-  until: fn('i', (count) => steps(0, count, count < 0 ? -1 : 1)),
-  untilStep: fn('iii', steps),
-  seq: fn('ii*', (...args) => {
+  until: metered('i', (budget, count) => steps(budget, 0, count, count < 0 ? -1 : 1)),
+  untilStep: metered('iii', steps),
+  seq: metered('ii*', (budget, ...args) => {
     const [from, to] = [args.length > 1 ? args[0] : 1, args.at(-1)!];
     const direction = to < from ? -1 : 1;
-    return steps(from, to + direction, args.length > 2 ? args[1] : direction).join(' ');
+    return steps(budget, from, to + direction, args.length > 2 ? args[1] : direction).join(' ');
   }),
 };

@@ -1,4 +1,5 @@
-import { checkLength, fn, type Functions, refuse } from '../../../apimachinery/go-template/values.ts';
+import type { Budget } from '../../../apimachinery/go-template/budget.ts';
+import { checkLength, fn, type Functions, metered, refuse } from '../../../apimachinery/go-template/values.ts';
 import { base64 } from '../../kubectl/base64.ts';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
@@ -10,11 +11,10 @@ const PRINTABLE = Array.from({ length: 95 }, (_, i) => String.fromCharCode(32 + 
  * Differs: the certificates and keys that a chart generates are PEM blocks that only name their subject.
  */
 export function randomFunctions(draw: (bound: number) => number): Functions {
-  const text = (alphabet: string, length: number): string => {
-    checkLength(length);
-    return Array.from({ length }, () => alphabet[draw(alphabet.length)]).join('');
-  };
-  const from = (alphabet: string) => fn('i', (length) => text(alphabet, length));
+  const text = (alphabet: string, length: number): string =>
+    Array.from({ length }, () => alphabet[draw(alphabet.length)]).join('');
+  const paid = (budget: Budget, length: number): number => (checkLength(length), budget.spend(3 * length), length);
+  const from = (alphabet: string) => metered('i', (budget, length) => text(alphabet, paid(budget, length)));
   const pem = (label: string, subject: string): string =>
     `-----BEGIN ${label}-----\n${base64(`${subject} ${text(LETTERS, 24)}`)}\n-----END ${label}-----\n`;
   const certificate = (name: string) => ({ Cert: pem('CERTIFICATE', `CN=${name}`), Key: pem('RSA PRIVATE KEY', name) });
@@ -23,7 +23,7 @@ export function randomFunctions(draw: (bound: number) => number): Functions {
     randAlpha: from(LETTERS),
     randNumeric: from(DIGITS),
     randAscii: from(PRINTABLE),
-    randBytes: fn('i', (length) => base64(text(PRINTABLE, length))),
+    randBytes: metered('i', (budget, length) => base64(text(PRINTABLE, paid(budget, length)))),
     randInt: fn('ii', (min, max) =>
       max > min ? BigInt(min + draw(Math.min(max - min, 0x7fffffff))) : refuse('invalid argument to Intn'),
     ),

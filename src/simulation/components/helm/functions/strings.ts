@@ -1,14 +1,33 @@
 import { cleanPath } from '../../../apimachinery/clean-path.ts';
 import { quote } from '../../../apimachinery/go-format.ts';
+import type { Budget } from '../../../apimachinery/go-template/budget.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
-import { checkLength, fn, type Functions, refuse, type Value } from '../../../apimachinery/go-template/values.ts';
-import { compileGoRegExp, type RegExpMatch, type SafeRegExp } from '../../../apimachinery/regexp/safe-regexp.ts';
+import {
+  checkLength,
+  fn,
+  type Functions,
+  metered,
+  refuse,
+  type Value,
+} from '../../../apimachinery/go-template/values.ts';
 
 /** The items as text, without nils. Anything but a list counts as one item. */
 export const textsOf = (value: Value): string[] =>
   (Array.isArray(value) ? value : [value]).filter((item) => item !== null).map(textOf);
 
-function join(parts: readonly string[], separator: string): string {
+/** JavaScript's search takes linear time only for a part of up to this many characters. */
+const SHORT_PART = 250;
+const payForSearch = (budget: Budget, text: string, part: string): void =>
+  budget.spend((Math.max(0, part.length - SHORT_PART) * (text.length - part.length)) / 256);
+
+function split(budget: Budget, text: string, separator: string): string[] {
+  payForSearch(budget, text, separator);
+  const parts = text.split(separator);
+  budget.spend(parts.length / 2);
+  return parts;
+}
+
+export function join(parts: readonly string[], separator: string): string {
   checkLength((parts.length - 1) * separator.length);
   return parts.join(separator);
 }
@@ -18,14 +37,19 @@ function repeat(count: number, text: string): string {
   return count < 0 ? refuse('strings: negative Repeat count') : text.repeat(count);
 }
 
-const indent = (width: number, text: string): string =>
-  repeat(width, ' ') + join(text.split('\n'), `\n${repeat(width, ' ')}`);
-const numbered = (parts: readonly string[]): Value => Object.fromEntries(parts.map((part, i) => [`_${i}`, part]));
+const indent = (budget: Budget, width: number, text: string): string =>
+  repeat(width, ' ') + join(split(budget, text, '\n'), `\n${repeat(width, ' ')}`);
+
+function numbered(budget: Budget, parts: readonly string[]): Value {
+  budget.spend(8 * parts.length);
+  return Object.fromEntries(parts.map((part, i) => [`_${i}`, part]));
+}
 
 function trimAll(runes: string, text: string): string {
+  const trimmed = new Set(runes.split(''));
   let [from, to] = [0, text.length];
-  while (from < to && runes.includes(text[from])) from++;
-  while (from < to && runes.includes(text[to - 1])) to--;
+  while (from < to && trimmed.has(text[from])) from++;
+  while (from < to && trimmed.has(text[to - 1])) to--;
   return text.slice(from, to);
 }
 
@@ -42,40 +66,6 @@ function wrap(width: number, lineBreak: string, text: string): string {
 }
 
 export const baseName = (path: string): string => path.split('/').findLast(Boolean) ?? (path === '' ? '.' : '/');
-
-function regexp(pattern: string): SafeRegExp {
-  const compiled = compileGoRegExp(pattern);
-  return typeof compiled === 'string' ? refuse(compiled) : compiled;
-}
-
-/** At most `count` matches, or all if it's negative. Go skips an empty match that touches the previous one. */
-function matches(pattern: string, text: string, count = -1): RegExpMatch[] {
-  const all = [...regexp(pattern).matchAll(text)];
-  const kept = all.filter(
-    (match, i) => match.text !== '' || i === 0 || all[i - 1].index + all[i - 1].text.length < match.index,
-  );
-  return count < 0 ? kept : kept.slice(0, count);
-}
-
-const between = (text: string, found: readonly RegExpMatch[]): string[] =>
-  [...found, undefined].map((match, i) =>
-    text.slice(i > 0 ? found[i - 1].index + found[i - 1].text.length : 0, match?.index),
-  );
-
-function replaceAll(pattern: string, text: string, replacement: string): string {
-  const [found, { names }] = [matches(pattern, text), regexp(pattern)];
-  let length = found.length * replacement.length;
-  checkLength(length);
-  const expand = ({ groups }: RegExpMatch): string =>
-    replacement.replace(/\$(?:\$|(\w+)|\{(\w+)\})/g, (_, bare?: string, name: string | undefined = bare) => {
-      const group = name === undefined ? '$' : (groups[names.get(name) ?? Number(name)] ?? '');
-      checkLength((length += group.length));
-      return group;
-    });
-  return between(text, found)
-    .map((part, i) => part + (i < found.length ? expand(found[i]) : ''))
-    .join('');
-}
 
 export const stringFunctions: Functions = {
   toString: fn('d', textOf),
@@ -107,20 +97,23 @@ export const stringFunctions: Functions = {
   trunc: fn('is', (length, text) => (length < 0 ? text.slice(length) : text.slice(0, length))),
   abbrev: fn('is', (width, text) => (width < 4 || text.length <= width ? text : `${text.slice(0, width - 3)}...`)),
   substr: fn('iis', (from, to, text) => text.slice(Math.max(from, 0), to < 0 ? undefined : to)),
-  contains: fn('ss', (part, text) => text.includes(part)),
+  contains: metered('ss', (budget, part, text) => (payForSearch(budget, text, part), text.includes(part))),
   hasPrefix: fn('ss', (prefix, text) => text.startsWith(prefix)),
   hasSuffix: fn('ss', (suffix, text) => text.endsWith(suffix)),
-  replace: fn('sss', (old, next, text) => join(old === '' ? ['', ...text, ''] : text.split(old), next)),
+  replace: metered('sss', (budget, old, next, text) =>
+    join(old === '' ? ['', ...text, ''] : split(budget, text, old), next),
+  ),
   repeat: fn('is', repeat),
-  indent: fn('is', indent),
-  nindent: fn('is', (width, text) => `\n${indent(width, text)}`),
+  indent: metered('is', indent),
+  nindent: metered('is', (budget, width, text) => `\n${indent(budget, width, text)}`),
   wrap: fn('is', (width, text) => wrap(width, '\n', text)),
   plural: fn('ssi', (one, many, count) => (count === 1 ? one : many)),
-  splitList: fn('ss', (separator, text) => text.split(separator)),
-  split: fn('ss', (separator, text) => numbered(text.split(separator))),
-  splitn: fn('sis', (separator, count, text) => {
-    const parts = count === 0 ? [] : text.split(separator);
+  splitList: metered('ss', (budget, separator, text) => split(budget, text, separator)),
+  split: metered('ss', (budget, separator, text) => numbered(budget, split(budget, text, separator))),
+  splitn: metered('sis', (budget, separator, count, text) => {
+    const parts = count === 0 ? [] : split(budget, text, separator);
     return numbered(
+      budget,
       count < 0 || parts.length <= count
         ? parts
         : [...parts.slice(0, count - 1), parts.slice(count - 1).join(separator)],
@@ -140,17 +133,4 @@ export const stringFunctions: Functions = {
     const [path, opaque] = scheme !== '' && !rest.startsWith('/') ? ['', rest] : [rest, ''];
     return { scheme, userinfo, host, hostname: host.replace(/:\d*$/, ''), path, opaque, query, fragment };
   }),
-
-  regexMatch: fn('ss', (pattern, text) => typeof compileGoRegExp(pattern) !== 'string' && regexp(pattern).test(text)),
-  regexFind: fn('ss', (pattern, text) => regexp(pattern).exec(text)?.text ?? ''),
-  regexFindAll: fn('ssi', (pattern, text, count) => matches(pattern, text, count).map((match) => match.text)),
-  regexReplaceAll: fn('sss', replaceAll),
-  regexReplaceAllLiteral: fn('sss', (pattern, text, next) => join(between(text, matches(pattern, text)), next)),
-  regexSplit: fn('ssi', (pattern, text, count) => {
-    const found = matches(pattern, text).filter(
-      (match) => match.text !== '' || (match.index > 0 && match.index < text.length),
-    );
-    return count === 0 ? [] : between(text, count < 0 ? found : found.slice(0, count - 1));
-  }),
-  regexQuoteMeta: fn('s', (text) => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')),
 };

@@ -53,7 +53,7 @@ export const versionFunctions: Functions = {
       { Major: BigInt(major), Minor: BigInt(minor), Patch: BigInt(patch), Prerelease, Metadata, Original: text },
       {
         String: fn('', () => version + (Metadata && `+${Metadata}`)),
-        Compare: fn('d', (other) => BigInt(compare(version, versionOf(textOf(other))))),
+        Compare: fn('d', (other) => BigInt(compare(version, versionOf(textOf(other)))), { call: 20 }),
       },
     );
   }),

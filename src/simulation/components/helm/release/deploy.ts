@@ -1,6 +1,6 @@
 import { formatTime } from '../../../apimachinery/time.ts';
 import type { Process } from '../../../engine/index.ts';
-import { type Helm, isDryRun } from '../command.ts';
+import { type Helm, isDryRun, isLenient } from '../command.ts';
 import { fail, messageOf } from '../error.ts';
 import { runHooks } from './hooks.ts';
 import {
@@ -8,29 +8,59 @@ import {
   checkOwnership,
   deleteResource,
   findSame,
-  isKept,
   liveObject,
   ownedResources,
+  policyOf,
   type Resource,
-  resourcesIn,
 } from './resources.ts';
-import { deleteRevision, historyOf, type Release, saveRevision } from './storage.ts';
-import { deletion, readiness, waitFor } from './wait.ts';
+import { deleteRevision, historyOf, type Release, saveRevision, supersede } from './storage.ts';
+import { readiness, waitFor } from './wait.ts';
 
 export type Operation = 'install' | 'upgrade' | 'rollback';
 
 const subjects = { install: 'Release', upgrade: 'Upgrade', rollback: 'Rollback' };
 
 export const rollsBack = ({ flags }: Helm): boolean => flags.bool('rollback-on-failure') || flags.bool('atomic');
-const waits = (helm: Helm): boolean => rollsBack(helm) || /^(watcher|legacy|true)$/.test(helm.flags.text('wait'));
+export const waits = (helm: Helm): boolean =>
+  rollsBack(helm) || /^(watcher|legacy|true)$/.test(helm.flags.text('wait'));
 
 /** An upgrade or a rollback keeps the earlier revision's method, unless `--server-side` says otherwise. */
-export function applyMethod({ flags }: Helm, earlier?: Release): 'ssa' | 'csa' {
+export function applyMethod(helm: Helm, earlier?: Release): 'ssa' | 'csa' {
+  const { flags } = helm;
   const isServerSide =
     flags.text('server-side') === 'auto' ? !earlier || earlier.apply_method === 'ssa' : flags.bool('server-side');
+  if (isLenient(helm)) checkForceFlags(helm, isServerSide);
+  return isServerSide ? 'ssa' : 'csa';
+}
+
+/** Helm checks these only when it updates objects, so the revision is stored as failed. */
+function checkForceFlags(helm: Helm, isServerSide: boolean): void {
+  const { flags } = helm;
   if (isServerSide && (flags.bool('force-replace') || flags.bool('force')))
     fail('invalid operation: cannot use server-side apply and force replace together');
-  return isServerSide ? 'ssa' : 'csa';
+  if (!isServerSide && flags.bool('force-conflicts') && !isLenient(helm))
+    fail('invalid client update option(s): forceConflicts enabled when serverSideApply disabled');
+}
+
+/** The objects after and before a revision, and those that a cleanup deletes. Throws HelmError if one is taken. */
+export function* plan(
+  helm: Helm,
+  operation: Operation,
+  release: Release,
+  current?: Release,
+): Process<Record<'wanted' | 'before' | 'created', Resource[]>> {
+  const [wanted, before] = [yield* ownedResources(helm, release), current ? yield* ownedResources(helm, current) : []];
+  const added = wanted.filter((resource) => !findSame(before, resource));
+  if (operation !== 'rollback')
+    return {
+      wanted,
+      before,
+      created: yield* checkOwnership(helm, release, added, operation === 'install' ? 'install' : 'update'),
+    };
+  const created: Resource[] = [];
+  for (const resource of helm.flags.bool('cleanup-on-fail') ? added : [])
+    if (!(yield* liveObject(helm, resource))) created.push(resource);
+  return { wanted, before, created };
 }
 
 /**
@@ -46,34 +76,45 @@ export function* deploy(
 ): Process<string | undefined> {
   const { info } = release;
   const { description } = info;
-  const [wanted, before] = [yield* ownedResources(helm, release), current ? yield* ownedResources(helm, current) : []];
-  const added = wanted.filter((resource) => !findSame(before, resource));
-  if (operation !== 'rollback') {
-    yield* checkOwnership(helm, release, added, operation === 'install' ? 'install' : 'update');
+  const { wanted, before, created } = yield* plan(helm, operation, release, current);
+  if (operation !== 'rollback')
     info.description = operation === 'install' ? 'Initial install underway' : 'Preparing upgrade';
-  }
+  const latest = history.at(-1);
+  if (operation === 'install' && latest?.info.status === 'uninstalled')
+    yield* supersede(helm, latest, 'superseded by new release');
   yield* saveRevision(helm, release, 'create');
   function* markFailed(problem: string): Process<void> {
     [info.status, info.description] = ['failed', `${subjects[operation]} "${release.name}" failed: ${problem}`];
     yield* saveRevision(helm, release);
   }
   helm.onInterrupt = markFailed('context canceled');
-  const kept = yield* trimHistory(helm, history);
+  const isTrimmed = isLenient(helm) || operation === 'upgrade' || (operation === 'rollback' && !rollsBack(helm));
+  const kept = isTrimmed ? yield* trimHistory(helm, history) : history;
+  let stage: 'hooks' | 'update' | 'wait' = 'hooks';
   try {
     yield* runHooks(helm, release, `pre-${operation}`);
+    stage = 'update';
+    if (operation !== 'install' || created.length < wanted.length)
+      checkForceFlags(helm, release.apply_method === 'ssa');
     yield* update(helm, release, wanted, before);
+    stage = 'wait';
     if (waits(helm)) yield* waitFor(helm, wanted, readiness(helm.flags.bool('wait-for-jobs')));
+    stage = 'hooks';
     yield* runHooks(helm, release, `post-${operation}`);
   } catch (error) {
-    yield* markFailed(messageOf(error));
+    // A rollback stays pending if a hook fails, and supersedes the current revision even if the update fails.
+    const isRollback = operation === 'rollback' && !isLenient(helm);
+    if (!isRollback || stage !== 'hooks') yield* markFailed(messageOf(error));
+    if (isRollback && stage === 'update' && current && kept.includes(current)) yield* supersede(helm, current);
     helm.onInterrupt = undefined;
-    if (helm.flags.bool('cleanup-on-fail')) for (const resource of added) yield* deleteResource(helm, resource);
+    const cleansUp = isRollback ? stage === 'update' : operation === 'upgrade' || isLenient(helm);
+    if (cleansUp && helm.flags.bool('cleanup-on-fail'))
+      for (const resource of created) yield* deleteResource(helm, resource);
     return messageOf(error);
   }
-  for (const old of kept.filter(
-    (one) => one.info.status === 'deployed' || (operation === 'upgrade' && one === current),
-  ))
-    yield* saveRevision(helm, { ...old, info: { ...old.info, status: 'superseded' } });
+  for (const old of kept)
+    if (operation === 'upgrade' ? old === current : operation === 'rollback' && old.info.status === 'deployed')
+      yield* supersede(helm, old);
   [info.status, info.description] = ['deployed', description];
   yield* saveRevision(helm, release);
   return (helm.onInterrupt = undefined);
@@ -107,7 +148,7 @@ function* update(
   if (problems.length > 0) fail(problems.join(' && '));
   for (const resource of before.filter((one) => !findSame(wanted, one))) {
     const live = yield* liveObject(helm, resource);
-    if (live && !isKept(live)) yield* deleteResource(helm, resource);
+    if (live && policyOf(live) !== 'keep') yield* deleteResource(helm, resource);
   }
 }
 
@@ -117,7 +158,7 @@ export function* rollBack(helm: Helm, name: string, revision: number): Process<v
   const latest = history.at(-1) ?? fail('release: not found');
   const wanted = revision || latest.version - 1;
   const target = history.find(({ version }) => version === wanted) ?? fail(`release has no ${wanted} version`);
-  const { first_deployed, notes } = target.info;
+  const [{ first_deployed }, { notes }] = [latest.info, target.info];
   const release: Release = {
     ...target,
     version: latest.version + 1,
@@ -132,36 +173,4 @@ export function* rollBack(helm: Helm, name: string, revision: number): Process<v
   };
   const problem = isDryRun(helm) ? undefined : yield* deploy(helm, 'rollback', release, history, latest);
   if (problem !== undefined) fail(problem);
-}
-
-const cascades = new Map(
-  Object.entries({ background: 'Background', foreground: 'Foreground', orphan: 'Orphan' } as const),
-);
-
-/** Deletes the latest revision's objects, and the history. Returns the objects that a resource policy keeps. */
-export function* removeRelease(helm: Helm, history: readonly Release[]): Process<Resource[]> {
-  const { flags } = helm;
-  const release = history.at(-1)!;
-  const { info } = release;
-  const cascade =
-    cascades.get(flags.text('cascade') || 'background') ??
-    fail('--cascade must be "background", "foreground", or "orphan"');
-  const resources = info.status === 'uninstalled' ? [] : yield* resourcesIn(helm, release.manifest);
-  if (info.status !== 'uninstalled') {
-    yield* runHooks(helm, release, 'pre-delete');
-    [info.status, info.description, info.deleted] = [
-      'uninstalling',
-      'Deletion in progress (or silently failed)',
-      formatTime(helm.session.nowUs),
-    ];
-    yield* saveRevision(helm, release);
-    const doomed = resources.filter(({ object }) => !isKept(object)).reverse();
-    for (const resource of doomed) yield* deleteResource(helm, resource, cascade);
-    if (waits(helm)) yield* waitFor(helm, doomed, deletion);
-    yield* runHooks(helm, release, 'post-delete');
-    [info.status, info.description] = ['uninstalled', flags.text('description') || 'Uninstallation complete'];
-  }
-  if (flags.bool('keep-history')) yield* saveRevision(helm, release);
-  else for (const old of history) yield* deleteRevision(helm, old);
-  return resources.filter(({ object }) => isKept(object));
 }

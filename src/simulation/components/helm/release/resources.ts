@@ -33,8 +33,8 @@ const ownerOf = ({ name, namespace }: Release) => ({
 export const idOf = ({ mapping, namespace, name }: Resource): string => `${mapping.kind}/${namespace}/${name}`;
 export const findSame = (resources: readonly Resource[], wanted: Resource): Resource | undefined =>
   resources.find((one) => idOf(one) === idOf(wanted) && one.mapping.group === wanted.mapping.group);
-export const isKept = ({ metadata }: KubeObject): boolean =>
-  metadata.annotations?.['helm.sh/resource-policy'] === 'keep';
+export const policyOf = ({ metadata }: KubeObject): string | undefined =>
+  metadata.annotations?.['helm.sh/resource-policy'];
 
 export function* mappingFor({ session }: Helm, apiVersion: string, kind: string): Process<Mapping | undefined> {
   const [version, group = ''] = apiVersion.split('/').reverse();
@@ -85,13 +85,13 @@ export function* liveObject({ session }: Helm, resource: Resource): Process<Kube
   return isNotFound(live) ? undefined : checked(live, `could not get information about the resource ${idOf(resource)}`);
 }
 
-/** Fails if one of the objects exists and isn't this release's. */
+/** Fails if one of the objects exists and isn't this release's. Returns those that don't exist. */
 export function* checkOwnership(
   helm: Helm,
   release: Release,
   resources: readonly Resource[],
   operation: string,
-): Process<void> {
+): Process<Resource[]> {
   const problemsIn = (
     what: string,
     wanted: Readonly<Record<string, string>>,
@@ -105,19 +105,23 @@ export function* checkOwnership(
           : `missing key "${key}": must be set to "${value}"`,
       )
       .map((problem) => `; ${what} validation error: ${problem}`);
-  for (const resource of helm.flags.bool('take-ownership') ? [] : resources) {
+  const missing: Resource[] = [];
+  for (const resource of resources) {
     const metadata = (yield* liveObject(helm, resource))?.metadata;
-    const problems = metadata
-      ? [
-          ...problemsIn('label', MANAGED_BY, metadata.labels),
-          ...problemsIn('annotation', ownerOf(release), metadata.annotations),
-        ]
-      : [];
+    if (!metadata) missing.push(resource);
+    const problems =
+      metadata && !helm.flags.bool('take-ownership')
+        ? [
+            ...problemsIn('label', MANAGED_BY, metadata.labels),
+            ...problemsIn('annotation', ownerOf(release), metadata.annotations),
+          ]
+        : [];
     if (problems.length > 0)
       fail(
         `unable to continue with ${operation}: ${resource.mapping.kind} "${resource.name}" in namespace "${resource.namespace}" exists and cannot be imported into the current release: invalid ownership metadata${problems.join('')}`,
       );
   }
+  return missing;
 }
 
 /** Creates or updates an object. `before` is what the previous revision rendered, which client-side apply compares with. */

@@ -92,11 +92,15 @@ export function* listRevisions({ session }: Helm, namespace: string, selector = 
     .sort((a, b) => a.version - b.version);
 }
 
-export function* historyOf(helm: Helm, name: string): Process<Release[]> {
+export function checkReleaseName(name: string): void {
   if (name.length > 53 || isDNS1123Subdomain(name).length > 0)
     fail(
       `release name "${name}": invalid release name, must be at most 53 lowercase letters, digits, "-" and ".", and start and end with a letter or digit`,
     );
+}
+
+export function* historyOf(helm: Helm, name: string): Process<Release[]> {
+  checkReleaseName(name);
   return yield* listRevisions(helm, helm.session.namespace, `name=${name}`);
 }
 
@@ -144,3 +148,6 @@ export function* deleteRevision({ session }: Helm, release: Release): Process<vo
   });
   if (!isNotFound(reply)) checked(reply, 'delete: failed to delete');
 }
+
+export const supersede = (helm: Helm, release: Release, description = release.info.description): Process<void> =>
+  saveRevision(helm, { ...release, info: { ...release.info, status: 'superseded', description } });

@@ -10,6 +10,7 @@ import {
   type Functions,
   type Value,
 } from '../../../apimachinery/go-template/values.ts';
+import { LimitError } from '../../../apimachinery/limit-error.ts';
 import { decodeBase64 } from '../../../kinds/base64.ts';
 import { fromBase64 } from '../base64.ts';
 import { fail } from '../errors.ts';
@@ -23,7 +24,7 @@ const find = (root: Value, ...keys: Value[]): Value =>
 /** Source: cli-runtime printers/template.go. */
 const functions: Functions = {
   exists: fn('ad*', (...args) => (find(...args) ?? null) !== null),
-  base64decode: fn('s', fromBase64),
+  base64decode: fn('s', fromBase64, { character: 1 }),
 };
 
 const comparison = (holds: (a: number, b: number) => boolean) =>
@@ -57,7 +58,11 @@ const looseValue = (value: Value): Value => (typeof value === 'bigint' ? Number(
 export function goTemplateOf(text: string, allowsMissingKeys: boolean, isLenient = false): (root: unknown) => string {
   const missingKey = allowsMissingKeys || isLenient ? 'invalid' : 'error';
   const parsed = (): Templates => {
-    const templates = new Templates(isLenient ? lenientFunctions : functions, { missingKey, isLenient });
+    const templates = new Templates(isLenient ? lenientFunctions : functions, {
+      missingKey,
+      isLenient,
+      hasLooseLiterals: isLenient,
+    });
     failing(`error parsing template ${text},`, () => templates.add({ name: 'output', text }));
     return templates;
   };
@@ -71,7 +76,7 @@ function failing<T>(context: string, run: () => T): T {
   try {
     return run();
   } catch (error) {
-    if (error instanceof TemplateError) fail(`${context} ${error.message}`);
+    if (error instanceof TemplateError || error instanceof LimitError) fail(`${context} ${error.message}`);
     throw error;
   }
 }

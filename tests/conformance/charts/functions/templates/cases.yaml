@@ -8,6 +8,7 @@ data:
     {{ range $i, $v := until 6 }}{{ if eq $i 1 }}{{ continue }}{{ else if gt $v 3 }}{{ break }}{{ end }}{{ $v }}{{ end }}{{ range 2 }}{{ . }}{{ end }}
     {{ range $k, $v := .Values.map }}{{ $k }}={{ $v }},{{ end }}{{ range list }}x{{ else }}none{{ end }}{{ with "" }}a{{ else with "b" }}{{ . }}{{ end }}
     a {{- /* }} */ -}} b {{- -3 }} {{ "}}" }} {{ `\n` }} {{ 'a' }} {{ 0x1f }} {{ 1e3 }} {{ 0644 }} {{ block "b" 1 }}<{{ . }}>{{ end }}
+    {{ 0x1p10 }} {{ -0x.8p-1 }} {{ 1_0.5 }} {{ 0b11 }} {{ kindOf -0x1e }} {{ -0.0 }} {{ '\U0010FFFF' }} {{ '\377' }} {{ "\xed\x95\x9c\303\251" }}
     {{ .Values.big }} {{ int .Values.big }} {{ .Values.half }} {{ .Values.none }} {{ (.Values.no).such }} {{ toJson .Values }} {{ hasKey .Values "none" }}
     {{ and 1 0 (fail "x") }} {{ or "" 2 }} {{ not 0 }} {{ ge 2 2 }} {{ ne "a" "b" }} {{ eq 1 2 1 }} {{ eq .Values.no "a" }} {{ len "한" }} {{ index .Values.list 1 }}
     {{ printf "%s %d %d %v %q %05d %-4s| %.2f %x %t %T %s" 1 2 .Values.half .Values.list "a" -4 "b" 1.239 255 true 1.0 .Values.no }} {{ printf "%s" }} {{ printf "a" 1 }} {{ print 1 2 "a" 3 }}
