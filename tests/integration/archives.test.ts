@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { renderChart } from '../../src/features/import/logic/charts.ts';
-import { unpackArchive } from '../../src/simulation/linux/unpack-archive.ts';
+import { unpackArchive } from '../../src/simulation/apimachinery/unpack-archive.ts';
 import { openTerminal } from '../harness/session-run.ts';
 
 /** One tar entry, built without the code under test. */
@@ -95,6 +95,7 @@ test('a binary member keeps its bytes', () => {
     chart('{{ .Files.Get "a" | sha256sum }} {{ .Files.Get "a" | b64enc }}', entry('c/a', picture)),
   );
   const expected = `${createHash('sha256').update(picture).digest('hex')} ${picture.toString('base64')}`;
+  expect(run(archive, 'helm template r c.tgz')).toContain(expected);
   expect(run(archive, 'tar xf c.tgz; echo $(sha256sum c/a | cut -c-64) $(base64 -w0 c/a)')).toContain(expected);
 });
 
@@ -110,6 +111,24 @@ test("the terminal's own gzip data is real, and is checked too", () => {
   expect(run(intact, 'head -c 18 a.gz | gunzip')).toBe('gunzip: stdin: unexpected end of file\n');
   expect(run(intact, 'sed s/gr/GR/ a.gz | gzip -t')).toContain('crc error');
   expect(run(intact, 'gunzip c.tgz && tar tf c.tar')).toBe('c/Chart.yaml\nc/templates/t.yaml\n');
+});
+
+test('an image archive that is cut short says so', () => {
+  run(intact, 'docker pull busybox; docker save busybox | head -c 700 > i.tar');
+  for (const line of ['docker load -i i.tar', 'minikube image load i.tar'])
+    expect(run(intact, line)).toContain('i.tar: unexpected EOF');
+});
+
+test('subcharts share a limit on the values that their aliases expand to', () => {
+  const levels = [1, 2, 3, 4].map(
+    (i) =>
+      `a${i}: &a${i} [${Array(10)
+        .fill(`*a${i - 1}`)
+        .join()}]`,
+  );
+  const part = gzipSync(chart('a', entry('c/values.yaml', ['a0: &a0 [1, 2, 3, 4]', ...levels].join('\n'))));
+  const parts = Array.from({ length: 900 }, (_, i) => entry(`c/charts/${i}.tgz`, part));
+  expect(run(gzipSync(chart('a', ...parts)), 'helm show chart c.tgz')).toContain("the chart's values are too large");
 });
 
 test('an earlier session keeps what it took from a damaged archive, or from its own gzip', () => {

@@ -38,6 +38,17 @@ describe('minikube', () => {
     expect(exitCodes('node', 'strat', 'ip --nope', 'ssh exit 3', 'addons enable')).toEqual([14, 14, 14, 1, 14]);
   });
 
+  test('nodes, pods and volumes have no cloud labels, even after a restart', () => {
+    const { run } = laptop();
+    const claim =
+      '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}';
+    run(`echo '---\n${claim}' | kubectl apply -f -; minikube node add; minikube stop; minikube start`);
+    expect(run('kubectl run tag --image=nginx; sleep 20; kubectl get pod tag --show-labels')).toMatch(/\srun=tag\n$/);
+    const objects = run('kubectl get nodes,pods,pv,endpointslices -o yaml');
+    expect(objects).toContain('kind: PersistentVolume');
+    expect(objects).not.toMatch(/zone|region|instance-type|providerID/);
+  });
+
   test('service tunnels to a ClusterIP Service for as long as it runs', () => {
     const { run, exitCodes } = laptop();
     expect(run('minikube service web --url > url & sleep 3')).toContain('have type "ClusterIP"');

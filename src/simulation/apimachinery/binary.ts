@@ -33,3 +33,11 @@ export const readingsOf = (content: string): Uint8Array[] =>
 
 /** The bytes of a file's content, with one character for each. */
 export const binaryString = (content: string): string => strFromU8(bytesOfContent(content), true);
+
+// Browsers and Node.js both have it, but the simulation includes the types of neither.
+declare function btoa(binary: string): string;
+
+/** Encodes a string that has one character for each byte. */
+export const bytesBase64 = (bytes: string): string => btoa(bytes);
+
+export const contentBase64 = (content: string): string => bytesBase64(binaryString(content));

@@ -74,10 +74,15 @@ export interface ProgramLeniency {
   readonly lacksLabTools?: boolean;
   /**
    * Archives are read despite damage, Helm accepts flags and input that the real one rejects, and `base64` and
-   * `sha256sum` take binary data for text.
+   * `sha256sum` take binary data for text. Helm also keeps its earlier release states, reused values and literals,
+   * and a template can do more work.
    */
   readonly skipsInputChecks?: boolean;
-  /** minikube's nodes have a zone and a region, and `minikube start --nodes` adds nodes to an existing cluster. */
+  /**
+   * minikube's nodes have a zone and a region, and no kubeconfig. `start --nodes` grows an existing cluster, `stop` and
+   * `delete` keep the context, and nothing removes a node. `docker login`, `htpasswd` and a tunnel to a ClusterIP
+   * Service fail, because they would now read a replay's later lines as their input.
+   */
   readonly misreadsMinikube?: boolean;
   /**
    * Responses, logs and events have no notes on placeholders and ignored settings, so saved and graded copies stay the

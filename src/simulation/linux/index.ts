@@ -1,4 +1,3 @@
-export { type ArchiveMember, packArchive } from './archive.ts';
 export { CORE_MILLICORES } from './cpu.ts';
 export { cpuWeight } from './cpu-weights.ts';
 export { componentUsage, memoryInfo, usedMemoryBytes } from './machine-usage.ts';

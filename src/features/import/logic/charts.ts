@@ -7,6 +7,7 @@ import { withDependencies } from '../../../simulation/components/helm/chart/valu
 import { kinds } from '../../../simulation/kinds/registry.ts';
 import { LATEST_VERSION } from '../../../protocol/index.ts';
 import type { ImportFile, ImportProblem } from './types.ts';
+import { chartPasteNotes } from '../../../simulation/components/helm/chart/paste-mistakes.ts';
 
 /**
  * Renders a chart's files, or its archive, with its default values, as a release that has the chart's name. A missing
@@ -28,7 +29,10 @@ export function renderChart(path: string, source: ChartFiles | string, problems:
     const installed = hooks.filter(({ events }) => events.some((event) => event.endsWith('-install')));
     return [{ path: `${path} (output)`, text: joinDocuments([...definitionsOf(chart), ...documents, ...installed]) }];
   } catch (error) {
-    problems.push({ path, message: (error as Error).message.replace(/\n */g, ' ') });
+    problems.push({
+      path,
+      message: [(error as Error).message, ...chartPasteNotes(source, path)].join(' ').replace(/\n */g, ' '),
+    });
     return [];
   }
 }

@@ -25,7 +25,7 @@ import type { StandIns } from '../policies/stand-ins.ts';
 import type { Students } from '../policies/students.ts';
 import type { Leniency } from './revisions.ts';
 import { kubeletSettings, proxySettings } from './settings.ts';
-import { regionLabel, zoneLabel } from './zone-labels.ts';
+import { hasNoZone, regionLabel, zoneLabel } from './zone-labels.ts';
 
 /** The range that nodes' pod CIDRs come from. The usual /16 has room for only 256 nodes. */
 export const clusterCidrOf = ({ nodes }: Topology): string => (nodes.length > 200 ? '10.128.0.0/9' : '10.244.0.0/16');
@@ -132,6 +132,7 @@ export function nodePrograms(
         capacity: capacityOf(node),
         zone: zoneLabel(topology, node.zone),
         region: regionLabel(topology),
+        hasNoZone: hasNoZone(topology, leniency),
         externalCloud: topology.cloud,
         labels: node.labels,
         taints: node.taints,

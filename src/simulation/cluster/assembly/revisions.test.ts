@@ -4,6 +4,7 @@ import {
   CURRENT_REVISION,
   freshSession,
   LATEST_VERSION,
+  minikubeCluster,
   parseScenario,
   type Topology,
   workers,
@@ -17,8 +18,8 @@ interface Example {
   /** Pressed 5 s after `line`. */
   readonly keys?: string;
   readonly works: string;
-  /** Runs on bare machines, or on the latest version, instead of in the shared cluster. */
-  readonly on?: 'bare' | 'latest';
+  /** Runs on bare machines, the latest version or minikube, instead of in the shared cluster. */
+  readonly on?: 'bare' | 'latest' | 'minikube';
 }
 
 const create = (kind: string, name: string, spec: string): string =>
@@ -270,6 +271,7 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     works: 'n=0',
   },
   skipsInputChecks: succeeds('echo text | gzip | sed s/text/next/ | gunzip'),
+  misreadsMinikube: { on: 'minikube', line: 'kubectl get nodes --show-labels', works: 'topology.kubernetes.io/zone' },
   hidesPlaceholders: {
     setup: 'kubectl run own --image=ghcr.io/acme/own:1',
     line: 'echo "[$(kubectl logs own)]"',
@@ -289,6 +291,7 @@ const topologies = {
   shared: { ...workers({ count: 2, storage: true, dns: true }), ingress: true },
   bare: { ...workers({ count: 1 }), bare: true },
   latest: { ...workers({ count: 1 }), kubernetesVersion: LATEST_VERSION },
+  minikube: minikubeCluster,
 } satisfies Record<string, Topology>;
 const results = new Map<string, ReadonlyMap<string, string>>();
 

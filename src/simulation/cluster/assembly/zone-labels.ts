@@ -57,3 +57,7 @@ function romanized(rune: string): string | undefined {
   const [initial, medial, final] = [Math.floor(index / 588), Math.floor((index % 588) / 28), index % 28];
   return `${initials[initial]}${medials[medial]}${finals[final]}`.replaceAll('-', '');
 }
+
+/** minikube's nodes have no zone or region, unless a scenario puts them in several zones. */
+export const hasNoZone = ({ minikube, nodes }: Topology, leniency: { readonly misreadsMinikube: boolean }): boolean =>
+  minikube === true && !leniency.misreadsMinikube && nodes.every(({ zone }) => zone === nodes[0].zone);

@@ -11,15 +11,16 @@ import { needs } from './preconditions.ts';
 
 const ACTIVE = 'MINIKUBE_ACTIVE_DOCKERD';
 
-/** The images that a name or the path of a `docker save` archive stands for. */
+/** The images that a name or the path of a `docker save` archive stands for, or an error message. */
 function imagesNamed(
   { call, docker: { store } }: Invocation,
   name: string,
-): ReadonlyMap<string, ImageManifest> | undefined {
+): ReadonlyMap<string, ImageManifest> | string {
   const manifest = store.images.get(store.resolve(name));
-  return manifest
-    ? new Map([[wholeName(name), manifest]])
-    : imagesInArchive(store, call.files.read(call.path(name)) ?? '');
+  if (manifest) return new Map([[wholeName(name), manifest]]);
+  const archive = call.files.read(call.path(name));
+  if (archive === undefined) return `the image '${name}' was not found. Run docker build or docker pull first.`;
+  return imagesInArchive(store, archive, name);
 }
 
 /** Copies images from the terminal's machine to every node, or to those in `--nodes`, without a registry. */
@@ -38,7 +39,7 @@ export function* loadImages(invocation: Invocation, names: readonly string[]): P
   if (names.length === 0) return fail(call, 'name the image to load.');
   for (const name of names) {
     const images = imagesNamed(invocation, name);
-    if (!images) return fail(call, `the image '${name}' was not found. Run docker build or docker pull first.`);
+    if (typeof images === 'string') return fail(call, images);
     for (const [whole, manifest] of images) for (const machine of machines) copyImage(machine, whole, manifest);
   }
   return 0;

@@ -68,6 +68,8 @@ export interface KubeletOptions {
   readonly capacity: NodeCapacity;
   readonly zone: string;
   readonly region: string;
+  /** Leaves out the zone and region labels, as on a laptop. */
+  readonly hasNoZone?: boolean;
   /**
    * `--cloud-provider=external`: the cloud controller manager sets the zone, region and provider ID, and pods aren't
    * scheduled until it does.

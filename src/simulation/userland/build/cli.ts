@@ -283,9 +283,8 @@ function* load(call: ToolCall, { store }: Line, args: readonly string[]): Proces
     return (call.err('requested load from stdin, but stdin is empty\n'), 1);
   const archive = path === undefined ? yield* readAll(call.input) : call.files.read(call.path(path));
   if (archive === undefined) return (call.err(`open ${path}: no such file or directory\n`), 1);
-  const loaded = imagesInArchive(store, archive);
-  if (!loaded)
-    return (call.err(`Error: ${path ?? 'the input'} isn't an archive that "save" wrote in this session\n`), 1);
+  const loaded = imagesInArchive(store, archive, path ?? 'the input');
+  if (typeof loaded === 'string') return (call.err(`Error: ${loaded}\n`), 1);
   for (const [name, manifest] of loaded) {
     store.keep(name, manifest);
     call.out(`Loaded image: ${isPodman(call) ? name : shortName(name)}\n`);

@@ -1,7 +1,8 @@
 import type { ImageManifest } from '../../contracts/registry.ts';
-import { packArchive } from '../../linux/archive.ts';
+import { packArchive } from '../../apimachinery/archive.ts';
 import { type ImageStore, wholeName } from './store.ts';
-import { unpackArchive } from '../../linux/unpack-archive.ts';
+import { goArchiveErrors, unpackArchive } from '../../apimachinery/unpack-archive.ts';
+import { isGzip } from '../../apimachinery/gzip.ts';
 
 const blobPath = (digest: string): string => `blobs/${digest.replace(':', '/')}`;
 
@@ -29,16 +30,21 @@ export function archiveOf(store: ImageStore, names: readonly string[]): string {
 
 export const shortName = (name: string): string => name.replace(/^docker\.io\/(library\/)?/, '');
 
-/** The images in an archive, by full name. Undefined if `archiveOf` didn't write it. */
-export function imagesInArchive(store: ImageStore, archive: string): ReadonlyMap<string, ImageManifest> | undefined {
+/** The images in an archive, by full name, or an error message that starts with `path`. */
+export function imagesInArchive(
+  store: ImageStore,
+  archive: string,
+  path: string,
+): ReadonlyMap<string, ImageManifest> | string {
   const { members, problem } = unpackArchive(archive);
-  if (problem) return undefined;
-  const index = members.find(({ path }) => path === 'manifest.json')?.content ?? '';
+  const foreign = `${path} isn't an archive that "save" wrote in this session`;
+  if (problem) return isGzip(archive) || archive.includes('ustar') ? `${path}: ${goArchiveErrors[problem]}` : foreign;
+  const index = members.find((member) => member.path === 'manifest.json')?.content ?? '';
   const images = new Map<string, ImageManifest>();
   for (const [, config, name] of index.matchAll(/"Config":"([^"]+)","RepoTags":\["([^"]+)"/g)) {
     const manifest = store.saved.get(config);
-    if (!manifest) return undefined;
+    if (!manifest) return foreign;
     images.set(wholeName(name), manifest);
   }
-  return images.size > 0 ? images : undefined;
+  return images.size > 0 ? images : foreign;
 }

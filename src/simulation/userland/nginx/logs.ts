@@ -84,7 +84,7 @@ interface LogEntry extends VisitVariables {
 type Format = (entry: LogEntry) => string;
 
 /** The variables that have a value only in a log. */
-const LOG_VARIABLES: ReadonlyMap<string, Format> = new Map<string, Format>([
+export const LOG_VARIABLES: ReadonlyMap<string, Format> = new Map<string, Format>([
   ['status', ({ answer }) => String(answer.status)],
   ['body_bytes_sent', ({ answer }) => String(answer.body.length)],
   ['bytes_sent', ({ answer }) => String(answer.body.length + 238)],

@@ -3,6 +3,7 @@ import { DATA_BLOCKS } from './directives.ts';
 import { nginxDirectives } from './support.ts';
 import type { Directive } from './syntax.ts';
 import { isBuiltInVariable } from './visit.ts';
+import { LOG_VARIABLES } from './logs.ts';
 
 type Placed = Directive & { readonly within: string };
 
@@ -33,7 +34,9 @@ function emptyVariables(directives: readonly Placed[]): string[] {
     ...[...args.join(' ').matchAll(/\(\?P?<(\w+)>/g)].map(([, capture]) => `$${capture}`),
   ]);
   const used = directives.flatMap(({ name, args }) =>
-    name === 'log_format' ? [] : [...args.join(' ').matchAll(/\$\{?([a-z_]\w*)/gi)].map(([, one]) => `$${one}`),
+    name === 'log_format' || (name === 'map' && LOG_VARIABLES.has(args[0]?.slice(1)))
+      ? []
+      : [...args.join(' ').matchAll(/\$\{?([a-z_]\w*)/gi)].map(([, one]) => `$${one}`),
   );
   return [...new Set(used)].filter((name) => !defined.includes(name) && !isBuiltInVariable(name.slice(1)));
 }

@@ -7,11 +7,8 @@ import type { ToolCall } from './call.ts';
 import { md5 } from './md5.ts';
 import { optionsOf } from './options.ts';
 import { sources } from './sources.ts';
-import { binaryString } from '../../apimachinery/binary.ts';
+import { binaryString, bytesBase64 } from '../../apimachinery/binary.ts';
 import { byteString } from '../../apimachinery/utf8.ts';
-
-// Browsers and Node.js both have it, but the simulation includes the types of neither.
-declare function btoa(binary: string): string;
 
 /** A saved command may contain a password that an earlier one derived from /dev/urandom. */
 const bytesIn = ({ world }: ToolCall, content: string): string =>
@@ -36,7 +33,7 @@ export function* base64(call: ToolCall): Process<number> {
       }
       continue;
     }
-    const whole = btoa(bytesIn(call, text));
+    const whole = bytesBase64(bytesIn(call, text));
     call.out(width === 0 ? whole : whole.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n'));
   }
   return Number(failed);

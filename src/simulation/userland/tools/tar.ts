@@ -1,12 +1,12 @@
 import { gzipContent, isGzip } from '../../apimachinery/gzip.ts';
 import type { Process } from '../../engine/index.ts';
-import { type ArchiveMember, packArchive } from '../../linux/index.ts';
+import { type ArchiveMember, packArchive } from '../../apimachinery/archive.ts';
 import { readAll } from '../shell/streams.ts';
 import { baseName, type Files, isDirectory, paddingOf, normal, parentOf } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
-import { type ArchiveProblem, unpackArchive } from '../../linux/unpack-archive.ts';
+import { type ArchiveProblem, unpackArchive } from '../../apimachinery/unpack-archive.ts';
 import { gzipErrors } from './gzip.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 

@@ -1,6 +1,6 @@
 import { bytesOfContent } from '../../../apimachinery/binary.ts';
 import { isGzip, MAX_UNPACKED_BYTES, TOO_LARGE } from '../../../apimachinery/gzip.ts';
-import { type ArchiveProblem, goArchiveErrors, unpackArchive } from '../../../linux/unpack-archive.ts';
+import { type ArchiveProblem, goArchiveErrors, unpackArchive } from '../../../apimachinery/unpack-archive.ts';
 import { fail } from '../error.ts';
 
 const MAX_FILE_BYTES = 5 * 1_048_576;

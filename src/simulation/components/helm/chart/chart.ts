@@ -1,14 +1,15 @@
 import { toYaml, tryYaml } from '../../../../yaml/index.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import { textOf } from '../../../apimachinery/go-template/format.ts';
-import { copyOf, type Dict, isDict, kindOf, type Value } from '../../../apimachinery/go-template/values.ts';
+import { copyOf, type Dict, isDict, kindOf, type Value, weightOf } from '../../../apimachinery/go-template/values.ts';
 import { gzipContent } from '../../../apimachinery/gzip.ts';
 import { limitMessage } from '../../../apimachinery/limit-error.ts';
-import { packArchive } from '../../../linux/archive.ts';
+import { packArchive } from '../../../apimachinery/archive.ts';
 import { fail } from '../error.ts';
 import { parseVersion } from '../functions/versions.ts';
 import { isIgnored } from './glob.ts';
 import { ArchiveReader } from './archive-reader.ts';
+import { Budget, MAX_STEPS } from '../../../apimachinery/go-template/budget.ts';
 
 /** Texts by their paths in a chart's folder. */
 export type ChartFiles = ReadonlyMap<string, string>;
@@ -89,24 +90,27 @@ function metadataOf(files: ChartFiles): Metadata {
 const filesBelow = (files: ChartFiles, prefix: string): ChartFiles =>
   new Map([...files].flatMap(([path, text]) => (path.startsWith(prefix) ? [[path.slice(prefix.length), text]] : [])));
 
-/** Reads a chart and its subcharts. Throws HelmError. Source: helm.sh/docs/topics/charts. */
-export function loadChart(given: ChartFiles, archives = new ArchiveReader(), depth = 0): Chart {
+/** Reads a chart and its subcharts. Throws HelmError or LimitError. Source: helm.sh/docs/topics/charts. */
+export function loadChart(
+  given: ChartFiles,
+  archives = new ArchiveReader(),
+  budget = new Budget(MAX_STEPS, "the chart's values are too large"),
+  depth = 0,
+): Chart {
   if (depth > MAX_NESTING) fail(limitMessage('the subcharts are nested too deeply', `${MAX_NESTING} levels`));
   const rules = (depth === 0 && given.get('.helmignore')) || '';
   const paths = [...given.keys()].filter((path) => !isIgnored(rules, path)).sort(compareStrings);
   const files = new Map(paths.map((path) => [path, given.get(path)!.replace(/^\ufeff/, '')]));
   const subcharts = paths.flatMap((path) => {
     if (/^charts\/[^/_.][^/]*\.tgz$/.test(path))
-      return loadChart(archives.read(files.get(path)!, path), archives, depth + 1);
+      return loadChart(archives.read(files.get(path)!, path), archives, budget, depth + 1);
     const folder = /^(charts\/[^/_.][^/]*\/)Chart\.yaml$/.exec(path)?.[1];
-    return folder ? loadChart(filesBelow(files, folder), archives, depth + 1) : [];
+    return folder ? loadChart(filesBelow(files, folder), archives, budget, depth + 1) : [];
   });
-  return {
-    metadata: metadataOf(files),
-    values: readMap(files.get('values.yaml') ?? '', 'cannot load values.yaml'),
-    files,
-    subcharts,
-  };
+  const metadata = metadataOf(files);
+  const values = readMap(files.get('values.yaml') ?? '', 'cannot load values.yaml');
+  budget.spend(weightOf([metadata, values]));
+  return { metadata, values, files, subcharts };
 }
 
 /** Like `loadChart`, for a folder's files or the content of an archive at `path`. */

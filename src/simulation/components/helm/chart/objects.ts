@@ -9,13 +9,13 @@ import {
 } from '../../../apimachinery/go-template/values.ts';
 import { splitNames } from '../../../contracts/support.ts';
 import { apiVersionOfMapping, type Mapping } from '../../kubectl/arguments/mapping.ts';
-import { base64 } from '../../kubectl/base64.ts';
 import { fail } from '../error.ts';
 import { yamlOf } from '../functions/encodings.ts';
 import { baseName } from '../functions/strings.ts';
 import { parseVersion } from '../functions/versions.ts';
 import type { Chart, ChartFiles } from './chart.ts';
 import { matchesGlob } from './glob.ts';
+import { contentBase64 } from '../../../apimachinery/binary.ts';
 
 // The built-in objects of a template. Source: helm.sh/docs/chart_template_guide/builtin_objects.
 
@@ -93,6 +93,6 @@ export function filesObject(files: ChartFiles): Dict {
     Glob,
     Lines,
     AsConfig: asData(String),
-    AsSecrets: asData(base64),
+    AsSecrets: asData(contentBase64),
   });
 }

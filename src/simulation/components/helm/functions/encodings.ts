@@ -1,7 +1,6 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { strToU8 } from 'fflate';
 import { toYaml, tryYaml } from '../../../../yaml/index.ts';
 import type { Budget } from '../../../apimachinery/go-template/budget.ts';
 import {
@@ -17,8 +16,9 @@ import {
   weightOf,
 } from '../../../apimachinery/go-template/values.ts';
 import { utf8Length } from '../../../apimachinery/utf8.ts';
-import { base64, fromBase64 } from '../../kubectl/base64.ts';
+import { fromBase64 } from '../../kubectl/base64.ts';
 import { goJson, goJsonIndented } from '../../kubectl/printers/json.ts';
+import { bytesOfContent, contentBase64 } from '../../../apimachinery/binary.ts';
 
 type Parsed = { readonly value: unknown } | { readonly error: { readonly message: string } };
 
@@ -52,7 +52,7 @@ const reader = (parse: (budget: Budget, text: string) => Parsed, isList: boolean
   });
 
 export const yamlOf = (value: Value): string => toYaml(toPlain(value)).replace(/\n$/, '');
-const digest = (hash: (bytes: Uint8Array) => Uint8Array) => fn('s', (text) => bytesToHex(hash(strToU8(text))));
+const digest = (hash: (bytes: Uint8Array) => Uint8Array) => fn('s', (text) => bytesToHex(hash(bytesOfContent(text))));
 
 export const encodingFunctions: Functions = {
   toYaml: fn('d', yamlOf),
@@ -74,7 +74,7 @@ export const encodingFunctions: Functions = {
       ? (budget.spend(weightOf(parsed.value as Value)), parsed.value as Value)
       : refuse(parsed.error.message);
   }),
-  b64enc: metered('s', (budget, text) => (budget.spend(2 * utf8Length(text)), base64(text))),
+  b64enc: metered('s', (budget, text) => (budget.spend(2 * utf8Length(text)), contentBase64(text))),
   b64dec: fn('s', (text) => {
     const at = text.search(/[^A-Za-z\d+/=\r\n]/);
     return at < 0 ? fromBase64(text) : `illegal base64 data at input byte ${at}`;
@@ -83,7 +83,10 @@ export const encodingFunctions: Functions = {
   sha256sum: digest(sha256),
   sha512sum: digest(sha512),
   adler32sum: fn('s', (text) => {
-    const [low, high] = strToU8(text).reduce(([a, b], byte) => [(a + byte) % 65_521, (a + b + byte) % 65_521], [1, 0]);
+    const [low, high] = bytesOfContent(text).reduce(
+      ([a, b], byte) => [(a + byte) % 65_521, (a + b + byte) % 65_521],
+      [1, 0],
+    );
     return String(high * 65_536 + low);
   }),
 };

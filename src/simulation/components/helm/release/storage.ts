@@ -18,6 +18,7 @@ import { fail } from '../error.ts';
 import { unixSeconds } from '../functions/dates.ts';
 import { tryJson } from '../functions/encodings.ts';
 import { hasCredentials } from './own-values.ts';
+import { contentBase64 } from '../../../apimachinery/binary.ts';
 
 export type ReleaseStatus =
   | 'deployed'
@@ -67,7 +68,7 @@ const secretName = ({ name, version }: Release): string => `sh.helm.release.v1.$
 
 export function storedChart(chart: Chart): Release['chart'] {
   const stored = (files: Iterable<[string, string]>): StoredFile[] =>
-    [...files].map(([name, text]) => ({ name, data: base64(text) }));
+    [...files].map(([name, text]) => ({ name, data: contentBase64(text) }));
   const templates = stored([...chart.files].filter(([path]) => path.startsWith('templates/')));
   return { metadata: chart.metadata, templates, values: computeValues(chart, {}), files: stored(dataFiles(chart)) };
 }

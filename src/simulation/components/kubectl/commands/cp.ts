@@ -3,7 +3,7 @@ import { isStatusFailure } from '../../../apimachinery/status.ts';
 import type { WatchAnswer } from '../../../client-go/index.ts';
 import type { ContainerOutput } from '../../../contracts/kubelet.ts';
 import type { Process } from '../../../engine/index.ts';
-import { type ArchiveMember, packArchive } from '../../../linux/index.ts';
+import { type ArchiveMember, packArchive } from '../../../apimachinery/archive.ts';
 import { bool, text } from '../arguments/flags.ts';
 import { builtIn } from '../arguments/mapping.ts';
 import type { Command } from '../command.ts';
@@ -12,7 +12,7 @@ import { Mailbox } from '../mailbox.ts';
 import { defaultContainer } from '../pod-target.ts';
 import { placeOf, type Session } from '../session.ts';
 import { NO_SPACE } from '../../../contracts/no-space.ts';
-import { goArchiveErrors, unpackArchive } from '../../../linux/unpack-archive.ts';
+import { goArchiveErrors, unpackArchive } from '../../../apimachinery/unpack-archive.ts';
 
 /** `[[namespace/]pod:]path`. */
 interface CopyPlace {

@@ -29,7 +29,7 @@ export function nodeLabels({ options }: Pick<NodeFacts, 'options'>): Record<stri
     'kubernetes.io/arch': 'amd64',
     'kubernetes.io/hostname': options.nodeName,
     'kubernetes.io/os': 'linux',
-    ...(options.externalCloud
+    ...(options.externalCloud || options.hasNoZone
       ? {}
       : { 'topology.kubernetes.io/region': options.region, 'topology.kubernetes.io/zone': options.zone }),
     ...options.labels,

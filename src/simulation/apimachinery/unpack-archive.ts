@@ -1,5 +1,5 @@
-import { contentOf, readingsOf } from '../apimachinery/binary.ts';
-import { goGzipErrors, gunzipContent, type GzipProblem, isGzip } from '../apimachinery/gzip.ts';
+import { contentOf, readingsOf } from './binary.ts';
+import { goGzipErrors, gunzipContent, type GzipProblem, isGzip } from './gzip.ts';
 import { type ArchiveMember, BLOCK } from './archive.ts';
 
 /** `short` and `header` are faults of the tar data, and the others of the compression around it. */

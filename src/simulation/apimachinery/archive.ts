@@ -1,4 +1,4 @@
-import { byteString, utf8Length } from '../apimachinery/utf8.ts';
+import { byteString, utf8Length } from './utf8.ts';
 
 /** A file or directory in an archive. `path` has no leading or trailing slash. */
 export interface ArchiveMember {
