@@ -120,14 +120,9 @@ test('an image archive that is cut short says so', () => {
 });
 
 test('subcharts share a limit on the values that their aliases expand to', () => {
-  const levels = [1, 2, 3, 4].map(
-    (i) =>
-      `a${i}: &a${i} [${Array(10)
-        .fill(`*a${i - 1}`)
-        .join()}]`,
-  );
-  const part = gzipSync(chart('a', entry('c/values.yaml', ['a0: &a0 [1, 2, 3, 4]', ...levels].join('\n'))));
-  const parts = Array.from({ length: 900 }, (_, i) => entry(`c/charts/${i}.tgz`, part));
+  const values = `a: &a ${'x'.repeat(100_000)}\nb: [${'*a, '.repeat(90)}]`;
+  const part = gzipSync(chart('a', entry('c/values.yaml', values)));
+  const parts = Array.from({ length: 30 }, (_, i) => entry(`c/charts/${i}.tgz`, part));
   expect(run(gzipSync(chart('a', ...parts)), 'helm show chart c.tgz')).toContain("the chart's values are too large");
 });
 
