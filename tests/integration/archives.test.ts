@@ -92,11 +92,22 @@ test.each([
 
 test('a binary member keeps its bytes', () => {
   const archive = gzipSync(
-    chart('{{ .Files.Get "a" | sha256sum }} {{ .Files.Get "a" | b64enc }}', entry('c/a', picture)),
+    chart(
+      '{{ .Files.Get "a" | sha256sum }} {{ .Files.Get "a" | b64enc }} {{ len (.Files.Get "a") }}',
+      entry('c/a', picture),
+    ),
   );
   const expected = `${createHash('sha256').update(picture).digest('hex')} ${picture.toString('base64')}`;
-  expect(run(archive, 'helm template r c.tgz')).toContain(expected);
+  expect(run(archive, 'helm template r c.tgz')).toContain(`${expected} 1024`);
   expect(run(archive, 'tar xf c.tgz; echo $(sha256sum c/a | cut -c-64) $(base64 -w0 c/a)')).toContain(expected);
+});
+
+test('a chart is in the first folder of its archive, even if that is a dot', () => {
+  const packed = (paths: string) =>
+    run(intact, `rm -rf c; tar xf c.tgz; tar czf d.tgz ${paths}; helm template r d.tgz`);
+  expect(packed('-C c .')).toContain('v: 좋아요');
+  expect(packed('-C c Chart.yaml templates')).toContain('chart yaml not in base directory');
+  expect(packed('./c')).toContain('Chart.yaml file is missing');
 });
 
 test('tar reads a long name, and names the links that it leaves out', () => {

@@ -149,6 +149,11 @@ describe('input', () => {
     expect(output.match(/line 2 of \S+ has a no-break/g) ?? []).toHaveLength(isNoted ? 2 : 0);
   });
 
+  test('values that are indented with a wide space get a note', () => {
+    reset({ 'v.yaml': 'a:\n\u3000b: 1' });
+    expect(run('helm template c -f v.yaml')).toContain('line 2 of v.yaml starts with the character U+3000');
+  });
+
   test.each([
     ['c/templates/t.yaml', '{{ range until 100000 }}{{ $x := until 100000 }}{{ end }}'],
     [

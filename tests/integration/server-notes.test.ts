@@ -28,6 +28,14 @@ const containers: Record<string, Container> = {
     ...declared(9000),
     ...get(9000, '/minio/health/live'),
   },
+  caddy: { image: 'caddy', file: ['/etc/caddy/Caddyfile', ':8080'], ...declared(8080), ...get(8080) },
+  alerts: { image: 'prom/alertmanager', args: ['--cluster.listen-address=0.0.0.0:9094'], ...get(9093) },
+  worker: { image: 'acme/shop:2', args: ['--redis-port', '6379'], ...get(8080) },
+  operator: { image: 'acme/shop:2', args: ['--metrics-bind-address=127.0.0.1:8080'], ...declared(9443), ...get(9443) },
+  queue: { image: 'rabbitmq:3' },
+  mongo: { image: 'mongo:7', securityContext: { readOnlyRootFilesystem: true } },
+  user: { image: 'httpd', securityContext: { runAsUser: 1000 } },
+  etcd: { image: 'registry.k8s.io/etcd:3.5.15-0', command: ['etcd'] },
   loki: { image: 'grafana/loki', ...get(3200, '/ready') },
   edge: {
     image: 'traefik:v3.3',
@@ -125,9 +133,21 @@ describe('a placeholder', () => {
 });
 
 describe('a simulated server', () => {
-  test.each(['own', 'vault', 'grafana', 'minio', 'edge', 'ping', 'info', 'db', 'sql'])('%s passes its probe', (name) =>
-    expect(isReady(name)).toBe(true),
-  );
+  test.each([
+    'own',
+    'vault',
+    'grafana',
+    'minio',
+    'caddy',
+    'alerts',
+    'worker',
+    'operator',
+    'edge',
+    'ping',
+    'info',
+    'db',
+    'sql',
+  ])('%s passes its probe', (name) => expect(isReady(name)).toBe(true));
 
   test('fails when its flags say so', () => {
     expect(warnings('unready')).toMatch(/check failed.*503/);
@@ -168,6 +188,22 @@ describe('a simulated server', () => {
     ['db -- pg_restore a', /^Kubeglass note: pg_restore in .*didn't run\n?.*\n.*exit code 1/],
   ])('starts no second server for %s', (line, output) => expect(run(`k exec ${line}`)).toMatch(output));
 
+  test.each([
+    ['exec queue -- rabbitmqctl add_user a b', "rabbitmqctl add_user isn't simulated"],
+    ['exec mongo -- mongosh --eval "rs.initiate()"', 'always reports success'],
+    ['exec mongo -- mongosh --eval "db.stats()"', "db.stats() in mongosh isn't simulated"],
+    ['exec redis -- redis-cli publish a b', "PUBLISH isn't simulated"],
+    ['exec redis -- redis-cli info replication', 'never counts a replica'],
+    ['exec db -- psql -U postgres -c "select * from pg_stat_activity"', 'not supported by Kubeglass'],
+    ['logs mongo', "can't write to /tmp"],
+    ['logs user', "can't write to /usr/local/apache2/logs"],
+  ])('has a note for %s', (line, note) => expect(run(`k ${line}`)).toContain(note));
+
+  test('has no note for a typo, or for a command that works', () => {
+    const mongo = `k exec mongo -- mongosh --eval 'db.adminCommand({ping: 1}); db.a.find()'`;
+    expect(run(`k exec redis -- redis-cli gett a; ${mongo}`)).not.toContain('Kubeglass');
+  });
+
   test('says which probe it only assumes', () => {
     expect(run('k logs db | grep -c "pg_ctl .* assumed to succeed"')).toBe('1\n');
   });
@@ -184,6 +220,11 @@ test.each([
     `printf 'apiVersion: v1\\nkind: PersistentVolume\\nmetadata: {generateName: v-}\\nspec: ${spec}' | k create -f -`,
   );
   expect([output.includes('created'), output.includes("/srv/a isn't checked")]).toEqual([true, hasNote]);
+});
+
+test("a copy of one of minikube's components says why it exits", () => {
+  const laptop = open(['etcd'], { nodes: 1, minikube: true, dns: false });
+  expect(laptop('k logs etcd')).toContain("another etcd besides the cluster's own");
 });
 
 test('an earlier session gets the same responses, logs and events as before', () => {

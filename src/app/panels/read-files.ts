@@ -17,6 +17,8 @@ export interface ReadOptions {
   readonly isAllOrNothing?: boolean;
   /** Reads `.tgz` files, such as packaged charts, with one character per byte. */
   readonly keepsArchives?: boolean;
+  /** Whether to read a file that isn't text in the same way, instead of skipping it. */
+  readonly keepsBinary?: ((path: string) => boolean) | undefined;
   /** Default: `fileText`. If it throws, the file is reported as `unreadable`. */
   readonly readText?: (file: File) => Promise<FileText>;
   readonly signal?: AbortSignal;
@@ -58,13 +60,12 @@ export async function readFiles(sources: readonly FileSource[], options: ReadOpt
       const file = await fileOf(source);
       const isFull = file.size > roomBytes || read.files.length >= options.maxFiles;
       const reason = file.size > options.maxFileBytes ? 'large' : isFull ? 'full' : undefined;
-      const isArchive = options.keepsArchives === true && path.endsWith('.tgz');
-      const content = reason ? undefined : await (isArchive ? fileBytes : (options.readText ?? fileText))(file);
-      if (content && 'text' in content && (isArchive || !content.text.includes('\0'))) {
+      const content = reason ? undefined : await contentOf(file, path, options);
+      if (content && 'text' in content) {
         roomBytes -= file.size;
         read.files.push({ path, text: content.text });
         options.onProgress?.(read.files.length);
-      } else read.skipped.push({ path, reason: reason ?? 'binary', ...(content && 'line' in content ? content : {}) });
+      } else read.skipped.push({ path, reason: reason ?? 'binary', ...content });
     } catch {
       read.skipped.push({ path, reason: 'unreadable' });
     }
@@ -72,6 +73,14 @@ export async function readFiles(sources: readonly FileSource[], options: ReadOpt
   read.files.sort(byPath);
   read.skipped.sort(byPath);
   return read;
+}
+
+/** Has no `text` if the file is binary and isn't kept. */
+async function contentOf(file: File, path: string, options: ReadOptions): Promise<FileText | undefined> {
+  if (options.keepsArchives && path.endsWith('.tgz')) return fileBytes(file);
+  const content = await (options.readText ?? fileText)(file);
+  if (options.keepsBinary?.(path)) return 'text' in content ? content : fileBytes(file);
+  return 'text' in content && content.text.includes('\0') ? undefined : content;
 }
 
 const fileBytes = async (file: File): Promise<FileText> => ({

@@ -1,13 +1,7 @@
 import { strFromU8, strToU8 } from 'fflate';
+import { fitsBytes, looksBinary } from './utf8.ts';
 
 // Files and pipes hold strings. Valid UTF-8 is stored as its text, and other data with one character per byte.
-
-const WIDE_CHARACTER = /[\u0100-\uffff]/;
-/** Control characters that text doesn't have. */
-const BINARY_CHARACTER = /[^\t-\r\x1b -\x7e\xa0-\xff]/;
-
-/** Whether each character could be one byte. */
-const fitsBytes = (content: string): boolean => !WIDE_CHARACTER.test(content);
 
 /** Converts bytes to the content of a file. A byte order mark is kept. */
 export function contentOf(bytes: Uint8Array): string {
@@ -23,7 +17,7 @@ export function contentOf(bytes: Uint8Array): string {
  * UTF-8 when it's compressed, hashed or encoded.
  */
 export function bytesOfContent(content: string): Uint8Array {
-  const raw = fitsBytes(content) && BINARY_CHARACTER.test(content) ? strToU8(content, true) : undefined;
+  const raw = looksBinary(content) ? strToU8(content, true) : undefined;
   return raw && contentOf(raw) === content ? raw : strToU8(content);
 }
 

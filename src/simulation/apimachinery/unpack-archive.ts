@@ -32,18 +32,26 @@ const FIELDS = {
   prefix: [345, 500],
 } as const;
 
+interface UnpackOptions {
+  readonly skipsInputChecks?: boolean;
+  /** The limit for compressed data when it's unpacked. */
+  readonly maxBytes?: number;
+  /** Keeps the `./` that a path starts with. */
+  readonly keepsDot?: boolean;
+}
+
 /** Reads a tar archive, which may be compressed with gzip. */
-export function unpackArchive(archive: string, options: Parameters<typeof gunzipContent>[1] = {}): Unpacked {
+export function unpackArchive(archive: string, options: UnpackOptions = {}): Unpacked {
   const { content, problem } = isGzip(archive) ? gunzipContent(archive, options) : { content: archive };
   if (problem) return { members: [], skipped: [], bytes: 0, problem };
   // An archive consists of whole blocks, which tells whether a character such as `é` is one byte or two.
   const results = readingsOf(content)
     .sort((a, b) => Math.sign(a.length % BLOCK) - Math.sign(b.length % BLOCK))
-    .map((bytes) => readTar(bytes, options.skipsInputChecks));
+    .map((bytes) => readTar(bytes, options));
   return results.find((one) => !one.problem) ?? results.find((one) => one.problem === 'short') ?? results[0];
 }
 
-function readTar(tar: Uint8Array, skipsChecks = false): Unpacked {
+function readTar(tar: Uint8Array, { skipsInputChecks: skipsChecks, keepsDot }: UnpackOptions): Unpacked {
   const read: Unpacked = { members: [], skipped: [], bytes: tar.length };
   let longName: string | undefined;
   for (let at = 0; at < tar.length;) {
@@ -61,7 +69,7 @@ function readTar(tar: Uint8Array, skipsChecks = false): Unpacked {
     else if (type === 'x') longName = /^\d+ path=(.*)$/m.exec(contentOf(data))?.[1];
     else if (type !== 'g' && type !== 'K') {
       const name = longName ?? [field('magic') === 'ustar' && field('prefix'), field('name')].filter(Boolean).join('/');
-      const path = name.replace(/^\.?\/+|\/+$/g, '');
+      const path = name.replace(keepsDot ? /\/+$/ : /^\.?\/+|\/+$/g, '');
       if (/^[05]?$/.test(type)) read.members.push({ path, isDirectory: type === '5', content: contentOf(data) });
       else read.skipped.push(path);
       longName = undefined;

@@ -17,3 +17,10 @@ export function utf8Length(text: string): number {
   }
   return bytes;
 }
+
+/** Whether each character could be one byte. */
+export const fitsBytes = (content: string): boolean => !/[\u0100-\uffff]/.test(content);
+
+/** Whether a string seems to hold one byte in each character, because it has control characters that text doesn't. */
+export const looksBinary = (content: string): boolean =>
+  /[^\t-\r\x1b -\x7e\xa0-\xff]/.test(content) && fitsBytes(content);

@@ -27,6 +27,7 @@ export interface TeacherInput {
 type TextFile = ReadFiles['files'][number];
 
 const isLesson = ({ text }: TextFile): boolean => isLessonText(text);
+const mayBeHandIn = ({ text }: TextFile): boolean => /^\s*\{/.test(text) || HAS_LINK.test(text);
 
 function translates({ text }: TextFile): boolean {
   const file = splitFile(text, []);
@@ -70,6 +71,8 @@ async function takeFiles(sources: readonly FileSource[]): Promise<string> {
   const handIns = read.files.filter((file) => !isLesson(file) && !isLessonImage(file.path));
   const unread = read.skipped.filter(({ path, reason }) => reason !== 'ignored' && !isLessonImage(path));
   if (read.files.length + unread.length === 0) return t('grade.noFiles');
+  if (homeworkView.getState().view === 'handOut' && !read.files.some((file) => isLesson(file) || mayBeHandIn(file)))
+    return t('lesson.notLesson', { file: [...handIns, ...unread][0]!.path });
   const error = await takeLesson(read.files.filter(isLesson), images, handIns.length > 0);
   const count = handIns.reduce((sum, { path, text }) => sum + grader.add(path, text), 0);
   for (const { path, reason } of unread)

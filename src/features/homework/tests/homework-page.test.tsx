@@ -197,3 +197,11 @@ test.each(Object.keys(waysOn))("after a command in a stale tab, %s leads to the 
   expect(await download('Download file')).toContain('set image');
   expect(document.body).not.toHaveTextContent('further along in another tab');
 });
+
+test("Hand out doesn't take a file that isn't a lesson for a hand-in", async () => {
+  await openApp();
+  await click('tab', 'Teach');
+  await press('Hand out');
+  await drop({ 'notes.md': '# Notes' });
+  expect(await screen.findByText(/notes.md isn't a lesson/)).toBeVisible();
+});

@@ -49,3 +49,8 @@ test('refuses a small file that decompresses to more than the limit', async () =
   const packed = gzipSync(Buffer.alloc(IMPORT_LIMITS.characters + 1, ' '), { level: 1 });
   expect(await read(new File([packed], 'dump.gz'))).toBe('characters');
 });
+
+test("keeps a chart's binary files, which its templates may read", async () => {
+  const chart = folderEntry('c', { 'Chart.yaml': 'name: c', 'logo.png': Uint8Array.of(137, 80, 0) });
+  expect(await read(chart)).toMatchObject({ files: [{}, { path: 'c/logo.png', text: '\x89P\0' }], skipped: [] });
+});

@@ -41,7 +41,7 @@ export async function readInput(
   signal: AbortSignal,
 ): Promise<Input | 'characters' | 'entries'> {
   const budget = { bytes: MAX_BYTES };
-  const read = (accepts: (path: string) => boolean) =>
+  const read = (accepts: (path: string) => boolean, keepsBinary?: typeof accepts) =>
     readFiles(sources, {
       maxFileBytes: MAX_BYTES,
       maxTotalBytes: MAX_BYTES,
@@ -49,6 +49,7 @@ export async function readInput(
       isAllOrNothing: true,
       keepsArchives: true,
       accepts,
+      keepsBinary,
       signal,
       readText: async (file) => fileText(/\.gz$/i.test(file.name) ? await gunzip(file, budget) : file),
     });
@@ -60,10 +61,12 @@ export async function readInput(
   const charts = first.files
     .filter(({ path }) => CHART_NAME.test(path))
     .map(({ path }) => path.replace(CHART_NAME, '$1'));
-  const isMentioned = (path: string): boolean =>
-    mentioned.has(path.split('/').at(-1)!) || charts.some((chart) => path.startsWith(chart));
+  const isInChart = (path: string): boolean => charts.some((chart) => path.startsWith(chart));
+  const isMentioned = (path: string): boolean => mentioned.has(path.split('/').at(-1)!) || isInChart(path);
   const second =
-    mentioned.size + charts.length > 0 ? await read((path) => !isCandidate(path) && isMentioned(path)) : undefined;
+    mentioned.size + charts.length > 0
+      ? await read((path) => !isCandidate(path) && isMentioned(path), isInChart)
+      : undefined;
   if (second && isOverLimit(second)) return 'characters';
   const isWanted = ({ path, text }: ImportFile): boolean =>
     first.files.length === 1 ||

@@ -1,4 +1,4 @@
-import { byteString, utf8Length } from '../utf8.ts';
+import { looksBinary, byteString, utf8Length } from '../utf8.ts';
 import type { Budget } from './budget.ts';
 import { sprint, sprintf, textOf } from './format.ts';
 import {
@@ -48,7 +48,7 @@ function itemOf(budget: Budget, value: Value, key: Value, position: number): Val
 
 function lengthOf(budget: Budget, value: Value): number {
   if (value === null) refuse('len of nil pointer');
-  if (typeof value === 'string') return utf8Length(value);
+  if (typeof value === 'string') return looksBinary(value) ? value.length : utf8Length(value);
   if (Array.isArray(value)) return value.length;
   return isDict(value) ? keysOf(budget, value).length : refuse(`len of type ${typeOf(value)}`);
 }

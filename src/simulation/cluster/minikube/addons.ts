@@ -1,7 +1,7 @@
 import type { Process } from '../../engine/index.ts';
 import { ingressManifest, minikubeIngressManifest } from '../../userland/ingress-nginx/manifest.ts';
 import { silentKubectl } from '../kubectl/silent-kubectl.ts';
-import { exit, fail, type Invocation, isEarlier, table } from './command.ts';
+import { exit, fail, type Invocation, isEarlier, table, USE_PRESET } from './command.ts';
 import { minikubeOf } from './lifecycle.ts';
 import { isOff, needs } from './preconditions.ts';
 
@@ -58,8 +58,9 @@ export function* enableAddon(invocation: Invocation, name: string): Process<numb
     if (!(yield* succeeds(invocation, ['rollout', 'status', ...CONTROLLER, '--timeout=6m']))) return 1;
     if (!cluster.topology.minikube)
       call.out('* In Kubeglass, the controller listens on port 30080 instead of 80: curl $(minikube ip):30080\n');
-  } else if (!evidence.has(name) || !(yield* exists(invocation, evidence.get(name)!)))
-    return refuseAddon(invocation, name);
+  } else if (!evidence.has(name)) return refuseAddon(invocation, name);
+  else if (!(yield* exists(invocation, evidence.get(name)!)))
+    return fail(call, `this cluster has no "standard" StorageClass, and adding it is not simulated. ${USE_PRESET}`);
   return (call.out(`* The '${name}' addon is enabled\n`), 0);
 }
 

@@ -137,7 +137,9 @@ function checkFlags(invocation: Invocation, command: string, flags = globalFlagS
     if (verdict.status === 'unsupported') return 1;
   }
   if (profileOf(invocation) !== 'minikube')
-    call.err(`${notSimulatedNote('a second cluster', 'every profile that you start is the "minikube" cluster')}\n`);
+    call.err(
+      `${notSimulatedNote('a second cluster', 'every profile that you start is the "minikube" cluster, and deleting one erases that cluster')}\n`,
+    );
   return undefined;
 }
 

@@ -4,6 +4,7 @@ import { processLog } from '../../linux/index.ts';
 import type { DaemonAnswer, MachineProcess } from './options.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
+import { notSimulatedNote } from '../../contracts/support.ts';
 
 /** The packet handlers of running containers whose program is a daemon. */
 const answers = new WeakMap<ContainerRecord, DaemonAnswer>();
@@ -27,7 +28,7 @@ export function* runDaemon(
     (answer) => answers.set(record, answer),
     (exitCode) => ended.resolve(exitCode),
   );
-  if (!program) return 1;
+  if (!program) return refuseCopy(io, name);
   const actor = new Actor(engine, machine, name, program);
   actor.start();
   try {
@@ -37,6 +38,11 @@ export function* runDaemon(
     actor.crash();
     machine.actors.splice(machine.actors.indexOf(actor), 1);
   }
+}
+
+function refuseCopy(io: ProgramIo, name: string): number {
+  io.note(notSimulatedNote(`another ${name} besides the cluster's own`, 'this container exits'));
+  return 1;
 }
 
 /** A connection that hangs for longer than any client's timeout. */
@@ -50,7 +56,7 @@ function* runMachineProcess(
 ): Process<number> {
   yield startUpUs;
   // Another container on this machine already runs the process and holds its ports.
-  if (actor.state !== 'stopped') return 1;
+  if (actor.state !== 'stopped') return refuseCopy(io, actor.component);
   const ended = new Future<number>();
   actor.onStop = () => ended.resolve(1);
   answers.set(record, ({ path }) =>

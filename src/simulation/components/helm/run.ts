@@ -97,9 +97,10 @@ function checkArguments(command: Command, args: readonly string[]): void {
     command.usage.includes('...') ? Infinity : names.length,
   ];
   const [bound, count] = args.length < min ? ['at least ', min] : ['at most ', max];
+  const extra = args.length > max ? `; unexpected arguments: ${args.slice(max).join(', ')}` : '';
   if (args.length < min || args.length > max)
     fail(
-      `"${pathOf(command)}" requires ${min === max ? '' : bound}${count || 'no'} argument${count === 1 ? '' : 's'}\n\n${usageOf(command)}`,
+      `"${pathOf(command)}" requires ${min === max ? '' : bound}${count || 'no'} argument${count === 1 ? '' : 's'}${extra}\n\n${usageOf(command)}`,
     );
 }
 

@@ -78,6 +78,7 @@ export function httpd(tag: string): Image {
   };
   const command: ServerCommand = {
     support: apacheSettings,
+    runDirectory: { path: '/usr/local/apache2/logs', needsRoot: true },
     version: { line: `Server version: Apache/${version} (Unix)`, flags: '-v -V' },
     commands: '-t -S -M -l -L graceful graceful-stop restart stop',
     configuration: (call) => [apacheConfiguration(call, HTTPD_CONF)],

@@ -8,6 +8,7 @@ import { isTask, work } from './unknown.ts';
 import { web } from './web.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import { withNoteLine } from './placeholder.ts';
+import { portsOf } from './known-server-ports.ts';
 
 /** A server that is simulated only by its ports, startup time and startup log line. */
 interface KnownServer {
@@ -88,21 +89,6 @@ const nodetool: ImageProgram = function* ({ io, words, out, err }) {
 const TLS_BY_DEFAULT = /^(argocd|cockroach|elasticsearch|opensearch|vault)$/;
 const SERVER_COMMAND =
   /^(-|\/|(agent|console|foreground|run|serve|server|standalone|start|web)\b|.*-(server|start|proxy)$)/;
-
-/** Those in its arguments, or else the usual ones, and the declared ones that it probably has too. */
-function portsOf({ io: { spec }, words }: ProgramCall, usual: readonly number[]): readonly number[] {
-  const said = saidPorts(words).ports;
-  const ports = said.length > 0 ? said : usual;
-  if (spec.leniency?.omitsServerNotes) return ports;
-  // The variables that the kubelet adds for Services name other pods' ports.
-  const settings = spec.env.filter(
-    ({ name, value }) => !/_SERVICE_PORT|_PORT_\d/.test(name) && !value.startsWith('tcp:'),
-  );
-  const numbers = [...words, ...settings.map(({ value }) => value)].join(' ').split(/\D+/).map(Number);
-  const isLikely = (port: number): boolean =>
-    numbers.includes(port) || (usual.length > said.length && usual.includes(port));
-  return [...new Set([...ports, ...(spec.containerPorts ?? []).filter(isLikely)])];
-}
 
 function run(call: ProgramCall, name: string, server: KnownServer): ProgramMain {
   const [{ io }, { startUpUs, line, memoryMi, page }] = [call, server];

@@ -21,6 +21,7 @@ import { say } from './client.ts';
 import type { ProgramCall } from './image.ts';
 import type { Asked, Document } from './mongo-data.ts';
 import { sealed, unsealed } from './saved.ts';
+import { mongoMethods } from './client-support.ts';
 
 const withValue = ['host', 'port', 'eval', 'username', 'password', 'authenticationDatabase'];
 
@@ -87,6 +88,8 @@ function* perform(call: ProgramCall, connection: Connection, version: string, sc
     connection.database = name;
     return (out(`switched to db ${name}\n`), 0);
   }
+  const called = script.matchAll(/\b((?:db|rs|sh)\.)?(\w+)\((?![\s{'"]*ping\b)/g);
+  for (const note of mongoMethods.notes([...called].map(([, owner = '', method]) => owner + method))) io.note(note);
   const text = verb === 'show' ? `__show(${JSON.stringify(name)})` : script;
   const names = (): Readonly<Record<string, Value>> => {
     const ok = instant('ok', () => new Thing({ ok: 1 }));

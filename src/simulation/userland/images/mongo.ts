@@ -38,6 +38,7 @@ export function mongo(tag: string): Image {
       mongod: serverProgram(
         {
           support: mongoSettings,
+          runDirectory: { path: '/tmp' },
           version: { line: `db version v${version}` },
           commands: '--repair --shutdown',
           configuration: mongoConfiguration,

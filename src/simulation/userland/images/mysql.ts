@@ -57,6 +57,7 @@ function image(flavour: Flavour): Image {
   const run = (call: ProgramCall): ProgramMain => daemon(call, flavour, own);
   const command: ServerCommand = {
     support: mysqlSettings,
+    runDirectory: { path: '/run/mysqld' },
     version: { line: `/usr/sbin/${own}  Ver ${flavour.version} for Linux on x86_64`, flags: '-V' },
     commands: '--print-defaults --validate-config',
     configuration: mysqlConfiguration,

@@ -20,6 +20,7 @@ import type { Binding } from '../../contracts/bindings.ts';
 import { bindingsOf } from '../nginx/site.ts';
 import { isFull } from '../write-file.ts';
 import { NO_SPACE } from '../../contracts/no-space.ts';
+import { notSimulatedNote } from '../../contracts/support.ts';
 
 const versions = ['1.29.4', '1.28.1', '1.27.5', '1.26.3', '1.25.5', '1.24.0', '1.23.4', '1.22.1', '1.21.6', '1.20.2'];
 const log = (io: ProgramCall['io'], level: string, text: string): string => {
@@ -69,6 +70,8 @@ const masters = new WeakMap<object, (loaded: Loaded) => void>();
 function* run({ io, out, words }: ProgramCall, build: Build): ProgramMain {
   const { version, port, notices } = build;
   const { options } = optionsOf(words, 'cgsp');
+  if (words[0].startsWith('/etc/init.d/'))
+    io.note(notSimulatedNote(words[0], 'it always starts nginx. To reload, run nginx -s reload'));
   if (options.has('v') || options.has('V')) return (out(`nginx version: nginx/${version}\n`), 0);
   const path = options.get('c') ?? CONFIGURATION;
   const loaded = yield* load(io, port, path);

@@ -41,6 +41,7 @@ export function postgres(tag: string): Image {
 
 const commandOf = (version: string): ServerCommand => ({
   support: postgresSettings,
+  runDirectory: { path: '/run/postgresql' },
   version: { line: `postgres (PostgreSQL) ${version}`, flags: '-V' },
   commands: '-C --describe-config --single',
   configuration: (call) => postgresConfiguration(call, call.variables.get('PGDATA') ?? FOLDER),

@@ -4,6 +4,7 @@ import type { Image, ProgramCall } from './image.ts';
 import { clock, mebibytes, print, serve, versionOf } from './serve.ts';
 import { serverProgram, type ServerCommand } from './server-program.ts';
 import { rabbitmqSettings } from './server-support.ts';
+import { notSimulatedNote } from '../../contracts/support.ts';
 
 /** RabbitMQ, with its web UI if the tag contains `management`. */
 export function rabbitmq(tag: string): Image {
@@ -67,6 +68,7 @@ function run({ io, out }: ProgramCall, version: string, management: boolean): Pr
         ports: [5672, 15692, 25672, ...(management ? [15672] : [])],
         ...(management
           ? {
+              notes: [notSimulatedNote("RabbitMQ's HTTP interface", 'every path gets the same response')],
               http: ({ port }) =>
                 port === 15672
                   ? { status: 200, body: '<!doctype html>\n<title>RabbitMQ Management</title>\n' }
@@ -107,6 +109,8 @@ function* client({ words, io, out, err }: ProgramCall): ProgramMain {
   }
   if (command === 'ping') out('Ping succeeded\n');
   else if (command.startsWith('check_')) out(`RabbitMQ on node ${node} is fully booted and running\n`);
+  else if (command !== 'status' && !io.spec.leniency?.omitsServerNotes)
+    io.note(notSimulatedNote(`${words[0]} ${command}`, 'it did nothing, and is assumed to succeed'));
   else out(`Status of node ${node} ...\nRuntime\n\nRabbitMQ version: ${heard.answer.text}\n`);
   return 0;
 }

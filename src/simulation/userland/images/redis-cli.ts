@@ -2,6 +2,9 @@ import type { ProgramMain } from '../../contracts/programs.ts';
 import { optionsOf } from '../tools/options.ts';
 import { say } from './client.ts';
 import type { ProgramCall } from './image.ts';
+import { redisCommands } from './client-support.ts';
+import { redisServerSettings } from './server-support.ts';
+import { notSimulatedNote } from '../../contracts/support.ts';
 
 /**
  * Runs `redis-cli -h cache get visits`, or reads commands line by line if none is given. Source: redis 7
@@ -22,6 +25,8 @@ export function* redisCli({ words, input, io, out, variables }: ProgramCall): Pr
       return (out(`Could not connect to Redis at ${place}: ${why[heard.failed]}\n`), 1);
     }
     out(shown(heard.answer.text ?? '', isTerminal));
+    const note = noteOn(command, heard.answer.text ?? '');
+    if (note) io.note(note);
     return heard.answer.text?.startsWith('-') && !isTerminal ? 1 : 0;
   };
   if (rest.length > 0) return yield* run(rest.map(quoted).join(' '));
@@ -33,6 +38,17 @@ export function* redisCli({ words, input, io, out, variables }: ProgramCall): Pr
     if (line === undefined || /^(exit|quit)$/i.test(line)) return 0;
     if (line !== '') yield* run(line);
   }
+}
+
+function noteOn(command: string, reply: string): string | undefined {
+  const [name, first, second = ''] = command.trim().toLowerCase().split(/\s+/);
+  if (reply.startsWith('-'))
+    return reply.startsWith('-ERR unknown command') ? redisCommands.check(name).note : undefined;
+  if (name === 'role' || (name === 'info' && first !== 'persistence' && first !== 'keyspace'))
+    return notSimulatedNote(`most of Redis' ${name.toUpperCase()}`, 'it has few fields, and never counts a replica');
+  if (name === 'config' && first === 'set' && redisServerSettings.check(second).note)
+    return notSimulatedNote(`Redis' ${second}`);
+  return undefined;
 }
 
 const quoted = (word: string): string => (/^[^\s"]+$/.test(word) ? word : JSON.stringify(word));

@@ -22,6 +22,24 @@ export function saidPorts(words: readonly string[]): { readonly ports: readonly 
   return { ports: [...new Set([...numbers, ...places.map(([, , port]) => Number(port))])], isLocal };
 }
 
+const flagsAbout = (topics: string): RegExp =>
+  new RegExp(`(?<=^|\\s)--?(?:[\\w.-]*[._-])?(?:${topics})(?:[._-][\\w.-]*)?[=\\s](?!-)\\S+`, 'gi');
+const OTHER_SERVER = flagsAbout('backend|cache|database|db|mongo|mysql|postgres|redis|remote|smtp|target|upstream');
+const SIDE_PORT = flagsAbout('admin|cluster|console|debug|healthz?|metrics|pprof|probe|telemetry');
+
+/**
+ * Sorts a placeholder's arguments. `own` leaves out the flags that name another server, such as `--redis-port`. `main`
+ * also leaves out those for an additional port, such as `--metrics-bind-address`.
+ */
+export function listeningWords(
+  { spec }: ProgramIo,
+  words: readonly string[],
+): Record<'own' | 'main', readonly string[]> {
+  if (spec.leniency?.omitsServerNotes) return { own: words, main: words };
+  const own = words.join(' ').replace(OTHER_SERVER, '');
+  return { own: [own], main: [own.replace(SIDE_PORT, '')] };
+}
+
 const ADDRESS_FLAG =
   /(?:^|\s)--?([\w.-]*(?:listen|bind)[\w.-]*|b|host|ip|client|(?:http[.-]|server\.)?addr(?:ess)?|urls)[=\s](?:\w+:\/\/)?((?:\d+(?:\.\d+){3}|localhost|\[::1?\])(?::\d+)?|:\d+)(?=\s|$)/g;
 
@@ -30,12 +48,13 @@ const ADDRESS_FLAG =
  * localhost`. Differs: a placeholder server takes its bind address from its arguments, and never from a file.
  */
 export function saidBindings(io: ProgramIo, words: readonly string[], ports: readonly number[]): Bound {
-  const said = [...words.join(' ').matchAll(ADDRESS_FLAG)].flatMap(([, flag, value]) => {
+  const { own, main } = listeningWords(io, words);
+  const said = [...own.join(' ').matchAll(ADDRESS_FLAG)].flatMap(([, flag, value]) => {
     const one = splitAddress(value, 0);
     // A flag such as --host may name another server.
     return /listen|bind/.test(flag) || isAssignable(addressOf(io, one.address), io.ip) ? [one] : [];
   });
-  const fallback = [{ address: saidPorts(words).isLocal ? 'localhost' : '' }];
+  const fallback = [{ address: saidPorts(main).isLocal ? 'localhost' : '' }];
   const hostsOf = (port: number): readonly { readonly address: string }[] =>
     [port, 0].map((wanted) => said.filter((one) => one.port === wanted)).find(({ length }) => length > 0) ?? fallback;
   return boundTo(

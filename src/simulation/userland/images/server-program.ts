@@ -1,5 +1,5 @@
 import type { Listener, ProgramIo, ProgramMain } from '../../contracts/programs.ts';
-import { ignoredSettingsNote, splitNames, type Support } from '../../contracts/support.ts';
+import { kubeglassNote, ignoredSettingsNote, splitNames, type Support } from '../../contracts/support.ts';
 import type { ImageProgram, ProgramCall } from './image.ts';
 import { unsimulatedCommand } from './unsimulated-command.ts';
 
@@ -16,6 +16,8 @@ export interface ServerCommand {
   readonly configuration?: (call: ProgramCall) => readonly (string | undefined)[];
   /** Environment variables that the real program reads. */
   readonly variables?: string;
+  /** Where the official image keeps a PID file or a socket. `needsRoot` means that only root may write there. */
+  readonly runDirectory?: { readonly path: string; readonly needsRoot?: boolean };
   /** Whatever else it ignores, in the words of the note. */
   readonly ignored?: (call: ProgramCall) => readonly string[];
 }
@@ -51,6 +53,16 @@ function ignoredIn(call: ProgramCall, { support, configuration, variables, ignor
   ];
 }
 
+function runDirectoryNote({ files, spec, identity }: ProgramIo, { runDirectory }: ServerCommand): string | undefined {
+  if (!runDirectory || spec.image.includes('bitnami')) return undefined;
+  const { path, needsRoot } = runDirectory;
+  if ([path, `/var${path}`].some((one) => files.isVolume(`${one}/file`))) return undefined;
+  if (!files.space('/').isReadOnly && !(needsRoot && identity().uid !== 0)) return undefined;
+  return kubeglassNote(
+    `with its default settings, the real server would exit, because it can't write to ${path}. Mount an emptyDir there.`,
+  );
+}
+
 /** Wraps a server, so that it starts only if it's asked to, and has a note on the settings that it ignores. */
 export const serverProgram =
   (command: ServerCommand, serve: ImageProgram): ImageProgram =>
@@ -64,9 +76,12 @@ function* runChecked(call: ProgramCall, command: ServerCommand, serve: ImageProg
   const others = ['--help', '-help', '--version', '-version', ...splitNames(commands)];
   const other = words.slice(1).find((word) => others.includes(word) || (word === '-h' && words.length === 2));
   if (other !== undefined) return unsimulatedCommand(call, `${words[0]} ${other}`);
-  const note = ignoredSettingsNote(command.support.declaration.title, ignoredIn(call, command));
-  if (note === undefined) return yield* serve(call);
-  io.note(note);
-  const listen: ProgramIo['listen'] = (listener: Listener) => io.listen({ ...listener, notes: [note] });
+  const notes = [
+    runDirectoryNote(io, command) ?? [],
+    ignoredSettingsNote(command.support.declaration.title, ignoredIn(call, command)) ?? [],
+  ].flat();
+  if (notes.length === 0) return yield* serve(call);
+  for (const note of notes) io.note(note);
+  const listen = (listener: Listener) => io.listen({ ...listener, notes: [...notes, ...(listener.notes ?? [])] });
   return yield* serve({ ...call, io: { ...io, listen } });
 }

@@ -1,8 +1,8 @@
-import type { ProgramMain } from '../../contracts/programs.ts';
+import type { Listener, ProgramMain } from '../../contracts/programs.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import { baseName, normal } from '../shell/world.ts';
 import type { Image, ProgramCall } from './image.ts';
-import { saidBindings, saidPorts } from './said-ports.ts';
+import { listeningWords, saidBindings, saidPorts } from './said-ports.ts';
 import { mebibytes } from './serve.ts';
 import { web } from './web.ts';
 import { placeholderNote, withNoteLine, placeholderAnswer } from './placeholder.ts';
@@ -87,8 +87,6 @@ function server(call: ProgramCall, title: string): ProgramMain {
   return web(call, {
     ...place,
     ...saidBindings(call.io, call.words, place.ports),
-    // If the pod names no port, the image's port is wherever a probe, a Service or a client points.
-    anyPort: place.ports.length === 0,
     startUpUs: 200_000,
     grpc: true,
     answersHttps: true,
@@ -99,14 +97,16 @@ function server(call: ProgramCall, title: string): ProgramMain {
   });
 }
 
-/** Returns the ports from the program's arguments and the pod's `containerPort`s, or else from the `PORT` variable. */
-function placeOf({ io: { spec }, words }: ProgramCall): {
-  readonly ports: readonly number[];
-  readonly isLocal: boolean;
-} {
-  const { ports, isLocal } = saidPorts(words);
-  if (spec.containerPorts && spec.containerPorts.length > 0)
-    return { ports: [...new Set([...ports, ...spec.containerPorts])], isLocal };
-  const port = Number(spec.env.find(({ name }) => name === 'PORT')?.value);
-  return { ports: ports.length > 0 ? ports : Number.isInteger(port) && port > 0 ? [port] : [], isLocal };
+/**
+ * Returns the ports from the program's arguments and the pod's `containerPort`s, or else from the `PORT` variable. If
+ * none of them names its main port, that is wherever a probe, a Service or a client points.
+ */
+function placeOf({ io, words }: ProgramCall): Pick<Listener, 'ports' | 'isLocal' | 'anyPort'> {
+  const { containerPorts = [], env } = io.spec;
+  const { own, main } = listeningWords(io, words);
+  const { ports, isLocal } = saidPorts(own);
+  const named = [...saidPorts(main).ports, ...containerPorts];
+  const port = Number(env.find(({ name }) => name === 'PORT')?.value);
+  if (named.length === 0 && Number.isInteger(port) && port > 0) named.push(port);
+  return { ports: [...new Set([...ports, ...named])], isLocal, anyPort: named.length === 0 };
 }

@@ -1,4 +1,5 @@
 import { type Expression, SqlError, type Value } from './syntax.ts';
+import { isSystemName } from './unsupported.ts';
 
 /** The session and server state available to SQL functions. */
 export interface SqlSurroundings {
@@ -80,7 +81,8 @@ export function callFunction(
     return surroundings.isMysql && args.includes(null) ? null : args.map(textOf).join('').slice(0, 1_000_000);
   if (name === 'cast') return cast(args[0], textOf(args[1]));
   if (Object.hasOwn(ofNothing, name)) return ofNothing[name](args, surroundings);
-  if (!Object.hasOwn(ofValues, name)) throw new SqlError('unknown-function', [called], at);
+  if (!Object.hasOwn(ofValues, name))
+    throw new SqlError(isSystemName(name) ? 'unsupported' : 'unknown-function', [called], at);
   return args.includes(null) ? null : ofValues[name](args, surroundings);
 }
 

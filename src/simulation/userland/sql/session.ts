@@ -10,6 +10,7 @@ import { type Column, SqlError, type Statement } from './syntax.ts';
 import { catalogue } from './system-tables.ts';
 import { type Databases, fits, MOST_LETTERS, type SqlStore, type Table, type Tables } from './tables.ts';
 import { deleted, inserted, updated, type Written } from './write.ts';
+import { isSystemName } from './unsupported.ts';
 
 /** A statement's command tag and the number of rows that it changed. */
 export interface Done {
@@ -159,6 +160,7 @@ export class SqlSession {
   private find(name: string, at?: number): Table {
     const [database, table] = this.where(name);
     const found = this.tables(database).get(table);
+    if (!found && isSystemName(name)) throw new SqlError('unsupported', [name], at);
     if (!found) throw new SqlError('unknown-table', [this.surroundings.isMysql ? `${database}.${table}` : name], at);
     return found;
   }

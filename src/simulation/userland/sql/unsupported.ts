@@ -30,3 +30,7 @@ const harmlessSettings = new Set(
 );
 
 export const isHarmlessSetting = (name: string): boolean => harmlessSettings.has(name.toLowerCase());
+
+/** Whether a table or a function has the name of one of the server's own, so that "does not exist" would mislead. */
+export const isSystemName = (name: string): boolean =>
+  /^(pg_|inet_|(information_schema|performance_schema|sys)\.)/i.test(name);

@@ -2,6 +2,7 @@ const PACKAGES = 'use the programs that `help` lists, or run an image that has t
 
 const alternatives: ReadonlyMap<string, string> = new Map([
   ['helm', 'run it outside `ssh`, or start a new session if this one is from before Kubeglass had it'],
+  ['docker', 'use `crictl` on a node, or run it outside `ssh`'],
   ['git', 'download the repository to your computer, and drop its folder on this terminal'],
   ['vagrant', 'choose the "Bare machines" preset under "Build a cluster", and log in with `ssh control-plane`'],
   ...['k3d', 'k3s', 'microk8s'].map((name) => [name, 'choose the "minikube" preset under "Build a cluster"'] as const),

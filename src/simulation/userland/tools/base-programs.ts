@@ -32,7 +32,7 @@ const bySystem = {
   busybox: `${BUSYBOX} httpd telnet`,
   alpine: `${BUSYBOX} apk getconf getent iconv ldconfig ldd`,
   debian: `${GNU} addgroup adduser apt apt-cache apt-get apt-mark dash debconf-set-selections deluser dpkg dpkg-query
-    dpkg-reconfigure perl run-parts update-alternatives`,
+    dpkg-reconfigure perl run-parts service update-alternatives`,
   redhat: `${GNU} adduser alternatives dnf microdnf rpm yum`,
 };
 

@@ -11,6 +11,8 @@ export const homework = {
     open: 'Open a lesson file',
     failed: "The lesson couldn't be downloaded. Check your connection and reload the page.",
     invalid: '{{file}} has a mistake on line {{line}}. Fix it under Learn > Write a lesson, and then open it again.',
+    notLesson:
+      "{{file}} isn't a lesson. A lesson is a UTF-8 Markdown file that starts with its settings between two --- lines.",
     onlyTranslation: 'This is a translation. Open it together with the original lesson.',
     several: 'There are several lesson files, so none was used. Select Open a lesson file and choose your original.',
     notSaved: "This browser couldn't save the original lesson. Keep its file, because you need it for grading.",

@@ -13,6 +13,7 @@ export const homework: Translation<typeof english> = {
     open: '레슨 파일 열기',
     failed: '레슨을 내려받지 못했습니다. 연결을 확인하고 페이지를 새로 고치세요.',
     invalid: '{{file}}의 {{line}}번째 줄에 오류가 있습니다. 레슨 편집기에서 수정한 뒤 다시 여세요.',
+    notLesson: '{{file}}은(는) 레슨이 아닙니다. 레슨은 두 --- 줄 사이의 설정으로 시작하는 UTF-8 Markdown 파일입니다.',
     onlyTranslation: '번역 파일입니다. 원본 레슨과 함께 여세요.',
     several: '레슨 파일이 여러 개여서 사용하지 않았습니다. 레슨 파일 열기에서 원본을 선택하세요.',
     notSaved: '원본 레슨을 이 브라우저에 저장하지 못했습니다. 채점할 때 필요하므로 파일을 보관하세요.',

@@ -27,9 +27,14 @@ export class ArchiveReader {
   /** Returns the contents by their paths in the chart's folder. Throws a HelmError that names `path`. */
   read(archive: string, path: string): ReadonlyMap<string, string> {
     if (archive === '') fail(`file '${path}' is empty. Download or package it again.`);
-    if (!isGzip(archive)) fail(`file '${path}' does not appear to be a gzipped archive`);
+    const found = /^\s*<(!doctype )?html/i.test(archive) ? "; got 'text/html; charset=utf-8'" : '';
+    if (!isGzip(archive)) fail(`file '${path}' does not appear to be a gzipped archive${found}`);
     const { skipsInputChecks } = this;
-    const { members, bytes, problem } = unpackArchive(archive, { skipsInputChecks, maxBytes: this.leftBytes });
+    const { members, bytes, problem } = unpackArchive(archive, {
+      skipsInputChecks,
+      keepsDot: !skipsInputChecks,
+      maxBytes: this.leftBytes,
+    });
     if (problem) fail(messageOf(problem, path));
     const files = members.filter(({ isDirectory }) => !isDirectory);
     if (!skipsInputChecks) {
@@ -42,6 +47,7 @@ export class ArchiveReader {
 }
 
 function checkFile(path: string, content: string): void {
+  if (path === 'Chart.yaml') fail('chart yaml not in base directory');
   if (path.split('/').includes('..')) fail('chart illegally references parent directory');
   if (bytesOfContent(content).length > MAX_FILE_BYTES)
     fail(`decompressed chart file "${path}" is larger than the maximum file size ${MAX_FILE_BYTES}`);

@@ -30,6 +30,15 @@ function misplacedSpaceIn(text: string, node: YamlNode | undefined): number | un
   return undefined;
 }
 
+/** A key that is indented with another kind of space still parses, but lands at the top level. */
+function unusualIndentIn(text: string): PasteMistake | undefined {
+  const found = /^([\u2000-\u200b\u202f\u3000])[^\n:]*:/m.exec(text);
+  if (!found) return undefined;
+  const code = found[1].charCodeAt(0).toString(16).toUpperCase();
+  const cause = `starts with the character U+${code}, which YAML doesn't count as a space. Indent with regular spaces.`;
+  return { line: positionAt(text, found.index).line, cause };
+}
+
 function mistakeIn(text: string): PasteMistake | undefined {
   if (!/[\t\u00a0]|```/.test(text)) return undefined;
   const [parsed, document] = [tryYaml(text), { text, firstLine: 1, index: 0 }];
@@ -42,7 +51,7 @@ function mistakeIn(text: string): PasteMistake | undefined {
 
 /** A note on the code fence, tab or no-break space that breaks a YAML map or changes its meaning, if there is one. */
 export function pasteNotes(text: string, name: string): string[] {
-  const mistake = mistakeIn(text);
+  const mistake = mistakeIn(text) ?? unusualIndentIn(text);
   return mistake ? [kubeglassNote(`line ${mistake.line} of ${name} ${mistake.cause}`)] : [];
 }
 

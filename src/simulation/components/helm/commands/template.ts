@@ -36,6 +36,7 @@ function* renderDocuments(
     });
     return sortDocuments(outputs, helm.context.onNote);
   } catch (error) {
+    if (messageOf(error).includes('(Kubeglass limit')) throw error;
     if (!flags.bool('debug')) fail(`${messageOf(error)}\n\nUse --debug flag to render out invalid YAML`);
     helm.session.out(
       joinDocuments(
