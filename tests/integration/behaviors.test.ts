@@ -211,10 +211,7 @@ describe('calls', () => {
     expect(get()).toContain('timed out\n500');
   });
 
-  it.each([
-    [1, 'connection refused'],
-    [3, 'too many calls are waiting'],
-  ])('ends a cycle through a proxy that drops the Via header, on %i nodes', (nodes, reason) => {
+  it.each([1, 3])('ends a cycle through a proxy that drops the Via header, on %i nodes', (nodes) => {
     const site = 'server { listen 80; location / { proxy_set_header Via ""; proxy_pass http://api; } }';
     const command = ['sh', '-c', `echo '${site}' > /etc/nginx/conf.d/default.conf; exec nginx -g 'daemon off;'`];
     const { get, logs, wait } = start(
@@ -223,8 +220,8 @@ describe('calls', () => {
       nodes,
     );
     wait(30);
-    expect(get()).toMatch(/500$/);
-    expect(logs()).toContain(reason);
+    expect(get()).toMatch(/Kubeglass limit: 20 levels\)\n508$/);
+    expect(logs()).toContain('status 508: the calls are nested too deeply, or form a cycle');
     // A stack overflow would end a connection without a response.
     expect(logs()).not.toContain('502');
   });

@@ -61,7 +61,7 @@ test('nodes by number become a group when one of its fields changes', () => {
 
 test('what is wrong is found in the text', () => {
   const { refusal, at } = read('name: x\nnodes:\n  - {name: a, cpu: -1}\n', 's');
-  expect(refusal).toMatchObject({ field: 'nodes[0].cpu', code: 'format' });
+  expect(refusal).toMatchObject({ field: 'nodes[0].cpu', code: 'positive' });
   expect(at).toEqual({ from: 29, to: 36 });
   expect(read('a: [', 's').broken).toBeDefined();
 });

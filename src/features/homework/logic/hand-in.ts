@@ -147,7 +147,7 @@ export function readHandIns(source: string): ReadHandIn[] {
   if (source.length > MAX_HAND_IN_BYTES) return [failure('tooLarge')];
   const content = source.trim();
   const codes = [...content.matchAll(/(?:#|%23)handin(?:=|%3D)([\w-]*)/gi)].map(([, code]) => code!);
-  const file = content.startsWith('{') ? readJson(content) : failure(content === '' ? 'empty' : 'notHandIn');
+  const file = content.startsWith('{') ? readJson(content) : failure('notHandIn');
   if (file.ok || codes.length === 0) return [file];
   // Each link gets an equal share of the limit, so that many small decompression bombs can't exhaust the memory.
   const distinct = [...new Set(codes)];

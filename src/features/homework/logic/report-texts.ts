@@ -47,7 +47,6 @@ const en: ReportTexts = {
     skipped: (tasks) => `Skipped ${tasks.length === 1 ? 'task' : 'tasks'} ${tasks.join(', ')}.`,
   },
   problems: {
-    empty: () => 'This file is empty. Ask the student to send it again.',
     notHandIn: () => "This isn't a hand-in. Ask for the file or link that Hand in gives.",
     damaged: () => 'The hand-in is damaged or cut off. Ask for it again, as a file.',
     tooLarge: () => 'The file is too large. The limit is 8 MB or 1,000 links.',
@@ -113,7 +112,6 @@ const ko: ReportTexts = {
     skipped: (tasks) => `건너뛴 문제: ${tasks.join(', ')}번.`,
   },
   problems: {
-    empty: () => '파일이 비어 있습니다. 학생에게 다시 보내 달라고 요청하세요.',
     notHandIn: () => '제출물이 아닙니다. 제출할 때 받은 파일이나 링크를 요청하세요.',
     damaged: () => '제출물이 손상되었거나 잘렸습니다. 파일로 다시 요청하세요.',
     tooLarge: () => '파일이 너무 큽니다. 최대 8MB, 링크 1,000개까지 읽습니다.',

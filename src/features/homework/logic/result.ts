@@ -5,7 +5,6 @@ import type { TaskScore, Values } from '../../lesson/logic/index.ts';
 /** Why a hand-in couldn't be graded at all. */
 export interface HandInProblem {
   /**
-   * - `empty`: nothing but white space.
    * - `notHandIn`: some other file or text.
    * - `damaged`: broken JSON, or a link that was cut off.
    * - `invalid`: the field that `detail` names is wrong.
@@ -16,7 +15,6 @@ export interface HandInProblem {
    * - `timeout`, `crashed`: the replay didn't end. `detail` is the error.
    */
   readonly reason:
-    | 'empty'
     | 'notHandIn'
     | 'damaged'
     | 'tooLarge'

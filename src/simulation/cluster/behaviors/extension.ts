@@ -12,7 +12,7 @@ const GROWTH_STEP_US = 5 * SECOND_US;
 const CHECK_US = 5 * SECOND_US;
 /** The longest chain of calls. */
 const MAX_DEPTH = 16;
-/** Ends a cycle through a program that drops the `Via` header. */
+/** The most requests that can wait for their calls at once. */
 const MAX_OPEN_CALLS = 200;
 
 /**

@@ -1,6 +1,6 @@
 import { limitMessage } from '../../apimachinery/limit-error.ts';
 import type { CallChain, PacketAnswer, PacketRequest } from '../../contracts/programs.ts';
-import type { Process } from '../../engine/index.ts';
+import type { Engine, Process } from '../../engine/index.ts';
 
 const MAX_HTTP_CALLS = 1_000;
 /** Calls on one machine share a stack. A cycle must end before that overflows, which differs between browsers. */
@@ -8,20 +8,21 @@ const MAX_DEPTH = 20;
 const LOOP_DETECTED = 508;
 
 /** The chain of the request whose handler is running. It's unset again whenever that handler waits. */
-let current: CallChain | undefined;
+const running = new WeakMap<Engine, CallChain | undefined>();
 
-function within<T>(chain: CallChain, run: () => T): T {
-  const outer = current;
-  current = chain;
+function within<T>(engine: Engine, chain: CallChain, run: () => T): T {
+  const outer = running.get(engine);
+  running.set(engine, chain);
   try {
     return run();
   } finally {
-    current = outer;
+    running.set(engine, outer);
   }
 }
 
 /** Counts a packet that a container sends. Returns its chain, which is undefined outside a request's handler. */
-export function countCall({ protocol }: PacketRequest): CallChain | undefined {
+export function countCall(engine: Engine, { protocol }: PacketRequest): CallChain | undefined {
+  const current = running.get(engine);
   if (!current || protocol === 'UDP') return undefined;
   const { depth, total } = current;
   if (depth >= MAX_DEPTH)
@@ -42,18 +43,25 @@ export function refusalOf({ protocol }: PacketRequest, chain: CallChain | undefi
 type Answering = PacketAnswer | Process<PacketAnswer>;
 
 /** Runs a server's handler so that its calls count toward the limits of the packet's chain. */
-export function limitCalls(packet: PacketRequest, handle: () => Answering): Answering {
+export function limitCalls(engine: Engine, packet: PacketRequest, handle: () => Answering): Answering {
   const chain = packet.chain ?? { depth: 0, total: { calls: 0 } };
-  const answered = within(chain, handle);
-  return 'next' in answered ? stepWithin(chain, packet, answered) : { ...answered, ...refusalOf(packet, chain) };
+  const answered = within(engine, chain, handle);
+  return 'next' in answered
+    ? stepWithin(engine, chain, packet, answered)
+    : { ...answered, ...refusalOf(packet, chain) };
 }
 
-function* stepWithin(chain: CallChain, packet: PacketRequest, handler: Process<PacketAnswer>): Process<PacketAnswer> {
+function* stepWithin(
+  engine: Engine,
+  chain: CallChain,
+  packet: PacketRequest,
+  handler: Process<PacketAnswer>,
+): Process<PacketAnswer> {
   let input: unknown;
   const next = () => handler.next(input);
   try {
     for (;;) {
-      const step = within(chain, next);
+      const step = within(engine, chain, next);
       if (step.done) return { ...step.value, ...refusalOf(packet, chain) };
       input = yield step.value;
     }

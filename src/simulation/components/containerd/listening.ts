@@ -84,7 +84,7 @@ export function answer(
   try {
     const isInside = packet.isPortForward && !runtime.options.leniency?.ignoresBindAddresses;
     const seen = isInside ? { ...packet, ip: LOCALHOST, source: LOCALHOST } : packet;
-    const answered = limitCalls(packet, () => ask(runtime, record, seen, process));
+    const answered = limitCalls(runtime.self.engine, packet, () => ask(runtime, record, seen, process));
     return 'next' in answered ? outliving(answered, broken) : answered;
   } catch (error) {
     return broken(error);

@@ -21,7 +21,7 @@ export function* request(
   timeoutUs: number,
   isCommand: boolean,
 ): Waiting<Answer> {
-  const chain = countCall(packet);
+  const chain = countCall(runtime.self.engine, packet);
   const refusal = refusalOf(packet, chain);
   if (refusal) return refusal;
   const { kernel, options } = runtime;

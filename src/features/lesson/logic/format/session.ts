@@ -30,12 +30,20 @@ export function sessionOf(front: FrontMatter, block: YamlBlock, problems: Proble
     const field = `scenario.${checked.refusal.field.replace(/^(session|scenario)\.?/, '')}`.replace(/\.$/, '');
     return void problems.push(problemOf(block, front, { ...checked.refusal, field }));
   }
-  const { commands, playheadUs } = checked.value;
+  const { commands, playheadUs, topology } = checked.value;
   const isSettled = 'version' in scenario || commands.length === 0;
   const startUs = startAtMs === undefined ? playheadUs + (isSettled ? 0 : SETTLING_US) : startAtMs * 1_000;
   if (startUs <= (commands.at(-1)?.atUs ?? 0) && startAtMs !== undefined) {
     const detail = "it must be later than the scenario's last command";
     problems.push({ line: lineOf(block, 'startAtMs'), field: 'startAtMs', reason: 'invalid', detail });
   }
-  return { ...checked.value, commands: [...fileCommands(files), ...commands], playheadUs: startUs };
+  // Hand-ins and saved progress identify a lesson by its cluster, so the default name stays plural. The page corrects it.
+  const isNamed = 'name' in scenario || 'version' in scenario;
+  const name = isNamed ? topology.name : topology.name.replace(/^1 (worker|node)$/, '$&s');
+  return {
+    ...checked.value,
+    topology: { ...topology, name },
+    commands: [...fileCommands(files), ...commands],
+    playheadUs: startUs,
+  };
 }
