@@ -27,9 +27,18 @@ export function pasteMistakeAt({ text, firstLine }: DocumentText, errorLine: num
   const distant = lines.findIndex((line) => INDENTED_WITH_NO_BREAK_SPACE.test(line) || line.startsWith('```'));
   for (const index of [at, at - 1, distant]) {
     const cause = causes.find(([pattern]) => pattern.test(lines[index] ?? ''));
-    if (cause) return { line: firstLine + index, cause: cause[1] };
+    if (cause && !isQuotedFence(lines, index)) return { line: firstLine + index, cause: cause[1] };
   }
   return undefined;
+}
+
+/** Whether a line is a code fence inside a `|` or `>` text, where that is allowed. */
+function isQuotedFence(lines: readonly string[], index: number): boolean {
+  const indentOf = (line: string): number => line.search(/[^ ]/);
+  const parent = lines
+    .slice(0, index)
+    .findLast((line) => line.trim() !== '' && indentOf(line) < indentOf(lines[index]!));
+  return / [|>][+-]?\s*$/.test(parent ?? '') && FENCE.test(lines[index]!);
 }
 
 /** Indentation with no-break spaces is often valid YAML, in which the spaces become part of a key. */

@@ -149,6 +149,11 @@ describe('input', () => {
     expect(output.match(/line 2 of \S+ has a no-break/g) ?? []).toHaveLength(isNoted ? 2 : 0);
   });
 
+  test("a code fence inside a text isn't blamed for the next line", () => {
+    reset({ 'v.yaml': 'a: |\n  ```\nb: c: d' });
+    expect(run('helm template c -f v.yaml')).toMatch(/line 3: mapping values.*\n$/);
+  });
+
   test('values that are indented with a wide space get a note', () => {
     reset({ 'v.yaml': 'a:\n\u3000b: 1' });
     expect(run('helm template c -f v.yaml')).toContain('line 2 of v.yaml starts with the character U+3000');

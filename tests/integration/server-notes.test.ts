@@ -36,6 +36,13 @@ const containers: Record<string, Container> = {
   mongo: { image: 'mongo:7', securityContext: { readOnlyRootFilesystem: true } },
   user: { image: 'httpd', securityContext: { runAsUser: 1000 } },
   etcd: { image: 'registry.k8s.io/etcd:3.5.15-0', command: ['etcd'] },
+  locked: {
+    image: 'busybox',
+    args: ['sleep', '1d'],
+    securityContext: { readOnlyRootFilesystem: true, runAsUser: 1000 },
+  },
+  typo: { image: 'haproxy', file: ['/usr/local/etc/haproxy/haproxy.cfg', 'frontend a\n bind :80\n default_backend b'] },
+  filed: { image: 'traefik:v3.3', file: ['/etc/traefik/traefik.yml', 'ping: {}'], ...exec('traefik healthcheck') },
   loki: { image: 'grafana/loki', ...get(3200, '/ready') },
   edge: {
     image: 'traefik:v3.3',
@@ -225,6 +232,19 @@ test.each([
 test("a copy of one of minikube's components says why it exits", () => {
   const laptop = open(['etcd'], { nodes: 1, minikube: true, dns: false });
   expect(laptop('k logs etcd')).toContain("another etcd besides the cluster's own");
+});
+
+test.each([
+  ['exec own -- cat /var/run/secrets/kubernetes.io/serviceaccount/a', 'No such file'],
+  ['exec own -- /var/run/secrets/kubernetes.io/serviceaccount/a', 'no such file'],
+  ['exec own -- "ls -l"', 'executable file not found'],
+  ['exec locked -- touch /etc/a', 'Read-only file system'],
+  ['cp plain:/none a', '/none: No such file'],
+  ['logs typo', "unable to find required default_backend: 'b'"],
+])("the user's own mistake in %s gets its error, and no note", (line, error) => {
+  const output = run(`k ${line}`);
+  expect(output).toContain(error);
+  expect(output).not.toContain('Kubeglass');
 });
 
 test('an earlier session gets the same responses, logs and events as before', () => {

@@ -86,7 +86,7 @@ export interface ProgramLeniency {
   readonly misreadsMinikube?: boolean;
   /**
    * Responses, logs and events have no notes on placeholders and ignored settings, so saved and graded copies stay the
-   * same. A server's program starts the server, whatever its arguments ask for.
+   * same. A server's program starts the server, whatever its arguments ask for, and fewer settings apply.
    */
   readonly omitsServerNotes?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */

@@ -44,7 +44,7 @@ export function ignoredSettingsNote(title: string, ignored: readonly string[]): 
   if (names.length === 0) return undefined;
   const more = names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : '';
   return kubeglassNote(
-    `these ${title} aren't simulated, and have no effect: ${names.slice(0, MAX_LISTED).join(', ')}${more}.`,
+    `these ${title} aren't simulated or checked for typos, and have no effect: ${names.slice(0, MAX_LISTED).join(', ')}${more}.`,
   );
 }
 

@@ -37,7 +37,9 @@ function withMissingFileNote(io: ProgramIo): ProgramIo {
     ...io,
     write: (text) => {
       write(text);
-      if (/No such file or directory|can't cd to|: (command )?not found/.test(text))
+      if (!/No such file or directory|can't cd to|: (command )?not found/.test(text)) return;
+      const path = text.match(/(?<=[\s'])\/[^\s':]*/g)?.at(-1) ?? '/';
+      if (!path.startsWith('/tmp/') && !io.files.isVolume(path))
         io.note(notSimulatedNote(io.spec.image, "this container has none of the real image's own files"));
     },
   };

@@ -78,7 +78,7 @@ const EARLIER_FLAGS = 'p profile all purge c cleanup bind-address n node';
 
 const hints: ReadonlyMap<string, string> = new Map([
   ['dashboard', 'The cluster diagram shows the same objects.'],
-  ['mount', 'Copy the files to the node with scp -r.'],
+  ['mount', 'Copy the files to the node with scp FILE... NODE:FOLDER.'],
   ['cp', 'Copy the file to the node with scp.'],
   ['logs', 'Run minikube ssh -- journalctl -u kubelet.'],
 ]);

@@ -13,7 +13,10 @@ type Answer = PacketAnswer | { readonly outcome: 'timeout' };
 /** The network namespace of a container's processes, '' for the machine's own. */
 export const networkOf = ({ sandbox: { status } }: ContainerRecord): string => (status.hostNetwork ? '' : status.id);
 
-/** Opens a connection from a container. `isCommand` is true for an exec'd command rather than the main program. */
+/**
+ * Opens a connection from a container. `isCommand` is true for an exec'd command rather than the main program.
+ * Differs: a client's timeout, such as `curl -m`, doesn't end its wait for a slow server on the same node.
+ */
 export function* request(
   runtime: Runtime,
   record: ContainerRecord,

@@ -126,6 +126,9 @@ function* read(
       section?.servers.push({ name: args[0], ip, port: Number(port) });
     }
   }
+  for (const [name, { next }] of sections)
+    if (next !== undefined && !sections.has(next) && !io.spec.leniency?.omitsServerNotes)
+      return `Proxy '${name}': unable to find required default_backend: '${next}'.`;
   return sections;
 }
 

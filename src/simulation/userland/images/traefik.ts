@@ -6,8 +6,16 @@ import { clock, mebibytes, versionOf } from './serve.ts';
 import { flagValue, isFlagSet, type ServerCommand, serverProgram } from './server-program.ts';
 import { traefikSettings } from './server-support.ts';
 import { web } from './web.ts';
+import { missingPage } from './placeholder.ts';
+import { unsimulatedCommand } from './unsimulated-command.ts';
 
 const FILES = ['toml', 'yaml', 'yml'].flatMap((type) => [`/etc/traefik/traefik.${type}`, `/traefik.${type}`]);
+
+/** The files and variables that configure the real Traefik. */
+const otherSettings = ({ io }: ProgramCall): string[] => [
+  ...FILES.filter((path) => io.files.read(path) !== undefined),
+  ...io.spec.env.map(({ name }) => name).filter((name) => /^TRAEFIK_(API|ENTRYPOINTS|PING|PROVIDERS)/.test(name)),
+];
 
 /** Traefik. It listens on the entry points in its flags, and has no routes. */
 export function traefik(tag: string): Image {
@@ -15,10 +23,7 @@ export function traefik(tag: string): Image {
   const command: ServerCommand = {
     support: traefikSettings,
     version: { line: `Version:      ${version}`, flags: 'version' },
-    ignored: ({ io }) => [
-      ...FILES.filter((path) => io.files.read(path) !== undefined),
-      ...io.spec.env.map(({ name }) => name).filter((name) => /^TRAEFIK_(API|ENTRYPOINTS|PING|PROVIDERS)/.test(name)),
-    ],
+    ignored: otherSettings,
   };
   const server = serverProgram(command, (call) => run(call, version));
   return {
@@ -57,7 +62,7 @@ function run(call: ProgramCall, version: string): ProgramMain {
     page: ({ path, port }) => {
       if (port === pingPort && path === '/ping') return 'OK';
       if ([apiPort, 8080].includes(port) && path.startsWith('/dashboard')) return '<title>Traefik</title>\n';
-      return { status: 404, body: '404 page not found\n' };
+      return missingPage(call.io.spec, path, port === apiPort ? 'api' : '', '404 page not found\n');
     },
     end: { exitCode: 0, afterUs: 100_000 },
   });
@@ -66,6 +71,8 @@ function run(call: ProgramCall, version: string): ProgramMain {
 /** Like the real command, it reads its own flags, not the running server's. */
 function* healthcheck(call: ProgramCall): ProgramMain {
   const { pingPort } = entryPointsOf(call);
+  const [other] = otherSettings(call);
+  if (!pingPort && other) return unsimulatedCommand(call, `traefik healthcheck with ${other}`);
   if (!pingPort) return (call.out('Error calling healthcheck: please enable `ping` to use health check\n'), 1);
   const status = yield* statusAt(call, `127.0.0.1:${pingPort}/ping`);
   call.out(status === 200 ? `OK: http://:${pingPort}/ping\n` : `Bad healthcheck status: ${status || 'no response'}\n`);

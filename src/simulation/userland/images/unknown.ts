@@ -7,6 +7,7 @@ import { mebibytes } from './serve.ts';
 import { web } from './web.ts';
 import { placeholderNote, withNoteLine, placeholderAnswer } from './placeholder.ts';
 import { unmarked } from './contents.ts';
+import { notFound } from '../../contracts/exec-error.ts';
 
 /** How long an unknown program takes when it runs as a task. */
 const WORK_US = 2_000_000;
@@ -62,6 +63,10 @@ function* copy({ words, io: { files, note, spec }, err }: ProgramCall, title: st
 
 /** A program that runs briefly and exits with 0. */
 export function* work({ io, words, err }: ProgramCall): ProgramMain {
+  // No image has a program with a space in its name, or one inside a volume such as a ConfigMap.
+  const isMounted = words[0].startsWith('/') && io.files.isVolume(words[0]) && io.files.space(words[0]).isReadOnly;
+  const isMissing = /\s/.test(words[0]) || (isMounted && io.files.read(words[0]) === undefined);
+  if (isMissing && !io.spec.leniency?.omitsServerNotes) return (err(`${notFound(words[0])}\n`), 127);
   const name = words[0] === '/entrypoint' ? 'the entrypoint' : words[0];
   const note = notSimulatedNote(`${name} in ${io.spec.image}`, "it's assumed to exist and to succeed");
   // Under the earlier rules, a script may have saved this output.

@@ -10,6 +10,8 @@ const OF_ALL = /^\/(tmp|dev)(\/|$)/;
 export function permitted({ files, identity, spec }: Pick<ProgramIo, 'files' | 'identity' | 'spec'>): Files {
   const isDenied = (path: string): boolean => {
     if (!OF_ROOT.test(path) || OF_ALL.test(path) || files.isVolume(path) || files.linkOf(path)) return false;
+    // Linux reports a read-only file system first.
+    if (files.space('/').isReadOnly) return false;
     return identity().uid !== 0 && !isGranted(files, path, identity());
   };
   return {

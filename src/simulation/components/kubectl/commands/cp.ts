@@ -93,6 +93,8 @@ function* fromPod(session: Session, run: Run, from: string, to: string): Process
   const prefix = from.replace(/^\/+|\/+$/g, '');
   const { members, problem: damage } = unpackArchive(output);
   if (damage) fail(goArchiveErrors[damage]);
+  // Like the real kubectl, this shows tar's error and still exits with 0.
+  if (members.length === 0) session.err(`tar: ${from}: No such file or directory, or it can't be read\n`);
   for (const { path, isDirectory, content } of members) {
     const place = `${to.replace(/\/+$/, '')}${path.slice(prefix.length)}`;
     if (isDirectory) continue;
