@@ -149,6 +149,7 @@ describe('a simulated server', () => {
     'alerts',
     'worker',
     'operator',
+    'filed',
     'edge',
     'ping',
     'info',
