@@ -6,8 +6,6 @@ on:
   push:
     branches: [main]
   workflow_dispatch:
-  # The Release workflow calls this one after the full suite.
-  workflow_call:
 
 permissions:
   contents: read
@@ -17,7 +15,7 @@ concurrency:
 
 jobs:
   test:
-    if: ${{ github.ref_type != 'tag' && !github.event.repository.fork && vars.KUBEGLASS_SKIP_TESTS != 'true' }}
+    if: ${{ !github.event.repository.fork && vars.KUBEGLASS_SKIP_TESTS != 'true' }}
     uses: ./.github/workflows/test.yml
 
   build:

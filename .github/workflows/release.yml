@@ -9,7 +9,7 @@ permissions:
   contents: read
 
 jobs:
-  # This runs first, so that a wrong tag or a missing changelog entry fails before the hour of tests.
+  # This runs first, so that a wrong tag or a missing changelog entry fails before the full suite.
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 20
@@ -55,14 +55,6 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
 
-  page:
-    needs: test
-    permissions:
-      contents: read
-      pages: write
-      id-token: write
-    uses: ./.github/workflows/pages.yml
-
   npm:
     needs: github
     if: ${{ vars.KUBEGLASS_PUBLISH_TO_NPM == 'true' }}
@@ -81,6 +73,8 @@ jobs:
         run: |
           registry=$(npm config get registry)
           [ -z "$NPM_TOKEN" ] || npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
-          npm publish ./kubeglass-*.tgz --provenance --access public
+          npm publish ./kubeglass-*.tgz "--provenance=$IS_PUBLIC" --access public
         env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+          # npm rejects provenance from a private repository.
+          IS_PUBLIC: ${{ !github.event.repository.private }}

@@ -1,4 +1,4 @@
-# Runs every seed of the random-fault tests. The full suite runs a fixed hundred of them.
+# Runs every seed of the random-fault and random-play tests. The full suite runs a fixed part of them.
 name: All seeds
 
 on:
@@ -12,11 +12,11 @@ permissions:
 jobs:
   seeds:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 20
           cache: npm
-      - run: npm run test:sweeps -- --only seeds --all-seeds
+      - run: npm run test:sweeps -- --only seeds --only play --all-seeds

@@ -25,7 +25,7 @@ jobs:
     container:
       image: node:${{ matrix.node }}-bookworm
       options: --init --shm-size=2g
-    timeout-minutes: ${{ inputs.full && 150 || 30 }}
+    timeout-minutes: ${{ inputs.full && 240 || 45 }}
     steps:
       - uses: actions/checkout@v6
       - name: Let the tests read the repository

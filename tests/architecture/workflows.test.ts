@@ -33,3 +33,8 @@ test('a fork skips the tests, and the jobs after them still run', () => {
   expect(jobs['build']!.if).toMatch(/!cancelled\(\).*needs\.test\.result == 'skipped'/);
   expect(jobs['deploy']!.if).toMatch(/!cancelled\(\) && needs\.build\.result == 'success'/);
 });
+
+test('a release leaves the page to main, and asks for provenance only in a public repository', () => {
+  expect(read('release.yml')).not.toContain('pages');
+  expect(read('release.yml')).toMatch(/--provenance=\$IS_PUBLIC.*IS_PUBLIC: \S+ !github\.event\.repository\.private/s);
+});
