@@ -16,7 +16,7 @@ import { givenBefore, shop } from './protocol/index.ts';
 import { openScripting } from './app/scripting.ts';
 import {
   browserSessions,
-  inStep,
+  withFrameTiming,
   memorySessions,
   socketPort,
   withWatchdog,
@@ -54,14 +54,14 @@ function viewerAddress(path: string): string {
 const toWorker: Connect = (listener) => workerPort(simulationWorker(), listener, import.meta.env.DEV);
 // In development a silent worker is probably at a breakpoint.
 const connect = import.meta.env.DEV ? toWorker : withWatchdog(toWorker);
-const moments = { beforeFrame, afterFrame };
+const frameCallbacks = { beforeFrame, afterFrame };
 const embed = embedIn(location.search);
 const feed = createServerFeed();
 const toServer: Connect = (listener) => socketPort(viewerAddress(served!), listener);
 const store = createAppStore({
-  connect: inStep(connect, moments, shop),
+  connect: withFrameTiming(connect, frameCallbacks, shop),
   connectUnseen: connect,
-  ...(served ? { attach: inStep(withServerFeed(toServer, feed), moments), feed } : {}),
+  ...(served ? { attach: withFrameTiming(withServerFeed(toServer, feed), frameCallbacks), feed } : {}),
   // An embedded stage belongs to the page around it, not to the reader's own sessions.
   saved: embed ? memorySessions() : browserSessions(),
   embedded: embed !== undefined,

@@ -7,12 +7,12 @@ import type { Screen } from './screen.ts';
 import { saidIn, type Said } from './texts.ts';
 
 const RULE = 'Two numbers of failed requests agree';
-const SHARE = /^(stage:fortune|stage:fortune\.(fail|timeOut)|diagnosis:failing|diagnosis:chain\.share)\.(\w+)$/;
+const SHARE = /^(stage:traffic|stage:traffic\.(fail|timeOut)|diagnosis:failing|diagnosis:chain\.share)\.(\w+)$/;
 const ONE_IN: Readonly<Record<string, number>> = { second: 2, third: 3, fourth: 4, fifth: 5 };
 
 /** The share that a text claims: `0`, `1 in 3`, `most`, `all`, `not most`, or `some` if it gives no amount. */
 function shareOf({ key, values }: Said): string | undefined {
-  if (/^(stage:fortune\.(well|noneFailing|slow)|status:users\.served)$/.test(key)) return '0';
+  if (/^(stage:traffic\.(healthy|noneFailing|slow)|status:users\.served)$/.test(key)) return '0';
   if (/^(status:users\.failing|load:someTimeOut)$/.test(key)) return 'not most';
   if (/^(status:users\.(failing_most|down)|load:mostTimeOut)$/.test(key)) return 'some';
   const word = SHARE.exec(key)?.[3] ?? '';

@@ -5,7 +5,7 @@ import { controllerOf } from '../state/index.ts';
 type Fields = Record<string, unknown>;
 
 /** Resources that the cluster creates itself or that are short-lived. */
-const MADE = new Set([
+const GENERATED = new Set([
   'certificatesigningrequests',
   'controllerrevisions',
   'csidrivers',
@@ -24,7 +24,7 @@ const MADE = new Set([
 ]);
 const SYSTEM = /^kube-(system|public|node-lease)$/;
 /** Objects that every cluster starts with. */
-const BEGINNING =
+const BUILT_IN_OBJECTS =
   /^(namespaces\/(default|kube-.*)|services\/default\/kubernetes|serviceaccounts\/[^/]+\/default|configmaps\/[^/]+\/kube-root-ca\.crt|cluster(role|rolebinding)s\/((system:|csi-).*|network-policy)|priorityclasses\/system-.*|storageclasses\/(standard|local|shared))$/;
 const WRITTEN_BY_SERVER = [
   'uid',
@@ -72,7 +72,12 @@ export function manifestsOf(objects: ReadonlyMap<string, ObjectRecord>): string 
 
 function isMine(key: string, record: ObjectRecord): boolean {
   const { metadata } = record.object;
-  if (MADE.has(record.resource) || BEGINNING.test(key) || SYSTEM.test(metadata.namespace ?? '') || controllerOf(record))
+  if (
+    GENERATED.has(record.resource) ||
+    BUILT_IN_OBJECTS.test(key) ||
+    SYSTEM.test(metadata.namespace ?? '') ||
+    controllerOf(record)
+  )
     return false;
   return (
     metadata.labels?.['kubernetes.io/bootstrapping'] === undefined &&

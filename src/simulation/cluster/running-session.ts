@@ -23,7 +23,7 @@ const SAMPLES = 60;
 /** How many more times it does so, after slices in which something happened that wasn't background activity. */
 const EVENTFUL_SAMPLES = 240;
 /** While a large cluster starts, a single event can handle thousands of objects, so a replay yields more often. */
-const BEGINNING_EVENTS = 50;
+const STARTUP_SLICE_EVENTS = 50;
 
 /** Estimated real time to start a cluster, for each node and for each pod that is already running. */
 const BEGIN_NODE_MS = 4;
@@ -256,7 +256,9 @@ export class RunningSession {
     const { cluster } = this;
     while (cluster.nowUs < untilUs) {
       const sliceUs = cluster.nowUs + SLICE_US < untilUs ? cluster.nowUs + SLICE_US : untilUs;
-      while (!cluster.runUntil(sliceUs, cluster.isRestoring ? 1 : cluster.begun < 1 ? BEGINNING_EVENTS : SLICE_EVENTS))
+      while (
+        !cluster.runUntil(sliceUs, cluster.isRestoring ? 1 : cluster.begun < 1 ? STARTUP_SLICE_EVENTS : SLICE_EVENTS)
+      )
         yield this.done(endUs);
       this.sample(endUs);
       yield this.done(endUs);

@@ -54,7 +54,7 @@ export const stage = {
     queue: 'waiting',
     queued: '{{number}} waiting',
   },
-  fortune: {
+  traffic: {
     noneFailing: 'none failing',
     slow: 'slow: {{time}}',
     othersSlow: 'the others are slow',
@@ -63,10 +63,10 @@ export const stage = {
     key: 'Each bar is 2 seconds, and a taller bar has more requests. Amber requests took over 0.5 s, and red ones failed.',
     sumSlow: '{{answered}} succeeded ({{slow}} slowly), {{failed}} failed',
     quiet: 'no traffic',
-    begins_one: '{{count}} request per second',
-    begins_other: '{{count}} requests per second',
-    well_one: '{{count}} request per second, none failing',
-    well_other: '{{count}} requests per second, none failing',
+    rate_one: '{{count}} request per second',
+    rate_other: '{{count}} requests per second',
+    healthy_one: '{{count}} request per second, none failing',
+    healthy_other: '{{count}} requests per second, none failing',
     none: 'all requests fail',
     most: 'most requests fail',
     few: 'some requests fail',
@@ -78,7 +78,7 @@ export const stage = {
     description_other: '{{count}} requests per second, {{failed}} failed in the last minute',
     strip: 'Recent requests',
     sum: '{{answered}} succeeded, {{failed}} failed',
-    nobody: 'No requests.',
+    noRequests: 'No requests.',
   },
   request: {
     title: 'What happened to a request',

@@ -57,7 +57,7 @@ export const stage: Translation<typeof english> = {
     queue: '대기',
     queued: '{{number}}건 대기',
   },
-  fortune: {
+  traffic: {
     noneFailing: '모두 성공',
     slow: '느림: {{time}}',
     othersSlow: '나머지는 느림',
@@ -71,10 +71,10 @@ export const stage: Translation<typeof english> = {
     key: '막대 하나는 2초이며, 높을수록 요청이 많습니다. 황색은 0.5초 넘게 걸린 요청, 빨간색은 실패한 요청입니다.',
     sumSlow: '성공 {{answered}}건(느린 응답 {{slow}}건), 실패 {{failed}}건',
     quiet: '트래픽 없음',
-    begins_one: '초당 요청 {{count}}건',
-    begins_other: '초당 요청 {{count}}건',
-    well_one: '초당 요청 {{count}}건, 모두 성공',
-    well_other: '초당 요청 {{count}}건, 모두 성공',
+    rate_one: '초당 요청 {{count}}건',
+    rate_other: '초당 요청 {{count}}건',
+    healthy_one: '초당 요청 {{count}}건, 모두 성공',
+    healthy_other: '초당 요청 {{count}}건, 모두 성공',
     none: '모든 요청이 실패합니다',
     most: '요청 대부분이 실패합니다',
     few: '일부 요청이 실패합니다',
@@ -86,7 +86,7 @@ export const stage: Translation<typeof english> = {
     description_other: '초당 요청 {{count}}건, 지난 1분 동안 {{failed}}건 실패',
     strip: '최근 요청',
     sum: '성공 {{answered}}건, 실패 {{failed}}건',
-    nobody: '요청이 없습니다.',
+    noRequests: '요청이 없습니다.',
   },
   request: {
     title: '요청 처리 과정',

@@ -61,7 +61,7 @@ test('a place is found again by its corner', () => {
   for (let slot = 0; slot < 30; slot++) expect(slotAt(grid, placeAt(grid, slot))).toBe(slot);
 });
 
-test('who leaves keeps the place until the farewell is over', () => {
+test('a removed pod keeps its slot until it has faded out', () => {
   const full = occupy(vacant, ['a', 'b']);
   const leaving = occupy(full, ['b', 'c']);
   expect([...leaving.slots]).toEqual([
@@ -75,7 +75,7 @@ test('who leaves keeps the place until the farewell is over', () => {
   expect(occupy(settled, ['b', 'c', 'd']).slots.get('d')).toBe(0);
 });
 
-test('who comes back (a fold backward) is not leaving any more', () => {
+test('a pod that a rewind brings back stops fading out', () => {
   const back = occupy(occupy(occupy(vacant, ['a']), []), ['a']);
   expect(back.leaving.size).toBe(0);
   expect(settle(back, back.round).slots.get('a')).toBe(0);

@@ -6,7 +6,7 @@ import { SharedGridContext } from './shared-grid.ts';
 import { closeGaps, occupy, settle, vacant, type Occupancy } from './slots.ts';
 
 /** How long a deleted pod is still drawn, so that it can fade out. */
-const FAREWELL_MS = 320;
+const FADE_OUT_MS = 320;
 /** Gaps close after no pod has come or gone for this long. */
 const QUIET_MS = 2_000;
 
@@ -17,26 +17,26 @@ export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy 
   if (occupancy.keys !== keys) {
     const next = occupy(occupancy, keys);
     // Skip the fade-out when showing the past, and for pending pods that were only assigned to a node.
-    const nobodyEnds = [...next.leaving.keys()].every((key) => world.object(key) && waits);
-    setOccupancy(isPast(playback.getState()) || nobodyEnds ? settle(next, next.round) : next);
+    const wereOnlyScheduled = [...next.leaving.keys()].every((key) => world.object(key) && waits);
+    setOccupancy(isPast(playback.getState()) || wereOnlyScheduled ? settle(next, next.round) : next);
   }
   const { round } = occupancy;
-  const anybodyLeaves = occupancy.leaving.size > 0;
+  const isFading = occupancy.leaving.size > 0;
   useEffect(() => {
     // The timer isn't canceled by the next round, because this round's pods still have to be removed on time.
-    if (anybodyLeaves) setTimeout(() => setOccupancy((before) => settle(before, round)), FAREWELL_MS);
-  }, [round, anybodyLeaves]);
+    if (isFading) setTimeout(() => setOccupancy((before) => settle(before, round)), FADE_OUT_MS);
+  }, [round, isFading]);
   // A pod in a late slot would keep all pods small after the others have gone.
   const { reserved = 1, isCrowded = false } = useContext(SharedGridContext) ?? {};
   useEffect(() => {
-    if (!isCrowded || anybodyLeaves) return undefined;
+    if (!isCrowded || isFading) return undefined;
     const timer = setTimeout(() => setOccupancy((before) => closeGaps(before, reserved)), QUIET_MS);
     return () => clearTimeout(timer);
-  }, [round, anybodyLeaves, isCrowded, reserved]);
+  }, [round, isFading, isCrowded, reserved]);
   // The gaps that deleted pods leave depend on how a slide was reached, so they close once its change has played.
   const isOnSlide = useStore(highlight, (state) => state.previousSlideUs !== undefined);
   const isChanging = useStore(deck.state, ({ change }) => change !== undefined);
-  const closesGaps = useStore(playback, (state) => isOnSlide && !anybodyLeaves && state.clock.paused && !isChanging);
+  const closesGaps = useStore(playback, (state) => isOnSlide && !isFading && state.clock.paused && !isChanging);
   useEffect(() => {
     if (closesGaps) setOccupancy((before) => ({ ...occupy(vacant, keys), round: before.round }));
   }, [closesGaps, keys]);

@@ -51,7 +51,7 @@ export function RequestCard({ mark, toUs, anchor, at, onClose }: RequestCardProp
             </IconButton>
           </p>
           <p>
-            <b>{answered + failed === 0 ? t('fortune.nobody') : sumText(mark.tallies)}</b>
+            <b>{answered + failed === 0 ? t('traffic.noRequests') : sumText(mark.tallies)}</b>
           </p>
           <OneRequest mark={mark} onClose={onClose} />
         </Popover.Content>

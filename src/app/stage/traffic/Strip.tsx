@@ -84,8 +84,8 @@ export function Strip(props: StripProps) {
         type="button"
         role="slider"
         className="users__strip nodrag nopan"
-        aria-label={t('fortune.strip')}
-        title={t('fortune.key')}
+        aria-label={t('traffic.strip')}
+        title={t('traffic.key')}
         aria-valuemin={first}
         aria-valuemax={last}
         aria-valuenow={chosen ? at : last}

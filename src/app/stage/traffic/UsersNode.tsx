@@ -51,12 +51,12 @@ const widthOf = (text: string, bold = true): number => textWidth(text, { size: F
 /** The widths of the text before and after the chart. They don't depend on the requests, so nothing moves. */
 function textWidths(width: number, name: string, rate: number, hasSlider: boolean): readonly [number, number] {
   const t = translate('stage');
-  const failing = widthOf(t('fortune.third'));
+  const failing = widthOf(t('traffic.third'));
   if (hasSlider && width >= SUMMARY_WIDTH) return [Math.max(170, widthOf(name) + 110), 0.9 * failing];
   if (hasSlider) return [Math.min(width - 54, Math.max(116, width / 2, widthOf(name) + 40)), 0];
   // In a narrow row, the failures take two lines.
   if (width < NARROW_WIDTH) return [Math.max(widthOf(name), 0.65 * failing), 0];
-  return [Math.max(widthOf(name), widthOf(t('fortune.well', { count: rate }), false), failing), 0];
+  return [Math.max(widthOf(name), widthOf(t('traffic.healthy', { count: rate }), false), failing), 0];
 }
 
 /** The end users: where they are, how their requests are doing, and a chart of the latest ones. */
@@ -87,7 +87,7 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
     ),
   }));
   const [, failed] = sumOf(tallies.filter(({ atUs }) => atUs > nowUs - MINUTE_US));
-  const element = useDescription<HTMLDivElement>(t('fortune.description', { count: rate, failed }));
+  const element = useDescription<HTMLDivElement>(t('traffic.description', { count: rate, failed }));
   const summary = usersSummary(tallies, nowUs, rate);
   const lost = summary.tone === 'ok' ? sumOf(outage)[1] : 0;
   const context = isNarrow || (control && after === 0) ? 'short' : undefined;

@@ -44,10 +44,10 @@ test('what is said of the users: the share that fails since it began, and that i
   const well = seconds.map((second) => tally(second, 12));
   const sick = seconds.map((second) => tally(10 + second, 8, 4));
   const said = (second: number): string => requestOutcomesOf(failingShare([...well, ...sick], second * SECOND));
-  expect([said(9), said(11), said(19), said(30)]).toEqual(['well', 'third', 'third', 'quiet']);
+  expect([said(9), said(11), said(19), said(30)]).toEqual(['healthy', 'third', 'third', 'quiet']);
   expect(
     requestOutcomesOf(failingShare([...sick, ...seconds.map((second) => tally(20 + second, 12))], 24 * SECOND)),
-  ).toBe('well');
+  ).toBe('healthy');
   expect([1, 0.7, 0.5, 0.2, 0.05].map(requestOutcomesOf)).toEqual(['none', 'most', 'second', 'fifth', 'few']);
 });
 
@@ -82,7 +82,7 @@ test('one good second ends an outage of all, and not the loss of every third', (
     requestOutcomesOf(
       failingShare([1, 2, 3, 4].map((at) => tally(at, 12 - failed, failed)).concat(tally(5, 12)), 5 * SECOND),
     );
-  expect([after(12), after(4)]).toEqual(['well', 'fourth']);
+  expect([after(12), after(4)]).toEqual(['healthy', 'fourth']);
 });
 
 test.for([0, 1, 4, 15])('light traffic that only failed for %i s has recovered once it is answered', (seconds) => {

@@ -161,11 +161,11 @@ export const sumOf = (
 
 /** Text keys for failure rates from one in two to one in five. */
 const every = { 2: 'second', 3: 'third', 4: 'fourth', 5: 'fifth' } as const;
-export type RequestOutcomes = 'quiet' | 'well' | 'none' | 'most' | 'few' | (typeof every)[keyof typeof every];
+export type RequestOutcomes = 'quiet' | 'healthy' | 'none' | 'most' | 'few' | (typeof every)[keyof typeof every];
 
 export function requestOutcomesOf(share: number | undefined): RequestOutcomes {
   if (share === undefined) return 'quiet';
-  if (share === 0) return 'well';
+  if (share === 0) return 'healthy';
   if (share === 1) return 'none';
   return share > 0.6 ? 'most' : (every[Math.round(1 / share) as keyof typeof every] ?? 'few');
 }

@@ -13,7 +13,7 @@ export function sumText(tallies: readonly TallyRecord[]): string {
     failed: countOf(tallies, 'failed'),
     slow: countOf(tallies, 'slow'),
   };
-  return translate('stage')(counts.slow > 0 ? 'fortune.sumSlow' : 'fortune.sum', counts);
+  return translate('stage')(counts.slow > 0 ? 'traffic.sumSlow' : 'traffic.sum', counts);
 }
 
 export interface ResponseTimes {

@@ -22,25 +22,25 @@ export function usersSummary(tallies: readonly TallyRecord[], nowUs: number, rat
   const t = translate('stage');
   const share = failingShare(tallies, nowUs);
   const outcomes = requestOutcomesOf(share);
-  if (outcomes === 'quiet' && rate > 0) return { tone: 'ok', text: t('fortune.begins', { count: rate }), short: '' };
-  if (outcomes === 'quiet') return { tone: 'ok', text: t('fortune.quiet'), short: t('fortune.quiet') };
+  if (outcomes === 'quiet' && rate > 0) return { tone: 'ok', text: t('traffic.rate', { count: rate }), short: '' };
+  if (outcomes === 'quiet') return { tone: 'ok', text: t('traffic.quiet'), short: t('traffic.quiet') };
   const { latencyUs = 0, isSlow } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - LATELY_US));
-  if (outcomes === 'well') {
-    const slow = t('fortune.slow', { time: formatSpan(latencyUs) });
+  if (outcomes === 'healthy') {
+    const slow = t('traffic.slow', { time: formatSpan(latencyUs) });
     if (isSlow) return { tone: 'wait', text: slow, short: slow };
-    return { tone: 'ok', text: t('fortune.well', { count: rate }), short: t('fortune.noneFailing') };
+    return { tone: 'ok', text: t('traffic.healthy', { count: rate }), short: t('traffic.noneFailing') };
   }
   const { timesOut } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - RECENT_US));
   const shortOf = (how: 'timeOut' | 'fail'): string =>
     outcomes === 'none' || outcomes === 'most' || (outcomes === 'few' && (!timesOut || share! < LEAST_SHARE))
-      ? t(`fortune.${how}.${outcomes}`)
-      : t(`fortune.${how}.oneIn`, { total: Math.round(1 / share!) });
+      ? t(`traffic.${how}.${outcomes}`)
+      : t(`traffic.${how}.oneIn`, { total: Math.round(1 / share!) });
   const short = shortOf(timesOut ? 'timeOut' : 'fail');
-  const others = isSlow && outcomes !== 'none' && { others: t('fortune.othersSlow') };
+  const others = isSlow && outcomes !== 'none' && { others: t('traffic.othersSlow') };
   return {
     ...others,
     tone: 'bad',
-    text: timesOut ? short : t(`fortune.${outcomes}`),
+    text: timesOut ? short : t(`traffic.${outcomes}`),
     short,
     shortest: shortOf('fail'),
   };

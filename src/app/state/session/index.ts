@@ -1,7 +1,7 @@
 export { freshSession, type Checked, type Refusal } from '../../../protocol/index.ts';
 export { workerPort, type Connect, type HostListener, type HostPort } from './host-port.ts';
 export { withWatchdog } from './watchdog.ts';
-export { inStep } from './in-step.ts';
+export { withFrameTiming } from './frame-timing.ts';
 export { socketPort } from './socket-port.ts';
 export { browserSessions, memorySessions } from './session-storage.ts';
 export type { SavedSessions } from './saved-sessions.ts';

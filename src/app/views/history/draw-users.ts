@@ -70,7 +70,7 @@ export function drawUsers(chart: TimeChart, users: Users, y: number): void {
   // The guide counts from an action, so this total says where it starts.
   const time = clockText(Math.max(0, chart.range.fromUs));
   const period = t('load.usersSince', { time });
-  const description = tStage('fortune.description', { count: users.rate, failed: users.failedLastMinute });
+  const description = tStage('traffic.description', { count: users.rate, failed: users.failedLastMinute });
   const box = { x: 0, y, width: chart.right, height: USERS_HEIGHT };
   sheet.thing({ ...box, name, description, target: { kind: 'actor', key: 'users/traffic' } }, () => {
     const look = { size: 12, bold: true, paint: failed > 0 ? 'bad' : 'ok' } as const;

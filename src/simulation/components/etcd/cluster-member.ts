@@ -31,7 +31,7 @@ const SNAPSHOT_COUNT = 10_000;
 const CATCH_UP_ENTRIES = 5_000;
 
 /** The fraction of the log that a learner needs before it can be promoted. */
-const IN_STEP = 0.9;
+const CAUGHT_UP_SHARE = 0.9;
 
 /** The payload of a log entry. */
 interface Proposal {
@@ -140,9 +140,9 @@ export class ClusterMember implements Consensus {
    * Returns whether a member has nearly caught up with this leader's log. Source: etcd 3.5 server/etcdserver/server.go,
    * isLearnerReady.
    */
-  isInStep(id: number): boolean {
+  isCaughtUp(id: number): boolean {
     const { leadership, log } = this.raft;
-    return (leadership?.progress.get(id)?.match ?? 0) > log.lastIndex * IN_STEP;
+    return (leadership?.progress.get(id)?.match ?? 0) > log.lastIndex * CAUGHT_UP_SHARE;
   }
 
   propose(entry: Entry): Future<Outcome> {

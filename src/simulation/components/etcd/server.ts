@@ -178,7 +178,7 @@ export class EtcdServer {
       const { leader } = member;
       if (!leader) return noLeader();
       if (leader !== self) return yield* self.engine.network.call(self, leader, 'etcd', 'etcd MemberPromote', call);
-      if (!member.isInStep(call.request.id))
+      if (!member.isCaughtUp(call.request.id))
         return refused('can only promote a learner member which is in sync with leader');
     }
     return yield member.propose({ command: change, span: context.span, kind: context.kind });

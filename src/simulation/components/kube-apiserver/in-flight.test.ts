@@ -12,10 +12,10 @@ describe('Seats', () => {
     const request = (name: string, workUs: number): void => {
       self.spawn(
         (function* () {
-          if (!(yield* seats.sit())) return void log.push(`${name} sent away`);
+          if (!(yield* seats.acquire())) return void log.push(`${name} sent away`);
           yield workUs;
           log.push(`${name} done at ${engine.nowUs}`);
-          seats.stand();
+          seats.release();
         })(),
       );
     };

@@ -20,7 +20,7 @@ const QUEUE_LENGTH_MAX = 6_400;
  */
 export class Seats {
   taken = 0;
-  private readonly line: Future<boolean>[] = [];
+  private readonly queue: Future<boolean>[] = [];
   private readonly self: Actor;
   private readonly limit: number;
 
@@ -31,39 +31,39 @@ export class Seats {
 
   /** The number of queued requests. */
   get waiting(): number {
-    return this.line.length;
+    return this.queue.length;
   }
 
   /** Takes a seat if one is free, without waiting. */
-  trySit(): boolean {
+  tryAcquire(): boolean {
     if (this.taken >= this.limit) return false;
     this.taken++;
     return true;
   }
 
   /** Waits for a seat. Returns false if the request must be rejected. */
-  *sit(): Process<boolean> {
-    if (this.trySit()) return true;
-    if (this.line.length >= QUEUE_LENGTH_MAX) return false;
+  *acquire(): Process<boolean> {
+    if (this.tryAcquire()) return true;
+    if (this.queue.length >= QUEUE_LENGTH_MAX) return false;
     const turn = new Future<boolean>();
-    const deadline = this.self.engine.deadlines.add(QUEUE_WAIT_US, () => this.sendAway(turn));
-    this.line.push(turn);
+    const deadline = this.self.engine.deadlines.add(QUEUE_WAIT_US, () => this.reject(turn));
+    this.queue.push(turn);
     const seated = yield* turn.wait();
     deadline.callback = null;
     return seated;
   }
 
   /** Releases a seat to the next queued request, if any. */
-  stand(): void {
-    const next = this.line.shift();
+  release(): void {
+    const next = this.queue.shift();
     if (next === undefined) this.taken--;
     else next.resolve(true);
   }
 
-  private sendAway(turn: Future<boolean>): void {
-    const index = this.line.indexOf(turn);
+  private reject(turn: Future<boolean>): void {
+    const index = this.queue.indexOf(turn);
     if (index < 0) return;
-    this.line.splice(index, 1);
+    this.queue.splice(index, 1);
     turn.resolve(false);
   }
 }

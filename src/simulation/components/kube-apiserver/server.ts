@@ -111,7 +111,7 @@ export class ApiServer {
     const seats =
       isLongRunning(request) || request.user === SELF.user ? undefined : isRead(request) ? this.reading : this.writing;
     const passage = Passage.draw(this.stationsRandom);
-    if (seats !== undefined && !seats.trySit() && !(yield* seats.sit())) {
+    if (seats !== undefined && !seats.tryAcquire() && !(yield* seats.acquire())) {
       return this.account(
         request,
         context,
@@ -132,7 +132,7 @@ export class ApiServer {
     if (extension !== undefined && !isStatusFailure(user)) {
       const response = yield* passOn(this, extension, request, user, context);
       if (progress) progress.isAuthorized = response.code !== 403;
-      seats?.stand();
+      seats?.release();
       return this.account(request, context, response, startUs, passage, undefined, user);
     }
     if (!isRead(request) && needsValidationModules(request.group))
@@ -146,7 +146,7 @@ export class ApiServer {
       ? respond(scope)
       : inVersion(scope, showManagers(scope, yield* recoverPanic(scope, route(this, scope))));
     if (response.code === 422) response = yield* withErrorValues(response, this.self.release);
-    seats?.stand();
+    seats?.release();
     return this.account(
       request,
       context,

@@ -122,7 +122,7 @@ function Way({ part, name, how, knows, acts, rate, boxes, marks, lost }: WayProp
   const { t } = useTexts('timeline');
   const { t: tStage } = useTexts('stage');
   const outcomes = requestOutcomesOf(shareOf(marks));
-  const well = outcomes === 'well' || outcomes === 'quiet';
+  const isHealthy = outcomes === 'healthy' || outcomes === 'quiet';
   return (
     <article className="way" aria-label={name} data-part={part}>
       <h3>{name}</h3>
@@ -149,7 +149,7 @@ function Way({ part, name, how, knows, acts, rate, boxes, marks, lost }: WayProp
         </div>
         <div>
           <dt>{t('ways.users')}</dt>
-          <dd className={well ? '' : 'way__trouble'}>{tStage(`fortune.${outcomes}`, { count: rate })}</dd>
+          <dd className={isHealthy ? '' : 'way__trouble'}>{tStage(`traffic.${outcomes}`, { count: rate })}</dd>
         </div>
       </dl>
     </article>

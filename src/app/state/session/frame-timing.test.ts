@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { shop, type HostMessage, type ViewerMessage } from '../../../protocol/index.ts';
 import type { HostListener } from './host-port.ts';
-import { inStep } from './in-step.ts';
+import { withFrameTiming } from './frame-timing.ts';
 
 /** A connection whose host has sent its first frame, with browser frames that the test triggers. */
 function wire() {
   const [heard, posted]: [string[], ViewerMessage['type'][]] = [[], []];
   const [before, after]: (() => void)[][] = [[], []];
   let host: HostListener;
-  const port = inStep(
+  const port = withFrameTiming(
     (listener) => ((host = listener), { post: ({ type }) => void posted.push(type), close: () => undefined }),
     { beforeFrame: (callback) => void before.push(callback), afterFrame: (callback) => void after.push(callback) },
   )({ message: ({ type }) => void heard.push(type), failed: (reason) => void heard.push(reason) });
@@ -62,7 +62,7 @@ test.each([
 ] as const)('after %j, the pictured first frame is paused: %s', (commands, paused) => {
   const heard: HostMessage[] = [];
   let host!: HostListener;
-  const port = inStep(
+  const port = withFrameTiming(
     (listener) => ((host = listener), { post() {}, close() {} }),
     {
       beforeFrame() {},

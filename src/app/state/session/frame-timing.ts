@@ -2,7 +2,7 @@ import type { HostMessage, SessionFile } from '../../../protocol/index.ts';
 import type { Connect } from './host-port.ts';
 
 /** Each calls back once: at the start of the browser's next frame, or after the current frame is done. */
-interface Moments {
+interface FrameCallbacks {
   readonly beforeFrame: (callback: () => void) => void;
   readonly afterFrame: (callback: () => void) => void;
 }
@@ -17,7 +17,11 @@ const asPlaying = (message: HostMessage): HostMessage =>
  * message flushes the held frame. The first frame after a reset is never held. `pictured` is the session of the
  * static picture, which already shows a running clock.
  */
-export function inStep(connect: Connect, { beforeFrame, afterFrame }: Moments, pictured?: SessionFile): Connect {
+export function withFrameTiming(
+  connect: Connect,
+  { beforeFrame, afterFrame }: FrameCallbacks,
+  pictured?: SessionFile,
+): Connect {
   return (listener) => {
     let held: HostMessage | undefined;
     let isFirst = true;
