@@ -36,16 +36,33 @@ const isPictured = (): boolean =>
 /** A node that is dragged this far down is powered off, in CSS pixels. */
 const DRAG_DISTANCE = 60;
 
-/** Explains why the picture doesn't respond yet, and marks the last clicked button or dragged node for `useTakeover`. */
-function answerPress({ target, clientY }: PointerEvent): void {
-  if (!(target instanceof Element) || !target.closest('#first-picture')) return;
-  html.dataset['picture'] = 'pressed';
-  const release = (end: PointerEvent): void => {
-    const used = target.closest(end.clientY - clientY > DRAG_DISTANCE ? '.node-card' : 'button');
-    if (used) document.querySelector('[data-used]')?.removeAttribute('data-used');
-    used?.setAttribute('data-used', '');
+/**
+ * Lets a node in the picture follow the pointer, and says that the simulation is still starting. It marks the last
+ * clicked button or dragged node for `useTakeover`.
+ */
+function answerPress({ target, clientX, clientY, button, isPrimary }: PointerEvent): void {
+  if (!(target instanceof Element) || !target.closest('#first-picture') || button !== 0 || !isPrimary) return;
+  html.dataset['picture'] = 'held';
+  const card = target.closest<HTMLElement>('.node-card');
+  const node = card?.closest<HTMLElement>('.react-flow__node');
+  const zoom = card ? card.getBoundingClientRect().width / card.offsetWidth : 1;
+  const gesture = new AbortController();
+  const follow = (to: PointerEvent): void => {
+    node?.style.setProperty('translate', `${(to.clientX - clientX) / zoom}px ${(to.clientY - clientY) / zoom}px`);
+    node?.style.setProperty('z-index', '1000');
   };
-  document.getElementById('first-picture')!.onpointerup = release;
+  const release = (end: PointerEvent): void => {
+    gesture.abort();
+    html.dataset['picture'] = 'pressed';
+    node?.style.removeProperty('translate');
+    const used = end.clientY - clientY > DRAG_DISTANCE ? card : target.closest('button');
+    if (!used || end.type === 'pointercancel') return;
+    document.querySelector('[data-used]')?.removeAttribute('data-used');
+    used.setAttribute('data-used', '');
+  };
+  const { signal } = gesture;
+  addEventListener('pointermove', follow, { signal });
+  for (const type of ['pointerup', 'pointercancel'] as const) addEventListener(type, release, { signal });
 }
 
 /** Browsers load no modules from file://, so the page would stay blank. */

@@ -54,7 +54,7 @@ function viewerAddress(path: string): string {
 const toWorker: Connect = (listener) => workerPort(simulationWorker(), listener, import.meta.env.DEV);
 // In development a silent worker is probably at a breakpoint.
 const connect = import.meta.env.DEV ? toWorker : withWatchdog(toWorker);
-const frameCallbacks = { beforeFrame, afterFrame };
+const frameCallbacks = { beforeFrame, afterFrame, isCovered: () => document.getElementById('first-picture') !== null };
 const embed = embedIn(location.search);
 const feed = createServerFeed();
 const toServer: Connect = (listener) => socketPort(viewerAddress(served!), listener);

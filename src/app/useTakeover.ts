@@ -26,6 +26,8 @@ function prepareGlide(picture: Element, selector: string): () => void {
 function removePicture(): void {
   const picture = document.getElementById('first-picture');
   if (!picture) return;
+  // The page couldn't continue a gesture that began on the picture, so the picture stays until it ends.
+  if (document.documentElement.dataset['picture'] === 'held') return void requestAnimationFrame(removePicture);
   const label = picture.querySelector<HTMLElement>('button[data-used]')?.innerText;
   const node = picture.querySelector('[data-used] .node-card__name')?.textContent;
   const glides = isStill() ? [] : STEPPED.map((selector) => prepareGlide(picture, selector));

@@ -68,10 +68,3 @@ export const behavior = only({
 export type Behavior = Taken<typeof behavior>;
 
 export const behaviors = list(behavior, 1_000);
-
-/** A behavior's calls, all in their long form. */
-export const callsOf = ({ calls = [] }: Pick<Behavior, 'calls'>): BehaviorCall[] =>
-  calls.map((one) => (typeof one === 'string' ? { address: one } : one));
-
-/** What behaviors apply to, for a command's description. */
-export const subjectsOf = (all: readonly Behavior[]): string[] => all.map(({ workload, image }) => workload ?? image!);

@@ -1,5 +1,5 @@
 /** The watchdog's policy, shared by the page and `kubeglass serve`: when the simulation hangs, and how it recovers. */
-import { subjectsOf } from './behavior.ts';
+import { subjectsOf } from './behavior-fields.ts';
 import type { SimulationCommand } from './commands.ts';
 import { isFleet } from './fleet.ts';
 import { withoutOutcomes } from './outcomes.ts';

@@ -22,6 +22,12 @@ export function startup(): Figure[] {
   return [
     { name: 'first picture of the demo shop, median of five', value: shopMs, unit: 'ms', target: '≤ 600' },
     { name: '… until its clock runs', value: movingMs, unit: 'ms', target: '' },
+    {
+      name: '… until a node that is dragged at once is off',
+      value: inBrowser('drag')['dragMs'],
+      unit: 'ms',
+      target: '',
+    },
     { name: 'first picture with the CPU throttled 4×', value: throttledMs, unit: 'ms', target: '≤ 1,000' },
     { name: '… until its clock runs', value: throttledMovingMs, unit: 'ms', target: '' },
   ];

@@ -107,3 +107,18 @@ test('on a slow connection, the picture stays until the cluster is there, and a 
   arrive();
   await page.getByRole('group', { name: 'node-3 (powered off)' }).waitFor();
 });
+
+test('a node in the picture follows the pointer, and the drag survives the start of the page', async () => {
+  const { page, picture, start } = await openPicture();
+  const header = picture.locator('.node-card__header:visible', { hasText: 'node-1' });
+  const { x, y } = (await header.boundingBox())!;
+  await page.mouse.move(x + 30, y + 8);
+  await page.mouse.down();
+  await page.mouse.move(x + 30, y + 128);
+  expect((await header.boundingBox())!.y - y).toBeCloseTo(120, -0.5);
+  const started = start();
+  await page.locator('#root .pod').first().waitFor();
+  await page.mouse.up();
+  await started;
+  await page.getByRole('group', { name: 'node-1 (powered off)' }).waitFor();
+});

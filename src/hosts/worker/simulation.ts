@@ -9,6 +9,7 @@ import {
 } from '../../protocol/index.ts';
 import { answerJob, type JobFile, type JobRequest } from '../../session/jobs/job.ts';
 import { WorkerHost } from './worker-host.ts';
+import { modulesForCommand, modulesForTopology } from '../../simulation/cluster/required-modules.ts';
 
 const jobs = import.meta.glob<JobFile>('../../features/*/logic/*.job.ts');
 
@@ -103,4 +104,16 @@ self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight | JobRequest>
   if (!isBegun(data)) workerHost.receive(data);
 };
 
-if (self.name === ('first visit' satisfies WorkerName)) prefetch(shop);
+if (self.name === ('first visit' satisfies WorkerName)) {
+  // The replay would otherwise stop for each of these in turn. It reports a failed download when it needs the module.
+  const modules = [
+    ...modulesForTopology(shop.topology),
+    ...shop.commands.flatMap(({ command }) => modulesForCommand(command)),
+  ];
+  for (const module of modules)
+    void module.download().then(
+      (value) => module.provide(value),
+      () => undefined,
+    );
+  prefetch(shop);
+}

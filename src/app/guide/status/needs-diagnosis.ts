@@ -19,9 +19,11 @@ export function needsDiagnosis({ world, marks, session, activity, playback }: St
   if (activity.current.kind !== 'sandbox' || playback.getState().topology?.storm) return false;
   // The opening is one node's loss of power, and its steps tell all of it.
   const given = givenBefore(session.file);
+  // A command is logged a frame before its action's record arrives.
+  const [first, second] = session.file.commands.slice(given, given + 2).map(({ command }) => command);
   const isOpening =
     actions.length === 0
-      ? session.file.commands.length === given
+      ? !first || (!second && first.type === 'fault' && first.fault === 'power-off')
       : !preset && actions.length === 1 && actions[0]!.params['fault'] === 'power-off' && actions[0]!.count === 1;
   if (given > 0 && !session.isServed && isOpening && !outage) return false;
   const isSuspect = (record: ObjectRecord): boolean => {

@@ -1,5 +1,6 @@
-import { behavior, type Behavior, type BehaviorCall, callsOf } from '../../../protocol/behavior.ts';
+import { behavior, type Behavior, type BehaviorCall } from '../../../protocol/behavior.ts';
 import { type Checked, take } from '../../../protocol/schema.ts';
+import { callsOf } from '../../../protocol/behavior-fields.ts';
 
 const asText = (text: string): string => text;
 

@@ -1,10 +1,12 @@
 import type { HostMessage, SessionFile } from '../../../protocol/index.ts';
 import type { Connect } from './host-port.ts';
 
-/** Each calls back once: at the start of the browser's next frame, or after the current frame is done. */
 interface FrameCallbacks {
+  /** These two call back once: at the start of the browser's next frame, or after the current frame is done. */
   readonly beforeFrame: (callback: () => void) => void;
   readonly afterFrame: (callback: () => void) => void;
+  /** Whether the static picture covers the page. Drawing progress under it would only take CPU time from the host. */
+  readonly isCovered?: () => boolean;
 }
 
 /** A host sends its first frame before it gets the page's request to play. The paused controls would flash. */
@@ -19,7 +21,7 @@ const asPlaying = (message: HostMessage): HostMessage =>
  */
 export function withFrameTiming(
   connect: Connect,
-  { beforeFrame, afterFrame }: FrameCallbacks,
+  { beforeFrame, afterFrame, isCovered }: FrameCallbacks,
   pictured?: SessionFile,
 ): Connect {
   return (listener) => {
@@ -35,7 +37,7 @@ export function withFrameTiming(
     const port = connect({
       message: (message) => {
         release();
-        if (isClosed) return;
+        if (isClosed || (message.type === 'progress' && !message.done && isCovered?.())) return;
         const waits = message.type === 'frame' && !isFirst;
         if (message.type === 'frame' || message.type === 'reset') isFirst = message.type === 'reset';
         if (message.type === 'reset') isAskedToPlay = false;

@@ -1,4 +1,4 @@
-import { subjectsOf } from '../../../protocol/behavior.ts';
+import { subjectsOf } from '../../../protocol/behavior-fields.ts';
 import type { BehaviorCommand, StandInCommand } from '../../../protocol/commands.ts';
 import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
 import type { ContainerRole } from '../../contracts/image-overrides.ts';
