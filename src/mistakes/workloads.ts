@@ -73,6 +73,10 @@ export function creatorsOf(cluster: Cluster, object: KubeObject): readonly KubeO
   return cluster.childrenOf(object).filter((one) => revisionOf(one) === revisionOf(object));
 }
 
+/** Leaves out a Job's UID, which the API server adds to its template. A fix that used it would work only in this run. */
+const stableLabels = (labels: Workload['labels'] = {}): Workload['labels'] =>
+  Object.fromEntries(Object.entries(labels).filter(([key]) => !/(^|\/)controller-uid$/.test(key)));
+
 function podsOf(cluster: Cluster, object: KubeObject): KubeObject[] {
   if (object.kind === 'Pod') return object.status ? [object] : [];
   const revision: string | undefined = object.status?.updateRevision;
@@ -108,7 +112,7 @@ export const workloadsIn = memoized((cluster: Cluster): Workload[] => {
     const spec: PodSpec | undefined = template?.spec;
     if (!spec?.containers || controllerOf(object)) return [];
     const { name = '', namespace = '' } = object.metadata;
-    const [labels, pods] = [template!.metadata?.labels ?? {}, podsOf(cluster, object)];
+    const [labels, pods] = [stableLabels(template!.metadata?.labels), podsOf(cluster, object)];
     const isDone = creatorsOf(cluster, object).some((one) => isTrue(one, 'Complete'));
     const troubles = isDone ? [] : pods.flatMap((pod) => troubleOf(cluster, pod));
     const isSelectedBy = (service: KubeObject): boolean =>

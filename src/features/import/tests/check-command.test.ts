@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { command } from '../command/check.command.ts';
-import { core, deployment, joined, service } from './manifests.ts';
+import { core, deployment, job, joined, service } from './manifests.ts';
 import { caseOf } from './mistake-cases.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kubeglass-check-'));
@@ -90,4 +90,22 @@ test('a dump is checked as a copy of its cluster', async () => {
     code: 1,
     out: expect.stringMatching(/matches no pod[^]*is a dump/),
   });
+});
+
+test("a fix never selects a Job's pods by the UID that the Job got in this run", async () => {
+  const caller = job('[run], env: [{name: WEB_URL, value: "http://web"}]').replace('alpine', 'acme/job:1');
+  const policy = core(
+    'NetworkPolicy',
+    'closed',
+    'spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress]}',
+  );
+  const text = joined(
+    deployment(),
+    service.replace('type: NodePort, ', ''),
+    caller,
+    policy.replace('v1', 'networking.k8s.io/v1'),
+  );
+  const { out } = await check('--no-fixes', write('job.yaml', text));
+  expect(out).toContain('job-name');
+  expect(out).not.toContain('controller-uid');
 });

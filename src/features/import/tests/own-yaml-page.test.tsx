@@ -104,7 +104,7 @@ test('a rejection ends when the corrected object is applied', async () => {
 
 test('what was added is listed, and can be left out', async () => {
   await open(deployment('envFrom: [{configMapRef: {name: settings}}]'));
-  await press('Run without it', await leadsWith("needs 1 thing that isn't in your files"));
+  await press('Run without it', await leadsWith('after Kubeglass added 1 missing thing'));
   await press('Add it again', await leadsWith("can't start: the Deployment web needs the ConfigMap settings"));
   await leadsWith('It runs');
   await paste(deployment('', 'nodeName: minikube'));
@@ -254,4 +254,16 @@ test('a fix is tested before it is offered, changes only its value, and can be u
   await leadsWith('Your pod is Ready.');
   fireEvent.keyDown(document.activeElement!, { key: 'z', ctrlKey: true });
   await leadsWith('matches no pod');
+});
+
+test("a StatefulSet's pod that was evicted from a failed node stays in the verdict", async () => {
+  const app = await open(deployment().replace('Deployment', 'StatefulSet'));
+  await leadsWith('Your pod is Ready.');
+  await app.command({
+    type: 'fault',
+    fault: 'power-off',
+    target: store().world.object('pods/default/web-0')!.object.spec.nodeName,
+  });
+  await app.advanceTo((await app.state()).nowMs + 420_000);
+  expect(await leadsWith("wasn't replaced")).toHaveTextContent('Pods that are Ready: 0 of 1.');
 });

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { exportFile } from '../../../app/export/exports.ts';
-import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
+import { translate, formatVirtual, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button, copyText, Icon } from '../../../app/ui/index.ts';
@@ -14,6 +14,7 @@ import { QrCode } from './QrCode.tsx';
 import { type Included, useShareLink } from '../../../app/export/share-address.ts';
 import { lazyModule } from '../../../app/ui/lazy.tsx';
 import { pageAddress } from '../../../app/ui/page-address.ts';
+import { isImported } from '../../../app/guide/status/imported.ts';
 import './export.css';
 
 /**
@@ -202,7 +203,8 @@ async function take(what: What): Promise<boolean> {
   if (what === 'yaml')
     return exportFile(
       'kubeglass-objects.yaml',
-      (await manifests.load()).manifestsOf(store().world.tables.objects) ||
+      (isImported() ? `# ${translate('share')('adapted')}\n` : '') +
+        (await manifests.load()).manifestsOf(store().world.tables.objects) ||
         '# No objects have been created in this cluster yet\n',
     );
   const [{ pictureOfStage, textOfStage }, { withStage }] = await Promise.all([picture.load(), settle.load()]);
@@ -228,6 +230,7 @@ function Take({ withheld, hasEnv }: { readonly withheld: boolean; readonly hasEn
       <h3 className="share__title">{t('take')}</h3>
       {slideExtras().length > 0 && <p className="share__file-note">{t('include.file')}</p>}
       {hasEnv && <p className="share__file-note">{t('include.envFiles')}</p>}
+      {isImported() && <p className="share__file-note">{t('adapted')}</p>}
       <div className="share__files">
         {(['session', 'yaml', 'png', 'svg'] as const).map((what) => (
           <Button

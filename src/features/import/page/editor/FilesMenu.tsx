@@ -15,6 +15,7 @@ import { EXAMPLES } from './examples.ts';
 import { addFile, draft, isBlank, ownFiles, type OwnFiles, replaceFiles, withoutSecrets } from './files.ts';
 import { copyToTerminal, openFiles } from './open-files.ts';
 import { openRun, runNewFiles, runState } from './run.ts';
+import { exportFile } from '../../../../app/export/exports.ts';
 
 type Texts = Translate<'ownYaml'>;
 
@@ -71,6 +72,12 @@ export function FilesMenu({ active }: { readonly active: ImportFile | undefined 
   const close = (): void => replaceFiles({ ...own, files: own.files.filter((file) => file !== active) });
   const items = compact<MenuItem>(
     ...(['open', 'folder', 'add'] as const).map((id) => ({ id, label: t(`menu.${id}`), onSelect: () => choose(id) })),
+    active &&
+      active.text !== '' && {
+        id: 'download',
+        label: t('menu.download', { path: active.path }),
+        onSelect: () => void exportFile(active.path.split('/').at(-1)!, active.text),
+      },
     { id: 'new', label: t('menu.new'), onSelect: addFile },
     active &&
       own.files.length > 1 &&

@@ -24,6 +24,7 @@ export function Verdict({ verdict }: { readonly verdict: VerdictState }) {
   const { t } = useTexts('ownYaml');
   const { findings, unlisted, notTested, files, run, facts, isStarting, isEdited } = verdict;
   const { tone, title } = findings[0]!;
+  const problems = findings.filter((one) => one.tone === 'bad' || one.tone === 'wait').length + unlisted;
   const root = useRef<HTMLElement>(null);
   const body = useRef<HTMLDivElement>(null);
   const hasSelection = useStore(store().selection, ({ selected }) => selected !== null);
@@ -33,16 +34,17 @@ export function Verdict({ verdict }: { readonly verdict: VerdictState }) {
   const turn = (): void => (showGuide(), link.setState({ front: isInFront ? 'editor' : 'verdict' }));
   return (
     <section ref={root} className={`yaml-verdict tone--${tone}`} aria-label={t('verdict')} aria-busy={isStarting}>
+      <LastFix />
       <header>
         <Glyph tone={tone} />
         <h2 className="guide__title" aria-live="polite">
           {shorten(title)}
         </h2>
+        {problems > 1 && <small>{t('problems', { problems })}</small>}
         <IconButton label={t(isInFront ? 'showText' : 'showVerdict')} className="yaml-verdict__turn" onClick={turn}>
           <Icon name={isInFront ? 'chevronDown' : 'chevronUp'} />
         </IconButton>
       </header>
-      <LastFix />
       {isEdited && !isStarting && <p className="yaml-verdict__stale">{t('edited')}</p>}
       {run && facts.isPast && (
         <p className="yaml-verdict__stale">{t('past', { time: formatVirtual(facts.nowUs).slice(0, 8) })}</p>

@@ -3,7 +3,7 @@ import { compact } from '../../../../app/guide/document/model.ts';
 import { isBehind } from '../../../../app/guide/status/diagnosis/mistakes.ts';
 import { warningsOf } from '../../../../app/guide/status/diagnosis/signs.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
-import { isReady, store } from '../../../../app/state/index.ts';
+import { controllerOf, isReady, nodeNameOf, store } from '../../../../app/state/index.ts';
 import { keyOf, lineageOf, objectsOf } from '../../../../app/views/drawing/workloads.ts';
 import { SYSTEM_NAMESPACE } from '../../../../mistakes/cluster.ts';
 import { findMistakes } from '../../../../mistakes/index.ts';
@@ -65,6 +65,25 @@ function idleFindings({ run }: Evidence, t: Texts): Finding[] {
   ];
 }
 
+const isStateful = (pod: ObjectRecord): boolean => controllerOf(pod)?.kind === 'StatefulSet';
+
+/** A StatefulSet's pods that were evicted from a failed node. They get no replacement that could show a problem. */
+function unreplacedFindings({ run, language }: Evidence): Finding[] {
+  const { world } = store();
+  const t = translate('results', language);
+  return ownObjects('pods', run).flatMap((pod) => {
+    const values = { pods: pod.object.metadata.name!, name: nodeNameOf(pod), count: 1 };
+    const node = world.object(`nodes/${values.name}`);
+    if (!isStateful(pod) || !pod.object.metadata.deletionTimestamp || !node || isReady(node)) return [];
+    return {
+      tone: 'bad',
+      title: t('unreplaced', values),
+      text: t('stateful', values),
+      places: placesOf([keyOf(pod)], run),
+    };
+  });
+}
+
 /** A pod looks healthy between two restarts that are minutes apart. There is one finding for each workload. */
 function restartFindings({ run, diagnosis }: Evidence, t: Texts): Finding[] {
   const { world } = store();
@@ -98,7 +117,8 @@ function overallFinding(
 ): Finding | false {
   const { world } = store();
   const all = ownObjects('pods', run).filter(
-    (pod) => !pod.object.metadata.deletionTimestamp && !lineageOf(world, pod)[1]?.startsWith('jobs/'),
+    (pod) =>
+      (!pod.object.metadata.deletionTimestamp || isStateful(pod)) && !lineageOf(world, pod)[1]?.startsWith('jobs/'),
   );
   const pods = all.filter(({ object }) => object.status?.phase !== 'Succeeded');
   const counts = { count: pods.length, ready: pods.filter(isReady).length };
@@ -146,6 +166,7 @@ export function findingsOf(evidence: Evidence): Finding[] {
   const found: Finding[] = [
     ...mistakes.filter(({ symptom }) => symptom).map((one) => mistakeFinding(one, language)),
     ...known,
+    ...unreplacedFindings(evidence),
     ...problems.filter((one) => !isExplained(one)).map((one) => problemFinding(one, evidence)),
     ...[...restartFindings(evidence, t), ...idleFindings(evidence, t)].filter(isNew),
     ...mistakes.filter(({ symptom }) => !symptom).map((one) => mistakeFinding(one, language)),

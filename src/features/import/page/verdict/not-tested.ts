@@ -28,7 +28,7 @@ export function notTestedIn({ run: { summary, files }, review, language }: Evide
     ),
   ];
   const about = (
-    key: 'standIns' | 'simulated' | 'workloads' | 'paths' | 'leftOut',
+    key: 'standIns' | 'simulated' | 'workloads' | 'paths' | 'leftOut' | 'certificates',
     names: readonly string[],
   ): string | false => names.length > 0 && t(`notTested.${key}`, { names: listOfNames(names.map(code), tImport) });
   const isBalanced = objectsOf(store().world, 'services').some(
@@ -41,16 +41,23 @@ export function notTestedIn({ run: { summary, files }, review, language }: Evide
       (status) => isStandIn(status) && Object.keys(specOf(pod, status)).some((key) => key.endsWith('Probe')),
     ),
   );
+  const ingresses = objectsOf(store().world, 'ingresses');
   const has = (kinds: RegExp): boolean => found.some(({ kind }) => kinds.test(kind));
   return compact(
     !written && t('notTested.dump'),
     about('standIns', images.length > 0 ? images : (app?.standIns ?? []).map(({ image }) => image)),
     app ? about('workloads', review.untested.map(shortName)) : t('notTested.requests'),
+    images.length > 0 && t('notTested.pulls'),
     hasProbes && t('notTested.probes'),
     app && review.lacksCalls && t('notTested.calls'),
     about(
       'paths',
       (app?.entrances ?? []).flatMap(({ object, host = '', path }) => (object.kind === 'Service' ? [] : host + path)),
+    ),
+    ingresses.length > 0 && app && t('notTested.controller'),
+    about(
+      'certificates',
+      ingresses.flatMap(({ object }) => object.spec.tls ?? []).flatMap((tls) => tls.secretName ?? []),
     ),
     isBalanced && t('notTested.balancer'),
     secretsReplaced > 0 && t('notTested.secrets'),

@@ -3,8 +3,9 @@ import { compact } from '../../../../app/guide/document/model.ts';
 import type { KnownProblem } from '../../../../app/guide/status/diagnosis/diagnoser.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
 import { shortPodName } from '../../../../app/stage/pod-view.ts';
-import { splitObjectKey, store } from '../../../../app/state/index.ts';
+import { isReady, nodeNameOf, splitObjectKey, store } from '../../../../app/state/index.ts';
 import type { Side } from '../../../../mistakes/model.ts';
+import type { ObjectRecord } from '../../../../protocol/index.ts';
 import type { Run } from '../editor/last-run.ts';
 import { entryOf } from '../editor/link.ts';
 import { runWithStandIns } from './mistake-findings.ts';
@@ -42,6 +43,17 @@ function wordsOf(problem: KnownProblem, { run, facts, language }: Evidence, t: T
   return { title, text };
 }
 
+/** Whether the ingress controller that Kubeglass added has no pod that can answer. */
+function isControllerDown({ files }: Run): boolean {
+  const { world } = store();
+  const pods = world.byResource
+    .keys('pods')
+    .filter((key) => key.startsWith('pods/ingress-nginx/') && !entryOf(world, key, files));
+  const answers = (pod: ObjectRecord): boolean =>
+    isReady(pod) && world.get('machines', nodeNameOf(pod))?.powered === true;
+  return pods.length > 0 && !pods.some((key) => answers(world.object(key)!));
+}
+
 export function problemFinding(problem: KnownProblem, evidence: Evidence): Finding {
   const { cause, keys, isQuiet, isOwnLimit, failsRequests } = problem;
   const { run, facts, language } = evidence;
@@ -53,7 +65,7 @@ export function problemFinding(problem: KnownProblem, evidence: Evidence): Findi
   return {
     tone: (isQuiet && !failsRequests && cause !== 'failed') || isOwnLimit ? 'wait' : 'bad',
     title: withWholeNames(title).replace('ingress-nginx-controller', t('ingress')),
-    text: withWholeNames(text),
+    text: compact(withWholeNames(text), isControllerDown(run) && failsRequests && t('controllerDown')).join(' '),
     detail: problem.logLine || problem.detail,
     places: placesOf(keys, run),
     actions: images.map(({ image }) => ({ label: t('standInFor', { image }), run: () => runWithStandIns([image]) })),

@@ -37,6 +37,7 @@ export const ownYaml = {
     add: 'Add files to these…',
     new: 'Add an empty file',
     close: 'Remove {{path}}',
+    download: 'Download {{path}}',
     clear: 'Clear the editor',
     toTerminal: 'Copy to the terminal',
     sourcesToTerminal: 'Copy the original files to the terminal',
@@ -83,6 +84,9 @@ export const ownYaml = {
     "It's Ready for now. If a probe failed, check the probe's port, path and timing. Otherwise, see `kubectl logs --previous`.",
   ownImage: "It's my own image: use a stand-in",
   ingress: 'the Ingress',
+  controllerDown:
+    'The ingress controller is down. Kubeglass added it with one pod, and your real cluster may have more.',
+  problems: '{{problems}} findings',
   fix: {
     testing: 'Testing a fix on a copy…',
     or: 'or',
@@ -116,8 +120,8 @@ export const ownYaml = {
     bothReady: 'Both pods are Ready.',
     someReady: 'Pods that are Ready: {{ready}} of {{count}}.',
     statuses: 'Those that are not Ready have the status {{statuses}}.',
-    withAdded_one: "It runs, but needs 1 thing that isn't in your files.",
-    withAdded_other: "It runs, but needs {{count}} things that aren't in your files.",
+    withAdded_one: 'It runs, after Kubeglass added 1 missing thing.',
+    withAdded_other: 'It runs, after Kubeglass added {{count}} missing things.',
     finished_one: 'Your pod finished successfully.',
     finished_other: 'All {{count}} pods finished successfully.',
     noPods: 'Nothing was rejected, and no pod is running.',
@@ -137,7 +141,7 @@ export const ownYaml = {
   },
   drillCopy: {
     warning:
-      "The drill assumes that your app works, and counts working pods instead of requests. It doesn't show mistakes in your files.",
+      "The drill assumes that your app works, and counts working pods instead of requests. It runs in a new cluster without an ingress controller, and doesn't show mistakes in your files.",
     title: 'This cluster was set up for the failure drill.',
     text: 'Every image is a healthy stand-in, unknown fields are dropped, and missing objects are added. Select **Run again** to run your files as they are written.',
   },
@@ -159,7 +163,11 @@ export const ownYaml = {
     dump: 'Mistakes in the files. They have a `uid`, a `status` or a Node, so they run as a copy of a cluster, which repairs what it can.',
     standIns:
       "What really runs in {{names}}. A stand-in takes an image's place: a simple program that answers requests.",
-    probes: 'The paths and commands of probes. A stand-in accepts any.',
+    pulls: 'Pulling those images. A stand-in needs no registry, so missing `imagePullSecrets` go unnoticed.',
+    probes:
+      'The paths and commands of probes. A stand-in accepts any, and usually listens on the port that they check.',
+    controller: 'Your ingress controller. Kubeglass runs one pod of ingress-nginx in its place.',
+    certificates: 'HTTPS. Check that your real cluster has the certificates in {{names}}.',
     simulated: 'The real code of {{names}}. Kubeglass simulates its common behavior.',
     workloads: 'Requests to {{names}}. None are arriving there.',
     requests: 'Requests and calls. None are sent when every image is a stand-in, or with more than 200 pods.',

@@ -39,6 +39,7 @@ export const ownYaml: Translation<typeof english> = {
     add: '파일 추가…',
     new: '빈 파일 추가',
     close: '{{path}} 제거',
+    download: '{{path}} 다운로드',
     clear: '편집기 비우기',
     toTerminal: '터미널로 복사',
     sourcesToTerminal: '원본 파일을 터미널로 복사',
@@ -65,6 +66,9 @@ export const ownYaml: Translation<typeof english> = {
   edited: '실행한 뒤 내용이 바뀌었습니다. 다시 실행을 누르세요.',
   past: '지금 보고 있는 {{time}} 시점의 결과입니다.',
   filtered: '{{namespace}} 네임스페이스 밖의 장애는 필터 때문에 보이지 않습니다.',
+  controllerDown:
+    '인그레스 컨트롤러가 멈췄습니다. Kubeglass가 파드 1개로 추가한 것이며, 실제 클러스터에는 파드가 더 있을 수 있습니다.',
+  problems: '항목 {{problems}}개',
   unlisted: '표시하지 않은 항목이 {{more}}개 더 있습니다.',
   line: '{{line}}번째 줄',
   line_inline: '{{line}}번째 줄',
@@ -138,7 +142,7 @@ export const ownYaml: Translation<typeof english> = {
   },
   drillCopy: {
     warning:
-      '장애 훈련은 앱이 정상이라고 가정하고, 요청 대신 동작하는 파드 수를 셉니다. 파일의 실수는 드러나지 않습니다.',
+      '장애 훈련은 앱이 정상이라고 가정하고, 요청 대신 동작하는 파드 수를 셉니다. 인그레스 컨트롤러가 없는 새 클러스터에서 실행하며, 파일의 실수는 드러나지 않습니다.',
     title: '장애 훈련용으로 만든 클러스터입니다.',
     text: '모든 이미지를 정상 모의 프로그램으로 대체하고, 알 수 없는 필드는 빼고, 빠진 오브젝트는 추가합니다. 파일을 작성한 그대로 실행하려면 **다시 실행**을 누르세요.',
   },
@@ -159,7 +163,11 @@ export const ownYaml: Translation<typeof english> = {
     title: '테스트하지 않은 것',
     dump: '파일의 실수. `uid`, `status` 또는 Node가 있어 클러스터의 복사본으로 실행하며, 고칠 수 있는 부분은 고칩니다.',
     standIns: '{{names}}의 실제 동작. 요청에 응답하는 단순한 모의 프로그램이 대신 실행됩니다.',
-    probes: '프로브의 경로와 명령. 모의 프로그램은 어떤 값이든 통과시킵니다.',
+    pulls:
+      '이 이미지 내려받기. 모의 프로그램에는 레지스트리가 필요 없어 `imagePullSecrets`가 빠져도 드러나지 않습니다.',
+    probes: '프로브의 경로와 명령. 모의 프로그램은 어떤 값이든 통과시키고, 대개 프로브가 검사하는 포트도 엽니다.',
+    controller: '실제 인그레스 컨트롤러. Kubeglass는 그 대신 ingress-nginx 파드 1개를 실행합니다.',
+    certificates: 'HTTPS. 실제 클러스터의 {{names}}에 인증서가 있는지 확인하세요.',
     simulated: '{{names}}의 실제 코드. Kubeglass는 일반적인 동작을 시뮬레이션합니다.',
     workloads: '{{names}}에 대한 요청. 지금 도착하는 요청이 없습니다.',
     requests: '요청과 호출. 모든 이미지가 모의 프로그램이거나 파드가 200개를 넘으면 보내지 않습니다.',

@@ -22,7 +22,7 @@ export const share = {
     answers: 'Correct answers',
     env: 'Environment values of imported objects',
     envOut:
-      'The link has placeholders for these values, including those from ConfigMaps. It does contain the rest of your manifests, such as arguments and mounted ConfigMaps, and anything you typed.',
+      'The link has placeholders for these values, including those from ConfigMaps. Calls between your workloads may then be missing, so the link can show a different result. It does contain the rest of your manifests, such as arguments and mounted ConfigMaps, and anything you typed.',
     envIn: 'Anyone with the link can read these values.',
     envFiles: 'The session and YAML files contain the environment values.',
     file: 'The session file is a complete copy, including speaker notes and correct answers.',
@@ -38,10 +38,12 @@ export const share = {
   fileLink:
     'This link works only on this computer, because Kubeglass is running from a file. For other people, download the session and send that file.',
   take: 'Save as a file',
+  adapted:
+    "Don't apply this YAML to a real cluster. Kubeglass replaced your Secret values, and added or changed objects. Download your own text under Files in the editor.",
   files: { session: 'Session', yaml: 'Objects as YAML', png: 'Image (PNG)', svg: 'Vector image (SVG)' },
   hints: {
     session: 'Open it later under Sessions, in any browser',
-    yaml: 'The objects you created, as manifests for any cluster',
+    yaml: 'The objects you created, as manifests',
     png: 'The stage as it is now',
     svg: 'The stage as it is now, as scalable shapes and text',
   },
