@@ -356,3 +356,22 @@ test('a zone with a control plane node fails like its worker nodes', async () =>
   await wait(400);
   expect((await statusOf(store)).steps.join(' ')).toMatch(/marks node-3 NotReady.*evicts.*creates a new pod, web-/);
 });
+
+test('a rollout of several pods at once says which pod each step is about, and why requests failed', async () => {
+  const { play } = await open();
+  const { said } = await play(
+    'scale deployment shop --replicas=8',
+    load(100),
+    20,
+    'set image deployment/shop shop=nginx:1.28',
+    60,
+  );
+  expect(said).toMatch(/creates (shop-\w+)\..*scheduler assigns \1 to node-\d.*starts another new pod \((?!\1)/s);
+  expect(said).toContain('preStop');
+});
+
+test("a reconnected node's kubelet is named as the one that removes its evicted pod", async () => {
+  const { play } = await open();
+  const { said } = await play(fault('cut', 'node-2'), 380, fault('heal', 'node-2'), 90);
+  expect(said).toMatch(/kubelet on node-2 (stops|removes) shop-rkxfb/);
+});

@@ -30,9 +30,15 @@ export interface TabOptions extends Partial<StoreOptions> {
   readonly hash?: string;
 }
 
+/** The host asks for the time very often, and the CPU time takes a system call, so a reading is reused this long. */
+const READING_MS = 0.5;
+const reading = { atMs: -Infinity, cpuMs: 0 };
+
 function nowMs(): number {
+  const atMs = process.uptime() * 1_000;
+  if (atMs - reading.atMs < READING_MS) return reading.cpuMs;
   const { user, system } = process.cpuUsage();
-  return (user + system) / 1_000;
+  return Object.assign(reading, { atMs, cpuMs: (user + system) / 1_000 }).cpuMs;
 }
 
 /** Shorter than the time limit of a test with or without a DOM, whose error wouldn't say what the test waited for. */

@@ -116,6 +116,7 @@ function blocksOf(showing: Showing): Block[] {
   const hint = action === facts.actions.at(-1) && droppedPodHint(facts, language);
   const isHintEnough = hint && topic === 'action' && !!action?.result?.newPods && !action.requests?.failed;
   const countdown = !isFailure && !showing.isSlow && action?.wait?.kind !== 'evict' && waitNote(facts, language);
+  const retry = isFailure || facts.isPast ? [] : retryBlocks(facts, language);
   const back = { label: translate('account', language)('latest'), run: () => pick({}) };
   return compact<Block>(
     // The hint says all that a deleted pod's result would.
@@ -130,10 +131,11 @@ function blocksOf(showing: Showing): Block[] {
     ...((!isFailure && status.notes) || []),
     otherActionsBlock('open', status.open, others),
     ...(topic === 'action' && !facts.isPast ? challengeBlocks(action, facts, language) : []),
+    ...(action?.result ? retry : []),
     ...(action ? stepBlocks(action, facts, language, status.eyebrow) : []),
     ...afterResult(showing),
     picked.action !== undefined && { kind: 'actions', isMinor: true, actions: [back] },
-    ...(isFailure || facts.isPast ? [] : retryBlocks(facts, language)),
+    ...(action?.result ? [] : retry),
     ...offers.slice(leading.length),
     ...(isStandInLater ? standIns : []),
     hasPanels && problemsMenu(showing),

@@ -19,12 +19,14 @@ const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller
 const actorOf = (name: string): string => `${name === 'kubelet' ? DEMO_NODE : 'control-plane'}/${name}`;
 const stoppable = () => COMPONENTS.filter((name) => store().world.get('actors', actorOf(name)));
 
-/** When the first of the nodes that are still off lost power, so that another try starts with all of them. */
-function firstFailureUs(startUs: number): number {
+/** When the failures that overlap one at `startUs` began, so that another try starts with every node and component. */
+function firstFailureUs(startUs: number, actions: readonly ActionRecord[]): number {
   const acts = store().marks.actsUntil(startUs);
   const offUs = (node: string): number =>
     acts.findLast(({ method, about }) => method === 'power-off' && about === node)?.atUs ?? startUs;
-  return Math.min(startUs, ...store().world.poweredOff.keys('').map(offUs));
+  const firstUs = Math.min(startUs, ...store().world.poweredOff.keys('').map(offUs));
+  const stops = actions.filter(({ kind, result }) => kind === 'stop' && (result?.atUs ?? Infinity) > firstUs);
+  return Math.min(firstUs, ...stops.map(({ atUs }) => atUs));
 }
 
 const watchAgain = ({ atUs }: ActionRecord, language: Language): Action => ({
@@ -61,13 +63,16 @@ function rewindsOf(action: ActionRecord, facts: StatusFacts, language: Language)
   const t = translate('status', language);
   const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
   const failed = (action.requests?.failed ?? 0) + (attempt?.failedPreparing ?? 0);
-  const backUs = attempt?.atUs ?? firstFailureUs(action.atUs);
+  const backUs = attempt?.atUs ?? firstFailureUs(action.atUs, facts.actions);
   const goBack = (goal: 'zero' | 'pull') => () => void retryFrom(backUs, failed, goal);
   const canRewind = action.result!.unreplaced.length === 0 && !store().session.isServed;
   const hasChanges = facts.actions.some(({ id, atUs }) => id !== action.id && atUs >= backUs);
   const note: Block = { kind: 'note', text: t('ending.takesBack', { time: clockText(backUs) }) };
   return {
-    retry: canRewind && failed > 0 && { label: t('ending.retry'), primary: true, run: goBack('zero') },
+    // The challenge is to lose one node, which can't be compared with the loss of a zone.
+    retry: canRewind &&
+      failed > 0 &&
+      (action.count === 1 || attempt !== undefined) && { label: t('ending.retry'), primary: true, run: goBack('zero') },
     pull: canRewind && stoppable().length > 0 && { label: t('ending.pull'), run: goBack('pull') },
     note: hasChanges && note,
   };
@@ -131,6 +136,6 @@ export function retryBlocks({ retry, invitesPull }: StatusFacts, language: Langu
   return compact<Block>(
     showsHint && { kind: 'hint', text: t('retry.hint') },
     !retry.pending && { kind: 'note', text: t('retry.reminder') },
-    { kind: 'actions', actions: [{ label: t('retry.showHint'), run }] },
+    { kind: 'actions', actions: [{ label: t(showsHint ? 'retry.hideHint' : 'retry.showHint'), run }] },
   );
 }

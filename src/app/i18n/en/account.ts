@@ -9,6 +9,7 @@ export const account = {
   instant: 'less than 0.1 seconds',
   pods_one: '{{count}} pod',
   pods_other: '{{count}} pods',
+  another: 'another new pod ({{pod}})',
   objects: '{{count}} objects',
   nodes: '{{count}} nodes',
   more: '{{name}} and {{count}} more',

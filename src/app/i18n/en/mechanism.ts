@@ -138,6 +138,7 @@ export const mechanism = {
   kubelet: {
     pulling: 'pulling image',
     'image-pull-back-off': 'pull back-off {{seconds}} s',
+    'pull-failed': 'pull failed',
     'started-container': 'started container',
     restarted: 'restart {{restart}}',
     probe: '{{probe}} failed',

@@ -15,7 +15,7 @@ export const next = {
   'live-zones': {
     open: 'Open a shop in 3 zones, and lose a zone',
     title: 'What happens when a whole zone fails?',
-    text: 'A zone is a group of machines that can fail together, such as one data center. This shop has two nodes and two pods in each of three zones.',
+    text: 'A zone is a group of machines that can fail together, such as one data center. Each of these three zones has two nodes and two shop pods.',
     first: 'Power off {{zone}}',
   },
   'live-ha': {

@@ -74,6 +74,8 @@ export const results = {
   droppedText: 'Too many later actions were still in progress.',
   meanwhile_one: '{{count}} request failed after this action.',
   meanwhile_other: '{{count}} requests failed after this action.',
+  meanwhile_overload_one: '{{count}} request failed between this action and the recovery.',
+  meanwhile_overload_other: '{{count}} requests failed between this action and the recovery.',
   meanwhile_shared_one: '{{count}} request failed after this action, while something else was wrong.',
   meanwhile_shared_other: '{{count}} requests failed after this action, while something else was wrong.',
   recovered: 'Kubernetes replaced the pods from {{name}} in {{time}}.',

@@ -130,6 +130,7 @@ export const status = {
     text_other: 'The cluster is back to how it was before the failure. Last time, {{count}} requests failed.',
     reminder: "When you're ready, power off a node. Your goal is zero failed requests.",
     showHint: 'Hint',
+    hideHint: 'Hide the hint',
     hint: 'Requests fail if the node still has a pod. Right-click or long-press the node, and look for a way to evict its pods first.',
   },
   pull: {

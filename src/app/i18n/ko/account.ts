@@ -8,6 +8,7 @@ export const account: Translation<typeof english> = {
   instant: '0.1초도 안 되는 시간',
   pods_one: '파드 {{count}}개',
   pods_other: '파드 {{count}}개',
+  another: '또 다른 새 파드 {{pod}}',
   objects: '오브젝트 {{count}}개',
   nodes: '노드 {{count}}개',
   more: '{{name}} 외 {{count}}개',
@@ -38,7 +39,7 @@ export const account: Translation<typeof english> = {
     other: '{{kind}} 컨트롤러',
   },
   kubelet: '{{node}}의 **kubelet**',
-  kubelets: '각 노드의 **kubelet**',
+  kubelets: '여러 노드의 **kubelet**',
   name: {
     scale: '{{name}} 레플리카를 {{to}}개로 변경',
     'delete-pod': '{{name}} 삭제',

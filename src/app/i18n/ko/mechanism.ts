@@ -131,6 +131,7 @@ export const mechanism: Translation<typeof english> = {
   kubelet: {
     pulling: '이미지 받는 중',
     'image-pull-back-off': '이미지 백오프 {{seconds}}초',
+    'pull-failed': '이미지 오류',
     'started-container': '컨테이너 시작',
     restarted: '{{restart}}번째 재시작',
     probe: '{{probe}} 실패',

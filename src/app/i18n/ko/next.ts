@@ -17,7 +17,7 @@ export const next: Translation<typeof english> = {
   'live-zones': {
     open: '영역 3개의 쇼핑몰을 열고 하나 끄기',
     title: '영역 하나가 통째로 멈추면?',
-    text: '영역(zone)은 데이터 센터처럼 함께 장애가 날 수 있는 머신의 묶음입니다. 이 쇼핑몰은 영역 3개에 노드와 파드를 2개씩 두고 있습니다.',
+    text: '영역(zone)은 데이터 센터처럼 함께 장애가 날 수 있는 머신의 묶음입니다. 세 영역에 각각 노드 2개와 shop 파드 2개가 있습니다.',
     first: '{{zone}} 전원 끄기',
   },
   'live-ha': {

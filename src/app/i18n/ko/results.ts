@@ -76,6 +76,8 @@ export const results: Translation<typeof english> = {
   droppedText: '진행 중인 이후 작업이 너무 많았습니다.',
   meanwhile_one: '이 작업 뒤에 요청 {{count}}건이 실패했습니다.',
   meanwhile_other: '이 작업 뒤에 요청 {{count}}건이 실패했습니다.',
+  meanwhile_overload_one: '이 작업부터 과부하가 풀릴 때까지 요청 {{count}}건이 실패했습니다.',
+  meanwhile_overload_other: '이 작업부터 과부하가 풀릴 때까지 요청 {{count}}건이 실패했습니다.',
   meanwhile_shared_one: '이 작업 뒤에 요청 {{count}}건이 실패했으며, 그때는 다른 문제도 있었습니다.',
   meanwhile_shared_other: '이 작업 뒤에 요청 {{count}}건이 실패했으며, 그때는 다른 문제도 있었습니다.',
   recovered: '쿠버네티스가 {{name}}의 파드를 {{time}} 만에 대체했습니다.',

@@ -132,6 +132,7 @@ export const status: Translation<typeof english> = {
     text_other: '클러스터를 장애 전으로 되돌렸습니다. 지난번에는 요청 {{count}}건이 실패했습니다.',
     reminder: '준비가 되면 노드의 전원을 끄세요. 목표는 요청 실패 0건입니다.',
     showHint: '힌트',
+    hideHint: '힌트 숨기기',
     hint: '노드에 파드가 남아 있으면 요청이 실패합니다. 노드를 오른쪽 클릭하거나 길게 눌러 파드를 먼저 축출할 방법을 찾아보세요.',
   },
   pull: {

@@ -226,7 +226,7 @@ export const why: Readonly<Record<string, string>> = {
   'load-balancer.up': '{{server}}의 API 서버가 복구되어 로드 밸런서가 새 연결을 전달합니다.',
   'horizontalpodautoscaler.rescaled':
     'HPA {{name}}이(가) 레플리카를 {{from}}개에서 {{to}}개로 변경했습니다: {{reason}}.',
-  'kubelet.evicted': '{{machine}}에 {{resource}}이(가) 모자라 kubelet이 {{name}} 파드를 축출합니다.',
+  'kubelet.evicted': '{{machine}}에 {{resource}} 리소스가 모자라 kubelet이 {{name}} 파드를 축출합니다.',
   'kubelet.system-oom':
     '{{machine}}의 메모리가 부족해 커널이 OOM 점수가 가장 높은 프로세스 {{process}}을(를) 강제 종료했습니다.',
   'kubelet.memory-pressure':

@@ -122,7 +122,10 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
         { context: action.kind === 'node-failure' && count === 1 && !voice.hidesNames ? 'new' : undefined },
       ];
     case 'scheduled':
-      return [isByUser(step) ? 'bound' : kind, { nodes: nodesIn(related, voice) }];
+      return [
+        isByUser(step) ? 'bound' : isInRounds(action) ? 'scheduled_other' : kind,
+        { nodes: nodesIn(related, voice) },
+      ];
     case 'stuck':
       return [String(params['verb']), kubelets];
     case 'started':
@@ -161,6 +164,14 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
   }
 }
 
+/** Whether a rollout's step names a new pod that overtook the pods in the steps before it. */
+function isAboutAnother(action: ActionRecord, { kind, objects }: ActionStep): boolean {
+  const isOfNewPod = (one: ActionStep): boolean => /^(created|scheduled|started|ready|listed)$/.test(one.kind);
+  const steps = isInRounds(action) ? listedSteps(action).filter(isOfNewPod) : [];
+  const index = steps.findIndex((one) => one.kind === kind);
+  return index > 0 && steps.slice(0, index).every((one) => one.objects[0] !== objects[0]);
+}
+
 function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
   const { kind, params, actors, objects, related, count } = step;
   if (kind === 'stored') return storedText(action, step, voice);
@@ -176,7 +187,7 @@ function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
   return say(voice, `step.${key}`, {
     ...params,
     count,
-    pods: podsIn(step, voice),
+    pods: isAboutAnother(action, step) ? say(voice, 'another', { pod: podsIn(step, voice) }) : podsIn(step, voice),
     nodes: nodesIn(objects, voice),
     names: processesIn(actors, voice),
     service: serviceIn(related, voice),

@@ -10,6 +10,7 @@ import { phraseWidth, Role, useHidesRoles, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useSending } from './useSending.ts';
+import { shownAction, useStageValue } from '../account/useShownAction.ts';
 
 /** The scheduler's card: its queue, or a decision while that is news. `PendingNode` draws the pods over the queue. */
 export function SchedulerBody({ actor, role, width, height }: BodyProps) {
@@ -19,8 +20,12 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const hidesRole = useHidesRoles();
   const decided = useSchedulerText(mark);
   const sending = useSending(actor, mark);
-  // A decision about one pod mustn't look like one about the next pod in the queue.
-  const isAboutOther = waiting && mark?.method.includes('.bound') === true;
+  // A decision about one pod mustn't look like one about the next pod in the queue, or about the step numbered here.
+  const numbered = useStageValue(
+    (store) => shownAction(store, 'steps')?.steps.find(({ kind }) => kind === 'scheduled')?.objects[0],
+  );
+  const isAboutOther =
+    (waiting || (numbered !== undefined && numbered !== mark?.about)) && mark?.method.includes('.bound') === true;
   const whose = isAboutOther && {
     action: t('scheduler.choseFor', { node: String(mark.params['node']), name: suffixOf(mark.about) }),
   };

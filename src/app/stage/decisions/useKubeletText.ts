@@ -42,7 +42,8 @@ export function useKubeletText(
   if (!mark || !running) return undefined;
   if (awaitsReadiness) return { text: t('kubelet.waits-for-readiness'), bad: false };
   const { method, params } = mark;
-  const step = isBrief && method.endsWith('back-off') ? 'back-off' : method.slice('kubelet.'.length);
+  const step = method.slice('kubelet.'.length);
+  if (isBrief && step === 'image-pull-back-off') return { text: t('kubelet.pull-failed'), bad: true };
   if (step === 'probe')
     return { text: t('kubelet.probe', { probe: String(params['probe']).toLowerCase() }), bad: true };
   const restarted = step === 'started-container' && Number(params['restart']) > 0;

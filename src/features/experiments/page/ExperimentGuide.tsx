@@ -76,7 +76,7 @@ function ExperimentList({ runner, situation }: { readonly runner: Runner; readon
   const { t } = useTexts('experiments');
   const state = useStore(runner.state);
   const inPlace = useStore(store().playback, () => runner.leftover && experimentOf(runner.leftover));
-  const results = state.situation === situation ? state.results : {};
+  const { results } = runner;
   const earlier = earlierAnswers(state, situation);
   const rows = experimentsFor(runner.scene).map((id) => (
     <ExperimentRow
@@ -116,7 +116,7 @@ export function ExperimentGuide() {
   useEffect(showGuide, [situation]);
   const parts = pulledParts(store());
   const ids = parts.map(({ id }) => id);
-  const results = state.situation === situation ? state.results : {};
+  const { results } = runner;
   const canWork = !scene.down('etcd') && !scene.down('kube-apiserver');
   const jobs = roles.filter((role) =>
     parts.some(

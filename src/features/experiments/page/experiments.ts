@@ -16,6 +16,8 @@ export interface Result {
   readonly values: Values;
   /** What the command printed, if it failed. */
   readonly error?: string | undefined;
+  /** The time of the user's last change, if they made one after stopping the components, in virtual µs. */
+  readonly changedUs?: number;
 }
 
 interface Progress {

@@ -23,6 +23,8 @@ interface RunnerState extends Results {
 const ELECTION_US = 3_000_000;
 const MAX_SAMPLE_REPLICAS = 6;
 
+const isUsers = (entry: LoggedCommand): boolean => !experimentOf(entry) && mayWrite(wordsOf(entry.command));
+
 /** Runs one experiment at a time in the page's cluster, and undoes each before the next. */
 export class Runner {
   readonly state = createStore<RunnerState>()(() => ({ ...savedResults(), running: undefined }));
@@ -34,6 +36,15 @@ export class Runner {
     this.store = store;
     this.scene = new Scene(store);
     this.state.subscribe(saveResults);
+  }
+
+  /** The results that still hold. Rewinding a change also takes back the results that came after it. */
+  get results(): Results['results'] {
+    const { situation, results } = this.state.getState();
+    const holds = ({ changedUs }: Result): boolean =>
+      changedUs === undefined || this.store.session.file.commands.some(({ atUs }) => atUs === changedUs);
+    if (situation !== situationOf(this.store)) return {};
+    return Object.fromEntries(Object.entries(results).filter(([, result]) => holds(result)));
   }
 
   /** The last experiment's command, if it ran since the components were stopped or has left a node without power. */
@@ -67,7 +78,7 @@ export class Runner {
     const { store, state } = this;
     if (question.getState().isRewinding) return;
     await store.branches.forkHere();
-    const { [id]: _, ...results } = state.getState().situation === situationOf(store) ? state.getState().results : {};
+    const { [id]: _, ...results } = this.results;
     const earlier = earlierAnswers(state.getState(), situationOf(store));
     await this.undo();
     const [first] = pulledParts(store);
@@ -120,7 +131,6 @@ export class Runner {
     const { store } = this;
     const { id, trial, startUs } = running;
     const [{ branch }, logged] = [store.playback.getState(), store.session.file.commands.length];
-    const isUsers = (entry: LoggedCommand): boolean => !experimentOf(entry) && mayWrite(wordsOf(entry.command));
     let output: CommandResult | undefined;
     this.cancel();
     this.state.setState({ running });
@@ -140,7 +150,9 @@ export class Runner {
   }
 
   private finish(id: ExperimentId, result: Result): void {
-    this.state.setState(({ results }) => ({ results: { ...results, [id]: result } }));
+    const changedUs = this.store.session.file.commands.findLast(isUsers)?.atUs ?? 0;
+    const change = pulledParts(this.store).every(({ sinceUs }) => sinceUs < changedUs) && { changedUs };
+    this.state.setState(({ results }) => ({ results: { ...results, [id]: { ...result, ...change } } }));
     this.cancel();
   }
 

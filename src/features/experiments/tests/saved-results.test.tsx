@@ -26,3 +26,17 @@ test.each(['{', 'null', '{"format":1}', '{"format":1,"results":{"users":null}}',
     expect(savedResults()).toEqual({ situation: '', results: {} });
   },
 );
+
+test("rewinding a node's failure takes back the results that depended on it", async () => {
+  const { stop, answers, run, wait, runner, finish, store } = await openLab(shop);
+  await stop('kube-scheduler');
+  await answers(['users']);
+  const beforeUs = runner.scene.nowUs;
+  await wait(1);
+  await run({ type: 'fault', fault: 'power-off', target: 'node-1' });
+  await answers(['kubectl']);
+  expect(Object.keys(runner.results)).toEqual(['users', 'kubectl']);
+  await finish(store.branches.replayTo(beforeUs));
+  await wait(1);
+  expect(Object.keys(runner.results)).toEqual(['users']);
+});

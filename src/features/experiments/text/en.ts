@@ -47,7 +47,8 @@ export const experiments = {
     usersServed: 'All {{total}} requests were answered, because they never pass through the control plane.',
     usersContainers: "All {{total}} requests were answered, because running containers don't need {{name}}.",
     usersRules: "All {{total}} requests were answered, because kube-proxy's rules stay in the kernel of {{node}}.",
-    usersFail: '{{failed}} of {{total}} requests failed. Close this list to see the diagnosis.',
+    usersFail:
+      '{{failed}} of {{total}} requests failed. Another failure or change may be the cause. Close this list to see the diagnosis.',
     answers: 'It listed the nodes, which needs only the API server and etcd.',
     quorum: "It listed the nodes, because most of etcd's members (a quorum) are still there.",
     otherServer: 'It listed the nodes, because the load balancer chose another API server.',

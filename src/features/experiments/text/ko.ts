@@ -50,7 +50,8 @@ export const experiments: Translation<typeof english> = {
     usersServed: '사용자 요청은 컨트롤 플레인을 거치지 않으므로 {{total}}건 모두 처리되었습니다.',
     usersContainers: '실행 중인 컨테이너는 {{name}} 없이도 동작하므로 요청 {{total}}건이 모두 처리되었습니다.',
     usersRules: 'kube-proxy가 만든 규칙이 {{node}}의 커널에 남아 있어 요청 {{total}}건이 모두 처리되었습니다.',
-    usersFail: '요청 {{total}}건 중 {{failed}}건이 실패했습니다. 이 목록을 닫으면 진단을 볼 수 있습니다.',
+    usersFail:
+      '요청 {{total}}건 중 {{failed}}건이 실패했습니다. 다른 장애나 변경이 원인일 수 있습니다. 이 목록을 닫으면 진단을 볼 수 있습니다.',
     answers: 'API 서버와 etcd만 있으면 되므로 노드 목록을 받았습니다.',
     quorum: 'etcd 멤버의 과반수(쿼럼)가 남아 있어 노드 목록을 받았습니다.',
     otherServer: '로드 밸런서가 요청을 다른 API 서버로 보내 주어 노드 목록을 받았습니다.',

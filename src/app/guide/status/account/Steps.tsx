@@ -1,4 +1,4 @@
-import { useId, useRef } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import type { ActionKind } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../i18n/index.ts';
 import { nextActorOf } from '../../../stage/account/under-way.ts';
@@ -31,6 +31,12 @@ export function Steps({ action, kind, steps, heading, isGrowing }: StepsProps) {
   const current = isGrowing ? latest?.id : undefined;
   const root = useRef<HTMLDivElement>(null);
   useFollowStep(root, current === undefined ? undefined : `${current} ${steps.length}`);
+  // A step can be selected on the stage, while its text is out of view.
+  useEffect(
+    () =>
+      void root.current!.querySelector('li > [aria-pressed=true]')?.parentElement!.scrollIntoView({ block: 'nearest' }),
+    [selected],
+  );
   return (
     <div ref={root} className="account" data-kind={kind} data-growing={isGrowing || undefined}>
       <p className="account__heading" data-optional={heading === undefined || undefined}>

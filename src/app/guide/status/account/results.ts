@@ -199,12 +199,12 @@ function ownSentences(telling: Telling): Sentences {
   return [...podSentences(telling), ...unreplacedSentences(telling)];
 }
 
-/** Whether a rollout finished, and had a new pod in the Service before it deleted an old one. */
+/** Whether a rollout finished, and had a new pod in the Service before it deleted the last old one. */
 const isSmoothRollout = (action: ActionRecord): boolean =>
   action.kind === 'rollout' &&
   action.result?.outcome === 'done' &&
   !stepOf(action, 'stuck') &&
-  (stepOf(action, 'listed')?.atUs ?? Infinity) - (stepOf(action, 'deleted')?.atUs ?? -Infinity) < 1_000_000;
+  (stepOf(action, 'listed')?.atUs ?? Infinity) - (stepOf(action, 'deleted')?.untilUs ?? -Infinity) < 1_000_000;
 
 /** The sentences of an action's result, the headline first. `attempt` is the user's try to lose no requests in it. */
 export function resultSentences(action: ActionRecord, result: ActionResult, voice: Voice, attempt?: Attempt): string[] {
@@ -218,7 +218,7 @@ export function resultSentences(action: ActionRecord, result: ActionResult, voic
   const isFollowed = result.outcome !== 'superseded' && result.outcome !== 'dropped';
   if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
   const { failed = 0, isShared = false } = action.requests ?? {};
-  const context = isShared && !stepOf(action, 'caught-up') ? 'shared' : undefined;
+  const context = stepOf(action, 'caught-up') ? 'overload' : isShared ? 'shared' : undefined;
   const added = stepOf(action, 'requested') && stepOf(action, 'registered');
   const growth = added && t('grown', { nodes: nodesIn(added.objects, voice) });
   return compact(

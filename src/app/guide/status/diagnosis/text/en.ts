@@ -48,7 +48,8 @@ export const diagnosis = {
     and: ', and ',
     path: '{{steps}}.',
     guess: 'The call to {{to}} is a guess, from `{{source}}`.',
-    unnoticed: 'Real users might get errors. Here, the calls to {{name}} are guesses, which only open a connection.',
+    unnoticed:
+      "Real users might get errors. Simulated users don't, because Kubeglass only checks that {{name}} accepts connections.",
     change: 'Change the guess',
   },
   sent: { pod: 'A request from {{pod}} failed.', you: 'Your request failed.' },
@@ -87,7 +88,8 @@ export const diagnosis = {
     over: "They're NotReady, and have no pods left to evict.",
   },
   evicted_one: '{{count}} pod has been evicted or rejected there.',
-  evicted_other: '{{count}} pods have been evicted or rejected there.',
+  evicted_other:
+    '{{count}} pods have been evicted or rejected there, counting any replacements that the scheduler sent back to it.',
   servedByStaleRules:
     "The Service `{{name}}` has no ready endpoints, yet its requests succeed: kube-proxy can't get that update, so each node's old rules still send traffic to the pods.",
   rollout: {

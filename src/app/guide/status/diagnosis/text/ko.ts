@@ -50,7 +50,8 @@ export const diagnosis: Translation<typeof english> = {
     and: ', ',
     path: '호출 경로는 {{steps}}입니다.',
     guess: '{{to}} 호출은 `{{source}}`에서 추측한 것입니다.',
-    unnoticed: '실제 사용자는 오류를 받을 수 있습니다. 여기서는 {{name}} 호출이 추측이라 연결만 시도합니다.',
+    unnoticed:
+      '실제 사용자는 오류를 받을 수 있습니다. Kubeglass는 {{name}}에 연결되는지만 확인하므로 모의 사용자는 오류를 받지 않습니다.',
     change: '추측 수정',
   },
   sent: { pod: '{{pod}} 파드가 보낸 요청이 실패했습니다.', you: '방금 보낸 요청이 실패했습니다.' },
@@ -89,7 +90,8 @@ export const diagnosis: Translation<typeof english> = {
     over: '노드는 모두 NotReady이며, 축출할 파드는 남아 있지 않습니다.',
   },
   evicted_one: '이 노드에서 파드 {{count}}개가 축출되거나 거부되었습니다.',
-  evicted_other: '이 노드에서 파드 {{count}}개가 축출되거나 거부되었습니다.',
+  evicted_other:
+    '이 노드에서 파드 {{count}}개가 축출되거나 거부되었습니다. 스케줄러가 이 노드에 다시 배정한 대체 파드도 함께 셉니다.',
   servedByStaleRules:
     '`{{name}}` 서비스에 Ready 엔드포인트가 없는데도 요청은 성공합니다. kube-proxy가 이 변경을 받지 못해 각 노드의 이전 규칙이 계속 파드로 트래픽을 보내기 때문입니다.',
   rollout: {
