@@ -89,7 +89,8 @@ const pictured = expectFirstPicture();
 const stopWaiting = store.playback.subscribe(({ ready }) => {
   if (!ready) return;
   stopWaiting();
-  nextFrame(() => afterFrame(pictured));
+  // The second frame can show the effect of a drag on the picture, which mustn't wait for the deferred code.
+  nextFrame(() => afterFrame(() => nextFrame(() => afterFrame(pictured))));
 });
 openScripting(store);
 warnAboutEviction(store);

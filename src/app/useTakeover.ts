@@ -32,10 +32,11 @@ function removePicture(): void {
   const node = picture.querySelector('[data-used] .node-card__name')?.textContent;
   const glides = isStill() ? [] : STEPPED.map((selector) => prepareGlide(picture, selector));
   picture.remove();
+  // The host handles this while the browser paints.
+  if (node && store().playback.getState().ready) runFault({ fault: 'power-off', target: node });
   requestAnimationFrame(() => {
     for (const glide of glides) glide();
     if (!store().playback.getState().ready) return;
-    if (node) runFault({ fault: 'power-off', target: node });
     if (label)
       [...document.querySelectorAll<HTMLElement>(OFFERED)].find(({ innerText }) => innerText === label)?.click();
   });

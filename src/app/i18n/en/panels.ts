@@ -223,6 +223,7 @@ export const panels = {
     hint: 'Press Ctrl+Enter to apply and Ctrl+Space for suggestions. Drop YAML files or a folder here to open them.',
     examples: 'Examples',
     line: 'line {{line}}',
+    slip: 'Line {{line}}: did you mean "{{meant}}"?',
     lineColumn: 'line {{line}}, column {{column}}',
     interrupted: 'The timeline changed before the API server responded. Apply the manifest again.',
     tooLarge: 'The manifests are larger than 8 MB. Apply them in parts.',

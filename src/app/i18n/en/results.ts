@@ -19,7 +19,7 @@ export const results = {
   deleted: 'The deletion was stored.',
   found_one: 'The Service found {{count}} pod.',
   found_other: 'The Service found {{count}} pods.',
-  foundNone: 'The Service found no Ready pods.',
+  foundNone: 'The Service found no Ready pods at first.',
   rollout: 'The rollout finished after {{time}}.',
   rollback: 'The rollback finished after {{time}}.',
   rounds: 'It replaced the pods gradually, not all at once.',

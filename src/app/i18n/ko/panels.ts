@@ -228,6 +228,7 @@ export const panels: Translation<typeof english> = {
     hint: 'Ctrl+Enter로 적용하고 Ctrl+Space로 자동 완성합니다. YAML 파일이나 폴더를 여기에 놓으면 열립니다.',
     examples: '예제',
     line: '{{line}}번째 줄',
+    slip: '{{line}}번째 줄을 다음과 같이 고쳐 보세요. "{{meant}}"',
     lineColumn: '{{line}}번째 줄, {{column}}번째 칸',
     interrupted: 'API 서버가 응답하기 전에 타임라인이 바뀌었습니다. 매니페스트를 다시 적용하세요.',
     tooLarge: '매니페스트가 8MB보다 큽니다. 나누어 적용하세요.',

@@ -25,6 +25,7 @@ export function Outcome({ busy, outcome, problems, warnings }: OutcomeProps) {
   return (
     <div className="outcome" role={failed ? 'alert' : 'status'}>
       {outcome.line !== undefined && <Line line={outcome.line} />}
+      {outcome.slip && <p className="outcome__place">{t('manifest.slip', { ...outcome.slip })}</p>}
       {failed && <Errors outcome={outcome} problems={problems} />}
       {linesOf(outcome.stdout).map((line, i) => (
         <pre key={i} className="outcome__text outcome__text--ok">

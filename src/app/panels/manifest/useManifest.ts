@@ -3,6 +3,7 @@ import { Excess, type CommandResult, type SimulationCommand } from '../../../pro
 import { useTexts } from '../../i18n/index.ts';
 import { store, wordsOf } from '../../state/index.ts';
 import { locate, type PlacedProblem } from './locate.ts';
+import { slipBehind, type Slip } from './slips.ts';
 
 const NOTHING: readonly PlacedProblem[] = [];
 const CHECK_AFTER_MS = 350;
@@ -14,6 +15,7 @@ const LONGEST_CHECKED = 1_000_000;
 /** kubectl's output and the command that produced it. */
 export type Shown = Pick<CommandResult, 'exitCode' | 'stdout' | 'stderr'> & {
   readonly line?: string;
+  readonly slip?: Slip | undefined;
   /** Applies the same manifest again. Absent for other commands, and once the text has changed. */
   readonly retry?: () => void;
 };
@@ -54,6 +56,8 @@ export function useManifest(text: string) {
   const [outcome, setOutcome] = useState<Shown>();
   const [answered, setAnswered] = useState<Told>({ text: '', problems: NOTHING });
   const [busy, setBusy] = useState(false);
+  // Another cluster doesn't have what this output describes.
+  useEffect(() => store().playback.subscribe((now, before) => now.seed !== before.seed && setOutcome(undefined)), []);
   const refuse = (stderr: string): void => {
     setOutcome({ exitCode: 1, stdout: '', stderr });
     setAnswered({ text, problems: NOTHING });
@@ -65,7 +69,7 @@ export function useManifest(text: string) {
       .act(command)
       .then((result) => {
         const retry = command.type === 'apply' && !command.dryRun ? () => void run(command) : undefined;
-        setOutcome({ ...result, line: wordsOf(command), retry });
+        setOutcome({ ...result, line: wordsOf(command), retry, slip: slipBehind(result.stderr, text) });
         setAnswered({ text, problems: locate(text, result.problems) });
         return result;
       })

@@ -41,6 +41,8 @@ interface Pods {
 export interface ServiceLines {
   /** The part that all of its endpoints share, from under the pods. Empty in a row, which has no room for it. */
   readonly shared: readonly Point[];
+  /** The line that gets the arrowhead. It starts at an endpoint, if one has no other pod below it. */
+  readonly arrow: readonly Point[];
   /** The whole line of each endpoint, in the order of their slots. */
   readonly own: readonly (readonly Point[])[];
 }
@@ -85,5 +87,8 @@ export function serviceLines(pods: Pods, slots: readonly number[], exit: LineExi
     const down = Math.abs(entry - x) <= grid.width / 2 - CLEARANCE ? entry : x;
     return [{ x: down, y }, { x: down, y: turn }, ...ending];
   });
-  return { shared: isRow ? [] : ending, own };
+  const [nearest = ending] = own
+    .filter((_, at) => !lineStart(grid, slots[at]!, taken).isBeside)
+    .sort(([a], [b]) => Math.abs(a!.x - entry) - Math.abs(b!.x - entry));
+  return isRow ? { shared: [], arrow: [], own } : { shared: ending, arrow: nearest, own };
 }

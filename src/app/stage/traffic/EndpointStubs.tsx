@@ -44,7 +44,7 @@ export function EndpointStubs({ node, slots, linesOf, lost }: EndpointStubsProps
   if (lost || lined.length === 0) return null;
   return (
     <svg className="pod-lines" width={1} height={1} aria-hidden="true">
-      {lined.map(({ service, pods, own, shared, shared: [tip] }) => (
+      {lined.map(({ service, pods, own, shared, arrow, arrow: [tip] }) => (
         <g key={service} style={{ color: cssColor(colors.get(pods[0]!.version)) }}>
           {pods.map(
             ({ pod, version, ownLine }, at) =>
@@ -57,9 +57,9 @@ export function EndpointStubs({ node, slots, linesOf, lost }: EndpointStubsProps
                 />
               ),
           )}
-          {tip && <path d={pathOf(shared)} />}
+          {tip && <path d={pathOf(pods.some(({ ownLine }) => ownLine) ? shared : arrow)} />}
           {tip && !pods.some(({ ownLine }) => ownLine) && (
-            <polygon points="-5,6 5,6 0,-2" transform={`translate(${tip.x} ${tip.y})`} />
+            <polygon points="-5,7 5,7 0,-1" transform={`translate(${tip.x} ${tip.y})`} />
           )}
         </g>
       ))}

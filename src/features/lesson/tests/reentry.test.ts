@@ -159,3 +159,15 @@ test('after an error, the clock stops until the learner leaves the lesson', asyn
   expect(keptPlace()).toBeUndefined();
   tab.close();
 });
+
+test('a reload keeps the messages of an action that was minutes ago, which a later step may show', async () => {
+  const lesson = builtInLesson('first-manifest');
+  const { playheadUs: atUs, commands } = lesson.session;
+  const command = { type: 'kubectl', line: 'run hello --image=ngnix:1.27' } as const;
+  const tab = await openTab({
+    first: { ...lesson.session, commands: [...commands, { atUs, command }], playheadUs: atUs + 600_000_000 },
+  });
+  const messages = tab.store.messages.between(atUs, Infinity);
+  tab.close();
+  expect(messages).toContainEqual(expect.objectContaining({ method: 'ADDED pods', about: 'pods/default/hello' }));
+});

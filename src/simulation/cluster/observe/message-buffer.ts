@@ -5,11 +5,16 @@ import type { Relevance } from './relevance.ts';
 /** Beyond this many messages between two frames, the older ones are reported only as rates. */
 const MAX_MESSAGES = 400;
 
+/** A replay sends one frame. It also has this many older messages that matter, because a lesson may still show one. */
+const MAX_REPLAYED = 2_000;
+
 type Rate = { -readonly [K in keyof LinkRate]: LinkRate[K] };
 
 /** Collects messages for the next frame and keeps track of those that are still in flight. */
 export class MessageBuffer {
   private messages: MessageSpan[] = [];
+  /** Undefined after the first frame. */
+  private replayed: MessageSpan[] | undefined = [];
   private flying: MessageSpan[] = [];
   private readonly skipped: Rate[] = [];
   /** The same rates by sender and receiver, so that counting a message doesn't build a key. */
@@ -23,11 +28,16 @@ export class MessageBuffer {
     this.placeOf = placeOf;
   }
 
-  add(span: MessageSpan): void {
+  /** `hasActed`: whether the user has changed the cluster. The messages of its setup aren't worth keeping. */
+  add(span: MessageSpan, hasActed: boolean): void {
     this.messages.push(span);
     // A fast run may take no frame for a long time.
     if (this.messages.length < 2 * MAX_MESSAGES) return;
-    for (const old of this.messages.splice(0, MAX_MESSAGES)) this.countRate(old);
+    const replayed = hasActed ? this.replayed : undefined;
+    for (const old of this.messages.splice(0, MAX_MESSAGES))
+      if (replayed && this.relevance.matters(old)) replayed.push(old);
+      else this.countRate(old);
+    for (const old of replayed?.splice(0, replayed.length - MAX_REPLAYED) ?? []) this.countRate(old);
   }
 
   /** The messages in flight, without background traffic. */
@@ -38,7 +48,8 @@ export class MessageBuffer {
 
   take(): Pick<Frame, 'messages' | 'fates' | 'rates'> {
     const fates = this.readFates();
-    const kept = this.messages.splice(0);
+    const kept = [...(this.replayed ?? []), ...this.messages.splice(0)];
+    this.replayed = undefined;
     const rates = this.skipped.splice(0);
     this.ratesBetween.clear();
     for (const span of kept) if (span.fate === 'flying' || span.fate === 'held') this.flying.push(span);
@@ -47,6 +58,7 @@ export class MessageBuffer {
 
   clear(): void {
     this.messages = [];
+    this.replayed &&= [];
     this.flying = [];
     this.skipped.length = 0;
     this.ratesBetween.clear();

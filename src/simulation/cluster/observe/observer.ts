@@ -303,7 +303,7 @@ export class Observer {
       const matters = this.relevance.matters(span);
       if (matters) this.noteInterest();
       this.highlights.onMessage(span, matters);
-      return this.messages.add(span);
+      return this.messages.add(span, this.actions.hasActed);
     }
     if (span.kind === 'why') {
       if (this.relevance.reasonMatters(span)) this.noteInterest();

@@ -5,7 +5,19 @@ import { isTerminalBusy, store } from '../../../../app/state/index.ts';
 /** A command that never ends would leave the task's Run buttons without any effect. */
 export function BusyTerminal() {
   const { t } = useTexts('goal');
+  const isEditing = useStore(
+    store().transcript,
+    ({ records, active }) =>
+      records.findLast(({ terminal, kind }) => terminal === active && /^(editor|prompt)/.test(kind))?.kind === 'editor',
+  );
   if (!useStore(store().transcript, isTerminalBusy)) return null;
+  // Ctrl+C would discard the edit.
+  if (isEditing)
+    return (
+      <p className="guide__feedback guide__feedback--info" role="status">
+        {t('busy.editing')}
+      </p>
+    );
   return (
     <p className="guide__feedback guide__feedback--info" role="status">
       {t('busy.text')}{' '}

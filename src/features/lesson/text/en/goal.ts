@@ -43,7 +43,11 @@ export const goal = {
     fix: 'Correct it',
     fullError: "kubectl's message",
   },
-  busy: { text: 'The terminal is still running a command, so the next one has to wait.', stop: 'Stop it (Ctrl+C)' },
+  busy: {
+    text: 'The terminal is still running a command, so the next one has to wait.',
+    stop: 'Stop it (Ctrl+C)',
+    editing: 'The editor is still open. Your changes take effect when you select Save and close.',
+  },
   solution: {
     title: 'Solution',
     preparing: 'Preparing the solution…',

@@ -51,7 +51,7 @@ export const lesson = {
   past: 'The stage shows the past, as it was at this step. Next takes you back toward step {{step}}.',
   predictedLater: 'Step {{step}} checks your prediction.',
   predictedRight: 'Your prediction was correct.',
-  looksBack: 'The stage looks back at step {{step}}.',
+  looksBack: 'This is the picture from step {{step}}.',
   showPicture: "Show this step's picture",
   predictedQuestion: 'Earlier: {{question}}',
   predictedAnswer: 'Correct answer: {{answer}}.',

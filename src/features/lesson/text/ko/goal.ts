@@ -46,7 +46,11 @@ export const goal: Translation<typeof english> = {
     fix: '바로 수정',
     fullError: 'kubectl 메시지',
   },
-  busy: { text: '터미널에서 명령이 아직 실행 중이어서 다음 명령은 기다려야 합니다.', stop: '중단(Ctrl+C)' },
+  busy: {
+    text: '터미널에서 명령이 아직 실행 중이어서 다음 명령은 기다려야 합니다.',
+    stop: '중단(Ctrl+C)',
+    editing: '편집기가 아직 열려 있습니다. 저장하고 닫아야 변경 사항이 적용됩니다.',
+  },
   solution: {
     title: '정답',
     preparing: '정답을 준비하는 중…',

@@ -148,6 +148,11 @@ export class ActionRecorder {
     else if (resource === 'nodes') onNodeWrite(ledger, commit);
   }
 
+  /** Whether there has been any action. */
+  get hasActed(): boolean {
+    return this.ledger.lastId > 0;
+  }
+
   private onMark(mark: MarkSpan): void {
     const { ledger, traits } = this;
     const { kind, method, about, actor, id } = mark;

@@ -213,7 +213,7 @@ export const diagnosis = {
     },
     completes: {
       title: '{{who}} finished and had to be restarted.',
-      text: 'The container `{{container}}` exits with code 0, but `restartPolicy: Always` expects it to keep running. Give it a long-running command, or use a Job.',
+      text: 'The container `{{container}}` exits with code 0, but `restartPolicy: Always` expects it to keep running. Give it a long-running command, such as `sleep infinity`, or use a Job.',
     },
     crashLoop: {
       title_one: '{{who}} keeps crashing.',

@@ -1,0 +1,9 @@
+import { expect, test } from 'vitest';
+import { slipBehind } from './slips.ts';
+
+test.each([
+  ['no kind "pod" is registered', 'apiVersion: v1\nkind: pod', { line: 2, meant: 'kind: Pod' }],
+  ['json: cannot unmarshal string into Go struct field', 'metadata:\n  name:hello', { line: 2, meant: 'name: hello' }],
+  ['error converting YAML to JSON', '  - image:nginx:1.27', { line: 1, meant: 'image: nginx:1.27' }],
+  ['is forbidden', 'args:\n- name:hello', undefined],
+])('%s', (stderr, text, slip) => expect(slipBehind(stderr, text)).toEqual(slip));
