@@ -4,7 +4,7 @@ import { drawAll } from '../../src/app/views/drawing/fit.ts';
 import { appFacts } from '../../src/app/views/app/facts.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { defectsOf, itemsOf, rooms } from '../harness/drawing.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export { appViewTexts as texts } from '../../src/app/views/app/text/index.ts';
 

@@ -3,7 +3,7 @@ import { readCapacity } from '../../src/app/views/capacity/facts.ts';
 import { capacityFigure } from '../../src/app/views/capacity/layout.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { milliValue } from '../../src/simulation/apimachinery/quantity.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export { capacityTexts as texts } from '../../src/app/views/capacity/text/index.ts';
 

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { configFacts } from '../../src/app/views/data/config-facts.ts';
 import { configFigure } from '../../src/app/views/data/draw-config.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
 

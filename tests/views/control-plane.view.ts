@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { controlPlaneFigure, FOCUSES } from '../../src/app/views/control-plane/draw.ts';
 import { controlPlaneTexts } from '../../src/app/views/control-plane/text/index.ts';
 import { itemsOf } from '../harness/drawing.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export const texts = controlPlaneTexts;
 

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
 import { desiredFigure } from '../../src/app/views/data/draw-desired.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
 

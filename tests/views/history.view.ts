@@ -3,7 +3,7 @@ import { actionsOf } from '../../src/app/views/history/actions.ts';
 import { readHistory } from '../../src/app/views/history/facts.ts';
 import { historyFigure } from '../../src/app/views/history/layout.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export { historyTexts as texts } from '../../src/app/views/history/text/index.ts';
 

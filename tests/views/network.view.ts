@@ -4,7 +4,7 @@ import { subjectService } from '../../src/app/views/network/services.ts';
 import { networkTexts } from '../../src/app/views/network/text/index.ts';
 import { fitEverywhere, itemsOf } from '../harness/drawing.ts';
 import { followedFigure, followNow } from '../harness/network-view.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export const texts = networkTexts;
 

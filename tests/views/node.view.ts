@@ -3,7 +3,7 @@ import { nodeFigure } from '../../src/app/views/node/draw.ts';
 import { chooseNode } from '../../src/app/views/node/subject.ts';
 import { nodeTexts } from '../../src/app/views/node/text/index.ts';
 import { itemsOf } from '../harness/drawing.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export const texts = nodeTexts;
 

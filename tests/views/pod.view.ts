@@ -4,7 +4,7 @@ import { readPod } from '../../src/app/views/pod/facts.ts';
 import { podFigure } from '../../src/app/views/pod/layout.ts';
 import { value } from '../../src/simulation/apimachinery/quantity.ts';
 import { itemsOf } from '../harness/drawing.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export { podTexts as texts } from '../../src/app/views/pod/text/index.ts';
 

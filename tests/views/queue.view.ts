@@ -1,6 +1,6 @@
 import { queueFigure } from '../../src/app/views/queue/draw.ts';
 import { queueFacts } from '../../src/app/views/queue/facts.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export { queueTexts as texts } from '../../src/app/views/queue/text/index.ts';
 

@@ -5,7 +5,7 @@ import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { itemsOf } from '../harness/drawing.ts';
 import type { TestCluster } from '../harness/random-cluster.ts';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
 

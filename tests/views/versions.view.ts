@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { ViewUnderTest } from './views.test.ts';
+import type { ViewUnderTest } from './every-view.ts';
 
 export { versionsFigure as figure } from '../../src/app/views/versions/draw.ts';
 export { versionsTexts as texts } from '../../src/app/views/versions/text/index.ts';

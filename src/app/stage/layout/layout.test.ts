@@ -80,6 +80,13 @@ const anyNeeds = fc.record({
 });
 const anyPrefix = fc.constantFrom('', '', 'gke-production-default-pool-');
 
+/** The properties share a seed, so each stage is laid out only once. */
+const layouts = new Map<string, Layout>();
+function layoutOf(input: Partial<LayoutInput>): Layout {
+  const key = fc.stringify(input);
+  return layouts.get(key) ?? layouts.set(key, stage(input)).get(key)!;
+}
+
 const anyStage = fc
   .record({
     size: fc.record({ width: fc.integer({ min: 320, max: 1400 }), height: fc.integer({ min: 100, max: 900 }) }),
@@ -110,7 +117,7 @@ const anyStage = fc
     expectsUsers: fc.boolean(),
     outside: fc.subarray(OUTSIDE),
   })
-  .map((input) => ({ input, layout: stage(input) }));
+  .map((input) => ({ input, layout: layoutOf(input) }));
 
 const holds = (check: (of: { input: Partial<LayoutInput>; layout: Layout }) => void): void =>
   fc.assert(fc.property(anyStage, check), { seed: 24, numRuns: 300 });

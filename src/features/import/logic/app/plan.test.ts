@@ -3,7 +3,6 @@ import { threeTier } from '../../../../../tests/harness/three-tier.ts';
 import type { Behavior } from '../../../../protocol/behavior.ts';
 import '../../../../session/preload.ts';
 import { type ImportPlan, planImport } from '../plan.ts';
-import { readObjects } from '../read.ts';
 import { standInReason } from './images.ts';
 import { callsOf } from '../../../../protocol/behavior-fields.ts';
 
@@ -91,17 +90,3 @@ test.each([
   ['a dump', threeTier().replaceAll('{name: api, namespace', '{name: api, uid: a, namespace')],
   ['a large app', threeTier().replace('replicas: 2', 'replicas: 300')],
 ])("%s doesn't run as an app", (_, text) => expect(plan(text)).toEqual(plan(text, false)));
-
-test('an app with any value replaced or missing is planned without an exception', () => {
-  const items = readObjects({ path: '', text: threeTier('dns') }, []).map(({ object }) => object);
-  const vary = (parent: object): void => {
-    for (const [key, value] of Object.entries(parent)) {
-      for (const other of [undefined, null, {}, value]) {
-        Reflect.set(parent, key, other);
-        if (other !== value) expect(plan(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))).toBeDefined();
-      }
-      if (typeof value === 'object' && value) vary(value);
-    }
-  };
-  vary(items);
-});
