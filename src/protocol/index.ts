@@ -49,7 +49,7 @@ export {
   type SessionFile,
 } from './session-file.ts';
 export { MAX_CHOICES, MAX_NAME, MAX_NOTES } from './slide.ts';
-export type { OwnBookmark, SlideCluster, SlideStory, SlideTarget } from './slide-file.ts';
+export type { OwnBookmark, SlideCluster } from './slide-file.ts';
 export * from './topology.ts';
 export { TRIP_SPEED, TripClock } from './trip-clock.ts';
 export * from './trips.ts';

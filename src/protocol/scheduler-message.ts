@@ -1,4 +1,4 @@
-// The only place that reads kube-scheduler's English. A pod's status has no other record of why it wasn't scheduled.
+// Parses kube-scheduler's message. A pod's status has no other record of why it wasn't scheduled.
 
 /** The first match wins. */
 const patterns = [

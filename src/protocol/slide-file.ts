@@ -9,13 +9,11 @@ import { viewNames } from './views.ts';
 const key = text(600);
 const word = text(40);
 
-export const target = z.object({ kind: z.enum(['object', 'actor']), key, view: z.optional(word) });
 /** What the inspector shows: an object by its key (`pods/default/web`) or a process by its ID, and which view of it. */
-export type SlideTarget = Taken<typeof target>;
+export const target = z.object({ kind: z.enum(['object', 'actor']), key, view: z.optional(word) });
 
-export const story = z.object({ id: word, about: key, step: z.optional(whole(0, 1_000)) });
 /** An object's story. With `step`, counted from 0, only that sentence is shown. */
-export type SlideStory = Taken<typeof story>;
+export const story = z.object({ id: word, about: key, step: z.optional(whole(0, 1_000)) });
 
 export const stageView = {
   /** The view of the stage. If absent, the one that draws what `show` names. */

@@ -1,6 +1,4 @@
-import { encodeBase64Bytes } from '../../kinds/base64.ts';
-
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+import { decodeBase64, encodeBase64Bytes } from '../../kinds/base64.ts';
 
 /** Encodes text as UTF-8. A lone surrogate in U+DC80…U+DCFF represents one raw byte, as found in binary files. */
 export function utf8Bytes(text: string): number[] {
@@ -19,18 +17,11 @@ export const base64 = (text: string): string => encodeBase64Bytes(utf8Bytes(text
 
 /** Decodes base64 to text. Bytes that aren't valid UTF-8 are returned individually. */
 export function fromBase64(encoded: string): string {
-  const digits = [...encoded.replace(/[^A-Za-z0-9+/]/g, '')].map((rune) => ALPHABET.indexOf(rune));
-  const bytes: number[] = [];
-  for (let i = 0; i + 1 < digits.length; i += 4) {
-    const [a, b, c, d] = [digits[i], digits[i + 1], digits[i + 2], digits[i + 3]];
-    bytes.push((a << 2) | (b >> 4));
-    if (c !== undefined) bytes.push(((b & 15) << 4) | (c >> 2));
-    if (d !== undefined) bytes.push(((c & 3) << 6) | d);
-  }
-  const escaped = bytes.map((byte) => `%${byte.toString(16).padStart(2, '0')}`).join('');
+  const bytes = decodeBase64(encoded.replace(/[^A-Za-z0-9+/]/g, ''));
+  const escaped = [...bytes].map((byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0')}`).join('');
   try {
     return decodeURIComponent(escaped);
   } catch {
-    return bytes.map((byte) => String.fromCharCode(byte)).join('');
+    return bytes;
   }
 }
