@@ -1,45 +1,20 @@
 // The README's pictures, for gallery.mjs. Each starts as a first visit, and does what a user would.
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import type { ScriptCommand, Scripting } from '../src/app/scripting.ts';
+import type { Scripting } from '../src/app/scripting.ts';
 
 declare const kubeglass: Scripting;
 
 interface Visit {
   readonly name: string;
   readonly link?: string;
+  /** Opens a class server's page as its teacher. */
+  readonly isClass?: boolean;
   readonly play: (page: Page) => Promise<void>;
 }
 
-const tier = (name: string, replicas: number, calls: readonly string[] = []): string => `apiVersion: apps/v1
-kind: Deployment
-metadata: {name: ${name}}
-spec:
-  replicas: ${replicas}
-  selector: {matchLabels: {app: ${name}}}
-  template:
-    metadata: {labels: {app: ${name}}}
-    spec:
-      containers:
-      - name: app
-        image: acme/${name}:1
-        env: ${JSON.stringify(calls.map((other) => ({ name: `${other.toUpperCase()}_URL`, value: `http://${other}` })))}
----
-apiVersion: v1
-kind: Service
-metadata: {name: ${name}}
-spec: {selector: {app: ${name}}, ports: [{port: 80}]}
-`;
-
-const ownApp = [
-  tier('frontend', 2, ['catalog', 'orders']),
-  tier('catalog', 2),
-  tier('orders', 2, ['payments']),
-  tier('payments', 1),
-].join('---\n');
-
 const click = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
-const command = (page: Page, given: ScriptCommand): Promise<void> =>
-  page.evaluate(`void kubeglass.command(${JSON.stringify(given)})`);
 const advanceBy = (page: Page, seconds: number): Promise<void> =>
   page.evaluate(async (ms) => {
     const toMs = Math.ceil((await kubeglass.state()).nowMs) + ms;
@@ -72,12 +47,20 @@ export const visits: readonly Visit[] = [
     name: 'own-app',
     async play(page) {
       await click(page, 'Try your own YAML');
-      const file = { name: 'app.yaml', mimeType: 'text/yaml', buffer: Buffer.from(ownApp) };
-      await page.locator('.own-yaml input[type=file]').first().setInputFiles(file);
-      await page.getByRole('group', { name: 'Deployment payments' }).waitFor();
-      await advanceBy(page, 20);
-      await command(page, { type: 'kubectl', line: 'scale deployment orders --replicas=0' });
-      await advanceBy(page, 15);
+      await click(page, 'Requests that fail');
+      await page.getByText('Tested on a copy').first().waitFor();
+    },
+  },
+  {
+    name: 'class',
+    isClass: true,
+    async play(page) {
+      await click(page, 'Keep your shop alive');
+      await click(page, 'Rehearse with 30 bots');
+      await page.getByRole('list', { name: 'Students' }).getByText('Predicted').nth(29).waitFor();
+      await click(page, 'Power off node-2');
+      await click(page, 'Skip to the result');
+      await page.getByRole('button', { name: 'Revise, and go again' }).waitFor();
     },
   },
   {
@@ -90,18 +73,30 @@ export const visits: readonly Visit[] = [
       await page.getByRole('heading', { name: 'Two pods get all the requests' }).waitFor();
       await click(page, /^Next$/);
       await page.getByRole('heading', { name: 'The other two were killed' }).waitFor();
-      await click(page, /^Next$/);
-      await page.getByRole('heading', { name: "It doesn't recover" }).waitFor();
     },
   },
 ];
 
+/** Runs a class server until the page closes, and returns the teacher's link. Rejects if the server exits first. */
+function serveClass(page: Page): Promise<string> {
+  const words = [join(import.meta.dirname, '../bin/kubeglass.mjs'), 'serve', '--class', '--port', '0'];
+  const server = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] });
+  page.on('close', () => server.kill());
+  return new Promise((resolve, reject) => {
+    server.on('exit', (code) => reject(new Error(`The class server exited with code ${code}.`)));
+    server.stdout.on('data', (output: Buffer) => {
+      const [link] = /http\S+token=\S+/.exec(output.toString()) ?? [];
+      if (link) resolve(link);
+    });
+  });
+}
+
 /** Returns the page, ready for its screenshot. */
-export async function visit(browser: Browser, address: string, { link = '', play }: Visit): Promise<Page> {
+export async function visit(browser: Browser, address: string, { link = '', isClass, play }: Visit): Promise<Page> {
   const page = await (await browser.newContext({ viewport: { width: 1280, height: 720 }, locale: 'en-US' })).newPage();
   page.setDefaultTimeout(90_000);
-  await page.goto(address + link);
-  await page.locator('#root .pod').first().waitFor();
+  await page.goto(isClass ? await serveClass(page) : address + link);
+  await page.locator('#root :is(.pod, .node-card)').first().waitFor();
   await play(page);
   await page.mouse.move(0, 0);
   await page.evaluate('document.activeElement.blur()');

@@ -1,5 +1,5 @@
 // npm run gallery [-- NAME…]: draws the pictures of the README from the running app: stills, and one short animation. Everything in them really happens.
-import { mkdirSync, statSync } from 'node:fs';
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { findBrowser } from './browser.mjs';
@@ -9,8 +9,6 @@ import { ensureReady, root } from './setup.mjs';
 import { serveFolder } from './static-server.mjs';
 
 const folder = join(root, 'docs', 'gallery');
-/** Long enough for the grace period, the toleration and the start of the replacement pod. */
-const RECOVERY_SECONDS = 362;
 
 const deployment = (name, replicas, image, more = '') => `apiVersion: apps/v1
 kind: Deployment
@@ -121,33 +119,10 @@ async function still(address, scene) {
   console.log(`gallery: ${scene.name}.png`);
 }
 
-/** The demo shop loses a node and recovers, recorded with the page's own clip export. */
 async function animation(address) {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 800 }, locale: 'en-US' });
-  const page = await context.newPage();
-  await page.goto(`${address}#start=live-shop@1.37`);
-  await page.waitForFunction(() => globalThis.kubeglass);
-  await page.evaluate(async (recoveryUs) => {
-    const { kubeglass } = globalThis;
-    const advance = async (toUs) => {
-      await kubeglass.command({ type: 'advance', toUs });
-      await kubeglass.when((state) => state.nowMs >= toUs / 1_000, { timeoutMs: 120_000 });
-    };
-    await kubeglass.when((state) => state.ready, { timeoutMs: 120_000 });
-    await kubeglass.command({ type: 'pause' });
-    const faultUs = (Math.ceil((await kubeglass.state()).nowMs / 1_000) + 30) * 1_000_000;
-    await advance(faultUs);
-    await kubeglass.command({ type: 'fault', fault: 'power-off', target: 'node-2' });
-    await advance(faultUs + recoveryUs);
-  }, RECOVERY_SECONDS * 1_000_000);
-  await page.getByRole('button', { name: 'Share', exact: true }).first().click();
-  await page.getByText('Record a clip').click();
-  const [download] = await Promise.all([
-    page.waitForEvent('download', { timeout: 300_000 }),
-    page.getByRole('button', { name: 'Record', exact: true }).click(),
-  ]);
+  const { recordAnimation } = await import('./gallery-animation.ts');
   const path = join(folder, 'node-off-the-rack.gif');
-  await download.saveAs(path);
+  writeFileSync(path, await recordAnimation(browser, address));
   console.log(`gallery: node-off-the-rack.gif, ${Math.round(statSync(path).size / 1_000)} KB`);
 }
 

@@ -1,7 +1,8 @@
 /** The live class in the Teach panel. */
 export const teachClass = {
   title: 'Live class',
-  setUp: 'Students share a cluster on your computer. Install the Kubeglass package, and run:',
+  setUp:
+    "Students share a cluster on your computer. Install the .tgz file from the project's releases with npm, and run:",
   copy: 'Copy',
   copied: 'Copied',
   next: "Open the teacher's link that it prints. Students join with a code, vote on your slides and keep their own shop alive.",
