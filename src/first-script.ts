@@ -38,7 +38,7 @@ const DRAG_DISTANCE = 60;
 
 /**
  * Lets a node in the picture follow the pointer, and says that the simulation is still starting. It marks the last
- * clicked button or dragged node for `useTakeover`.
+ * clicked button and the dragged nodes for `useTakeover`.
  */
 function answerPress({ target, clientX, clientY, button, isPrimary }: PointerEvent): void {
   if (!(target instanceof Element) || !target.closest('#first-picture') || button !== 0 || !isPrimary) return;
@@ -57,7 +57,7 @@ function answerPress({ target, clientX, clientY, button, isPrimary }: PointerEve
     node?.style.removeProperty('translate');
     const used = end.clientY - clientY > DRAG_DISTANCE ? card : target.closest('button');
     if (!used || end.type === 'pointercancel') return;
-    document.querySelector('[data-used]')?.removeAttribute('data-used');
+    document.querySelector('button[data-used]')?.removeAttribute('data-used');
     used.setAttribute('data-used', '');
   };
   const { signal } = gesture;

@@ -89,8 +89,7 @@ const pictured = expectFirstPicture();
 const stopWaiting = store.playback.subscribe(({ ready }) => {
   if (!ready) return;
   stopWaiting();
-  // The second frame can show the effect of a drag on the picture, which mustn't wait for the deferred code.
-  nextFrame(() => afterFrame(() => nextFrame(() => afterFrame(pictured))));
+  nextFrame(() => afterFrame(pictured));
 });
 openScripting(store);
 warnAboutEviction(store);

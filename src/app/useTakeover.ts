@@ -23,17 +23,30 @@ function prepareGlide(picture: Element, selector: string): () => void {
     });
 }
 
+/** Powers off the nodes that are dragged in the picture. The session holds these commands until it has a cluster. */
+function followDrags(): (() => void) | undefined {
+  const picture = document.getElementById('first-picture');
+  if (!picture) return undefined;
+  const send = (): void => {
+    for (const name of picture.querySelectorAll('[data-used] .node-card__name:not([data-sent])')) {
+      name.toggleAttribute('data-sent');
+      runFault({ fault: 'power-off', target: name.textContent });
+    }
+  };
+  const observer = new MutationObserver(send);
+  observer.observe(picture, { subtree: true, attributeFilter: ['data-used'] });
+  send();
+  return () => observer.disconnect();
+}
+
 function removePicture(): void {
   const picture = document.getElementById('first-picture');
   if (!picture) return;
   // The page couldn't continue a gesture that began on the picture, so the picture stays until it ends.
   if (document.documentElement.dataset['picture'] === 'held') return void requestAnimationFrame(removePicture);
   const label = picture.querySelector<HTMLElement>('button[data-used]')?.innerText;
-  const node = picture.querySelector('[data-used] .node-card__name')?.textContent;
   const glides = isStill() ? [] : STEPPED.map((selector) => prepareGlide(picture, selector));
   picture.remove();
-  // The host handles this while the browser paints.
-  if (node && store().playback.getState().ready) runFault({ fault: 'power-off', target: node });
   requestAnimationFrame(() => {
     for (const glide of glides) glide();
     if (!store().playback.getState().ready) return;
@@ -49,6 +62,7 @@ function removePicture(): void {
 export function useTakeover(): void {
   const isReady = useStore(store().playback, ({ ready }) => ready);
   const hasNotice = useStore(store().notices, ({ notices }) => notices.some(({ key }) => key !== 'download-slow'));
+  useLayoutEffect(followDrags, []);
   useLayoutEffect(() => {
     const isUnwanted = (document.documentElement.dataset['picture'] ?? 'hidden') === 'hidden';
     if (isReady || hasNotice || isUnwanted) removePicture();

@@ -104,6 +104,7 @@ test('on a slow connection, the picture stays until the cluster is there, and a 
   await page.getByText('Downloading the code').waitFor();
   const node = page.locator('#first-picture .node-card__header:visible', { hasText: 'node-3' });
   await node.dragTo(page.locator('#first-picture .service:visible'));
+  await page.locator('#first-picture [data-sent]').waitFor();
   arrive();
   await page.getByRole('group', { name: 'node-3 (powered off)' }).waitFor();
 });

@@ -27,6 +27,7 @@ export function withFrameTiming(
   return (listener) => {
     let held: HostMessage | undefined;
     let isFirst = true;
+    let hasCommand = false;
     let [isPictured, isAskedToPlay] = [false, false];
     const release = (): void => {
       const frame = held;
@@ -41,6 +42,9 @@ export function withFrameTiming(
         const waits = message.type === 'frame' && !isFirst;
         if (message.type === 'frame' || message.type === 'reset') isFirst = message.type === 'reset';
         if (message.type === 'reset') isAskedToPlay = false;
+        // With this early ack, the effect of a drag on the picture arrives before the page is first painted.
+        if (message.type === 'frame' && !waits && hasCommand && isCovered?.())
+          port.post({ type: 'ack', seq: message.seq });
         if (!waits) return listener.message(isPictured && isAskedToPlay ? asPlaying(message) : message);
         held = message;
         beforeFrame(release);
@@ -54,6 +58,7 @@ export function withFrameTiming(
       post: (message) => {
         if (message.type === 'start') isPictured = message.session === pictured;
         if (message.type === 'clock') isAskedToPlay = message.command.type === 'play';
+        if (message.type === 'command') hasCommand = true;
         // Delay the ack, because waking the host during a frame may take CPU time from rendering.
         if (message.type === 'ack') afterFrame(() => isClosed || port.post(message));
         else port.post(message);
