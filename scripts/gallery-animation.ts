@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { PNG } from 'pngjs';
 import { runnerImport } from 'vite';
-import type * as Gif from '../src/features/share/page/clip/gif.ts';
+import type * as Gif from '../src/app/export/gif.ts';
 
 interface Frame {
   readonly png: string;
@@ -71,7 +71,7 @@ async function record(page: Page): Promise<Frame[]> {
 /** Vite loads the page's own GIF writer, because Node.js can't import its library's names. */
 async function openGif(): Promise<Gif.GifWriter> {
   const { module } = await runnerImport<typeof Gif>(
-    join(import.meta.dirname, '../src/features/share/page/clip/gif.ts'),
+    join(import.meta.dirname, '../src/app/export/gif.ts'),
     {
       resolve: { alias: { gifenc: join(import.meta.dirname, '../node_modules/gifenc/dist/gifenc.esm.js') } },
     },

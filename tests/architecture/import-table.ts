@@ -119,7 +119,7 @@ export const importTable: readonly Room[] = [
       'protocol',
       'yaml',
     ],
-    packages: [...ui, ...editor, 'js-yaml', 'gifenc', 'uqr'],
+    packages: [...ui, ...editor, 'js-yaml', 'uqr'],
   },
   // English that a command prints too is in the feature's logic.
   { room: 'features/*/text', mayImport: ['app/i18n', 'features/*/logic'], packages: [] },
@@ -164,7 +164,7 @@ export const importTable: readonly Room[] = [
   { room: 'app/registry/routing', mayImport: view, packages: [] },
   { room: 'app/registry/attachments', mayImport: view, packages: [] },
   { room: 'app/registry/faults', mayImport: [...view, 'app/registry/components'], packages: [] },
-  { room: 'app/export', mayImport: [...view, 'yaml'], packages: ['react', 'react-dom'] },
+  { room: 'app/export', mayImport: [...view, 'yaml'], packages: ['react', 'react-dom', 'gifenc'] },
   { room: 'app/search', mayImport: [], packages: ['minisearch'] },
   { room: 'app/guide/glossary', mayImport: ['app/search', 'app/ui', 'app/i18n'], packages: ui },
   { room: 'app/stage/failures', mayImport: [...view, 'app/registry/components'], packages: ui },

@@ -8,7 +8,7 @@ import { imageOf, stageElement, textOfStage } from '../../../../app/export/pictu
 import { settleStage, withStage } from '../../../../app/export/settle.ts';
 import { FrameCanvas } from './frame-canvas.ts';
 import { durationMs, framesOfRange, framesOfStory, type Caption, type Frame } from './frames.ts';
-import { GifWriter } from './gif.ts';
+import { GifWriter } from '../../../../app/export/gif.ts';
 import type { TimeRange } from './range.ts';
 
 const MAX_MEGABYTES = 15;
