@@ -61,3 +61,10 @@ test('a session without an import stays as it is', () => {
   const session = { ...freshSession(), arrivesAt: { atUs: 1, stateHash: 'abc' } };
   expect(hidden(session)).toBe(session);
 });
+
+test('a confirmed call is left out with the variable that it reads', () => {
+  const { commands } = hidden(
+    sessionOf({ type: 'behavior', behaviors: [{ image: 'a', calls: ['$(URL)', 'db:5432'] }] }),
+  );
+  expect(commands[1]!.command).toMatchObject({ behaviors: [{ calls: ['db:5432'] }] });
+});

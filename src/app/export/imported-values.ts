@@ -1,6 +1,7 @@
 import type { Behavior } from '../../protocol/behavior.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../protocol/index.ts';
 import { splitDocuments, toYaml, tryYaml } from '../../yaml/index.ts';
+import { callsOf } from '../../protocol/behavior-fields.ts';
 
 type Fields = Record<string, unknown>;
 type Log = { readonly commands: readonly LoggedCommand[] };
@@ -42,14 +43,6 @@ export const logsOf = ({ commands, futures = [], bookmarks = [] }: Logs): Log[] 
   ...futures,
   ...bookmarks.flatMap(({ cluster }) => cluster ?? []),
 ];
-
-/** A guess that reads a hidden variable would call a host that doesn't exist. */
-const withoutGuessedVariables = (behavior: Behavior): Behavior => ({
-  ...behavior,
-  calls: behavior.calls?.filter(
-    (call) => typeof call === 'string' || !call.guessedFrom || !call.address.includes('$('),
-  ),
-});
 
 /** What the imports in a session created, and how to leave their environment values out of a link. */
 export class ImportedValues {
@@ -108,10 +101,20 @@ export class ImportedValues {
 
   private hideInCommand(command: SimulationCommand): SimulationCommand {
     if (command.type === 'import') return { ...command, manifest: this.manifests.get(command.manifest)! };
-    if (command.type === 'behavior') return { ...command, behaviors: command.behaviors.map(withoutGuessedVariables) };
+    if (command.type === 'behavior')
+      return { ...command, behaviors: command.behaviors.map((one) => this.withoutHiddenCalls(one)) };
     if (command.type === 'apply' || command.type === 'delete-manifest')
       return { ...command, manifest: this.hideInYaml(command.manifest) };
     return command.type === 'editor' && command.text ? { ...command, text: this.hideInYaml(command.text) } : command;
+  }
+
+  /** A call that reads a hidden variable would go to a host that doesn't exist. */
+  private withoutHiddenCalls(behavior: Behavior): Behavior {
+    const variables = [...this.placeholders.keys()].map((use) => `$(${use.split('=')[0]})`);
+    const isHidden = callsOf(behavior).map(({ address, guessedFrom }) =>
+      guessedFrom ? address.includes('$(') : variables.some((variable) => address.includes(variable)),
+    );
+    return { ...behavior, calls: behavior.calls?.filter((_, index) => !isHidden[index]) };
   }
 
   private read(manifest: string): void {

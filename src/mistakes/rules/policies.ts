@@ -179,7 +179,7 @@ function blockedCall(cluster: Cluster, client: Workload, from: End, target: Targ
     const policies = blocking(cluster, own, direction, end, target.door);
     if (policies.length === 0) continue;
     const selector = {
-      podSelector: { matchLabels: peer.labels },
+      podSelector: { matchLabels: ownLabels(peer) },
       ...(peer.namespace !== own.namespace && inNamespace(peer.namespace)),
     };
     const fixes = [
@@ -321,4 +321,10 @@ export function* idleSelectors(cluster: Cluster): Generator<Mistake> {
       fixes: present(fix),
     };
   }
+}
+
+/** A Job's pods are selected by its name only if the user gave them no label, because a name changes more often. */
+function ownLabels({ labels }: Workload): Workload['labels'] {
+  const own = Object.entries(labels).filter(([key]) => !/(^|\/)job-name$/.test(key));
+  return own.length > 0 ? Object.fromEntries(own) : labels;
 }

@@ -41,7 +41,8 @@ function drawPlaceHeader({ sheet, t, actions }: Context, place: Place, box: Rect
   const { id, kind, nodes, off, members, onlyNode } = place;
   const namesNode = onlyNode !== undefined && sheet.widthOf(onlyNode, { size: 12 }) <= box.width - 2;
   const count = kind === 'node' ? '' : namesNode ? onlyNode : t('nodes', { count: nodes });
-  const status = isOff(place) ? t('noPower') : off > 0 ? t('nodesOff', { off, nodes }) : count;
+  const isWide = sheet.widthOf(t('noPower'), { size: 12 }) <= box.width - 2;
+  const status = isOff(place) ? t(isWide ? 'noPower' : 'off') : off > 0 ? t('nodesOff', { off, nodes }) : count;
   const switchPower = kind === 'zone' ? actions.switchPower : undefined;
   const thing = switchPower
     ? { name: t(isOff(place) ? 'powerOn' : 'powerOff', { name: id }), onPress: () => switchPower(place) }

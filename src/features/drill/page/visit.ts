@@ -1,7 +1,7 @@
 import { harmedIn } from '../logic/problems.ts';
 import type { FailureOutcome } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
-import { navigate, store } from '../../../app/state/index.ts';
+import { isStill, navigate, store } from '../../../app/state/index.ts';
 import { watchFrom } from '../../../app/stage/failures/watch-from.ts';
 import { enterActivity, leaveActivity } from '../../../app/state/activity-switch.ts';
 import { whenLoaded } from '../../../app/state/waiting.ts';
@@ -68,8 +68,7 @@ export async function showFailure(
 export async function playWhenLoaded(outcome: FailureOutcome): Promise<void> {
   await whenLoaded(store());
   const { current } = store().activity;
-  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-  if (current.kind === 'drill' && current.outcome === outcome && !isStill) playFailure(outcome);
+  if (current.kind === 'drill' && current.outcome === outcome && !isStill()) playFailure(outcome);
 }
 
 /** Goes back from a failure to the user's cluster. Resolves to whether the stage now shows that cluster. */

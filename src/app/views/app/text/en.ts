@@ -15,7 +15,7 @@ export const appView = {
     down: '{{number}} down',
     degraded: '{{number}} degraded',
     recovered: '{{number}} recovered',
-    fine: '{{number}} still running',
+    fine: '{{number}} unaffected',
   },
   mode: { label: 'Arrange by', calls: 'Calls', zones: 'Zones', nodes: 'Nodes', permissions: 'Permissions' },
   permissions: {
@@ -74,6 +74,7 @@ export const appView = {
   otherZones: '{{count}} more zones',
   nodesOff: '{{off}} of {{nodes}} off',
   noPower: 'No power',
+  off: 'Off',
   hasPower: 'Powered on',
   noNode: 'No node',
   namespace: 'Namespace {{name}}',

@@ -18,7 +18,7 @@ export const appView: Translation<typeof en> = {
     down: '중단 {{number}}개',
     degraded: '일부 장애 {{number}}개',
     recovered: '복구 {{number}}개',
-    fine: '계속 실행 중 {{number}}개',
+    fine: '영향 없음 {{number}}개',
   },
   mode: { label: '배치 기준', calls: '호출', zones: '영역', nodes: '노드', permissions: '권한' },
   permissions: {
@@ -77,6 +77,7 @@ export const appView: Translation<typeof en> = {
   otherZones: '그 외 {{count}}개 영역',
   nodesOff: '{{off}}/{{nodes}} 꺼짐',
   noPower: '전원 꺼짐',
+  off: '꺼짐',
   hasPower: '전원 켜짐',
   noNode: '노드 없음',
   namespace: '네임스페이스 {{name}}',

@@ -34,7 +34,7 @@ export const drill = {
     blocked: "The drain doesn't finish",
     none: 'Every workload keeps working',
     harmless: 'Each workload keeps enough pods, and the lost ones are replaced.',
-    copy: "The stage shows a copy of your cluster. Yours hasn't changed.",
+    copy: 'This failure happens in a copy of the cluster. If the clock is paused, select Play to see what follows.',
     play: 'Play it again',
   },
   outdated: 'This report is out of date, because the cluster has changed since the drill ran.',

@@ -10,6 +10,7 @@ import { store } from '../../../../app/state/index.ts';
 import { whenLoaded } from '../../../../app/state/waiting.ts';
 import { Button, Icon, Menu, type MenuItem } from '../../../../app/ui/index.ts';
 import type { ImportFile } from '../../logic/types.ts';
+import type { StorableFile } from '../../logic/written/storable.ts';
 import { filesIn } from './bundle.ts';
 import { EXAMPLES } from './examples.ts';
 import { addFile, draft, isBlank, ownFiles, type OwnFiles, replaceFiles, withoutSecrets } from './files.ts';
@@ -57,8 +58,16 @@ function handOverItems(own: OwnFiles, t: Texts): MenuItem[] {
   );
 }
 
+/** After a reload, the text has placeholders, which must not overwrite the user's real Secrets unnoticed. */
+function download({ path, text, isRedacted }: StorableFile, t: Texts): void {
+  const name = path.split('/').at(-1)!;
+  if (isRedacted)
+    void exportFile(`without-secrets-${name.replace(/\.json$/, '.yaml')}`, `# ${t('notes.restore')}\n${text}`);
+  else void exportFile(name, text);
+}
+
 /** Opens, adds and removes files, and lists the examples and the earlier drafts. */
-export function FilesMenu({ active }: { readonly active: ImportFile | undefined }) {
+export function FilesMenu({ active }: { readonly active: StorableFile | undefined }) {
   const { t } = useTexts('ownYaml');
   const language = useLanguage();
   const own = useStore(ownFiles);
@@ -76,7 +85,8 @@ export function FilesMenu({ active }: { readonly active: ImportFile | undefined 
       active.text !== '' && {
         id: 'download',
         label: t('menu.download', { path: active.path }),
-        onSelect: () => void exportFile(active.path.split('/').at(-1)!, active.text),
+        ...(active.isRedacted && { description: t('menu.withoutSecrets') }),
+        onSelect: () => download(active, t),
       },
     { id: 'new', label: t('menu.new'), onSelect: addFile },
     active &&

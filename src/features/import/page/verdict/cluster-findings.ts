@@ -75,7 +75,10 @@ function unreplacedFindings({ run, language }: Evidence): Finding[] {
     const values = { pods: pod.object.metadata.name!, name: nodeNameOf(pod), count: 1 };
     const node = world.object(`nodes/${values.name}`);
     if (!isStateful(pod) || !pod.object.metadata.deletionTimestamp || !node || isReady(node)) return [];
+    const line = `kubectl taint node ${values.name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`;
+    const isOff = world.get('machines', values.name)?.powered === false;
     return {
+      offers: isOff ? [{ kind: 'command', line, run: () => store().offerLine(line, true) }] : [],
       tone: 'bad',
       title: t('unreplaced', values),
       text: t('stateful', values),

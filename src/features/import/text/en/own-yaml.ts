@@ -17,7 +17,7 @@ export const ownYaml = {
     'Your files run in a new simulated cluster, and nothing leaves your browser. This editor saves your text without the values of its Secret objects, and without the comments in those files. Other passwords, and what you type in the terminal, are saved as they are.',
   otherSources: 'Helm values, or a copy of a running cluster',
   replaced: "The editor's text was replaced.",
-  restarted: 'A fresh cluster replaced the one that you were working in.',
+  restarted: 'A fresh cluster replaced the one that you were working in, without your commands and changed calls.',
   options: 'Nodes and stand-ins',
   standInFor: 'Use a stand-in for {{image}}',
   lastRun: 'The last run used Kubernetes v{{version}}.',
@@ -52,6 +52,7 @@ export const ownYaml = {
       'This is rendered output, so it is read-only. To change it, edit your original files and open them again.',
     redacted:
       'This is the saved copy. Secret values were replaced with placeholders, and the comments in those files were removed.',
+    restore: 'The Secret values in this file are placeholders. Put yours back before you apply it.',
     invalid: "Not saved until it's valid Kubernetes YAML, in case it holds a Secret. Copy it before you leave.",
     large: 'Not saved: the files are over 1 MB.',
     lost: "Your last text wasn't saved, because it was invalid or over 1 MB.",
@@ -78,7 +79,8 @@ export const ownYaml = {
   restarts_one: 'The pod {{name}} has restarted once.',
   restarts_other: 'The pod {{name}} has restarted {{count}} times.',
   notInTerminal: "{{path}} is only in this editor, so the terminal can't find it.",
-  likelyOrphan: 'The Service {{name}} has no pods. They may belong to a workload that was not created.',
+  likelyOrphan:
+    'The Service {{name}} has no pods. Either its selector is wrong, or they belong to a workload that was not created.',
   lostLine: 'The text with this error is no longer in the editor.',
   restartsText:
     "It's Ready for now. If a probe failed, check the probe's port, path and timing. Otherwise, see `kubectl logs --previous`.",

@@ -40,7 +40,7 @@ export const share: Translation<typeof english> = {
     'Kubeglass를 파일에서 실행하고 있어 이 링크는 이 컴퓨터에서만 열립니다. 다른 사람에게는 세션을 내려받아 파일로 보내세요.',
   take: '파일로 저장',
   adapted:
-    '이 YAML을 실제 클러스터에 적용하지 마세요. Kubeglass가 시크릿 값을 바꾸고 오브젝트를 추가하거나 수정했습니다. 직접 작성한 내용은 편집기의 파일 메뉴에서 다운로드하세요.',
+    '이 YAML을 실제 클러스터에 적용하지 마세요. Kubeglass가 시크릿 값을 바꾸고 오브젝트를 추가하거나 수정했습니다. 직접 작성한 내용은 편집기의 파일 메뉴에서 내려받으세요.',
   files: { session: '세션', yaml: '오브젝트 (YAML)', png: '이미지(PNG)', svg: '벡터 이미지(SVG)' },
   hints: {
     session: '어느 브라우저에서든 세션 목록에서 열 수 있습니다',
