@@ -15,7 +15,7 @@ import { Status } from './guide/status/Status.tsx';
 vi.setConfig({ testTimeout: 60_000 });
 
 const KEY = 'pods/default/app';
-const OFFER = { name: 'This image exists: use a stand-in' };
+const OFFER = { name: 'Your own image? Use a stand-in' };
 const UNKNOWN = 'ghcr.io/acme/worker:1';
 const failingProbe = { exec: { command: ['cat', '/tmp/alive'] } };
 const ignore = (): void => {};

@@ -375,3 +375,25 @@ test("a reconnected node's kubelet is named as the one that removes its evicted 
   const { said } = await play(fault('cut', 'node-2'), 380, fault('heal', 'node-2'), 90);
   expect(said).toMatch(/kubelet on node-2 (stops|removes) shop-rkxfb/);
 });
+
+test('the time of a recovery stays the same while the autoscaler goes on', async () => {
+  const { play } = await open();
+  await play(
+    'scale deployment shop --replicas=4',
+    15,
+    load(640),
+    10,
+    'autoscale deployment shop --min=4 --max=10 --cpu-percent=50',
+  );
+  const times = new Set<number>();
+  for (let second = 0; second < 90; second += 3)
+    for (const { kind, atUs } of (await play(3)).facts.actions.at(-1)!.steps) if (kind === 'caught-up') times.add(atUs);
+  expect(times.size).toBe(1);
+});
+
+test('two failures name each other, and the wait names the Service that has no pod left', async () => {
+  const { play } = await open();
+  const { said } = await play(fault('power-off', 'node-1'), 5, fault('power-off', 'node-3'), 100);
+  expect(said).toContain('cart has no Ready pod');
+  expect((await play(330)).said).toMatch(/Also during that time: node-\d lost power/);
+});

@@ -8,7 +8,7 @@ type Direction = 'up' | 'down';
 /** The menu's padding. Scrolling this far shows no other item. */
 const SLACK_PX = 6;
 
-export function MoreLabel({ direction }: { readonly direction: Direction }) {
+function MoreLabel({ direction }: { readonly direction: Direction }) {
   return (
     <>
       <Icon name={direction === 'up' ? 'chevronUp' : 'chevronDown'} size={14} />

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useMenuState } from './overlays.ts';
 import { portalHost } from './portal-host.ts';
 import { Icon } from './Icon.tsx';
-import { MoreLabel } from './MenuScroll.tsx';
+import { MenuScroll } from './MenuScroll.tsx';
 import { styleNonce } from './style-nonce.ts';
 
 export interface SelectOption {
@@ -53,19 +53,16 @@ export function Select({
       {reached && (
         <Radix.Portal container={portalHost()}>
           <Radix.Content className="menu" position="popper" sideOffset={6} collisionPadding={8}>
-            <Radix.ScrollUpButton className="menu__more">
-              <MoreLabel direction="up" />
-            </Radix.ScrollUpButton>
             <Radix.Viewport nonce={styleNonce}>
-              {options.map((option) => (
-                <Radix.Item key={option.value} value={option.value} className="menu__item">
-                  <Radix.ItemText>{option.label}</Radix.ItemText>
-                </Radix.Item>
-              ))}
+              {/* Radix's own bars scroll back to the focused option whenever one appears. */}
+              <MenuScroll>
+                {options.map((option) => (
+                  <Radix.Item key={option.value} value={option.value} className="menu__item">
+                    <Radix.ItemText>{option.label}</Radix.ItemText>
+                  </Radix.Item>
+                ))}
+              </MenuScroll>
             </Radix.Viewport>
-            <Radix.ScrollDownButton className="menu__more">
-              <MoreLabel direction="down" />
-            </Radix.ScrollDownButton>
           </Radix.Content>
         </Radix.Portal>
       )}

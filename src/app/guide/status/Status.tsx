@@ -10,9 +10,9 @@ import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
 import { otherActionsBlock, stepBlocks } from './account/blocks.tsx';
-import { useHurry, useListedAction } from './account/on-stage.ts';
+import { skipAction, useHurry, useListedAction } from './account/on-stage.ts';
 import { chooseStatus, isOwnNamespaceEmpty, type ChosenStatus, type Picked } from './choose.ts';
-import type { StatusFacts, Wait } from './facts.ts';
+import type { StatusFacts } from './facts.ts';
 import { droppedPodHint } from './dropped-pod-hint.ts';
 import { filterBlocks } from './filtered.ts';
 import { describeDecision } from './news.ts';
@@ -29,7 +29,7 @@ import { waitNote } from './wait-note.ts';
 import { arrange } from '../../registry/feature/arrange.ts';
 import { contributions, menuActions } from '../../registry/feature/index.ts';
 import type { MenuAction } from '../../registry/feature/feature.ts';
-import { isImported } from './imported.ts';
+import { hasHiddenValues, isImported } from './imported.ts';
 
 const StandInOffer = lazy(() =>
   import('../../registry/stand-ins/StandInOffer.tsx').then((module) => module.StandInOffer),
@@ -176,6 +176,7 @@ function noticesOf(
   // A decision is worded in the present tense, and may be minutes old.
   const later = news && { ...describeDecision(news, language), time: formatVirtual(news.atUs).slice(0, 8) };
   return compact<Block>(
+    hasHiddenValues() && { kind: 'feedback', tone: 'warn', text: t('hiddenValues') },
     commandFailed === true && !isPast && { kind: 'note', text: t('commandFailed.note') },
     action && topic !== 'load' && later && { kind: 'note', text: t('since', later) },
   );
@@ -213,9 +214,6 @@ function standInBlocks({ imageProblems = [], hasStandIns, isPast }: StatusFacts,
     hasStandIns === true && { kind: 'figure', content: key },
   );
 }
-
-const skipAction = (wait: Wait | undefined, language: Language): Action | undefined =>
-  wait && { label: translate('status', language)('skip'), shortcut: 'w', run: () => store().skip(wait) };
 
 /** Repairs whatever was broken on purpose. Undefined if nothing is. */
 function repairAction(language: Language): Action | undefined {

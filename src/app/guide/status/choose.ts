@@ -74,13 +74,23 @@ export const voiceFor = (
   hidesNames: hidesNames && (params['fault'] !== undefined || subjects[0]?.startsWith('nodes/')),
 });
 
+/** Names the other failures that lasted into the time in which the action's requests failed. */
+function overlapsOf({ id, requests }: ActionRecord, { actions, twins }: StatusFacts, language: Language): string[] {
+  const { isShared, firstFailedUs = Infinity, lastFailedUs = 0 } = requests ?? {};
+  const names = actions
+    .filter((one) => isShared && one.id !== id && /^(node-failure|stop)$/.test(one.kind))
+    .filter(({ atUs, result }) => atUs < lastFailedUs && (result?.atUs ?? Infinity) > firstFailedUs)
+    .map((one) => actionName(one, { language, twins }));
+  return names.length > 0 ? [translate('results', language)('alongside', { names: names.slice(0, 3).join(', ') })] : [];
+}
+
 /** An action's result, or else what it waits for. */
 export function wordsOfAction(action: ActionRecord, facts: StatusFacts, language: Language): Words {
   const voice = voiceFor(action, facts, language);
   if (!action.result) return waitWords(action, facts, voice) ?? { title: translate('account', language)('working') };
   const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
   const [title = '', ...rest] = resultSentences(action, action.result, voice, attempt);
-  return { title, text: rest.join(' ') };
+  return { title, text: [...rest, ...overlapsOf(action, facts, language)].join(' ') };
 }
 
 /** Whether a problem is about the action's own objects. */

@@ -24,6 +24,7 @@ import { forClass } from './class-facts.ts';
 import { isDecision, isStepOf } from './news.ts';
 import { canAddShop } from './next/shop.ts';
 import { lastRetry } from './retry.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
 
 /** When a wait ends in virtual µs, its kind, and the key of the object that it is about. */
 export type Wait = readonly [number, string, string];
@@ -62,6 +63,8 @@ export interface StatusFacts {
   readonly twins?: ReadonlySet<string>;
   readonly nowUs: number;
   readonly isPast?: boolean;
+  /** The keys of the Services that lost their last Ready pod with a node whose pods aren't evicted yet. */
+  readonly emptiedServices?: readonly string[];
   readonly exploring?: boolean;
   readonly pods: { readonly ready: number; readonly total: number };
   /** How user requests have ended lately. `down` means that a Service answered none. */
@@ -145,6 +148,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     standby,
     actions,
     silentNodes,
+    emptiedServices: emptiedServicesOf(store, actions),
     isSending: isSending(store, nowUs),
     news: newsOf(
       store,
@@ -229,6 +233,14 @@ function retryFacts(
   const [, failedPreparing] = sumOf(tallies.between(atUs, fault?.atUs ?? atUs));
   return { retry: { atUs, failed, failedPreparing, pending, action: fault?.id } };
 }
+
+const emptiedServicesOf = ({ world }: Store, actions: readonly ActionRecord[]): string[] =>
+  actions
+    .flatMap(({ wait, steps }) => (wait?.kind === 'evict' ? steps : []))
+    .flatMap(({ kind, related }) => (kind === 'unlisted' ? related : []))
+    .filter(
+      (key) => world.object(key) && world.filter.shows(key) && !endpointsOf(world, key).some(({ ready }) => ready),
+    );
 
 /** The user's pods that run or are pending. A large cluster sends only their states, and doesn't tell system pods apart. */
 function countPods({ world, largeCluster }: Store): StatusFacts['pods'] {

@@ -268,6 +268,7 @@ export const account = {
       step: 'Next, the **autoscaler** scales down, unless the load returns.',
     },
     rollout: 'The rollout of {{name}} is in progress.',
+    emptied: 'The Service {{service}} has no Ready pod left.',
     toReplace: 'The lost pods need replacements.',
     replacing_one: 'Kubernetes starts a replacement.',
     replacing_other: 'Kubernetes starts {{count}} replacements.',

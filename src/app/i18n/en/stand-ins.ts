@@ -14,7 +14,7 @@ export const standIns = {
   unsupported: 'This may fail only in Kubeglass, which simulates just part of this image. Its log says:',
   external: "This may fail only in Kubeglass, which can't reach your servers outside the cluster:",
   replace: 'Use a stand-in',
-  use: 'This image exists: use a stand-in',
+  use: 'Your own image? Use a stand-in',
   useAll: 'Use stand-ins for all {{number}} images',
   more: 'These images fail too: {{images}}',
   settings: 'Stand-in for {{image}}',

@@ -124,6 +124,8 @@ export const status = {
     takesBack: 'Rewinding to {{time}} also takes back your later changes. You can find them under “Other futures”.',
     compare: 'Compare without Kubernetes',
   },
+  hiddenValues:
+    'This app was shared without its environment values. Its workloads may not call each other, so the sender may see a different result.',
   retry: {
     title: 'Can you power off a node without failing a request?',
     text_one: 'The cluster is back to how it was before the failure. Last time, {{count}} request failed.',

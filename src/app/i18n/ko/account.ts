@@ -272,6 +272,7 @@ export const account: Translation<typeof english> = {
       step: '부하가 다시 늘지 않으면 **오토스케일러**가 레플리카를 줄입니다.',
     },
     rollout: '{{name}}의 롤아웃이 진행 중입니다.',
+    emptied: '{{service}} 서비스에 Ready 파드가 남아 있지 않습니다.',
     toReplace: '사라진 파드를 대체해야 합니다.',
     replacing_one: '쿠버네티스가 대체 파드를 시작합니다.',
     replacing_other: '쿠버네티스가 대체 파드 {{count}}개를 시작합니다.',

@@ -126,6 +126,7 @@ export const status: Translation<typeof english> = {
     takesBack: '{{time}} 시점으로 되감으면 그 뒤의 변경도 취소됩니다. 취소된 변경은 “다른 분기”에 남습니다.',
     compare: '쿠버네티스가 없을 때와 비교',
   },
+  hiddenValues: '환경 변수 값을 빼고 공유한 앱입니다. 워크로드 간 호출이 빠져 보낸 사람이 본 결과와 다를 수 있습니다.',
   retry: {
     title: '요청 실패 없이 노드를 끌 수 있을까요?',
     text_one: '클러스터를 장애 전으로 되돌렸습니다. 지난번에는 요청 {{count}}건이 실패했습니다.',

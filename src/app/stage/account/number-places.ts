@@ -17,6 +17,8 @@ interface Rack extends Point {
   readonly align: 0 | 1;
   /** If set, the numbers after the first are in a second row at this height. */
   readonly nextY?: number;
+  /** How many numbers fit. The earlier ones are then only in the guide. */
+  readonly room?: number;
 }
 
 export interface PlacedNumber extends Point {
@@ -38,7 +40,8 @@ const rowRack = ({ x, y, height }: Rect): Rack => ({
   x: x + NODE_ROW.plate + 1,
   y: y + 5,
   align: 1,
-  ...(height >= NODE_ROW.twoLines && { nextY: y + 5 + NUMBER_WIDTH }),
+  room: 1,
+  ...(height >= NODE_ROW.twoLines && { nextY: y + 5 + NUMBER_WIDTH, room: 2 }),
 });
 
 function nodeRack({ layout }: Routes, machine: string, component: string): Rack | undefined {
@@ -100,6 +103,7 @@ export function placeNumbers(routes: Routes, steps: readonly (readonly string[])
       const key = `${rack.x} ${rack.y}`;
       const row = rows.get(key) ?? { rack, numbers: [] };
       if (row.numbers.at(-1)?.number !== index + 1) row.numbers.push({ number: index + 1, copy: at });
+      if (row.numbers.length > (rack.room ?? Infinity)) row.numbers.shift();
       rows.set(key, row);
     }
   }

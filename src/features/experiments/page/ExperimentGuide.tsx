@@ -6,7 +6,7 @@ import { compact, paragraphs, type Block, type GuideDocument } from '../../../ap
 import { droppedPodHint } from '../../../app/guide/status/dropped-pod-hint.ts';
 import type { StatusFacts } from '../../../app/guide/status/facts.ts';
 import { stepBlocks } from '../../../app/guide/status/account/blocks.tsx';
-import { useHurry, useListedAction } from '../../../app/guide/status/account/on-stage.ts';
+import { skipAction, useHurry, useListedAction } from '../../../app/guide/status/account/on-stage.ts';
 import { wordsOfAction } from '../../../app/guide/status/choose.ts';
 import { outageWords } from '../../../app/guide/status/outage-words.ts';
 import { useFacts } from '../../../app/guide/status/useFacts.ts';
@@ -128,7 +128,8 @@ export function ExperimentGuide() {
   const hasChanged = state.situation !== situation && Object.keys(earlierAnswers(state, situation)).length > 0;
   const { own, stops, first } = actionBlocks(facts, language);
   useListedAction(facts.isSending || state.running ? undefined : first?.id);
-  const hurry = useHurry(facts, first, language);
+  const hurry =
+    useHurry(facts, first, language) ?? skipAction(own.length > 0 && !state.running ? facts.wait : undefined, language);
   const [job, ...otherJobs] = new Set(jobs.map(componentOf));
   const document: GuideDocument = {
     source: 'status',

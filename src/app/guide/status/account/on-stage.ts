@@ -5,7 +5,7 @@ import type { ActionRecord } from '../../../../protocol/index.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
 import { store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
-import type { StatusFacts } from '../facts.ts';
+import type { StatusFacts, Wait } from '../facts.ts';
 
 /** Makes the stage show the numbers and traces of the action with this ID, or none. */
 export function useListedAction(id: number | undefined): void {
@@ -28,3 +28,6 @@ export function useHurry(facts: StatusFacts, action: ActionRecord | undefined, l
   };
   return { label: translate('account', language)('hurry'), shortcut: 'w', run };
 }
+
+export const skipAction = (wait: Wait | undefined, language: Language): Action | undefined =>
+  wait && { label: translate('status', language)('skip'), shortcut: 'w', run: () => store().skip(wait) };

@@ -61,7 +61,9 @@ export const usersSentence = ({ users, failMost }: StatusFacts, language: Langua
 
 function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
   const duration = (us: number): string => formatDuration(us, voice.language);
-  const traffic = usersSentence(facts, voice.language);
+  const emptied = voice.hidesNames ? undefined : facts.emptiedServices?.[0];
+  const cause = emptied === undefined ? '' : say(voice, 'wait.emptied', { service: emptied.split('/').at(-1) });
+  const traffic = `${usersSentence(facts, voice.language)} ${cause}`.trim();
   if (wait.kind === 'shutdown') return say(voice, 'wait.stopping');
   if (action.kind !== 'node-failure' || wait.kind === 'requests') return '';
   if (wait.kind === 'evict') {

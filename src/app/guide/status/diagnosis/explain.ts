@@ -124,6 +124,8 @@ function variantOf(problem: Problem, context: Context): string | undefined {
     selector: values['selector'] === '' ? 'none' : (signs as RequestSigns).hasLostPods && 'lost',
     policy: stop?.host ? 'dns' : stop?.blocked?.direction,
     unknownName: stop && isDeletedService(stop, actions) && 'deleted',
+    deadEndpoint: !values['name'] && 'direct',
+    rebooted: !values['name'] && 'direct',
     dnsDown: stop?.service === undefined && 'missing',
   };
   return (variants[cause.id] || values['extent']) as string | undefined;

@@ -123,7 +123,9 @@ export function loadWait(ledger: Ledger, action: Action): ActionWait | undefined
   const queued = queuedPodsOf(ledger, action);
   if (queued.length > 0) {
     action.wasOverloaded = true;
-    action.amend('caught-up', undefined);
+    // A short queue that fails no request doesn't undo the recovery.
+    const recoveredUs = action.step('caught-up')?.atUs ?? Infinity;
+    if ((action.requests.lastFailedUs ?? 0) > recoveredUs + CALM_US) action.amend('caught-up', undefined);
     action.riskUs = ledger.queuedUs = ledger.nowUs;
     return waitFor('overload', queued);
   }

@@ -49,7 +49,7 @@ export const diagnosis = {
     path: '{{steps}}.',
     guess: 'The call to {{to}} is a guess, from `{{source}}`.',
     unnoticed:
-      "Real users might get errors. Simulated users don't, because Kubeglass only checks that {{name}} accepts connections.",
+      "Real users might get errors. Simulated users don't, because Kubeglass only checks that {{name}} accepts connections. To change that, confirm the dashed call to {{name}} in the App view.",
     change: 'Change the guess',
   },
   sent: { pod: 'A request from {{pod}} failed.', you: 'Your request failed.' },
@@ -336,8 +336,12 @@ export const diagnosis = {
         'The Service `{{name}}` has no ready endpoints, because every pod with the labels `{{selector}}` is terminating or has ended.',
       text_none: 'The Service `{{name}}` has no endpoints, because it has no selector.',
     },
-    deadEndpoint: { text: "The Service `{{name}}` sent requests to {{pod}}, which can't answer." },
+    deadEndpoint: {
+      text: "The Service `{{name}}` sent requests to {{pod}}, which can't answer.",
+      text_direct: "Requests went straight to the address of {{pod}}, which can't answer.",
+    },
     rebooted: {
+      text_direct: "Requests went straight to the address of {{pod}}, which hasn't run since {{targetNode}} restarted.",
       text: "The Service `{{name}}` sent requests to {{pod}}, which hasn't run since {{targetNode}} restarted.",
     },
     noEndpoints: { text: 'The Service `{{name}}` has no ready endpoints.' },

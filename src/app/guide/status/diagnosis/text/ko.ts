@@ -51,7 +51,7 @@ export const diagnosis: Translation<typeof english> = {
     path: '호출 경로는 {{steps}}입니다.',
     guess: '{{to}} 호출은 `{{source}}`에서 추측한 것입니다.',
     unnoticed:
-      '실제 사용자는 오류를 받을 수 있습니다. Kubeglass는 {{name}}에 연결되는지만 확인하므로 모의 사용자는 오류를 받지 않습니다.',
+      '실제 사용자는 오류를 받을 수 있습니다. Kubeglass는 {{name}}에 연결되는지만 확인하므로 모의 사용자는 오류를 받지 않습니다. 오류가 전달되게 하려면 앱 보기에서 {{name}}에 대한 점선 호출을 확정하세요.',
     change: '추측 수정',
   },
   sent: { pod: '{{pod}} 파드가 보낸 요청이 실패했습니다.', you: '방금 보낸 요청이 실패했습니다.' },
@@ -120,7 +120,7 @@ export const diagnosis: Translation<typeof english> = {
       text: '`{{claim}}` PVC가 없거나 바인딩되지 않았습니다. 조건에 맞는 볼륨이나, 볼륨을 만들 수 있는 스토리지클래스가 필요합니다.',
     },
     resources: {
-      text: '스케줄러는 실제 사용량이 아니라 리소스 요청을 계산합니다. 요청을 줄이거나 노드를 추가하세요.',
+      text: '스케줄러는 실제 사용량이 아니라 리소스 요청을 계산합니다. 리소스 요청을 줄이거나 노드를 추가하세요.',
       text_growing: '새 노드가 Ready 상태가 되면 대기 중인 파드를 시작할 수 있습니다.',
       text_extended:
         '이 리소스는 쓰지 않는 동안에도 다른 파드와 나눠 쓸 수 없습니다. 파드 수를 줄이거나 이 리소스가 있는 노드를 추가하세요.',
@@ -341,8 +341,13 @@ export const diagnosis: Translation<typeof english> = {
         '셀렉터(`{{selector}}`)와 일치하는 파드가 모두 종료 중이거나 종료되어 `{{name}}` 서비스에 Ready 엔드포인트가 없습니다.',
       text_none: '`{{name}}` 서비스에는 셀렉터가 없어 엔드포인트도 없습니다.',
     },
-    deadEndpoint: { text: '`{{name}}` 서비스가 응답할 수 없는 {{pod}} 파드로 요청을 보냈습니다.' },
+    deadEndpoint: {
+      text: '`{{name}}` 서비스가 응답할 수 없는 {{pod}} 파드로 요청을 보냈습니다.',
+      text_direct: '요청이 응답할 수 없는 {{pod}} 파드의 주소로 직접 전달되었습니다.',
+    },
     rebooted: {
+      text_direct:
+        '요청이 {{pod}} 파드의 주소로 직접 전달되었지만, 이 파드는 {{targetNode}} 노드가 재시작된 뒤 아직 실행되지 않았습니다.',
       text: '`{{name}}` 서비스가 {{pod}} 파드로 요청을 보냈지만, 이 파드는 {{targetNode}} 노드가 재시작된 뒤 아직 실행되지 않았습니다.',
     },
     noEndpoints: { text: '`{{name}}` 서비스에 Ready 엔드포인트가 없습니다.' },
