@@ -113,7 +113,7 @@ test('in the demo shop, a node is dragged above the tray and dropped on the User
   // The inspector takes no room from the stage.
   const stage = page.getByRole('region', { name: 'Stage' });
   const before = await stage.boundingBox();
-  await node(page, 'node-1').getByText('node-1', { exact: true }).dblclick();
+  await node(page, 'node-1').locator('.node-card__name').dblclick();
   await inspector.getByRole('tab', { name: 'Inside', selected: true }).waitFor();
   expect(await stage.boundingBox()).toEqual(before);
   expect(complaints).toEqual([]);

@@ -39,7 +39,11 @@ async function complete(context: CompletionContext): Promise<CompletionResult | 
   if (!context.explicit && typed.text === '' && place.value === undefined) return null;
   const indent = context.state.doc.lineAt(context.pos).text.search(/\S|$/);
   const options = place.value === undefined ? await keys(place, indent) : await values(place);
-  return options.length === 0 ? null : { from: typed.from, options, validFor: /^[\w./-]*$/ };
+  // The list closes once a value is complete, so that the arrow keys move the cursor again.
+  const isComplete = (text: string): boolean =>
+    !context.explicit && place.value !== undefined && options.some(({ label }) => label === text);
+  if (options.length === 0 || isComplete(typed.text)) return null;
+  return { from: typed.from, options, validFor: (text) => /^[\w./-]*$/.test(text) && !isComplete(text) };
 }
 
 async function keys(place: FieldPlace, indent: number): Promise<Completion[]> {

@@ -16,6 +16,7 @@ const SLIPS: readonly (readonly [RegExp, RegExp, (found: RegExpExecArray) => str
     /^[ -]*(apiVersion|kind|name|image|replicas):(\S+)/,
     ([, key, value]) => `${key}: ${value}`,
   ],
+  [/cannot unmarshal array .*labels/, /^ *- +([\w./-]+)=(\S+)/, ([, key, value]) => `${key}: ${value}`],
 ];
 
 /** The likely cause of one of kubectl's errors that names Go types instead of the mistake. */

@@ -109,3 +109,8 @@ test("plain text in a Secret's data isn't blamed on kubectl's patch", () => {
   const message = 'patch: Invalid value: "": error decoding from json: illegal base64 data at input byte 4';
   expect(refusalOf({ message, from: 0, to: 0 }).reason).toBe('base64');
 });
+
+test("a field that exists nowhere isn't said to be wrongly indented", async () => {
+  const mistake = await find(right.replace('kind: Pod\n', 'kind: Pod\n  password: tulip\n'));
+  expect(mistake).toMatchObject({ reason: 'unknown', params: { name: 'password' } });
+});

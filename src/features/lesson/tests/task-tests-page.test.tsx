@@ -1,10 +1,11 @@
-import { EditorView } from '@codemirror/view';
+import { EditorView, EditorView } from '@codemirror/view';
 import { act, screen, waitFor, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { vi, expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { store } from '../../../app/state/index.ts';
 import { packText } from '../../../protocol/packed-text.ts';
 import { lesson, lessonShows, pressInLesson, says } from './lesson-page.ts';
+import { Interrupted } from '../../../app/state/session/index.ts';
 
 const source = `---
 kubeglass: 1
@@ -161,4 +162,30 @@ test('a task offers to stop a command that never ends, and to rewind after a fai
   await app.command({ type: 'kubectl', line: 'create cm color --from-literal=sky=red' });
   await lessonShows('The sky has another color.');
   expect(within(lesson()).getByRole('button', { name: /^Rewind/ })).toBeEnabled();
+});
+
+test('Apply works again after a rewind has interrupted it', async () => {
+  const fields =
+    'setup: kubectl create cm color --from-literal=sky=red\nwait: [{get: cm/color}]\nmanifest: {objects: [cm/color]}\ncheck:';
+  await openApp({ hash: `#md=${packText(source.replace('check:', fields))}` });
+  await lessonShows('sky: red');
+  const editor = EditorView.findFromDOM(screen.getByRole('textbox', { name: 'Goal manifest' }))!;
+  const from = editor.state.doc.toString().indexOf('sky: red') + 5;
+  act(() => editor.dispatch({ changes: { from, to: from + 3, insert: 'blue' } }));
+  vi.spyOn(store(), 'act').mockRejectedValueOnce(new Interrupted());
+  store().clock({ type: 'pause' });
+  await waitFor(() => expect(store().playback.getState().clock.paused).toBe(true));
+  await pressInLesson('Apply');
+  await lessonShows('The timeline changed');
+  await pressInLesson('Apply');
+  await waitFor(() => expect(store().session.file.commands.at(-1)!.command.type).toBe('apply'));
+});
+
+test("a task doesn't offer Ctrl+C while an edit is open", async () => {
+  await openApp({ hash: `#md=${packText(source)}` });
+  await says('Make it blue');
+  act(() => store().type('kubectl edit namespace default\n'));
+  await pressInLesson('Check');
+  await lessonShows('The editor is still open.');
+  expect(lesson()).not.toHaveTextContent('Ctrl+C');
 });

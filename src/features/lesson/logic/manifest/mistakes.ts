@@ -178,7 +178,7 @@ export async function mistakeIn(text: string, original: string, fieldsAt: Fields
   if (!key && guess?.reason.startsWith('indent')) {
     // Lining a field up is no help where it can't be at all.
     const next = await mistakeIn(corrected(text, guess.fix!), original, fieldsAt);
-    if (next?.reason === 'elsewhere' && next.params.name === guess.params.name)
+    if ((next?.reason === 'elsewhere' || next?.reason === 'unknown') && next.params.name === guess.params.name)
       return { ...next, from: guess.from, to: guess.to };
   }
   if (guess) return guess;

@@ -84,6 +84,8 @@ class GoalDraft {
 
   /** Does nothing if there is a conflict that the learner hasn't seen. `send` runs the command that has the result. */
   async apply(send: (command: SimulationCommand) => Promise<CommandResult | undefined>): Promise<void> {
+    // A command would be lost with the branch that a rewind is replacing.
+    if (store().playback.getState().progress) return;
     const before = this.state.getState();
     store().storyPlayer.over();
     store().toPresent();
@@ -100,11 +102,13 @@ class GoalDraft {
       const commands = applyCommands(this.manifest, text, store().world.tables);
       for (const command of commands.slice(0, -1)) await store().act(command);
       const result = await send(commands.at(-1)!);
+      // It was interrupted, and the clock may now be paused.
+      if (!result) return;
       // A command's result can arrive before the frame that has its changes.
       const { nowUs } = store().playback.getState();
       await when(store(), (playback) => playback.nowUs !== nowUs);
       if (this.manifest.file !== undefined) this.show({ base: text, text: this.state.getState().text, conflicts: [] });
-      else if (result?.exitCode === 0 && this.state.getState().text === text)
+      else if (result.exitCode === 0 && this.state.getState().text === text)
         this.show(applied(this.manifest, store().world.tables, text));
     } catch (error) {
       if (!(error instanceof Interrupted)) throw error;

@@ -107,7 +107,7 @@ test('a password from `echo` without `-n` is blamed on its newline, not on a mis
 
 const check = `check: [{get: cm/a, cel: "self.data.sky == 'blue'", label: Blue, otherwise: Restart it.}]`;
 const mistake = 'kubectl create cm a --from-literal=sky=Blue';
-const diagnosis = 'sky of cm/a differs from blue in uppercase and lowercase letters.';
+const diagnosis = 'sky of cm/a should be blue. Check its uppercase and lowercase letters.';
 
 test("an invisible difference replaces the `otherwise` text of a lesson's condition", () => {
   const lesson = lessonFrom(webLesson(['Task', check], ['End']));

@@ -88,7 +88,7 @@ export const taskTests = {
     inside: '{{subject}} contains an extra {{character}}.',
     around: 'The output has an extra space or newline next to {{expected}}.',
     quotes: '{{subject}} includes quotation marks. It should be just {{expected}}.',
-    case: '{{subject}} differs from {{expected}} in uppercase and lowercase letters.',
+    case: '{{subject}} should be {{expected}}. Check its uppercase and lowercase letters.',
     base64:
       "{{subject}} is {{expected}} base64-encoded one time too many. Encode a value only for a Secret's `data` field.",
   },
