@@ -1,4 +1,4 @@
-import { EditorView, EditorView } from '@codemirror/view';
+import { EditorView } from '@codemirror/view';
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { vi, expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
