@@ -19,6 +19,7 @@ import {
   withFrameTiming,
   memorySessions,
   socketPort,
+  underPicture,
   withWatchdog,
   workerPort,
   type Connect,
@@ -54,12 +55,13 @@ function viewerAddress(path: string): string {
 const toWorker: Connect = (listener) => workerPort(simulationWorker(), listener, import.meta.env.DEV);
 // In development a silent worker is probably at a breakpoint.
 const connect = import.meta.env.DEV ? toWorker : withWatchdog(toWorker);
-const frameCallbacks = { beforeFrame, afterFrame, isCovered: () => document.getElementById('first-picture') !== null };
+const frameCallbacks = { beforeFrame, afterFrame };
+const isCovered = (): boolean => document.getElementById('first-picture') !== null;
 const embed = embedIn(location.search);
 const feed = createServerFeed();
 const toServer: Connect = (listener) => socketPort(viewerAddress(served!), listener);
 const store = createAppStore({
-  connect: withFrameTiming(connect, frameCallbacks, shop),
+  connect: withFrameTiming(underPicture(connect, isCovered), frameCallbacks, shop),
   connectUnseen: connect,
   ...(served ? { attach: withFrameTiming(withServerFeed(toServer, feed), frameCallbacks), feed } : {}),
   // An embedded stage belongs to the page around it, not to the reader's own sessions.

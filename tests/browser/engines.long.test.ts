@@ -123,7 +123,7 @@ async function guideSources(tab: Tab): Promise<void> {
 
   await open('#lesson=first-visit');
   await click(tab, 'button', 'Apply');
-  await showsIn('Lesson', /2 of 6/);
+  await showsIn('Lesson', /2 of 7/);
 
   const bookmarks = ['One', 'Two'].map((name) => ({ name, atUs: 1_000_000 }));
   await open(linkTo({ ...freshSession('deck'), playheadUs: 2_000_000, bookmarks }).replace('#', '#slide=1&'));

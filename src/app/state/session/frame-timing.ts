@@ -1,12 +1,10 @@
 import type { HostMessage, SessionFile } from '../../../protocol/index.ts';
 import type { Connect } from './host-port.ts';
 
+/** Each calls back once: at the start of the browser's next frame, or after the current frame is done. */
 interface FrameCallbacks {
-  /** These two call back once: at the start of the browser's next frame, or after the current frame is done. */
   readonly beforeFrame: (callback: () => void) => void;
   readonly afterFrame: (callback: () => void) => void;
-  /** Whether the static picture covers the page. Drawing progress under it would only take CPU time from the host. */
-  readonly isCovered?: () => boolean;
 }
 
 /** A host sends its first frame before it gets the page's request to play. The paused controls would flash. */
@@ -21,13 +19,12 @@ const asPlaying = (message: HostMessage): HostMessage =>
  */
 export function withFrameTiming(
   connect: Connect,
-  { beforeFrame, afterFrame, isCovered }: FrameCallbacks,
+  { beforeFrame, afterFrame }: FrameCallbacks,
   pictured?: SessionFile,
 ): Connect {
   return (listener) => {
     let held: HostMessage | undefined;
     let isFirst = true;
-    let hasCommand = false;
     let [isPictured, isAskedToPlay] = [false, false];
     const release = (): void => {
       const frame = held;
@@ -38,13 +35,10 @@ export function withFrameTiming(
     const port = connect({
       message: (message) => {
         release();
-        if (isClosed || (message.type === 'progress' && !message.done && isCovered?.())) return;
+        if (isClosed) return;
         const waits = message.type === 'frame' && !isFirst;
         if (message.type === 'frame' || message.type === 'reset') isFirst = message.type === 'reset';
         if (message.type === 'reset') isAskedToPlay = false;
-        // With this early ack, the effect of a drag on the picture arrives before the page is first painted.
-        if (message.type === 'frame' && !waits && hasCommand && isCovered?.())
-          port.post({ type: 'ack', seq: message.seq });
         if (!waits) return listener.message(isPictured && isAskedToPlay ? asPlaying(message) : message);
         held = message;
         beforeFrame(release);
@@ -58,7 +52,6 @@ export function withFrameTiming(
       post: (message) => {
         if (message.type === 'start') isPictured = message.session === pictured;
         if (message.type === 'clock') isAskedToPlay = message.command.type === 'play';
-        if (message.type === 'command') hasCommand = true;
         // Delay the ack, because waking the host during a frame may take CPU time from rendering.
         if (message.type === 'ack') afterFrame(() => isClosed || port.post(message));
         else port.post(message);

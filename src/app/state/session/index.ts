@@ -10,3 +10,4 @@ export { beforeReplacing, type Origin, type WorkKind } from './user-work.ts';
 export type { Progress, Reset, SessionListener, SessionNotice, StartOptions, PageSurroundings } from './listener.ts';
 export { Interrupted } from './replies.ts';
 export { Session } from './session.ts';
+export { underPicture } from './under-picture.ts';

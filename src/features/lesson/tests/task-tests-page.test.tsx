@@ -185,6 +185,7 @@ test("a task doesn't offer Ctrl+C while an edit is open", async () => {
   await openApp({ hash: `#md=${packText(source)}` });
   await says('Make it blue');
   act(() => store().type('kubectl edit namespace default\n'));
+  await waitFor(() => expect(store().transcript.getState().records.at(-1)?.kind).toBe('editor'));
   await pressInLesson('Check');
   await lessonShows('The editor is still open.');
   expect(lesson()).not.toHaveTextContent('Ctrl+C');
