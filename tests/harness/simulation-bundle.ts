@@ -63,7 +63,10 @@ export const simulationBundle: Plugin = {
   enforce: 'pre',
   configureVitest: ({ experimental_defineCacheKeyGenerator }) =>
     // The bundle's folder changes with any of its files, so these modules can't be cached by their own content.
-    experimental_defineCacheKeyGenerator(({ id }) => (bundleOf(id) ? false : undefined)),
+    // Nor can a glob, which Vitest itself notices only if it has no type argument.
+    experimental_defineCacheKeyGenerator(({ id, sourceCode }) =>
+      bundleOf(id) || sourceCode.includes('import.meta.glob<') ? false : undefined,
+    ),
   async load(id) {
     const name = bundleOf(id);
     if (!name) return undefined;

@@ -22,7 +22,7 @@ export const arrowsOf = (store: Store, slide: OwnBookmark): MessageRecord[] =>
   factsOf(store, slide)?.steps.map(({ message }) => message) ?? [];
 
 /**
- * A replay reports only its last few hundred messages. If the diagram of the slide at `index` has lost any, this
+ * A replay reports only its latest messages. If the diagram of the slide at `index` has lost any, this
  * replays up to the pod's creation, and runs on from there. Resolves to false if the user canceled.
  */
 export async function recoverArrows(store: Store, index: number): Promise<boolean> {

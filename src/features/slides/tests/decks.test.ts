@@ -241,6 +241,8 @@ test('a diagram gets back the arrows whose messages the page has lost', async ()
     playheadUs: 200 * S,
     bookmarks: [{ ...slide, atUs: 30.1 * S }, slide],
   });
+  // A replay this short keeps them all, which a long one doesn't.
+  tab.store.messages.truncate(30 * S);
   await show(tab, 0);
   const arrows = arrowsOf(tab.store, slide);
   expect(arrows).toHaveLength(6);
