@@ -5,12 +5,13 @@ import { arrange } from '../../registry/feature/arrange.ts';
 import type { Ending, MenuAction } from '../../registry/feature/feature.ts';
 import { menuActions } from '../../registry/feature/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
-import { canComparePlatforms, mayChange, store } from '../../state/index.ts';
+import { canComparePlatforms, store } from '../../state/index.ts';
 import { compact, type Action, type Block } from '../document/model.ts';
 import { nameOf, stepOf } from '../../stage/account/names.ts';
 import { newNames } from './account/results.ts';
 import { voiceFor } from './choose.ts';
 import type { StatusFacts } from './facts.ts';
+import { outOfServiceOffer } from './out-of-service.ts';
 import { lastRetry, retryFrom } from './retry.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
 
@@ -103,14 +104,8 @@ export function endingBlocks(
     canComparePlatforms(store()) ? [{ id: 'compare', label: t('ending.compare'), run: compare }] : [],
     added.filter(({ isVisible }) => !isVisible),
   );
-  const line = `kubectl taint node ${ending.node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`;
-  // On a node that still runs, the taint could give a StatefulSet two pods with the same identity.
-  const canTaint =
-    mayChange(`nodes/${ending.node}`) &&
-    store().world.get('machines', ending.node)?.powered === false &&
-    unreplaced.some(({ isStateful }) => isStateful);
   return compact<Block>(
-    canTaint && { kind: 'command', line, run: () => store().offerLine(line, true) },
+    unreplaced.some(({ isStateful }) => isStateful) && outOfServiceOffer(ending.node),
     {
       kind: 'actions',
       isMinor: true,

@@ -2,6 +2,7 @@
 import { compact } from '../../../../app/guide/document/model.ts';
 import { isBehind } from '../../../../app/guide/status/diagnosis/mistakes.ts';
 import { warningsOf } from '../../../../app/guide/status/diagnosis/signs.ts';
+import { outOfServiceOffer } from '../../../../app/guide/status/out-of-service.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
 import { controllerOf, isReady, nodeNameOf, store } from '../../../../app/state/index.ts';
 import { keyOf, lineageOf, objectsOf } from '../../../../app/views/drawing/workloads.ts';
@@ -75,10 +76,8 @@ function unreplacedFindings({ run, language }: Evidence): Finding[] {
     const values = { pods: pod.object.metadata.name!, name: nodeNameOf(pod), count: 1 };
     const node = world.object(`nodes/${values.name}`);
     if (!isStateful(pod) || !pod.object.metadata.deletionTimestamp || !node || isReady(node)) return [];
-    const line = `kubectl taint node ${values.name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`;
-    const isOff = world.get('machines', values.name)?.powered === false;
     return {
-      offers: isOff ? [{ kind: 'command', line, run: () => store().offerLine(line, true) }] : [],
+      offers: compact(outOfServiceOffer(values.name)),
       tone: 'bad',
       title: t('unreplaced', values),
       text: t('stateful', values),

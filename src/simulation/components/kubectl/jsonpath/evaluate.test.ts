@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { JsonPathError, printJsonPath, valuesAt } from './evaluate.ts';
+import { JsonPathError, printTemplate, valuesAt } from './evaluate.ts';
+import { parseTemplate } from './parse.ts';
+
+const printJsonPath = (template: string, root: unknown) => printTemplate(parseTemplate(template), root);
 
 const object = {
   kind: 'List',
@@ -11,7 +14,7 @@ const object = {
   empty: '',
 };
 
-describe('printJsonPath', () => {
+describe('printTemplate', () => {
   it.each([
     ['{.kind}', 'List'],
     ['{.items[0].name}', 'a'],
