@@ -7,6 +7,8 @@ const problems: Readonly<Record<Refusal['code'], string>> = {
   number: 'must be a number',
   flag: 'must be true or false',
   choice: 'must be one of: LIMIT',
+  conflict: 'cannot be combined with LIMIT',
+  requires: 'requires LIMIT',
   format: 'has the wrong format; expected something like: LIMIT',
   positive: 'must be greater than 0',
   unit: 'needs a unit of memory, as in: LIMIT',

@@ -73,7 +73,7 @@ export const pluginArgs = [
   }).check(
     refused(({ args: { defaultConstraints = [], defaultingType } = {} }) =>
       defaultingType !== 'List' && defaultConstraints.length > 0
-        ? { at: ['args', 'defaultConstraints'], code: 'choice', limit: 'defaultingType: List' }
+        ? { at: ['args', 'defaultConstraints'], code: 'requires', limit: 'defaultingType: List' }
         : undefined,
     ),
   ),

@@ -64,7 +64,7 @@ test.each([
   ],
   [
     profile({ plugins: { multiPoint: { disabled: [{ name: '*' }] } } }),
-    'kubeScheduler.profiles[0].plugins.multiPoint.disabled: choice PrioritySort enabled',
+    'kubeScheduler.profiles[0].plugins.multiPoint.disabled: requires queueSort.enabled: [{name: PrioritySort}]',
   ],
   [
     args('InterPodAffinity', { hardPodAffinityWeight: 200 }),
@@ -74,7 +74,7 @@ test.each([
     args('PodTopologySpread', {
       defaultConstraints: [{ maxSkew: 1, topologyKey: 'zone', whenUnsatisfiable: 'ScheduleAnyway' }],
     }),
-    'kubeScheduler.profiles[0].pluginConfig[0].args.defaultConstraints: choice defaultingType: List',
+    'kubeScheduler.profiles[0].pluginConfig[0].args.defaultConstraints: requires defaultingType: List',
   ],
   [
     args('NodeResourcesFit', { scoringStrategy: { type: 'Best' } }),

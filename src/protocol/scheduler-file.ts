@@ -72,7 +72,7 @@ const plugins = only(
       const on = places.some((at) => lists[at]?.enabled?.some((entry) => entry.name === name));
       const off = places.find((at) => lists[at]?.disabled?.some((entry) => entry.name === name || entry.name === '*'));
       if (off === undefined || on) return undefined;
-      return { at: [off, 'disabled'], code: 'choice', limit: `${name} enabled` };
+      return { at: [off, 'disabled'], code: 'requires', limit: `${point}.enabled: [{name: ${name}}]` };
     }),
   ),
 );

@@ -11,6 +11,8 @@ export interface Refusal {
     | 'number'
     | 'flag'
     | 'choice'
+    | 'conflict'
+    | 'requires'
     | 'format'
     | 'needs'
     | 'positive'

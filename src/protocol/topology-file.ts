@@ -224,16 +224,17 @@ const ofClusters = ['hollow', 'metrics', 'dns', 'cloud', 'autoscaler', 'ingress'
 
 function clusterOnBare(given: Topology) {
   if (!given.bare && !given.minikube) return undefined;
-  if (given.bare && given.minikube) return { at: ['minikube'], code: 'choice', limit: 'false, or no bare' } as const;
+  if (given.bare && given.minikube) return { at: ['minikube'], code: 'conflict', limit: 'bare' } as const;
   if (given.minikube && (given.nodes.length < 1 || given.nodes.length > MAX_DETAILED_NODES))
     return { at: ['nodes'], code: 'range', limit: `1–${MAX_DETAILED_NODES}` } as const;
   const { node, replicas = 1, etcdMembers = 1 } = given.controlPlane;
   // kubeadm needs a kubelet on the control plane machine, and creates only one control plane.
-  const many = !node || replicas > 1 || etcdMembers > 1 ? 'controlPlane of another make' : undefined;
-  const other = many ?? ofClusters.find((name) => given[name] !== undefined && given[name] !== false);
-  return other
-    ? ({ at: [given.bare ? 'bare' : 'minikube'], code: 'choice', limit: `false, or no ${other}` } as const)
-    : undefined;
+  const other =
+    (!node && 'controlPlane.node: false') ||
+    (replicas > 1 && `controlPlane.replicas: ${replicas}`) ||
+    (etcdMembers > 1 && `controlPlane.etcdMembers: ${etcdMembers}`) ||
+    ofClusters.find((name) => given[name] !== undefined && given[name] !== false);
+  return other ? ({ at: [given.bare ? 'bare' : 'minikube'], code: 'conflict', limit: other } as const) : undefined;
 }
 
 /** Rejects a setting that would be silently ignored. */

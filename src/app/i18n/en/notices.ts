@@ -191,6 +191,8 @@ export const notices = {
     unit: 'needs a unit of memory, as in: {{limit}}',
     format: 'has the wrong format; expected something like: {{limit}}',
     choice: 'must be one of: {{limit}}',
+    conflict: "can't be combined with {{limit}}",
+    requires: 'requires {{limit}}',
     range: 'must be a whole number in {{limit}}',
     between: 'must be a number in {{limit}}',
     long: 'is longer than {{limit}}',

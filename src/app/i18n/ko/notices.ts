@@ -187,6 +187,8 @@ export const notices: Translation<typeof english> = {
     unit: '메모리 단위가 필요합니다. 예: {{limit}}',
     format: '형식이 올바르지 않습니다. 다음과 같이 쓰세요: {{limit}}',
     choice: '다음 중 하나여야 합니다: {{limit}}',
+    conflict: '다음 설정과 함께 쓸 수 없습니다: {{limit}}',
+    requires: '다음 설정이 필요합니다: {{limit}}',
     range: '{{limit}} 사이의 정수여야 합니다',
     between: '{{limit}} 사이의 숫자여야 합니다',
     long: '{{limit}}보다 깁니다',
