@@ -228,7 +228,7 @@ function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLea
       ...text,
       blocks: [
         ...text.blocks,
-        { kind: 'verdict', correct: true, text: t('complete') },
+        { kind: 'verdict', correct: true, text: t(player.lesson.isChallenge ? 'challengeComplete' : 'complete') },
         ...paragraphs(next && t(isFinal ? 'upNextChallenge' : 'upNext', { title: next.title[language] })),
         { kind: 'actions', actions: [{ label: t('stay'), run: () => stayInCluster(store()) }] },
         { kind: 'figure', content: <ReviewOffer /> },

@@ -1,14 +1,24 @@
 import { givenBefore } from '../../../protocol/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
-import type { Menus } from '../../../app/registry/feature/feature.ts';
+import type { MenuAction, Menus } from '../../../app/registry/feature/feature.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
 import { learnLink } from '../../../app/shell/rail/learn-link.ts';
 import { store } from '../../../app/state/index.ts';
+import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { CAPSTONE, FIRST_LESSON, FIRST_OUTAGE, TOUR } from '../logic/first-lessons.ts';
 import { enterLesson, showLesson } from './activity.ts';
+import { progress } from './progress.ts';
 
 export const startTour = (): void => showLesson(TOUR);
-const startCourse = (): void => enterLesson(FIRST_LESSON);
+const continueCourse = lazyAction(() => import('./map/useCourse.ts').then((module) => module.continueCourse));
+
+/** Starts the first lesson. For a learner who has finished it, continues the course. */
+function courseAction(startLabel: 'course' | 'firstLesson'): MenuAction {
+  const t = translate('lessonMenu');
+  return progress().getState().finished[FIRST_LESSON]
+    ? { id: 'course', label: t('continueCourse'), run: () => void continueCourse() }
+    : { id: 'course', label: t(startLabel), run: () => enterLesson(FIRST_LESSON) };
+}
 
 export const lessonMenus: Menus = {
   more: () => [{ id: 'tour', before: 'inspector', label: translate('lessonMenu')('tour'), run: startTour }],
@@ -18,7 +28,7 @@ export const lessonMenus: Menus = {
     const offersTour = givenBefore(session.file) === 0 && !settings.getState().tourSeen;
     return [
       offersTour && { id: 'tour', label: t('quickTour'), run: () => enterLesson(TOUR) },
-      { id: 'course', label: t('course'), run: startCourse },
+      courseAction('course'),
       { id: 'lessons', label: t('lessons'), run: () => openRail('learn') },
     ];
   },
@@ -26,7 +36,7 @@ export const lessonMenus: Menus = {
     { id: 'outage', before: 'live-ha', label: translate('lessonMenu')('outage'), run: () => showLesson(FIRST_OUTAGE) },
     { id: 'capstone', label: translate('lessonMenu')('capstone'), run: () => showLesson(CAPSTONE) },
   ],
-  ending: () => [{ id: 'course', isNext: true, label: translate('lessonMenu')('firstLesson'), run: startCourse }],
+  ending: () => [{ ...courseAction('firstLesson'), isNext: true }],
   learn: () =>
     (['lessons', 'challenges'] as const).map((id) => learnLink(id, translate('lesson')(`contents.${id}`), 'stories')),
 };

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { Translate } from '../../../../app/i18n/index.ts';
-import { closePane } from '../../../../app/shell/column/panes.ts';
+import { closePane, openRail } from '../../../../app/shell/column/panes.ts';
 import { store, useCurrentActivity } from '../../../../app/state/index.ts';
 import { unsavedWork } from '../../../../app/state/stored-work.ts';
 import { showLesson } from '../activity.ts';
@@ -36,15 +36,26 @@ function startedLessons(finished: Course['finished']): Course['started'] {
   return started;
 }
 
+function courseOf(finished: Course['finished']): Course {
+  const [started, following] = [startedLessons(finished), entryToContinue(finished)];
+  const begun = following && started.has(following) ? following : [...started.keys()][0];
+  return { finished, started, next: begun ?? following };
+}
+
 export function useCourse(): Course {
   const { finished } = useStore(progress());
   // Restoring a backup adds places, and so does the open lesson.
   useStore(unsavedWork);
   const open = findEntry(useCurrentActivity().lesson ?? '');
   const isUnderway = open && open.chapter !== 'tour' && !finished[open.id];
-  const [started, following] = [startedLessons(finished), entryToContinue(finished)];
-  const begun = following && started.has(following) ? following : [...started.keys()][0];
-  return { finished, started, next: isUnderway ? open : (begun ?? following) };
+  return { ...courseOf(finished), ...(isUnderway && { next: open }) };
+}
+
+/** Opens the next lesson, or the map of a finished course. */
+export function continueCourse(): void {
+  const { next } = courseOf(progress().getState().finished);
+  if (next) goToLesson(next.id);
+  else openRail('learn');
 }
 
 /** Closes the course, and starts a lesson or returns to it. */

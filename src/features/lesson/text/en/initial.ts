@@ -3,6 +3,7 @@ export const lessonMenu = {
   quickTour: 'Take a quick tour',
   tour: 'Take the tour',
   course: 'Start the course',
+  continueCourse: 'Continue the course',
   lessons: 'All lessons',
   firstLesson: 'Start the first lesson',
   outage: 'Lesson: replay a real outage',

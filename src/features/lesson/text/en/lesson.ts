@@ -68,6 +68,7 @@ export const lesson = {
     retry: 'Try again',
   },
   complete: 'Lesson complete',
+  challengeComplete: 'Challenge complete',
   showBroken: 'Show what was wrong',
   showRepaired: 'Show the repaired cluster',
   stay: 'Keep using this cluster',

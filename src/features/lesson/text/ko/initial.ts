@@ -5,6 +5,7 @@ export const lessonMenu: Translation<typeof english> = {
   quickTour: '빠르게 둘러보기',
   tour: '둘러보기 시작',
   course: '코스 시작하기',
+  continueCourse: '코스 이어서 하기',
   lessons: '모든 레슨',
   firstLesson: '첫 레슨 시작',
   outage: '레슨: 실제 장애 사례 재현',

@@ -70,6 +70,7 @@ export const lesson: Translation<typeof english> = {
     retry: '다시 시도',
   },
   complete: '레슨 완료',
+  challengeComplete: '도전 과제 완료',
   showBroken: '고장 났을 때 보기',
   showRepaired: '복구된 클러스터 보기',
   stay: '이 클러스터 계속 사용',
