@@ -11,3 +11,19 @@ export function watchSize(element: Element, told: ResizeObserverCallback): () =>
     observer.disconnect();
   };
 }
+
+/**
+ * Like `watchSize`, but calls back one frame later. Use it if the callback can resize an observed element, which inside
+ * an observer's callback causes a ResizeObserver loop error.
+ */
+export function afterResize(element: Element, callback: () => void): () => void {
+  let frame = 0;
+  const stop = watchSize(element, () => {
+    cancelAnimationFrame(frame);
+    frame = requestAnimationFrame(callback);
+  });
+  return () => {
+    cancelAnimationFrame(frame);
+    stop();
+  };
+}

@@ -1,5 +1,5 @@
 import { useEffect, type RefObject } from 'react';
-import { watchSize } from '../../ui/watch-size.ts';
+import { afterResize } from '../../ui/watch-size.ts';
 
 /** The pixels that the notices take from the end of a document's body. */
 export const roomForNotices = (body: HTMLElement): number => parseFloat(getComputedStyle(body).marginBottom) || 0;
@@ -11,7 +11,7 @@ export function useBodyBounds(ref: RefObject<HTMLElement | null>): void {
     const pane = body.closest('.column__guide');
     const column = body.closest<HTMLElement>('.column');
     if (!pane || !column) return undefined;
-    return watchSize(body, () => {
+    return afterResize(body, () => {
       if (body.offsetWidth === 0) return;
       const { top, bottom } = body.getBoundingClientRect();
       const end = bottom + roomForNotices(body);

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useLayoutEffect, type RefObject } from 'react';
 import { setPage } from '../../state/index.ts';
-import { watchSize } from '../../ui/watch-size.ts';
+import { afterResize } from '../../ui/watch-size.ts';
 import { roomForNotices } from './body-bounds.ts';
 import type { GuideDocument } from './model.ts';
 
@@ -56,9 +56,9 @@ export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocume
   useEffect(() => {
     const root = ref.current!;
     let width = 0;
-    return watchSize(root, () => {
+    return afterResize(root, () => {
       // The sheet's height is the result of this hook, or the user's choice.
-      if (width !== root.offsetWidth || !root.closest('.shell--stacked')) requestAnimationFrame(fit);
+      if (width !== root.offsetWidth || !root.closest('.shell--stacked')) fit();
       width = root.offsetWidth;
     });
   }, [ref, fit]);

@@ -1,5 +1,5 @@
 import { useEffect, useRef, type RefObject } from 'react';
-import { watchSize } from '../../../ui/watch-size.ts';
+import { afterResize } from '../../../ui/watch-size.ts';
 
 /** The space kept around the steps, in pixels. */
 const MARGIN = 6;
@@ -64,15 +64,11 @@ export function useFollowStep(ref: RefObject<HTMLElement | null>, progress: stri
     };
     for (const type of SCROLL_INPUTS) body.addEventListener(type, noteInput, { passive: true });
     body.addEventListener('scroll', noteScroll);
-    // Following can resize the step, which inside an observer's callback would be a ResizeObserver loop.
-    let frame = 0;
-    const followSoon = (): void => (cancelAnimationFrame(frame), void (frame = requestAnimationFrame(follow)));
-    // Each of these also reports once in the next frame.
-    const stops = [body, account.parentElement!].map((element) => watchSize(element, followSoon));
+    // Each of these also calls back once at the start.
+    const stops = [body, account.parentElement!].map((element) => afterResize(element, follow));
     return () => {
       for (const type of SCROLL_INPUTS) body.removeEventListener(type, noteInput);
       body.removeEventListener('scroll', noteScroll);
-      cancelAnimationFrame(frame);
       for (const stop of stops) stop();
     };
   }, [ref, progress]);
