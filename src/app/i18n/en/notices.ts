@@ -82,7 +82,7 @@ export const notices = {
   open: 'Open',
   import: 'Import instead',
   details: 'Details',
-  'shared-run': 'This is the end of a shared run.',
+  'shared-run': 'This is the end of a shared run. The actions so far were taken by the sender.',
   setRequest: 'Request 100m',
   stopAutoscaling: 'Stop autoscaling',
   playRun: 'Play from the start',

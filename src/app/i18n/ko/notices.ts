@@ -83,7 +83,7 @@ export const notices: Translation<typeof english> = {
   open: '열기',
   import: '대신 가져오기',
   details: '자세히',
-  'shared-run': '공유된 실행의 마지막 시점입니다.',
+  'shared-run': '공유된 실행의 마지막 시점입니다. 지금까지의 작업은 링크를 보낸 사람이 했습니다.',
   setRequest: '100m 요청',
   stopAutoscaling: '오토스케일링 중지',
   playRun: '처음부터 재생',
