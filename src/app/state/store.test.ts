@@ -326,6 +326,13 @@ describe('undo and redo', () => {
   }
   const names = (store: Store) => store.world.machinesByRole.keys('worker');
 
+  test("a new branch doesn't keep the old one's revision, which it may reach with other objects", async () => {
+    const { store, host } = await withOneCommand();
+    store.playback.setState({ revision: 7, nowRevision: 7 });
+    host().reset(19, 2, true);
+    expect(store.playback.getState()).toMatchObject({ branch: 2, revision: 1, nowRevision: 1 });
+  });
+
   test('undo is a fork one step back that leaves the last command away; redo goes back to the future in which it was done', async () => {
     const { store, host } = await withOneCommand();
     const undone = store.branches.undo();

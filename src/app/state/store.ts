@@ -263,11 +263,14 @@ export class Store {
     if (keepsPast) this.keepUntil(atUs);
     else this.forgetAll();
     this.skipper.cancel();
+    const { revision } = this.world;
     this.playback.setState((state) => ({
       branch,
       seed,
       topology,
       nowUs: atUs,
+      revision,
+      nowRevision: revision,
       earliestUs: Math.max(this.world.earliestUs, this.largeCluster.earliestUs),
       playheadUs: null,
       isLocked: this.session.isServed && this.session.isStudent,
