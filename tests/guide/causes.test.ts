@@ -338,6 +338,17 @@ test.each(cases.map((row, index) => [row[0], index, row] as const))('names %s (c
   }
 });
 
+test("a sandbox that fails for another reason isn't blamed on the network plugin", async () => {
+  namespace = 'sandbox';
+  const runtime = { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass', metadata: { name: 'kata' }, handler: 'kata' };
+  for (const step of ['create namespace sandbox', runtime, 1, web({}, { runtimeClassName: 'kata' }), 30])
+    await perform(step);
+  expect((await statusOf(store)).problems).toMatchObject([
+    { cause: 'notReady', detail: expect.stringContaining('no runtime for "kata"') },
+  ]);
+  await perform('delete deployment web');
+});
+
 test("a class's status leaves out a student's problem", async () => {
   namespace = 'student-ana';
   for (const step of ['create namespace student-ana', 1, 'run rude --image=nginx:no-such-tag', 10]) await perform(step);

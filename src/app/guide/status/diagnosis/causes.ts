@@ -95,8 +95,8 @@ export const podCauses: readonly Cause<PodSigns>[] = [
   }),
   row('tinyLimit', ['pod', 'requests-limits', POD], ({ detail }) => detail?.includes('memory limit too low')),
   row('podNetwork', ['node', 'nine-steps', POD], ({ warning, waiting, detail = '' }) => {
-    // A sandbox also fails if the kubelet can't reach the container runtime.
-    const isOfNetwork = /SandBox|NetworkNotReady/.test(warning) && !detail.includes('dial unix');
+    // A sandbox also fails if the container runtime is down, too slow, or lacks the pod's handler.
+    const isOfNetwork = warning === 'NetworkNotReady' || detail.includes('network for sandbox');
     return isOfNetwork && /Creating|Initializing/.test(waiting);
   }),
   row('hung', ['pod', 'probes', POD], ({ hangs }) => hangs),
