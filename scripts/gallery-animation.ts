@@ -70,12 +70,9 @@ async function record(page: Page): Promise<Frame[]> {
 
 /** Vite loads the page's own GIF writer, because Node.js can't import its library's names. */
 async function openGif(): Promise<Gif.GifWriter> {
-  const { module } = await runnerImport<typeof Gif>(
-    join(import.meta.dirname, '../src/app/export/gif.ts'),
-    {
-      resolve: { alias: { gifenc: join(import.meta.dirname, '../node_modules/gifenc/dist/gifenc.esm.js') } },
-    },
-  );
+  const { module } = await runnerImport<typeof Gif>(join(import.meta.dirname, '../src/app/export/gif.ts'), {
+    resolve: { alias: { gifenc: join(import.meta.dirname, '../node_modules/gifenc/dist/gifenc.esm.js') } },
+  });
   return new module.GifWriter();
 }
 

@@ -48,7 +48,7 @@ export function useCourse(): Course {
   useStore(unsavedWork);
   const open = findEntry(useCurrentActivity().lesson ?? '');
   const isUnderway = open && open.chapter !== 'tour' && !finished[open.id];
-  return { ...courseOf(finished), ...(isUnderway && { next: open }) };
+  return { ...courseOf(finished), ...(isUnderway ? { next: open } : {}) };
 }
 
 /** Opens the next lesson, or the map of a finished course. */
