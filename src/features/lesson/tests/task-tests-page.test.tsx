@@ -156,6 +156,7 @@ test('a task offers to stop a command that never ends, and to rewind after a fai
   const app = await openApp({ hash: `#md=${packText(source)}` });
   await says('Make it blue');
   act(() => store().type('sleep infinity\n'));
+  await waitFor(() => expect(store().session.file.commands).toHaveLength(1));
   await pressInLesson('Check');
   await pressInLesson('Stop it (Ctrl+C)');
   await waitFor(() => expect(lesson()).not.toHaveTextContent('still running'));

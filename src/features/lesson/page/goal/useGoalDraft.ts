@@ -41,6 +41,11 @@ function keptDraft(id: string): Draft {
   return freshDraft('');
 }
 
+function clockMoved(): Promise<void> {
+  const { nowUs } = store().playback.getState();
+  return when(store(), (playback) => playback.nowUs !== nowUs);
+}
+
 /** The text in a goal's editor. Edits that aren't applied survive Back and a reload. */
 class GoalDraft {
   readonly state;
@@ -73,6 +78,8 @@ class GoalDraft {
     await rewound;
     const source = await this.source();
     if (source !== undefined && edits === this.edits) this.show(freshDraft(source));
+    // A rewind stops 1 µs before the step, when an object that the step waited for may not exist yet.
+    if (rewound) await clockMoved().then(() => this.follow());
   }
 
   async follow(): Promise<void> {
@@ -105,8 +112,7 @@ class GoalDraft {
       // It was interrupted, and the clock may now be paused.
       if (!result) return;
       // A command's result can arrive before the frame that has its changes.
-      const { nowUs } = store().playback.getState();
-      await when(store(), (playback) => playback.nowUs !== nowUs);
+      await clockMoved();
       if (this.manifest.file !== undefined) this.show({ base: text, text: this.state.getState().text, conflicts: [] });
       else if (result.exitCode === 0 && this.state.getState().text === text)
         this.show(applied(this.manifest, store().world.tables, text));
