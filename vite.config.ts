@@ -233,7 +233,7 @@ export default defineConfig({
               name: 'common',
               tags: ['$initial'],
               priority: 2,
-              test: /src\/app\/(i18n\/(?!en\/|ko\/)|ui\/|theme\.ts$|state\/(local-storage|stored-work|storage-keys|session\/persistence)\.ts$)|\/text\/index\.ts$|node_modules\/zustand\//,
+              test: /src\/app\/(i18n\/(?!en\/|ko\/)|ui\/|theme\.ts$|state\/(local-storage|stored-work|storage-keys|session\/persistence)\.ts$)|\/(text\/index|server-request)\.ts$|node_modules\/zustand\//,
             },
             {
               name: 'page',
