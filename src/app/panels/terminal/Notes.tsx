@@ -1,4 +1,5 @@
 import { useEffect, useRef, type ReactNode } from 'react';
+import { afterResize } from '../../ui/watch-size.ts';
 
 /**
  * The notes under the screen. The drawer grows by their height, so that the output keeps its rows. It stays that tall
@@ -10,17 +11,13 @@ export function Notes({ isActive, children }: { readonly isActive: boolean; read
     const element = notes.current!;
     const drawer = element.closest<HTMLElement>('.drawer');
     if (!isActive || !drawer) return undefined;
-    let [tallestPx, frame] = [0, 0];
-    const grow = (): void => {
+    let tallestPx = 0;
+    const stop = afterResize(element, () => {
       tallestPx = Math.max(tallestPx, element.offsetHeight);
       drawer.style.setProperty('--notes-height', `${tallestPx}px`);
-    };
-    // A resize inside the observer's callback would be reported as an error.
-    const sizes = new ResizeObserver(() => (frame = requestAnimationFrame(grow)));
-    sizes.observe(element);
+    });
     return () => {
-      sizes.disconnect();
-      cancelAnimationFrame(frame);
+      stop();
       drawer.style.removeProperty('--notes-height');
     };
   }, [isActive]);

@@ -21,6 +21,7 @@ import { TouchKeys } from './TouchKeys.tsx';
 import { useAppliedManifests } from './useAppliedManifests.ts';
 import { useCompletion } from './useCompletion.ts';
 import { type OutputRecord } from '../../../protocol/index.ts';
+import { watchSize } from '../../ui/watch-size.ts';
 import './terminal.css';
 
 interface TerminalPanelProps {
@@ -73,10 +74,9 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
       wrapsTables: () => store().world.isConcealed,
     });
     emulator.current = own;
-    const sizes = new ResizeObserver(() => own.resize());
-    sizes.observe(place.current!);
+    const stop = watchSize(place.current!, () => own.resize());
     return () => {
-      sizes.disconnect();
+      stop();
       own.dispose();
       emulator.current = null;
     };
