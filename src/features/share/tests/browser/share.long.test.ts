@@ -118,6 +118,7 @@ test("a picture that shows a Secret's value waits for the user to agree", async 
     manifest: 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {a: made-up}',
   });
   await run({ type: 'kubectl', line: 'annotate service shop password=made-up' });
+  await page.locator('.react-flow').getByText('password=made-up').waitFor();
   await expectWarning(/SVG/);
   await dialog.getByText('Record a clip').click();
   await expectWarning('Record');
