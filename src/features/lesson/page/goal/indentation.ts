@@ -1,6 +1,9 @@
-import { indentService, syntaxTree } from '@codemirror/language';
+import { ensureSyntaxTree, indentService } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+
+/** The editor itself parses for only 20 ms at a time, so on a busy computer its tree can end before the cursor. */
+const PARSE_LIMIT_MS = 1_000;
 
 /**
  * Indents the line after a key without a value, a script's new line like the one before, and all lines of a pasted
@@ -9,7 +12,10 @@ import { EditorView } from '@codemirror/view';
 export const indentation: Extension = [
   indentService.of((context, position) => {
     if (context.simulatedBreak !== position) return undefined;
-    if (syntaxTree(context.state).resolveInner(position, -1).name === 'BlockLiteralContent')
+    if (
+      ensureSyntaxTree(context.state, position, PARSE_LIMIT_MS)?.resolveInner(position, -1).name ===
+      'BlockLiteralContent'
+    )
       return context.lineIndent(position, -1);
     const lead = /^([ -]*)[\w./-]+: *$/.exec(context.lineAt(position, -1).text)?.[1];
     return lead === undefined ? undefined : lead.length + context.unit;
