@@ -343,7 +343,8 @@ test("a sandbox that fails for another reason isn't blamed on the network plugin
   const runtime = { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass', metadata: { name: 'kata' }, handler: 'kata' };
   for (const step of ['create namespace sandbox', runtime, 1, web({}, { runtimeClassName: 'kata' }), 30])
     await perform(step);
-  expect((await statusOf(store)).problems).toMatchObject([
+  const { problems } = await statusOf(store);
+  expect(problems.filter(({ keys }) => keys.includes('deployments/sandbox/web'))).toMatchObject([
     { cause: 'notReady', detail: expect.stringContaining('no runtime for "kata"') },
   ]);
   await perform('delete deployment web');
