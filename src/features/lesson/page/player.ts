@@ -213,6 +213,8 @@ export class Player {
 
   /** Says what is missing from the task. */
   check(): void {
+    // A command that was given but isn't logged yet must not count as a later one, which would withdraw the request.
+    this.store.countCommands();
     this.asksForCheck = true;
     if (this.tests) this.tests.ask(this.playthrough);
     else this.loadTests();

@@ -155,9 +155,14 @@ check:`;
 test('a task offers to stop a command that never ends, and to rewind after a failed test', async () => {
   const app = await openApp({ hash: `#md=${packText(source)}` });
   await says('Make it blue');
-  act(() => store().type('sleep infinity\n'));
-  await waitFor(() => expect(store().session.file.commands).toHaveLength(1));
-  await pressInLesson('Check');
+  const check = await within(lesson()).findByRole('button', { name: 'Check' });
+  // Check is pressed before the simulation has logged the command.
+  act(() => {
+    store()
+      .session.command({ type: 'terminal', terminal: store().transcript.getState().active, input: 'sleep infinity\n' })
+      .catch(() => undefined);
+    check.click();
+  });
   await pressInLesson('Stop it (Ctrl+C)');
   await waitFor(() => expect(lesson()).not.toHaveTextContent('still running'));
   await app.command({ type: 'kubectl', line: 'create cm color --from-literal=sky=red' });
