@@ -2,10 +2,11 @@ import react from '@vitejs/plugin-react';
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build, defineConfig, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import { defineBuild } from './scripts/fresh-build.mjs';
+import { initialChunks } from './scripts/initial-chunks.ts';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { isLessonPageFile } from './scripts/lesson-pages/pages.ts';
 import { lessonPages } from './scripts/lesson-pages/plugin.ts';
@@ -184,11 +185,6 @@ const treeshake = {
   ],
 };
 
-/** The names of the features' folders that notes.html shows. */
-const windowFolders = readdirSync(join(import.meta.dirname, 'src/features'), { recursive: true, withFileTypes: true })
-  .filter(({ name }) => name === 'notes-window.ts')
-  .map(({ parentPath }) => basename(parentPath));
-
 export default defineConfig({
   // Relative, so that the same build works at the root of a host and under any sub-path.
   base: './',
@@ -224,26 +220,7 @@ export default defineConfig({
       input: ['index.html', 'notes.html'],
       // The nested builds take most of the time by design.
       checks: { pluginTimings: false },
-      output: {
-        codeSplitting: {
-          groups: [
-            // The first render's code comes in a few files, which compress better than fifty and take fewer requests.
-            // `common` is the part that notes.html needs too.
-            {
-              name: 'common',
-              tags: ['$initial'],
-              priority: 2,
-              test: /src\/app\/(i18n\/(?!en\/|ko\/)|ui\/|theme\.ts$|state\/(local-storage|stored-work|storage-keys|session\/persistence)\.ts$)|\/(text\/index|server-request)\.ts$|node_modules\/zustand\//,
-            },
-            {
-              name: 'page',
-              tags: ['$initial'],
-              priority: 1,
-              test: new RegExp(`src/(app/(?!i18n/)[a-z]+|features/[a-z]+/page(?!/(${windowFolders.join('|')})/))/`),
-            },
-          ],
-        },
-      },
+      output: { codeSplitting: { groups: initialChunks } },
     },
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 900,

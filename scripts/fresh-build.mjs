@@ -18,6 +18,7 @@ const inputs = [
   'scripts/first-picture',
   'scripts/lesson-pictures',
   'scripts/lesson-catalog-plugin.ts',
+  'scripts/initial-chunks.ts',
   'scripts/shared-chunks.json',
   'scripts/shared-chunks.ts',
   'scripts/single-file.ts',
