@@ -1,6 +1,6 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { store } from '../../src/app/state/index.ts';
+import { navigate, store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { card } from '../harness/app/select.ts';
 import { captionShows, click, find, press, region, shows } from '../harness/app/find.ts';
@@ -75,6 +75,12 @@ test('the caption explains why a pod fits on no node, and offers the view that s
   expect(screen.getByRole('tab', { name: 'App' })).toHaveAttribute('aria-selected', 'true');
   await press('Open the Pod view', status);
   await find('figure', 'Pod view');
+
+  // An open view is never offered again. The button appears only if the user chose another subject.
+  act(() => navigate({ view: 'pod', subject: 'pods/default/big' }));
+  await find('button', 'Show broken', status);
+  act(() => navigate({ view: 'pod', subject: undefined }));
+  await waitFor(() => expect(status).not.toHaveTextContent(/Show broken|Open the Pod view/));
 });
 
 test('after a recovery the user can try again, and the ending compares the two runs', async () => {

@@ -15,9 +15,15 @@ import './diagnosis.css';
 
 export const showView = ({ view }: Explanation): void => navigate({ ...toView(view), mode: 'stage' });
 
-function isShown({ view }: Explanation): boolean {
-  const { view: name, subject, mode } = store().navigation.current;
-  return mode === 'stage' && name === view.name && (view.subject === undefined || view.subject === subject);
+/** Opens the problem's view, or changes the open view's subject. A view without a subject chooses one in trouble. */
+function viewAction(explanation: Explanation, language: Language): Action | undefined {
+  const [{ name, subject }, shown] = [explanation.view, store().navigation.current];
+  const views = translate('views', language);
+  const run = (): void => showView(explanation);
+  if (shown.mode !== 'stage' || shown.view !== name)
+    return { label: views('open', { figure: views(`figure.${name}`) }), run };
+  if (!subject || !shown.subject || shown.subject === subject) return undefined;
+  return { label: translate('diagnosis', language)('show', { name: splitObjectKey(subject).name }), run };
 }
 
 function LogLine({ line }: { readonly line: string }) {
@@ -55,8 +61,7 @@ export function fixOf({ undo, needsNode }: Explanation, language: Language): Act
 
 /** The commands, the view and the lesson for a problem. */
 export function offersOf(explanation: Explanation, { isPast }: StatusFacts, language: Language): Block[] {
-  const views = translate('views', language);
-  const { detail, logLine, command, advised, undo, edit, guesser, view } = explanation;
+  const { detail, logLine, command, advised, undo, edit, guesser } = explanation;
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
     !!edit && !isPast && editAction(edit, language),
@@ -66,10 +71,7 @@ export function offersOf(explanation: Explanation, { isPast }: StatusFacts, lang
         label: translate('diagnosis', language)('chain.change'),
         run: () => editBehavior(guesser),
       },
-    !isShown(explanation) && {
-      label: views('open', { figure: views(`figure.${view.name}`) }),
-      run: () => showView(explanation),
-    },
+    viewAction(explanation, language),
     lesson && { label: translate('diagnosis', language)('lesson', { title: lesson.title }), run: lesson.open },
   );
   // Running a command in the past would start another future.

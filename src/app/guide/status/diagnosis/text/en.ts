@@ -18,6 +18,7 @@ export const diagnosis = {
   },
   ownLimit: 'The cause may be a limit of Kubeglass.',
   edit: 'Edit {{name}}',
+  show: 'Show {{name}}',
   chain: {
     title: '{{symptom}}, because {{because}}.',
     share: {

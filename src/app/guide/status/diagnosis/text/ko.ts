@@ -20,6 +20,7 @@ export const diagnosis: Translation<typeof english> = {
   },
   ownLimit: 'Kubeglass의 한계가 원인일 수 있습니다.',
   edit: '{{name}} 편집',
+  show: '{{name}} 보기',
   chain: {
     title: '{{because}} {{symptom}}.',
     share: {
