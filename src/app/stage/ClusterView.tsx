@@ -37,6 +37,7 @@ import { FoldContext, useFold } from './useFold.ts';
 import { NamesContext, useNames } from './useNames.ts';
 import { useLayout } from './useLayout.ts';
 import { useStageSize } from './useStageSize.ts';
+import { useUnmeasuredNodes } from './useUnmeasuredNodes.ts';
 import { StageContexts } from './StageContexts.tsx';
 import { InvolvedContext, useInvolved } from './involved.ts';
 import { ViewButtons } from './ViewButtons.tsx';
@@ -152,6 +153,7 @@ function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'
 }
 
 function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: Routes }) {
+  useUnmeasuredNodes();
   const { layout } = routes;
   const keys = useTexts('stage').t(useStore(store().playback, voidsStorm('restore')) ? 'nodeKeysInStorm' : 'nodeKeys');
   const graph = useMemo(() => graphOf(layout, keys), [layout, keys]);
