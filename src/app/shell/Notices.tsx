@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { useStore } from 'zustand';
 import { exportFile } from '../export/exports.ts';
 import { clockText, formatSpan, useTexts } from '../i18n/index.ts';
@@ -7,7 +7,7 @@ import { store, usersIn, type Notice } from '../state/index.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { copyText } from '../ui/copy-text.ts';
 import { Icon } from '../ui/Icon.tsx';
-import { watchSize } from '../ui/watch-size.ts';
+import { afterResize } from '../ui/watch-size.ts';
 import { NoticeText } from './NoticeText.tsx';
 import { divergenceText } from './divergence-text.ts';
 import { useNoticeEscape } from './useNoticeEscape.ts';
@@ -44,8 +44,9 @@ export function Notices({ presenting, isRoomy = false }: NoticesProps) {
   const [showsAll, setShowsAll] = useState(false);
   if (showsAll && others === 0) setShowsAll(false);
   useNoticeEscape(notices);
+  const ref = useReservedRoom(all);
   return (
-    <section ref={reserveRoom} className="notices" aria-label={t('notices')}>
+    <section ref={ref} className="notices" aria-label={t('notices')}>
       {others > 0 && (
         <button type="button" className="notices__more" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
           {showsAll ? t('fewerNotices') : t('moreNotices', { number: others })}
@@ -62,14 +63,25 @@ export function Notices({ presenting, isRoomy = false }: NoticesProps) {
   );
 }
 
-/** Tells the column how much room the notices need. Returns a function that gives it back. */
-function reserveRoom(element: HTMLElement): () => void {
-  const style = element.closest<HTMLElement>('.column')?.style;
-  const stop = watchSize(element, () => style?.setProperty('--notices-height', `${element.offsetHeight}px`));
-  return () => {
-    stop();
-    style?.removeProperty('--notices-height');
-  };
+/** Tells the column how much room the notices need. Returns the ref for their element. */
+function useReservedRoom(notices: readonly Notice[]): RefObject<HTMLElement | null> {
+  const ref = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    if (notices.length === 0) return undefined;
+    const element = ref.current!;
+    const style = element.closest<HTMLElement>('.column')?.style;
+    const reserve = (): void => style?.setProperty('--notices-height', `${element.offsetHeight}px`);
+    // While a style sheet loads, WebKit may lay out a new notice only when something is measured. If that's first done
+    // in a ResizeObserver callback, it reports a loop error.
+    reserve();
+    return afterResize(element, reserve);
+  }, [notices]);
+  const hasNotices = notices.length > 0;
+  useLayoutEffect(() => {
+    const style = ref.current!.closest<HTMLElement>('.column')?.style;
+    return hasNotices ? () => void style?.removeProperty('--notices-height') : undefined;
+  }, [hasNotices]);
+  return ref;
 }
 
 /** Moves an element to the top layer, where a dialog doesn't clip it. */
