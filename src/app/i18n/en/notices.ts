@@ -47,8 +47,9 @@ export const notices = {
     stabilization: 'Skipped {{span}} while the autoscaler of {{name}} waited to scale down.',
     storm: 'Skipped {{span}}: the storm is starting.',
     eviction: "Skipped {{span}}: the toleration of {{name}} has expired, so it's being evicted.",
-    'back-off': 'Skipped {{span}} of back-off: {{name}} is restarting.',
-    'image-pull-back-off': 'Skipped {{span}} of back-off: the kubelet is retrying the image pull for {{name}}.',
+    'back-off': 'Skipped {{span}} of back-off: the kubelet restarts {{name}} at its next sync.',
+    'image-pull-back-off':
+      'Skipped {{span}} of back-off: the kubelet retries the image pull for {{name}} at its next sync.',
     grace: 'Skipped {{span}}: the grace period of {{name}} has ended.',
     'cloud-refusal': 'Skipped {{span}} of back-off: the cloud request for {{name}} is being retried.',
     'job-back-off': 'Skipped {{span}} of back-off: the Job {{name}} is retrying.',

@@ -177,8 +177,8 @@ export const status = {
   },
   waits: {
     eviction: '{{name}} will be evicted in {{time}}.',
-    'back-off': '{{name}} will restart in {{time}}.',
-    'image-pull-back-off': 'The image pull for {{name}} will be retried in {{time}}.',
+    'back-off': 'The restart back-off of {{name}} ends in {{time}}.',
+    'image-pull-back-off': 'The image pull back-off of {{name}} ends in {{time}}.',
     grace: 'The grace period of {{name}} ends in {{time}}.',
     'job-back-off': 'The Job {{name}} will retry in {{time}}.',
     'cloud-refusal': 'The cloud request for {{name}} will be retried in {{time}}.',

@@ -48,8 +48,9 @@ export const notices: Translation<typeof english> = {
     stabilization: '{{name}}의 오토스케일러가 축소를 기다리는 시간({{span}})을 건너뛰었습니다.',
     storm: '{{span}}을(를) 건너뛰었습니다. 장애 미션이 시작됩니다.',
     eviction: '대기 시간 {{span}}을(를) 건너뛰었습니다. 톨러레이션이 만료되어 {{name}} 파드를 축출합니다.',
-    'back-off': '백오프 {{span}}을(를) 건너뛰었습니다. 이제 {{name}} 파드의 컨테이너를 다시 시작합니다.',
-    'image-pull-back-off': '백오프 {{span}}을(를) 건너뛰었습니다. {{name}}의 이미지 받기를 다시 시도합니다.',
+    'back-off': '백오프 {{span}}을(를) 건너뛰었습니다. 다음 동기화 때 {{name}} 파드의 컨테이너를 다시 시작합니다.',
+    'image-pull-back-off':
+      '백오프 {{span}}을(를) 건너뛰었습니다. 다음 동기화 때 {{name}}의 이미지 받기를 다시 시도합니다.',
     grace: '{{span}}을(를) 건너뛰었습니다. {{name}}의 종료 유예 기간이 끝났습니다.',
     'cloud-refusal': '백오프 {{span}}을(를) 건너뛰었습니다. {{name}}에 대한 클라우드 요청을 다시 시도합니다.',
     'job-back-off': '백오프 {{span}}을(를) 건너뛰었습니다. 이제 잡 {{name}}을(를) 다시 시도합니다.',

@@ -178,8 +178,8 @@ export const status: Translation<typeof english> = {
   },
   waits: {
     eviction: '{{time}} 뒤에 {{name}}이(가) 축출됩니다.',
-    'back-off': '{{time}} 뒤에 {{name}}이(가) 다시 시작됩니다.',
-    'image-pull-back-off': '{{time}} 뒤에 {{name}}의 이미지를 다시 받습니다.',
+    'back-off': '{{time}} 뒤에 {{name}}의 재시작 백오프가 끝납니다.',
+    'image-pull-back-off': '{{time}} 뒤에 {{name}}의 이미지 받기 백오프가 끝납니다.',
     grace: '{{time}} 뒤에 {{name}}의 종료 유예 기간이 끝납니다.',
     'job-back-off': '{{time}} 뒤에 잡 {{name}}이(가) 다시 시도합니다.',
     'cloud-refusal': '{{time}} 뒤에 {{name}}의 클라우드 요청을 다시 시도합니다.',

@@ -65,7 +65,7 @@ function outlookOf({ pod, nowUs, containers }: PodFacts, { spec, phase, kills, p
   if (phase?.state === 'backOff')
     return [
       {
-        text: phase.toUs > nowUs ? t('restartsIn', { time: secondsText(phase.toUs - nowUs) }) : t('restartsSoon'),
+        text: phase.toUs > nowUs ? t('backOffEnds', { time: secondsText(phase.toUs - nowUs) }) : t('restartsSoon'),
         paint: 'wait',
       },
     ];

@@ -62,3 +62,19 @@ it('foretells when the cloud is asked again for a machine, unless the pod has on
   cluster.runUntil(100 * SECOND_US);
   expect(waits()).toEqual([]);
 });
+
+it("counts a restart's back-off from the container's exit, however often the kubelet reports it", () => {
+  const run = new RunningSession({ seed: 'back-off', topology: workers({ count: 1 }) });
+  const { cluster, observer } = run;
+  cluster.runUntil(30 * SECOND_US);
+  run.execute({ type: 'kubectl', line: 'run db --image=postgres:16' });
+  const [ends, lengths] = [new Set<number>(), [] as unknown[]];
+  while (cluster.nowUs < 400 * SECOND_US) {
+    cluster.runUntil(cluster.nowUs + SECOND_US / 10);
+    for (const { method, params } of observer.take().marks)
+      if (method === 'kubelet.back-off') lengths.push(params['seconds']);
+    for (const [atUs, key] of observer.waits.upcoming(cluster.nowUs)) if (key === 'back-off') ends.add(atUs);
+  }
+  expect(lengths.length).toBeGreaterThan(ends.size);
+  expect(ends.size).toBe(new Set(lengths).size);
+});

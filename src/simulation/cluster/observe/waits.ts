@@ -74,7 +74,9 @@ export class Waits {
     const begin = begins[method];
     if (!begin) return;
     const [key, value] = begin;
-    this.known.set(`${key} ${about}`, [atUs + Number(params[value]) * 1_000_000, key, about]);
+    // The kubelet reports a restart's back-off at each sync, so that one comes with its end.
+    const untilUs = Number(params['untilUs'] ?? atUs + Number(params[value]) * 1_000_000);
+    this.known.set(`${key} ${about}`, [untilUs, key, about]);
   }
 
   /**

@@ -25,7 +25,7 @@ export const podView = {
   failuresLeft_one: 'One more failure, and the kubelet kills it.',
   failuresLeft_other: '{{count}} more failures, and the kubelet kills it.',
   noLiveness: 'It has no liveness probe, so nothing restarts it.',
-  restartsIn: 'The kubelet restarts it in {{time}}.',
+  backOffEnds: 'Its restart back-off ends in {{time}}.',
   restartsSoon: 'The kubelet restarts it at its next sync.',
   killedIn: "It gets SIGKILL if it doesn't exit within {{time}}.",
   waitsFor: 'Waits for {{name}} to finish.',

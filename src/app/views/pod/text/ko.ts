@@ -28,7 +28,7 @@ export const podView: Translation<typeof en> = {
   failuresLeft_one: '한 번 더 실패하면 kubelet이 종료시킵니다.',
   failuresLeft_other: '{{count}}번 더 실패하면 kubelet이 종료시킵니다.',
   noLiveness: 'liveness 프로브가 없어서 재시작되지 않습니다.',
-  restartsIn: 'kubelet이 {{time}} 뒤에 재시작합니다.',
+  backOffEnds: '{{time}} 뒤에 재시작 백오프가 끝납니다.',
   restartsSoon: 'kubelet이 다음 동기화 때 재시작합니다.',
   killedIn: '{{time}} 안에 종료하지 않으면 SIGKILL을 받습니다.',
   waitsFor: '{{name}} 컨테이너가 끝나기를 기다립니다.',

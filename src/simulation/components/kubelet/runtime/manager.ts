@@ -252,7 +252,8 @@ export class RuntimeManager {
       'BackOff',
       `Back-off restarting failed container ${spec.name} in pod ${podText(pod)}`,
     );
-    this.context.self.why('kubelet.back-off', podAbout(pod), { container: spec.name, seconds });
+    const untilUs = last.finishedAtUs + this.backoff.get(key);
+    this.context.self.why('kubelet.back-off', podAbout(pod), { container: spec.name, seconds, untilUs });
     return {
       reason: 'CrashLoopBackOff',
       message: `back-off ${backOffText(seconds)} restarting failed container=${spec.name} pod=${podText(pod)}`,
