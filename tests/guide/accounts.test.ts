@@ -71,6 +71,12 @@ describe('each kind of action has its steps and its result', () => {
     'a good release': ['set image deployment/shop shop=nginx:1.28', 40],
     'a bad release': ['set image deployment/shop shop=nginx:oops', 20],
     'a rollback': ['set image deployment/shop shop=nginx:oops', 20, 'rollout undo deployment/shop', 15],
+    'a rollback of pods that have no node': [
+      'set resources deployment/shop --requests=cpu=500 --limits=cpu=500',
+      20,
+      'rollout undo deployment/shop',
+      15,
+    ],
     'adding a node': [fault('add-node', 'node-4'), 10],
     'draining a node': ['drain node-2 --ignore-daemonsets', 15],
     'removing a node': [

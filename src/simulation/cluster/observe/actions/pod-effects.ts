@@ -158,8 +158,13 @@ function onRemoved(ledger: Ledger, commit: Commit, author: Action | undefined): 
   const node = String(before!.spec.nodeName);
   const onNode = ledger.open(({ nodes, kind }) => nodes.has(node) && /^(node-repair|change|remove-node)$/.test(kind));
   const causes = author ? [author] : onNode.length > 0 ? onNode : own;
-  const params: ActionParams = actor.endsWith('/kubelet') ? {} : { controller: 'PodGC' };
-  if (!isUser(actor)) ledger.credit(causes, { kind: 'removed', actor, object: key, params, span });
+  const isKubelet = actor.endsWith('/kubelet');
+  const params: ActionParams = isKubelet ? {} : { controller: 'PodGC' };
+  // The pod garbage collector acts for a kubelet that can't. An unscheduled or finished pod goes when it's deleted.
+  const isAbandoned =
+    !!before!.spec.nodeName && (ledger.components.isSilent(node) || !ledger.objects.get(`nodes/${node}`));
+  if (isKubelet || (isAbandoned && !isUser(actor)))
+    ledger.credit(causes, { kind: 'removed', actor, object: key, params, span });
   // The step may belong to a repair of the node, but it also ends the deletion that waited for it.
   for (const action of own) if (action.wait?.kind === 'stop') action.lastUs = ledger.nowUs;
   for (const action of own) if (action.kind === 'drain') action.holdUntilUs = ledger.nowUs + DRAIN_END_US;
