@@ -31,7 +31,7 @@ const amountsOf = ({ at: inContainer }: Program, resource: string): Side[] =>
 /** The amount with the unit that was most likely meant. */
 function withUnit(resource: string, amount = ''): string | undefined {
   const number = amount.replace(/k$/, '000').replace(/\D+$/, '');
-  if (resource === 'cpu') return bytesOf(amount) > MAX_LIKELY_CPUS ? `${number}m` : undefined;
+  if (resource === 'cpu') return bytesOf(amount) > MAX_LIKELY_CPUS && !amount.endsWith('m') ? `${number}m` : undefined;
   const isWrong = /^\d{3,}Gi?$/.test(amount) || (bytesOf(amount) > 0 && bytesOf(amount) < MIN_MEMORY_BYTES);
   return resource === 'memory' && isWrong ? `${number}${Number(number) < 16 ? 'Gi' : 'Mi'}` : undefined;
 }

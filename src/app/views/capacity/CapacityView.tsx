@@ -87,7 +87,9 @@ function Resize({ snapshot, facts: { resource, bins }, subject, onTry }: ResizeP
   const { t } = useTexts('capacity');
   const step = stepOf(resource);
   const real = requestOf(pod, resource);
-  const max = Math.ceil(Math.max(real, 1.25 * Math.max(...bins.map(({ allocatable }) => allocatable))) / step) * step;
+  const largest = Math.max(step, ...bins.map(({ allocatable }) => allocatable));
+  // A huge request stays at the slider's end, or the sizes that fit would be too close together to choose.
+  const max = Math.ceil(Math.min(Math.max(real, 1.25 * largest), 4 * largest) / step) * step;
   const pods = [...new Set([pod, ...candidatesOf(snapshot.world).slice(0, MAX_OPTIONS)])];
   const options = pods.map((one) => ({ value: keyOf(one), label: shortPodName(one.object.metadata.name ?? '') }));
   const command = isTrial ? resizeCommand(pod, resource, request) : undefined;
@@ -114,7 +116,7 @@ function Resize({ snapshot, facts: { resource, bins }, subject, onTry }: ResizeP
       <Slider
         className="capacity__slider"
         label={t('request')}
-        value={request}
+        value={Math.min(request, max)}
         min={0}
         max={max}
         step={step}

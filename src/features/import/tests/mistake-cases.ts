@@ -165,6 +165,7 @@ export const MISTAKE_CASES: readonly (readonly [expected: string, ...documents: 
   ],
   ['sharedClaim.ReadWriteOnce? untested untested', replicas(3, stores), claim('')],
   ['requests.unit? pending works', app('resources: {limits: {cpu: 100}}')],
+  ['requests.cpu? pending', app('resources: {requests: {cpu: 68400m}}')],
   ['requests? pending works', app('resources: {requests: {memory: 512Gi}}')],
   ['requests.full? pending', replicas(4, app('resources: {requests: {cpu: 3}}'))],
   ['placement.value? pending', app('', 'nodeSelector: {kubernetes.io/hostname: minikube}')],
