@@ -7,11 +7,11 @@ import { saveProgress } from './progress.ts';
 
 const offer = () => lessonMenus.status!().flatMap((one) => (one && one.id === 'course' ? one : []))[0]!;
 
-test('the first screen continues the course for a learner who has finished its first lesson', async () => {
+test('the first screen continues the course for a learner who has finished any lesson', async () => {
   await openStore();
   expect(offer().label).toBe('Start the course');
-  saveProgress({ finished: { [course[0]!.id]: { right: 1, of: 1 } } });
+  saveProgress({ finished: { [course[2]!.id]: { right: 1, of: 1 } } });
   expect(offer().label).toBe('Continue the course');
   offer().run();
-  await expect.poll(() => store().activity.current.lesson).toBe(course[1]!.id);
+  await expect.poll(() => store().activity.current.lesson).toBe(course[3]!.id);
 });

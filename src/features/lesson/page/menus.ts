@@ -12,10 +12,10 @@ import { progress } from './progress.ts';
 export const startTour = (): void => showLesson(TOUR);
 const continueCourse = lazyAction(() => import('./map/useCourse.ts').then((module) => module.continueCourse));
 
-/** Starts the first lesson. For a learner who has finished it, continues the course. */
+/** Starts the first lesson. For a learner who has finished any lesson, continues the course. */
 function courseAction(startLabel: 'course' | 'firstLesson'): MenuAction {
   const t = translate('lessonMenu');
-  return progress().getState().finished[FIRST_LESSON]
+  return Object.keys(progress().getState().finished).some((id) => id !== TOUR)
     ? { id: 'course', label: t('continueCourse'), run: () => void continueCourse() }
     : { id: 'course', label: t(startLabel), run: () => enterLesson(FIRST_LESSON) };
 }
