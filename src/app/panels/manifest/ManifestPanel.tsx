@@ -1,4 +1,13 @@
-import { type DragEvent, useCallback, useDeferredValue, useMemo, useState } from 'react';
+import {
+  type DragEvent,
+  type RefObject,
+  useCallback,
+  useDeferredValue,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { useStore } from 'zustand';
 import { excessOf } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
@@ -9,13 +18,24 @@ import { VersionNotes } from '../versions/VersionNotes.tsx';
 import { YamlEditor } from '../YamlEditor.tsx';
 import { assist } from './assist.ts';
 import { Compare } from './Compare.tsx';
-import { draft } from './draft.ts';
+import { draft, wantsFocus } from './draft.ts';
 import { readDropped } from './dropped.ts';
 import { Gallery } from './Gallery.tsx';
 import { Outcome } from './Outcome.tsx';
 import { useManifest } from './useManifest.ts';
 import { claimFiles } from '../claim-files.ts';
 import './manifest.css';
+
+/** Returns the ref for the element around the editor. */
+function useRequestedFocus(): RefObject<HTMLDivElement | null> {
+  const ref = useRef<HTMLDivElement>(null);
+  const isWanted = useStore(wantsFocus);
+  useEffect(() => {
+    if (isWanted) ref.current!.querySelector<HTMLElement>('[role=textbox]')?.focus();
+    wantsFocus.setState(false);
+  }, [isWanted]);
+  return ref;
+}
 
 /**
  * A YAML editor that applies its text with kubectl and shows the output. Errors are marked on their lines, both before
@@ -28,6 +48,7 @@ export function ManifestPanel() {
   const manifests = useDeferredValue(useMemo(() => [text], [text]));
   const [comparing, setComparing] = useState(false);
   const { outcome, problems, answeredProblems, warnings, busy, run, refuse } = useManifest(text);
+  const editor = useRequestedFocus();
   const apply = (): void => void run({ type: 'apply', manifest: draft.text });
   const endComparing = useCallback(() => setComparing(false), []);
   const drop = async (event: DragEvent): Promise<void> => {
@@ -48,7 +69,7 @@ export function ManifestPanel() {
       onDragOver={(event) => event.preventDefault()}
       onDropCapture={(event) => void drop(event)}
     >
-      <div className="manifest__editor">
+      <div className="manifest__editor" ref={editor}>
         <YamlEditor
           label={t('manifest.label')}
           text={text}

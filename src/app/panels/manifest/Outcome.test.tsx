@@ -41,3 +41,15 @@ test('many errors become one summary, with a button that creates the namespace w
   await apply('Create namespace “shop” and apply again', 'configmaps/shop/part-2');
   expect(screen.getByRole('status')).toHaveTextContent('configmap/part-2 created');
 });
+
+test('Undo removes the output of the command that it undid', async () => {
+  const { store, until } = await openStore();
+  store.clock({ type: 'speed', speed: 100 });
+  const { container } = render(<Panel manifest={configMaps(1, 'default')} />);
+  await userEvent.click(screen.getByRole('button', { name: 'Apply' }));
+  await until(() => store.session.file.commands[0]?.exitCode === 0);
+  expect(await screen.findByText(/created/)).toBeVisible();
+  void store.branches.undo();
+  await until(() => store.playback.getState().undone.length > 0);
+  expect(container).not.toHaveTextContent('created');
+});

@@ -56,8 +56,14 @@ export function useManifest(text: string) {
   const [outcome, setOutcome] = useState<Shown>();
   const [answered, setAnswered] = useState<Told>({ text: '', problems: NOTHING });
   const [busy, setBusy] = useState(false);
-  // Another cluster doesn't have what this output describes.
-  useEffect(() => store().playback.subscribe((now, before) => now.seed !== before.seed && setOutcome(undefined)), []);
+  // Another cluster or branch may not have what this output describes.
+  useEffect(
+    () =>
+      store().playback.subscribe((now, before) => {
+        if (now.seed !== before.seed || now.branch !== before.branch) setOutcome(undefined);
+      }),
+    [],
+  );
   const refuse = (stderr: string): void => {
     setOutcome({ exitCode: 1, stdout: '', stderr });
     setAnswered({ text, problems: NOTHING });

@@ -25,16 +25,12 @@ import { picturedAt } from '../logic/step-period.ts';
 
 const valuesOf = ({ visits, state }: Player) => visits[state.getState().at]?.values ?? {};
 
-const loadDraft = lazyAction(() =>
-  import('../../../app/panels/manifest/draft.ts').then((module) => () => module.draft),
+const editExample = lazyAction(() =>
+  import('../../../app/panels/manifest/draft.ts').then((module) => module.editExample),
 );
 
 export function editManifest(text: string): void {
-  void loadDraft().then((draft) => {
-    if (!draft) return;
-    draft.replace(`${text}\n`, 'example');
-    store().settings.getState().change({ drawerOpen: true, drawerPanel: 'manifest' });
-  });
+  void editExample(`${text}\n`);
 }
 
 /** A code block with its button. Returns undefined for any other block. */
