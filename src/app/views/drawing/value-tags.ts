@@ -52,7 +52,7 @@ export function withValueTags<D extends Drawing>(
   maxHeight: number,
 ): D {
   if (!tags?.length) return drawing;
-  const [sheet, items] = [new Sheet(room), flatten(drawing.items)];
+  const [sheet, outlines, items] = [new Sheet(room), new Sheet(room), flatten(drawing.items)];
   const boxOf = (key: string): Rect | undefined =>
     items.find((item) => item.kind === 'thing' && item.target?.key === key) as Rect | undefined;
   const taken = items.filter((item): item is Item & Rect => item.kind !== 'line' && item.kind !== 'shape') as Rect[];
@@ -67,7 +67,7 @@ export function withValueTags<D extends Drawing>(
     );
     sheet.say(`${name}: ${text}`);
     if (own && tone === 'bad')
-      sheet.shape(
+      outlines.shape(
         'box',
         { x: box.x - 2, y: box.y - 2, width: box.width + 4, height: box.height + 4 },
         { stroke: tone, strokeWidth: 2, radius: 8 },
@@ -86,13 +86,15 @@ export function withValueTags<D extends Drawing>(
     sheet.shape('box', place, { fill: `${tone}-soft`, stroke: tone, strokeWidth: 1, radius: 4 });
     sheet.text(label, { ...FONT, x: place.x + PADDING, y: place.y + 2, maxWidth: width - 2 * PADDING + 1 });
   }
-  const added = sheet.finish();
+  const [added, outlined] = [sheet.finish(), outlines.finish()];
+  // The outlines go over the objects, but under the marks on their edges.
+  const marksAt = drawing.items.findLastIndex(({ kind }) => kind === 'thing') + 1;
   return {
     ...drawing,
-    height: Math.max(drawing.height, added.height),
+    height: Math.max(drawing.height, added.height, outlined.height),
     items: [
       ...withBrokenLine(
-        drawing.items,
+        drawing.items.toSpliced(marksAt, 0, ...outlined.items),
         tags.map(({ keys }) => boxOf(keys[0]!)),
         tags[0]!.tone,
       ),
