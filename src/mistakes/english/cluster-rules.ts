@@ -187,6 +187,8 @@ export const clusterRules = {
   probePort: {
     title: 'The {{probe}} probe uses the wrong port.',
     text: 'It checks port `{{port}}`§1, and the container `{{container}}` has only `{{ports}}`§2.',
+    text_listens:
+      'It checks port `{{port}}`§1, and the program in the container `{{container}}` listens only on `{{ports}}`§2.',
     text_service:
       "It checks the Service's port, `{{port}}`§1, and the container `{{container}}` has only `{{ports}}`§2. A probe goes straight to the pod.",
     text_name:

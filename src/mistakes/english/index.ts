@@ -111,7 +111,7 @@ export const english = {
     allowed: 'Tested on a copy: the API server refuses no request.',
     partly: 'Tested on a copy: this mistake is gone, but a problem remains. {{remaining}}',
     untested: "Untested: the simulation can't show whether this helps, only that the changed files still run.",
-    recreate: 'If the {{kind}} is already deployed, it must be recreated.',
+    recreate: 'If the {{kind}} {{name}} is already deployed, it must be recreated.',
     untestable: 'Untested: it helps only if your real app or cluster supports that value.',
   },
 } as const;

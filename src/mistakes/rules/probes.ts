@@ -68,7 +68,7 @@ function wrongPort(cluster: Cluster, program: Program, type: ProbeType): Omit<Mi
   );
   if (!isSeen && isPlausible && !isServicePort) return undefined;
   return {
-    variant: isServicePort ? 'service' : undefined,
+    variant: isServicePort ? 'service' : isSeen ? 'listens' : undefined,
     values: { port: number, ports },
     sides: [side, meant.side],
     assumes: isSeen ? doubtOf([program], number) : meant.from === 'setting' ? 'setting' : 'port',

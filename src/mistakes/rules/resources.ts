@@ -58,12 +58,19 @@ export function* requests(cluster: Cluster): Generator<Mistake> {
         .sort(compareQuantities);
       const most = resource === 'memory' ? `${Math.floor(bytesOf(sizes.at(-1)) / MEBIBYTE)}Mi` : sizes.at(-1);
       const [fixes, fitsAlone] = [
-        unitFixes(amountsOf(largest, resource), resource),
+        // A limit's unit doesn't help a request that is too large by itself.
+        withUnit(resource, amountOf(largest)) ? unitFixes(amountsOf(largest, resource), resource) : [],
         compareQuantities(amount, most) <= 0,
       ];
       // In a cluster that the user built, a full node is no mistake in a manifest.
       if (!amountOf(largest) || (fitsAlone && !cluster.source.files)) continue;
-      const variant = fitsAlone ? 'full' : resource === 'cpu' ? (fixes.length > 0 ? 'unit' : 'cpu') : undefined;
+      const variant = fitsAlone
+        ? 'full'
+        : resource === 'cpu'
+          ? fixes.length > 0 && withUnit(resource, amount)
+            ? 'unit'
+            : 'cpu'
+          : undefined;
       yield {
         rule: 'requests',
         variant,

@@ -30,7 +30,7 @@ test('a failure has both sides with their files, and a tested fix for each', asy
   const { code, out } = await check(...paths);
   expect(out.split('\n').slice(0, 3)).toEqual([
     'app.yaml:26: A pod stays Pending: the claim is larger than its volume. The claim asks for 5Gi, and the only volume has 3900Mi (disk.yaml:4).',
-    '    Fix: Change 5Gi to 3900Mi (app.yaml:26). Tested on a copy: the pod is Ready. If the PersistentVolumeClaim is already deployed, it must be recreated.',
+    '    Fix: Change 5Gi to 3900Mi (app.yaml:26). Tested on a copy: the pod is Ready. If the PersistentVolumeClaim data is already deployed, it must be recreated.',
     '    Or: Change 3900Mi to 5Gi (disk.yaml:4). Tested on a copy: the pod is Ready.',
   ]);
   expect([code, readFileSync(paths[1], 'utf8')]).toEqual([1, volume]);

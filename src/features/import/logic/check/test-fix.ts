@@ -105,10 +105,8 @@ export function resultText({ key, values, remaining }: FixResult, mistake: Mista
     present(wordsOf(remaining, say).title, isRejection(remaining) && remaining.detail && `(${remaining.detail})`).join(
       ' ',
     );
-  const kind =
-    !isRejection(mistake) &&
-    edits.find(({ side }) => isImmutable(side) && side.field!.at(-1) !== 'image')?.side.object!.kind;
-  return present(say(`tested.${key}`, { ...values, remaining: next }), kind && say('tested.recreate', { kind })).join(
-    ' ',
-  );
+  const object =
+    !isRejection(mistake) && edits.find(({ side }) => isImmutable(side) && side.field!.at(-1) !== 'image')?.side.object;
+  const recreate = object && say('tested.recreate', { kind: object.kind, name: object.name });
+  return present(say(`tested.${key}`, { ...values, remaining: next }), recreate).join(' ');
 }

@@ -186,6 +186,8 @@ export const clusterRules = {
   probePort: {
     title: '{{probe}} 프로브의 포트가 맞지 않습니다.',
     text: '`{{port}}` 포트를§1 검사하지만, `{{container}}` 컨테이너의 포트는 `{{ports}}`뿐입니다§2.',
+    text_listens:
+      '`{{port}}` 포트를§1 검사하지만, `{{container}}` 컨테이너의 프로그램은 `{{ports}}`에서만 수신합니다§2.',
     text_service:
       '서비스의 `{{port}}` 포트를§1 검사하지만, `{{container}}` 컨테이너의 포트는 `{{ports}}`뿐입니다§2. 프로브는 파드에 직접 연결합니다.',
     text_name: '이름이 `{{first}}`인 포트를§1 검사하지만, `{{container}}` 컨테이너에는 이 이름의 포트가 없습니다§2.',
