@@ -9,6 +9,7 @@ import type { EditorState, Extension } from '@codemirror/state';
 import { hoverTooltip, tooltips, type EditorView, type Tooltip } from '@codemirror/view';
 import type { Answer, SchemaField } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
+import { indentation } from './indentation.ts';
 import { placeAt, type FieldPlace } from './place.ts';
 import './field-card.css';
 
@@ -17,11 +18,12 @@ type Schema = Extract<Answer, { about: 'schema' }>;
 const askSchema = ({ apiVersion, kind }: FieldPlace, path: readonly string[]): Promise<Schema> =>
   store().session.ask({ about: 'schema', apiVersion, kind, path });
 
-/** Completion for fields, values and types, and documentation on hover. The schemas come from the worker. */
+/** Indentation, completion for fields, values and types, and documentation on hover. The schemas come from the worker. */
 export const assist: Extension = [
   autocompletion({ override: [complete], activateOnTyping: true, icons: false }),
   hoverTooltip(explain, { hoverTime: 400 }),
   tooltips({ position: 'fixed' }),
+  indentation,
 ];
 
 /** How many characters around the cursor are read. This is limited because it happens on every keystroke. */

@@ -6,6 +6,7 @@ import { translate, useTexts } from '../../../../app/i18n/index.ts';
 import { foldRanges } from '../../../../app/panels/folds.ts';
 import { lineWrapping } from '../../../../app/panels/line-wrapping.ts';
 import { assist, placeIn } from '../../../../app/panels/manifest/assist.ts';
+import { indentedPaste } from '../../../../app/panels/manifest/indentation.ts';
 import type { FieldPlace } from '../../../../app/panels/manifest/place.ts';
 import { useManifest } from '../../../../app/panels/manifest/useManifest.ts';
 import { YamlEditor } from '../../../../app/panels/YamlEditor.tsx';
@@ -17,7 +18,6 @@ import type { Player } from '../player.ts';
 import { Examples } from './Examples.tsx';
 import { FieldHelp } from './FieldHelp.tsx';
 import { foldedRanges } from './folded-lines.ts';
-import { indentation } from './indentation.ts';
 import { lineNote } from './line-note.ts';
 import { Refusal } from './Refusal.tsx';
 import { SolutionCommands, SolutionLink } from './Solution.tsx';
@@ -60,7 +60,7 @@ function extensionsOf(
 ): Extension {
   return [
     assist,
-    indentation,
+    indentedPaste,
     lineNote,
     lineWrapping,
     subjectInSight(fields),
@@ -74,8 +74,10 @@ function extensionsOf(
         edited.flatMap((isEdited, at) => (isEdited ? changedLine.range(doc.line(at + 1).from) : [])),
       );
     }),
-    EditorView.updateListener.of(({ state, selectionSet }) => {
+    EditorView.updateListener.of(({ state, selectionSet, docChanged }) => {
       if (selectionSet) onPlace(placeIn(state, state.doc.lineAt(state.selection.main.head).to));
+      // A rewind can remove the field.
+      else if (docChanged) onPlace(undefined);
     }),
   ];
 }
