@@ -81,6 +81,11 @@ test('the caption explains why a pod fits on no node, and offers the view that s
   await find('button', 'Show broken', status);
   act(() => navigate({ view: 'pod', subject: undefined }));
   await waitFor(() => expect(status).not.toHaveTextContent(/Show broken|Open the Pod view/));
+
+  // Nothing happens right when a back-off ends, so a notice explains the skip.
+  await app.advanceBy(30_000);
+  await press('Skip the wait', status);
+  await shows('the kubelet restarts broken at its next sync');
 });
 
 test('after a recovery the user can try again, and the ending compares the two runs', async () => {

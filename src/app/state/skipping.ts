@@ -13,6 +13,9 @@ interface Skipping {
 /** A shorter wait ends before the user can press the button. */
 const LEAST_US = 1_000_000;
 
+/** After these waits, nothing happens until the kubelet's next sync. Only the notice says so. */
+const ENDS_UNSEEN = new Set(['back-off', 'image-pull-back-off']);
+
 /** Whether enough time remains before `untilUs` to offer a skip. */
 export const isWorthSkipping = (nowUs: number, untilUs: number | undefined): boolean =>
   untilUs !== undefined && untilUs - nowUs >= LEAST_US;
@@ -51,7 +54,8 @@ export class Skipper {
     if (!skipping || nowUs < skipping.wait[0] - 1) return;
     this.cancel();
     // Once the clock runs on, the guide's next step says how much time has passed.
-    if (!skipping.plays || !listsActions(store)) store.tell(skipNotice(skipping, nowUs));
+    if (!skipping.plays || !listsActions(store) || ENDS_UNSEEN.has(skipping.wait[1]))
+      store.tell(skipNotice(skipping, nowUs));
     if (skipping.plays) store.session.clock({ type: 'play' });
   }
 }
