@@ -88,3 +88,13 @@ export function portOf(node: Rect & CardShape, component: string): Point {
   const y = node.y + (daemons ? daemons.y : bottomOf(header) + 4);
   return at(component === 'kubelet' ? 0.42 : component === 'cri-dockerd' ? 0.55 : component === 'cni' ? 0.92 : 0.6, y);
 }
+
+/** The path between two processes of one node. A row shows its kubelet and its runtime at its bottom edge. */
+export function pathInNode(node: Rect & CardShape, from: string, to: string): Point[] {
+  const endOf = (component: string): Point =>
+    node.isRow && !NETWORKING.has(component)
+      ? { x: Math.round(node.x + node.width * (component === 'kubelet' ? 0.32 : 0.66)), y: bottomOf(node) }
+      : portOf(node, component);
+  const [start, end] = [endOf(from), endOf(to)];
+  return [start, { x: end.x, y: start.y }, end];
+}

@@ -3,7 +3,7 @@ import { isExternalEtcd, isEtcd, type ApiServer } from './control-plane.ts';
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { MONO_WIDTH } from './names.ts';
-import { NAME_INSET, nodeRegions, portOf } from './node-card.ts';
+import { NAME_INSET, nodeRegions, pathInNode, portOf } from './node-card.ts';
 import type { GridZone } from './node-grid.ts';
 
 /** The path of a message: its points, and the distance from the start to each. */
@@ -152,7 +152,8 @@ export class Routes {
   private direct(from: string, to: string): readonly Point[] | undefined {
     const [a, b] = [this.anchor(from), this.anchor(to)];
     if (!a || !b) return undefined;
-    if (a.node !== undefined && a.node === b.node) return [a.at, { x: b.at.x, y: a.at.y }, b.at];
+    if (a.node !== undefined && a.node === b.node)
+      return pathInNode(a.node, placeOf(from).component, placeOf(to).component);
     // One card stands for both processes, so there is nothing to draw, as for a probe of a control plane's own pod.
     if (a.wire !== undefined && a.wire === b.wire && this.layout.cards.has(a.wire)) return undefined;
     if (isEtcd(a.wire ?? '') && isEtcd(b.wire ?? '')) {
