@@ -112,11 +112,16 @@ export class SavedProgress {
   }
 }
 
-let page: SavedProgress | undefined;
+/** Read from the browser's storage on first use. */
+const page = createStore<{ readonly saved?: SavedProgress }>(() => ({}));
 
 function pageProgress(): SavedProgress {
-  if (!page) globalThis.addEventListener?.('storage', ({ key }) => void (key === KEY && page?.refresh()));
-  return (page ??= new SavedProgress());
+  const known = page.getState().saved;
+  if (known) return known;
+  const saved = new SavedProgress();
+  page.setState({ saved });
+  globalThis.addEventListener?.('storage', ({ key }) => void (key === KEY && saved.refresh()));
+  return saved;
 }
 
 /** The user's progress, stored in the browser. */
