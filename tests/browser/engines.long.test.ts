@@ -154,6 +154,27 @@ describe.each([chromium, firefox, webkit])('$name', (engine) => {
     600_000,
   );
 
+  test.skipIf(!engine.isThere())(
+    "a page that was left with its clock running doesn't block the next one's storage",
+    async () => {
+      const tab = await engine.start();
+      onTestFinished(() => tab.close());
+      await tab.open(`${address}#start=empty`);
+      await isReady(tab);
+      await command(tab, { type: 'kubectl', line: 'create namespace mine' });
+      // After the next autosave, only the clock's position is left to save.
+      await new Promise((resolve) => setTimeout(resolve, 4_000));
+      await tab.open('about:blank');
+      await tab.open(`${address}#start=empty`);
+      await isReady(tab);
+      // The link leaves the address when its first save has succeeded or failed.
+      await expect.poll(() => tab.evaluate(() => location.hash), { timeout: 60_000 }).toBe('');
+      expect(await tab.evaluate(() => document.querySelector('.notices')!.textContent)).not.toContain(
+        'cannot be saved',
+      );
+    },
+  );
+
   test.skipIf(!engine.isThere())('the static picture has its nodes where the page draws them', async () => {
     const tab = await engine.start();
     onTestFinished(() => tab.close());

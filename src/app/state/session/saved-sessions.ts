@@ -54,7 +54,7 @@ export interface SessionDatabase {
   all(drawer: Drawer): Promise<readonly unknown[]>;
   /** Writes all entries atomically. */
   put(entries: readonly (readonly [drawer: Drawer, key: string, value: unknown])[]): Promise<void>;
-  /** Updates a session's list entry. Returns false and changes nothing if the session itself is missing. */
+  /** Updates a session's list entry. Returns false if the session itself is missing, and must be written in full. */
   touch(key: string, about: unknown): Promise<boolean>;
   remove(key: string): Promise<void>;
 }

@@ -37,7 +37,7 @@ function inTime<T>(work: Promise<T>): Promise<T> {
   return Promise.race([work, timeout]).finally(() => clearTimeout(timer));
 }
 
-type Work = IDBPTransaction<unknown, string[], 'readwrite'>;
+type Work<M extends IDBTransactionMode> = IDBPTransaction<unknown, string[], M>;
 
 function indexedDb(): SessionDatabase {
   let database: Promise<IDBPDatabase> | undefined;
@@ -47,30 +47,31 @@ function indexedDb(): SessionDatabase {
       database = undefined;
       throw error as Error;
     });
-  /** Runs a write transaction. `put` commits explicitly, because a closing page may not last until the auto-commit. */
-  const write = <T>(what: (work: Work) => Promise<T>): Promise<T> =>
+  /**
+   * Runs a transaction, whose requests `what` must make synchronously. It's committed at once, because a closing page
+   * may not last until the auto-commit. In WebKit, a page in the back/forward cache would also block the next page.
+   */
+  const transact = <M extends IDBTransactionMode, T>(mode: M, what: (work: Work<M>) => Promise<T>): Promise<T> =>
     within(async (open) => {
-      const work = open.transaction(['sessions', 'about'], 'readwrite');
-      const [result] = await Promise.all([what(work), work.done]);
-      return result;
+      const work = open.transaction(['sessions', 'about'], mode);
+      const done = Promise.all([what(work), work.done]);
+      work.commit();
+      return (await done)[0];
     });
   return {
-    get: (drawer, key) => within((open) => open.get(drawer, key)),
-    all: (drawer) => within((open) => open.getAll(drawer)),
+    get: (drawer, key) => transact('readonly', (work) => work.objectStore(drawer).get(key)),
+    all: (drawer) => transact('readonly', (work) => work.objectStore(drawer).getAll()),
     put: (entries) =>
-      write(async (work) => {
-        const puts = entries.map(([drawer, key, value]) => work.objectStore(drawer).put(value, key));
-        work.commit();
-        await Promise.all(puts);
+      transact('readwrite', async (work) => {
+        await Promise.all(entries.map(([drawer, key, value]) => work.objectStore(drawer).put(value, key)));
       }),
     touch: (key, about) =>
-      write(async (work) => {
-        const isThere = (await work.objectStore('sessions').getKey(key)) !== undefined;
-        if (isThere) await work.objectStore('about').put(about, key);
-        return isThere;
+      transact('readwrite', async (work) => {
+        const requests = [work.objectStore('sessions').getKey(key), work.objectStore('about').put(about, key)];
+        return (await Promise.all(requests))[0] !== undefined;
       }),
     remove: (key) =>
-      write(async (work) => {
+      transact('readwrite', async (work) => {
         await Promise.all([work.objectStore('sessions').delete(key), work.objectStore('about').delete(key)]);
       }),
   };
