@@ -167,6 +167,7 @@ describe.each([chromium, firefox, webkit])('$name', (engine) => {
       await tab.open('about:blank');
       await tab.open(`${address}#start=empty`);
       await isReady(tab);
+      await shows(tab, '#root .guide', /\w/);
       // The link leaves the address when its first save has succeeded or failed.
       await expect.poll(() => tab.evaluate(() => location.hash), { timeout: 60_000 }).toBe('');
       expect(await tab.evaluate(() => document.querySelector('.notices')!.textContent)).not.toContain(
