@@ -167,7 +167,9 @@ describe.each([chromium, firefox, webkit])('$name', (engine) => {
       await tab.open('about:blank');
       await tab.open(`${address}#start=empty`);
       await isReady(tab);
-      await shows(tab, '#root .guide', /\w/);
+      await expect
+        .poll(() => tab.evaluate(() => document.querySelector('.notices') !== null), { timeout: 60_000 })
+        .toBe(true);
       // The link leaves the address when its first save has succeeded or failed.
       await expect.poll(() => tab.evaluate(() => location.hash), { timeout: 60_000 }).toBe('');
       expect(await tab.evaluate(() => document.querySelector('.notices')!.textContent)).not.toContain(
