@@ -211,9 +211,8 @@ export class Player {
     this.state.setState({ hints: this.playthrough.openHint() });
   }
 
-  /** Says what is missing from the task. */
+  /** Says what is missing from the task. A later command withdraws this, so pending ones are counted first. */
   check(): void {
-    // A command that was given but isn't logged yet must not count as a later one, which would withdraw the request.
     this.store.countCommands();
     this.asksForCheck = true;
     if (this.tests) this.tests.ask(this.playthrough);
