@@ -116,3 +116,22 @@ test('slides leave the focus alone and follow a clicker', async () => {
   expect(screen.getByRole('heading')).toHaveTextContent('Second');
   expect(button('node-2')).toHaveFocus();
 });
+
+test('a click counts even if a block appears above its button before the mouse is released', async () => {
+  const run = vi.fn();
+  const view = (...late: GuideStep['blocks']) => {
+    const step: GuideStep = {
+      id: 'task',
+      title: 'Scale',
+      blocks: [...late, { kind: 'actions', actions: [{ label: 'Hint', run }] }],
+    };
+    return <DocumentView document={{ source: 'lesson', label: 'Example', eyebrow: 'An example', step }} />;
+  };
+  const user = userEvent.setup();
+  const { rerender } = render(view());
+  await user.pointer({ keys: '[MouseLeft>]', target: button('Hint') });
+  rerender(view({ kind: 'figure', content: null }));
+  await user.pointer({ keys: '[/MouseLeft]', target: button('Hint') });
+  expect(run).toHaveBeenCalledOnce();
+  expect(button('Hint')).toHaveFocus();
+});

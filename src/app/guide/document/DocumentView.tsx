@@ -37,11 +37,11 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
   );
   // Another action's buttons are new ones, so that a click that has begun can't land on them.
   const scope = source === 'status' ? step.id : '';
-  const render = (block: Block, index: number) =>
+  const render = (block: Block, index: number, blocks: readonly Block[]) =>
     block.kind === 'question' ? (
       <QuestionForm key={step.id} question={question!} selected={selected} onSelect={select} />
     ) : (
-      <BlockView key={(block.kind === 'figure' && block.id) || `${scope} ${block.kind} ${index}`} block={block} />
+      <BlockView key={(block.kind === 'figure' && block.id) || `${scope} ${keyOf(blocks, index)}`} block={block} />
     );
   const [spoken, controls] = splitAtControls(step.blocks);
   const isCaption = source === 'status' || source === 'storm';
@@ -76,6 +76,10 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
     </section>
   );
 }
+
+/** Numbers each kind separately, so that a block that arrives late doesn't replace a button during a click. */
+const keyOf = (blocks: readonly Block[], index: number): string =>
+  `${blocks[index]!.kind} ${blocks.slice(0, index).filter(({ kind }) => kind === blocks[index]!.kind).length}`;
 
 const SPOKEN: readonly Block['kind'][] = ['paragraph', 'hint', 'verdict', 'list', 'heading', 'table'];
 
