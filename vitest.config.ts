@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { samples } from './scripts/checks/samples.ts';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { nodeTests, plugins } from './tests/harness/vitest-options.ts';
 
@@ -7,8 +8,14 @@ const inJsdom = { environment: 'jsdom', testTimeout: 60_000, setupFiles: ['tests
 /** The tests that open the whole page with `openApp`. */
 const wholePage = ['tests/page/*.test.tsx', 'src/**/*-page.test.tsx'];
 
-/** `npm test` leaves these to the full suite. `npm run check` runs those that a change reaches. */
+/** The gate leaves these to the full suite. `npm run check` runs those that a change reaches. */
 const slow = '**/*.slow.test.*';
+
+const inTestsFolders = '{,src/features/*/}tests/**/*.test.ts';
+const elsewhere = ['{,src/features/*/}tests/browser/**', '**/*.long.test.ts', slow];
+
+/** These folders of `tests/` are projects of their own, which can run at the same time. `integration` has the rest. */
+const ownProjects = ['architecture', 'transcripts', 'guide'];
 
 /** Tests that need no browser. Browser tests and seed sweeps have their own configuration. */
 export default defineConfig({
@@ -41,12 +48,17 @@ export default defineConfig({
       { extends: true, test: { ...inJsdom, name: 'page', include: wholePage, isolate: true, testTimeout: 180_000 } },
       // A seed that fails is played again many times, to shorten its steps.
       { extends: true, test: { ...inJsdom, name: 'play', include: ['tests/play/*.sweep.tsx'], testTimeout: 900_000 } },
+      { extends: true, test: { name: 'samples', include: [...samples] } },
+      ...ownProjects.map((name) => ({
+        extends: true as const,
+        test: { name, include: [`tests/${name}/**/*.test.ts`], exclude: [...elsewhere, ...samples] },
+      })),
       {
         extends: true,
         test: {
           name: 'integration',
-          include: ['{,src/features/*/}tests/**/*.test.ts'],
-          exclude: ['{,src/features/*/}tests/browser/**', '**/*.long.test.ts', slow],
+          include: [inTestsFolders],
+          exclude: [...elsewhere, ...samples, ...ownProjects.map((name) => `tests/${name}/**/*.test.ts`)],
         },
       },
       { extends: true, test: { name: 'slow', include: ['{src,scripts,tests}/**/*.slow.test.ts'] } },

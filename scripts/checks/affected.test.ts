@@ -1,12 +1,18 @@
 import { expect, test } from 'vitest';
 import { affectedLessons, affectedTests, type Checkout } from './affected.ts';
 
+const manager = 'src/simulation/components/kube-controller-manager';
 const sources: Record<string, string> = {
   'lessons/1-basics/01-pod.md': '',
   'lessons/1-basics/01-pod.ko.md': '',
   'lessons/1-basics/02-node.md': '',
   'src/simulation/kinds/pod.ts': '',
-  'src/simulation/cluster/run.ts': "import { pod } from '../kinds/pod.ts';",
+  [`${manager}/job/controller.ts`]: '',
+  [`${manager}/job/job.test.ts`]: '',
+  [`${manager}/controllers.ts`]: "import { Job } from './job/controller.ts';",
+  [`${manager}/roles.test.ts`]: "import { controllers } from './controllers.ts';",
+  'src/simulation/cluster/run.ts':
+    "import { pod } from '../kinds/pod.ts';\nimport '../components/kube-controller-manager/controllers.ts';",
   'src/simulation/cluster/run.test.ts': "import {\n  Run,\n  type Options,\n} from './run.ts';",
   'src/app/ui/Button.tsx': '',
   'src/app/ui/button.css': '',
@@ -22,6 +28,7 @@ const sources: Record<string, string> = {
   'tests/architecture/docs.test.ts': '',
   'tests/browser/drag.test.ts': "import '../../src/app/ui/Button.tsx';",
   'tests/integration/slow.long.test.ts': "import '../../src/app/ui/Button.tsx';",
+  'tests/transcripts/basics/basics.test.ts': '',
   'tests/transcripts/faults/oom.txt': '',
   'tests/transcripts/transcripts.test.ts': '',
 };
@@ -35,14 +42,16 @@ test.each([
   ['README.md', 'docs'],
   ['src/app/ui/Button.tsx', 'Pod docs'],
   ['src/app/stage/removed.ts', 'Pod docs'],
-  ['src/simulation/kinds/pod.ts', 'run docs transcripts'],
+  ['src/simulation/kinds/pod.ts', 'run docs basics transcripts'],
+  [`${manager}/job/controller.ts`, 'job roles docs basics'],
+  [`${manager}/controllers.ts`, 'roles docs basics transcripts'],
   ['src/simulation/cluster/run.test.ts', 'run docs'],
   ['src/features/lesson/text/en.ts', 'course docs'],
   ['src/features/lesson/logic/check.job.ts', 'course docs'],
   ['src/hosts/worker/jobs.ts', 'rail docs'],
   ['lessons/1-basics/02-node.md', 'course docs'],
   ['tests/transcripts/faults/oom.txt', 'docs transcripts'],
-  ['package-lock.json', 'run Pod types course rail docs transcripts'],
+  ['package-lock.json', 'job roles run Pod types course rail docs basics transcripts'],
 ])('a change to %s runs: %s', (file, names) => expect(namesFor(file)).toBe(names));
 
 test('a changed lesson is played, and its translation is checked', () => {

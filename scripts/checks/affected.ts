@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { importsIn } from './imports.ts';
+import { simulationSamples } from './samples.ts';
 
 /** A checkout's files, as paths from its root with '/' on every system. */
 export interface Checkout {
@@ -13,6 +14,13 @@ const CONFIGURATION =
 
 /** These check the simulation as a whole, on behalf of all the other tests that run a cluster. */
 const WHOLE_SIMULATION = /^tests\/(transcripts|determinism)\//;
+
+/** For a controller or a scheduler plugin, its own tests and the samples do that. */
+const CONTROLLER = /^src\/simulation\/components\/(kube-controller-manager\/[^/]+|kube-scheduler\/plugins)\//;
+const CONTROLLER_LISTS = [
+  'src/simulation/components/kube-controller-manager/controllers.ts',
+  'src/simulation/components/kube-scheduler/plugins/registry.ts',
+];
 
 const isQuickTest = (file: string): boolean =>
   /(?<!\.long)\.test\.tsx?$/.test(file) && !file.includes('tests/browser/');
@@ -37,6 +45,7 @@ function importersOf(checkout: Checkout): Map<string, string[]> {
 const isHub = (file: string, importer: string): boolean =>
   file === 'src/main.tsx' ||
   file === 'src/features/registry.ts' ||
+  (CONTROLLER_LISTS.includes(file) && isUnder('src', importer) && !isQuickTest(importer)) ||
   (isUnder('src/simulation/cluster', file) && !isUnder('src/simulation', importer));
 
 function reachedFrom(changed: readonly string[], checkout: Checkout): Set<string> {
@@ -64,20 +73,23 @@ export function affectedTests(changed: readonly string[], checkout: Checkout): r
   if (changed.some((file) => CONFIGURATION.test(file))) return tests;
   const reached = reachedFrom(changed, checkout);
   const near = new Set(changed.filter((file) => !isQuickTest(file)).flatMap((file) => testsNear(file, tests)));
-  const changesSimulation = changed.some((file) => isUnder('src/simulation', file) && !isQuickTest(file));
+  const inSimulation = changed.filter((file) => isUnder('src/simulation', file) && !isQuickTest(file));
+  const needsAllTranscripts = inSimulation.some((file) => !CONTROLLER.test(file));
   return tests.filter(
     (test) =>
       reached.has(test) ||
       near.has(test) ||
       isUnder('tests/architecture', test) ||
-      (changesSimulation && WHOLE_SIMULATION.test(test)),
+      (inSimulation.length > 0 && simulationSamples.includes(test)) ||
+      (needsAllTranscripts && WHOLE_SIMULATION.test(test)),
   );
 }
 
+export const isLessonFile = (file: string): boolean => /^lessons\/.*(?<!README)\.md$/.test(file);
+
 /** Returns the changed lesson files. A translation is checked against its original, so that brings it along. */
 export function affectedLessons(changed: readonly string[], { files }: Checkout): readonly string[] {
-  const isLesson = (file: string): boolean => /^lessons\/.*(?<!README)\.md$/.test(file);
   return files.filter(
-    (file) => isLesson(file) && (changed.includes(file) || changed.includes(file.replace(/\.ko\.md$/, '.md'))),
+    (file) => isLessonFile(file) && (changed.includes(file) || changed.includes(file.replace(/\.ko\.md$/, '.md'))),
   );
 }

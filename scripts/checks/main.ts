@@ -1,31 +1,69 @@
 // Runs a test suite. scripts/test.mjs starts this file.
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
+import { sum } from './result.ts';
 import { runSuite } from './run-suite.ts';
-import type { Stage } from './stage.ts';
-import { suites } from './suites.ts';
+import { chooseStages, suites } from './suites.ts';
+import { summaryOf, type Report } from './summary.ts';
 
-/** Throws if the command line names an unknown suite, stage or option. */
-function chosenStages(): readonly Stage[] {
+/** A stage can take 2 GB of memory, so more cores than this aren't used. */
+const MAX_CORES = 4;
+
+/** Throws if the command line has an unknown suite or option. */
+function readCommandLine() {
+  const text = { type: 'string' } as const;
   const { values, positionals } = parseArgs({
-    options: { only: { type: 'string', multiple: true }, since: { type: 'string' }, 'all-seeds': { type: 'boolean' } },
+    options: {
+      only: { ...text, multiple: true },
+      since: text,
+      report: text,
+      slowest: text,
+      'all-seeds': { type: 'boolean' },
+    },
     allowPositionals: true,
   });
   const [suite = 'test', unexpected] = positionals;
   if (unexpected !== undefined) throw new Error(`Unexpected argument "${unexpected}". Choose a stage with --only.`);
   if (!Object.hasOwn(suites, suite))
     throw new Error(`Unknown suite "${suite}". Use ${Object.keys(suites).join(', ')}.`);
-  if (values['all-seeds']) process.env['ALL_SEEDS'] = '1';
-  const stages = suites[suite](values.since);
-  const names = stages.map(({ name }) => name);
-  const unknown = values.only?.find((name) => !names.includes(name));
-  if (unknown !== undefined) throw new Error(`Unknown stage "${unknown}". Use --only with ${names.join(', ')}.`);
-  return stages.filter(({ name }) => values.only?.includes(name) ?? true);
+  if (!/^\d+$/.test(values.slowest ?? '0')) throw new Error('--slowest must be a number of files, such as 20.');
+  return { suite, ...values };
+}
+
+/** Throws if the file exists and isn't a report, so that it isn't overwritten. */
+function readReport(file: string | undefined): Report {
+  if (file === undefined || !existsSync(file)) return { stages: [], wallMs: 0 };
+  const text = readFileSync(file, 'utf8');
+  if (!text.startsWith('{"stages":')) throw new Error(`--report: ${file} isn't a report. Choose another file.`);
+  return JSON.parse(text) as Report;
+}
+
+async function main(): Promise<boolean> {
+  const { suite, only, since, report: file, slowest = 0, 'all-seeds': allSeeds } = readCommandLine();
+  if (allSeeds) process.env['ALL_SEEDS'] = '1';
+  const earlier = readReport(file);
+  const { command, next } = suites[suite]!;
+  const { stages, wallMs } = await runSuite(chooseStages(suite, only, since), {
+    ci: !['', '0', 'false'].includes(process.env['CI'] ?? ''),
+    cores: Math.min(availableParallelism(), MAX_CORES),
+    rerunStage: (name) => `${command} -- --only ${name}${since === undefined ? '' : ` --since ${since}`}`,
+    output: process.stdout,
+  });
+  const report: Report = { stages: [...earlier.stages, ...stages], wallMs: earlier.wallMs + wallMs };
+  if (file !== undefined) {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, JSON.stringify(report));
+  }
+  const { passed, failed } = sum(report.stages);
+  if (next && !only && file === undefined && failed.length === 0) console.log(`\n${next}`);
+  process.stdout.write(summaryOf(report, Number(slowest)));
+  return failed.length === 0 && passed.length > 0;
 }
 
 try {
-  const ci = !['', '0', 'false'].includes(process.env['CI'] ?? '');
-  const passed = await runSuite(chosenStages(), { ci, print: (text) => void process.stdout.write(text) });
-  process.exitCode = passed ? 0 : 1;
+  process.exitCode = (await main()) ? 0 : 1;
 } catch (error) {
   console.error((error as Error).message);
   process.exitCode = 1;

@@ -1,58 +1,56 @@
-import { closingLine, forbidSkips, sum, type Result } from './result.ts';
-import { runStage, type Stage } from './stage.ts';
-
-/** Most stages leave a core idle for part of their time, so two run at once. */
-const PARALLEL_STAGES = 2;
+import { Progress, type Output } from './progress.ts';
+import { forbidSkips } from './result.ts';
+import { runStage, type Finished, type Stage } from './stage.ts';
+import { failureLines, stageRow, type Report } from './summary.ts';
 
 export interface SuiteOptions {
   /** Whether a skipped check counts as a failure. */
   readonly ci: boolean;
-  readonly print: (text: string) => void;
+  /** How many cores to keep busy. */
+  readonly cores: number;
+  /** The command that runs one stage of this suite again. */
+  readonly rerunStage: (name: string) => string;
+  readonly output: Output;
 }
 
-interface Finished {
-  readonly name: string;
-  readonly result: Result;
-  readonly seconds: number;
-}
-
-/** Runs every stage once, prints each one's time and what failed, and returns whether the suite passed. */
-export async function runSuite(stages: readonly Stage[], options: SuiteOptions): Promise<boolean> {
+/**
+ * Runs every stage once, in order, with one stage on each core. Stages share the cores if there are fewer stages. The
+ * exclusive stages run last. Prints progress, and each failure as soon as it's known.
+ */
+export async function runSuite(stages: readonly Stage[], options: SuiteOptions): Promise<Report> {
   const startedAtMs = performance.now();
+  const progress = new Progress(options.output, stages.length);
   const finished: Finished[] = [];
-  const drain = async (queue: Stage[]): Promise<void> => {
-    for (let stage = queue.shift(); stage; stage = queue.shift()) finished.push(await timed(stage, options));
+  const drain = async (queue: Stage[], cores: number): Promise<void> => {
+    for (let stage = queue.shift(); stage; stage = queue.shift())
+      finished.push(await runShown(stage, cores, progress, options));
   };
-  const parallel = stages.filter(({ exclusive }) => !exclusive);
-  await Promise.all(Array.from({ length: PARALLEL_STAGES }, () => drain(parallel)));
-  await drain(stages.filter(({ exclusive }) => exclusive));
-
-  const total = sum(finished.map(({ result }) => result));
-  const lines = [
-    ...[...new Set(total.skipped)].map((name) => `skipped: ${name}`),
-    ...[...new Set(total.failed)].map((name) => `failed: ${name}`),
-    ...finished.map(row),
-    `       ${timeColumns('total', secondsSince(startedAtMs))}`,
-  ];
-  options.print(`\n${lines.join('\n')}\n\n${closingLine(total)}\n`);
-  return total.failed.length === 0 && total.passed > 0;
+  const [shared, alone] = [stages.filter(({ exclusive }) => !exclusive), stages.filter(({ exclusive }) => exclusive)];
+  const lanes = Math.min(options.cores, shared.length);
+  try {
+    await Promise.all(Array.from({ length: lanes }, () => drain(shared, Math.floor(options.cores / lanes))));
+    await drain(alone, 1);
+  } finally {
+    progress.stop();
+  }
+  return { stages: finished, wallMs: performance.now() - startedAtMs };
 }
 
-/** The output of a stage that runs beside another one is printed in one piece when it ends. */
-async function timed(stage: Stage, { ci, print }: SuiteOptions): Promise<Finished> {
+/** A stage's output is printed in one piece when it ends, so that it isn't mixed with another one's. */
+async function runShown(stage: Stage, cores: number, progress: Progress, options: SuiteOptions): Promise<Finished> {
   const { name } = stage;
-  const startedAtMs = performance.now();
-  let output = '';
-  print(`── ${name} started\n`);
-  const result = await runStage(stage, stage.exclusive ? print : (text) => (output += text));
-  if (output !== '') print(`\n── ${name}\n${output}\n`);
-  return { name, result: ci ? forbidSkips(result) : result, seconds: secondsSince(startedAtMs) };
-}
-
-const secondsSince = (startedAtMs: number): number => (performance.now() - startedAtMs) / 1_000;
-
-const timeColumns = (name: string, seconds: number): string => `${name.padEnd(12)} ${seconds.toFixed(1).padStart(7)} s`;
-
-function row({ name, result, seconds }: Finished): string {
-  return `${result.failed.length === 0 ? 'ok    ' : 'FAILED'} ${timeColumns(name, seconds)}   ${closingLine(result)}`;
+  let files = 0;
+  progress.update(name);
+  const { finished, output } = await runStage(stage, cores, ({ of, failed }) => {
+    progress.update(name, [++files, of]);
+    for (const one of failed) progress.print(failureLines(one));
+  });
+  const result = options.ci ? forbidSkips(finished) : finished;
+  const failed = result.failed.map((one) => ({ ...one, rerun: one.rerun ?? options.rerunStage(name) }));
+  const judged = { ...finished, ...result, failed };
+  progress.end(name);
+  progress.print(stageRow(judged));
+  if (output !== '' && (failed.length > 0 || !stage.isQuiet))
+    progress.print(`${output.replace(/^(?=.)/gm, '       ')}`);
+  return judged;
 }

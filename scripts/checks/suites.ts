@@ -1,33 +1,77 @@
 import { affectedLessons, affectedTests } from './affected.ts';
 import { changedFiles, checkout } from './git.ts';
-import { scriptStage, vitestStage, type Stage } from './stage.ts';
+import { courseFiles, lessonsStage } from './lessons-stage.ts';
+import { scriptStage, type Stage } from './stage.ts';
+import { v8Flags } from './v8-flags.ts';
+import { vitestStage } from './vitest-stage.ts';
 
-const typecheck = scriptStage('typecheck', 'scripts/typecheck.mjs');
-const lint = (...files: string[]): Stage => scriptStage('lint', 'node_modules/oxlint/bin/oxlint', ...files);
-const unusedExports = scriptStage('exports', 'node_modules/knip/bin/knip.js', '--no-progress');
-const format = (...files: string[]): Stage =>
-  scriptStage('format', 'node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--ignore-unknown', ...files);
-const build = scriptStage('build', '--eval', "import('./scripts/fresh-build.mjs').then((m) => m.ensureBuilt())");
-const playLessons = (...args: string[]): Stage =>
-  scriptStage('lessons', 'bin/kubeglass.mjs', 'lesson', 'check', ...args);
+/**
+ * The type checker and the linter are Go programs whose threads each work out the same types, so one thread takes far
+ * less CPU time. They also collect garbage less often this way.
+ */
+const inGo = (stage: Stage): Stage => ({ ...stage, env: (cores) => ({ GOMAXPROCS: String(cores), GOGC: '300' }) });
+
+const typecheck = inGo(scriptStage('typecheck', 'scripts/typecheck.mjs', '--singleThreaded'));
+const lint = (...files: string[]): Stage => ({
+  ...inGo(scriptStage('lint', 'node_modules/oxlint/bin/oxlint', ...files)),
+  isQuiet: true,
+});
+const unusedExports = scriptStage('exports', ...v8Flags, 'node_modules/knip/bin/knip.js', '--no-progress');
+const format = (...files: string[]): Stage => ({
+  ...scriptStage(
+    'format',
+    'node_modules/prettier/bin/prettier.cjs',
+    '--check',
+    '--cache',
+    '--ignore-unknown',
+    ...files,
+  ),
+  isQuiet: true,
+});
+const build: Stage = {
+  ...scriptStage('build', '--eval', "import('./scripts/fresh-build.mjs').then((m) => m.ensureBuilt())"),
+  isQuiet: true,
+};
 const project = (name: string, ...filters: string[]): Stage => vitestStage(name, '--project', name, ...filters);
-const exclusive = (stage: Stage): Stage => ({ ...stage, exclusive: true });
 const seeds = vitestStage('seeds', '--config', 'tests/invariants/vitest.config.ts');
-const browser = (config: string): Stage => exclusive(vitestStage('browser', '--config', `tests/browser/${config}`));
+const inBrowser = (name: string, config: string, ...args: string[]): Stage => ({
+  ...vitestStage(name, '--config', `tests/browser/${config}`, ...args),
+  exclusive: true,
+});
+
+const DRAG_TEST = 'tests/browser/main-job.test.ts';
+const drag = inBrowser('drag', 'vitest.config.ts', DRAG_TEST);
+const browser = inBrowser('browser', 'vitest.config.ts', '--exclude', DRAG_TEST);
 
 /** Compares a real kubectl with the built-in one. The script lists its failures itself and reports only counts. */
 const kubectl: Stage = {
-  name: 'kubectl',
-  args: (file) => ['scripts/test-kubectl.mjs', '--quiet', '--json', file],
-  read(report) {
-    const { passed, failed, skipped } = report as Record<'passed' | 'failed' | 'skipped', number>;
-    const names = (count: number): string[] => Array<string>(count).fill('kubectl: see its output above');
-    return { passed, failed: names(failed), skipped: names(skipped) };
+  ...scriptStage('kubectl', 'scripts/test-kubectl.mjs', '--quiet'),
+  read(line) {
+    const counts = /^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?$/.exec(line);
+    if (!counts) return undefined;
+    const names = (count = '0'): string[] => Array<string>(Number(count)).fill('kubectl: see its output above');
+    const failed = names(counts[2]).map((name) => ({ name }));
+    return { file: 'kubectl', of: 1, passed: names(counts[1]), failed, skipped: names(counts[3]) };
   },
+  exclusive: true,
 };
 
+/** Every project of vitest.config.ts except `play` and `long`. */
+const CHECKED_PROJECTS = [
+  'unit',
+  'architecture',
+  'samples',
+  'transcripts',
+  'guide',
+  'integration',
+  'component',
+  'page',
+  'slow*',
+];
 /** More files than this may not fit on a command line. */
 const MAX_LISTED_FILES = 300;
+/** Up to this many test files, a second worker takes longer to warm up than it saves. */
+const MAX_FILES_FOR_ONE_WORKER = 60;
 
 /** The stages for the files that changed since a commit. */
 function check(since: string | undefined): Stage[] {
@@ -35,58 +79,93 @@ function check(since: string | undefined): Stage[] {
   const present = changed.filter((file) => current.files.includes(file));
   const code = present.filter((file) => /\.tsx?$/.test(file));
   const isLarge = present.length > MAX_LISTED_FILES;
-  const tests = affectedTests(changed, current);
+  const files = affectedTests(changed, current);
   const lessons = affectedLessons(changed, current);
-  console.log(`${changed.length} changed files reach ${tests.length} test files and ${lessons.length} lesson files.`);
-  const projects = ['unit', 'component', 'page', 'integration', 'slow', 'slow-component'].map(
-    (name) => `--project=${name}`,
-  );
+  console.log(`${changed.length} changed files reach ${files.length} test files and ${lessons.length} lesson files.`);
+  const projects = CHECKED_PROJECTS.map((name) => `--project=${name}`);
+  const tests = vitestStage('tests', ...projects, ...(files.length > MAX_LISTED_FILES ? [] : files));
   return [
-    vitestStage('tests', ...projects, ...(tests.length > MAX_LISTED_FILES ? [] : tests)),
+    files.length > MAX_FILES_FOR_ONE_WORKER ? { ...tests, env: undefined } : tests,
     typecheck,
-    ...(lessons.length > 0 ? [playLessons(...lessons)] : []),
+    ...(lessons.length > 0 ? [lessonsStage(lessons)] : []),
     ...(code.length > 0 ? [isLarge ? lint() : lint('--no-error-on-unmatched-pattern', ...code)] : []),
     ...(present.length > 0 ? [isLarge ? format('.') : format(...present)] : []),
   ];
 }
 
-/** The stages of each test command, which docs/TESTING.md describes. Long stages start first. */
-export const suites: Readonly<Record<string, (since: string | undefined) => readonly Stage[]>> = {
-  check,
-  test: () => [
-    playLessons('--solutions-only', 'lessons'),
-    project('integration'),
-    project('component'),
-    project('unit'),
-    project('page', 'src/app/', 'tests/page/saved-items', 'tests/page/exports', 'tests/page/random-play'),
-    typecheck,
-    lint(),
-    unusedExports,
-    build,
-    browser('vitest.config.ts'),
-  ],
-  full: () => [
-    playLessons('lessons'),
+const quick = (): Stage[] => [
+  project('unit'),
+  typecheck,
+  lint(),
+  build,
+  project('samples'),
+  project('architecture'),
+  drag,
+];
+
+const rest = (): Stage[] => [
+  project('integration'),
+  lessonsStage(courseFiles(), '--solutions-only'),
+  project('guide'),
+  project('page', 'src/app/', 'tests/page/saved-items', 'tests/page/exports', 'tests/page/random-play'),
+  project('component'),
+  project('transcripts'),
+  unusedExports,
+  browser,
+];
+
+function full(): Stage[] {
+  const longer = [
+    lessonsStage(courseFiles()),
+    project('page'),
     project('play'),
     seeds,
     project('slow', '--project=slow-component'),
-    ...['page', 'integration', 'long', 'component', 'unit'].map((name) => project(name)),
-    typecheck,
-    lint(),
-    unusedExports,
-    format('.'),
-    build,
-    exclusive(kubectl),
-    browser('vitest.config.ts'),
-    { ...browser('long.config.ts'), name: 'browser-long' },
-  ],
-  sweeps: () => [
-    project('play'),
-    seeds,
-    project('page', 'tests/page/', 'src/features/'),
     project('long'),
-    format('.'),
-    exclusive(kubectl),
-    browser('long.config.ts'),
-  ],
+  ];
+  const others = [...rest(), ...quick()].filter(({ name }) => !longer.some((stage) => stage.name === name));
+  return [...longer, ...others, format('.'), kubectl, inBrowser('browser-long', 'long.config.ts')];
+}
+
+const sweeps = (): Stage[] => [
+  project('page', 'tests/page/', 'src/features/'),
+  project('play'),
+  seeds,
+  project('long'),
+  format('.'),
+  kubectl,
+  inBrowser('browser', 'long.config.ts'),
+];
+
+interface Suite {
+  /** How a user starts it. */
+  readonly command: string;
+  /** Long stages come first, so that the cores finish at about the same time. */
+  readonly stages: (since: string | undefined) => readonly Stage[];
+  /** What to do after it has passed. */
+  readonly next?: string;
+}
+
+/** The test commands, which docs/TESTING.md describes. `.ci/run` runs `test` and then `rest`. */
+export const suites: Readonly<Record<string, Suite>> = {
+  check: { command: 'npm run check', stages: check },
+  test: {
+    command: 'npm test',
+    stages: quick,
+    next: 'These were the quick checks. Before you submit a change, run .ci/run, which adds the rest.',
+  },
+  rest: { command: 'npm run test:rest', stages: rest },
+  full: { command: 'npm run test:full', stages: full },
+  sweeps: { command: 'npm run test:sweeps', stages: sweeps },
 };
+
+/** Returns a suite's stages, or `only` some. For `npm test`, those can be any of the gate's. Throws for an unknown one. */
+export function chooseStages(suite: string, only?: readonly string[], since?: string): readonly Stage[] {
+  const stages = suites[suite]!.stages(since);
+  if (!only) return stages;
+  const known = suite === 'test' ? [...stages, ...rest()] : stages;
+  const names = known.map(({ name }) => name);
+  const unknown = only.find((name) => !names.includes(name));
+  if (unknown !== undefined) throw new Error(`Unknown stage "${unknown}". Use --only with ${names.join(', ')}.`);
+  return known.filter(({ name }) => only.includes(name));
+}

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { withDeterminismGuard } from '../harness/determinism-guard.ts';
 import { digest, scenarios } from './scenarios.ts';
@@ -18,12 +17,5 @@ describe('determinism', () => {
 
   it('gives another hash for another seed', () => {
     expect(digest({ ...scenarios[1], seed: 'another' })).not.toBe(hashes[1]);
-  });
-
-  it('gives the same hashes in another process', () => {
-    const { stdout, stderr } = spawnSync(process.execPath, ['scripts/run-ts.mjs', 'tests/determinism/print.ts'], {
-      encoding: 'utf8',
-    });
-    expect(stdout, stderr).toBe(lines());
   });
 });

@@ -1,4 +1,4 @@
-// Prints the digest of each scenario. determinism.test.ts runs this in a separate process.
+// Prints the digest of each scenario. other-process.test.ts runs this in a separate process.
 import { digest, scenarios } from './scenarios.ts';
 import '../../src/simulation/cluster/preload.ts';
 

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
+import { v8Flags } from '../../scripts/checks/v8-flags.ts';
 import { simulationBundle } from './simulation-bundle.ts';
 
 /** Watch mode only detects changes in modules that Vite loads, so it doesn't use the bundle. */
@@ -20,8 +21,7 @@ export const nodeTests = {
   // Test files share a worker's modules, so the simulation and the browser start once for each worker.
   isolate: false,
   maxWorkers: 2,
-  // The simulation makes many short-lived objects. A larger young generation collects them less often.
-  execArgv: ['--max-semi-space-size=64', ...withoutWebStorage],
+  execArgv: [...v8Flags, ...withoutWebStorage],
   // Keeps transformed modules between runs.
   experimental: { fsModuleCache: true },
 } satisfies TestUserConfig;

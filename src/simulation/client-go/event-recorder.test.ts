@@ -2,7 +2,7 @@ import type { Event } from 'kubernetes-types/core/v1.d.ts';
 import { expect, it } from 'vitest';
 import { notFound } from '../apimachinery/status.ts';
 import { EventRecorder } from './event-recorder.ts';
-import { FakeServer, pod } from './fake-server.test.ts';
+import { FakeServer, pod } from '../../../tests/harness/fake-server.ts';
 
 function recording(server: FakeServer) {
   let recorder!: EventRecorder;

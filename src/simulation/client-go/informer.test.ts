@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../apimachinery/meta.ts';
-import { FakeServer, gone, pod, SECOND_US } from './fake-server.test.ts';
+import { FakeServer, gone, pod, SECOND_US } from '../../../tests/harness/fake-server.ts';
 import { SharedInformer, SharedInformerFactory } from './informer.ts';
 import { pods } from './resources.ts';
 

@@ -2,7 +2,7 @@ import type { Lease } from 'kubernetes-types/coordination/v1.d.ts';
 import { describe, expect, it } from 'vitest';
 import type { Typed } from '../apimachinery/meta.ts';
 import { alreadyExists, conflict, notFound } from '../apimachinery/status.ts';
-import { FakeServer, gone } from './fake-server.test.ts';
+import { FakeServer, gone } from '../../../tests/harness/fake-server.ts';
 import { LeaderElector } from './leader-election.ts';
 
 /** Creates a server that holds one Lease and rejects conflicting writes. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { controllers } from './controllers.ts';
-import { Bench } from './fake-apiserver.test.ts';
+import { Bench } from '../../../../tests/harness/controller-bench.ts';
 import { configOf, isControllerEnabled } from './options.ts';
 
 test.each([

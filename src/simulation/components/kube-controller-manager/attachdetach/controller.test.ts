@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { type Anything, Bench } from '../fake-apiserver.test.ts';
+import { type Anything, Bench } from '../../../../../tests/harness/controller-bench.ts';
 import { multiAttachMessage } from './multi-attach.ts';
 import { attachmentName, mayAttachTwice } from './names.ts';
 

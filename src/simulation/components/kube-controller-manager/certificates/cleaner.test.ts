@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Anything, Bench } from '../fake-apiserver.test.ts';
+import { type Anything, Bench } from '../../../../../tests/harness/controller-bench.ts';
 import { isOver } from './cleaner.ts';
 
 const START = '2025-01-01T00:00:00Z';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatTime, parseTime } from '../../../apimachinery/time.ts';
-import { type Anything, Bench } from '../fake-apiserver.test.ts';
+import { type Anything, Bench } from '../../../../../tests/harness/controller-bench.ts';
 import { parseSchedule, zonedTime } from '../../../kinds/batch/cron.ts';
 
 const cron = (spec: object = {}): Anything => ({

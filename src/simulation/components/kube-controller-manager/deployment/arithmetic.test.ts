@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Anything } from '../fake-apiserver.test.ts';
+import type { Anything } from '../../../../../tests/harness/controller-bench.ts';
 import { newSetSize, scaleSets, shrinkOldSets } from './arithmetic.ts';
 import { newSetAnnotations, REVISION, REVISION_HISTORY } from './annotations.ts';
 

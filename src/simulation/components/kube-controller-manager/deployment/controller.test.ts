@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Anything, Bench, deployment } from '../fake-apiserver.test.ts';
+import { type Anything, Bench, deployment } from '../../../../../tests/harness/controller-bench.ts';
 
 function ready(replicas: number, spec: object = {}): Bench {
   const bench = new Bench(['deployment', 'replicaset']);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Anything, Bench, deployment } from '../fake-apiserver.test.ts';
+import { type Anything, Bench, deployment } from '../../../../../tests/harness/controller-bench.ts';
 import { expectedCounts } from './budget.ts';
 
 const budget = (spec: object): Anything => ({

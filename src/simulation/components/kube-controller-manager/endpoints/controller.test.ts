@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Bench, running } from '../fake-apiserver.test.ts';
+import { Bench, running } from '../../../../../tests/harness/controller-bench.ts';
 
 test('ready and not ready addresses stand apart, by ports', () => {
   const bench = new Bench(['endpoint']);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Anything } from '../fake-apiserver.test.ts';
+import type { Anything } from '../../../../../tests/harness/controller-bench.ts';
 import { place, type PlacedSlice } from './placement.ts';
 
 const endpoint = (uid: string, ready = true): Anything => ({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Anything, Bench } from '../fake-apiserver.test.ts';
+import { type Anything, Bench } from '../../../../../tests/harness/controller-bench.ts';
 
 const service = (spec: object = {}): Anything => ({
   apiVersion: 'v1',

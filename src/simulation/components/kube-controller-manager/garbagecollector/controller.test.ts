@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Anything, Bench, deployment, keyOf } from '../fake-apiserver.test.ts';
+import { type Anything, Bench, deployment, keyOf } from '../../../../../tests/harness/controller-bench.ts';
 
 const owned = (name: string, owner: Anything, more: object = {}): Anything => ({
   apiVersion: 'v1',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatTime } from '../../../apimachinery/time.ts';
-import { type Anything, Bench } from '../fake-apiserver.test.ts';
+import { type Anything, Bench } from '../../../../../tests/harness/controller-bench.ts';
 
 const tolerations = ['unreachable', 'not-ready'].map((key) => ({
   key: `node.kubernetes.io/${key}`,

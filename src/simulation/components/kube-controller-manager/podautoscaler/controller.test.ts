@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { unknownPath } from '../../../apimachinery/status.ts';
-import { type Anything, Bench, deployment } from '../fake-apiserver.test.ts';
+import { type Anything, Bench, deployment } from '../../../../../tests/harness/controller-bench.ts';
 import { defaultScaleDown, defaultScaleUp, limitPlainly, limitReplicas } from './limits.ts';
 import { type Proposal, proposeReplicas } from './replicas.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Anything, Bench, running } from '../fake-apiserver.test.ts';
+import { type Anything, Bench, running } from '../../../../../tests/harness/controller-bench.ts';
 
 const pod = (
   name: string,

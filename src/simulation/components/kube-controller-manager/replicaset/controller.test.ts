@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { forbidden } from '../../../apimachinery/status.ts';
-import { type Anything, Bench, deployment, keyOf } from '../fake-apiserver.test.ts';
+import { type Anything, Bench, deployment, keyOf } from '../../../../../tests/harness/controller-bench.ts';
 
 test('a deployment becomes a replica set becomes pods, and status follows', () => {
   const bench = new Bench(['deployment', 'replicaset']);

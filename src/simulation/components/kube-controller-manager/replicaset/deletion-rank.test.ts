@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Anything } from '../fake-apiserver.test.ts';
+import type { Anything } from '../../../../../tests/harness/controller-bench.ts';
 import { logarithmicAge, podsToDelete } from './deletion-rank.ts';
 
 const NOW_US = 3_600_000_000;
