@@ -10,6 +10,9 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
+/** Animations would keep both cores busy, and have no part in saving. */
+const still = { reducedMotion: true };
+
 test('a reload right after a command loses nothing, even if the command validator loads slowly', async () => {
   const validator = /assets\/commands-[^/]*\.js$/;
   let delayed = 0;
@@ -18,7 +21,7 @@ test('a reload right after a command loses nothing, even if the command validato
     if (delayed++ === 0) await new Promise((resolve) => setTimeout(resolve, 1_500));
     await route.continue().catch(() => undefined);
   };
-  const { page, complaints } = await kubeglass.open({ before: (blank) => blank.route(validator, delay) });
+  const { page, complaints } = await kubeglass.open({ ...still, before: (blank) => blank.route(validator, delay) });
   await isReady(page);
   expect(delayed).toBeGreaterThan(0);
   for (const afterMs of [0, 100, 500]) await reloadAfter(page, `create namespace after-${afterMs}`, afterMs);
@@ -27,7 +30,7 @@ test('a reload right after a command loses nothing, even if the command validato
 });
 
 test('if another tab blocks the database, the page starts, says that it cannot save, and still loses nothing', async () => {
-  const { page: other, context } = await kubeglass.open({}, 'favicon.svg');
+  const { page: other, context } = await kubeglass.open(still, 'favicon.svg');
   await other.evaluate(async () => {
     const finished = <T>(request: IDBRequest<T>): Promise<T> =>
       new Promise((resolve, reject) => {
@@ -47,7 +50,7 @@ test('if another tab blocks the database, the page starts, says that it cannot s
 });
 
 test('each of two tabs reloads its own session', async () => {
-  const { page: one, context } = await kubeglass.open();
+  const { page: one, context } = await kubeglass.open(still);
   await isReady(one);
   await command(one, { type: 'speed', speed: 10 });
   await command(one, { type: 'kubectl', line: 'create namespace common' });

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import type { ApiRequest, WatchEventType } from '../../src/simulation/apimachinery/request.ts';
-import { notFound, type Status } from '../../src/simulation/apimachinery/status.ts';
+import type { Status } from '../../src/simulation/apimachinery/status.ts';
 import { Actor, Engine, Machine, type Process, type Stream } from '../../src/simulation/engine/index.ts';
 import { Client } from '../../src/simulation/client-go/client.ts';
 
