@@ -1,7 +1,7 @@
 /** Every key in Web Storage, apart from those of saved sessions. A `*` stands for any text. Keys never change. */
 
 /** The texts of the editors. See `Draft`. */
-export const DRAFT_KEYS = [
+const DRAFT_KEYS = [
   'kubeglass.manifest',
   'kubeglass.own-yaml',
   'kubeglass.scenario',
