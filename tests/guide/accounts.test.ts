@@ -1,7 +1,8 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { actionsOf } from '../../src/app/state/actions.ts';
-import type { FaultType, SimulationCommand } from '../../src/protocol/index.ts';
+import type { FaultType, SessionFile, SimulationCommand } from '../../src/protocol/index.ts';
 import { minikubeCluster, workers } from '../../src/protocol/topology.ts';
+import { quietShop } from '../harness/quiet-shop.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 
@@ -33,8 +34,8 @@ const service = {
 };
 const POD = 'shop-66d4c6d7b5-rkxfb';
 
-async function open() {
-  const cluster = await openShop();
+async function open(first?: SessionFile) {
+  const cluster = await openShop(first);
   onTestFinished(() => cluster.close());
   const { store } = cluster;
   /** Makes the moves, and returns what the guide says then. Its Korean is checked too. */
@@ -150,7 +151,7 @@ describe('a step that cannot happen', () => {
       /refuses to evict shop-rkxfb, because of a PodDisruptionBudget/,
     ],
   ])('waits for %s', async (_, moves, last) => {
-    expect((await (await open()).play(...moves)).steps.at(-1)).toMatch(last);
+    expect((await (await open(quietShop)).play(...moves)).steps.at(-1)).toMatch(last);
   });
 });
 
@@ -178,7 +179,7 @@ describe('a record', () => {
   });
 
   test('has copies of the messages of its steps', async () => {
-    const { status } = await (await open()).play('scale deployment shop --replicas=4', 5);
+    const { status } = await (await open(quietShop)).play('scale deployment shop --replicas=4', 5);
     const created = status.action!.steps.find(({ kind }) => kind === 'created')!;
     expect(created.messages.map(({ method, to }) => `${method} → ${to.split('/')[1]}`)).toEqual([
       'etcd watch → kube-apiserver',
@@ -230,7 +231,7 @@ describe('a record', () => {
 
 describe('several things at once', () => {
   test('a scale-up during a node failure has its own pod, and hides nothing', async () => {
-    const { play } = await open();
+    const { play } = await open(quietShop);
     const scaled = await play(fault('power-off', 'node-2'), 70, 'scale deployment shop --replicas=4', 5);
     expect(scaled.steps).toContain('The ReplicaSet controller creates shop-rn8wm.');
     expect(scaled.status.open).toMatchObject([{ kind: 'node-failure', wait: { kind: 'evict' } }]);
@@ -255,7 +256,7 @@ describe('several things at once', () => {
   });
 
   test('pods that two actions could explain belong to neither', async () => {
-    const { play, store } = await open();
+    const { play, store } = await open(quietShop);
     await play(
       fault('stop', 'kube-controller-manager'),
       `delete pod ${POD}`,
@@ -282,7 +283,7 @@ describe('several things at once', () => {
   });
 
   test('scaling during a stuck rollout has its own steps', async () => {
-    const { play } = await open();
+    const { play } = await open(quietShop);
     const { steps } = await play(
       'set image deployment/shop shop=nginx:oops',
       10,
@@ -293,13 +294,13 @@ describe('several things at once', () => {
   });
 
   test('a drain is done when its node is empty, even if a replacement comes back to it', async () => {
-    const { play } = await open();
+    const { play } = await open(quietShop);
     await play('cordon node-1 node-3', 1, 'drain node-2 --ignore-daemonsets', 30);
     expect((await play('uncordon node-2', 15)).headline.title).toBe('node-2 was drained after 0.4 seconds.');
   });
 
   test("a deleted workload isn't gone while a silent node has one of its pods", async () => {
-    const { play } = await open();
+    const { play } = await open(quietShop);
     const { status } = await play(fault('stop', 'node-1/kubelet'), 'delete deployment cart', 10);
     expect(status.action).toMatchObject({ kind: 'delete', wait: { kind: 'stop', obstacle: 'node', count: 1 } });
   });
@@ -313,7 +314,7 @@ describe('several things at once', () => {
 });
 
 test('a container that keeps exiting stays the obstacle between its restarts', async () => {
-  const { play, store } = await open();
+  const { play, store } = await open(quietShop);
   await play('run once --image=busybox', 20);
   for (let seconds = 0; seconds < 60; seconds += 3) {
     await play(3);
@@ -322,7 +323,7 @@ test('a container that keeps exiting stays the obstacle between its restarts', a
 });
 
 test('Korean names one kubelet as one', async () => {
-  const { play, store } = await open();
+  const { play, store } = await open(quietShop);
   await play('scale deployment shop --replicas=4', 5);
   expect((await statusOf(store, 'ko')).steps[4]).toBe('0.5초 뒤, node-2의 kubelet이 shop-rn8wm을 시작합니다.');
 });
@@ -337,7 +338,7 @@ test('a frozen component that its kubelet restarts counts as repaired, and not a
 });
 
 test("a failing Job's retries are its own steps", async () => {
-  const { status, steps } = await (await open()).play('create job bad --image=busybox -- false', 700);
+  const { status, steps } = await (await open(quietShop)).play('create job bad --image=busybox -- false', 700);
   expect(status).toMatchObject({ title: expect.stringMatching(/^The Job failed/), action: { isShared: false } });
   expect(steps[1]).toBe('The Job controller creates 7 pods.');
 });
@@ -377,7 +378,7 @@ test('a rollout of several pods at once says which pod each step is about, and w
 });
 
 test("a reconnected node's kubelet is named as the one that removes its evicted pod", async () => {
-  const { play } = await open();
+  const { play } = await open(quietShop);
   const { said } = await play(fault('cut', 'node-2'), 380, fault('heal', 'node-2'), 90);
   expect(said).toMatch(/kubelet on node-2 (stops|removes) shop-rkxfb/);
 });

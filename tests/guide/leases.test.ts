@@ -1,11 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { workers, type FaultType } from '../../src/protocol/index.ts';
+import { quietShop } from '../harness/quiet-shop.ts';
 import { startCluster, type TestCluster } from '../harness/random-cluster.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 
 const LASTING = /won't be (replaced|scheduled)|(대체|스케줄링)되지 않습니다/;
 
-async function open(opening: Promise<TestCluster> = openShop()) {
+async function open(opening: Promise<TestCluster> = openShop(quietShop)) {
   const cluster = await opening;
   onTestFinished(() => cluster.close());
   const fault = (type: FaultType, target: string | string[]) => cluster.run({ type: 'fault', fault: type, target });

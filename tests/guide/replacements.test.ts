@@ -1,9 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { wordsOfAction } from '../../src/app/guide/status/choose.ts';
+import { quietShop } from '../harness/quiet-shop.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 
 async function open() {
-  const cluster = await openShop();
+  const cluster = await openShop(quietShop);
   onTestFinished(() => cluster.close());
   /** The different things that are said about the latest action of a kind in this time. */
   const follow = async (kind: string, seconds: number): Promise<string[]> => {

@@ -1,6 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { actionsOf } from '../../src/app/state/actions.ts';
 import type { FaultType, SimulationCommand, TripRecord } from '../../src/protocol/index.ts';
+import { quietShop } from '../harness/quiet-shop.ts';
 import { openShop } from '../harness/status.ts';
 
 type Move = string | SimulationCommand | number;
@@ -18,7 +19,7 @@ function lineOf({ cargo, legs, deliveries, failure }: TripRecord): string {
 }
 
 async function play(...moves: Move[]) {
-  const cluster = await openShop();
+  const cluster = await openShop(quietShop);
   onTestFinished(() => cluster.close());
   for (const move of moves) {
     if (typeof move === 'number') await cluster.wait(move);

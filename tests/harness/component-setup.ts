@@ -1,6 +1,7 @@
 // Runs before every component test file: adds the DOM matchers, the English text and the browser APIs that jsdom lacks.
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
+import React from 'react';
 import { afterEach, beforeEach, onTestFinished, vi } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
 import { resetModuleStores } from './app/module-stores.ts';
@@ -21,6 +22,11 @@ const matchMedia = (media: string) => Object.assign(new EventTarget(), { media, 
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true, ResizeObserver: IdleResizeObserver, matchMedia });
 Element.prototype.scrollIntoView = () => {};
+
+// React's development build records a stack for each of the first 10,000 elements in a second, which takes a tenth of
+// a page test's time. Only `captureOwnerStack` and the developer tools read them, so report the limit as reached.
+const internals = Reflect.get(React, '__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE') as object;
+Object.defineProperty(internals, 'recentlyCreatedOwnerStacks', { get: () => Infinity, set() {}, configurable: true });
 
 // This limit catches a wait that never ends. It doesn't measure speed.
 configure({ asyncUtilTimeout: 30_000 });

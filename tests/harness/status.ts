@@ -9,7 +9,7 @@ import { needsDiagnosis } from '../../src/app/guide/status/needs-diagnosis.ts';
 import { changeLanguage, type Language } from '../../src/app/i18n/index.ts';
 import { contributedCode } from '../../src/app/registry/feature/index.ts';
 import { createAppStore, type Store } from '../../src/app/state/index.ts';
-import { givenBefore, shop } from '../../src/protocol/index.ts';
+import { givenBefore, shop, type SessionFile } from '../../src/protocol/index.ts';
 import { openCluster } from './cluster-tab.ts';
 import type { TestCluster } from './random-cluster.ts';
 import { openTab } from './tab.ts';
@@ -43,7 +43,7 @@ export async function statusOf(
   };
 }
 
-export async function openShop(): Promise<TestCluster> {
-  const tab = await openTab({ first: shop, givenBefore }, createAppStore);
+export async function openShop(first: SessionFile = shop): Promise<TestCluster> {
+  const tab = await openTab({ first, givenBefore }, createAppStore);
   return { ...tab, ...openCluster(tab) };
 }

@@ -1,16 +1,13 @@
 import { act, render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../tests/harness/component.ts';
-import { shop } from '../../protocol/index.ts';
+import { quietShop } from '../../../tests/harness/quiet-shop.ts';
 import { InvolvedContext, useInvolved } from './involved.ts';
 import type { Lost } from './nodes/PodButton.tsx';
 import { PodField } from './nodes/PodField.tsx';
 
 async function openShop() {
-  const tab = await openStore();
-  const { store } = tab;
-  store.start({ ...shop, commands: shop.commands.filter(({ command }) => command.type !== 'traffic') });
-  await tab.until(() => store.playback.getState().nowUs >= shop.playheadUs && !store.playback.getState().progress);
+  const { store } = await openStore({ first: quietShop });
   store.settings.getState().change({ motion: 'reduced' });
   return store;
 }

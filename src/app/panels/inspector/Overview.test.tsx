@@ -8,11 +8,9 @@ import { Overview } from './Overview.tsx';
 
 /** Shows the overview of an object, or of one of the shop's pods. */
 async function inspect(given?: string) {
-  const tab = await openStore();
+  const tab = await openStore({ first: shop });
   const { store } = tab;
   await loadTexts();
-  store.start(shop);
-  await tab.until(() => store.playback.getState().seed === shop.seed && store.world.tables.machines.size > 0);
   const cluster = openCluster(tab);
   await cluster.wait(60 - store.playback.getState().nowUs / 1_000_000);
   const key = given ?? store.world.readyPods.keys('').find((one) => one.startsWith('pods/default/shop-'))!;

@@ -3,7 +3,7 @@ import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { shop } from '../../../protocol/index.ts';
+import { quietShop } from '../../../../tests/harness/quiet-shop.ts';
 import { EtcdInside } from '../../registry/components/inside/EtcdInside.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
 import { belongsTo } from '../pod-view.ts';
@@ -23,10 +23,7 @@ function Attached() {
 
 /** Deploys `web` with one replica, with extra fields for its container and its pod. */
 async function open(container: object = {}, pod: object = {}) {
-  const tab = await openStore();
-  const { playback } = tab.store;
-  tab.store.start({ ...shop, commands: shop.commands.filter(({ command }) => command.type !== 'traffic') });
-  await tab.until(() => playback.getState().nowUs >= shop.playheadUs && !playback.getState().progress);
+  const tab = await openStore({ first: quietShop });
   tab.store.settings.getState().change({ motion: 'reduced' });
   const cluster = openCluster(tab);
   const labels = { app: 'web' };

@@ -1,17 +1,15 @@
 import { expect, test } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { shop } from '../../../protocol/index.ts';
+import { quietShop } from '../../../../tests/harness/quiet-shop.ts';
 import { budgetFacts, isRefusal, operatorRequests, ownedBy, selectedPods, specLines } from './facts.ts';
 import { readLabels } from './read-labels.ts';
 import { namedSubject, neededSubject } from './subject.ts';
 
 /** Adds `web`, with three replicas and a Service, to the shop. */
 async function open() {
-  const tab = await openStore();
+  const tab = await openStore({ first: quietShop });
   const { playback, world, marks } = tab.store;
-  tab.store.start({ ...shop, commands: shop.commands.filter(({ command }) => command.type !== 'traffic') });
-  await tab.until(() => playback.getState().nowUs >= shop.playheadUs && !playback.getState().progress);
   const cluster = openCluster(tab);
   await cluster.kubectl('create deployment web --image=nginx:1.27 --replicas=3');
   await cluster.kubectl('expose deployment web --port=80');

@@ -76,7 +76,7 @@ test.each([
   ['node:20', 'node', '-e', 'const all = []; while (true) all.push("x".repeat(100_000))'],
   ['python:3.12', 'python', '-c', 'all = []\nwhile True: all.append("x" * 100000)'],
 ])('what a script in %s holds counts as its memory', (image, ...words) => {
-  expect(runWords(words, { image, limitS: 2 }).memoryBytes).toBeGreaterThan(64 * 1_048_576);
+  expect(runWords(words, { image, limitS: 0.25 }).memoryBytes).toBeGreaterThan(64 * 1_048_576);
 });
 
 test('of two files that require each other, the second sees what the first has exported so far', () => {
