@@ -8,7 +8,7 @@ const inJsdom = { environment: 'jsdom', testTimeout: 60_000, setupFiles: ['tests
 /** The tests that open the whole page with `openApp`. */
 const wholePage = ['tests/page/*.test.tsx', 'src/**/*-page.test.tsx'];
 
-/** The gate leaves these to the full suite. `npm run check` runs those that a change reaches. */
+/** The gate leaves these to the full suite. `npm run check -- --slow` runs those that a change reaches. */
 const slow = '**/*.slow.test.*';
 
 const inTestsFolders = '{,src/features/*/}tests/**/*.test.ts';

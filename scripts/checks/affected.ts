@@ -17,10 +17,16 @@ const WHOLE_SIMULATION = /^tests\/(transcripts|determinism)\//;
 
 /** For a controller or a scheduler plugin, its own tests and the samples do that. */
 const CONTROLLER = /^src\/simulation\/components\/(kube-controller-manager\/[^/]+|kube-scheduler\/plugins)\//;
-const CONTROLLER_LISTS = [
+
+/** These list every controller, plugin or view. Code that imports a list says little about one of its entries. */
+const LISTS = [
+  'src/app/views/frame/registry.ts',
   'src/simulation/components/kube-controller-manager/controllers.ts',
   'src/simulation/components/kube-scheduler/plugins/registry.ts',
 ];
+
+/** These load every text and every worker for a test of the whole page. */
+const PAGE_LOADERS = ['tests/play/texts.ts', 'tests/harness/app/worker.ts'];
 
 const isQuickTest = (file: string): boolean =>
   /(?<!\.long)\.test\.tsx?$/.test(file) && !file.includes('tests/browser/');
@@ -45,7 +51,8 @@ function importersOf(checkout: Checkout): Map<string, string[]> {
 const isHub = (file: string, importer: string): boolean =>
   file === 'src/main.tsx' ||
   file === 'src/features/registry.ts' ||
-  (CONTROLLER_LISTS.includes(file) && isUnder('src', importer) && !isQuickTest(importer)) ||
+  (isUnder('src', file) && PAGE_LOADERS.includes(importer)) ||
+  (LISTS.includes(file) && isUnder('src', importer) && !isQuickTest(importer)) ||
   (isUnder('src/simulation/cluster', file) && !isUnder('src/simulation', importer));
 
 function reachedFrom(changed: readonly string[], checkout: Checkout): Set<string> {

@@ -11,7 +11,10 @@ export const courseFiles = (): string[] =>
     .filter(isLessonFile)
     .sort();
 
-/** A stage that plays lessons with `kubeglass lesson check`. Each file is one check. */
+/**
+ * A stage that plays lessons with `kubeglass lesson check`. Each file is one check. Without `--solutions-only`, its
+ * output is shown, because it says how long a learner has to wait.
+ */
 export function lessonsStage(files: readonly string[], ...flags: string[]): Stage {
   return {
     name: 'lessons',
@@ -22,5 +25,6 @@ export function lessonsStage(files: readonly string[], ...flags: string[]): Stag
       const rerun = ['npm run lesson:check --', ...flags, file].join(' ');
       return { file, of: files.length, ...(verdict === 'ok' ? success(file) : failure(file, rerun)) };
     },
+    isQuiet: flags.includes('--solutions-only'),
   };
 }

@@ -20,6 +20,7 @@ function readCommandLine() {
       since: text,
       report: text,
       slowest: text,
+      slow: { type: 'boolean' },
       'all-seeds': { type: 'boolean' },
     },
     allowPositionals: true,
@@ -41,14 +42,15 @@ function readReport(file: string | undefined): Report {
 }
 
 async function main(): Promise<boolean> {
-  const { suite, only, since, report: file, slowest = 0, 'all-seeds': allSeeds } = readCommandLine();
+  const { suite, only, since, slow, report: file, slowest = 0, 'all-seeds': allSeeds } = readCommandLine();
   if (allSeeds) process.env['ALL_SEEDS'] = '1';
   const earlier = readReport(file);
   const { command, next } = suites[suite]!;
-  const { stages, wallMs } = await runSuite(chooseStages(suite, only, since), {
+  const sameChange = [...(since === undefined ? [] : ['--since', since]), ...(slow ? ['--slow'] : [])];
+  const { stages, wallMs } = await runSuite(chooseStages(suite, only, { since, slow }), {
     ci: !['', '0', 'false'].includes(process.env['CI'] ?? ''),
     cores: Math.min(availableParallelism(), MAX_CORES),
-    rerunStage: (name) => `${command} -- --only ${name}${since === undefined ? '' : ` --since ${since}`}`,
+    rerunStage: (name) => [command, '-- --only', name, ...sameChange].join(' '),
     output: process.stdout,
   });
   const report: Report = { stages: [...earlier.stages, ...stages], wallMs: earlier.wallMs + wallMs };

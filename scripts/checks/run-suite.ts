@@ -15,7 +15,7 @@ export interface SuiteOptions {
 
 /**
  * Runs every stage once, in order, with one stage on each core. Stages share the cores if there are fewer stages. The
- * exclusive stages run last. Prints progress, and each failure as soon as it's known.
+ * exclusive stages run last. Prints progress, and a file's first failure as soon as it's known.
  */
 export async function runSuite(stages: readonly Stage[], options: SuiteOptions): Promise<Report> {
   const startedAtMs = performance.now();
@@ -43,14 +43,13 @@ async function runShown(stage: Stage, cores: number, progress: Progress, options
   progress.update(name);
   const { finished, output } = await runStage(stage, cores, ({ of, failed }) => {
     progress.update(name, [++files, of]);
-    for (const one of failed) progress.print(failureLines(one));
+    if (failed[0]) progress.print(failureLines(failed[0]));
   });
   const result = options.ci ? forbidSkips(finished) : finished;
   const failed = result.failed.map((one) => ({ ...one, rerun: one.rerun ?? options.rerunStage(name) }));
   const judged = { ...finished, ...result, failed };
   progress.end(name);
   progress.print(stageRow(judged));
-  if (output !== '' && (failed.length > 0 || !stage.isQuiet))
-    progress.print(`${output.replace(/^(?=.)/gm, '       ')}`);
+  if (output !== '' && (failed.length > 0 || !stage.isQuiet)) progress.print(output.replace(/^(?=.)/gm, '       '));
   return judged;
 }

@@ -15,7 +15,7 @@ export interface Stage {
    * the process exits with 0.
    */
   read?(line: string): FileResult | undefined;
-  /** Its output matters only if it fails. */
+  /** Its output is shown only if it fails, and without the lines that `read` understood. */
   readonly isQuiet?: boolean;
   /** Runs with no other stage beside it, because it works in real time. */
   readonly exclusive?: boolean;
@@ -32,7 +32,7 @@ export interface Finished extends Result {
 
 export const scriptStage = (name: string, ...args: string[]): Stage => ({ name, args });
 
-/** Runs a stage, and calls `onFile` for each file that it reports. `output` has the other lines that it printed. */
+/** Runs a stage, and calls `onFile` for each file that it reports. `output` is what it printed. */
 export async function runStage(
   stage: Stage,
   cores: number,
@@ -43,7 +43,8 @@ export async function runStage(
   const lines: string[] = [];
   const { succeeded, cpuMs } = await runNode(stage.args, stage.env?.(cores), (line) => {
     const result = stage.read?.(line);
-    if (!result) return void lines.push(line);
+    if (!result || !stage.isQuiet) lines.push(line);
+    if (!result) return;
     reported.push(result);
     onFile(result);
   });

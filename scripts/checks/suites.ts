@@ -56,7 +56,7 @@ const kubectl: Stage = {
   exclusive: true,
 };
 
-/** Every project of vitest.config.ts except `play` and `long`. */
+/** The gate's projects in vitest.config.ts. */
 const CHECKED_PROJECTS = [
   'unit',
   'architecture',
@@ -66,23 +66,34 @@ const CHECKED_PROJECTS = [
   'integration',
   'component',
   'page',
-  'slow*',
 ];
 /** More files than this may not fit on a command line. */
 const MAX_LISTED_FILES = 300;
 /** Up to this many test files, a second worker takes longer to warm up than it saves. */
 const MAX_FILES_FOR_ONE_WORKER = 60;
 
-/** The stages for the files that changed since a commit. */
-function check(since: string | undefined): Stage[] {
+/** The options of `npm run check`. */
+export interface CheckOptions {
+  /** The commit to compare with. */
+  readonly since?: string | undefined;
+  /** Whether to run every `*.slow.test.*` file that the change reaches, and not only those that changed. */
+  readonly slow?: boolean | undefined;
+}
+
+/** The stages for the files that changed. */
+function check({ since, slow }: CheckOptions): Stage[] {
   const [changed, current] = [changedFiles(since), checkout()];
   const present = changed.filter((file) => current.files.includes(file));
   const code = present.filter((file) => /\.tsx?$/.test(file));
   const isLarge = present.length > MAX_LISTED_FILES;
-  const files = affectedTests(changed, current);
+  const reached = affectedTests(changed, current);
+  const files = reached.filter((file) => slow || !file.includes('.slow.test.') || changed.includes(file));
   const lessons = affectedLessons(changed, current);
   console.log(`${changed.length} changed files reach ${files.length} test files and ${lessons.length} lesson files.`);
-  const projects = CHECKED_PROJECTS.map((name) => `--project=${name}`);
+  if (files.length < reached.length)
+    console.log(`To run the ${reached.length - files.length} slow test files that they also reach, add -- --slow.`);
+  const hasSlow = files.some((file) => file.includes('.slow.test.'));
+  const projects = [...CHECKED_PROJECTS, ...(hasSlow ? ['slow*'] : [])].map((name) => `--project=${name}`);
   const tests = vitestStage('tests', ...projects, ...(files.length > MAX_LISTED_FILES ? [] : files));
   return [
     files.length > MAX_FILES_FOR_ONE_WORKER ? { ...tests, env: undefined } : tests,
@@ -141,7 +152,7 @@ interface Suite {
   /** How a user starts it. */
   readonly command: string;
   /** Long stages come first, so that the cores finish at about the same time. */
-  readonly stages: (since: string | undefined) => readonly Stage[];
+  readonly stages: (options: CheckOptions) => readonly Stage[];
   /** What to do after it has passed. */
   readonly next?: string;
 }
@@ -160,8 +171,8 @@ export const suites: Readonly<Record<string, Suite>> = {
 };
 
 /** Returns a suite's stages, or `only` some. For `npm test`, those can be any of the gate's. Throws for an unknown one. */
-export function chooseStages(suite: string, only?: readonly string[], since?: string): readonly Stage[] {
-  const stages = suites[suite]!.stages(since);
+export function chooseStages(suite: string, only?: readonly string[], options: CheckOptions = {}): readonly Stage[] {
+  const stages = suites[suite]!.stages(options);
   if (!only) return stages;
   const known = suite === 'test' ? [...stages, ...rest()] : stages;
   const names = known.map(({ name }) => name);

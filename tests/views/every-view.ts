@@ -1,5 +1,4 @@
 // Every view, on random clusters, in every room and both languages.
-import { readdirSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { changeLanguage, type TextBundle } from '../../src/app/i18n/index.ts';
 import { lineageOf } from '../../src/app/panels/inspector/owner-levels.ts';
@@ -20,10 +19,8 @@ export interface ViewUnderTest {
   readonly check?: (drawing: Drawing, cluster: TestCluster) => Promise<void>;
 }
 
-const files = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.view.ts'));
-const views = await Promise.all(
-  files.map(async (file) => [file, (await import(`${import.meta.dirname}/${file}`)) as ViewUnderTest] as const),
-);
+const files = import.meta.glob<ViewUnderTest>('./*.view.ts', { eager: true });
+const views = Object.entries(files).map(([path, view]) => [path.slice('./'.length), view] as const);
 
 const keysIn = (drawing: Drawing): string[] => [
   ...itemsOf(drawing, 'pod').map(({ key }) => key),
