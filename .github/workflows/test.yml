@@ -6,7 +6,7 @@ on:
   workflow_call:
     inputs:
       full:
-        description: Run the full suite instead of npm test
+        description: Run the full suite instead of the gate, .ci/run
         type: boolean
         default: false
 
@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest supported Node.js, and for npm test also the current long-term support release.
+        # The oldest supported Node.js, and for the gate also the current long-term support release.
         node: ${{ fromJSON(inputs.full && '["20"]' || '["20", "lts"]') }}
     # As root on Debian, the tests install their browsers and the fonts that the screenshots were made with.
     container:
@@ -40,6 +40,7 @@ jobs:
       - uses: azure/setup-helm@v5
         with:
           version: v3.17.3
+      # `npm test` alone is only the quick part of the gate.
       - if: ${{ !inputs.full }}
         run: .ci/run
       - if: ${{ inputs.full }}

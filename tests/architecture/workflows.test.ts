@@ -27,6 +27,13 @@ test('every action runs on Node.js 24', () => {
   expect(outdated.map(([line]) => line)).toEqual([]);
 });
 
+test('pull requests and the page need the whole gate, not only `npm test`', () => {
+  expect(read('test.yml')).toMatch(/^ {2}pull_request:.*^ +run: \.ci\/run$/ms);
+  expect(read('pages.yml')).toContain('uses: ./.github/workflows/test.yml');
+  const commands = readFileSync(join(repository, '.ci/run'), 'utf8').match(/^npm (run )?\S+/gm);
+  expect(commands).toEqual(['npm test', 'npm run test:rest']);
+});
+
 test('a fork skips the tests, and the jobs after them still run', () => {
   const { jobs } = load(read('pages.yml')) as { jobs: Record<string, { if?: string }> };
   expect(jobs['test']!.if).toContain('!github.event.repository.fork');

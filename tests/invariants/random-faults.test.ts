@@ -1,7 +1,7 @@
 import { describe, it } from 'vitest';
 import { checkRandomFaults } from './random-faults.ts';
 
-// A short version of random-faults.sweep.ts, which runs a few seeds in every `npm test`.
+// A short version of random-faults.sweep.ts, which runs a few seeds in the gate.
 describe('invariants under random faults', () => {
   for (let seed = 1; seed <= 12; seed++)
     it(`hold and heal, seed ${seed}`, () => checkRandomFaults(`storm-${seed}`), 300_000);

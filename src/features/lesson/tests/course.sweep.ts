@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { lessonAt, lessonPaths } from '../../../../tests/harness/lessons.ts';
 import { playCarelessly } from '../logic/check/careless-learner.ts';
 
-// `npm test` plays each lesson with its solutions.
+// The gate plays each lesson with its solutions.
 test.each(lessonPaths.map((path) => [basename(path), path]))('%s can be finished after mistakes', (_, path) => {
   expect(playCarelessly(lessonAt(path), 1, () => undefined)).toEqual([]);
 });
