@@ -1,37 +1,9 @@
-import { affectedLessons, affectedTests } from './affected.ts';
-import { changedFiles, checkout } from './git.ts';
+import { check, type CheckOptions } from './check.ts';
 import { courseFiles, lessonsStage } from './lessons-stage.ts';
 import { scriptStage, type Stage } from './stage.ts';
-import { v8Flags } from './v8-flags.ts';
+import { build, format, lint, typecheck, unusedExports } from './tool-stages.ts';
 import { vitestStage } from './vitest-stage.ts';
 
-/**
- * The type checker and the linter are Go programs whose threads each work out the same types, so one thread takes far
- * less CPU time. They also collect garbage less often this way.
- */
-const inGo = (stage: Stage): Stage => ({ ...stage, env: (cores) => ({ GOMAXPROCS: String(cores), GOGC: '300' }) });
-
-const typecheck = inGo(scriptStage('typecheck', 'scripts/typecheck.mjs', '--singleThreaded'));
-const lint = (...files: string[]): Stage => ({
-  ...inGo(scriptStage('lint', 'node_modules/oxlint/bin/oxlint', ...files)),
-  isQuiet: true,
-});
-const unusedExports = scriptStage('exports', ...v8Flags, 'node_modules/knip/bin/knip.js', '--no-progress');
-const format = (...files: string[]): Stage => ({
-  ...scriptStage(
-    'format',
-    'node_modules/prettier/bin/prettier.cjs',
-    '--check',
-    '--cache',
-    '--ignore-unknown',
-    ...files,
-  ),
-  isQuiet: true,
-});
-const build: Stage = {
-  ...scriptStage('build', '--eval', "import('./scripts/fresh-build.mjs').then((m) => m.ensureBuilt())"),
-  isQuiet: true,
-};
 const project = (name: string, ...filters: string[]): Stage => vitestStage(name, '--project', name, ...filters);
 const seeds = vitestStage('seeds', '--config', 'tests/invariants/vitest.config.ts');
 const inBrowser = (name: string, config: string, ...args: string[]): Stage => ({
@@ -55,54 +27,6 @@ const kubectl: Stage = {
   },
   exclusive: true,
 };
-
-/** The gate's projects in vitest.config.ts. */
-const CHECKED_PROJECTS = [
-  'unit',
-  'architecture',
-  'samples',
-  'transcripts',
-  'guide',
-  'integration',
-  'component',
-  'page',
-];
-/** More files than this may not fit on a command line. */
-const MAX_LISTED_FILES = 300;
-/** Up to this many test files, a second worker takes longer to warm up than it saves. */
-const MAX_FILES_FOR_ONE_WORKER = 60;
-
-/** The options of `npm run check`. */
-export interface CheckOptions {
-  /** The commit to compare with. */
-  readonly since?: string | undefined;
-  /** Whether to run every `*.slow.test.*` file that the change reaches, and not only those that changed. */
-  readonly slow?: boolean | undefined;
-}
-
-/** The stages for the files that changed. */
-function check({ since, slow }: CheckOptions): Stage[] {
-  const [changed, current] = [changedFiles(since), checkout()];
-  const present = changed.filter((file) => current.files.includes(file));
-  const code = present.filter((file) => /\.tsx?$/.test(file));
-  const isLarge = present.length > MAX_LISTED_FILES;
-  const reached = affectedTests(changed, current);
-  const files = reached.filter((file) => slow || !file.includes('.slow.test.') || changed.includes(file));
-  const lessons = affectedLessons(changed, current);
-  console.log(`${changed.length} changed files reach ${files.length} test files and ${lessons.length} lesson files.`);
-  if (files.length < reached.length)
-    console.log(`To run the ${reached.length - files.length} slow test files that they also reach, add -- --slow.`);
-  const hasSlow = files.some((file) => file.includes('.slow.test.'));
-  const projects = [...CHECKED_PROJECTS, ...(hasSlow ? ['slow*'] : [])].map((name) => `--project=${name}`);
-  const tests = vitestStage('tests', ...projects, ...(files.length > MAX_LISTED_FILES ? [] : files));
-  return [
-    files.length > MAX_FILES_FOR_ONE_WORKER ? { ...tests, env: undefined } : tests,
-    typecheck,
-    ...(lessons.length > 0 ? [lessonsStage(lessons)] : []),
-    ...(code.length > 0 ? [isLarge ? lint() : lint('--no-error-on-unmatched-pattern', ...code)] : []),
-    ...(present.length > 0 ? [isLarge ? format('.') : format(...present)] : []),
-  ];
-}
 
 const quick = (): Stage[] => [
   project('unit'),
@@ -170,7 +94,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   sweeps: { command: 'npm run test:sweeps', stages: sweeps },
 };
 
-/** Returns a suite's stages, or `only` some. For `npm test`, those can be any of the gate's. Throws for an unknown one. */
+/** Returns a suite's stages, or `only` some, which for `npm test` can be any of the gate's. Throws for a wrong name. */
 export function chooseStages(suite: string, only?: readonly string[], options: CheckOptions = {}): readonly Stage[] {
   const stages = suites[suite]!.stages(options);
   if (!only) return stages;
