@@ -85,7 +85,10 @@ const simulationFirst: Plugin = {
       const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
       const named = (name: string) => Object.keys(bundle).find((file) => file.startsWith(`assets/${name}-`));
       const first = `<script src="./${named('first-script')}" data-worker="./${named('worker')}"></script>`;
-      const lines = [wordsOf('en', chunks, html), wordsOf('ko', chunks, html), first, '$&'];
+      const fonts = Object.keys(bundle)
+        .filter((file) => file.endsWith('.woff2'))
+        .map((file) => `<link rel="preload" as="font" crossorigin href="./${file}">`);
+      const lines = [...fonts, wordsOf('en', chunks, html), wordsOf('ko', chunks, html), first, '$&'];
       // The first picture needs only the style sheets, so the modules yield the network and the CPU to them.
       const modules = html.match(MODULES)!.join('').replaceAll(' crossorigin', ' fetchpriority="low"$&');
       return html

@@ -5,6 +5,8 @@ import { root } from './setup.mjs';
 
 /** Packages that no module is imported from, and whose words are in our generated files all the same. */
 const quoted = ['kubernetes-types', 'kubernetes-models'].map((name) => join(root, 'node_modules', name));
+/** Packages whose files the style sheets refer to. */
+const typefaces = ['inter', 'jetbrains-mono'].map((name) => join(root, 'node_modules', '@fontsource-variable', name));
 const wanted = /^(licen[cs]e|copying|notice)/i;
 
 const mit = `Permission is hereby granted, free of charge, to any person obtaining a copy of this software and associated documentation files (the "Software"), to deal in the Software without restriction, including without limitation the rights to use, copy, modify, merge, publish, distribute, sublicense, and/or sell copies of the Software, and to permit persons to whom the Software is furnished to do so, subject to the following conditions:
@@ -41,7 +43,7 @@ function usualText(license, maker, name) {
  * @returns {{ plugin: () => import('vite').Plugin, write: (file: string) => void }} `plugin` for each build; `write` when all have ended
  */
 export function licences() {
-  const folders = new Set(quoted);
+  const folders = new Set([...quoted, ...typefaces]);
   const plugin = () => ({
     name: 'kubeglass:licences',
     apply: 'build',

@@ -72,7 +72,9 @@ export async function buildSingleFile(options: Options): Promise<string> {
   const { script, style } = await bundle(options);
   const code = escapeScript(script);
   const hash = createHash('sha256').update(code).digest('base64');
-  const policy = options.policy.replace("script-src 'self'", `script-src 'sha256-${hash}'`);
+  const policy = options.policy
+    .replace("script-src 'self'", `script-src 'sha256-${hash}'`)
+    .replace("font-src 'self'", 'font-src data:');
   const icon = readFileSync(join(root, 'public/favicon.svg')).toString('base64');
   return `<!doctype html>
 <html lang="en">

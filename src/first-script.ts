@@ -4,6 +4,7 @@
 import { kept, storedKeys } from './app/state/local-storage.ts';
 import { preferredLanguage } from './app/state/preferred-language.ts';
 import { systemTheme } from './app/theme.ts';
+import { loadTypefaces } from './app/ui/typefaces.ts';
 import type { WorkerName } from './protocol/index.ts';
 
 /** Where `simulation-worker.ts` finds the worker started here. */
@@ -82,6 +83,9 @@ html.lang = chosen('lang', 'language', ['en', 'ko']) ?? preferredLanguage(naviga
 html.dataset['theme'] = chosen('theme', 'theme', ['light', 'dark']) ?? systemTheme();
 html.dataset['picture'] = isPictured() ? 'shown' : 'hidden';
 addEventListener('pointerdown', answerPress);
+// The picture waits for its typeface. The first frame comes after the style sheet that declares it.
+html.dataset['typeface'] = 'loading';
+requestAnimationFrame(() => void loadTypefaces(['Inter']).then(() => delete html.dataset['typeface']));
 
 if (isFile) addEventListener('DOMContentLoaded', explainFileAddress);
 else if (isLinked || !isServed) startWorker();

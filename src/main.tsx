@@ -1,6 +1,7 @@
 // Imported first, so that each module's styles override the base styles.
 import './app/ui/tokens.css';
 import './app/ui/base.css';
+import './app/ui/parts.css';
 import './app/ui/controls.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -29,6 +30,7 @@ import { createAppStore, keep, kept } from './app/state/index.ts';
 import { createServerFeed, withServerFeed } from './app/state/server-feed.ts';
 import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
+import { loadTypefaces } from './app/ui/typefaces.ts';
 import { applyTheme } from './app/theme.ts';
 import { contributions, registerFeatures } from './app/registry/feature/index.ts';
 import { openAddress } from './app/shell/links/open-address.ts';
@@ -114,8 +116,8 @@ document.addEventListener('visibilitychange', () => void (document.hidden && sto
 addEventListener('hashchange', () => void openAddress('hashchange'));
 void openAddress('load');
 if (embed && parent !== window) (await import('./app/shell/links/parent-input.ts')).shareInputWithParent();
-// The translations load while the worker starts.
-await texts;
+// The translations and the typefaces load while the worker starts.
+await Promise.all([texts, loadTypefaces()]);
 /** Exported so that component tests can unmount the page. */
 export const reactRoot = createRoot(root);
 reactRoot.render(

@@ -1,5 +1,6 @@
 import './app/ui/tokens.css';
 import './app/ui/base.css';
+import './app/ui/parts.css';
 import './app/ui/controls.css';
 import { createRoot } from 'react-dom/client';
 import { changeLanguage, translate } from './app/i18n/index.ts';

@@ -108,7 +108,7 @@ await import(new URL(/<script type="module"[^>]* src="([^"]+)"/.exec(page)![1]!,
 await waitFor('.pull-hint');
 
 const markup = new Markup();
-const status = `<div class="progress" role="status">${markup.write(en.starting, ko.starting, [])}</div>`;
+const status = `<div class="card card--floating progress" role="status">${markup.write(en.starting, ko.starting, [])}</div>`;
 const picture = `<div id="first-picture">${await drawScreens(markup)}${status}</div>`;
 const style = `<style nonce="${styleNonce}">${pictureStyles()}${markup.css}</style>`;
 // Otherwise, the browser lays out and paints half a picture while it's still parsing the rest.

@@ -59,7 +59,7 @@ function drawProcess(sheet: Sheet, scene: Scene, id: string, rect: Rect): number
   sheet.shape('box', rect, { ...style, radius: 7 });
   const label = state === 'running' ? name : `${name}: ${translate('stage')(state)}`;
   const [x, y] = [rect.x + 8, rect.y + Math.min(6, (rect.height - 16) / 2)];
-  const paint = isFilled ? 'on-accent' : 'ink';
+  const paint = isFilled ? 'on-color' : 'ink';
   sheet.text(label, { x, y, size: 12, mono: true, bold: true, paint, maxWidth: rect.width - 12 });
   return 26;
 }

@@ -11,9 +11,23 @@ import { PICTURE_SIZE } from '../lesson-pages/pictures.ts';
 
 const MARGIN = 20;
 
-/** Replaces CSS variables, which resvg doesn't support, with the light theme's colors. Those come first in the file. */
+/** A token's color in the light theme, which comes first in the file. */
+const valueOf = (name: string): string =>
+  new RegExp(`${name}: (.+);`).exec(tokens)![1]!.replace(/var\((.+)\)/, (_all, other: string) => valueOf(other));
+
+const darken = (hex: string, percent: number): string =>
+  `rgb(${hex
+    .match(/\w\w/g)!
+    .map((channel) => Math.round(parseInt(channel, 16) * (1 - percent / 100)))
+    .join()})`;
+
+/** Replaces CSS variables and `color-mix`, which resvg doesn't support. */
 const withColors = (markup: string): string =>
-  markup.replace(/var\((--[\w-]+)\)/g, (all, name: string) => new RegExp(`${name}: (#\\w+);`).exec(tokens)?.[1] ?? all);
+  markup
+    .replace(/var\((--[\w-]+)\)/g, (_all, name: string) => valueOf(name))
+    .replace(/color-mix\(in srgb, (#\w+), black (\d+)%\)/g, (_all, hex: string, percent: string) =>
+      darken(hex, Number(percent)),
+    );
 
 export const fontOf = (font: Font): SVGProps<SVGTextElement> => ({
   fontFamily: font.mono ? 'JetBrains Mono' : 'IBM Plex Sans KR',
@@ -42,7 +56,7 @@ function pod({ x, y, width, height, state, version, isOpen, children }: PodItem,
   };
   const box = { x: x + 1, y: y + 1, width: Math.max(1, width - 2), height: Math.max(1, height - 2) };
   return (
-    <g color={cssPaint(isFilled ? 'on-accent' : isGone ? 'ink-soft' : 'ink', colors)}>
+    <g color={cssPaint(isFilled ? 'on-color' : isGone ? 'ink-soft' : 'ink', colors)}>
       {shape({ kind: 'shape', outline: 'box', radius: 7, ...box, ...style }, colors)}
       {items(children, colors)}
     </g>

@@ -164,7 +164,11 @@ export const importTable: readonly Room[] = [
   { room: 'app/registry/routing', mayImport: view, packages: [] },
   { room: 'app/registry/attachments', mayImport: view, packages: [] },
   { room: 'app/registry/faults', mayImport: [...view, 'app/registry/components'], packages: [] },
-  { room: 'app/export', mayImport: [...view, 'yaml'], packages: ['react', 'react-dom', 'gifenc'] },
+  {
+    room: 'app/export',
+    mayImport: [...view, 'yaml'],
+    packages: ['react', 'react-dom', 'gifenc', '@fontsource-variable'],
+  },
   { room: 'app/search', mayImport: [], packages: ['minisearch'] },
   { room: 'app/guide/glossary', mayImport: ['app/search', 'app/ui', 'app/i18n'], packages: ui },
   { room: 'app/stage/failures', mayImport: [...view, 'app/registry/components'], packages: ui },

@@ -11,7 +11,7 @@ const LOST_LEASE = "Couldn't renew its Lease through the API server. Restarting.
 
 /** The names of the cards and bars that are drawn in this way. */
 const drawnAs = (look: string): string[] =>
-  [...document.querySelectorAll(`.card--${look} .card__title, .api-server--${look} > b`)]
+  [...document.querySelectorAll(`.component--${look} .component__title, .api-server--${look} > b`)]
     .map(({ textContent }) => textContent)
     .sort();
 

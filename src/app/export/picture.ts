@@ -1,4 +1,5 @@
 import { svgOf } from './svg/svg-of.ts';
+import { withTypefaces } from './svg/typefaces.ts';
 
 const PNG_SCALE = 2;
 
@@ -22,14 +23,15 @@ export function textOfStage(): string {
 /** What an element shows now, as an image that can be drawn on a canvas at any size. */
 export async function imageOf(element: HTMLElement, key?: readonly string[]): Promise<HTMLImageElement> {
   const image = new Image();
-  image.src = `data:image/svg+xml,${encodeURIComponent(svgOf(element, key))}`;
+  image.src = `data:image/svg+xml,${encodeURIComponent(await withTypefaces(svgOf(element, key)))}`;
   await image.decode();
   return image;
 }
 
 /** What the stage shows now, as a file. */
 export async function pictureOfStage(format: 'png' | 'svg'): Promise<Blob> {
-  if (format === 'svg') return new Blob([svgOf(stageElement(), keyOfStage())], { type: 'image/svg+xml' });
+  if (format === 'svg')
+    return new Blob([await withTypefaces(svgOf(stageElement(), keyOfStage()))], { type: 'image/svg+xml' });
   const image = await imageOf(stageElement(), keyOfStage());
   const canvas = new OffscreenCanvas(image.width * PNG_SCALE, image.height * PNG_SCALE);
   canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);

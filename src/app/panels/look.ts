@@ -42,7 +42,7 @@ const theme = EditorView.theme({
 const colours = HighlightStyle.define([
   { tag: [tags.propertyName, tags.definition(tags.propertyName)], color: 'var(--accent)' },
   { tag: [tags.string, tags.content], color: 'var(--ink)' },
-  { tag: [tags.number, tags.bool, tags.null], color: 'var(--lost)' },
+  { tag: [tags.number, tags.bool, tags.null], color: 'var(--message-watch)' },
   { tag: tags.comment, color: 'var(--ink-faint)', fontStyle: 'italic' },
   { tag: [tags.separator, tags.punctuation, tags.meta], color: 'var(--ink-soft)' },
 ]);

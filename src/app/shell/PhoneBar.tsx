@@ -2,7 +2,7 @@ import { Menu as MenuIcon, Terminal } from 'lucide-react';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
-import { navigate, pageState, store, useLocked, viewUsEvery } from '../state/index.ts';
+import { navigate, pageState, store, useLocked } from '../state/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../ui/index.ts';
 import { openMenus, useOverlay } from '../ui/overlays.ts';
 import { closePane, showGuide } from './column/panes.ts';
@@ -72,7 +72,6 @@ export function PhoneBar({ hasDrawer, children }: PhoneBarProps) {
   const view = useStore(store().view, ({ name }) => name);
   const isStage = useStore(pageState, ({ mode }) => mode === 'stage');
   const isRewound = useIsRewound();
-  const hasHours = useStore(store().playback, (state) => viewUsEvery(3_600_000_000)(state) > 0);
   const toggle = (bar: Bar) => ({
     'aria-expanded': open === bar,
     onClick: () => setOpen(open === bar ? undefined : bar),
@@ -98,8 +97,8 @@ export function PhoneBar({ hasDrawer, children }: PhoneBarProps) {
           </Button>
         )}
       </div>
-      {!useLocked() && <PlayPause look="quiet" />}
-      <div className={`phone-bar__time ${hasHours ? 'phone-bar__time--hours' : ''}`}>
+      {!useLocked() && <PlayPause />}
+      <div className="phone-bar__time">
         <Clock />
         <IconButton label={t('phone.time')} {...toggle('time')}>
           <Icon name="chevronDown" size={14} />

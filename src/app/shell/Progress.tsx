@@ -15,7 +15,7 @@ export function Progress() {
   const label = loading ? t(`loading.${loading}`) : t(progress === 'start' ? 'preparing' : 'replaying');
   const isInGuide = isGuideShown && loading !== null;
   return (
-    <div className="progress">
+    <div className="card card--floating progress">
       <span>{label}</span>
       {!isInGuide && <ProgressBar label={label} />}
       {!loading && <Button onClick={() => store().session.cancel()}>{t('cancel')}</Button>}

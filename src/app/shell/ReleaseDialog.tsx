@@ -6,7 +6,7 @@ import { nextVersionOf, releasedKey } from '../stage/interactions/changes/releas
 import { splitObjectKey, store } from '../state/index.ts';
 import { Dialog } from '../ui/Dialog.tsx';
 import { Button } from '../ui/index.ts';
-import { Field } from './cluster-editor/Field.tsx';
+import { Field } from '../ui/Field.tsx';
 import './release-dialog.css';
 
 interface Container {

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { onVersion } from '../../protocol/index.ts';
+import { kubernetesVersions, onVersion } from '../../protocol/index.ts';
 import { useTexts } from '../i18n/index.ts';
 import type { PageActions } from './palette/choice.ts';
 import { freshSession } from '../state/session/index.ts';
@@ -13,18 +13,28 @@ import { Button, Icon, Menu, type MenuItem } from '../ui/index.ts';
 import { withFeatureItems } from './menu-items.ts';
 import { useScreen } from './useScreen.ts';
 
-/** Shows the current cluster's name and a menu for switching to another. */
+/** Shows the current cluster's name and version, and a menu for switching to another. */
 export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
   const { t } = useTexts('shell');
   const topology = useStore(store().playback, (state) => state.topology);
   const { current: version } = useKubernetesVersion();
   const seed = useStore(store().playback, (state) => state.seed);
   const name = useClusterName()(topology?.name ?? '');
-  // A phone's bar has no room for the version menu. The cluster editor has the same choice.
-  const { isPhone } = useScreen();
-  const versionItem: MenuItem = { id: 'version', label: `Kubernetes ${version} …`, onSelect: actions.cluster };
+  const versions: MenuItem[] = [
+    { kind: 'label', id: 'about', label: t('restartOn') },
+    ...kubernetesVersions.toReversed().map((one) => ({
+      id: one,
+      label: `Kubernetes v${one}`,
+      ...(version === `v${one}` ? { disabled: true, hint: t('currentVersion') } : {}),
+      onSelect: () => restartOn(one),
+    })),
+  ];
+  const label = `Kubernetes ${version}`;
   const items: MenuItem[] = [
-    ...(isPhone ? [versionItem] : []),
+    // A phone has no room for a second menu. The cluster editor has the same choice.
+    useScreen().isPhone
+      ? { id: 'version', label: `${label} …`, onSelect: actions.cluster }
+      : { kind: 'menu', id: 'version', label, items: versions },
     { kind: 'label', id: 'begin', label: t('startWith') },
     ...menuGroups.flatMap((ids): MenuItem[] => [
       ...ids.map((id) => ({
@@ -43,16 +53,18 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
       onSelect: () => (topology?.storm ? store().start(freshSession(randomSeed(), onVersion(topology))) : restartOn()),
     },
     { kind: 'separator', id: 'about' },
-    ...(isPhone ? [] : [versionItem]),
     { kind: 'label', id: 'seed', label: t('seed', { seed }) },
   ];
   return (
-    <Menu items={withFeatureItems('scenario', items)}>
+    <Menu items={withFeatureItems('scenario', items)} align="end">
       <Button look="quiet" className="top-bar__scenario" aria-label={`${t('scenario')}: ${name}`}>
         <Icon name="cluster" />
-        <span title={name}>{name}</span>
-        {/* The key remounts the icon when the name changes, which avoids a layout shift. */}
-        <Icon key={name} name="chevronDown" size={12} />
+        {/* The key remounts the text when it changes, which avoids a layout shift. */}
+        <span key={name + version} title={name}>
+          <span>{name}</span>
+          {topology && `\u00a0· ${version}`}
+        </span>
+        <Icon name="chevronDown" size={12} />
       </Button>
     </Menu>
   );

@@ -10,7 +10,6 @@ import { Button, Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
 import { isSingleFile, SINGLE_FILE } from '../ui/single-file.ts';
 import { systemTheme } from '../theme.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
-import { VersionMenu } from './VersionMenu.tsx';
 import { menuActions } from '../registry/feature/index.ts';
 import { withFeatureItems } from './menu-items.ts';
 import './top-bar.css';
@@ -40,7 +39,6 @@ export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
       {isCollapsed && <ColumnToggle />}
       {!isMenu && <Logo className="top-bar__brand" />}
       <Rail isShown={isRailShown} onOpen={openRail} />
-      {!isMenu && <VersionMenu />}
       <div className="top-bar__tools">
         {!isLocked && <ScenarioMenu actions={actions} />}
         <IconButton label={tPalette('title')} title={`${tPalette('title')} (Ctrl K)`} onClick={actions.palette}>
@@ -49,10 +47,9 @@ export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
         <LanguageButton />
         <ThemeButton />
         {menuActions('topBar').map(({ id, label, shortcut, icon, run }) => (
-          <Button key={id} look="quiet" title={shortcut ? `${label} (${shortcut})` : label} onClick={run}>
+          <IconButton key={id} label={label} title={shortcut ? `${label} (${shortcut})` : label} onClick={run}>
             <Icon name={icon} />
-            <span className="top-bar__word">{label}</span>
-          </Button>
+          </IconButton>
         ))}
         <MoreMenu actions={actions} />
       </div>

@@ -1,33 +1,54 @@
 import fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { assignColors, WORKLOAD_COLORS, type Colors } from './workload-colors.ts';
+import { assignColors, HUES, workloadStyle, type Colors } from './workload-colors.ts';
 
-test('versions that have pods at the same time never share a color, and a version keeps its color while it has pods', () => {
-  const live = fc.uniqueArray(fc.constantFrom(...'abcdefghijklmnop'), { maxLength: WORKLOAD_COLORS });
+const set = (workload: string, number: number) => `default/ReplicaSet/${workload}-7d9f8c6b${number + 4}`;
+const versions = [...'abcdefgh'].flatMap((workload) => [0, 1, 2].map((number) => set(workload, number)));
+const workloadOf = (version: string) => version.slice(0, -1);
+
+test('a workload has its own hue, its versions have their own shades, and neither changes while it has pods', () => {
+  const live = fc.uniqueArray(fc.constantFrom(...versions));
   const property = fc.property(fc.array(live, { maxLength: 20 }), (moments) => {
     let [colors, before]: [Colors, readonly string[]] = [new Map(), []];
-    for (const versions of moments) {
-      const next = assignColors(colors, versions, before);
-      expect(new Set(versions.map((version) => next.get(version))).size).toBe(versions.length);
-      for (const version of versions) if (before.includes(version)) expect(next.get(version)).toBe(colors.get(version));
-      [colors, before] = [next, versions];
+    for (const now of moments) {
+      const next = assignColors(colors, now, before);
+      const hueOf = (version: string) => next.get(version)! % HUES;
+      expect(new Set(now.map((version) => next.get(version))).size).toBe(now.length);
+      const groups = [hueOf, workloadOf, (version: string) => `${hueOf(version)} ${workloadOf(version)}`];
+      expect(new Set(groups.map((group) => new Set(now.map((one) => group(one))).size)).size).toBe(1);
+      for (const version of now) if (before.includes(version)) expect(next.get(version)).toBe(colors.get(version));
+      [colors, before] = [next, now];
     }
   });
   fc.assert(property, { seed: 25 });
 });
 
-test("a new version doesn't get the color of the one it has just replaced, and a rollback gets its old color", () => {
-  const v1 = assignColors(new Map(), ['v1'], []);
-  const v2 = assignColors(v1, ['v2'], ['v1']);
-  expect([v2.get('v1'), v2.get('v2')]).toEqual([0, 1]);
-  expect(assignColors(v2, ['v1', 'v2'], ['v2'])).toBe(v2);
+test.each([
+  [set('shop', 0), set('shop', 1)],
+  ['default/StatefulSet/db@db-5f6', 'default/StatefulSet/db@db-7c8'],
+  ['default/Job/backup-29450001', 'default/Job/backup-29450002'],
+])(
+  'a version that replaces %s has its hue, with another shade and mark, and a rollback has the old look',
+  (old, next) => {
+    const v1 = assignColors(new Map(), [old], []);
+    const v2 = assignColors(v1, [next], [old]);
+    const [first, second] = [old, next].map((version) => new Map(Object.entries(workloadStyle(v2.get(version)))));
+    expect([...first].filter(([name, value]) => second.get(name) === value)).toEqual([['--hue', 'var(--owner-0)']]);
+    expect(assignColors(v2, [old, next], [next])).toBe(v2);
+  },
+);
+
+test('more versions than shades, and more workloads than hues, keep their colors', () => {
+  const live = [...'abcdefghijk'].flatMap((workload) => [0, 1, 2, 3, 4].map((number) => set(workload, number)));
+  const colors = assignColors(new Map(), live, []);
+  expect(assignColors(colors, live, [])).toBe(colors);
 });
 
-test('no workload color is red, amber or green, in either theme', () => {
+test('no workload color is red, amber or green', () => {
   const tokens = readFileSync('src/app/ui/tokens.css', 'utf8');
   const colors = [...tokens.matchAll(/--owner-\d: #(..)(..)(..)/g)];
-  expect(colors).toHaveLength(2 * WORKLOAD_COLORS);
+  expect(colors).toHaveLength(HUES);
   for (const [token, ...channels] of colors) {
     const [red = 0, green = 0, blue = 0] = channels.map((hex) => Number.parseInt(hex, 16));
     const hue = (Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue) * 180) / Math.PI + 360;

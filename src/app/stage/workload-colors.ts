@@ -4,11 +4,13 @@ import type { ObjectRecord, WireChange } from '../../protocol/index.ts';
 import { controllerOf, type World } from '../state/index.ts';
 
 /** The number of `--owner-N` colors in tokens.css. */
-export const WORKLOAD_COLORS = 10;
+export const HUES = 8;
+/** How much darker than its hue each version of a workload is, in percent. Each has one more stripe than the last. */
+const SHADES = [0, 45, 22];
 /** How many versions without pods keep their color, so that rewinding or rolling back shows the same one. */
 const REMEMBERED = 200;
 
-/** Color indexes by version. */
+/** Colors by version. A color is the index of its hue, plus `HUES` times the index of its shade. */
 export type Colors = ReadonlyMap<string, number>;
 
 /** Identifies one version of a workload: a ReplicaSet, a revision of a StatefulSet or DaemonSet, a Job or a bare pod. */
@@ -19,19 +21,44 @@ export function versionOf(pod: ObjectRecord): string {
   return `${namespace}/${owner.kind}/${owner.name}${revision === undefined ? '' : `@${revision}`}`;
 }
 
+/** What the versions of a workload have in common: without a template's hash, a CronJob's time or a revision. */
+const workloadOf = (version: string): string =>
+  version.replace(/(?<=\/ReplicaSet\/.+)-[^-aeiou]{5,10}$|(?<=\/Job\/.+)-\d{8}$|@.*/, '');
+
+const hueOf = (color: number): number => color % HUES;
+const shadeOf = (color: number): number => Math.floor(color / HUES);
+
+/** The choice from 0 to `count - 1` that the fewest use now, and among those the one that was made longest ago. */
+function leastUsed(count: number, used: readonly number[], history: readonly number[]): number {
+  const costs = Array.from(
+    { length: count },
+    (_, choice) => used.filter((one) => one === choice).length * (history.length + 1) + history.lastIndexOf(choice),
+  );
+  return costs.indexOf(Math.min(...costs));
+}
+
 /**
- * Gives each version in `live` a color that no other one has, as long as there are enough. Those that were `alreadyLive`
- * keep their colors, and one that returns gets its old color if that is free. Returns `before` if nothing changed.
+ * Gives each workload in `live` its own hue, and each of its versions its own shade, as long as there are enough. Those
+ * that were `alreadyLive` keep their colors, and one that returns gets its old color if that is free. Returns `before`
+ * if nothing changed.
  */
 export function assignColors(before: Colors, live: readonly string[], alreadyLive: readonly string[]): Colors {
-  const users = Array.from({ length: WORKLOAD_COLORS }, () => 0);
+  const isCrowded = new Set(live.map(workloadOf)).size > HUES;
+  const given = new Map<string, number[]>();
+  const hues = (): number[] => [...given.values()].map(([color]) => hueOf(color!));
+  const give = (workload: string, color: number): unknown =>
+    given.set(workload, [...(given.get(workload) ?? []), color]);
+  const isFree = (workload: string, color: number, own = given.get(workload)): boolean =>
+    own
+      ? hueOf(own[0]!) === hueOf(color) && (!own.includes(color) || own.length >= SHADES.length)
+      : isCrowded || !hues().includes(hueOf(color));
   const staying = new Set(alreadyLive);
   const fresh = live
     .toSorted((a, b) => Number(staying.has(b)) - Number(staying.has(a)))
     .filter((version) => {
       const color = before.get(version);
-      const keeps = color !== undefined && (users[color] === 0 || live.length > WORKLOAD_COLORS);
-      if (keeps) users[color]!++;
+      const keeps = color !== undefined && isFree(workloadOf(version), color);
+      if (keeps) give(workloadOf(version), color);
       return !keeps;
     });
   if (fresh.length === 0) return before;
@@ -40,11 +67,14 @@ export function assignColors(before: Colors, live: readonly string[], alreadyLiv
   const after = new Map(before);
   for (const version of [...stale, ...fresh]) after.delete(version);
   for (const version of fresh) {
-    // Among the free colors, take the one that was given out longest ago.
-    const history = [...after.values()];
-    const cost = (color: number): number => users[color]! * (history.length + 1) + history.lastIndexOf(color);
-    const color = users.reduce((best, _, index) => (cost(index) < cost(best) ? index : best), 0);
-    users[color]!++;
+    const workload = workloadOf(version);
+    const earlier = [...after]
+      .filter(([one]) => one.startsWith(workload) && workloadOf(one) === workload)
+      .map(([, color]) => color);
+    const kept = given.get(workload)?.[0] ?? earlier.findLast((color) => isFree(workload, color));
+    const hue = kept === undefined ? leastUsed(HUES, hues(), [...after.values()].map(hueOf)) : hueOf(kept);
+    const color = hue + HUES * leastUsed(SHADES.length, (given.get(workload) ?? []).map(shadeOf), earlier.map(shadeOf));
+    give(workload, color);
     after.set(version, color);
   }
   return after;
@@ -128,12 +158,23 @@ export const useAssignedColors = (world: World): Colors =>
 
 export const ColorsContext = createContext<Colors>(new Map());
 
-/** The CSS color of a version. System pods are gray. */
-export const cssColor = (color: number | undefined): string =>
-  color === undefined ? 'var(--done)' : `var(--owner-${color})`;
+/** The CSS color of a version's workload, for lines. System pods are gray. */
+export const cssHue = (color: number | undefined): string =>
+  color === undefined ? 'var(--system)' : `var(--owner-${hueOf(color)})`;
 
-/** A style that sets `--workload` to a version's color. */
+/** The CSS color of a version, for areas. A line of it wouldn't stand out in the dark theme. */
+export const cssColor = (color: number | undefined): string =>
+  shadeOf(color ?? 0) === 0 ? cssHue(color) : `color-mix(in srgb, ${cssHue(color)}, black ${SHADES[shadeOf(color!)]}%)`;
+
+/** A style that sets `--hue`, `--workload` and `--stripes` to a version's look. */
+export const workloadStyle = (color: number | undefined): CSSProperties =>
+  ({
+    '--hue': cssHue(color),
+    '--workload': cssColor(color),
+    '--stripes': `var(--stripes-${shadeOf(color ?? 0)})`,
+  }) as CSSProperties;
+
 export function useWorkloadStyle(version: string): CSSProperties {
   const color = useContext(ColorsContext).get(version);
-  return useMemo(() => ({ '--workload': cssColor(color) }) as CSSProperties, [color]);
+  return useMemo(() => workloadStyle(color), [color]);
 }

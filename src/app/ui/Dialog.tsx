@@ -40,7 +40,7 @@ export function Dialog(props: DialogProps) {
       <Radix.Portal>
         <Radix.Overlay className="dialog__veil" />
         <Radix.Content
-          className={`dialog ${wide ? 'dialog--wide' : ''} ${className}`}
+          className={`card card--floating dialog ${wide ? 'dialog--wide' : ''} ${className}`}
           onEscapeKeyDown={onEscape}
           {...(text === undefined ? { 'aria-describedby': undefined } : {})}
         >

@@ -21,6 +21,7 @@ export type MenuItem =
       readonly checked?: boolean;
       readonly onSelect: () => void;
     }
+  | { readonly kind: 'menu'; readonly id: string; readonly label: string; readonly items: readonly MenuItem[] }
   | { readonly kind: 'label'; readonly id: string; readonly label: string }
   | { readonly kind: 'separator'; readonly id: string };
 
@@ -37,7 +38,7 @@ export function Menu({ items, children, align = 'start', defaultOpen = false }: 
     <Radix.Root modal={false} {...useMenuState(defaultOpen)}>
       <Radix.Trigger asChild>{children}</Radix.Trigger>
       <Radix.Portal container={portalHost()}>
-        <Radix.Content className="menu" align={align} sideOffset={6} collisionPadding={8}>
+        <Radix.Content className="card card--floating menu" align={align} sideOffset={6} collisionPadding={8}>
           <MenuScroll>
             <MenuItems items={items} />
           </MenuScroll>
@@ -75,7 +76,7 @@ export function MenuAt({
       </Radix.Trigger>
       <Radix.Portal container={portalHost()}>
         <Radix.Content
-          className="menu"
+          className="card card--floating menu"
           aria-label={label}
           // Beside the point, the menu can use the window's whole height.
           side={innerWidth - at.x > Math.min(at.x, MAX_WIDTH_PX) ? 'right' : 'left'}
@@ -96,6 +97,20 @@ export function MenuAt({
 function MenuItems({ items }: { readonly items: readonly MenuItem[] }) {
   return items.map((item) => {
     if (item.kind === 'separator') return <Radix.Separator key={item.id} className="menu__separator" />;
+    if (item.kind === 'menu')
+      return (
+        <Radix.Sub key={item.id}>
+          <Radix.SubTrigger className="menu__item">
+            {item.label}
+            <small className="menu__hint" aria-hidden="true" data-text="›" />
+          </Radix.SubTrigger>
+          <Radix.Portal container={portalHost()}>
+            <Radix.SubContent className="card card--floating menu" collisionPadding={8}>
+              <MenuItems items={item.items} />
+            </Radix.SubContent>
+          </Radix.Portal>
+        </Radix.Sub>
+      );
     if (item.kind !== 'label' && item.checked !== undefined)
       return (
         <Radix.CheckboxItem

@@ -46,13 +46,11 @@ export function Select({
     >
       <Radix.Trigger className={`button select ${className}`} aria-label={label} onFocus={reach} onPointerEnter={reach}>
         <Radix.Value placeholder={placeholder}>{options.find((option) => option.value === value)?.label}</Radix.Value>
-        <Radix.Icon>
-          <Icon name="chevronDown" size={12} />
-        </Radix.Icon>
+        <Icon name="chevronDown" size={12} />
       </Radix.Trigger>
       {reached && (
         <Radix.Portal container={portalHost()}>
-          <Radix.Content className="menu" position="popper" sideOffset={6} collisionPadding={8}>
+          <Radix.Content className="card card--floating menu" position="popper" sideOffset={6} collisionPadding={8}>
             <Radix.Viewport nonce={styleNonce}>
               {/* Radix's own bars scroll back to the focused option whenever one appears. */}
               <MenuScroll>

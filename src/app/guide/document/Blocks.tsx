@@ -5,6 +5,8 @@ import type { Action, Block, Question, RichText, TimelineEntry, Verdict } from '
 import { Text } from './Text.tsx';
 import { joinContinuedLines } from './continued-lines.ts';
 
+const TONES = { info: 'accent', warn: 'wait', bad: 'bad' } as const;
+
 // `data-focus` marks the next thing to do, and `data-reveal` what to scroll into view. See useFocus and useScroll.
 
 /** Renders every kind of block except questions, which share state with the footer. */
@@ -14,7 +16,10 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
     case 'note':
     case 'hint':
       return (
-        <p className={`guide__${block.kind}`} data-reveal={block.kind === 'hint' || undefined}>
+        <p
+          className={`guide__${block.kind} ${block.kind === 'hint' ? 'card--well tone--accent' : ''}`}
+          data-reveal={block.kind === 'hint' || undefined}
+        >
           <Text text={block.text} />
         </p>
       );
@@ -26,7 +31,7 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
       );
     case 'feedback':
       return (
-        <p className={`guide__feedback guide__feedback--${block.tone}`} role="status" data-reveal>
+        <p className={`card--well tone--${TONES[block.tone]} guide__feedback`} role="status" data-reveal>
           <Text text={block.text} />
         </p>
       );
@@ -134,7 +139,7 @@ function Table({ rows: [header = [], ...rows] }: Pick<Extract<Block, { kind: 'ta
 /** The button is at the top, so that it is in view even if a long manifest isn't. */
 function Code({ text, action }: Extract<Block, { kind: 'yaml' }>) {
   return (
-    <div className="guide__code guide__manifest" data-reveal={action?.focus || undefined}>
+    <div className="card--well guide__code guide__manifest" data-reveal={action?.focus || undefined}>
       {action && actionButton({ ...action, primary: true })}
       <pre>
         <CodeLines text={text.trimEnd()} />
@@ -165,7 +170,10 @@ function Command({ line, run, focus }: Extract<Block, { kind: 'command' }>) {
   const { t } = useTexts('guide');
   const isLong = line.length > SHORT_COMMAND || line.includes('\n');
   return (
-    <div className={`guide__code guide__command ${isLong ? 'is-long' : ''}`} data-reveal={focus || undefined}>
+    <div
+      className={`card--well guide__code guide__command ${isLong ? 'is-long' : ''}`}
+      data-reveal={focus || undefined}
+    >
       {run && (
         <Button look="primary" aria-description={line} data-focus={focus || undefined} onClick={() => run()}>
           <Icon name="play" size={12} />

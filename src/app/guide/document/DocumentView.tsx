@@ -1,3 +1,4 @@
+import { RotateCcw } from 'lucide-react';
 import { useRef, useState, type CSSProperties, type RefObject } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
@@ -58,7 +59,7 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
               aria-live="polite"
               {...(isCaption && { role: 'status', 'aria-label': t('caption') })}
             >
-              {notice && <p className="guide__notice">{notice}</p>}
+              {notice && <p className="card--well guide__notice">{notice}</p>}
               {!!step.recap?.length && <div className="guide__recap">{step.recap.map(render)}</div>}
               {step.title.length > 0 && (
                 <h2 key={JSON.stringify(step.title)} className="guide__title">
@@ -114,7 +115,7 @@ function Header({ document: { eyebrow, progress, restart, leave } }: { readonly 
       <div className="guide__tools">
         {restart && (
           <IconButton label={restart.label} onClick={() => restart.run?.()}>
-            <Icon name="start" />
+            <RotateCcw className="icon" size={16} aria-hidden="true" />
           </IconButton>
         )}
         {leave && (

@@ -25,7 +25,7 @@ export function GlossaryDialog({ initialQuery = '', onClose }: GlossaryDialogPro
     <Dialog open title={t('title')} onClose={onClose}>
       <input
         type="search"
-        className="entry glossary__search"
+        className="glossary__search"
         aria-label={t('search')}
         placeholder={t('search')}
         value={query}

@@ -37,7 +37,7 @@ function Word({ text, term }: { readonly text: string; readonly term: Term }) {
       <Popover.Trigger className="term">{text}</Popover.Trigger>
       <Popover.Portal container={portalHost()}>
         <Popover.Content
-          className="term__card"
+          className="card card--floating term__card"
           aria-label={term.word}
           side="bottom"
           align="start"

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatVirtual, translate, useLanguage, type Language } from '../../i18n/index.ts';
-import { runFault, targetLabel } from '../../registry/faults/index.ts';
+import { repairLabel, runFault } from '../../registry/faults/index.ts';
 import { openRepairs } from '../../registry/faults/repairs.ts';
 import { strikeAll } from '../../stage/interactions/actions.ts';
 import { isTerminalBusy, navigate, store, useLocked } from '../../state/index.ts';
@@ -222,7 +222,7 @@ function repairAction(language: Language): Action | undefined {
   const [first] = repairs;
   if (!first) return undefined;
   const own = first.fault === 'power-on' ? t('ending.powerOn', { node: first.target }) : t('repair');
-  const description = repairs.map((repair) => targetLabel('repair', repair)).join(', ');
+  const description = repairs.map(repairLabel).join(', ');
   // Machines come back together, as one action.
   const machines = repairs.filter(({ fault }) => fault === 'power-on');
   const run = (): void => {

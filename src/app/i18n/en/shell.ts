@@ -80,7 +80,6 @@ export const shell = {
   },
   newSession: 'Restart this cluster',
   restartOn: 'Restart this cluster on',
-  changeVersion: 'Change the Kubernetes version',
   currentVersion: 'current',
   startWith: 'Start from',
   purposes: {

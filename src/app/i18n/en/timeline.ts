@@ -10,7 +10,7 @@ export const timeline = {
   nextHint: 'Advance to the next event, skipping heartbeats',
   start: 'To the beginning',
   tempo: 'Tempo',
-  auto: 'Auto tempo',
+  auto: 'Auto',
   max: 'As fast as possible',
   times: '{{speed}}×',
   slower: '{{times}}× slower',

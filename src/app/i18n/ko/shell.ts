@@ -83,7 +83,6 @@ export const shell: Translation<typeof english> = {
   },
   newSession: '이 클러스터 다시 시작',
   restartOn: '다른 버전으로 클러스터 다시 시작',
-  changeVersion: '쿠버네티스 버전 변경',
   currentVersion: '현재',
   startWith: '시작 구성',
   purposes: {

@@ -13,7 +13,7 @@ export const timeline: Translation<typeof english> = {
   nextHint: '하트비트를 제외한 다음 이벤트까지 진행',
   start: '처음으로',
   tempo: '속도',
-  auto: '자동 속도',
+  auto: '자동',
   max: '가장 빠르게',
   times: '{{speed}}배',
   slower: '1/{{times}}배속',

@@ -23,9 +23,9 @@ export function State({ target }: { readonly target: Target }) {
   const problem = record && problemOf(world, record);
   return (
     <div className="explain">
-      {now !== undefined && <p className={`explain__now tone--${now.tone}`}>{now.text}</p>}
+      {now !== undefined && <p className={`card--well explain__now tone--${now.tone}`}>{now.text}</p>}
       {stale && <p>{t('explain.staleReady', { ready: `${stale.ready}/${stale.total}` })}</p>}
-      {problem !== undefined && <p className="explain__problem">{problem}</p>}
+      {problem !== undefined && <p className="card--well tone--bad explain__problem">{problem}</p>}
       <TryIt target={target} />
     </div>
   );

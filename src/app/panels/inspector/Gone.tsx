@@ -22,7 +22,7 @@ export function Gone({ objectKey }: { readonly objectKey: string }) {
   const key = past ? 'gone' : objectKey.startsWith('pods/') ? 'deletedPod' : 'deleted';
   return (
     <div className="explain" role="status">
-      <p className="explain__now tone--done">{t(`inspector.${key}`)}</p>
+      <p className="card--well explain__now tone--done">{t(`inspector.${key}`)}</p>
       <p className="soft">{t('inspector.goneHint')}</p>
     </div>
   );

@@ -10,7 +10,7 @@ export function ObjectNotes({ objectKey }: { readonly objectKey: string }) {
   const notes = useNotes(objectKey);
   if (notes.length === 0) return null;
   return (
-    <section className="object-notes" role="note" aria-label={t('notSimulated')}>
+    <section className="card--well tone--accent object-notes" role="note" aria-label={t('notSimulated')}>
       <b>{t('notSimulated')}</b>
       <ul lang="en">
         {notes.map((note) => (

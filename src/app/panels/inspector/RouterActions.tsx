@@ -38,7 +38,7 @@ export function RouterActions({ objectKey }: { readonly objectKey: string }) {
   const visits = isIngress ? visitsTo(record, world) : isRoute && visitsBy(record, world);
   return (
     <section className="routes" aria-label={t('ingress.title')}>
-      <p className={`explain__now tone--${isServed ? 'ok' : 'bad'}`}>{text}</p>
+      <p className={`card--well explain__now tone--${isServed ? 'ok' : 'bad'}`}>{text}</p>
       {needsController && !isLocked && (isIngress ? <InstallIngressController /> : <InstallGatewayController />)}
       {isRoute &&
         mayChange(objectKey) &&

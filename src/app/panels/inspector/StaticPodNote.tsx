@@ -14,7 +14,7 @@ export function StaticPodNote({ podKey }: { readonly podKey: string }) {
   if (!isStatic) return null;
   const isComponent = /^pods\/kube-system\/(etcd|kube-(apiserver|scheduler|controller-manager))-/.test(podKey);
   return (
-    <p className="static-pod-note" role="note">
+    <p className="card--well static-pod-note" role="note">
       {stage.t('pod.staticHelp')} {isComponent && t('staticPods.component')}
     </p>
   );

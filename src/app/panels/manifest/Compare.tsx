@@ -76,7 +76,7 @@ function Merge({ sides }: { readonly sides: Sides }) {
     return () => view.destroy();
   }, [sides, left, right]);
   return (
-    <div className="compare">
+    <div className="card compare">
       <div className="compare__heads" aria-hidden="true">
         <span>{left}</span>
         <span>{right}</span>

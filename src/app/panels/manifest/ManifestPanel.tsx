@@ -69,7 +69,7 @@ export function ManifestPanel() {
       onDragOver={(event) => event.preventDefault()}
       onDropCapture={(event) => void drop(event)}
     >
-      <div className="manifest__editor" ref={editor}>
+      <div className="card manifest__editor" ref={editor}>
         <YamlEditor
           label={t('manifest.label')}
           text={text}

@@ -28,12 +28,12 @@ export function Outcome({ busy, outcome, problems, warnings }: OutcomeProps) {
       {outcome.slip && <p className="outcome__place">{t('manifest.slip', { ...outcome.slip })}</p>}
       {failed && <Errors outcome={outcome} problems={problems} />}
       {linesOf(outcome.stdout).map((line, i) => (
-        <pre key={i} className="outcome__text outcome__text--ok">
+        <pre key={i} className="card--well outcome__text">
           {line}
         </pre>
       ))}
       {!failed && outcome.stderr.trim() !== '' && (
-        <pre className="outcome__text outcome__text--ok">{outcome.stderr.trim()}</pre>
+        <pre className="card--well outcome__text">{outcome.stderr.trim()}</pre>
       )}
       {!failed && <Places problems={problems} />}
     </div>
@@ -48,7 +48,7 @@ function Errors({ outcome, problems }: { readonly outcome: Shown; readonly probl
   const places = <Places problems={problems} />;
   return (
     <>
-      {stderr !== '' && <pre className="outcome__text outcome__text--bad">{summary ?? stderr}</pre>}
+      {stderr !== '' && <pre className="card--well tone--bad outcome__text">{summary ?? stderr}</pre>}
       {retry && <NamespaceOffer stderr={stderr} stdout={stdout} onRetry={retry} />}
       {summary === undefined ? places : <ErrorDetails text={stderr}>{places}</ErrorDetails>}
     </>
@@ -78,7 +78,7 @@ function Warnings({ warnings }: { readonly warnings: readonly PlacedProblem[] })
       <p className="manifest__hint">{t('manifest.before')}</p>
       {warnings.map((problem, i) => (
         <div key={i}>
-          <pre className="outcome__text outcome__text--bad">{problem.message}</pre>
+          <pre className="card--well tone--bad outcome__text">{problem.message}</pre>
           <Places problems={[problem]} />
         </div>
       ))}
@@ -105,7 +105,7 @@ function Waiting() {
   const paused = useStore(store().playback, (state) => state.clock.paused && state.progress === null);
   if (!paused) return <p className="manifest__hint">{t('manifest.working')}</p>;
   return (
-    <div className="manifest__paused" role="status">
+    <div className="card--well tone--wait manifest__paused" role="status">
       <p>{t('manifest.paused')}</p>
       <PlayButton label={t('manifest.play')} />
     </div>

@@ -29,7 +29,7 @@ export function MetricsPanel() {
       <div className="tools">
         <input
           type="search"
-          className="entry tools__search"
+          className="tools__search"
           aria-label={t('filter')}
           placeholder={t('filterHint')}
           value={text}

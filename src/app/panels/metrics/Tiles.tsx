@@ -56,7 +56,7 @@ export function UsageTile({ kind, name, scrapes, fromUs, toUs }: UsageProps) {
   };
   const key = kind === 'nodes' ? `nodes/${name}` : `pods/${name}`;
   return (
-    <li className="tile">
+    <li className="card tile">
       <button
         type="button"
         className="link tile__name"
@@ -95,7 +95,7 @@ function useBounds(kind: 'nodes' | 'pods', name: string): Bounds {
 /** The History view charts an autoscaler, so this only leads there. */
 export function AutoscalerTile({ name }: { readonly name: string }) {
   return (
-    <li className="tile">
+    <li className="card tile">
       <span className="tile__name">{name.replace(/^default\//, '')}</span>
       <OpenView name="history" subject={`horizontalpodautoscalers/${name}`} />
     </li>
@@ -113,7 +113,7 @@ export function UsersTile({
   const shown = within(seconds, fromUs, toUs);
   const { answered = 0, failed = 0, latencyUs = 0 } = shown.at(-1) ?? {};
   return (
-    <li className="tile">
+    <li className="card tile">
       <button
         type="button"
         className="link tile__name"

@@ -75,7 +75,7 @@ function Toolbar({ filter, rows, count, onChange }: ToolbarProps) {
     <div className="tools">
       <input
         type="search"
-        className="entry tools__search"
+        className="tools__search"
         aria-label={t('filter')}
         placeholder={t('filterHint')}
         value={filter.text}

@@ -79,7 +79,6 @@ function AddressBar({ url }: { readonly url: string }) {
       }}
     >
       <input
-        className="entry"
         aria-label={t('address')}
         placeholder="localhost:8080"
         inputMode="url"

@@ -110,7 +110,7 @@ export function EditDialog({ record }: { readonly record: OutputRecord }) {
         />
       </div>
       <p className="edit-dialog__status">
-        <strong role="status" data-mode={vi.mode}>
+        <strong className="tag" role="status" data-mode={vi.mode}>
           {vi.mode && t(`modes.${vi.mode}`)}
         </strong>
         {message ? (

@@ -28,7 +28,7 @@ export function ShortNameNote({ records }: { readonly records: readonly OutputRe
   const name = useMemo(() => meantPod(records), [records]);
   if (name === undefined) return null;
   return (
-    <div className="version-notes" role="note" aria-live="polite" tabIndex={0}>
+    <div className="card--well tone--accent version-notes" role="note" aria-live="polite" tabIndex={0}>
       {t('shortName', { name })}
     </div>
   );

@@ -34,7 +34,7 @@ export function StaleReadyNote({ records }: { readonly records: readonly OutputR
   const nodes = useStore(playback, () => (names.size > 0 ? nodesOf(names, world).join(', ') : ''));
   if (nodes === '') return null;
   return (
-    <div className="version-notes" role="note" aria-live="polite" tabIndex={0}>
+    <div className="card--well tone--accent version-notes" role="note" aria-live="polite" tabIndex={0}>
       {t('staleReady', { nodes })}
     </div>
   );

@@ -11,7 +11,7 @@ export function Suggestions({ offer }: { readonly offer: Offer }) {
   const { completions, chosen } = offer;
   useEffect(() => void list.current?.children[chosen]?.scrollIntoView({ block: 'nearest' }), [chosen]);
   return (
-    <div className="suggestions">
+    <div className="card card--floating suggestions">
       <p className="visually-hidden" role="status">
         {chosen < 0 ? t('completionCount', { count: completions.length }) : completions[chosen]?.text}
       </p>

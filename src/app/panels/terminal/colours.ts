@@ -13,7 +13,7 @@ const roles: Readonly<Record<keyof ITheme & string, string>> = {
   green: '--ok',
   yellow: '--wait',
   blue: '--accent',
-  magenta: '--lost',
+  magenta: '--message-raft',
   cyan: '--message-watch',
   white: '--ink-soft',
   brightBlack: '--ink-faint',
@@ -21,7 +21,7 @@ const roles: Readonly<Record<keyof ITheme & string, string>> = {
   brightGreen: '--ok',
   brightYellow: '--wait',
   brightBlue: '--accent',
-  brightMagenta: '--lost',
+  brightMagenta: '--message-raft',
   brightCyan: '--message-watch',
   brightWhite: '--ink',
 } as Readonly<Record<keyof ITheme & string, string>>;

@@ -9,7 +9,13 @@ export function VersionNotes({ manifests }: { readonly manifests: readonly strin
   const notes = useMemo(() => versionNotes(manifests, t), [manifests, t]);
   if (notes.length === 0) return null;
   return (
-    <div className="version-notes" role="note" aria-label={t('label')} aria-live="polite" tabIndex={0}>
+    <div
+      className="card--well tone--accent version-notes"
+      role="note"
+      aria-label={t('label')}
+      aria-live="polite"
+      tabIndex={0}
+    >
       {notes.join(' ')}
     </div>
   );

@@ -26,7 +26,7 @@ function Now({ role }: NowProps) {
   if (!mark) return role;
   const decision = decisionOf(mark.method)!;
   return (
-    <b className={decision.endsWith('failed') ? 'tone--bad card__now' : 'card__now'}>
+    <b className={decision.endsWith('failed') ? 'tone--bad component__now' : 'component__now'}>
       {t(`now.${decision}`, { name: splitObjectKey(mark.about).name })}
     </b>
   );

@@ -11,8 +11,8 @@ function Now({ actor, role }: NowProps) {
   const cell = useAppStore().world.cell('actors', actor);
   const count = useStore(cell, (record) => inspectionOf(record, 'cluster-autoscaler')?.coming.length ?? 0);
   const isRefused = useStore(cell, (record) => Boolean(inspectionOf(record, 'cluster-autoscaler')?.problem));
-  if (count > 0) return <b className="tone--wait card__now">{t('now.ordered', { count })}</b>;
-  return isRefused ? <b className="tone--bad card__now">{t('now.refused')}</b> : role;
+  if (count > 0) return <b className="tone--wait component__now">{t('now.ordered', { count })}</b>;
+  return isRefused ? <b className="tone--bad component__now">{t('now.refused')}</b> : role;
 }
 
 export const clusterAutoscaler: ComponentDescriptor = {

@@ -16,7 +16,7 @@ function Revision({ actor }: { readonly actor: string }) {
   const own = useThrottled(world.cell('actors', actor), revisionOf, RUNNING_MS);
   const last = useThrottled(playback, committed, RUNNING_MS);
   return (
-    <span className="card__aside">
+    <span className="component__aside">
       rev <b className="mono">{own ?? last}</b>
     </span>
   );

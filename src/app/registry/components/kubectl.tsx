@@ -27,7 +27,7 @@ function Now({ role }: NowProps) {
     return isRecent ? (/^(?:kubectl|k) (.*)/.exec(mark.method)?.[1] ?? '') : '';
   });
   const isNoticed = useStore(notices, (state) => state.notices.some(({ code }) => code === `kubectl ${last}`));
-  return last === '' ? role : <span className="mono card__command">{isNoticed ? last.split(' ')[0] : last}</span>;
+  return last === '' ? role : <span className="mono component__command">{isNoticed ? last.split(' ')[0] : last}</span>;
 }
 
 export const kubectl: ComponentDescriptor = {

@@ -42,7 +42,6 @@ export function BehaviorForm({ current, hasProgram }: BehaviorFormProps) {
         <label key={field}>
           {t(`field.${field}`)}
           <input
-            className="entry"
             {...AS_TYPED}
             value={draft[field]}
             aria-invalid={wrong === field}
@@ -83,7 +82,7 @@ function Calls({ calls, invalid, onChange }: CallsProps) {
       {calls.map(({ guessedFrom, ...call }, index) => (
         <div key={index} className="behavior__call">
           <input
-            className="entry mono"
+            className="mono"
             {...AS_TYPED}
             aria-label={t('call', { number: index + 1 })}
             aria-invalid={index === invalid}

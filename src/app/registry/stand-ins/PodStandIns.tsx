@@ -87,7 +87,6 @@ function Settings({ image, seconds }: { readonly image: string; readonly seconds
         <label htmlFor={id}>{t('startup')}</label>
         <input
           id={id}
-          className="entry"
           inputMode="numeric"
           value={text}
           aria-invalid={isInvalid}

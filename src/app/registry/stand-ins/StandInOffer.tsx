@@ -41,7 +41,7 @@ function Offer({ image, cause, detail, onChoose }: ImageProblem & { readonly onC
   const { t } = useTexts('standIns');
   const id = useId();
   return (
-    <div className="stand-in-offer__image">
+    <div className="card--well tone--wait stand-in-offer__image">
       <p id={id}>
         <b className="mono">{image}</b> {t(cause)} {detail && <code>{detail}</code>}
       </p>

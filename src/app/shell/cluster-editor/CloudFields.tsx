@@ -1,8 +1,8 @@
 import { autoscaledNodes } from '../../../protocol/topology.ts';
 import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { Check } from './Check.tsx';
-import { Field, numberFrom } from './Field.tsx';
+import { Check } from '../../ui/Check.tsx';
+import { Field, numberFrom } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
 import { shown, type Written } from './written-scenario.ts';
 

@@ -9,7 +9,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, Select } from '../../ui/index.ts';
 import { ControlPlaneFields } from './ControlPlaneFields.tsx';
 import { shown, type Written } from './written-scenario.ts';
-import { Field } from './Field.tsx';
+import { Field } from '../../ui/Field.tsx';
 import { GroupFields } from './GroupFields.tsx';
 import { RunningFields } from './RunningFields.tsx';
 import { TimingFields } from './TimingFields.tsx';

@@ -8,9 +8,9 @@ import {
 } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Select } from '../../ui/index.ts';
-import { Check } from './Check.tsx';
+import { Check } from '../../ui/Check.tsx';
 import { CloudFields } from './CloudFields.tsx';
-import { Field } from './Field.tsx';
+import { Field } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
 import { shown, type Written } from './written-scenario.ts';
 

@@ -1,7 +1,7 @@
 import type { NodeGroup } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
-import { Field, type FieldProps, numberFrom } from './Field.tsx';
+import { Field, type FieldProps, numberFrom } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
 import { labelsFrom, labelsText, taintsFrom, taintsText } from './written.ts';
 
@@ -35,7 +35,7 @@ export function GroupFields({
     problem: scenario.problemAt(`${at}.${name}`),
   });
   return (
-    <fieldset className="group">
+    <fieldset className="card group">
       <legend className="visually-hidden">{t('group', { name: shown(group.name) })}</legend>
       <div className="group__fields">
         <Field {...field('name', t('groupName'))} mono onChange={(text) => set('name', text)} />

@@ -1,7 +1,7 @@
 import type { RunningWorkload } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
-import { Field, numberFrom } from './Field.tsx';
+import { Field, numberFrom } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
 
 const shown = (value: unknown): string => (value === undefined || value === null ? '' : String(value));
@@ -34,7 +34,7 @@ export function RunningFields({ scenario }: { readonly scenario: Scenario }) {
           onChange: (text: string) => set(name, text || undefined),
         });
         return (
-          <fieldset key={index} className="group">
+          <fieldset key={index} className="card group">
             <legend className="visually-hidden">{t('workload', { name: shown(workload?.name) })}</legend>
             <div className="group__fields">
               <Field {...field('name', t('groupName'))} mono wide />

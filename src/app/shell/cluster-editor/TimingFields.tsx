@@ -1,6 +1,6 @@
 import { timingFields, type TimingField, type TimingName } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { Field, numberFrom } from './Field.tsx';
+import { Field, numberFrom } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
 
 const names = Object.keys(timingFields) as TimingName[];

@@ -88,7 +88,7 @@ function Form({ scenario }: Pick<ViewProps, 'scenario'>) {
   const { t } = useTexts('topology');
   if (scenario.broken !== undefined)
     return (
-      <p className="build__broken" role="alert">
+      <p className="card--well tone--bad build__broken" role="alert">
         {t('broken', { message: scenario.broken.replace(/\.$/, '') })}
       </p>
     );
@@ -98,7 +98,7 @@ function Form({ scenario }: Pick<ViewProps, 'scenario'>) {
 function Text({ scenario, onStart }: ViewProps) {
   const { t } = useTexts('topology');
   return (
-    <div className="build__text">
+    <div className="card build__text">
       <YamlEditor
         label={t('yaml')}
         text={scenario.text}

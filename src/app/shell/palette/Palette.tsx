@@ -65,7 +65,7 @@ function SearchDialog({ actions, onClose, onDismiss, onTerm }: SearchDialogProps
       <Dialog.Portal>
         <Dialog.Overlay className="dialog__veil" />
         <Dialog.Content
-          className="palette"
+          className="card card--floating palette"
           aria-describedby={undefined}
           onOpenAutoFocus={() => setQuery(takeLetters())}
         >

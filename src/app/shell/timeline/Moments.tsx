@@ -48,7 +48,7 @@ function NewBookmark({ onDone }: { readonly onDone: () => void }) {
   return (
     <form className="moments__new" onSubmit={submit}>
       <input
-        className="entry moments__name"
+        className="moments__name"
         value={name}
         maxLength={120}
         aria-label={t('bookmarkName')}

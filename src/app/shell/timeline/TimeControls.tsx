@@ -1,6 +1,6 @@
-import { useEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { formatNumber, formatVirtual, useTexts } from '../../i18n/index.ts';
+import { clockText, formatNumber, formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, useLocked, viewUs } from '../../state/index.ts';
 import { Icon, IconButton, Select, useThrottled } from '../../ui/index.ts';
 import { stepClock, useCloseLook } from '../../state/close-look.ts';
@@ -10,7 +10,7 @@ import './timeline.css';
 
 const SPEEDS: readonly number[] = [0.01, 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 300, 1_000, 10_000];
 
-/** The play button, the speed selector and the clock. On a phone, the first and the last are in the bar above. */
+/** The play button, the clock and the speed selector. On a phone, the first two are in the bar above. */
 export function TimeControls({ hasClock }: { readonly hasClock: boolean }) {
   const { t } = useTexts('timeline');
   const paused = useStore(store().playback, (state) => state.clock.paused);
@@ -20,9 +20,9 @@ export function TimeControls({ hasClock }: { readonly hasClock: boolean }) {
   return (
     <div className="time" role="group" aria-label={t('tempo')}>
       {isLocked && <p className="time__locked">{t(paused ? 'teacherPaused' : 'teacherControls')}</p>}
-      {!isLocked && hasClock && <PlayPause look="primary" />}
-      {!isLocked && <Tempo />}
+      {!isLocked && hasClock && <PlayPause />}
       {hasClock && <Clock />}
+      {!isLocked && <Tempo />}
       <div className="time__slot">
         {hasSteps && <Steps />}
         {(!hasSteps || hasLanes) && <Pace />}
@@ -31,7 +31,7 @@ export function TimeControls({ hasClock }: { readonly hasClock: boolean }) {
   );
 }
 
-export function PlayPause({ look }: { readonly look: 'primary' | 'quiet' }) {
+export function PlayPause() {
   const { t } = useTexts('timeline');
   const { playback, replay } = store();
   const paused = useStore(playback, (state) => state.clock.paused);
@@ -43,7 +43,7 @@ export function PlayPause({ look }: { readonly look: 'primary' | 'quiet' }) {
     <IconButton
       label={runs ? t('pause') : t('play')}
       title={past && !runs ? t('playPast') : `${runs ? t('pause') : t('play')} (${t('keys.space')})`}
-      look={look}
+      className="time__play"
       disabled={!ready}
       onClick={() => replay.toggle()}
     >
@@ -93,7 +93,7 @@ function Tempo() {
     store().clock({ type: 'speed', speed: value === 'auto' || value === 'max' ? value : Number(value) });
   return (
     <Select
-      className="time__tempo"
+      className="button--quiet time__tempo"
       label={t('tempo')}
       value={mode === 'fixed' ? String(fixed) : mode}
       options={options}
@@ -119,27 +119,29 @@ export function Clock() {
   );
 }
 
-/** Updates the DOM directly instead of through React, because in most frames only these digits change. */
+/**
+ * Shows the short time, and has the whole one as its text, for scripts. It updates the DOM directly instead of through
+ * React, because in most frames only these digits change.
+ */
 function Digits() {
   const { playback } = store();
-  const [first] = useState(() => formatVirtual(viewUs(playback.getState())));
   const span = useRef<HTMLSpanElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
+    const { style, dataset, firstChild: whole } = span.current!;
     const write = (): void => {
-      // React clears the ref before it ends this effect.
-      if (!span.current) return;
-      const { style, firstChild } = span.current;
-      const digits = formatVirtual(viewUs(playback.getState()));
-      if (firstChild!.nodeValue === digits) return;
-      if (firstChild!.nodeValue!.length !== digits.length) style.width = `${digits.length}ch`;
-      firstChild!.nodeValue = digits;
+      const us = viewUs(playback.getState());
+      const [digits, short] = [formatVirtual(us), clockText(us)];
+      if (whole!.textContent === digits) return;
+      if (dataset['text']?.length !== short.length) style.width = `${Math.max(4.5, short.length - 0.5)}ch`;
+      Object.assign(dataset, { text: short, fraction: digits.slice(-4) });
+      whole!.textContent = digits;
     };
     write();
     return playback.subscribe(write);
   }, [playback]);
   return (
-    <span ref={span} className="time__digits" style={{ width: `${first.length}ch` }}>
-      {first}
+    <span ref={span} className="time__digits">
+      <span className="visually-hidden" />
     </span>
   );
 }

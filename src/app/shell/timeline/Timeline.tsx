@@ -87,7 +87,12 @@ function FuturesButton() {
   const count = useStore(store().playback, (state) => state.ghosts.length);
   if (count === 0) return null;
   return (
-    <Button className="time__futures" aria-haspopup="dialog" onClick={() => navigate({ dialog: 'futures' })}>
+    <Button
+      look="quiet"
+      className="time__futures"
+      aria-haspopup="dialog"
+      onClick={() => navigate({ dialog: 'futures' })}
+    >
       {t('futures', { count })}
     </Button>
   );

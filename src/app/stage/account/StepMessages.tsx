@@ -64,7 +64,7 @@ export function StepMessages({ messages, routes }: StepMessagesProps) {
         return (
           <span
             key={message.id}
-            className={`step-messages__label step-messages__${message.kind}`}
+            className={`tag tone--wait step-messages__label step-messages__${message.kind}`}
             style={{ left: clamp(x, half, routes.layout.width - half), top: y, maxWidth: 2 * half }}
           >
             {text}

@@ -73,7 +73,7 @@ function StepNumber({ number, step, x, y, copy, isCurrent, isSelected, isNew, on
     <button
       ref={useMotion<HTMLButtonElement, boolean>(isNew, enter)}
       type="button"
-      className={classNames('step-number nopan', isCurrent && 'step-number--current')}
+      className="step-number nopan"
       style={{ left: x - NUMBER_WIDTH / 2, top: y - NUMBER_WIDTH / 2 }}
       title={text}
       {...(copy > 0 || !step
@@ -81,7 +81,7 @@ function StepNumber({ number, step, x, y, copy, isCurrent, isSelected, isNew, on
         : { 'aria-label': t('stepNumber', { number }), 'aria-description': text, 'aria-pressed': isSelected })}
       onClick={() => step && onSelect(step.id)}
     >
-      <span>{number}</span>
+      <span className={classNames('number', isCurrent && 'number--now')}>{number}</span>
     </button>
   );
 }

@@ -40,7 +40,7 @@ function Parts({ layout }: { readonly layout: Layout }) {
   return (
     <div className={classNames('cloud', !isWide && 'cloud--narrow')}>
       {band && <div className="cloud__band" style={styleOf(band)} />}
-      <b className="cloud__title" style={{ left: frame.x + 8, top: y - 10 }}>
+      <b className="tag cloud__title" style={{ left: frame.x + 8, top: y - 10 }}>
         <CloudIcon size={16} aria-hidden="true" />
         {t('provider')}
       </b>
@@ -86,7 +86,7 @@ function Api() {
   return (
     <b
       className={classNames(
-        'cloud__api',
+        'card cloud__api',
         state !== 'running' && 'cloud__api--down',
         useSelected(CLOUD) && 'is-selected',
       )}

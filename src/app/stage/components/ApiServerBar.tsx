@@ -51,7 +51,7 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const look = failure ? 'stopped' : cause ? 'affected' : state;
   return (
     <div className={classNames('api-server', `api-server--${look}`, selected && 'is-selected')}>
-      <b className={rect.width >= 480 ? 'card__title--large' : undefined}>
+      <b className={rect.width >= 480 ? 'component__title--large' : undefined}>
         {rect.width < 170 && (state !== 'running' || refusal || version) ? 'API' : 'kube-apiserver'}
       </b>
       {version && (refusal || (running && stages.length === 0)) && <VersionTag of="kube-apiserver" version={version} />}

@@ -39,25 +39,25 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
   const { t } = useTexts('stage');
   const selected = useSelected(subject);
   const restarts = useStore(useAppStore().world.cell('actors', subject), (actor) => actor?.restart !== undefined);
-  const size = height < TWO_LINES ? 'card--line' : height < ROOMY ? 'card--low' : '';
+  const size = height < TWO_LINES ? 'component--line' : height < ROOMY ? 'component--low' : '';
   return (
     <div
       className={classNames(
-        'card',
-        `card--${rest.isAffected ? 'affected' : state}`,
+        'card component',
+        `component--${rest.isAffected ? 'affected' : state}`,
         size,
         selected && 'is-selected',
         rest.className,
       )}
       style={{ width, height }}
     >
-      <div className="card__head">
+      <div className="component__head">
         {rest.icon}
-        <b className={classNames('card__title', rest.isLarge && 'card__title--large')}>{title}</b>
+        <b className={classNames('component__title', rest.isLarge && 'component__title--large')}>{title}</b>
         {state === 'running' ? (
           aside
         ) : (
-          <span className={explainsState ? 'visually-hidden' : 'card__state'}>
+          <span className={explainsState ? 'visually-hidden' : 'component__state'}>
             {t(restarts ? 'restarting' : state)}
           </span>
         )}

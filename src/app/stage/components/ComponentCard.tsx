@@ -108,9 +108,9 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
       height={height}
       icon={isStore && !isBeside && <Database size={16} aria-hidden="true" />}
       className={classNames(
-        isBeside && 'card--beside',
-        id === 'kubectl' && 'card--client',
-        height >= WRAPS && 'card--wraps',
+        isBeside && 'component--beside',
+        id === 'kubectl' && 'component--client',
+        height >= WRAPS && 'component--wraps',
       )}
       aside={
         <>
@@ -148,7 +148,7 @@ export function Work(props: BodyProps) {
   const isConcealed = useConcealed();
   const Body = state === 'running' && !isConcealed ? bodies[id] : undefined;
   if (Body) return <Body {...props} />;
-  return <p className="card__line">{Now && !isConcealed ? <Now actor={actor} role={role} /> : role}</p>;
+  return <p className="component__line">{Now && !isConcealed ? <Now actor={actor} role={role} /> : role}</p>;
 }
 
 /** A component outside the control plane's frame. */

@@ -188,7 +188,7 @@ function LoadBalancer() {
   const up = servers.filter((server) => server.up).length;
   const isEtcdDown = useIsEtcdDown();
   return (
-    <div className={classNames('balancer', useSelected(BALANCER) && 'is-selected')}>
+    <div className={classNames('card balancer', useSelected(BALANCER) && 'is-selected')}>
       <span>{t('balancer')}</span>
       <b className={up < servers.length || isEtcdDown ? 'tone--bad' : undefined}>
         {t(isEtcdDown ? 'balancerNoQuorum' : 'balancerUp', { up, of: servers.length })}

@@ -67,7 +67,7 @@ function DesiredStateCard({ rect }: { readonly rect: Rect }) {
           <DesiredState width={width} height={height - CARD_HEAD} />
         </Card>
       ) : (
-        <div className="card card--beside" style={{ width, height }}>
+        <div className="card component component--beside" style={{ width, height }}>
           <DesiredState isBeside width={width} height={height - 2} />
         </div>
       )}

@@ -35,17 +35,17 @@ export const EtcdMemberCard = memo(function EtcdMemberCard({ actor, width, heigh
       width={width}
       height={height}
       className={classNames(
-        isExternal ? 'card--member' : 'card--replica',
-        width < 48 ? 'card--tiny' : width < 70 && 'card--narrow',
-        isLeader && 'card--leader',
+        isExternal ? 'component--member' : 'component--replica',
+        width < 48 ? 'component--tiny' : width < 70 && 'component--narrow',
+        isLeader && 'component--leader',
       )}
     >
       {isRunning ? (
-        <p className="card__line" title={term === undefined ? undefined : t('term', { term })}>
+        <p className="component__line" title={term === undefined ? undefined : t('term', { term })}>
           {isLeader ? <LeaderTag /> : roleText}
         </p>
       ) : (
-        <p className="card__state" aria-hidden={!off}>
+        <p className="component__state" aria-hidden={!off}>
           {off ? t('off') : stage.t(state)}
         </p>
       )}

@@ -19,7 +19,7 @@ export const OutsideNode = memo(function OutsideNode({ data: { name, height } }:
   const broken = state !== 'running' && component.unbreakable === false;
   const text = broken ? <b className="tone--bad">{t(state)}</b> : Now ? <Now actor={actor} role={role} /> : role;
   return (
-    <div className={classNames('outside', broken && 'outside--broken', selected && 'is-selected')} title={role}>
+    <div className={classNames('card outside', broken && 'outside--broken', selected && 'is-selected')} title={role}>
       <b className="mono">{short}</b>
       <span className={height < 34 ? 'visually-hidden' : undefined}>{text}</span>
     </div>

@@ -26,7 +26,7 @@ const HIGH = 84;
 export function LeaderTag() {
   const { t } = useTexts('controlPlanes');
   return (
-    <span className="leader-tag" role="img" aria-label={t('leader')}>
+    <span className="tag tone--accent leader-tag" role="img" aria-label={t('leader')}>
       <span>♛</span>
       <span>{t('leader')}</span>
     </span>
@@ -71,10 +71,10 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
       width={width}
       height={height}
       className={classNames(
-        'card--replica',
-        hasLongName && 'card--long-name',
-        isLeader && 'card--leader',
-        isStandby && 'card--standby',
+        'component--replica',
+        hasLongName && 'component--long-name',
+        isLeader && 'component--leader',
+        isStandby && 'component--standby',
       )}
       aside={
         <>
@@ -88,7 +88,7 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
       {problem && <Problem problem={problem} isBrief={height < HIGH} />}
       {failure && <ComponentFailureStatus outage={failure} />}
       {state !== 'running' && !problem && !failure && (
-        <p className="card__state" aria-hidden="true">
+        <p className="component__state" aria-hidden="true">
           {t(state)}
         </p>
       )}
@@ -111,8 +111,8 @@ function Problem({ problem, isBrief }: { readonly problem: LeaseProblem; readonl
 function Standby({ isBrief }: { readonly isBrief: boolean }) {
   const { t } = useTexts('controlPlanes');
   return (
-    <p className="card__line" title={t('standbyHelp')}>
-      <b>{t('standby')}</b>
+    <p className="component__line" title={t('standbyHelp')}>
+      <b className="tag">{t('standby')}</b>
       {!isBrief && <span>{t('standbyBrief')}</span>}
     </p>
   );

@@ -36,7 +36,7 @@ export function VersionTag({ of, version }: { readonly of: string; readonly vers
   const label = `${of} ${name}`;
   return (
     <span
-      className={classNames('version-tag', isUpgraded && 'version-tag--upgraded')}
+      className={classNames('tag version-tag', isUpgraded && 'tone--ok')}
       role="img"
       aria-label={label}
       title={label}

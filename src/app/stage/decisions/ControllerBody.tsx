@@ -71,7 +71,7 @@ export function ControllerBody({ actor, role, width, height }: BodyProps) {
     <>
       {hasRole && <Role role={phraseWidth(role) <= width ? role : t('shortRole.controllers')} />}
       {hasTraces && <Heartbeats width={width} height={height - (hasRole ? ROLE_HEIGHT : 0)} />}
-      {!hasTraces && matches && height >= 50 && <p className="card__well">✓ {t('everythingMatches')}</p>}
+      {!hasTraces && matches && height >= 50 && <p className="component__well">✓ {t('everythingMatches')}</p>}
     </>
   );
 }

@@ -72,7 +72,7 @@ export function NodeLabel({ node, rect }: { readonly node: string; readonly rect
         width: rect.width + 6,
       }}
     >
-      <span className={`tone--${tone}`} title={verdict && detailsOf(verdict)}>
+      <span className={`tag tone--${tone}`} title={verdict && detailsOf(verdict)}>
         {text ?? activity?.text}
       </span>
     </div>

@@ -13,7 +13,7 @@ export function Refusal({ mark }: { readonly mark: MarkRecord }) {
   const stage = refusingStage(mark);
   const { code = CODES[stage], message = '' } = mark.params;
   return (
-    <span className="api-server__refusal" title={String(message)}>
+    <span className="tag tone--bad api-server__refusal" title={String(message)}>
       ✕ {t(`refused.${code === TOO_MANY_REQUESTS ? 'tooMany' : stage}`)}
       {code && ` (${code})`}
     </span>

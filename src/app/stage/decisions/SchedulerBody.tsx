@@ -40,13 +40,13 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
           height={height - (waiting ? queueHeight : 0)}
           {...text}
         />
-        {waiting && queueHeight > 0 && <p className="card__well" style={{ flex: 'none', height: queueHeight }} />}
+        {waiting && queueHeight > 0 && <p className="component__well" style={{ flex: 'none', height: queueHeight }} />}
       </>
     );
   return (
     <>
       <Role role={phraseWidth(role) <= width ? role : t('shortRole.scheduler')} />
-      {queueHeight > 0 && <p className="card__well">{!waiting && !hidesRole && t('nothingToSchedule')}</p>}
+      {queueHeight > 0 && <p className="component__well">{!waiting && !hidesRole && t('nothingToSchedule')}</p>}
     </>
   );
 }

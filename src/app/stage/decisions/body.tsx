@@ -19,7 +19,7 @@ export const useHidesRoles = (): boolean =>
 export function Role({ role }: Pick<BodyProps, 'role'>) {
   const visibility = useHidesRoles() ? 'hidden' : undefined;
   return (
-    <p className="card__role" title={role} style={{ visibility }}>
+    <p className="component__role" title={role} style={{ visibility }}>
       {role}
     </p>
   );

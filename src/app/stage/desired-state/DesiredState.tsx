@@ -79,7 +79,7 @@ export const DesiredState = memo(function DesiredState(props: DesiredStateProps)
   const { ref, count, measure } = useOutOfSight(`${width} ${height} ${isTall} ${shape.join()}`, subjectAt);
   const hidden = count + all.length - workloads.length;
   if (all.length === 0)
-    return <p className="card__well">{t(world.filter.namespace ? 'noneInNamespace' : 'noWorkloads')}</p>;
+    return <p className="component__well">{t(world.filter.namespace ? 'noneInNamespace' : 'noWorkloads')}</p>;
   const nameWidth = Math.min(Math.max(50, width - 174), Math.max(...workloads.map(({ label }) => textWidth(label))));
   return (
     <>

@@ -69,7 +69,12 @@ export function ImageField({ workload }: { readonly workload: Workload }) {
         onBlur={() => setDraft(undefined)}
       />
       {/* The field closes when it loses the focus, so the button doesn't take it. */}
-      <button type="submit" tabIndex={-1} onMouseDown={(event) => event.preventDefault()}>
+      <button
+        type="submit"
+        className="button button--primary"
+        tabIndex={-1}
+        onMouseDown={(event) => event.preventDefault()}
+      >
         {t('setImage')}
       </button>
     </form>

@@ -50,7 +50,11 @@ export function ScaleButtons({ workload }: ScaleButtonsProps) {
         {before !== desired && <s className="workload__before" data-text={before} />}
         {desired}
         {asked !== undefined && asked !== desired && (
-          <span className="workload__asked" title={t('askedReplicas')} data-text={`${desired} → ${asked}`} />
+          <span
+            className="tag tone--wait workload__asked"
+            title={t('askedReplicas')}
+            data-text={`${desired} → ${asked}`}
+          />
         )}
       </b>
       {button(1)}

@@ -10,7 +10,7 @@ import { LayersContext } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
 import { useHover } from '../useHover.ts';
 import { NamesContext } from '../useNames.ts';
-import { cssColor, ColorsContext } from '../workload-colors.ts';
+import { ColorsContext, workloadStyle } from '../workload-colors.ts';
 import { useMayChange } from '../../state/index.ts';
 import type { Detail } from './arrange.ts';
 import { ImageField, imageText } from './ImageField.tsx';
@@ -99,7 +99,7 @@ export const WorkloadRows = memo(
               </SetGroup>
             ))}
           {hasKind && <span className="workload__kind">{kind}</span>}
-          {hasNamespace && <span className="workload__namespace">{namespace}</span>}
+          {hasNamespace && <span className="tag workload__namespace">{namespace}</span>}
           {scalable ? <ScaleButtons workload={workload} /> : <Count ready={ready} desired={desired} />}
         </Line>
         {detail === 'images' && (
@@ -132,7 +132,7 @@ function SetImage({ set, workload }: SetProps) {
   const isCurrent = set.key === sets.findLast(({ image }) => image === container.image)?.key;
   return (
     <>
-      {sets.length > 1 && <i className="workload__color" style={{ background: cssColor(color) }} />}
+      {sets.length > 1 && <i className="swatch" style={workloadStyle(color)} />}
       {isCurrent && isEditable ? (
         <ImageField workload={workload} />
       ) : (

@@ -21,7 +21,7 @@ export function NodeFailureStatus({ failure: { cause, isolated, believed, runnin
       </p>
       <p role="group" aria-label={t('failure.believes')}>
         <span>{t('failure.believed')}</span>
-        <b className={ready ? 'tone--ok' : 'tone--lost'}>
+        <b className={ready ? 'tone--ok' : 'tone--bad'}>
           {ready && !brief ? t('failure.readyWithPods', { count: running }) : t(ready ? 'ready' : 'notReady')}
         </b>
       </p>

@@ -6,7 +6,7 @@ export function NodesGhost({ names, x, y, over }: DraggedNodes) {
   const { t } = useTexts('stage');
   return (
     <div
-      className={`nodes-ghost ${over ? 'nodes-ghost--over' : ''}`}
+      className={`card card--floating nodes-ghost ${over ? 'nodes-ghost--over' : ''}`}
       style={{ transform: `translate(${x - 30}px, ${y - 22}px) rotate(2.5deg)` }}
     >
       <b className="mono">{names[0]}</b>

@@ -126,7 +126,7 @@ function TrayItem({ name }: { readonly name: string }) {
   };
   return (
     <div
-      className={classNames('tray__node', offset !== null && 'tray__node--held', isLocked && 'tray__node--locked')}
+      className={classNames('card tray__node', offset !== null && 'tray__node--held', isLocked && 'tray__node--locked')}
       role="group"
       aria-label={t(isProcess(name) ? 'stoppedProcess' : 'poweredOff', { name: labelOf(name) })}
       tabIndex={0}

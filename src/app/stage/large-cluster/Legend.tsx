@@ -21,7 +21,7 @@ export function Legend({ ground }: { readonly ground: Ground }) {
   useStore(ground.largeCluster.changes);
   const { tally } = ground.largeCluster.seats;
   return (
-    <section className="fleet-legend" aria-label={t('fleet.legend')}>
+    <section className="card fleet-legend" aria-label={t('fleet.legend')}>
       {groups.map(({ id, tone, codes }) => {
         const count = codes.reduce((sum, code) => sum + tally[code]!, 0);
         return (

@@ -13,7 +13,7 @@ export function PickedBar({ view }: { readonly view: LargeClusterViewStore }) {
   const names = [...picked];
   const letGo = (): void => view.setState({ picked: new Set() });
   return (
-    <section className="fleet-picked" aria-label={t('fleet.picked', { count: names.length })}>
+    <section className="card card--floating fleet-picked" aria-label={t('fleet.picked', { count: names.length })}>
       <b>{t('fleet.picked', { count: names.length })}</b>
       {!drawing && (
         <>

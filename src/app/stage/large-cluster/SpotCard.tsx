@@ -24,7 +24,10 @@ export function SpotCard({ ground, view }: { readonly ground: Ground; readonly v
   const left = at.x > window.innerWidth - 520;
   const from = left ? flowToScreenPosition(cell) : at;
   return (
-    <div className={`spot-card ${left ? 'spot-card--left' : ''}`} style={{ left: from.x, top: from.y }}>
+    <div
+      className={`card card--floating spot-card ${left ? 'spot-card--left' : ''}`}
+      style={{ left: from.x, top: from.y }}
+    >
       <NodeWords ground={ground} spot={spot} />
       {selected === `nodes/${spot.node}` && <p className="spot-card__hint">{t('fleet.dragHint')}</p>}
     </div>

@@ -193,7 +193,8 @@ export class MarkerPicker {
     const touch = event.pointerType === 'touch';
     // A touch on a card targets the card, even if a marker is near.
     const found =
-      event.button !== 0 || at.closest(touch ? 'button, .card, .api-server, .node-card' : '.grip, .node-card--hinted')
+      event.button !== 0 ||
+      at.closest(touch ? 'button, .component, .api-server, .node-card' : '.grip, .node-card--hinted')
         ? undefined
         : this.near(event, touch ? FINGER : REACH);
     if (!found) {

@@ -32,7 +32,7 @@ export function MessageCard({
         ? t('message.lost')
         : t('message.flight', { time });
   const classes = [
-    'token-card',
+    'card card--floating token-card',
     x > 600 ? 'token-card--left' : '',
     pinned ? 'token-card--pinned' : '',
     out ? 'token-card--out' : '',

@@ -87,7 +87,7 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
       <canvas ref={canvas} className="tokens" aria-hidden="true" />
       <div
         ref={label}
-        className={hasVerdicts ? 'message-label message-label--on-bar' : 'message-label'}
+        className={`tag tone--accent message-label ${hasVerdicts ? 'message-label--on-bar' : ''}`}
         data-at-node={isAtNode || undefined}
         aria-hidden="true"
       />

@@ -21,7 +21,7 @@ export function MessageLegend({ onCatch }: { readonly onCatch: () => void }) {
       .getState()
       .change({ hiddenMessages: hidden.includes(kind) ? hidden.filter((other) => other !== kind) : [...hidden, kind] });
   return (
-    <div className={`messages ${open ? 'messages--open' : ''}`} role="group" aria-label={t('messages.title')}>
+    <div className={`card messages ${open ? 'messages--open' : ''}`} role="group" aria-label={t('messages.title')}>
       <button type="button" className="messages__title" aria-expanded={open} onClick={() => setOpen(!open)}>
         {t('messages.title')}
       </button>

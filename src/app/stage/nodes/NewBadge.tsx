@@ -43,7 +43,7 @@ export function NewBadge({ record, isReplacement, width, height, isBusy, t }: Ne
   const isSmall = height < 42 || (height < 58 && (width < 100 || hasLine));
   return isReplacement || (isNew && !isFromEarlierSlide && !isFromEarlierAction) ? (
     <span
-      className={isSmall ? 'pod__new pod__new--small' : 'pod__new'}
+      className={`tag tone--accent pod__new ${isSmall ? 'pod__new--small' : ''}`}
       title={t('pod.new')}
       data-text={isSmall ? '+' : t('pod.new')}
     />

@@ -69,7 +69,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
     [width, height, isRow, isPlain, from, to],
   );
   const className = classNames(
-    `node-card tone--${view.tone}`,
+    `card node-card tone--${view.tone}`,
     (!daemons || width < 176) && 'node-card--small',
     isRow ? 'node-card--row' : isPlain && 'node-card--plain',
     off && 'node-card--off',
@@ -134,7 +134,7 @@ function Marks({ marks, rect }: { readonly marks: readonly Mark[]; readonly rect
   return (
     <div className="node-card__marks" style={styleOf(rect)}>
       {marks.map(({ text, title }) => (
-        <span key={title} title={title}>
+        <span key={title} className="tag tone--wait" title={title}>
           {text}
         </span>
       ))}

@@ -33,7 +33,7 @@ const SHORTEST_LABEL = 6;
 const STACKED_HEIGHT = 34;
 const [COUNTDOWN_WIDTH, RING_WIDTH, SIGN_WIDTH, VM_WIDTH] = [42, 26, 16, 30];
 
-/** A node's dark name bar: its name, and as much of its status and its Lease as there is room for. */
+/** A node's header: its name, and as much of its status and its Lease as there is room for. */
 export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, y, width, height } }: NodeHeaderProps) {
   const { t } = useTexts('stage');
   const { topology, settings, world, highlight } = useAppStore();
@@ -89,7 +89,7 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
 /** The label is drawn in two parts so that it can be cut in the middle. The page's text has the whole name instead. */
 function NodeName({ name, label }: Pick<NodeHeaderProps, 'name' | 'label'>) {
   return (
-    <b className="node-card__name mono" title={name}>
+    <b className="node-card__name" title={name}>
       <span aria-hidden="true" data-text={label.slice(0, -TAIL)} />
       <span aria-hidden="true" data-text={label.slice(-TAIL)} />
       <span className="visually-hidden">{name}</span>

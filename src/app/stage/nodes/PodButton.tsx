@@ -111,7 +111,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         {load && <PodLoad {...props} load={load} />}
         {hasBadges && <NewBadge {...props} record={record} isReplacement={note?.isNew === true} isBusy={!!load} />}
         {hasBadges && isTerminating && note?.replacement && (
-          <span className="pod__replaced" data-text={replacedText(note.replacement, props)} />
+          <span className="tag pod__replaced" data-text={replacedText(note.replacement, props)} />
         )}
       </button>
       {isSigned && <StoppedSign podKey={podKey} />}

@@ -8,7 +8,7 @@ import { MoreWorkloads } from '../MoreWorkloads.tsx';
 import { useHover } from '../useHover.ts';
 import { NamesContext } from '../useNames.ts';
 import { useStageSize } from '../useStageSize.ts';
-import { ColorsContext, cssColor } from '../workload-colors.ts';
+import { ColorsContext, workloadStyle } from '../workload-colors.ts';
 import { isNameless, SharedGridContext } from './shared-grid.ts';
 import './workload-legend.css';
 
@@ -69,7 +69,7 @@ function Entry({ workload, label }: { readonly workload: Workload; readonly labe
   return (
     <span title={`${kind} ${namespace}/${name}`} {...useHover(key)} {...targetAttribute({ kind: 'object', key })}>
       {versionsOf(workload).map((version) => (
-        <i key={version} style={{ background: cssColor(colors.get(version)) }} />
+        <i key={version} className="swatch" style={workloadStyle(colors.get(version))} />
       ))}
       {label}
     </span>

@@ -55,7 +55,7 @@ function Refusals({ pods, reach, layout: { lane } }: LayerProps & { readonly pod
           <PodLink key={index} from={{ x: clamp(xs[index]!, x - REACH + 24, x + REACH - 24), y }} to={to} />
         ))}
       </svg>
-      <b className="subject-pill subject-pill--placed" style={{ left: x, top: y }}>
+      <b className="tag subject-pill subject-pill--placed" style={{ left: x, top: y }}>
         {t('budget.refused')}
       </b>
     </div>

@@ -5,7 +5,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../class-names.ts';
 import { bottomOf, styleOf } from '../layout/geometry.ts';
-import { ColorsContext, cssColor, versionOf } from '../workload-colors.ts';
+import { ColorsContext, cssHue, versionOf } from '../workload-colors.ts';
 import { isRefusal, type operatorRequests } from './facts.ts';
 import { loopPhases, type Phase } from './loop-phases.ts';
 import { PodLink, type LayerProps } from './parts.tsx';
@@ -26,7 +26,7 @@ export function ControlLoop(props: LayerProps & NonNullable<ReturnType<typeof op
   );
   const box = { ...area, y: lane.y + 6, height: lane.height - (compact ? 10 : 16) };
   return (
-    <div style={{ '--subject': cssColor(color) } as CSSProperties}>
+    <div style={{ '--subject': cssHue(color) } as CSSProperties}>
       <svg className="subject-lines" aria-hidden="true">
         {to && <PodLink from={{ x: to.line?.[0]?.x ?? 0, y: bottomOf(box) }} to={to} />}
       </svg>

@@ -25,7 +25,7 @@ export function Operator(props: LayerProps) {
   return (
     <>
       <div
-        className={classNames('operator-store', objects.length > 1 && 'operator-store--full')}
+        className={classNames('card operator-store', objects.length > 1 && 'operator-store--full')}
         style={styleOf({ ...area, height: area.height - height - 4 })}
       >
         <b className="operator-store__name">
@@ -44,7 +44,7 @@ export function Operator(props: LayerProps) {
           </div>
         )}
       </div>
-      <div className="operator-server" style={styleOf(server)}>
+      <div className="card operator-server" style={styleOf(server)}>
         <b>kube-apiserver</b>
         {!operator && objects.length > 0 && t('operator.unread', { kind })}
       </div>

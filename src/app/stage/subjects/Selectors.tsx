@@ -5,7 +5,7 @@ import { requirementsOf } from '../../state/label-selector.ts';
 import { keyOf } from '../../state/objects.ts';
 import { countsOf } from '../desired-state/workloads.ts';
 import { bottomOf, clamp, rightOf, splitColumns, styleOf } from '../layout/geometry.ts';
-import { ColorsContext, cssColor, versionOf } from '../workload-colors.ts';
+import { ColorsContext, cssHue, versionOf } from '../workload-colors.ts';
 import { countedSince, selectedPods } from './facts.ts';
 import { ObjectCard, PodLink, type LayerProps } from './parts.tsx';
 import { shortKey } from './read-labels.ts';
@@ -28,7 +28,7 @@ export function Selectors({ moment, area, objects, reach }: LayerProps) {
   return objects.map(([key, record], index) => {
     const [rect, pods, isService] = [rects[index]!, selectedPods(world, record), record.resource === 'services'];
     const [count, { desired }] = [pods.length, countsOf(record)];
-    const color = isService ? 'var(--ok)' : cssColor(pods[0] && colors.get(versionOf(pods[0])));
+    const color = isService ? 'var(--system)' : cssHue(pods[0] && colors.get(versionOf(pods[0])));
     const isAsDesired = isService ? count > 0 : count === desired;
     const counted = (fromUs === undefined ? undefined : countedSince(moment, record, fromUs)) ?? count;
     const lined = isService && objects.length > 1 ? [] : pods.map(keyOf);
@@ -51,7 +51,7 @@ export function Selectors({ moment, area, objects, reach }: LayerProps) {
           <span className="selector-card__labels">
             <span>{t('selectors.selects')}</span>
             {requirementsOf(selectorOf(record) ?? {}).map((one) => (
-              <b key={one.text} className="subject-pill" title={one.text}>
+              <b key={one.text} className="tag subject-pill" title={one.text}>
                 {rect.width < WHOLE_KEYS ? one.text.replace(one.key, shortKey(one.key)) : one.text}
               </b>
             ))}

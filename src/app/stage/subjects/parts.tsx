@@ -38,7 +38,7 @@ export function ObjectCard({ objectKey: key, record: { object }, className, styl
   const hasCard = key.startsWith('services/');
   return (
     <div
-      className={classNames('subject-card nopan', className, useSelected(key) && 'is-selected')}
+      className={classNames('card subject-card nopan', className, useSelected(key) && 'is-selected')}
       style={style}
       {...(!hasCard && { role: 'group', 'aria-label': title, tabIndex: 0 })}
       {...useHover(key)}

@@ -2,7 +2,7 @@ import { useContext, useEffect, useMemo } from 'react';
 import { pathOf } from '../components/WiresNode.tsx';
 import type { ServiceLines } from '../nodes/pod-line.ts';
 import type { Slots } from '../nodes/slots.ts';
-import { ColorsContext, cssColor } from '../workload-colors.ts';
+import { ColorsContext, cssHue } from '../workload-colors.ts';
 import { TrafficContext } from './backends.ts';
 
 interface EndpointStubsProps {
@@ -45,7 +45,7 @@ export function EndpointStubs({ node, slots, linesOf, lost }: EndpointStubsProps
   return (
     <svg className="pod-lines" width={1} height={1} aria-hidden="true">
       {lined.map(({ service, pods, own, shared, arrow, arrow: [tip] }) => (
-        <g key={service} style={{ color: cssColor(colors.get(pods[0]!.version)) }}>
+        <g key={service} style={{ color: cssHue(colors.get(pods[0]!.version)) }}>
           {pods.map(
             ({ pod, version, ownLine }, at) =>
               ownLine && (
@@ -53,7 +53,7 @@ export function EndpointStubs({ node, slots, linesOf, lost }: EndpointStubsProps
                   key={pod}
                   d={pathOf(own[at]!)}
                   data-pod={pod}
-                  style={{ color: ownLine === 'fails' ? 'var(--bad-fill)' : cssColor(colors.get(version)) }}
+                  style={{ color: ownLine === 'fails' ? 'var(--bad-fill)' : cssHue(colors.get(version)) }}
                 />
               ),
           )}

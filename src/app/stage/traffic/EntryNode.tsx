@@ -36,7 +36,7 @@ export const EntryNode = memo(function EntryNode({
     <div
       ref={element}
       className={classNames(
-        'service service--entry',
+        'card service service--entry',
         isBalancer && 'service--balancer',
         isBalancer && works && 'service--provisioned',
         selected && 'is-selected',

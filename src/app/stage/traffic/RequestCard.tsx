@@ -33,7 +33,7 @@ export function RequestCard({ mark, toUs, anchor, at, onClose }: RequestCardProp
       <Popover.Anchor virtualRef={place} />
       <Popover.Portal container={document.querySelector('main')}>
         <Popover.Content
-          className="request-card"
+          className="card card--floating request-card"
           side="top"
           sideOffset={8}
           collisionPadding={8}

@@ -2,7 +2,7 @@ import { useContext, useEffect, useRef } from 'react';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isStill } from '../../state/index.ts';
 import { routeThrough } from '../layout/route.ts';
-import { ColorsContext, cssColor } from '../workload-colors.ts';
+import { ColorsContext, cssHue } from '../workload-colors.ts';
 import type { RequestPath } from './request-paths.ts';
 
 /** One dot starts this often, in real time, however many requests there are. */
@@ -37,7 +37,7 @@ export function RequestDots({ paths }: { readonly paths: readonly RequestPath[] 
       const { paused, speed } = playback.getState().clock;
       if (paused || speed < MIN_SPEED || document.hidden || storyPlayer.state.getState().scene || isStill()) return;
       const path = nextPath(latest.current.paths, credit);
-      if (path) void send(layer.current!, path, path.version && cssColor(latest.current.colors.get(path.version)));
+      if (path) void send(layer.current!, path, path.version && cssHue(latest.current.colors.get(path.version)));
     }, INTERVAL_MS);
     return () => clearInterval(timer);
   }, [active, playback, storyPlayer]);

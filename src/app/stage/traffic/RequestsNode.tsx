@@ -5,7 +5,7 @@ import { useConcealed } from '../../state/index.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import type { Layout } from '../layout/layout.ts';
 import { useMotion, type Motion } from '../motion.ts';
-import { ColorsContext, cssColor } from '../workload-colors.ts';
+import { ColorsContext, cssHue } from '../workload-colors.ts';
 import { TrafficContext } from './backends.ts';
 import { RequestDots } from './RequestDots.tsx';
 import { endpointPaths, legsOf, requestPaths, type EndpointPath } from './request-paths.ts';
@@ -99,7 +99,7 @@ function EndpointLine({
       className={attached ? 'endpoint-line' : 'endpoint-line endpoint-line--detached'}
       d={pathOf(line)}
       pathLength={1}
-      style={{ stroke: backend.dead ? 'var(--bad-fill)' : cssColor(color) }}
+      style={{ stroke: backend.dead ? 'var(--bad-fill)' : cssHue(color) }}
       data-endpoint={attached ? backend.node : undefined}
     />
   );

@@ -57,7 +57,7 @@ export const ServiceNode = memo(function ServiceNode({
       title={`Service ${displayName(key)}: ${alias ?? status}`}
       {...useHover(key)}
       className={classNames(
-        'service',
+        'card service',
         alias === undefined && (dead > 0 || ready === 0) && 'service--bad',
         dead === 0 && ready > 0 && ready < expected && !hasWord && 'service--degraded',
         selected && 'is-selected',

@@ -4,7 +4,7 @@ import type { CSSProperties } from 'react';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { nameOf } from '../account/names.ts';
 import { classNames } from '../class-names.ts';
-import { colorFor, cssColor } from '../workload-colors.ts';
+import { colorFor, cssHue } from '../workload-colors.ts';
 import type { Face } from './face.ts';
 import type { Traveler } from './travelers.ts';
 
@@ -18,7 +18,7 @@ export function TravelerCard({ traveler, face }: { readonly traveler: Traveler; 
   const { shape, title, suffix, note, isSmall, version, width, height } = face;
   const isUnderWay = useIsPresent() && phase !== 'stopped';
   const Icon = shape === 'deletion' ? Trash2 : shape === 'outline' ? Box : undefined;
-  const color = { '--workload': version && cssColor(colorFor(world, version)) } as CSSProperties;
+  const color = { '--workload': version && cssHue(colorFor(world, version)) } as CSSProperties;
   return (
     <m.div
       className={classNames(

@@ -43,7 +43,10 @@ function drawZones(zones: readonly (readonly [string, readonly number[]])[], cou
       return [at, at + 1].map((edge) => ({ x: bin.x + (edge * bin.width) / steps, y: level }));
     });
     sheet.shape('box', bin, { fill: 'card', stroke: 'ink-soft', radius: 0 });
-    sheet.line([{ x: bin.x, y: floor }, ...outline.flat(), { x: bin.x + bin.width, y: floor }], { fill: 'accent' });
+    sheet.line([{ x: bin.x, y: floor }, ...outline.flat(), { x: bin.x + bin.width, y: floor }], {
+      fill: 'accent',
+      opacity: 0.55,
+    });
     y += height;
   }
   return sheet.finish();

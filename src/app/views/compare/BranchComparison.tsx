@@ -148,11 +148,11 @@ function useMarks(differences: readonly Difference[] | undefined): void {
     sheet.replaceSync(
       rule(
         all.filter(({ only }) => only === undefined),
-        'outline:2px solid var(--lost-fill);outline-offset:2px',
+        'outline:2px solid var(--ink);outline-offset:2px',
       ) +
         rule(
           all.filter(({ only }) => only !== undefined),
-          'outline:2px dashed var(--lost-fill);outline-offset:2px',
+          'outline:2px dashed var(--ink);outline-offset:2px',
         ),
     );
   }, [sheet, differences]);

@@ -41,8 +41,8 @@ export function drawCommand(sheet: Sheet, { line }: LatestRequest, reserved = 0)
   const box = { x: 0, y: 0, width: sheet.room.width, height: COMMAND_HEIGHT };
   const description = line || t('command.none');
   sheet.thing({ ...box, name: t('command.name'), description }, () => {
-    sheet.shape('box', box, { fill: 'machine', radius: 7 });
-    const at = { x: 10, y: 5, maxWidth: box.width - 20 - reserved, size: 12, paint: 'on-machine' } as const;
+    sheet.shape('box', box, { fill: 'well', radius: 7 });
+    const at = { x: 10, y: 5, maxWidth: box.width - 20 - reserved, size: 12, paint: 'ink' } as const;
     sheet.text(line ? `$ ${line}` : description, { ...at, mono: line !== '' });
   });
   sheet.say(`${t('command.name')}: ${description}`);

@@ -66,8 +66,8 @@ function drawKubectl(scene: Scene): void {
   const [output, font] = [`pod/${facts.pod.object.metadata.name} created`, { size: 12, mono: true }] as const;
   const width = Math.min(sheet.widthOf(output, font) + 12, etcd.x - kubectl.x - 8);
   const box = { x: kubectl.x, y: kubectl.y - 22, width, height: 18 };
-  sheet.shape('box', box, { fill: 'machine', radius: 5 });
-  sheet.text(output, { ...font, x: box.x + 6, y: box.y + 1, maxWidth: width - 10, paint: 'on-machine' });
+  sheet.shape('box', box, { fill: 'well', radius: 5 });
+  sheet.text(output, { ...font, x: box.x + 6, y: box.y + 1, maxWidth: width - 10, paint: 'ink' });
   sheet.say(`kubectl: ${output}`);
 }
 
@@ -139,7 +139,7 @@ function drawNode(scene: Scene, place: NodePlan): void {
   const { sheet, world } = scene;
   const { pod, node, steps, container } = scene.facts;
   const runtimeId = readMachine(scene.snapshot, name)?.runtime.id ?? `${name}/containerd`;
-  sheet.shape('box', frame, { fill: 'well', stroke: 'machine', radius: 8 });
+  sheet.shape('box', frame, { fill: 'well', stroke: 'edge-strong', radius: 8 });
   drawNodeHeader(sheet, world, name, { ...frame, y: bottomOf(frame) - NODE_HEADER_HEIGHT });
   drawComponent(scene, `${name}/kubelet`, kubelet, `kubelet (${name})`);
   drawComponent(scene, runtimeId, runtime, `${componentOf(runtimeId)} (${name})`);

@@ -171,7 +171,7 @@ export function drawNodes(
   for (const run of runsOf(names)) {
     const [{ node, zone, pod }, box] = [slots[run[0]]!, { ...span(run, 7), y: top, height: inner }];
     if (node === '') continue;
-    sheet.shape('box', box, { fill: 'card', stroke: 'machine', radius: 8 });
+    sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', radius: 8 });
     drawNodeHeader(sheet, world, node, box, { label: labelOf(node) });
     plugs.set(node, { x: box.x + box.width / 2, y: box.y + box.height });
     roofs.set(node, { x: box.x + box.width - 48, y: box.y });

@@ -233,7 +233,7 @@ const drawSmall: Arrangement = (sheet, world, facts, { slots, files }, { top }) 
     sheet.shape(
       'box',
       box,
-      node === '' ? { stroke: 'wait', dashed: true } : { fill: 'card', stroke: 'machine', radius: 8 },
+      node === '' ? { stroke: 'wait', dashed: true } : { fill: 'card', stroke: 'edge-strong', radius: 8 },
     );
     if (node === '') sheet.text(t('noNode'), { x: 10, y: box.y + 6, bold: true, ...SOFT });
     else drawNodeHeader(sheet, world, node, box, { label: labelOf(node) });

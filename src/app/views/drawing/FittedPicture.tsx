@@ -75,7 +75,7 @@ export function FittedPicture({ figure, room }: FittedPictureProps) {
       {isAbridged && (
         <button
           type="button"
-          className="fitted__more"
+          className="button fitted__more"
           style={{ height: MORE_HEIGHT - 2 }}
           aria-expanded={isOpen}
           onClick={() => setOpened(isOpen ? undefined : figure.subject)}

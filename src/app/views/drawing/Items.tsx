@@ -4,7 +4,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../../stage/class-names.ts';
 import { targetAttribute } from '../../stage/interactions/targets.ts';
 import { useHover } from '../../stage/useHover.ts';
-import { ColorsContext, useWorkloadStyle, type Colors } from '../../stage/workload-colors.ts';
+import { ColorsContext, cssColor, useWorkloadStyle, type Colors } from '../../stage/workload-colors.ts';
 import { sizeOf } from './measure.ts';
 import type { Item, PodItem, Point, Rect, ShapeItem, TextItem, ThingItem } from './model.ts';
 import { cssPaint, line, outline, RADIUS, STROKE_WIDTH } from './paths.tsx';
@@ -71,10 +71,12 @@ function shape(key: string, { item, origin }: Placed<ShapeItem>, colors: Colors)
         {path}
       </svg>
     );
-  const { fill, stroke, strokeWidth = STROKE_WIDTH, dashed, opacity, radius = RADIUS } = item;
+  const { fill, stroke, dashed, opacity, radius = RADIUS } = item;
+  // A neutral border is a hairline.
+  const strokeWidth = item.strokeWidth ?? (stroke?.includes('edge') ? 1 : STROKE_WIDTH);
   const style: CSSProperties = {
     ...place(item, origin),
-    background: cssPaint(fill, colors),
+    background: cssPaint(fill, colors, cssColor),
     border: stroke && `${strokeWidth}px ${dashed ? 'dashed' : 'solid'} ${cssPaint(stroke, colors)}`,
     borderRadius: item.outline === 'pill' ? item.height : radius,
     opacity,

@@ -13,13 +13,14 @@ export const lineHeight = (font: Font = {}): number => sizeOf(font) + 4;
 export const estimateWidth: Measure = (text, font) =>
   Math.ceil(textWidth(text, { bold: false, ...font, size: sizeOf(font) }));
 
-/** Measures text in the page's fonts. Where there is no canvas to measure with, it estimates. */
+/** Measures text in the page's fonts, which load before the first render. Without a canvas, it estimates. */
 export function createMeasure(): Measure {
   const context = typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
   if (!context) return estimateWidth;
   const style = getComputedStyle(document.documentElement);
   const [sans, mono] = [style.getPropertyValue('--font-sans'), style.getPropertyValue('--font-mono')];
   const widths = new Map<string, number>();
+  context.textRendering = 'geometricPrecision';
   return (text, font) => {
     const face = `${font.bold ? 600 : 400} ${sizeOf(font)}px`;
     const id = `${face}${font.mono ? 'm' : 's'}${text}`;

@@ -15,8 +15,7 @@ export type Paint =
   | `ink${'' | '-soft' | '-faint'}`
   | `accent${'' | '-soft' | '-edge'}`
   | `edge${'' | '-strong'}`
-  | `${'' | 'on-'}machine`
-  | 'on-accent'
+  | `on-${'accent' | 'color' | 'wait-fill'}`
   | 'ground'
   | 'card'
   | 'well'

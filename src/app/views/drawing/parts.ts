@@ -89,15 +89,15 @@ export function drawNodeHeader(
   const box = { x, y, width, height: NODE_HEADER_HEIGHT };
   sheet.thing({ ...box, name, description: status, target: { kind: 'object', key: `nodes/${name}` } }, () => {
     const { tone } = nodeView(record);
-    sheet.shape('box', box, { fill: 'machine', radius: 7 });
-    if (isOff) sheet.icon(PowerOff, { x: x + 6, y: y + 6 }, 14, 'on-machine');
+    sheet.shape('box', box, { fill: 'well', radius: 7 });
+    if (isOff) sheet.icon(PowerOff, { x: x + 6, y: y + 6 }, 14, 'ink');
     else if (tone === 'ok') sheet.shape('pill', { x: x + 8, y: y + 8, width: 10, height: 10 }, { fill: 'ok-fill' });
-    else sheet.icon(X, { x: x + 6, y: y + 6 }, 14, 'on-machine');
-    const font = { bold: true, mono: true, paint: 'on-machine' } as const;
+    else sheet.icon(X, { x: x + 6, y: y + 6 }, 14, 'bad');
+    const font = { bold: true, paint: 'ink' } as const;
     const title = sheet.text(label, { x: x + 24, y: y + 4.5, maxWidth: width - 28, ...font });
     const right = note ?? status;
     if (sheet.widthOf(right, { size: 12 }) <= width - title.width - 40)
-      sheet.text(right, { x: x + width - 8, y: y + 5, align: 'end', size: 12, paint: 'on-machine' });
+      sheet.text(right, { x: x + width - 8, y: y + 5, align: 'end', size: 12, paint: 'ink-soft' });
   });
 }
 

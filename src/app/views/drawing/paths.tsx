@@ -1,6 +1,6 @@
 // The parts of a drawing that are SVG both in the page and in the lessons' link previews.
 import type { CSSProperties, ReactNode } from 'react';
-import { cssColor, type Colors } from '../../stage/workload-colors.ts';
+import { cssColor, cssHue, type Colors } from '../../stage/workload-colors.ts';
 import type { LineItem, Paint, ShapeItem, Style } from './model.ts';
 import { arrowPath, linePath, outlinePaths } from './outlines.ts';
 
@@ -8,13 +8,14 @@ const WORKLOAD = 'workload:';
 export const STROKE_WIDTH = 1.5;
 export const RADIUS = 10;
 
-export function cssPaint(paint: Paint | undefined, colors: Colors): string | undefined {
+/** Areas pass `cssColor`, to have a version's shade. */
+export function cssPaint(paint: Paint | undefined, colors: Colors, toCss = cssHue): string | undefined {
   if (paint === undefined) return undefined;
-  return paint.startsWith(WORKLOAD) ? cssColor(colors.get(paint.slice(WORKLOAD.length))) : `var(--${paint})`;
+  return paint.startsWith(WORKLOAD) ? toCss(colors.get(paint.slice(WORKLOAD.length))) : `var(--${paint})`;
 }
 
 export const svgStyle = ({ fill, stroke, strokeWidth, dashed, opacity }: Style, colors: Colors): CSSProperties => ({
-  fill: cssPaint(fill, colors) ?? 'none',
+  fill: cssPaint(fill, colors, cssColor) ?? 'none',
   stroke: cssPaint(stroke, colors),
   strokeWidth: strokeWidth ?? STROKE_WIDTH,
   strokeDasharray: dashed ? '5 4' : undefined,

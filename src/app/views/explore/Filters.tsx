@@ -33,7 +33,6 @@ export function Filters({ filters, graph, onChange, selected }: FiltersProps) {
         onChange={(value) => change({ namespaces: value === WORKLOAD ? [] : value === ALL ? namespaces : [value] })}
       />
       <input
-        className="entry"
         type="search"
         aria-label={t('name')}
         placeholder={t('name')}
@@ -41,7 +40,6 @@ export function Filters({ filters, graph, onChange, selected }: FiltersProps) {
         onChange={(event) => change({ name: event.target.value })}
       />
       <input
-        className="entry"
         type="search"
         aria-label={t('labels')}
         placeholder={t('labelsExample')}

@@ -15,7 +15,7 @@ export function ObjectNode({ data: { box }, selected }: NodeProps<ObjectNodeData
     (one) => one?.object['kind'] as string | undefined,
   );
   return (
-    <div className={`object ${many ? 'object--many' : ''} ${selected ? 'object--selected' : ''}`}>
+    <div className={`card object ${many ? 'object--many' : ''} ${selected ? 'object--selected' : ''}`}>
       <Handle type="target" position={Position.Left} isConnectable={false} />
       <span className="object__kind">
         {kind ?? box.resource}

@@ -48,15 +48,16 @@ export function drawCounts(chart: TimeChart, facts: History, lane: Lane): void {
   const yOf = (value: number): number => floor - (value / most) * (lane.height - 8);
   chart.level(floor);
   chart.area(chart.steps(total, yOf), floor, { fill: 'card', stroke: 'ink-soft', strokeWidth: 1 });
-  if (!lifelines) chart.area(chart.steps(ready, yOf), floor, { fill: 'accent' });
+  if (!lifelines) chart.area(chart.steps(ready, yOf), floor, { fill: 'accent', opacity: 0.55 });
   const versions = [...new Set(lifelines?.map(({ version }) => version))];
   // Each area includes the versions under it, and those are painted over it.
   versions.toReversed().forEach((version, at) => {
     const stacked = lifelines!.filter((one) => versions.indexOf(one.version) < versions.length - at);
     const samples = countOf(stacked, ({ isReady }) => isReady, nowUs);
-    chart.area(chart.steps(samples, yOf), floor, { fill: `workload:${version}` });
+    for (const style of [{ fill: 'card' }, { fill: `workload:${version}`, opacity: 0.55 }] as const)
+      chart.area(chart.steps(samples, yOf), floor, style);
   });
-  chart.guide(chart.steps(desired, yOf), { stroke: 'ink', strokeWidth: 2, dashed: true });
+  chart.guide(chart.steps(desired, yOf), { stroke: 'ink', dashed: true });
   const count = desired.at(-1)?.value ?? 0;
   const levels = [{ value: count, text: t('counts.desired', { count }), shift: 0 }];
   for (const [bound, side] of [

@@ -136,7 +136,7 @@ function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane
   const bars = waits.length > 0 ? { ...lane, height: lane.height - CAPTION } : lane;
   for (const span of spans) {
     const box = chart.boxOf(span, bars);
-    const paint = span.stage === 'ready' ? 'on-accent' : span.stage === 'failing' ? 'bad' : 'ink-soft';
+    const paint = span.stage === 'ready' ? 'on-color' : span.stage === 'failing' ? 'bad' : 'ink-soft';
     if (!box) continue;
     const [texts, hasCaption] = [textsOf(span, lifeline, facts), waits.includes(span)];
     chart.bar(box, styleOf(span.stage, `workload:${version}`), hasCaption ? [] : texts, paint);

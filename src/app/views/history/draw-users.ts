@@ -54,10 +54,10 @@ function drawBars(chart: TimeChart, users: Users, { y, height }: Lane): void {
     };
     if (failed > 0) add('bad-fill', y, y + lost);
     let top = y + height - served;
-    for (const [paint, count] of [...known, ['ok-fill', unknown] as const])
+    for (const [paint, count] of [...known, ['wire', unknown] as const])
       if (count > 0) add(paint, top, (top += (served * count) / answered));
   }
-  for (const [fill, points] of areas) chart.guide(points, { fill });
+  for (const [fill, points] of areas) chart.guide(points, { fill, opacity: fill === 'bad-fill' ? 1 : 0.55 });
 }
 
 /** Draws the users' request strip on the time axis, so that a failure is under its cause. */

@@ -58,7 +58,7 @@ export function SendForm({ world, from = OUTSIDE }: { readonly world: World; rea
       </Popover.Trigger>
       <Popover.Portal container={document.querySelector('main')}>
         <Popover.Content
-          className="send-form"
+          className="card card--floating send-form"
           align="start"
           sideOffset={6}
           collisionPadding={8}

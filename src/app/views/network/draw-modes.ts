@@ -89,12 +89,12 @@ function drawPath(
   const [entry, floor] = [{ x: x + 8, y: kernel.y }, kernel.y + kernel.height];
   sheet.text(t('modes.packet'), { x, y: y + 3, bold: true, paint: 'accent', ...SMALL });
   sheet.shape('box', proxy, {
-    fill: isRelayed ? 'accent' : 'card',
-    stroke: isRelayed ? 'accent' : 'ink-soft',
+    fill: isRelayed ? 'wait-soft' : 'card',
+    stroke: isRelayed ? 'wait-fill' : 'edge-strong',
     radius: 6,
   });
   const name = { x: proxy.x + 40, y: y + 3, align: 'center', maxWidth: 76, ...SMALL } as const;
-  sheet.text('kube-proxy', { ...name, paint: isRelayed ? 'on-accent' : 'ink' });
+  sheet.text('kube-proxy', name);
   sheet.shape('box', kernel, { fill: 'well', stroke: 'edge-strong', radius: 8 });
   sheet.line([{ ...entry, y: y + 20 }, entry], { ...PACKET, arrow: false });
   drawLookup(sheet, mode, example, kernel, entry);
@@ -113,7 +113,7 @@ function drawPath(
       { x: left + at * 28, y: top, width: 24, height: 24 },
       { fill: `workload:${version}`, radius: 6 },
     );
-    sheet.icon(Box, { x: left + at * 28 + 5, y: top + 5 }, 14, 'on-accent');
+    sheet.icon(Box, { x: left + at * 28 + 5, y: top + 5 }, 14, 'on-color');
   });
   if (example.versions.length === 0) {
     sheet.text(t('rules.noEndpoints'), { x: left, y: top + 4, align: 'center', paint: 'bad', ...SMALL });

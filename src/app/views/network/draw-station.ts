@@ -71,7 +71,7 @@ export function drawNodeFrame(sheet: Sheet, world: World, node: string, label: s
   const record = world.object(`nodes/${node}`);
   const isOff = world.get('machines', node)?.powered === false;
   const address = !isOff && record?.node?.status === 'Ready' ? nodeAddress(record) : undefined;
-  sheet.shape('box', box, { fill: isOff ? 'bad-soft' : 'card', stroke: 'machine', radius: 8 });
+  sheet.shape('box', box, { fill: isOff ? 'bad-soft' : 'card', stroke: 'edge-strong', radius: 8 });
   drawNodeHeader(sheet, world, node, box, { label, ...(address ? { note: address } : {}) });
 }
 
@@ -120,11 +120,11 @@ export function drawStation(sheet: Sheet, world: World, station: Station, box: R
       sheet.icon(icon, { x: center.x - 16, y: y + 2 }, 32);
       sheet.text(label, { ...center, y: y + 35, size: 12, bold: true });
     } else if (kind === 'port') {
-      sheet.shape('box', inner, { fill: 'accent', radius: 6 });
-      sheet.text(address, { ...center, y: y + 6, paint: 'on-accent', bold: true, ...CODE });
+      sheet.shape('box', inner, { fill: 'accent-soft', stroke: 'accent-edge', radius: 6 });
+      sheet.text(address, { ...center, y: y + 6, paint: 'accent', bold: true, ...CODE });
       sheet.text(label, { ...center, y: y + height + 2, size: 12, paint: 'ink-soft' });
     } else if (kind === 'balancer') {
-      sheet.shape('pointer', inner, { fill: 'card', stroke: 'machine', strokeWidth: 2 });
+      sheet.shape('pointer', inner, { fill: 'card', stroke: 'edge-strong' });
       sheet.text(label, { x: x + 7, y: y + 7, size: 12, bold: true });
       sheet.text(address, { x: x + 7, y: y + 25, ...CODE });
     } else {

@@ -26,14 +26,14 @@ export interface StepsLook {
 }
 
 export function drawNumber(sheet: Sheet, { x, y }: Point, at: number, isCurrent: boolean): void {
-  sheet.shape('pill', { x: x - 9, y: y - 9, width: 18, height: 18 }, { fill: isCurrent ? 'accent' : 'ink' });
+  sheet.shape('pill', { x: x - 9, y: y - 9, width: 18, height: 18 }, { fill: isCurrent ? 'wait-fill' : 'accent-soft' });
   sheet.text(String(at + 1), {
     x,
     y: y - 8,
     align: 'center',
     size: 12,
     bold: true,
-    paint: isCurrent ? 'on-accent' : 'card',
+    paint: isCurrent ? 'on-wait-fill' : 'accent',
   });
 }
 
@@ -102,7 +102,7 @@ export function drawSummary(
     const box = { x: x - 15, y: y - 15, width: 30, height: 30 };
     sheet.thing({ ...box, name: label, description: station.address, part: `network/${kind}` }, () => {
       sheet.shape('box', box, { fill, stroke: 'edge-strong', radius: 8 });
-      sheet.icon(summaryIcons[kind] ?? Box, { x: x - 9, y: y - 9 }, 18, pod ? 'on-accent' : 'ink');
+      sheet.icon(summaryIcons[kind] ?? Box, { x: x - 9, y: y - 9 }, 18, pod ? 'on-color' : 'ink');
     });
     if (station === end) drawMark(sheet, { x: x + 17, y: y - 13 }, step.tone ?? outcome.tone);
     // Labels alternate between two lines, so that each has twice the width.

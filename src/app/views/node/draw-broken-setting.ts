@@ -46,7 +46,7 @@ export function drawBrokenSetting({ sheet, snapshot, machine }: Scene, setting: 
   const { width } = sheet.room;
   const spare = clamp((sheet.room.height - 200) / 3, 0, 36);
   const frame = { x: 0, y: 0, width, height: 198 + 3 * spare };
-  sheet.shape('box', frame, { fill: 'card', stroke: 'machine', radius: 8 });
+  sheet.shape('box', frame, { fill: 'card', stroke: 'edge-strong', radius: 8 });
   drawNodeHeader(sheet, snapshot.world, machine.name, frame, { note: '' });
   const page = { x: 6, y: NODE_HEADER_HEIGHT + 4, width: width - 12, height: 58 + spare };
   const text = { x: 12, maxWidth: width - 26, mono: true, size: width > 500 && spare > 20 ? 18 : 12 } as const;

@@ -100,7 +100,11 @@ function drawNode(scene: Scene, own: readonly string[], area: Omit<Rect, 'height
   const list = { ...inner, y: processes.y + processes.height + 4, height: detail.images * ROW };
   const [podsY, columns] = [list.y + list.height + 3, detail.isBrief ? 1 : 2];
   const height = podsY + Math.ceil(detail.pods / columns) * 42 + 2 - area.y;
-  sheet.shape('box', { ...area, height }, { fill: machine.isPowered ? 'card' : 'well', stroke: 'machine', radius: 8 });
+  sheet.shape(
+    'box',
+    { ...area, height },
+    { fill: machine.isPowered ? 'card' : 'well', stroke: 'edge-strong', radius: 8 },
+  );
   drawNodeHeader(sheet, snapshot.world, machine.name, area);
   const chain = [machine.kubelet, machine.adapter, machine.runtime].filter((one) => one !== undefined);
   drawChain(scene, chain.slice(detail.isBrief ? 1 : 0), processes);

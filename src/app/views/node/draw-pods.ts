@@ -94,7 +94,7 @@ export function drawLocalPod(scene: Scene, pod: LocalPod, box: Rect, label: stri
   }
   sheet.thing({ ...box, name: pod.name, description: describe(pod, status) }, () => {
     sheet.shape('box', box, { fill: isAlive ? 'done' : 'card', stroke: 'done', strokeWidth: 2 });
-    face(isAlive ? 'on-accent' : 'ink');
+    face(isAlive ? 'on-color' : 'ink');
   });
 }
 

@@ -53,7 +53,7 @@ export function drawStaticPod(scene: Scene, pod: LocalPod): void {
   const height = clamp((sheet.room.height - 96) / 2, 44, 120);
   drawMirror(scene, pod, height);
   const frame = { x: 0, y: height + 48, width, height: NODE_HEADER_HEIGHT + height + 16 };
-  sheet.shape('box', frame, { fill: 'card', stroke: 'machine', radius: 8 });
+  sheet.shape('box', frame, { fill: 'card', stroke: 'edge-strong', radius: 8 });
   drawNodeHeader(sheet, snapshot.world, machine.name, frame, { note: '' });
   const box = { x: 5, y: frame.y + NODE_HEADER_HEIGHT + 8, width: 0.34 * width, height };
   const file = { ...box, name: t('static.file'), description: pod.file!, part: 'machine/manifest' } as const;

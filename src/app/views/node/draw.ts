@@ -221,7 +221,11 @@ function layOut(scene: Scene, pods: Pods, isNarrow: boolean, detail: Detail): Dr
   const height = (isNarrow ? drawNarrow : drawWide)(scene, pods, frame, detail);
   // The machine's outline goes behind everything, but its height is known only now.
   const back = new Sheet(room);
-  back.shape('box', { ...frame, height }, { fill: machine.isPowered ? 'card' : 'well', stroke: 'machine', radius: 8 });
+  back.shape(
+    'box',
+    { ...frame, height },
+    { fill: machine.isPowered ? 'card' : 'well', stroke: 'edge-strong', radius: 8 },
+  );
   const [behind, drawing] = [back.finish(), sheet.finish()];
   return { ...drawing, height: Math.max(behind.height, drawing.height), items: [...behind.items, ...drawing.items] };
 }

@@ -70,7 +70,7 @@ function outlookOf({ pod, nowUs, containers }: PodFacts, { spec, phase, kills, p
       },
     ];
   if (phase?.state === 'stopping')
-    return [{ text: t('killedIn', { time: secondsText(kills.at(-1)!.deadlineUs - nowUs) }), paint: 'lost' }];
+    return [{ text: t('killedIn', { time: secondsText(kills.at(-1)!.deadlineUs - nowUs) }), paint: 'wait' }];
   const fatal = probes.find((probe) => probe.type !== 'readiness' && failuresOf(probe) > 0);
   if (fatal && phase && phase.state !== 'noPower')
     return [{ text: t('failuresLeft', { count: Math.max(1, fatal.threshold - failuresOf(fatal)) }), paint: 'bad' }];

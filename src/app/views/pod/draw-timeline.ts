@@ -138,7 +138,7 @@ function drawReadiness(chart: TimeChart, { readiness, pod }: PodFacts, lane: Lan
       box,
       period.isReady ? { fill: color } : { fill: 'card', stroke: color },
       texts,
-      period.isReady ? 'on-accent' : 'ink-soft',
+      period.isReady ? 'on-color' : 'ink-soft',
     );
     return [`${clockText(period.fromUs)} ${texts[0]}`];
   });

@@ -134,7 +134,7 @@ function drawNodes(
   );
   nodes.forEach(({ name }, at) => {
     const box = { x: xOf(at), y: top, width, height };
-    sheet.shape('box', box, { fill: 'card', stroke: 'machine', radius: 8 });
+    sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', radius: 8 });
     drawNodeHeader(sheet, world, name, box, { label: names.get(name)! });
   });
   let y = top + NODE_HEADER_HEIGHT + GAP;

@@ -101,7 +101,7 @@ function drawPodOnNode({ sheet, world, isTall }: Scene, pod: ObjectRecord, box: 
   sheet.say(`${name}: ${[status, node, power].filter(Boolean).join(', ')}`);
   if (!node) return drawPod(sheet, world, pod, box);
   if (!isTall) return drawPod(sheet, world, pod, box, { detail: status === 'Running' ? node : status, note: node });
-  sheet.shape('box', box, { fill: 'well', stroke: 'machine', radius: 8 });
+  sheet.shape('box', box, { fill: 'well', stroke: 'edge-strong', radius: 8 });
   drawNodeHeader(sheet, world, node, { ...box, y: bottomOf(box) - NODE_HEADER_HEIGHT });
   drawPod(sheet, world, pod, { x: box.x + GAP, y: box.y + GAP, width: box.width - 2 * GAP, height: POD_HEIGHT });
 }

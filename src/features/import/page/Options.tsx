@@ -1,8 +1,8 @@
 import { IMPORT_LIMITS, type ImportSummary } from '../logic/types.ts';
 import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { Check } from '../../../app/shell/cluster-editor/Check.tsx';
-import { Field } from '../../../app/shell/cluster-editor/Field.tsx';
+import { Check } from '../../../app/ui/Check.tsx';
+import { Field } from '../../../app/ui/Field.tsx';
 import { type Choices, fieldsOf, invalidFields, type ShapeName, SHAPES, type TextField } from './choices.ts';
 
 interface OptionsProps {

@@ -55,7 +55,7 @@ test("a task to stop the right component hides the cards' roles until the next s
   const task = 'check: [{process: kubelet, state: stopped}]\nsolution: {fault: stop, target: node-1/kubelet}';
   act(() => void enterLesson(addOwnLesson('web', { source: webLesson(['Stop one', task], ['End']) })));
   await says('Stop one');
-  const role = () => document.querySelector('.card__role');
+  const role = () => document.querySelector('.component__role');
   await waitFor(() => expect(role()).toHaveStyle({ visibility: 'hidden' }));
   await app.command({ type: 'fault', fault: 'stop', target: 'node-1/kubelet' });
   await says('End');

@@ -77,7 +77,7 @@ export function ControllerActions({ inputs, nowUs, width, height }: Props) {
           {button('delete', set, deletePod)}
         </div>
       ))}
-      {nodes.length + sets.length === 0 && <p className="card__line">{t('noSets')}</p>}
+      {nodes.length + sets.length === 0 && <p className="component__line">{t('noSets')}</p>}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTexts } from '../../../i18n/index.ts';
+import { Button } from '../../../ui/index.ts';
 import './account.css';
 
 /** An action that isn't the one being shown. */
@@ -30,15 +31,15 @@ export function OtherActions({ label, actions, isOpen = false, onSelect }: Other
         {label}
       </p>
       {shown.map(({ id, name, title }) => (
-        <button key={id} type="button" onClick={() => onSelect(id)}>
+        <Button key={id} onClick={() => onSelect(id)}>
           {name && <b>{name}: </b>}
           {title.replaceAll('`', '')}
-        </button>
+        </Button>
       ))}
       {shown.length < actions.length && (
-        <button type="button" className="account__all" onClick={() => setShowsAll(true)}>
+        <Button look="quiet" onClick={() => setShowsAll(true)}>
           {t('showAll', { count: actions.length })}
-        </button>
+        </Button>
       )}
     </div>
   );

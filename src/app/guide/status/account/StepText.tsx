@@ -1,9 +1,8 @@
-import type { CSSProperties } from 'react';
 import type { ActionStep, StepKind } from '../../../../protocol/index.ts';
 import { nameOf } from '../../../stage/account/names.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { useHover } from '../../../stage/useHover.ts';
-import { colorsOf, cssColor, versionOf } from '../../../stage/workload-colors.ts';
+import { colorsOf, versionOf, workloadStyle } from '../../../stage/workload-colors.ts';
 import { store } from '../../../state/index.ts';
 import { Text } from '../../document/Text.tsx';
 
@@ -32,7 +31,7 @@ export function StepText({ text, step }: { readonly text: string; readonly step:
   const { world } = store();
   const pod = world.object(key);
   const isDeleted = !pod || (step.kind === 'stored' && pod.object.metadata.deletionTimestamp !== undefined);
-  const style = { '--workload': cssColor(pod && colorsOf(world).get(versionOf(pod))) } as CSSProperties;
+  const style = workloadStyle(pod && colorsOf(world).get(versionOf(pod)));
   return (
     <>
       <Text text={before} />

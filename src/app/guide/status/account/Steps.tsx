@@ -9,6 +9,9 @@ import type { ListedStep } from '../../../stage/account/steps.ts';
 import { useFollowStep } from './useFollowStep.ts';
 import './account.css';
 
+const numberLook = (state: string, isNow: boolean): string =>
+  isNow ? 'number--now' : state === 'done' ? '' : 'number--next';
+
 interface StepsProps {
   readonly action: number;
   readonly kind: ActionKind;
@@ -55,6 +58,7 @@ export function Steps({ action, kind, steps, heading, isGrowing }: StepsProps) {
           >
             <button
               type="button"
+              className={`number ${numberLook(state, id === selected || (id === current && state !== 'blocked'))}`}
               aria-pressed={id === selected}
               id={`${prefix}-number-${index}`}
               aria-labelledby={`${prefix}-number-${index} ${prefix}-${index}`}

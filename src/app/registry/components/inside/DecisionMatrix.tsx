@@ -21,7 +21,7 @@ export function DecisionSummary({ decision }: DecisionProps) {
         {decision.feasible === 1 && t('scheduler.onlyOne')}{' '}
         {decision.tied > 1 && t('scheduler.tied', { count: decision.tied })}
       </p>
-      {decision.message !== '' && <p className="decision__message">{decision.message}</p>}
+      {decision.message !== '' && <p className="card--well tone--bad decision__message">{decision.message}</p>}
       {decision.nominatedNode !== '' && (
         <p className="decision__says">
           {t('scheduler.nominated', { node: decision.nominatedNode, victims: decision.victims.join(', ') })}
@@ -90,7 +90,7 @@ function NodeRow({ decision, at }: { readonly decision: SchedulingDecision; read
     <tr className={isChosen ? 'matrix__chosen' : ''}>
       <th scope="row" className="matrix__node">
         {nodes[at]}
-        {isChosen && <span className="matrix__mark">{t('scheduler.chosen')}</span>}
+        {isChosen && <span className="tag tone--accent matrix__mark">{t('scheduler.chosen')}</span>}
       </th>
       <td className={`matrix__verdict tone--${verdict ? 'bad' : 'ok'}`}>
         <Glyph tone={verdict ? 'bad' : 'ok'} />{' '}

@@ -28,7 +28,7 @@ export function EtcdInside({ actor }: InsideProps) {
     <>
       <input
         type="search"
-        className="entry etcd-keys__filter"
+        className="etcd-keys__filter"
         aria-label={t('keys.filter')}
         placeholder={t('keys.filter')}
         value={filter}

@@ -44,7 +44,7 @@ function Interactions({ keys }: { readonly keys: readonly string[] }) {
     .filter(Boolean)
     .join(', ');
   return (
-    <section className="many__hands" aria-label={t('many.chosen')}>
+    <section className="card card--floating many__hands" aria-label={t('many.chosen')}>
       <b role="status">{label}</b>
       {lit.length > 0 && (
         <Button onClick={run(() => strikeAll('power-off', lit))}>

@@ -19,8 +19,8 @@ function drawSquarePod({ sheet, world }: Painter, { key, state, status }: PodFac
     if (width >= 20 || icon !== Box) sheet.icon(icon, { x: x + (width - side) / 2, y: y + (width - side) / 2 }, side);
     if (!load || width < 30 || state !== 'ok') return;
     const bar = { x: x + 7, y: y + width - 7, width: width - 14, height: 3 };
-    sheet.shape('pill', bar, { fill: 'on-accent', opacity: 0.35 });
-    sheet.shape('pill', { ...bar, width: bar.width * Math.min(1, percentOf(load) / 100) }, { fill: 'on-accent' });
+    sheet.shape('pill', bar, { fill: 'on-color', opacity: 0.35 });
+    sheet.shape('pill', { ...bar, width: bar.width * Math.min(1, percentOf(load) / 100) }, { fill: 'on-color' });
   };
   drawPod(sheet, world, world.object(key)!, box, { draw, ...(load && { note: describeLoad(load) }) });
 }

@@ -124,7 +124,7 @@ function Way({ part, name, how, knows, acts, rate, boxes, marks, lost }: WayProp
   const outcomes = requestOutcomesOf(shareOf(marks));
   const isHealthy = outcomes === 'healthy' || outcomes === 'quiet';
   return (
-    <article className="way" aria-label={name} data-part={part}>
+    <article className="card way" aria-label={name} data-part={part}>
       <h3>{name}</h3>
       <p className="way__how">{how}</p>
       <ul className="way__machines">
@@ -163,7 +163,7 @@ function Machine({ box: { name, dark, holds } }: { readonly box: Box }) {
       <b className="mono">{name}</b>
       {dark && <span className="visually-hidden">{t('failure.cause.off')}</span>}
       {holds.map((program, index) => (
-        <span key={index} className="way__program">
+        <span key={index} className="tag tone--ok way__program">
           {program}
         </span>
       ))}

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { Check } from '../../../../app/shell/cluster-editor/Check.tsx';
+import { Check } from '../../../../app/ui/Check.tsx';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button } from '../../../../app/ui/index.ts';
 import type { ImportSummary } from '../../logic/types.ts';

@@ -1,5 +1,3 @@
-import './fields.css';
-
 /** A labeled checkbox. */
 export function Check({
   label,

@@ -1,5 +1,4 @@
 import { useId, useState, type HTMLInputTypeAttribute } from 'react';
-import './fields.css';
 
 export interface FieldProps {
   readonly label: string;
@@ -30,11 +29,11 @@ export function Field({
   const id = useId();
   const [typed, setTyped] = useState<string | null>(null);
   return (
-    <label className={`field ${problem === undefined ? '' : 'field--bad'} ${wide ? 'field--wide' : ''}`}>
+    <label className={wide ? 'field field--wide' : 'field'}>
       <span className="field__label">{label}</span>
       <span className="field__box">
         <input
-          className={mono ? 'field__input mono' : 'field__input'}
+          className={mono ? 'mono' : undefined}
           type={type}
           inputMode={unit === undefined ? undefined : 'decimal'}
           value={typed ?? value}
@@ -46,7 +45,7 @@ export function Field({
           spellCheck={false}
           autoComplete="off"
         />
-        {unit !== undefined && unit !== '' && <span className="field__unit">{unit}</span>}
+        {unit !== undefined && unit !== '' && <span className="field__label">{unit}</span>}
       </span>
       {problem !== undefined && (
         <span className="field__problem" id={id}>

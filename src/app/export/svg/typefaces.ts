@@ -1,0 +1,23 @@
+import interUrl from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
+import monoUrl from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
+
+/** The single file has the data already, and may not fetch it. */
+async function dataUrlOf(url: string): Promise<string> {
+  if (url.startsWith('data:')) return url;
+  const bytes = new Uint8Array(await (await fetch(url)).arrayBuffer());
+  return `data:font/woff2;base64,${btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))}`;
+}
+
+const faceOf = async (family: string, url: string): Promise<string> =>
+  `@font-face{font-family:'${family}';font-weight:100 900;src:url(${await dataUrlOf(url)})}`;
+
+let faces = '';
+
+/** Puts the page's typefaces into an SVG, which can't load files when it's shown as an image. */
+export async function withTypefaces(svg: string): Promise<string> {
+  // If they can't be fetched, the picture is still worth having in other fonts.
+  faces ||= (await Promise.all([faceOf('Inter', interUrl), faceOf('JetBrains Mono', monoUrl)]).catch(() => [])).join(
+    '',
+  );
+  return svg.replace('<defs>', `<defs><style>${faces}text{font-variant-ligatures:no-contextual}</style>`);
+}
