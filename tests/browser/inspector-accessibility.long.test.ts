@@ -156,6 +156,7 @@ test('other clusters: a cloud, three control planes, and bare machines before an
   const openLink = (hash: string) => page.evaluate((value) => void (location.hash = value), hash);
   await isReady(page);
   await openTab(page, 'Break');
+  await page.getByText('More faults').click();
   await page.getByRole('button', { name: 'Use up the quota' }).click();
   await press(page, 'machines');
   await run(page, { type: 'apply', manifest: bigDeployment }, 40_000);

@@ -31,7 +31,7 @@ async function dragsDeployment(page: Page): Promise<void> {
   await drag(page, thing(page, 'Deployment'), { x: 600, y: 20 });
   await drag(page, thing(page, 'Deployment'), await middle(page.getByRole('group', { name: 'node-1', exact: true })));
   await page
-    .locator('.card__command')
+    .locator('.component__command')
     .filter({ hasText: /^create deployment web --image=nginx:1.27 --replicas=3$/ })
     .waitFor();
   // Three of web and two of CoreDNS.
@@ -41,21 +41,31 @@ async function dragsDeployment(page: Page): Promise<void> {
 async function dragsFaults(page: Page): Promise<void> {
   await command(page, { type: 'pause' });
   const { stateHash } = await state(page);
-  await drag(page, thing(page, 'Freeze'), await middle(page.getByRole('group', { name: 'node-2', exact: true })));
-  await page.getByText('“Freeze” only works on a running process').waitFor();
+  await page.getByText('More faults').click();
+  const before = await thing(page, 'Cut a network link').boundingBox();
+  await drag(
+    page,
+    thing(page, 'Freeze a component'),
+    await middle(page.getByRole('group', { name: 'node-2', exact: true })),
+  );
+  await page.getByText('“Freeze a component” only works on a running component').waitFor();
   // The clock is paused, so any effect would change the hash.
   expect((await state(page)).stateHash).toBe(stateHash);
   expect(await page.getByText(/^Froze /).count()).toBe(0);
   await command(page, { type: 'play' });
-  await drag(page, thing(page, 'Power off'), await middle(page.getByRole('group', { name: 'node-2', exact: true })));
+  await drag(
+    page,
+    thing(page, 'Power off a node'),
+    await middle(page.getByRole('group', { name: 'node-2', exact: true })),
+  );
   await page.getByRole('group', { name: 'node-2 (powered off)' }).waitFor();
   const notices = page.getByRole('region', { name: 'Notices' });
   // A wire is a target too.
   const bay = (await page.getByRole('group', { name: 'node-1', exact: true }).boundingBox())!;
   const wire = await middle(page.locator('[data-wire^="node-1"] .wire__reach').first());
-  // Repair moves to the top of the list, and the other faults follow it.
-  await page.locator('.rail__row:first-child [data-breakage="repair"]').waitFor();
-  await drag(page, thing(page, 'Cut a link'), { x: wire.x, y: bay.y - 20 });
+  // The list stays as it was while something is broken.
+  expect(await thing(page, 'Cut a network link').boundingBox()).toEqual(before);
+  await drag(page, thing(page, 'Cut a network link'), { x: wire.x, y: bay.y - 20 });
   await notices.getByText('Cut a network link of node-1.').waitFor();
   await drag(page, thing(page, 'Repair'), await middle(page.getByRole('group', { name: 'node-1', exact: true })));
   await notices.getByText('Restored a network link of node-1.').waitFor();
@@ -65,7 +75,7 @@ test('faults and workloads are dragged from the rail onto the stage, and the ope
   const { page, complaints } = await kubeglass.open();
   await isReady(page);
   await page.getByRole('tab', { name: 'Break' }).click();
-  await thing(page, 'Freeze').waitFor();
+  await thing(page, 'Power off a node').waitFor();
   expect(await findings(page)).toEqual([]);
   expect(await shifts(page)).toEqual([]);
   await command(page, { type: 'speed', speed: 20 });

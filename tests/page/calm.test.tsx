@@ -43,15 +43,18 @@ test.each([
   { fault: 'freeze', target: 'node-1/kubelet' },
   { fault: 'stop', target: 'control-plane/kube-scheduler' },
   { fault: 'cut', target: 'node-1', peer: 'kube-apiserver' },
-] as const)('Repair is in the guide and first under Break until $fault is undone', async (fault) => {
+] as const)('Repair is in the guide until $fault is undone, and keeps its place under Break', async (fault) => {
   const app = await openApp({ first: true, hash: '#start=shop' });
   await app.command({ type: 'fault', ...fault });
   if (fault.fault === 'stop') await click('button', "Show the cluster's status");
   const repair = await find('button', 'Repair', guide());
   await click('tab', 'Break');
-  await waitFor(() => expect(document.querySelector('[data-breakage]')).toHaveAccessibleName('Repair'));
+  await find('button', 'Power off a node');
+  const tools = [...document.querySelectorAll('[data-breakage]')];
+  expect(tools[4]).toHaveAccessibleName('Repair');
   await app.user.click(repair);
   await isRemoved(repair);
+  expect([...document.querySelectorAll('[data-breakage]')]).toEqual(tools);
 });
 
 test("the inspector starts with an object's state and its problem", async () => {

@@ -9,6 +9,7 @@ test('with the cloud quota used up, the page explains why a pod is Pending, and 
   const app = await openApp({ hash: '#start=cloud' });
   await app.command({ type: 'speed', speed: 10 });
   await click('tab', 'Break');
+  await app.user.click(await screen.findByText('More faults'));
   await press(/^Use up the quota/);
   await press('machines');
   await shows('quota reached', await card('VM quota'));

@@ -57,16 +57,45 @@ test('the keyboard picks a fault and then its target, and Escape goes back', asy
   await app.user.keyboard('{Escape}');
   await waitFor(() => expect(document.activeElement).toHaveAccessibleName('Repair'));
 
-  await pressEnterOn(app, 'Freeze');
-  const targets = await find('list', 'Targets of “Freeze”');
-  expect(within(targets).queryByRole('button', { name: /users\/kubectl/ })).toBeNull();
-  await pressEnterOn(app, 'control-plane/kube-scheduler');
+  await app.user.click(await screen.findByText('More faults'));
+  await pressEnterOn(app, 'Freeze a component');
+  const targets = await find('list', 'Targets of “Freeze a component”');
+  expect(within(targets).queryByRole('button', { name: /kubectl/ })).toBeNull();
+  // The arrow keys pass over the targets of a closed group.
+  await app.user.keyboard('{ArrowUp}{ArrowUp}');
+  expect(document.activeElement).toHaveTextContent(/^On control-plane$/);
+  await pressEnterOn(app, 'Scheduler');
+  expect(await find('button', 'Freeze a component')).toBeVisible();
   const scheduler = await card('kube-scheduler');
   await shows('frozen', await find('group', 'Really', scheduler));
   await pressEnterOn(app, 'Repair');
-  await waitFor(() => expect(document.activeElement).toHaveAccessibleName('Unfreeze: control-plane/kube-scheduler'));
+  await waitFor(() => expect(document.activeElement).toHaveAccessibleName('Unfreeze: kube-scheduler on control-plane'));
   await app.user.keyboard('{Enter}');
   await waitFor(() => expect(scheduler).not.toHaveTextContent('frozen'));
+});
+
+test('Break shows the common faults first, and groups targets by their plain names', async () => {
+  const app = await openApp({ hash: '#start=shop' });
+  const inSight = (selector: string): readonly string[] =>
+    [...document.querySelectorAll(`.rail__panel :is(${selector})`)]
+      .filter((element) => !element.closest('[hidden], details:not([open]) > ul'))
+      .map((element) => element.textContent);
+  await click('tab', 'Break');
+  await find('button', 'Power off a node');
+  expect(inSight('.rail__item, summary')).toEqual([
+    'Power off a node',
+    'Crash a container',
+    'Cut a network link',
+    'Stop a component',
+    'Repair',
+    'More faults',
+  ]);
+  await pressEnterOn(app, 'Stop a component');
+  expect(inSight('summary')).toEqual(['Control plane', 'On node-1', 'On node-2', 'On node-3', 'On control-plane']);
+  expect(inSight('.rail__item')).toEqual(['Scheduler', 'Controller manager', 'etcd', 'API server']);
+  await app.user.click(screen.getByText('On node-2'));
+  const onNode = within(await find('list', 'On node-2')).getAllByRole('button');
+  expect(onNode[0]).toHaveAccessibleName('kubelet');
 });
 
 test.each(['list', 'stage'])('on a phone, picking a target on the %s shows the diagnosis and Repair', async (where) => {

@@ -1,6 +1,6 @@
 /**
- * Text for each fault. `name` is for the Break panel, `menu` and `repair` for context menus,
- * `repairName` for the Repair list, and `done` for the status line and the timeline.
+ * Text for each fault. `name` goes before a target, and is the Break panel's default title. `menu` and `repair` are
+ * for context menus, `repairName` for the Repair list, and `done` for the status line and the timeline.
  */
 export const faults = {
   'power-off': {
@@ -74,13 +74,13 @@ export const faults = {
     done: 'Resumed a container in {{what}}.',
   },
   cut: {
-    name: 'Cut a link',
+    name: 'Cut a network link',
     menu: 'Cut its link to the API server',
     menu_all: 'Cut all its links',
     done: 'Cut a network link of {{what}}.',
   },
   slow: {
-    name: 'Slow a link',
+    name: 'Slow a network link',
     menu: 'Slow its link by 500 ms',
     done: 'Added latency to a network link of {{what}}.',
   },
@@ -117,9 +117,6 @@ export const faults = {
     repair: 'Raise the machine quota',
     repairName: 'Raise quota',
     done: 'Changed the cloud quota for {{what}}.',
-  },
-  repair: {
-    name: 'Repair',
   },
   processOn: '{{process}} on {{node}}',
 } as const;

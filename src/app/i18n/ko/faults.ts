@@ -73,13 +73,13 @@ export const faults: Translation<typeof english> = {
     done: '{{what}}의 컨테이너가 다시 응답하게 했습니다.',
   },
   cut: {
-    name: '링크 끊기',
+    name: '네트워크 링크 끊기',
     menu: 'API 서버와의 링크 끊기',
     menu_all: '모든 링크 끊기',
     done: '{{what}}의 네트워크 링크를 끊었습니다.',
   },
   slow: {
-    name: '링크 지연',
+    name: '네트워크 링크 지연',
     menu: '링크 500 ms 지연',
     done: '{{what}}의 네트워크 링크를 지연시켰습니다.',
   },
@@ -116,9 +116,6 @@ export const faults: Translation<typeof english> = {
     repair: '머신 할당량 늘리기',
     repairName: '할당량 늘리기',
     done: '클라우드 할당량({{what}})을 변경했습니다.',
-  },
-  repair: {
-    name: '복구',
   },
   processOn: '{{node}}의 {{process}}',
 };

@@ -12,8 +12,8 @@ import {
   faultsFor,
   faultTools,
   possibleFaults,
+  repairLabel,
   runFault,
-  targetLabel,
 } from './index.ts';
 
 const node: Target = { kind: 'object', key: 'nodes/node-1' };
@@ -52,11 +52,11 @@ test('Repair lists each broken thing once, and fixes it', async () => {
   runFault(faultsFor('power-off', { kind: 'object', key: 'nodes/node-2' })[0]!);
   await until(() => possibleFaults('repair').length >= 4);
   const repairs = possibleFaults('repair');
-  expect(repairs.map((action) => targetLabel('repair', action)).sort()).toEqual([
+  expect(repairs.map(repairLabel).sort()).toEqual([
     'Free disk space: node-1',
     'Heal link: node-1',
     'Power on: node-2',
-    'Unfreeze: node-1/kubelet',
+    'Unfreeze: kubelet on node-1',
   ]);
   expect(repairs.map(commandText)).toContain('fault fill-disk node-1 percent=0');
   expect(menu(node)).toEqual([

@@ -10,7 +10,7 @@ import { allSubjects, subjectOf } from './subjects.ts';
 
 export type { FaultAction } from './fault.ts';
 
-/** Every fault, in the order of the Break panel and the menus. */
+/** Every fault, in the order of the menus. */
 const faults: Readonly<Record<FaultType, Fault>> = {
   ...powerFaults,
   ...processFaults,
@@ -42,12 +42,12 @@ export const faultTools = (): readonly FaultTool[] => [
 
 /** Not every fault has every text, so the key can't be checked by type. `faults.test.tsx` checks it. */
 const textOf = (tool: FaultTool, part: string, values: object = {}): string =>
-  translate('faults')(`${tool}.${part}` as 'repair.name', { ...values });
+  translate('faults')(`${tool}.${part}` as 'stop.name', { ...values });
 
 /** How the Break panel shows a tool. `needs` says what it can be used on, and `effect` what it does. */
-export const describeTool = (tool: FaultTool): { icon: IconName; name: string; needs: string; effect: string } => ({
+export const describeTool = (tool: FaultTool): { icon: IconName; title: string; needs: string; effect: string } => ({
   icon: tool === 'repair' ? 'repair' : faults[tool].icon!,
-  name: textOf(tool, 'name'),
+  title: translate('rail')(`tools.${tool as 'repair'}.title`, { defaultValue: textOf(tool, 'name') }),
   needs: translate('rail')(`tools.${tool as 'repair'}.needs`),
   effect: translate('rail')(`tools.${tool as 'repair'}.effect`),
 });
@@ -78,11 +78,9 @@ export function runFault(action: FaultAction): void {
   void store().actAndNotify({ type: 'fault', ...action }, commandText(action));
 }
 
-/** How an action is listed among the targets of a tool. Repairs differ, so each says what it does. */
-export function targetLabel(tool: FaultTool, { fault, target }: FaultAction): string {
-  const name = target.replace(/^default\//, '');
-  return tool === 'repair' ? `${textOf(fault, 'repairName')}: ${name}` : name;
-}
+/** How a repair is listed. Repairs differ, so each says what it does: "Unfreeze: kubelet on node-1". */
+export const repairLabel = ({ fault, target }: FaultAction): string =>
+  `${textOf(fault, 'repairName')}: ${faultTargetName(fault, target)}`;
 
 /** A button's label for a fault or a repair, such as "Power off: node-2". Faults without a name show their command. */
 export function actionLabel({ fault, target }: FaultAction): string {

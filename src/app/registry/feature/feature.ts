@@ -90,7 +90,7 @@ export interface SlotProps {
   readonly teachPanel: object;
   /** Above the items of the Build panel. */
   readonly buildPanel: object;
-  /** Above the faults of the Break panel. */
+  /** Below the faults of the Break panel. */
   readonly breakPanel: object;
   /** In place of the faults, for a user who may not inject them. */
   readonly lockedBreakPanel: object;

@@ -3,12 +3,12 @@ import { buildAction, offeredBuildActions } from '../rail/build-actions.ts';
 import { build } from '../rail/build-queue.ts';
 import { explain } from '../../stage/interactions/actions.ts';
 import {
+  actionLabel,
   commandText,
-  describeTool,
   faultTools,
   possibleFaults,
+  repairLabel,
   runFault,
-  targetLabel,
 } from '../../registry/faults/index.ts';
 import { menuItems } from '../../stage/interactions/menu-items.ts';
 import { store, splitObjectKey, usersIn } from '../../state/index.ts';
@@ -72,7 +72,7 @@ export function faultChoices(): Choice[] {
     possibleFaults(tool).map((action): Choice => ({
       id: `fault ${commandText(action)}`,
       group: 'fault',
-      label: tool === 'repair' ? targetLabel(tool, action) : `${describeTool(tool).name}: ${action.target}`,
+      label: tool === 'repair' ? repairLabel(action) : actionLabel(action),
       hint: commandText(action),
       words: ['fault', 'break', tool, action.fault],
       run: () => runFault(action),

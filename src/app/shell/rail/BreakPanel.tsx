@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { useEffect, useEffectEvent, useRef, useState, type KeyboardEvent } from 'react';
 import { translate, useTexts } from '../../i18n/index.ts';
 import {
   actionLabel,
@@ -6,20 +6,18 @@ import {
   describeTool,
   faultsFor,
   faultTools,
-  possibleFaults,
+  repairLabel,
   runFault,
-  targetLabel,
-  type FaultAction,
   type FaultTool,
 } from '../../registry/faults/index.ts';
-import { openRepairs } from '../../registry/faults/repairs.ts';
 import { store, useConcealed, useLocked } from '../../state/index.ts';
-import { Button, Icon, useThrottled } from '../../ui/index.ts';
+import { Button, Icon } from '../../ui/index.ts';
 import { focusGuide } from '../column/panes.ts';
 import { HiddenInChallenge } from '../HiddenInChallenge.tsx';
 import { DragPreview } from './DragPreview.tsx';
 import { effectOf } from './fault-effect.ts';
 import type { RailPanelProps } from './Rail.tsx';
+import { targetGroups, type ListedTarget } from './target-groups.ts';
 import { targetsAt, useDragOnto, type Judgement } from './useDragOnto.ts';
 import { Slot } from '../../registry/feature/Slot.tsx';
 
@@ -30,13 +28,8 @@ export function BreakPanel(props: RailPanelProps) {
   return isLocked ? <Slot name="lockedBreakPanel" /> : <Faults {...props} />;
 }
 
-const isBroken = (): boolean => openRepairs().length > 0;
-
-/** Repair comes first while something is broken. */
-function useTools(): readonly FaultTool[] {
-  const first: FaultTool[] = useThrottled(store().playback, isBroken, 250) ? ['repair'] : [];
-  return [...new Set([...first, ...faultTools()])];
-}
+/** The tools that are always in sight, in this order. The others are under "More faults". */
+const COMMON: readonly FaultTool[] = ['power-off', 'crash-container', 'cut', 'stop', 'repair'];
 
 /** What dropping a tool on an element would do. */
 const judge =
@@ -55,16 +48,11 @@ const judge =
         };
     }
     if (found.length === 0) return null;
-    const wrong = describeTool(breakage).needs;
+    const { title: what, needs } = describeTool(breakage);
     return {
       fits: false,
-      says: t('itNeeds', { needs: wrong }),
-      act: () =>
-        store().tell({
-          tone: 'info',
-          key: 'wrong-fault-target',
-          params: { what: describeTool(breakage).name, needs: wrong },
-        }),
+      says: t('itNeeds', { needs }),
+      act: () => store().tell({ tone: 'info', key: 'wrong-fault-target', params: { what, needs } }),
     };
   };
 
@@ -72,8 +60,9 @@ function Faults({ sheet }: RailPanelProps) {
   const { t } = useTexts('rail');
   const [aiming, setAiming] = useState<FaultTool | null>(null);
   const { draggedItem, grab, wasDragged } = useDragOnto();
-  const list = useRef<HTMLUListElement>(null);
-  const tools = useTools();
+  const list = useRef<HTMLDivElement>(null);
+  const tools = faultTools();
+  const rare = tools.filter((tool) => !COMMON.includes(tool));
   const back = (): void => {
     const was = aiming;
     setAiming(null);
@@ -81,34 +70,40 @@ function Faults({ sheet }: RailPanelProps) {
   };
   // A sheet covers the guide, which says what the fault did.
   const done = sheet ? focusGuide : back;
-  if (aiming !== null) return <Targets breakage={aiming} judge={judge(aiming)} onBack={back} onDone={done} />;
+  const row = (breakage: FaultTool) => {
+    const { icon, title, effect } = describeTool(breakage);
+    return (
+      <li key={breakage}>
+        <button
+          type="button"
+          data-breakage={breakage}
+          className="rail__item"
+          aria-label={title}
+          aria-description={effect}
+          onPointerDown={(event) => grab(event, { name: title, judge: judge(breakage, sheet && focusGuide) })}
+          onClick={() => wasDragged() || setAiming(breakage)}
+        >
+          <Icon name={icon} />
+          <span className="rail__words">
+            <b>{title}</b>
+            <small data-text={effect} />
+          </span>
+        </button>
+      </li>
+    );
+  };
   return (
     <>
-      <Slot name="breakPanel" />
-      <p className="rail__hint">{sheet ? t('breakHintSheet') : t('breakHint')}</p>
-      <ul className="rail__items" ref={list}>
-        {tools.map((breakage) => (
-          <li key={breakage} className="rail__row">
-            <button
-              type="button"
-              data-breakage={breakage}
-              className={`rail__item ${breakage === 'repair' ? 'rail__item--repair' : 'rail__item--break'}`}
-              aria-label={describeTool(breakage).name}
-              aria-description={describeTool(breakage).effect}
-              onPointerDown={(event) =>
-                grab(event, { name: describeTool(breakage).name, judge: judge(breakage, sheet && focusGuide) })
-              }
-              onClick={() => wasDragged() || setAiming(breakage)}
-            >
-              <Icon name={describeTool(breakage).icon} />
-              <span className="rail__words">
-                <b>{describeTool(breakage).name}</b>
-                <small data-text={describeTool(breakage).effect} />
-              </span>
-            </button>
-          </li>
-        ))}
-      </ul>
+      {aiming !== null && <Targets breakage={aiming} onBack={back} onDone={done} />}
+      <div ref={list} hidden={aiming !== null}>
+        <p className="rail__hint">{sheet ? t('breakHintSheet') : t('hint')}</p>
+        <ul className="rail__items">{COMMON.filter((tool) => tools.includes(tool)).map(row)}</ul>
+        <details className="rail__fold" hidden={rare.length === 0}>
+          <summary>{t('moreFaults')}</summary>
+          <ul className="rail__items">{rare.map(row)}</ul>
+        </details>
+        <Slot name="breakPanel" />
+      </div>
       {draggedItem && <DragPreview {...draggedItem} />}
     </>
   );
@@ -116,17 +111,15 @@ function Faults({ sheet }: RailPanelProps) {
 
 /** While the user is picking a target, a click on the stage applies the fault instead of opening the inspector. */
 function useAim(judge: (at: Element) => Judgement | null, onStruck: () => void): void {
-  const latest = useRef({ judge, onStruck });
-  useEffect(() => void (latest.current = { judge, onStruck }));
+  const press = useEffectEvent((event: MouseEvent): void => {
+    if (!(event.target instanceof Element) || !event.target.closest('#stage')) return;
+    const judgement = judge(event.target);
+    if (!judgement) return;
+    event.stopPropagation();
+    judgement.act();
+    if (judgement.fits) onStruck();
+  });
   useEffect(() => {
-    const press = (event: MouseEvent): void => {
-      if (!(event.target instanceof Element) || !event.target.closest('#stage')) return;
-      const judgement = latest.current.judge(event.target);
-      if (!judgement) return;
-      event.stopPropagation();
-      judgement.act();
-      if (judgement.fits) latest.current.onStruck();
-    };
     document.addEventListener('click', press, true);
     return () => document.removeEventListener('click', press, true);
   }, []);
@@ -134,58 +127,63 @@ function useAim(judge: (at: Element) => Judgement | null, onStruck: () => void):
 
 interface TargetsProps {
   readonly breakage: FaultTool;
-  readonly judge: (at: Element) => Judgement | null;
   readonly onBack: () => void;
   readonly onDone: () => void;
 }
 
-/** Lists a fault's possible targets. Arrow keys move through the list, and Escape goes back. */
-function Targets({ breakage, judge, onBack, onDone }: TargetsProps) {
+/** Lists a fault's targets in groups that fold. Arrow keys move through them, and Escape goes back. */
+function Targets({ breakage, onBack, onDone }: TargetsProps) {
   const { t } = useTexts('rail');
   const list = useRef<HTMLUListElement>(null);
-  const [blows] = useState(() => possibleFaults(breakage));
-  const effect = (blow: FaultAction) => (breakage === 'repair' ? undefined : effectOf(blow));
-  useAim(judge, onDone);
-  useEffect(
-    () =>
-      (
-        list.current?.querySelector<HTMLElement>('button') ??
-        list.current?.parentElement?.querySelector<HTMLElement>('button')
-      )?.focus(),
-    [],
-  );
+  const [groups] = useState(() => targetGroups(breakage));
+  const { title } = describeTool(breakage);
+  useAim(judge(breakage), onDone);
+  useEffect(() => list.current?.querySelector('button')?.focus(), []);
   const press = (event: KeyboardEvent): void => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (event.key === 'Escape') onBack();
     if (step === undefined) return;
-    const buttons = [...(list.current?.querySelectorAll<HTMLElement>('button') ?? [])];
+    const stops = [...(list.current?.querySelectorAll<HTMLElement>('summary, [open] button') ?? [])];
     event.preventDefault();
-    buttons.at((buttons.indexOf(document.activeElement as HTMLElement) + step) % buttons.length)?.focus();
+    stops.at((stops.indexOf(document.activeElement as HTMLElement) + step) % stops.length)?.focus();
+  };
+  const row = ({ action, name: target }: ListedTarget) => {
+    const [name, effect] = breakage === 'repair' ? [repairLabel(action)] : [target, effectOf(action)];
+    return (
+      <li key={commandText(action)}>
+        <button
+          type="button"
+          className="rail__item rail__item--target"
+          aria-description={effect}
+          aria-label={name}
+          onClick={() => (runFault(action), onDone())}
+        >
+          <span className="rail__words">
+            <b>{name}</b>
+            <small data-text={effect} />
+          </span>
+        </button>
+      </li>
+    );
   };
   return (
-    <div className="rail__targets" onKeyDown={press}>
-      <Button look="quiet" className="rail__back" onClick={onBack}>
+    <div onKeyDown={press}>
+      <Button look="quiet" className="rail__back" autoFocus={groups.length === 0} onClick={onBack}>
         <Icon name="chevronLeft" size={14} />
-        {describeTool(breakage).name}
+        {title}
       </Button>
       <p className="rail__hint">
-        {blows.length > 0 ? t('chooseTarget') : t(`none.${breakage === 'repair' ? 'repair' : 'other'}`)}
+        {groups.length > 0 ? t('chooseTarget') : t(`none.${breakage === 'repair' ? 'repair' : 'other'}`)}
       </p>
-      <ul ref={list} className="rail__items" aria-label={t('targetsOf', { fault: describeTool(breakage).name })}>
-        {blows.map((blow) => (
-          <li key={commandText(blow)}>
-            <button
-              type="button"
-              className="rail__item rail__item--target"
-              aria-label={targetLabel(breakage, blow)}
-              aria-description={effect(blow)}
-              onClick={() => (runFault(blow), onDone())}
-            >
-              <span className="rail__words">
-                <span className="mono">{targetLabel(breakage, blow)}</span>
-                <small data-text={effect(blow)} />
-              </span>
-            </button>
+      <ul ref={list} className="rail__items" aria-label={t('targetsOf', { fault: title })}>
+        {groups.map(([heading, targets], index) => (
+          <li key={heading}>
+            <details className="rail__fold" open={index === 0 || breakage === 'repair'}>
+              <summary>{heading}</summary>
+              <ul className="rail__items" aria-label={heading}>
+                {targets.map(row)}
+              </ul>
+            </details>
           </li>
         ))}
       </ul>

@@ -33,7 +33,7 @@ export function BuildPanel({ sheet }: RailPanelProps) {
     };
   return (
     <>
-      <p className="rail__hint">{sheet ? t('buildHintSheet') : t('buildHint')}</p>
+      <p className="rail__hint">{sheet ? t('buildHintSheet') : t('hint')}</p>
       <Slot name="buildPanel" />
       <ul className="rail__items">
         {offeredBuildActions(inStorm).map((id) => (
@@ -73,11 +73,7 @@ function CopyLine({ id }: { readonly id: BuildActionId }) {
     setTimeout(() => setCopied(false), 2_000);
   };
   return (
-    <IconButton
-      label={copied ? t('copied') : t('copyLine', { kind: t(`kinds.${id}`) })}
-      className="rail__copy"
-      onClick={() => void copy()}
-    >
+    <IconButton label={copied ? t('copied') : t('copyLine', { kind: t(`kinds.${id}`) })} onClick={() => void copy()}>
       <Icon name="copy" size={14} />
     </IconButton>
   );
