@@ -11,9 +11,12 @@ import { PICTURE_SIZE } from '../lesson-pages/pictures.ts';
 
 const MARGIN = 20;
 
-/** A token's color in the light theme, which comes first in the file. */
-const valueOf = (name: string): string =>
-  new RegExp(`${name}: (.+);`).exec(tokens)![1]!.replace(/var\((.+)\)/, (_all, other: string) => valueOf(other));
+/** A token's color in the light theme, which comes first in the file. If it's made of others, that of the first one. */
+function valueOf(name: string): string {
+  const value = new RegExp(`${name}: (.+);`).exec(tokens)![1]!;
+  const other = /--[\w-]+/.exec(value)?.[0];
+  return other ? valueOf(other) : value;
+}
 
 const darken = (hex: string, percent: number): string =>
   `rgb(${hex

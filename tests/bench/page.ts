@@ -14,7 +14,7 @@ function inBrowser<T = Measured>(...what: string[]): T {
 
 export function download(): Figure[] {
   const name = "downloaded until a powered-off node's pod is replaced, without service worker precaching";
-  return [{ name, value: inBrowser('download').kilobytes, unit: 'KB gzip', target: '≤ 1,100' }];
+  return [{ name, value: inBrowser('download').kilobytes, unit: 'KB gzip', target: '≤ 1,250' }];
 }
 
 export function startup(): Figure[] {

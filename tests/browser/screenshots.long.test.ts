@@ -25,7 +25,10 @@ let kubeglass: Kubeglass;
 let comparable: boolean;
 beforeAll(async () => {
   kubeglass = await Kubeglass.launch();
-  comparable = await drawsTextLikeReferences(kubeglass.browser);
+  const { page } = await kubeglass.open();
+  await isLoaded(page);
+  comparable = await drawsTextLikeReferences(page);
+  await page.close();
 });
 beforeEach(({ skip }) => skip(!comparable, 'the references were made with other fonts or another browser'));
 afterAll(() => kubeglass.close());

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import pixelmatch from 'pixelmatch';
-import type { Browser, Locator } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { PNG } from 'pngjs';
 
 const references = join(import.meta.dirname, 'screenshots');
@@ -50,19 +50,19 @@ function save(folder: string, name: string, png: Buffer): void {
 }
 
 /**
- * Whether this browser draws the page's fonts as the one that made the references did. The sample uses only the font
- * lists of the product, so a bug on the stage can't turn a comparison off.
+ * Whether this browser draws the page's fonts as the one that made the references did. The sample uses only the fonts
+ * of the page, so a bug on the stage can't turn a comparison off. Korean comes from the system.
  */
-export async function drawsTextLikeReferences(browser: Browser): Promise<boolean> {
-  const tokens = readFileSync(join(import.meta.dirname, '../../src/app/ui/tokens.css'), 'utf8');
-  const samples = [...tokens.matchAll(/--font-(?:sans|mono):([^;]+);/g)].map(
-    ([, family]) => `<p style="font: 14px/20px ${family}">kube-apiserver 0123 컨트롤 플레인 <b>Ready</b></p>`,
-  );
-  const page = await browser.newPage();
-  try {
-    await page.setContent(`<main style="width: 360px">${samples.join('')}</main>`);
-    return (await differentPixels(page.getByRole('main'), 'fonts')) <= MAX_DIFFERENT_PIXELS;
-  } finally {
-    await page.close();
-  }
+export async function drawsTextLikeReferences(page: Page): Promise<boolean> {
+  await page.evaluate(() => {
+    const sample = Object.assign(document.createElement('pre'), { id: 'sample' });
+    sample.style.cssText = 'position: fixed; inset: 0 auto auto 0; z-index: 999; color: black; background: white';
+    for (const family of ['sans', 'mono']) {
+      const line = sample.appendChild(document.createElement('p'));
+      line.innerHTML = 'kube-apiserver 0123 컨트롤 플레인 <b>Ready</b>';
+      line.style.cssText = `width: 360px; font: 14px/20px var(--font-${family})`;
+    }
+    document.body.append(sample);
+  });
+  return (await differentPixels(page.locator('#sample'), 'fonts')) <= MAX_DIFFERENT_PIXELS;
 }

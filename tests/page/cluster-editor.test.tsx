@@ -1,5 +1,5 @@
 import { EditorView } from '@codemirror/view';
-import { fireEvent, waitFor, within } from '@testing-library/react';
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp, type App } from '../harness/app.tsx';
 import { click, find, press, shows } from '../harness/app/find.ts';
@@ -86,15 +86,16 @@ test('a file under Sessions is applied as a manifest, started as a cluster, or r
   );
 });
 
-test('the version menu restarts the demo shop on another Kubernetes, and the editor has the same choice', async () => {
+test('the cluster menu restarts the demo shop on another Kubernetes, and the editor has the same choice', async () => {
   const app = await openApp({ hash: '#start=shop@1.37' });
-  await press('Kubernetes v1.37');
+  await press(/^Scenario: /);
+  await click('menuitem', 'Kubernetes v1.37');
   await click('menuitem', 'Kubernetes v1.34');
-  await find('button', 'Kubernetes v1.34');
+  await waitFor(() => expect(screen.getByRole('button', { name: /^Scenario: / })).toHaveTextContent('v1.34'));
   await hasNodes(app, 4);
   expect(await kubectl(app, 'version')).toContain('Server Version: v1.34.');
   expect(await kubectl(app, 'get deployment shop')).toContain('3/3');
 
-  const editor = await openFromScenarioMenu('Kubernetes v1.34 …', 'Build a cluster');
+  const editor = await openFromScenarioMenu('Build a cluster …', 'Build a cluster');
   expect(await find('combobox', 'Kubernetes version', editor)).toHaveTextContent('v1.34');
 });

@@ -62,7 +62,7 @@ const kindOf = ({ kind, key }: Target): string => (kind === 'actor' ? kind : key
 const menuSteps = (): Step[] =>
   drawnTargets().flatMap((target) =>
     actionItems(target, translate('stage')).flatMap((item) =>
-      item.kind === 'label' || item.kind === 'separator' || item.disabled
+      !('onSelect' in item) || item.disabled
         ? []
         : { line: `menu ${target.key}: ${item.label}`, run: item.onSelect, group: kindOf(target) },
     ),

@@ -6,7 +6,7 @@ import { controllerOf, type World } from '../state/index.ts';
 /** The number of `--owner-N` colors in tokens.css. */
 export const HUES = 8;
 /** How much darker than its hue each version of a workload is, in percent. Each has one more stripe than the last. */
-const SHADES = [0, 45, 22];
+const SHADES = [0, 40, 20];
 /** How many versions without pods keep their color, so that rewinding or rolling back shows the same one. */
 const REMEMBERED = 200;
 

@@ -129,7 +129,8 @@ export const panels = {
       lost: 'unknown: its node sends no heartbeats',
       done: 'terminating or finished',
     },
-    stripe: 'Each workload and version has its own color. A solid pod is Ready.',
+    stripe:
+      'Each workload has its own color, and another version of it has another shade and stripes. A solid pod is Ready.',
     nodes: 'Nodes',
     ring: 'Seconds since the last heartbeat. At 50, the node is marked NotReady.',
     bar: 'In the CPU and memory layer, the bar shows requests, and the thin line actual usage.',

@@ -89,7 +89,7 @@ export function selectedChoices(
   if (!selected) return undefined;
   const name = selected.kind === 'actor' ? selected.key : splitObjectKey(selected.key).name;
   const choices = menuItems(selected, t).flatMap((item): Choice[] =>
-    item.kind === 'label' || item.kind === 'separator' || item.disabled
+    !('onSelect' in item) || item.disabled
       ? []
       : [
           {

@@ -5,7 +5,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../class-names.ts';
 import { MONO_WIDTH } from '../layout/names.ts';
 import { NAME_INSET } from '../layout/node-card.ts';
-import { isLost, nodeView } from '../node-view.ts';
+import { nodeView } from '../node-view.ts';
 import { NodeHeader } from '../nodes/NodeHeader.tsx';
 import { useSelected } from './useActor.ts';
 
@@ -27,7 +27,7 @@ export const MachineCard = memo(function MachineCard({ data: { name, width, heig
     <div
       className={classNames(
         `machine-card tone--${view.tone}`,
-        isLost(machine, view) && 'machine-card--lost',
+        off && 'machine-card--off',
         width < NAME_INSET + name.length * MONO_WIDTH && 'machine-card--narrow',
         selected && 'is-selected',
       )}

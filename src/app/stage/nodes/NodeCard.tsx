@@ -134,7 +134,7 @@ function Marks({ marks, rect }: { readonly marks: readonly Mark[]; readonly rect
   return (
     <div className="node-card__marks" style={styleOf(rect)}>
       {marks.map(({ text, title }) => (
-        <span key={title} className="tag tone--wait" title={title}>
+        <span key={title} className="tag" title={title}>
           {text}
         </span>
       ))}

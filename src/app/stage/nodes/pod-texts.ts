@@ -6,11 +6,11 @@ import { textWidth } from '../layout/names.ts';
 import { podView } from '../pod-view.ts';
 import { shorten } from '../short-names.ts';
 
-/** A pod's lines are set tightly, so they are narrower than the estimate. */
+/** A pod's lines are set tightly, and aren't bold. */
 export const fitsIn =
   (width: number) =>
   (text: string): boolean =>
-    textWidth(text) * 0.88 <= width;
+    textWidth(text) * 0.93 <= width;
 
 /** How far a line can reach into its pod's padding, in pixels. */
 const OVERHANG = 4;
@@ -50,7 +50,7 @@ export function detailsOf(
   hasLabels: boolean,
 ): string[] {
   const { image } = podView(record);
-  const ending = (text: string): string => shorten(text, fitsIn(width), 0);
+  const ending = (text: string): string => shorten(text, fitsIn(width + OVERHANG), 0);
   const { requests, limits: most } = record.object['spec']?.containers?.[0]?.resources ?? {};
   return [
     qos && record.object['status']?.qosClass,

@@ -75,13 +75,13 @@ export function drawGrant(
   });
   const description = t('grants', { role: `${role.kind} ${role.name}`, who: everyone });
   sheet.thing({ ...binding, name: `${bindingKind} ${name}`, description, target: objectTarget(key) }, () => {
-    sheet.shape('document', binding, { fill: 'card', stroke: 'ink-soft' });
+    sheet.shape('document', binding, { fill: 'card', stroke: 'done-fill' });
     lines(binding, bindingKind, name);
   });
   sheet.thing(
     { ...granted, name: `${role.kind} ${role.name}`, description: rules, target: objectTarget(role.key) },
     () => {
-      sheet.shape('document', granted, { fill: 'card', stroke: 'ink-soft', dashed: role.rules === undefined });
+      sheet.shape('document', granted, { fill: 'card', stroke: 'done-fill', dashed: role.rules === undefined });
       lines(granted, role.kind, role.name, rules);
     },
   );

@@ -21,7 +21,7 @@ function connect(
     .find((one) => one.key === key);
   const flows = users?.busy.includes(key) === true;
   const stroke = service?.tone === 'bad' ? 'bad' : flows ? 'accent' : 'edge-strong';
-  const style: LineStyle = { stroke, strokeWidth: flows ? 2.5 : 1.5, curve: 'x', flows };
+  const style: LineStyle = { stroke, strokeWidth: flows ? 2 : 1.5, curve: 'x', flows };
   const ends = [{ x: from.x + from.width, y: from.y + from.height / 2 }, ...via, { x: to.x, y: to.y + to.height / 2 }];
   sheet.line(ends, style);
 }

@@ -1,4 +1,5 @@
 // Measures one level of the App view: the columns' widths and the sizes of the rows.
+import { estimateWidth } from '../drawing/measure.ts';
 import type { Rect, Room } from '../drawing/model.ts';
 import type { AppFacts, DiskFacts, Namespace, PodFacts, Row } from './model.ts';
 import { NO_NODE } from './places.ts';
@@ -26,7 +27,6 @@ const PROBLEM_WIDTH = 100;
 
 /** The least width of a place, and the widths from which it has a power switch, and pods that are cards. */
 const [MIN_PLACE, PLACE_WITH_SWITCH, CARD_PLACE] = [44, 64, 94];
-const LETTER_WIDTH = 7.5;
 const MAX_LETTERS = 16;
 
 /** Pixels that are added to the columns of the Services and of the extras. */
@@ -36,7 +36,10 @@ type Widening = readonly [services: number, extras: number];
 function wideningFor({ namespaces }: AppFacts, { services, extras }: Columns): Widening {
   const rows = namespaces.flatMap((one) => one.rows);
   const lack = (named: readonly { readonly name: string }[], { width }: Span): number =>
-    Math.max(0, ...named.map(({ name }) => Math.min(MAX_LETTERS, name.length) * LETTER_WIDTH + CHIP + 4 - width));
+    Math.max(
+      0,
+      ...named.map(({ name }) => estimateWidth(name.slice(0, MAX_LETTERS), { bold: true }) + CHIP + 4 - width),
+    );
   const missing = rows.flatMap((row) => row.extras.filter(({ isMissing }) => isMissing));
   return [
     lack(

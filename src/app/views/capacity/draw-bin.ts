@@ -197,7 +197,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   const level = Math.max(y, floor - bin.requested * scale);
   sheet.shape('box', { x, y: rim, width, height: floor - rim + 8 }, { fill: 'card', radius: 0 });
   const walls = [rim, floor + 8, floor + 8, rim].map((wallY, at) => ({ x: at < 2 ? x + 1 : x + width - 1, y: wallY }));
-  sheet.line(walls, { stroke: 'ink-soft', strokeWidth: 2, isGuide: true });
+  sheet.line(walls, { stroke: 'done-fill', isGuide: true });
   // Once the pod has a node, an outline on another one would look like a second placement.
   const hasGhost = verdict && facts.subject!.isLifted && (verdict.fits || verdict.isFull) && facts.subject!.request > 0;
   const hasLid = bin.taints.length > 0;

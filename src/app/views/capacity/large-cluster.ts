@@ -42,7 +42,7 @@ function drawZones(zones: readonly (readonly [string, readonly number[]])[], cou
       const level = floor - bin.height * Math.min(1, shares[Math.floor((at * shares.length) / steps)]!);
       return [at, at + 1].map((edge) => ({ x: bin.x + (edge * bin.width) / steps, y: level }));
     });
-    sheet.shape('box', bin, { fill: 'card', stroke: 'ink-soft', radius: 0 });
+    sheet.shape('box', bin, { fill: 'card', stroke: 'done-fill', radius: 0 });
     sheet.line([{ x: bin.x, y: floor }, ...outline.flat(), { x: bin.x + bin.width, y: floor }], {
       fill: 'accent',
       opacity: 0.55,

@@ -12,7 +12,7 @@ const ARROW = 18;
 /** Draws a binding or a role as a document. Without a kind, it's the empty place where one is missing. */
 function drawDocument(sheet: Sheet, box: Rect, [kind, name, rules]: readonly [string, string, string?]): void {
   sheet.thing({ ...box, name: `${kind} ${name}`.trim(), description: rules ?? '' }, () => {
-    sheet.shape('document', box, kind ? { fill: 'card', stroke: 'ink-soft' } : { stroke: 'bad-fill', dashed: true });
+    sheet.shape('document', box, kind ? { fill: 'card', stroke: 'done-fill' } : { stroke: 'bad-fill', dashed: true });
     const text = { x: box.x + 7, maxWidth: box.width - 16, size: 12 } as const;
     sheet.text(kind, { ...text, y: box.y + 2, paint: 'ink-soft' });
     sheet.text(name, { ...text, y: box.y + 17, bold: true, mono: kind !== '', paint: kind ? 'ink' : 'bad' });

@@ -112,7 +112,7 @@ function drawTrack(sheet: Sheet, report: RequestReport | undefined, points: read
   const stop = STAGES.findIndex((stage) => !['passed', 'skipped'].includes(stageState(report, stage)));
   const reached = !report ? 0 : stop < 0 ? points.length : stop + 2;
   sheet.line(points.slice(Math.max(0, reached - 1)), { stroke: 'edge-strong', dashed: true });
-  sheet.line(points.slice(0, reached), { stroke: 'accent', strokeWidth: 3, arrow: stop < 0 });
+  sheet.line(points.slice(0, reached), { stroke: 'accent', strokeWidth: 2, arrow: stop < 0 });
   return stop;
 }
 
@@ -218,7 +218,7 @@ export function drawServer(sheet: Sheet, request: LatestRequest, top: number, de
         { x: 22, y: top },
         { x: 22, y: box.y },
       ],
-      { stroke: 'accent', strokeWidth: 3 },
+      { stroke: 'accent', strokeWidth: 2 },
     );
   sheet.shape('box', box, isRunning ? { fill: 'card', stroke: 'accent' } : { stroke: 'bad-fill', dashed: true });
   drawTitle(sheet, request, box, detail);
@@ -233,7 +233,7 @@ export function drawStorageLink(sheet: Sheet, { report }: LatestRequest, from: P
   const t = translate('controlPlaneView');
   const points = [from, { x: from.x, y: from.y + length }];
   const isUsed = report?.code !== undefined && !hasFailed(report) && !report.isDryRun;
-  if (isUsed) sheet.line(isRead(report) ? points.reverse() : points, { stroke: 'accent', strokeWidth: 3, arrow: true });
+  if (isUsed) sheet.line(isRead(report) ? points.reverse() : points, { stroke: 'accent', strokeWidth: 2, arrow: true });
   else sheet.line(points, { stroke: 'wire', dashed: true });
   if (report?.code === undefined || (report.code >= 500 && !report.refusedAt)) return;
   const what = isUsed ? (isRead(report) ? 'read' : 'write') : hasFailed(report) ? 'nothing' : 'dryRun';

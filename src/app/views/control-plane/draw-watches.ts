@@ -66,7 +66,7 @@ export function drawWatchers(
         { x: wireX, y: y + 19 },
         { x: x + width, y: y + 19 },
       ];
-      sheet.line(points, isNotified ? { stroke: 'accent', strokeWidth: 2.5, arrow: true } : { stroke: 'accent-edge' });
+      sheet.line(points, isNotified ? { stroke: 'accent', strokeWidth: 2, arrow: true } : { stroke: 'accent-edge' });
     });
   shown.forEach((watcher, at) => {
     const [card, event] = [cards[at]!, watcher.events[0]];

@@ -102,7 +102,7 @@ function drawEtcd(scene: Scene, id: string): void {
   const [box, pad] = [plan.etcd, plan.shape === 'wide' ? 16 : 6];
   const center = centerOf(box);
   sheet.thing({ ...box, name: 'etcd', target: { kind: 'actor', key: id } }, () => {
-    sheet.shape('disk', box, isStopped(world, id) ? STOPPED : { fill: 'card', stroke: 'ink-soft' });
+    sheet.shape('disk', box, isStopped(world, id) ? STOPPED : { fill: 'card', stroke: 'done-fill' });
     sheet.text('etcd', {
       x: center.x,
       y: box.y + 1,

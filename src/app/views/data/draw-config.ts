@@ -78,7 +78,7 @@ function drawDocument(sheet: Sheet, facts: ConfigFacts, at: Omit<Rect, 'height'>
   const description = exists ? t(kind === 'Secret' ? 'hidden' : 'keys', { count: entries.length }) : note;
   sheet.say(`${kind} ${name}: ${description}`);
   sheet.thing({ ...box, name: `${kind} ${name}`, description, ...(exists && { target: objectTarget(key) }) }, () => {
-    sheet.shape('document', box, { fill: 'card', stroke: exists ? 'ink' : 'bad', strokeWidth: 2, dashed: !exists });
+    sheet.shape('document', box, { fill: 'card', stroke: exists ? 'done-fill' : 'bad', dashed: !exists });
     sheet.icon(
       kind === 'Secret' ? FileLock : File,
       { x: box.x + 10, y: box.y + (isLow ? 5 : 11) },

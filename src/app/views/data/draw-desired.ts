@@ -110,7 +110,7 @@ function drawFile(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Detai
   sheet.thing({ ...box, name, part: 'file', description: file ? t('desired.aboutFile') : absence }, () => {
     sheet.shape('document', box, {
       strokeWidth: 2,
-      ...(file ? { fill: 'card', stroke: 'ink' } : { stroke: 'ink-faint', dashed: true }),
+      ...(file ? { fill: 'card', stroke: 'done-fill' } : { stroke: 'ink-faint', dashed: true }),
     });
     const inner = inset(box, LID);
     const line = { x: inner.x + GAP, maxWidth: inner.width - 2 * GAP };
@@ -133,7 +133,7 @@ function drawStored(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Det
   const box = drawTitle(sheet, 'etcd', column, detail);
   const description = t('desired.ready', { ready: facts.ready, count: facts.desired.replicas ?? 0 });
   sheet.thing({ ...box, name: `${facts.kind} ${facts.name}`, description, target: objectTarget(facts.key) }, () => {
-    sheet.shape('disk', box, { fill: 'card', stroke: 'accent', strokeWidth: 2 });
+    sheet.shape('disk', box, { fill: 'card', stroke: 'accent' });
     sheet.say(`${t('desired.title.etcd')}: ${drawFields(sheet, facts, facts.desired, inset(box, LID), detail.lines)}`);
   });
 }

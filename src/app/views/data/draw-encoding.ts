@@ -34,7 +34,7 @@ function drawServer(sheet: Sheet, secret: string, { name, encoded }: Value, box:
   sheet.thing({ ...box, name: title, description, part: 'config/server' }, () => {
     sheet.shape('box', box, { fill: 'well', stroke: 'edge-strong' });
     drawTitle(sheet, Server, title, { ...box, y: box.y + 16, width: 114 });
-    sheet.shape('document', document, { fill: 'card', stroke: 'ink' });
+    sheet.shape('document', document, { fill: 'card', stroke: 'done-fill' });
     drawTitle(sheet, FileLock, `Secret ${secret}`, document);
     sheet.text(`${name}: ${encoded}`, {
       x: document.x + 9,
@@ -77,7 +77,7 @@ function drawEncoding(sheet: Sheet, world: World, facts: ConfigFacts, value: Val
   }
   sheet.say(t('encoding.user'));
   sheet.thing({ ...user, name: t('encoding.user'), part: 'config/user' }, () => {
-    sheet.shape('box', user, { fill: 'card', stroke: 'ink-soft', strokeWidth: 2 });
+    sheet.shape('box', user, { fill: 'card', stroke: 'done-fill' });
     drawTitle(sheet, User, t('encoding.user'), user);
     drawDecoding(sheet, value, 'base64 -d', user);
   });

@@ -48,7 +48,7 @@ function drawDocuments(sheet: Sheet, facts: ManifestFacts, first: Rect): void {
   const [file, object] = [t('manifest.file'), t('manifest.object')];
   const page = drawTitle(sheet, file, t(wasApplied ? 'manifest.applied' : 'manifest.derived'), first);
   sheet.thing({ ...page, name: file, part: 'file' }, () => {
-    sheet.shape('document', page, { fill: 'card', stroke: 'ink', strokeWidth: 2 });
+    sheet.shape('document', page, { fill: 'card', stroke: 'done-fill' });
     drawYaml(sheet, manifest, page, pitch);
   });
   drawArrow(sheet, first, true);
@@ -56,7 +56,7 @@ function drawDocuments(sheet: Sheet, facts: ManifestFacts, first: Rect): void {
   sheet.thing(
     { ...disk, name: object, part: 'etcd', description: t('manifest.added'), target: objectTarget(key) },
     () => {
-      sheet.shape('disk', disk, { fill: 'card', stroke: 'accent', strokeWidth: 2 });
+      sheet.shape('disk', disk, { fill: 'card', stroke: 'accent' });
       drawYaml(sheet, stored, disk, pitch);
     },
   );

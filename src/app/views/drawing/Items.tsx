@@ -73,7 +73,7 @@ function shape(key: string, { item, origin }: Placed<ShapeItem>, colors: Colors)
     );
   const { fill, stroke, dashed, opacity, radius = RADIUS } = item;
   // A neutral border is a hairline.
-  const strokeWidth = item.strokeWidth ?? (stroke?.includes('edge') ? 1 : STROKE_WIDTH);
+  const strokeWidth = item.strokeWidth ?? (/edge|done/.test(stroke ?? '') ? 1 : STROKE_WIDTH);
   const style: CSSProperties = {
     ...place(item, origin),
     background: cssPaint(fill, colors, cssColor),

@@ -16,6 +16,8 @@ export type Paint =
   | `accent${'' | '-soft' | '-edge'}`
   | `edge${'' | '-strong'}`
   | `on-${'accent' | 'color' | 'wait-fill'}`
+  /** Hatching, only for the fill of a box or a pill. */
+  | 'no-power'
   | 'ground'
   | 'card'
   | 'well'

@@ -89,7 +89,7 @@ export function drawNodeHeader(
   const box = { x, y, width, height: NODE_HEADER_HEIGHT };
   sheet.thing({ ...box, name, description: status, target: { kind: 'object', key: `nodes/${name}` } }, () => {
     const { tone } = nodeView(record);
-    sheet.shape('box', box, { fill: 'well', radius: 7 });
+    sheet.shape('box', box, { fill: isOff ? 'no-power' : 'well', radius: 7 });
     if (isOff) sheet.icon(PowerOff, { x: x + 6, y: y + 6 }, 14, 'ink');
     else if (tone === 'ok') sheet.shape('pill', { x: x + 8, y: y + 8, width: 10, height: 10 }, { fill: 'ok-fill' });
     else sheet.icon(X, { x: x + 6, y: y + 6 }, 14, 'bad');

@@ -112,7 +112,7 @@ function drawCallout(
     y: Math.min(box.y + CALLOUT_HEIGHT, Math.max(box.y + 8, dot.y)),
   };
   chart.guide([dot, end], { stroke: 'ink-soft', strokeWidth: 1 });
-  sheet.shape('box', box, { fill: 'card', stroke: 'ink-soft', strokeWidth: 1, radius: 8 });
+  sheet.shape('box', box, { fill: 'card', stroke: 'done-fill', strokeWidth: 1, radius: 8 });
   sheet.text(formula, { x: box.x + 8, y: box.y + 3, size: 12 });
   sheet.text(action, { x: box.x + 8, y: box.y + 19, size: 12, bold: true });
 }
@@ -154,7 +154,7 @@ export function drawMetric(chart: TimeChart, autoscaler: Autoscaler, lane: Lane)
     chart.label(amountText(value, last), { x: left - 5, y: yOf(value) - 10, align: 'end', paint: 'ink-soft' });
   const pointOf = ({ atUs, value }: Calculation): Point => ({ x: chart.x(atUs), y: yOf(value) });
   const curve = shown.map(pointOf);
-  chart.guide(curve, { stroke: 'accent', strokeWidth: 2.5 });
+  chart.guide(curve, { stroke: 'accent', strokeWidth: 2 });
   const decisions = decisionsOf(shown.filter(({ atUs }) => chart.has(atUs)));
   const changes = [...decisions.keys()];
   // The first step of each run of changes in one direction explains the run, so those get their callouts first.

@@ -47,7 +47,7 @@ export function drawCounts(chart: TimeChart, facts: History, lane: Lane): void {
   const most = Math.max(1, ...[total, desired, ready, bounds?.most ?? []].map((samples) => chart.peak(samples)));
   const yOf = (value: number): number => floor - (value / most) * (lane.height - 8);
   chart.level(floor);
-  chart.area(chart.steps(total, yOf), floor, { fill: 'card', stroke: 'ink-soft', strokeWidth: 1 });
+  chart.area(chart.steps(total, yOf), floor, { fill: 'card', stroke: 'done-fill', strokeWidth: 1 });
   if (!lifelines) chart.area(chart.steps(ready, yOf), floor, { fill: 'accent', opacity: 0.55 });
   const versions = [...new Set(lifelines?.map(({ version }) => version))];
   // Each area includes the versions under it, and those are painted over it.

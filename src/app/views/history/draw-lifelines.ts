@@ -35,7 +35,7 @@ export function styleOf(stage: Stage, color: Paint): Style {
     starting: { fill: 'card', stroke: color },
     failing: { fill: 'bad-soft', stroke: 'bad-fill' },
     terminating: { fill: 'card', stroke: color, dashed: true },
-    noPower: { fill: 'well', stroke: 'done-fill', dashed: true },
+    noPower: { fill: 'no-power', stroke: 'done-fill', dashed: true },
   };
   return styles[stage];
 }

@@ -15,7 +15,7 @@ import { stretch } from './stretch.ts';
 const [GAP, ROW, EXAMPLE_RULES, EXAMPLE_PODS] = [8, 20, 3, 4];
 const SMALL = { size: 12 } as const;
 const CODE = { size: 12, mono: true } as const;
-const PACKET = { stroke: 'accent', strokeWidth: 2.5, arrow: true } as const;
+const PACKET = { stroke: 'accent', strokeWidth: 2, arrow: true } as const;
 
 interface Example {
   readonly name: string;

@@ -10,7 +10,7 @@ import { DNS_SERVER_WIDTH, MARGIN, placePath, type Placement } from './place-pat
 import { proxyWarning } from './node-rules.ts';
 import { stretch } from './stretch.ts';
 
-const TRAVELED: LineStyle = { stroke: 'accent', strokeWidth: 2.5, arrow: true };
+const TRAVELED: LineStyle = { stroke: 'accent', strokeWidth: 2, arrow: true };
 const AHEAD: LineStyle = { stroke: 'wire', dashed: true };
 const LOST: LineStyle = { stroke: 'bad-fill', strokeWidth: 3, dashed: true };
 /** The width that the steps need to have their destinations beside them. */
@@ -143,7 +143,7 @@ const drawStations: DrawBody = (sheet, { world, journey, peers, stepper }, top, 
   drawFrames(sheet, world, placement);
   drawPath(sheet, journey, placement, current?.station ?? journey.end);
   if (current)
-    sheet.shape('box', inset(placement.boxes.get(current.at)!, -4), { stroke: 'accent', strokeWidth: 3, radius: 12 });
+    sheet.shape('box', inset(placement.boxes.get(current.at)!, -4), { stroke: 'accent', strokeWidth: 2, radius: 12 });
   for (const station of journey.stations) {
     drawStation(sheet, world, station, placement.boxes.get(station)!);
     drawTables(sheet, world, station, placement);

@@ -126,7 +126,7 @@ function drawRuleSet(
   const box = { x: MARGIN, y: top, width: layout.document, height: tops.at(-1)! - top };
   const name = `${kind} ${nameOf(key)}`;
   sheet.thing({ ...box, name, description: status.text, target: objectTarget(key) }, () => {
-    sheet.shape('document', box, { fill: 'card', stroke: 'ink-soft' });
+    sheet.shape('document', box, { fill: 'card', stroke: 'done-fill' });
     sheet.icon(Signpost, { x: text.x, y: top + 6 }, 14);
     sheet.text(kind, { x: text.x + 18, y: top + 5, paint: 'ink-soft', ...SMALL });
     sheet.text(nameOf(key), { ...text, y: top + 22, bold: true });

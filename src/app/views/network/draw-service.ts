@@ -138,7 +138,7 @@ function servicePart(
   const draw = (box: Rect): void =>
     sheet.thing({ ...box, name, description, target: { kind: 'object', key } }, () => {
       const center = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 36 } as const;
-      sheet.shape('pill', box, { fill: 'card', stroke: 'accent', strokeWidth: 2, dashed: true });
+      sheet.shape('pill', box, { fill: 'card', stroke: 'accent', dashed: true });
       sheet.text(name, { ...center, y: box.y + 5, bold: true });
       sheet.text(address, { ...center, y: box.y + 22, size: 12, mono: true });
       sheet.text(description, { ...center, y: box.y + 38, size: 12, paint: ready === 0 ? 'bad' : 'ink-soft' });

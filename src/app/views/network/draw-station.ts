@@ -71,7 +71,7 @@ export function drawNodeFrame(sheet: Sheet, world: World, node: string, label: s
   const record = world.object(`nodes/${node}`);
   const isOff = world.get('machines', node)?.powered === false;
   const address = !isOff && record?.node?.status === 'Ready' ? nodeAddress(record) : undefined;
-  sheet.shape('box', box, { fill: isOff ? 'bad-soft' : 'card', stroke: 'edge-strong', radius: 8 });
+  sheet.shape('box', box, { fill: isOff ? 'no-power' : 'card', stroke: 'edge-strong', radius: 8 });
   drawNodeHeader(sheet, world, node, box, { label, ...(address ? { note: address } : {}) });
 }
 
@@ -91,7 +91,7 @@ export function drawMetPod(
 
 /** Draws the outline of the NetworkPolicies that isolate a pod. */
 export function drawFence(sheet: Sheet, box: Rect): void {
-  sheet.shape('box', box, { fill: 'well', stroke: 'ink', strokeWidth: 3, dashed: true, radius: 14 });
+  sheet.shape('box', box, { fill: 'well', stroke: 'done-fill', strokeWidth: 3, dashed: true, radius: 14 });
   const corner = { x: box.x + box.width - 13, y: box.y - 7 };
   sheet.shape('pill', { ...corner, width: 20, height: 20 }, { fill: 'ink' });
   sheet.icon(Shield, { x: corner.x + 3, y: corner.y + 3 }, 14, 'card');
@@ -128,7 +128,7 @@ export function drawStation(sheet: Sheet, world: World, station: Station, box: R
       sheet.text(label, { x: x + 7, y: y + 7, size: 12, bold: true });
       sheet.text(address, { x: x + 7, y: y + 25, ...CODE });
     } else {
-      sheet.shape('box', inner, { fill: 'card', stroke: 'ink-soft', dashed: kind === 'nobody' });
+      sheet.shape('box', inner, { fill: 'card', stroke: 'done-fill', dashed: kind === 'nobody' });
       sheet.icon(icon, { x: x + 7, y: y + 8 }, 14);
       sheet.text(label, { x: x + 25, y: y + 6, bold: true, maxWidth: width - 30 });
       sheet.text(address, { x: x + 7, y: y + 25, maxWidth: width - 12, ...CODE });

@@ -84,7 +84,7 @@ export function drawSummary(
       { ...center(index), x: center(index).x + 15 },
       { ...center(index), x: center(index + 1).x - 15 },
     ];
-    const passed = { stroke: 'accent', strokeWidth: 3, arrow: true } as const;
+    const passed = { stroke: 'accent', strokeWidth: 2, arrow: true } as const;
     const isStopped = stations[index + 1] === end && (isLost || end.fence?.ingress === 'blocked');
     if (index >= reached) sheet.line(points, { stroke: 'wire', dashed: true });
     else sheet.line(points, isStopped ? { stroke: 'bad', strokeWidth: 3, dashed: true } : passed);

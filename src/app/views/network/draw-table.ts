@@ -62,7 +62,7 @@ function drawBranches(sheet: Sheet, rows: readonly Row[], x: number, top: number
       { x: x + 10, y },
       { x: x + 18, y },
     ];
-    sheet.line(points, isMarked ? { stroke: 'accent', strokeWidth: 2.5 } : { stroke: 'edge-strong' });
+    sheet.line(points, isMarked ? { stroke: 'accent', strokeWidth: 2 } : { stroke: 'edge-strong' });
   }
 }
 
@@ -77,7 +77,7 @@ export function drawTable(sheet: Sheet, table: Table, box: Rect): void {
   sheet.thing({ ...box, name, description, ...target, ...(part && { part }) }, () => {
     if (isRules || kind === 'names')
       sheet.shape('box', box, { fill: isRules ? 'ground' : 'card', stroke: 'edge-strong', radius: 8 });
-    else sheet.shape('document', box, { fill: 'card', stroke: 'ink-soft' });
+    else sheet.shape('document', box, { fill: 'card', stroke: 'done-fill' });
     const icon = icons[kind];
     if (icon) sheet.icon(icon, { x: x + 8, y: y + 6 }, 14);
     const left = x + (icon ? 26 : 8);

@@ -50,7 +50,7 @@ export function drawBrokenSetting({ sheet, snapshot, machine }: Scene, setting: 
   drawNodeHeader(sheet, snapshot.world, machine.name, frame, { note: '' });
   const page = { x: 6, y: NODE_HEADER_HEIGHT + 4, width: width - 12, height: 58 + spare };
   const text = { x: 12, maxWidth: width - 26, mono: true, size: width > 500 && spare > 20 ? 18 : 12 } as const;
-  sheet.shape('document', page, { fill: 'card', stroke: 'ink-soft' });
+  sheet.shape('document', page, { fill: 'card', stroke: 'done-fill' });
   sheet.text(file, { ...text, y: page.y + 4, size: 12, paint: 'ink-soft' });
   sheet.text(name, { ...text, y: page.y + 21 + spare / 4 });
   sheet.text(value, { ...text, y: page.y + 38 + spare / 2, bold: true, paint: 'bad' });

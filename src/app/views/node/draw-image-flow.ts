@@ -55,7 +55,7 @@ function drawList(
 
 function drawPlace(sheet: Sheet, place: Place, box: Rect): void {
   sheet.thing({ ...box, name: place.name, part: place.part }, () => {
-    sheet.shape('box', box, { fill: 'card', stroke: 'ink-soft' });
+    sheet.shape('box', box, { fill: 'card', stroke: 'done-fill' });
     sheet.icon(place.icon, { x: box.x + 8, y: box.y + 6 }, 16, 'ink');
     sheet.text(place.name, { x: box.x + 29, y: box.y + 5, bold: true, maxWidth: box.width - 33 });
     const list = { x: box.x + 9, y: box.y + 26, width: box.width - 14, height: box.height - 30 };
@@ -103,7 +103,7 @@ function drawNode(scene: Scene, own: readonly string[], area: Omit<Rect, 'height
   sheet.shape(
     'box',
     { ...area, height },
-    { fill: machine.isPowered ? 'card' : 'well', stroke: 'edge-strong', radius: 8 },
+    { fill: machine.isPowered ? 'card' : 'no-power', stroke: 'edge-strong', radius: 8 },
   );
   drawNodeHeader(sheet, snapshot.world, machine.name, area);
   const chain = [machine.kubelet, machine.adapter, machine.runtime].filter((one) => one !== undefined);

@@ -47,7 +47,7 @@ function drawService(scene: Scene, actor: ActorRecord, box: Rect, description: s
   const isUp = isRunning(machine, actor);
   const name = actor.component;
   sheet.thing({ ...box, name, description, target: { kind: 'actor', key: actor.id } }, () => {
-    sheet.shape('box', box, { fill: 'card', stroke: isUp ? 'accent' : 'bad-fill', dashed: !isUp, strokeWidth: 2 });
+    sheet.shape('box', box, { fill: 'card', stroke: isUp ? 'accent-edge' : 'bad-fill', dashed: !isUp });
     sheet.icon(Cog, { x: box.x + 8, y: box.y + 7 }, 15, isUp ? 'accent' : 'bad');
     sheet.text(name, { x: box.x + 28, y: box.y + 6, mono: true, bold: true });
     draw();
@@ -110,7 +110,7 @@ export function drawServices(scene: Scene, { x, y, width, height }: Rect): { kub
   const points = [kubelet.x + kubelet.width, runtime.x].map((end) => ({ x: end, y: y + height / 2 + 2 }));
   sheet.line(
     points,
-    isLinked ? { stroke: 'accent', strokeWidth: 3, arrow: true, flows } : { stroke: 'wire', dashed: true },
+    isLinked ? { stroke: 'accent', strokeWidth: 2, arrow: true, flows } : { stroke: 'wire', dashed: true },
   );
   const link = { x: points[0]!.x, y: y + height / 2 - 22, width: CRI_GAP, height: 32 };
   sheet.thing({ ...link, name: 'CRI', description: translate('nodeView')('cri.about') }, () =>

@@ -57,7 +57,7 @@ export function drawStaticPod(scene: Scene, pod: LocalPod): void {
   drawNodeHeader(sheet, snapshot.world, machine.name, frame, { note: '' });
   const box = { x: 5, y: frame.y + NODE_HEADER_HEIGHT + 8, width: 0.34 * width, height };
   const file = { ...box, name: t('static.file'), description: pod.file!, part: 'machine/manifest' } as const;
-  drawPart(sheet, file, 'document', FileText, { fill: 'well', stroke: 'ink-soft' });
+  drawPart(sheet, file, 'document', FileText, { fill: 'well', stroke: 'done-fill' });
   const running = pod.containers.find(isUp);
   const description = running ? t('static.running', { count: running.attempt }) : t('pod.notRunning');
   const container = { ...box, x: width - box.width - 5, name: t('legend.container'), description };
@@ -70,7 +70,7 @@ export function drawStaticPod(scene: Scene, pod: LocalPod): void {
   );
   const [x, y, half] = [width / 2, box.y + height / 2, Math.max(30, 0.08 * width)];
   const kubelet = { x: x - half, y: y - 20, width: 2 * half, height: 40 };
-  const link = isRunning(machine, machine.kubelet) ? ({ stroke: 'accent', strokeWidth: 3 } as const) : GONE;
+  const link = isRunning(machine, machine.kubelet) ? ({ stroke: 'accent', strokeWidth: 2 } as const) : GONE;
   sheet.thing({ ...kubelet, name: 'kubelet', target: { kind: 'actor', key: machine.kubelet.id } }, () => {
     sheet.shape('box', kubelet, { fill: 'card', ...link });
     sheet.text('kubelet', { x, y: y - 9, align: 'center', size: width < 500 ? 12 : 15, mono: true, bold: true });

@@ -180,7 +180,7 @@ function drawWide(scene: Scene, pods: Pods, frame: Column, detail: Detail): numb
   ];
   sheet.line(
     download,
-    pullOf(scene) ? { stroke: 'accent', strokeWidth: 3, arrow: true, flows: true } : { stroke: 'wire', dashed: true },
+    pullOf(scene) ? { stroke: 'accent', strokeWidth: 2, arrow: true, flows: true } : { stroke: 'wire', dashed: true },
   );
   return Math.max(bottom, diskEnd) + 4;
 }
@@ -224,7 +224,7 @@ function layOut(scene: Scene, pods: Pods, isNarrow: boolean, detail: Detail): Dr
   back.shape(
     'box',
     { ...frame, height },
-    { fill: machine.isPowered ? 'card' : 'well', stroke: 'edge-strong', radius: 8 },
+    { fill: machine.isPowered ? 'card' : 'no-power', stroke: 'edge-strong', radius: 8 },
   );
   const [behind, drawing] = [back.finish(), sheet.finish()];
   return { ...drawing, height: Math.max(behind.height, drawing.height), items: [...behind.items, ...drawing.items] };

@@ -34,7 +34,7 @@ function drawLocalhost(sheet: Sheet, row: readonly (readonly [ContainerFacts, Re
     bold: true,
     paint: 'accent',
   });
-  const style = { stroke: 'accent', strokeWidth: 2.5 } as const;
+  const style = { stroke: 'accent', strokeWidth: 2 } as const;
   sheet.line(
     [area.x - 5, label.x - 5].map((x) => ({ x, y })),
     style,
@@ -148,7 +148,7 @@ export function drawInside(
       sheet.say(`${name}: ${description}`);
       if ('volume' in part)
         return sheet.thing({ ...box, name, description }, () => {
-          sheet.shape('folder', box, { fill: 'well', stroke: 'ink-soft' });
+          sheet.shape('folder', box, { fill: 'well', stroke: 'done-fill' });
           draw({ ...box, y: y + FOLDER_TAB });
         });
       plugged.push([part.container, box]);
@@ -166,7 +166,7 @@ export function drawInside(
   if (lowest > area.y + 2)
     sheet.line(
       [area.y + 2, lowest].map((at) => ({ x: area.x - 5, y: at })),
-      { stroke: 'accent', strokeWidth: 2.5 },
+      { stroke: 'accent', strokeWidth: 2 },
     );
   if (rowCount > 1) return y;
   drawMounts(sheet, boxes, volumes);

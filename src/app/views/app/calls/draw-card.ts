@@ -117,9 +117,8 @@ export function drawCard(painter: GraphPainter, card: Card, box: Rect, size: Car
   const target = world.object(card.key) && { target: objectTarget(card.key) };
   sheet.thing({ ...box, name: titleOf(card), description: describeCard(painter, card), ...target }, () => {
     const isCalm = tone === 'ok' || tone === 'done';
-    const stroke = isCalm && row?.isSubject ? 'accent' : tone === 'done' ? 'edge-strong' : tone;
-    const strokeWidth = isCalm && !size.hasButtons && !row?.isSubject ? 1 : 2;
-    sheet.shape('box', box, { fill: 'card', stroke, strokeWidth, dashed: !row || row.kind === 'Service' });
+    const stroke = !isCalm ? (`${tone}-fill` as const) : row?.isSubject ? 'accent' : 'edge-strong';
+    sheet.shape('box', box, { fill: 'card', stroke, dashed: !row || row.kind === 'Service' });
     const { padding } = size;
     const inner = {
       x: box.x + padding + 1,

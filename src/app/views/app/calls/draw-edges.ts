@@ -6,7 +6,7 @@ import { describeEdge, nameOfEdge, resultsOf, type GraphPainter } from './words.
 
 const PAINTS = { idle: 'ink-faint', ok: 'ok', partial: 'bad', failing: 'bad' } as const;
 /** With more edges than this, those that work are drawn thinner, and with many more they lose their labels. */
-const [FEW_EDGES, MAX_LABELS] = [8, 28];
+const MAX_LABELS = 28;
 /** The widths at which a label is wrapped, until it finds room. */
 const WRAPS = [170, 90, 62, 40];
 /** The size of the place where an edge without a label takes the focus. */
@@ -51,7 +51,7 @@ export function drawEdges(
   const weightOf = (edge: Edge): number => Number(isCause(edge)) + Number(fails(edge)) + Number(edge.state !== 'idle');
   const ranked = edges.toSorted((a, b) => weightOf(b) - weightOf(a));
   for (const edge of ranked.toReversed()) {
-    const strokeWidth = fails(edge) ? 3 : edge.state === 'ok' && edges.length <= FEW_EDGES ? 2.5 : 1.5;
+    const strokeWidth = fails(edge) ? 2.5 : 1.5;
     const style = { stroke: PAINTS[edge.state], strokeWidth, dashed: edge.guessedFrom !== undefined };
     sheet.line(paths.get(idOf(edge))!, { ...style, curve: axis, arrow: true });
   }
