@@ -1,4 +1,4 @@
-import { act, screen, waitFor } from '@testing-library/react';
+import { act, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';

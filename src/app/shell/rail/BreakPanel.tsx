@@ -64,9 +64,8 @@ function Faults({ sheet }: RailPanelProps) {
   const tools = faultTools();
   const rare = tools.filter((tool) => !COMMON.includes(tool));
   const back = (): void => {
-    const was = aiming;
     setAiming(null);
-    requestAnimationFrame(() => list.current?.querySelector<HTMLElement>(`[data-breakage="${was ?? ''}"]`)?.focus());
+    requestAnimationFrame(() => list.current?.querySelector<HTMLElement>(`[data-breakage="${aiming}"]`)?.focus());
   };
   // A sheet covers the guide, which says what the fault did.
   const done = sheet ? focusGuide : back;
