@@ -11,7 +11,7 @@ afterAll(() => kubeglass.close());
 async function sessionRows(page: Page) {
   await page.getByRole('button', { name: /^Scenario/ }).click();
   await page.getByRole('menuitem', { name: 'Sessions …' }).click();
-  await page.getByText('Last command:').first().waitFor();
+  await page.getByText('create namespace mine').first().waitFor();
   return page.getByRole('dialog', { name: 'Sessions' }).getByRole('listitem').count();
 }
 

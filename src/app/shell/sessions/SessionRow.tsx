@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { exportFile } from '../../export/exports.ts';
 import type { SavedSession } from '../../state/session/index.ts';
-import { clockText, useLanguage, useTexts } from '../../i18n/index.ts';
+import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
@@ -23,19 +23,20 @@ export function SessionRow({ session, present, onOpen, onChanged }: SessionRowPr
   const { saved } = store().session;
   const { id } = session;
   const summary = useSummary(session);
-  const name = summary.title;
+  const { title, done } = summary;
+  const name = session.named || done === undefined ? title : `${title}, ${done}`;
   const rename = (next: string): void => {
     setDoing('nothing');
-    if (next.trim() !== '' && next !== name) void saved.rename(id, next.trim().slice(0, 100)).then(onChanged);
+    if (next.trim() !== '' && next !== title) void saved.rename(id, next.trim().slice(0, 100)).then(onChanged);
   };
   const download = async (): Promise<void> => {
     const whole = await saved.peek(id);
-    await exportFile(`${name.replace(/[^\p{L}\p{N}]+/gu, '-')}.kubeglass.json`, JSON.stringify(whole));
+    await exportFile(`${title.replace(/[^\p{L}\p{N}]+/gu, '-')}.kubeglass.json`, JSON.stringify(whole));
   };
   return (
     <li className="sessions__row" aria-current={present ? 'true' : undefined}>
       {doing === 'naming' ? (
-        <Naming name={name} onName={rename} />
+        <Naming name={title} onName={rename} />
       ) : (
         <Facts summary={summary} session={session} present={present} />
       )}
@@ -71,29 +72,21 @@ export function SessionRow({ session, present, onOpen, onChanged }: SessionRowPr
 }
 
 function Facts({
-  summary: { title, commands, lastCommand, slides },
-  session: { savedAtMs, nodes, playheadUs },
+  summary: { title, done, slides },
+  session: { savedAtMs, named },
   present,
 }: Pick<SessionRowProps, 'session' | 'present'> & { readonly summary: Summary }) {
   const { t } = useTexts('sessions');
   const language = useLanguage();
   const when = new Date(savedAtMs).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
   const time = savedAtMs > 0 ? when : t('earlierVersion');
+  const deck = slides.length > 0 && t('slides', { count: slides.length, first: slides[0]! });
+  // Many sessions share a cluster's name, so what was done leads, unless the user chose the name.
+  const [heading, ...details] = (named ? [title, done, deck] : [done, deck, title]).filter(Boolean);
   return (
     <div className="sessions__facts">
-      <strong>{title}</strong>
-      <span>
-        {present ? t('present') : time} · {t('facts', { count: nodes })} · {t('commands', { count: commands })} ·{' '}
-        <span className="mono">{clockText(playheadUs)}</span>
-      </span>
-      {slides.length > 0 && (
-        <span className="sessions__detail">{t('slides', { count: slides.length, first: slides[0]! })}</span>
-      )}
-      {lastCommand !== undefined && (
-        <span className="sessions__detail">
-          {t('lastCommand')} <code className="mono">{lastCommand}</code>
-        </span>
-      )}
+      <strong>{heading}</strong>
+      <span>{[...details, present ? t('present') : time].join(' · ')}</span>
     </div>
   );
 }
@@ -104,7 +97,6 @@ function Naming({ name, onName }: { readonly name: string; readonly onName: (nam
   return (
     <form className="sessions__naming" onSubmit={(event) => (event.preventDefault(), onName(text))}>
       <input
-        className="entry"
         aria-label={t('name')}
         value={text}
         maxLength={100}

@@ -20,6 +20,8 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
   const [problem, setProblem] = useState<string>();
   const refresh = useCallback(() => saved.list().then(setList, (error: unknown) => setProblem(String(error))), [saved]);
   useEffect(() => void store().session.saveNow().then(refresh), [refresh]);
+  // A session without work is deleted once no tab needs it, so there is nothing to come back to.
+  const listed = list.filter(({ id, disposable }) => !disposable || id === saved.present);
   // A panel may cover the cluster that opens.
   const leave = (): void => (closePane('rail'), onClose());
   const open = async (id: string): Promise<void> => {
@@ -43,9 +45,9 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
           {t('unreadable', { message: problem })}
         </p>
       )}
-      {problem === undefined && list.length === 0 && <p>{t('none')}</p>}
+      {problem === undefined && listed.length === 0 && <p>{t('none')}</p>}
       <ul className="sessions__list">
-        {list.map((session) => (
+        {listed.map((session) => (
           <SessionRow
             key={session.id}
             session={session}

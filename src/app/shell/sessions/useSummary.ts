@@ -2,17 +2,18 @@ import { useEffect, useState } from 'react';
 import { givenBefore, type SessionFile } from '../../../protocol/index.ts';
 import { parseSessionFile } from '../../../protocol/session-file.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { isDone } from '../../state/branches.ts';
 import type { SavedSession } from '../../state/session/index.ts';
-import { store, wordsOf } from '../../state/index.ts';
+import { mayWrite, store, wordsOf } from '../../state/index.ts';
 import { useClusterName } from '../cluster-editor/cluster-name.ts';
+import { futureName } from '../timeline/future-name.ts';
 import { contributions } from '../../registry/feature/index.ts';
 
 /** What tells a saved session apart from others on the same kind of cluster. */
 export interface Summary {
   readonly title: string;
-  /** The user's commands, without those that prepared the cluster. */
-  readonly commands: number;
-  readonly lastCommand?: string;
+  /** What the user changed, or else their last command. Commands that prepared the cluster don't count. */
+  readonly done?: string;
   /** The titles of the slides. */
   readonly slides: readonly string[];
 }
@@ -30,16 +31,14 @@ export function useSummary(entry: SavedSession): Summary {
       .find(Boolean);
   const name = entry.named ? entry.name : (described?.title ?? clusterName);
   const title = entry.origin?.kind === 'backup' ? t('backup', { name }) : name;
-  if (!session) return { title, commands: entry.commands, slides: [] };
+  if (!session) return { title, slides: [] };
   const prepared = entry.origin?.kind === 'lesson' ? entry.origin.commands : described?.preparedCommands;
-  const commands = session.commands.slice(prepared ?? givenBefore(session));
-  const last = commands.at(-1);
-  return {
-    title,
-    commands: commands.length,
-    lastCommand: last && wordsOf(last.command),
-    slides: (session.bookmarks ?? []).map((slide) => slide.name),
-  };
+  const commands = session.commands.slice(prepared ?? givenBefore(session)).filter(isDone);
+  const lines = commands.map(({ command }) => wordsOf(command));
+  // In a lesson that an earlier release saved, the setup can't be told from the user's changes.
+  const hasChanges = (prepared !== undefined || !described) && lines.some(mayWrite);
+  const done = hasChanges ? futureName(commands, [], language) : lines.at(-1);
+  return { title, done, slides: (session.bookmarks ?? []).map((slide) => slide.name) };
 }
 
 function useSavedSession(id: string): SessionFile | undefined {

@@ -199,6 +199,6 @@ test("leaving a lesson returns to the user's cluster, which is the only saved se
   await press(/^Scenario/);
   await click('menuitem', 'Sessions …');
   const sessions = await find('dialog', 'Sessions');
-  await shows('Last command:', sessions);
+  await shows('create namespace mine', sessions);
   expect(within(sessions).getAllByRole('listitem')).toHaveLength(1);
 });
