@@ -135,6 +135,18 @@ test('a CronJob shows its runs and the next one, and every button has a command 
     expect(await run({ type: 'kubectl', line: description! })).toMatchObject({ exitCode: 0 });
 });
 
+test('the buttons that scale a workload stand around its replica count', () => {
+  const drawing = draw('deployments/default/web');
+  const { replicas } = read('deployments/default/web').workload.object['spec'];
+  const [down, up] = ['down', 'up'].map((way) =>
+    itemsOf(drawing, 'thing').find(({ name }) => name === `Scale web ${way}`)!,
+  );
+  const texts = itemsOf(drawing, 'text').filter(({ y }) => y >= up!.y && y < up!.y + up!.height);
+  texts.sort((a, b) => a.x - b.x);
+  expect(texts.findLast(({ x }) => x < down!.x)?.text).toBe('Replicas');
+  expect(texts.find(({ x }) => x > down!.x && x < up!.x)?.text).toBe(String(replicas));
+});
+
 test("the users' strip has the color of the version that answered, and counts the failures in sight", async () => {
   const WEB = 'deployments/default/web';
   const strip = () => itemsOf(draw(WEB), 'thing').find(({ name }) => name === 'Users')!;

@@ -1,4 +1,4 @@
-import { ZoomOut } from 'lucide-react';
+import { UnfoldHorizontal } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatNumber, useTexts } from '../../i18n/index.ts';
@@ -34,7 +34,7 @@ export function HistoryView({ room }: ViewProps) {
     [snapshot, kept, isWhole],
   );
   const figure = useMemo(() => {
-    const zoom = { icon: ZoomOut, name: t('whole'), isPressed: isWhole, onPress: () => setWhole(!isWhole) };
+    const zoom = { icon: UnfoldHorizontal, name: t('whole'), isPressed: isWhole, onPress: () => setWhole(!isWhole) };
     const fold = { isOpen: isUnfolded, onToggle: () => setUnfolded(!isUnfolded) };
     return facts && historyFigure(snapshot.world, facts, snapshot.period ? [] : [...actionsOf(facts), zoom], fold);
   }, [snapshot.world, snapshot.period, facts, isWhole, isUnfolded, t]);

@@ -35,7 +35,10 @@ export function actionsOf({ workload: { resource, object }, nowUs }: History): A
       (line) => void runScale(`${resource}/${namespace}/${name}`, to, line),
     );
   if (replicas !== undefined)
-    actions.push(scale(Minus, 'down', Math.max(0, replicas - 1)), scale(Plus, 'up', replicas + 1));
+    actions.push(
+      { ...scale(Minus, 'down', Math.max(0, replicas - 1)), label: t('replicas') },
+      { ...scale(Plus, 'up', replicas + 1), label: String(replicas) },
+    );
   if (/^(deployments|statefulsets|daemonsets)$/.test(resource))
     actions.push(action(RefreshCw, 'restart', `rollout restart ${target}`));
   if (Number(annotations?.['deployment.kubernetes.io/revision']) > 1 && resource === 'deployments')

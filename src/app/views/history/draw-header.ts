@@ -15,11 +15,14 @@ export interface Action {
   readonly name: string;
   readonly description?: string;
   readonly isPressed?: boolean;
+  /** Text that is drawn before the button. */
+  readonly label?: string;
   readonly onPress: () => void;
 }
 
 const ROW = 26;
 const MAX_SLOTS = 12;
+const MIN_TITLE_WIDTH = 200;
 
 function statusOf({ workload, desired, ready }: History): readonly [string, Tone] {
   const t = translate('history');
@@ -89,7 +92,11 @@ function noteOf({ workload: { resource, object }, autoscaler, revisions, ticks }
 export function drawHeader(sheet: Sheet, facts: History, actions: readonly Action[]): number {
   const { workload } = facts;
   const { width } = sheet.room;
-  const end = width - actions.length * ROW - 4;
+  const labelWidth = ({ label }: Action): number => (label ? Math.max(ROW, sheet.widthOf(label) + 16) : 0);
+  const buttonsWidth = actions.reduce((sum, action) => sum + labelWidth(action) + ROW, 0);
+  // In a narrow room, the buttons get a row of their own.
+  const top = width - buttonsWidth < MIN_TITLE_WIDTH ? ROW + 2 : 0;
+  const end = top > 0 ? width : width - buttonsWidth - 4;
   const name = `${workload.object.kind} ${workload.object.metadata.name}`;
   const [status, tone] = statusOf(facts);
   // A status that is too long keeps only its part before the colon.
@@ -105,8 +112,12 @@ export function drawHeader(sheet: Sheet, facts: History, actions: readonly Actio
     drawBadge(sheet, brief, tone, { x: titleWidth + 8, y: 2, maxWidth: badge });
   });
   sheet.say(`${name}: ${status}`);
-  actions.forEach(({ icon, ...action }, at) => {
-    const box = { x: end + 4 + at * ROW, y: 1, width: ROW - 2, height: ROW - 2 };
+  let x = width - buttonsWidth;
+  actions.forEach(({ icon, label, ...action }, at) => {
+    const gap = labelWidth(actions[at]!);
+    if (label) sheet.text(label, { x: x + gap / 2 - 1, y: top + 3.5, align: 'center' });
+    const box = { x: x + gap, y: top + 1, width: ROW - 2, height: ROW - 2 };
+    x += gap + ROW;
     sheet.thing({ ...box, ...action }, () => {
       sheet.shape('box', box, {
         fill: action.isPressed ? 'accent-soft' : 'card',
@@ -117,12 +128,12 @@ export function drawHeader(sheet: Sheet, facts: History, actions: readonly Actio
       sheet.icon(icon, { x: box.x + 5, y: box.y + 5 }, 14);
     });
   });
-  if (workload.resource === 'jobs') return drawSlots(sheet, facts, ROW + 2);
+  if (workload.resource === 'jobs') return drawSlots(sheet, facts, top + ROW + 2);
   const note = noteOf(facts);
-  if (note === '') return ROW + 2;
+  if (note === '') return top + ROW + 2;
   sheet.say(note);
   if (used + 24 + sheet.widthOf(note, { size: 12 }) > end)
-    return ROW + 2 + sheet.paragraph(note, { x: 0, y: ROW, size: 12, maxWidth: width });
+    return top + ROW + 2 + sheet.paragraph(note, { x: 0, y: top + ROW, size: 12, maxWidth: width });
   sheet.text(note, { x: used + 14, y: 4, size: 12 });
-  return ROW + 2;
+  return top + ROW + 2;
 }

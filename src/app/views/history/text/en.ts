@@ -5,6 +5,7 @@ export const history = {
   whole: 'Show the whole history',
   now: 'now',
   pods: 'Pods',
+  replicas: 'Replicas',
   somePods: '{{shown}} of {{total}} pods',
   noPods: 'No pods in this period',
   tooLarge: 'A cluster of this size shows only the counts.',

@@ -8,6 +8,7 @@ export const history: Translation<typeof en> = {
   whole: '전체 이력 보기',
   now: '현재',
   pods: '파드',
+  replicas: '레플리카',
   somePods: '파드 {{shown}}/{{total}}개',
   noPods: '이 기간에는 파드가 없습니다',
   tooLarge: '이 규모의 클러스터에서는 개수만 표시합니다.',
