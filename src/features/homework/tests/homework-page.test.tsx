@@ -147,6 +147,7 @@ async function openStaleTab() {
   await fixImage(app);
   const further = localStorage.getItem(key)!;
   await press('Start over');
+  await press('Start over', await find('dialog', 'Start this lesson over?'));
   await says('Get the pods running');
 
   // Another tab saves.

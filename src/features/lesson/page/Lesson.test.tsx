@@ -81,6 +81,24 @@ test("a step whose claim is false isn't shown, and a translation gets the right 
   await shows('web을 보세요');
 });
 
+test('Start over asks first, except on the first step', async () => {
+  const { shows } = await open(webLesson(['One', 'id: one'], ['Two', 'id: two'], ['Done', 'id: last']));
+  await shows('One');
+  await press('Start over');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  await shows('One');
+  await press('Next');
+  await shows('Two');
+  await press('Start over');
+  await press('Cancel');
+  await waitFor(() => expect(screen.getByRole('button', { name: 'Start over' })).toHaveFocus());
+  await shows('Two');
+  await press('Start over');
+  expect(screen.getByRole('dialog', { name: 'Start this lesson over?' })).toBeVisible();
+  await press('Start over');
+  await shows('One');
+});
+
 test('a panel that the learner opens while the cluster is being set up stays open', async () => {
   const { store, shows } = await open(webLesson(['Read this', 'id: first'], ['Done', 'id: last']));
   await screen.findByRole('button', { name: 'Start over' });

@@ -17,6 +17,8 @@ import { activePlayer } from './active-player.ts';
 import { buttonBlock, rewindAction, stepControls } from './controls.tsx';
 import { diagnosisOf, scoreOf, stepText } from './document.ts';
 import { openOwnLesson, withGradedText } from './graded/entry.ts';
+import { Dialog } from '../../../app/ui/Dialog.tsx';
+import { Button } from '../../../app/ui/index.ts';
 import { lazy } from '../../../app/ui/lazy.tsx';
 import { interludeOf } from './interlude.ts';
 import { Player } from './player.ts';
@@ -93,6 +95,7 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   const { lesson, hidden, onLesson } = props;
   const language = useLanguage();
   const [player] = useState(() => new Player(store(), lesson));
+  const [isAsking, setAsking] = useState(false);
   const { at, waiting, stuck, left, watched } = useStore(player.state);
   // A step offers the comparison of platforms only while that is closed.
   useStore(pageState, ({ mode }) => mode === 'platforms');
@@ -120,11 +123,33 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   if (hidden) return null;
   // Showing a message holds the clock in the past, where neither a wait nor a task would end.
   const message = waiting === 'no' && !stuck && player.step && !isTask(player.step) && player.visits[at]?.message;
+  // On the first step, there is no progress to lose.
+  const startOver = (): void => (player.visits.length > 1 ? setAsking(true) : player.startOver());
+  const restart = { label: translate('lesson', language)('startOver'), run: startOver };
   return (
     <>
       {message && <ShownMessage message={message} />}
-      <FittedDocument document={lessonDocument(player, props, language)} />
+      <FittedDocument document={{ ...lessonDocument(player, props, language), restart }} />
+      {isAsking && <StartOverDialog player={player} onClose={() => setAsking(false)} />}
     </>
+  );
+}
+
+/** Asks before the learner's progress in a lesson is discarded. */
+function StartOverDialog({ player, onClose }: { readonly player: Player; readonly onClose: () => void }) {
+  const [{ t }, { t: tShell }] = [useTexts('lesson'), useTexts('shell')];
+  // A dialog without a trigger doesn't give the focus back by itself.
+  const [opener] = useState(document.activeElement as HTMLElement | null);
+  const cancel = (): void => (onClose(), void requestAnimationFrame(() => opener?.focus()));
+  return (
+    <Dialog open onClose={cancel} title={t('startOverTitle')} text={t('startOverText')}>
+      <div className="dialog__buttons">
+        <Button onClick={cancel}>{tShell('cancel')}</Button>
+        <Button look="primary" onClick={() => (onClose(), player.startOver())}>
+          {t('startOver')}
+        </Button>
+      </div>
+    </Dialog>
   );
 }
 
@@ -162,7 +187,6 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
     watching: waiting !== 'no',
     back: { label: tGuide('back'), run: at > (stuck ? -1 : 0) ? () => player.back() : undefined },
     next: { label: tGuide('next') },
-    restart: { label: t('startOver'), run: () => player.startOver() },
     leave: { label: t('leave'), run: () => void leaveActivity(store()) },
   } as const;
   if (stuck) return { ...frame, ...stuckOn(player, stuck, language) };

@@ -38,6 +38,8 @@ export const lesson = {
   story: 'Watch it step by step',
   compare: 'Open the comparison',
   startOver: 'Start over',
+  startOverTitle: 'Start this lesson over?',
+  startOverText: "You'll go back to step 1 with a new cluster, and your answers will be cleared.",
   leave: 'Leave the lesson',
   rewind: 'Rewind to the start of this step',
   rewindTo: 'Rewind to step {{step}}',

@@ -40,6 +40,8 @@ export const lesson: Translation<typeof english> = {
   story: '단계별로 보기',
   compare: '비교 화면 열기',
   startOver: '처음부터',
+  startOverTitle: '레슨을 처음부터 다시 시작할까요?',
+  startOverText: '새 클러스터에서 1단계부터 시작하며, 지금까지 고른 답은 지워집니다.',
   leave: '레슨 나가기',
   rewind: '이 단계의 시작으로 되감기',
   rewindTo: '{{step}}단계로 되감기',
