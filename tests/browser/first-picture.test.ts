@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { textWidth } from '../../src/app/stage/layout/names.ts';
 import { Kubeglass, type View } from './page.ts';
 import { isReady } from './steps.ts';
 
@@ -51,6 +52,30 @@ test.each([
   expect(Math.max(...live.map((edge, index) => Math.abs(edge - drawn[index]!)))).toBeLessThan(3);
   expect(await look()).toEqual(looked);
   expect(complaints).toEqual([]);
+});
+
+test('the picture appears with its typeface, whose widths the layout knows', async () => {
+  let arrive!: () => void;
+  const arrived = new Promise<void>((resolve) => (arrive = resolve));
+  const page = await (await kubeglass.browser.newContext({ serviceWorkers: 'block' })).newPage();
+  onTestFinished(() => page.context().close());
+  await page.route(/\/index-[\w-]+\.js$/, (route) => route.fulfill({ contentType: 'text/javascript' }));
+  await page.route(/\.woff2$/, (route) => arrived.then(() => route.continue()));
+  await page.goto(kubeglass.address, { waitUntil: 'domcontentloaded' });
+  const opacity = () => page.locator('[data-screen]:visible').evaluate((screen) => getComputedStyle(screen).opacity);
+  expect(await opacity()).toBe('0');
+  arrive();
+  await expect.poll(opacity).toBe('1');
+
+  const names = ['kube-controller-manager', 'ImagePullBackOff', 'nginx:1.27', 'billing', 'www.example.com', 'node-10'];
+  const widths = await page.evaluate((texts) => {
+    const context = new OffscreenCanvas(1, 1).getContext('2d')!;
+    Object.assign(context, { font: '600 12px Inter', textRendering: 'geometricPrecision' });
+    return texts.map((text) => context.measureText(text).width);
+  }, names);
+  const ratios = names.map((name, at) => textWidth(name) / widths[at]!);
+  expect(Math.min(...ratios)).toBeGreaterThanOrEqual(1);
+  expect(Math.max(...ratios)).toBeLessThan(1.08);
 });
 
 test('without JavaScript, the shop is drawn in the system theme, with a link to the lessons', async () => {

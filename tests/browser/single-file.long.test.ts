@@ -34,6 +34,8 @@ test('the single file runs from file:// with lazy modules, saved sessions, lesso
   await command(page, { type: 'kubectl', line: 'create configmap kept --from-literal=day=monday' });
   expect((await command(page, { type: 'kubectl', line: 'explain pod.spec' }))?.stdout).toContain('containers');
 
+  expect(await page.evaluate(() => [...document.fonts].map(({ status }) => status))).toEqual(['loaded', 'loaded']);
+
   await page.getByRole('tab', { name: 'Capacity' }).click();
   await page.reload();
   await isReady(page);

@@ -5,7 +5,7 @@ import { fails, idOf, type Edge } from './model.ts';
 import { describeEdge, nameOfEdge, resultsOf, type GraphPainter } from './words.ts';
 
 const PAINTS = { idle: 'ink-faint', ok: 'ok', partial: 'bad', failing: 'bad' } as const;
-/** With more edges than this, those that work are drawn thinner, and with many more they lose their labels. */
+/** With more edges than this, those that work lose their labels. */
 const MAX_LABELS = 28;
 /** The widths at which a label is wrapped, until it finds room. */
 const WRAPS = [170, 90, 62, 40];

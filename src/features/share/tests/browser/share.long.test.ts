@@ -61,9 +61,16 @@ test('the stage is shared as a link, a PNG, a plain SVG and a looping GIF, and c
   const parsed = await page.evaluate((text) => {
     const root = new DOMParser().parseFromString(text, 'image/svg+xml');
     const texts = [...root.querySelectorAll('text')].map((element) => element.textContent);
-    return { invalid: root.querySelectorAll('parsererror, foreignObject, style').length, text: texts.join(' ') };
+    return {
+      invalid: root.querySelectorAll('parsererror, foreignObject, :not(defs) > style').length,
+      text: texts.join(' '),
+    };
   }, svg);
   expect(parsed.invalid).toBe(0);
+  expect(svg.match(/(?<=@font-face\{font-family:')[^']+(?='[^}]+url\(data:font)/g)).toEqual([
+    'Inter',
+    'JetBrains Mono',
+  ]);
   for (const name of ['node-1', 'node-2', 'node-3', ...names]) expect(parsed.text).toContain(name);
 
   await dialog.getByText('Record a clip').click();
