@@ -20,7 +20,7 @@ export function LessonImage({ name, alt, url }: LessonImageProps) {
   if (url === undefined || url === damaged) {
     const isElsewhere = /^https?:\/\//i.test(name);
     return (
-      <p className="lesson-image lesson-image--missing">
+      <p className="card lesson-image lesson-image--missing">
         <b>{t(isElsewhere ? 'image.elsewhere' : url === undefined ? 'image.missing' : 'image.damaged')}</b> {alt}{' '}
         {isElsewhere && (
           <a href={name} target="_blank" rel="noopener noreferrer">
@@ -32,7 +32,7 @@ export function LessonImage({ name, alt, url }: LessonImageProps) {
   }
   return (
     <>
-      <button type="button" className="lesson-image" title={t('image.enlarge')} onClick={() => setOpen(true)}>
+      <button type="button" className="card lesson-image" title={t('image.enlarge')} onClick={() => setOpen(true)}>
         <img src={url} alt={alt} onError={() => setDamaged(url)} />
       </button>
       {isOpen && (

@@ -94,7 +94,7 @@ export function Preview({ file, text, reading: { lesson, translated }, line }: P
   const shown = stepText ?? sections[index];
   const view = (block: Exclude<Block, Question>, key: number) => <BlockView key={key} block={block} />;
   return (
-    <section className="lesson-editor__preview guide" aria-label={t('preview.label')} tabIndex={0}>
+    <section className="card lesson-editor__preview guide" aria-label={t('preview.label')} tabIndex={0}>
       {shown ? (
         <>
           <p className="guide__eyebrow">

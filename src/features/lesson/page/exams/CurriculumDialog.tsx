@@ -22,7 +22,7 @@ export function CurriculumDialog({ onClose }: { readonly onClose: () => void }) 
   const { name } = useStore(curriculumPlace);
   return (
     <Dialog open wide className="curriculum" title={t('title')} text={t('introduction')} onClose={onClose}>
-      <IconButton className="curriculum__close" label={useTexts('shell').t('close')} onClick={onClose}>
+      <IconButton className="dialog__close" label={useTexts('shell').t('close')} onClick={onClose}>
         <Icon name="close" />
       </IconButton>
       <Tabs
@@ -51,7 +51,10 @@ function Curriculum({ exam, onClose }: { readonly exam: ExamEntry; readonly onCl
   return (
     <>
       <p>
-        <a href={`#exam=${exam.name}`}>{exam.title[language]}</a>: {exam.summary[language]}
+        <a className="link" href={`#exam=${exam.name}`}>
+          {exam.title[language]}
+        </a>
+        : {exam.summary[language]}
       </p>
       {Object.entries(curricula[exam.name]!).map(([domain, { percent, competencies }]) => (
         <section key={domain}>
@@ -65,7 +68,7 @@ function Curriculum({ exam, onClose }: { readonly exam: ExamEntry; readonly onCl
       ))}
       <p className="soft">
         {tGraded('notAffiliated')}{' '}
-        <a href={OFFICIAL_CURRICULA} target="_blank" rel="noopener noreferrer">
+        <a className="link" href={OFFICIAL_CURRICULA} target="_blank" rel="noopener noreferrer">
           {t('source')}
         </a>
       </p>
@@ -91,7 +94,7 @@ function CompetencyRow({ competency, exam, lesson, onClose }: RowProps) {
     // A task's page closes the dialog itself, and returns to it.
     const leave = (): void => (curriculumPlace.setState({ leftAt: id }), void (isLesson && onClose()));
     return (
-      <a id={id} href={href} onClick={leave}>
+      <a className="link" id={id} href={href} onClick={leave}>
         {title}
       </a>
     );

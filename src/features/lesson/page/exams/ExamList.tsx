@@ -1,4 +1,5 @@
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { Button } from '../../../../app/ui/index.ts';
 import { openExamLink } from '../graded/entry.ts';
 import { findAttempt } from '../graded/stored-attempt.ts';
 import { exams, type ExamEntry } from './exams.ts';
@@ -48,9 +49,9 @@ export function ExamLinks() {
   return (
     <div role="group" aria-label={t('course.exams')} className="course-map__exams">
       {exams.map((exam) => (
-        <button key={exam.id} type="button" className="link" title={exam.summary[language]} onClick={() => open(exam)}>
+        <Button key={exam.id} look="quiet" title={exam.summary[language]} onClick={() => open(exam)}>
           {exam.title[language]}
-        </button>
+        </Button>
       ))}
       <CurriculumButton />
     </div>
@@ -59,8 +60,8 @@ export function ExamLinks() {
 
 function CurriculumButton() {
   return (
-    <button type="button" className="link" onClick={() => openCurriculum()}>
+    <Button look="quiet" onClick={() => openCurriculum()}>
       {useTexts('lesson').t('course.curriculum')}
-    </button>
+    </Button>
   );
 }

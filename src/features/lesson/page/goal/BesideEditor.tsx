@@ -20,7 +20,7 @@ export function BesideEditor({ label, editor, defaultOpen = false, children }: B
       <Popover.Trigger className="link">{label}</Popover.Trigger>
       <Popover.Portal container={document.querySelector('main')}>
         <Popover.Content
-          className="goal-examples"
+          className="card card--floating goal-examples"
           side={document.querySelector('.shell--stacked') ? 'top' : 'right'}
           sideOffset={24}
           collisionPadding={PADDING}

@@ -38,7 +38,7 @@ export function Examples({ player, beside }: ExamplesProps) {
               <Icon name="copy" size={14} />
             </IconButton>
           </p>
-          <pre>{code}</pre>
+          <pre className="card--well">{code}</pre>
         </Fragment>
       ))}
     </BesideEditor>

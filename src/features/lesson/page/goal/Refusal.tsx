@@ -28,12 +28,14 @@ export function Refusal({ sentence, stderr, onFix }: RefusalProps) {
           <Popover.Trigger className="link">{t('manifest.fullError')}</Popover.Trigger>
           <Popover.Portal container={document.querySelector('main')}>
             <Popover.Content
-              className="goal-examples"
+              className="card card--floating goal-examples"
               side="top"
               collisionPadding={8}
               aria-label={t('manifest.fullError')}
             >
-              <pre tabIndex={0}>{stderr.trim()}</pre>
+              <pre className="card--well" tabIndex={0}>
+                {stderr.trim()}
+              </pre>
             </Popover.Content>
           </Popover.Portal>
         </Popover.Root>

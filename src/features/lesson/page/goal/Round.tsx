@@ -22,10 +22,10 @@ function Round({ player, at }: { readonly player: Player; readonly at: number })
   const failed = useStore(playback, () => failedIn(tallies.between(fromUs, untilUs())));
   return (
     <div className="goal-round" data-control>
-      <p role="timer" aria-label={t(isOver ? 'round.used' : 'round.left')}>
+      <p className="card--well" role="timer" aria-label={t(isOver ? 'round.used' : 'round.left')}>
         <b>{formatElapsed(isOver ? toUs - fromUs : limitUs - usedUs, 0)}</b> {t(isOver ? 'round.used' : 'round.left')}
       </p>
-      <p data-failing={failed > 0}>
+      <p className="card--well" data-failing={failed > 0}>
         <b>{failed}</b> {t('round.failed')}
       </p>
     </div>

@@ -37,7 +37,7 @@ export function SolutionLink({ isShown, solution, editor, onUse }: SolutionLinkP
         )}
       </p>
       {solution && (
-        <pre>
+        <pre className="card--well">
           {solutionLines(solution.original, solution.text).map(({ sign, text }, at) => (
             <SignedLine key={at} line={`${sign} ${text}`} />
           ))}

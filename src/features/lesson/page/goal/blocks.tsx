@@ -69,7 +69,7 @@ function Changes({ player }: { readonly player: Player }) {
   return (
     <div className="goal-changes" data-wide={player.step!.manifest && ''}>
       <strong>{t('changes.title')}</strong>
-      <pre>
+      <pre className="card--well">
         {faults.map((text, index) => (
           <b key={index}>{text}</b>
         ))}

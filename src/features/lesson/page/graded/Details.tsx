@@ -159,7 +159,7 @@ function Listing({
   const lineOf = (line: string, index: number) =>
     marked.includes(index) ? <mark key={index}>{`${line}\n`}</mark> : `${line}\n`;
   return (
-    <div className="graded-listing">
+    <div className="card--well graded-listing">
       <b>{name}</b>
       {text !== '' && (
         <pre ref={body} tabIndex={0} className={wraps ? 'is-wrapped' : undefined}>

@@ -115,7 +115,7 @@ function TaskList({ run }: { readonly run: AttemptController }) {
           <button
             key={task.at}
             type="button"
-            className={isTouched ? 'is-touched' : undefined}
+            className={isTouched || task === current ? 'number' : 'number number--next'}
             title={name}
             aria-label={name}
             aria-description={[t(isTouched ? 'touched' : 'untouched'), isFlagged ? t('flagged') : []].flat().join(', ')}

@@ -4,6 +4,7 @@ import { exportFile } from '../../../../app/export/exports.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { openLessonEditor, pickLesson } from '../editor/pick.ts';
 import { store } from '../../../../app/state/index.ts';
+import { Button } from '../../../../app/ui/index.ts';
 import { lazy, lazyAction } from '../../../../app/ui/lazy.tsx';
 import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from '../progress.ts';
 import { allUnfinished } from '../stored-unfinished.ts';
@@ -33,37 +34,32 @@ export function CourseLinks() {
   };
   return (
     <p className="course__links">
-      <button type="button" className="link" onClick={() => setShowsGlossary(true)}>
+      <Button look="quiet" onClick={() => setShowsGlossary(true)}>
         {t('course.glossary')}
-      </button>
+      </Button>
       {showsGlossary && <GlossaryDialog onClose={() => setShowsGlossary(false)} />}
       {allUnfinished().map(
         ({ lesson, own }) =>
           own && (
-            <button
-              key={lesson}
-              type="button"
-              className="link"
-              onClick={() => void openLesson(own.source, own.translation)}
-            >
+            <Button key={lesson} look="quiet" onClick={() => void openLesson(own.source, own.translation)}>
               {t('course.continueOwn', { title: own.title })}
-            </button>
+            </Button>
           ),
       )}
-      <button type="button" className="link" onClick={() => pickLesson()}>
+      <Button look="quiet" onClick={() => pickLesson()}>
         {t('course.open')}
-      </button>
-      <button type="button" className="link" onClick={openLessonEditor}>
+      </Button>
+      <Button look="quiet" onClick={openLessonEditor}>
         {t('course.write')}
-      </button>
+      </Button>
       {Object.keys(state.finished).length > 0 && (
-        <button type="button" className="link" onClick={() => void exportFile(PROGRESS_FILE, progressText(state))}>
+        <Button look="quiet" onClick={() => void exportFile(PROGRESS_FILE, progressText(state))}>
           {t('course.save')}
-        </button>
+        </Button>
       )}
-      <button type="button" className="link" onClick={() => input.current?.click()}>
+      <Button look="quiet" onClick={() => input.current?.click()}>
         {t('course.load')}
-      </button>
+      </Button>
       <input
         ref={input}
         type="file"

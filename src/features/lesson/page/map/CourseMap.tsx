@@ -44,12 +44,11 @@ function Chapters() {
         </div>
       ))}
       <div className="course-map__more">
-        <button
-          type="button"
-          className="link"
+        <Button
+          look="quiet"
           title={t('course.solved', solved)}
           onClick={() => showLearnSection('learn-challenges')}
-        >{`${t('course.allChallenges')} (${solved.done}/${solved.total})`}</button>
+        >{`${t('course.allChallenges')} (${solved.done}/${solved.total})`}</Button>
         <ExamLinks />
         <Button className="course-map__close" onClick={close}>
           <Icon name="close" />
@@ -66,7 +65,7 @@ function ChapterCard({ chapter, course }: { readonly chapter: CourseChapter; rea
   const entries = entriesOf(chapter);
   return (
     <div
-      className={`course-map__card ${entries.some((entry) => entry === course.next) ? 'is-current' : ''}`}
+      className={`card course-map__card ${entries.some((entry) => entry === course.next) ? 'is-current' : ''}`}
       style={{ '--rows': entries.length } as CSSProperties}
     >
       <header title={chapterStatus(chapter, course, t)}>

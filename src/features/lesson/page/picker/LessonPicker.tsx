@@ -68,9 +68,14 @@ export function LessonPicker({ actions }: { readonly actions: (id: string) => Re
       </div>
       {selected ? (
         <>
-          <div key={`${chapter} ${query}`} className="lesson-picker__list" role="radiogroup" aria-label={t('list')}>
+          <div
+            key={`${chapter} ${query}`}
+            className="card lesson-picker__list"
+            role="radiogroup"
+            aria-label={t('list')}
+          >
             {entries.map((entry) => (
-              <label key={entry.id}>
+              <label key={entry.id} className="check">
                 <input type="radio" name={group} checked={entry === selected} onChange={() => setChosen(entry)} />
                 <span>{entry.title[language]}</span>{' '}
                 <small>{tLesson('course.minutes', { count: entry.minutes })}</small>

@@ -20,7 +20,7 @@ export function LessonPreview({ entry, chapter }: { readonly entry: CatalogEntry
       <h3>{entry.title[language]}</h3>
       <p className="soft">
         {`${chapter} · ${tLesson('course.minutes', { count: entry.minutes })} · `}
-        <a href={`${pageAddress()}#lesson=${entry.id}`} target="_blank" rel="noreferrer">
+        <a className="link" href={`${pageAddress()}#lesson=${entry.id}`} target="_blank" rel="noreferrer">
           {t('try')}
         </a>
       </p>

@@ -28,7 +28,7 @@ export function ReviewOffer() {
         <button
           ref={button}
           type="button"
-          className="review-offer"
+          className="card review-offer"
           aria-haspopup="dialog"
           onClick={() => setAsked(due)}
         >

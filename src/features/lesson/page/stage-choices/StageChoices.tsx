@@ -132,7 +132,7 @@ function Note({ stage, targets, element, state, children }: NoteProps) {
       <svg width={1} height={1}>
         <path ref={stem} />
       </svg>
-      <p ref={note}>
+      <p ref={note} className="card card--floating">
         {SIGNS[state] && <strong>{SIGNS[state]} </strong>}
         {children}
       </p>

@@ -45,7 +45,7 @@ export function FailureView({ otherwise, explanation }: FailureProps) {
   const { t } = useTexts('taskTests');
   const { sentence, subject, isCommand, expected, found } = explanation;
   return (
-    <div className="failed-test" data-sentence={sentence.role} data-reveal>
+    <div className="card--well tone--bad failed-test" data-sentence={sentence.role} data-reveal>
       <p role="status">
         <Text text={messageOf(otherwise, sentence)} />
       </p>
