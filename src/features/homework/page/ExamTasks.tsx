@@ -33,11 +33,17 @@ export function ExamTasks({ exam, chosen, onChange }: ExamTasksProps) {
             .filter((task) => task.domain === domain)
             .map(({ id, title, points, link }) => (
               <div key={id} className="task-picker__task">
-                <label>
+                <label className="check">
                   <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
                   <span>{title}</span> <small>{tGraded('points', { count: points })}</small>
                 </label>
-                <a href={link} target="_blank" rel="noreferrer" aria-label={t('tasks.tryTask', { title })}>
+                <a
+                  className="link"
+                  href={link}
+                  target="_blank"
+                  rel="noreferrer"
+                  aria-label={t('tasks.tryTask', { title })}
+                >
                   {t('tasks.try')}
                 </a>
               </div>

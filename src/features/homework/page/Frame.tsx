@@ -26,7 +26,7 @@ export function Frame({ title, className = '', opener: given, onClose, children 
   return (
     <Dialog open onClose={close} title={title} className={`homework ${className}`}>
       {children}
-      <IconButton label={t('close')} className="homework__close" onClick={close}>
+      <IconButton label={t('close')} className="dialog__close" onClick={close}>
         <Icon name="close" />
       </IconButton>
     </Dialog>

@@ -45,8 +45,12 @@ export function GradedStart({ lesson, files }: { readonly lesson: LoadedLesson; 
   return (
     <Frame title={t('start.titled', { title })} onClose={() => offerAgain(title, lesson, files)}>
       <p>{summary}</p>
-      {started.map((student) => (
-        <Button key={`${student.id}/${student.name}`} look="primary" onClick={() => start(student)}>
+      {started.map((student, index) => (
+        <Button
+          key={`${student.id}/${student.name}`}
+          look={index === 0 ? 'primary' : 'plain'}
+          onClick={() => start(student)}
+        >
           {t('start.continue', { name: `${student.name} (${student.id})` })}
         </Button>
       ))}

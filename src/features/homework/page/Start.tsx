@@ -38,8 +38,8 @@ export function Start({ lesson, files }: { readonly lesson: LoadedLesson; readon
   return (
     <Frame title={t('start.titled', { title })} onClose={() => offerAgain(title, lesson, files)}>
       <p>{summary}</p>
-      {started.map((work) => (
-        <Button key={work.name} look="primary" onClick={() => start(work.name)}>
+      {started.map((work, index) => (
+        <Button key={work.name} look={index === 0 ? 'primary' : 'plain'} onClick={() => start(work.name)}>
           {t('start.continue', { name: work.name })}
         </Button>
       ))}

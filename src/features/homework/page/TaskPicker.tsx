@@ -78,8 +78,8 @@ function Settings({ choice: { title, help, limitMinutes }, onChange }: SettingsP
   const { t } = useTexts('homework');
   return (
     <div className="task-picker__settings">
-      <label>
-        {t('tasks.name')}
+      <label className="field">
+        <span className="field__label">{t('tasks.name')}</span>
         <input
           value={title}
           maxLength={80}
@@ -87,8 +87,8 @@ function Settings({ choice: { title, help, limitMinutes }, onChange }: SettingsP
           onChange={({ target }) => onChange({ title: target.value })}
         />
       </label>
-      <label>
-        {t('tasks.help.label')}
+      <label className="field">
+        <span className="field__label">{t('tasks.help.label')}</span>
         <select value={help} onChange={({ target }) => onChange({ help: target.value as typeof help })}>
           {helpLevels.map((level) => (
             <option key={level} value={level}>
@@ -97,8 +97,8 @@ function Settings({ choice: { title, help, limitMinutes }, onChange }: SettingsP
           ))}
         </select>
       </label>
-      <label>
-        {t('tasks.limit')}
+      <label className="field">
+        <span className="field__label">{t('tasks.limit')}</span>
         <input
           type="number"
           min={1}

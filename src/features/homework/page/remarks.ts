@@ -36,7 +36,7 @@ function outcomeOf({ grade, problem }: Row, lesson: LoadedLesson, language: Lang
 export function remarksOf(lesson: LoadedLesson, rows: readonly Row[], language: Language): Remark[][] {
   return sentencesOf(lesson, rows, language).map((sentences, index) => {
     const row = rows[index]!;
-    const toneOf = (at: number): Tone => (row.problem || isFailure(row.grade?.notes[at]) ? 'bad' : 'lost');
+    const toneOf = (at: number): Tone => (row.problem || isFailure(row.grade?.notes[at]) ? 'bad' : 'done');
     return [
       ...outcomeOf(row, lesson, language),
       ...sentences.map((text, at) => ({ tone: toneOf(at), text })),
