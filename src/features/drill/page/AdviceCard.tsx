@@ -24,20 +24,20 @@ export function AdviceCard({ similar, names, canApply }: AdviceCardProps) {
   const command = commandsOf(similar);
   const commands = similar.flatMap((one) => one.fix.commands);
   return (
-    <article className="drill__advice">
+    <article className="card drill__advice">
       <h3 className="guide__heading">{say(`advice.${fix.kind}`)}</h3>
       {names && <b>{someOf(say, names)}</b>}
       <p>{testedText(say, similar)}</p>
       <details className="drill__details">
         <summary>{say('sections.change')}</summary>
         {names && similar.length > 1 && <p>{say('advice.example', { name: names[0]! })}</p>}
-        <pre className="drill__code drill__diff" tabIndex={0}>
+        <pre className="card--well drill__code drill__diff" tabIndex={0}>
           {diffOf(fix).map((line, index) => {
             const Line = MARKS[line[0] as keyof typeof MARKS];
             return <Line key={index}>{`${line}\n`}</Line>;
           })}
         </pre>
-        {command && <pre className="drill__code">{command}</pre>}
+        {command && <pre className="card--well drill__code">{command}</pre>}
         <div className="guide__actions">
           {command && (
             <Button onClick={() => void copyText(command).then(setCopied)} onBlur={() => setCopied(false)}>

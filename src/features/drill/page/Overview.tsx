@@ -144,9 +144,7 @@ function ProblemRow({ problem, results, nameOf }: ProblemRowProps) {
   return (
     <Row tone={tone} title={nameOf(workload)} onClick={() => openFailure(outcome, workload)}>
       <span>{say('when', { failure: failureText(say, outcome), effect: effectOf(say, problem) })}</span>
-      {remedyOf(say, problem, results.advice).advice.length > 0 && (
-        <span className="drill__has-fix">{t('hasFix')}</span>
-      )}
+      {remedyOf(say, problem, results.advice).advice.length > 0 && <span className="tag tone--ok">{t('hasFix')}</span>}
     </Row>
   );
 }
@@ -199,7 +197,7 @@ interface RowProps {
 function Row({ tone, title, onClick, children }: RowProps) {
   return (
     <li>
-      <button type="button" className={`drill__row tone--${tone}`} onClick={() => void onClick()}>
+      <button type="button" className={`card drill__row tone--${tone}`} onClick={() => void onClick()}>
         <b>
           <Glyph tone={tone} />
           <span>{title}</span>

@@ -15,7 +15,7 @@ export function RunStatus({ report }: { readonly report: Report }) {
   const stopped = !plan ? 'canceled' : hasAll ? 'noAdvice' : 'partial';
   // One button changes its label, so that it keeps the focus.
   return (
-    <div className={`drill__banner ${isRunning ? '' : 'tone--wait'}`}>
+    <div className={`card--well drill__banner ${isRunning ? 'tone--accent' : 'tone--wait'}`}>
       {!report.crash && <p>{t(`run.${isRunning ? running : stopped}`, values)}</p>}
       {crash && <p role="alert">{`${t(`crash.${crash.reason}`)} ${crash.detail}`.trim()}</p>}
       {isRunning && (

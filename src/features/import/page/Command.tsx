@@ -21,7 +21,7 @@ export function Command({ label, line }: { readonly label: string; readonly line
   return (
     <div role="group" aria-labelledby={id}>
       <p id={id}>{label}</p>
-      <div className="import__command">
+      <div className="card--well import__command">
         <code>{line}</code>
         {isCopied && <span role="status">{t('copied')}</span>}
         <IconButton label={t('copy')} onClick={() => void copyText(line).then(setCopied)}>

@@ -108,7 +108,7 @@ export function Preview({ runner, sources, onClose }: PreviewProps) {
         {summary && !failure && <Summary summary={summary} result={result} skipped={skipped} />}
         {summary && <Options summary={summary} choices={choices} onChange={change} />}
         {(sources.length > 1 || sources.some(isFolder)) && (
-          <button type="button" className="import__link" onClick={() => copyToHome(sources)}>
+          <button type="button" className="link import__link" onClick={() => copyToHome(sources)}>
             {t('copyInstead')}
           </button>
         )}

@@ -18,13 +18,13 @@ export function Refusal({ failure, skipped }: { readonly failure: Failure; reado
   const files = failure.code === 'empty' ? skipped : [];
   return (
     <>
-      <p className="import__refusal" role="alert">
+      <p className="card--well tone--bad" role="alert">
         {refusalText(failure, t)}
       </p>
       {failure.code === 'helm-chart' && <Command label={t('helm')} line={HELM_COMMAND} />}
       {failure.code === 'kubeconfig' && <Command label={t('dump')} line={DUMP_COMMAND} />}
       {problems.length + files.length > 0 && (
-        <div className="import__summary">
+        <div className="card">
           <Finding
             isOpen
             tone="bad"

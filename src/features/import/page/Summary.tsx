@@ -53,7 +53,7 @@ export function Summary({ summary, result, skipped }: SummaryProps) {
   const leftOut = (summary.otherFiles ?? []).filter(({ isImported }) => !isImported);
   const topic = (code: LimitationCode): string => t(`limitations.${code}.topic`);
   return (
-    <section className="import__summary" aria-label={t('summary')}>
+    <section className="card" aria-label={t('summary')}>
       <Failures summary={summary} notReady={result?.notReady ?? []} />
       <Finding
         tone="ok"

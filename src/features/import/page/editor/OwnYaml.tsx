@@ -67,7 +67,7 @@ export function OwnYaml() {
         </Tabs.List>
         <Tools active={active} isEmpty={isBlank(own)} />
       </div>
-      <Tabs.Content value={active?.path ?? ''} className="own-yaml__text" tabIndex={-1}>
+      <Tabs.Content value={active?.path ?? ''} className="card own-yaml__text" tabIndex={-1}>
         {files
           .filter((file) => visited.includes(file.path) && isShowable(file))
           .map((file) => (

@@ -37,7 +37,7 @@ export function RunOptions({ summary, onClose }: { readonly summary: ImportSumma
           ))}
         <p className="import__note">{t('lastRun', { version: summary.kubernetesVersion })}</p>
         {app && (
-          <div className="import__summary">
+          <div className="card">
             <AppFindings app={app} />
           </div>
         )}

@@ -42,7 +42,7 @@ export function Fixes({ mistake, run }: { readonly mistake: Mistake; readonly ru
   const state = useStore(fixState);
   if (state.run !== run || !mistake.fixes?.length) return null;
   const tested = state.tested.get(idOf(mistake));
-  if (!tested) return !state.isDone && <p className="yaml-verdict__aside">{t('fix.testing')}</p>;
+  if (!tested) return !state.isDone && <p className="soft">{t('fix.testing')}</p>;
   return tested.map((one, index) => {
     const [label, tone] = [labelOf(one.fix, say), TONES[one.result.outcome]];
     const isReadOnly = changedLines({ before: run.files, after: one.files }).some(({ path }) => isRendered(path));
@@ -53,15 +53,11 @@ export function Fixes({ mistake, run }: { readonly mistake: Mistake; readonly ru
         {isReadOnly ? (
           <b>{t('fix.inOriginal', { label })}</b>
         ) : (
-          <Button
-            look={index === 0 && tone !== 'done' ? 'primary' : undefined}
-            aria-description={where}
-            onClick={() => (makeFix(one), keepFocus())}
-          >
+          <Button aria-description={where} onClick={() => (makeFix(one), keepFocus())}>
             {label}
           </Button>
         )}
-        <span className="yaml-verdict__aside">{where}</span>
+        <span className="soft">{where}</span>
         <p>
           {tone !== 'done' && <Glyph tone={tone} />} {resultText(one.result, mistake, one.fix, say)}
         </p>

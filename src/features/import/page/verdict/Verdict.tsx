@@ -33,7 +33,7 @@ export function Verdict({ verdict }: { readonly verdict: VerdictState }) {
   useEffect(() => void (body.current!.scrollTop = 0), [isStarting, tone]);
   const turn = (): void => (showGuide(), link.setState({ front: isInFront ? 'editor' : 'verdict' }));
   return (
-    <section ref={root} className={`yaml-verdict tone--${tone}`} aria-label={t('verdict')} aria-busy={isStarting}>
+    <section ref={root} className={`card yaml-verdict tone--${tone}`} aria-label={t('verdict')} aria-busy={isStarting}>
       <LastFix />
       <header>
         <Glyph tone={tone} />
@@ -110,7 +110,12 @@ function FindingView({ finding, hasTitle, namesFile, run }: FindingViewProps) {
   const links = lines.map(
     (place, index) =>
       place && (
-        <button key={index} type="button" className="yaml-verdict__line" onClick={() => showLine(place, 'edit')}>
+        <button
+          key={index}
+          type="button"
+          className="tag tone--accent yaml-verdict__line"
+          onClick={() => showLine(place, 'edit')}
+        >
           {t(namesFile ? 'lineOfFile' : 'line', {
             context: place.lastLine ? 'range' : isInline ? 'inline' : undefined,
             line: place.line,
@@ -137,14 +142,14 @@ function FindingView({ finding, hasTitle, namesFile, run }: FindingViewProps) {
             </>
           )}{' '}
           {assumption && (
-            <span className="yaml-verdict__aside">
+            <span className="soft">
               <Text text={assumption} />
             </span>
           )}
         </p>
       )}
       {mistake && run && <Fixes mistake={mistake} run={run} />}
-      {detail && <samp>{shorten(detail)}</samp>}
+      {detail && <samp className="card--well">{shorten(detail)}</samp>}
       {actions.length > 0 && <BlockView block={{ kind: 'actions', actions }} />}
       {offers.length > 0 && (
         <details>
