@@ -59,7 +59,7 @@ export function ClassDialog({ view, onClose, actions }: ClassDialogProps) {
         </StudentDetails>
       )}
       {panel === 'activity' && (
-        <div className="class-view__panel">
+        <div className="card class-view__panel">
           <Activity view={view} />
         </div>
       )}

@@ -47,7 +47,7 @@ export function Headline({ students, work }: Pick<RosterProps, 'students'> & { r
   return (
     <>
       <h3 className="class-view__headline">{counts.join(', ') || online}</h3>
-      <p className="class-view__note">{typeof work === 'string' ? t(`unknown.${work}`) : online}</p>
+      <p className="soft">{typeof work === 'string' ? t(`unknown.${work}`) : online}</p>
     </>
   );
 }

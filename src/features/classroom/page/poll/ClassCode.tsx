@@ -51,7 +51,10 @@ export function ClassCode({ onClose }: { readonly onClose: () => void }) {
   const [question] = useState(() => shownPolls(store()).asked);
   useKeyBindings('overlay', { Escape: onClose });
   return (
-    <section className={question ? 'class-code class-code--question' : 'class-code'} aria-label={tShare('code')}>
+    <section
+      className={`card card--floating class-code ${question ? 'class-code--question' : ''}`}
+      aria-label={tShare('code')}
+    >
       {question ? <QuestionCode question={question} /> : <SessionCode />}
       <div className="class-code__words">
         {question ? <Answers question={question} /> : <p>{t('classHint')}</p>}

@@ -17,7 +17,7 @@ export function Activity({ view: { students, actions }, only }: ActivityProps) {
   const isHidden = useAreNamesHidden();
   const byId = new Map(students.map((student) => [student.id, student]));
   const shown = actions.filter(({ student }) => only === undefined || student === only).toReversed();
-  if (shown.length === 0) return <p className="class-view__note">{t(only ? 'activity.none' : 'activity.empty')}</p>;
+  if (shown.length === 0) return <p className="soft">{t(only ? 'activity.none' : 'activity.empty')}</p>;
   return (
     <ol className="class-view__activity" aria-label={t('activity.title')} tabIndex={0}>
       {shown.map(({ seq, student: id, atUs, via, text, refused }) => {

@@ -28,12 +28,12 @@ export function StudentDetails({ student, onShown, onRemove, onClose, children }
   const canShow = !usePrivate() && canFilter(store());
   const { id, connected, actions } = student;
   return (
-    <section className="class-view__panel student-details" aria-label={name}>
+    <section className="card class-view__panel student-details" aria-label={name}>
       <header>
         <h3>
           <bdi>{name}</bdi>
         </h3>
-        <p className="class-view__note">
+        <p className="soft">
           {!isHidden && (
             <>
               <code title={t('namespace')}>{id}</code> ·{' '}
@@ -73,7 +73,7 @@ function Reasons({ student }: Pick<StudentDetailsProps, 'student'>) {
         </p>
       ))}
       {state && reasons.length === 0 && summary !== progress?.title && <p>{summary}</p>}
-      <p className="class-view__note">
+      <p className="soft">
         {progress ? (
           <>
             <bdi>{progress.title}</bdi> · <Progress {...progress} />

@@ -33,7 +33,7 @@ interface TileProps {
 export function Tile({ name, tone, status, isSelected, onSelect, children }: TileProps) {
   return (
     <li className={`class-tile class-tile--${tone} tone--${GLYPHS[tone]}`}>
-      <button type="button" aria-pressed={isSelected} onClick={onSelect}>
+      <button type="button" className="card" aria-pressed={isSelected} onClick={onSelect}>
         <span className="class-tile__head">
           <bdi title={name} data-numbered={/ \d+$/.test(name)}>
             {name}

@@ -20,7 +20,7 @@ export function Controls({ shops: { round, phase, moment }, entry: { id, setup }
   const { pods, cpu } = usageOf(moment.shops[id]?.pods ?? []);
   const problem = isLocked ? '' : error || (setup?.problem && t(`problems.${setup.problem}`));
   return (
-    <fieldset className="shop-controls" disabled={isLocked} aria-label={t('controls.title')}>
+    <fieldset className="card shop-controls" disabled={isLocked} aria-label={t('controls.title')}>
       {isLocked && <p className="shop-controls__locked">{t(phase === 'prepare' ? 'own.paused' : 'own.locked')}</p>}
       {controls.map((name) => (
         <Control

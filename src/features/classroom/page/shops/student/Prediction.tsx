@@ -26,7 +26,7 @@ export function Prediction({
     });
   };
   return (
-    <div className="shop-prediction" role="group" aria-label={t('predict.title')}>
+    <div className="card--well tone--accent shop-prediction" role="group" aria-label={t('predict.title')}>
       <p role="status">
         <b>{t('predict.question', { seconds: ROUNDS[shops.round].seconds })}</b>
         <small>

@@ -40,7 +40,7 @@ export function ShopYaml({
           {t('yaml.ran')} <code>{line}</code>
         </p>
       )}
-      <pre tabIndex={0}>
+      <pre className="card" tabIndex={0}>
         {markedLines(yaml, before).map(({ text, isNew }, index) =>
           isNew ? <mark key={index}>{`${text}\n`}</mark> : `${text}\n`,
         )}

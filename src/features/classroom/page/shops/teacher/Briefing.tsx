@@ -12,7 +12,7 @@ export function Briefing({ shops: { round }, onClose }: { readonly shops: ShopsV
   return (
     <Dialog open onClose={onClose} title={t('briefing.title')} closeLabel={t('close')} className="shops-projected">
       <p>{t(`rounds.${round}.facts`)}</p>
-      <fieldset className="shop-controls" disabled aria-label={t('controls.title')}>
+      <fieldset className="card shop-controls" disabled aria-label={t('controls.title')}>
         {controls.map((name) => (
           <Control key={name} name={name} value={values[name]} onChange={() => undefined} />
         ))}

@@ -28,7 +28,7 @@ export function Cause({ shops, onFail }: CauseProps) {
     );
   return (
     <div className="shops-cause">
-      <div className={canFail ? undefined : 'is-failed'}>
+      <div className={canFail ? 'card' : 'card is-failed'}>
         <p>{canFail ? t(`rounds.${round}.facts`) : <Happening shops={shops} />}</p>
         {canFail && <Button onClick={() => onFail()}>{t(`rounds.${round}.cause`)}</Button>}
       </div>
@@ -50,7 +50,7 @@ function NodeCard({ node, onPowerOff }: { readonly node: ShopNode; readonly onPo
     <div
       role="group"
       aria-label={node.name}
-      className={[onPowerOff && 'is-movable', drag && 'is-held', (isFar || !node.isPowered) && 'is-failed']
+      className={['card', onPowerOff && 'is-movable', drag && 'is-held', (isFar || !node.isPowered) && 'is-failed']
         .filter(Boolean)
         .join(' ')}
       style={drag && { translate: `${drag.x}px ${drag.y}px` }}

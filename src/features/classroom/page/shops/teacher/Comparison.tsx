@@ -33,7 +33,7 @@ export function Comparison({ shops, history, pair, onChange }: ComparisonProps) 
   return (
     <div className="shops-compare">
       {entries.map((entry, side) => (
-        <section key={side} aria-label={nameOf(entry)}>
+        <section key={side} className="card" aria-label={nameOf(entry)}>
           <header>
             <Select
               label={t(side === 0 ? 'compare.left' : 'compare.right')}

@@ -47,13 +47,15 @@ export function Header({ shops, code, isPast, showsCode, onToggleCode }: HeaderP
       <div>
         <p className="shops__round">
           {t('title')} · <RoundLabel shops={shops} />
-          {shops.entries.some(({ isComputer }) => isComputer) && <mark>{t('rehearsal')}</mark>}
+          {shops.entries.some(({ isComputer }) => isComputer) && (
+            <mark className="tag tone--accent">{t('rehearsal')}</mark>
+          )}
         </p>
         <h1>{headline}</h1>
         <p role="status">{sentences.filter(Boolean).join(' ')}</p>
       </div>
       <button type="button" onClick={onToggleCode}>
-        {t('join.code')} <b>{code}</b> <u>{t(showsCode ? 'join.hide' : 'join.show')}</u>
+        {t('join.code')} <b>{code}</b> <span className="link">{t(showsCode ? 'join.hide' : 'join.show')}</span>
       </button>
     </header>
   );

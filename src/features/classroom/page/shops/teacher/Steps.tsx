@@ -81,7 +81,7 @@ function ClockButtons({ shops: { phase, isPaused }, send, isSending }: Omit<Step
     <>
       {(isPaused || phase === 'failure') && (
         <Button
-          look={isPaused ? 'primary' : 'plain'}
+          look={isPaused && phase !== 'result' && phase !== 'interrupted' ? 'primary' : 'plain'}
           onClick={() => void askServer('POST', 'clock', { paused: !isPaused })}
         >
           {t(isPaused ? 'steps.resume' : 'pause')}
