@@ -4,6 +4,7 @@ import type { StageAsks } from '../../../embed/stage.ts';
 import { catalog, type CatalogEntry } from '../../lesson/page/index.ts';
 import { formatVirtual, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { readyStories } from '../../story/page/ready.ts';
+import { Check } from '../../../app/ui/Check.tsx';
 import { Button, copyText, Icon, Select, type SelectOption } from '../../../app/ui/index.ts';
 import {
   embedSnippet,
@@ -204,8 +205,10 @@ interface OptionProps {
 
 function Option({ label, ...select }: OptionProps) {
   return (
-    <div className="share__option">
-      <span aria-hidden>{label}</span>
+    <div className="field">
+      <span className="field__label" aria-hidden>
+        {label}
+      </span>
       <Select label={label} {...select} />
     </div>
   );
@@ -222,16 +225,12 @@ function Parts({ chosen, onChange }: PartsProps) {
     <fieldset className="share__opens">
       <legend>{t('embed.parts')}</legend>
       {frameParts.map((part) => (
-        <label key={part}>
-          <input
-            type="checkbox"
-            checked={chosen.includes(part)}
-            onChange={({ target }) =>
-              onChange(frameParts.filter((one) => (one === part ? target.checked : chosen.includes(one))))
-            }
-          />
-          {t(`embed.part.${part}`)}
-        </label>
+        <Check
+          key={part}
+          label={t(`embed.part.${part}`)}
+          checked={chosen.includes(part)}
+          onChange={(checked) => onChange(frameParts.filter((one) => (one === part ? checked : chosen.includes(one))))}
+        />
       ))}
     </fieldset>
   );

@@ -17,14 +17,14 @@ export function LinkProblem({ link, onShareSecrets }: LinkProblemProps) {
   const isLocked = useLocked();
   if (link.status === 'too-long' || link.status === 'withheld')
     return (
-      <p className="share__warning" role="status">
+      <p className="card--well tone--wait share__warning" role="status">
         {t(link.status === 'too-long' ? 'tooLong' : isLocked ? 'teacherOnly' : 'secrets.withheld')}
       </p>
     );
   if (link.status !== 'has-secrets') return null;
   const { names } = link;
   return (
-    <div className="share__warning" role="alert">
+    <div className="card--well tone--wait share__warning" role="alert">
       <strong>{t('secrets.title')}</strong>
       {names.length > 0 && (
         <code>{names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ', …' : '')}</code>

@@ -30,10 +30,10 @@ export function QrCode({
   readonly tooLong: string;
 }) {
   const code = useMemo(() => pathOf(text), [text]);
-  if (!code) return <p className="qr qr--none">{tooLong}</p>;
+  if (!code) return <p className="card qr qr--none">{tooLong}</p>;
   return (
     <svg
-      className="qr"
+      className="card qr"
       role="img"
       aria-label={label}
       viewBox={`0 0 ${code.size} ${code.size}`}

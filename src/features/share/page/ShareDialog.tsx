@@ -3,6 +3,7 @@ import { exportFile } from '../../../app/export/exports.ts';
 import { translate, formatVirtual, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
+import { Check } from '../../../app/ui/Check.tsx';
 import { Button, copyText, Icon } from '../../../app/ui/index.ts';
 import { ClipFields } from './clip/ClipFields.tsx';
 import { CheckedLink } from '../../../app/export/CheckedLink.tsx';
@@ -87,7 +88,7 @@ function Opens({ seenUs, step, start, onChoose }: OpensProps) {
     <fieldset className="share__opens">
       <legend>{t('opens')}</legend>
       {starts.map((one) => (
-        <label key={one}>
+        <label key={one} className="check">
           <input type="radio" name="opens" checked={start === one} onChange={() => onChoose(one)} />
           {t(step && one === 'present' ? 'ownCluster' : one, { name: step ?? '', time: formatVirtual(seenUs ?? 0) })}
         </label>
@@ -120,16 +121,14 @@ function Extras({ hasEnv, included, onChange }: ExtrasProps) {
     <fieldset className="share__opens">
       <legend>{t('include.title')}</legend>
       {extras.map((extra) => (
-        <label key={extra}>
-          <input
-            type="checkbox"
-            checked={included[extra] ?? false}
-            onChange={({ target }) => onChange({ [extra]: target.checked })}
-          />
-          {t(`include.${extra}`)}
-        </label>
+        <Check
+          key={extra}
+          label={t(`include.${extra}`)}
+          checked={included[extra] ?? false}
+          onChange={(checked) => onChange({ [extra]: checked })}
+        />
       ))}
-      {hasEnv && <p className="share__env-note">{t(included.env ? 'include.envIn' : 'include.envOut')}</p>}
+      {hasEnv && <p className="soft share__env-note">{t(included.env ? 'include.envIn' : 'include.envOut')}</p>}
     </fieldset>
   );
 }
@@ -145,7 +144,7 @@ function Link({ link }: { readonly link: string }) {
     <div className="share__link">
       <div className="share__address">
         <input
-          className="share-link"
+          className="mono share-link"
           readOnly
           value={link}
           aria-label={t('link')}
@@ -228,9 +227,9 @@ function Take({ withheld, hasEnv }: { readonly withheld: boolean; readonly hasEn
   return (
     <section aria-label={t('take')}>
       <h3 className="share__title">{t('take')}</h3>
-      {slideExtras().length > 0 && <p className="share__file-note">{t('include.file')}</p>}
-      {hasEnv && <p className="share__file-note">{t('include.envFiles')}</p>}
-      {isImported() && <p className="share__file-note">{t('adapted')}</p>}
+      {slideExtras().length > 0 && <p className="soft share__file-note">{t('include.file')}</p>}
+      {hasEnv && <p className="soft share__file-note">{t('include.envFiles')}</p>}
+      {isImported() && <p className="soft share__file-note">{t('adapted')}</p>}
       <div className="share__files">
         {(['session', 'yaml', 'png', 'svg'] as const).map((what) => (
           <Button

@@ -6,8 +6,10 @@ import { ViewSelect } from '../../../app/views/frame/ViewSelect.tsx';
 export function ViewOption(props: ComponentProps<typeof ViewSelect>) {
   const { t } = useTexts('views');
   return (
-    <div className="share__option">
-      <span aria-hidden>{t('tabs')}</span>
+    <div className="field">
+      <span className="field__label" aria-hidden>
+        {t('tabs')}
+      </span>
       <ViewSelect {...props} />
     </div>
   );

@@ -52,7 +52,7 @@ export function ParTable({ day, score }: { readonly day: string; readonly score:
   return (
     <dl className="storm__par">
       {(['unprepared', 'yours', 'good'] as const).map((name) => (
-        <div key={name} className={`storm__par-${name}`}>
+        <div key={name} className={`card storm__par-${name}`}>
           <dt>{t(`par.${name}`)}</dt>
           <dd>{formatCoins(scores[name])}</dd>
         </div>

@@ -57,7 +57,7 @@ function Choices({ now, onClose }: { readonly now: Plan; readonly onClose: () =>
         onChange={setMachines}
       />
       {precautions.map((name) => (
-        <label key={name} className="preparation__choice">
+        <label key={name} className="check preparation__choice">
           <input
             type="checkbox"
             checked={plan[name]}
@@ -69,7 +69,7 @@ function Choices({ now, onClose }: { readonly now: Plan; readonly onClose: () =>
       ))}
       <details>
         <summary>{t('plan.lines')}</summary>
-        <pre className="mono">{lines.join('\n') || t('plan.noLines')}</pre>
+        <pre className="card--well mono">{lines.join('\n') || t('plan.noLines')}</pre>
       </details>
       <div className="dialog__buttons">
         <output>{t('plan.cost', { coins: cost.toFixed(1) })}</output>

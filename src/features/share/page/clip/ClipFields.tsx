@@ -79,11 +79,11 @@ export function ClipFields() {
   const error = invalid?.text ?? (result?.failed ? result.text : undefined);
   return (
     <form onSubmit={submit}>
-      <p className="share__file-note">{t('text')}</p>
+      <p className="soft share__file-note">{t('text')}</p>
       {story && (
         <fieldset className="share__opens" aria-label={t('source')} disabled={progress !== undefined}>
           {(['story', 'range'] as const).map((choice) => (
-            <label key={choice}>
+            <label key={choice} className="check">
               <input type="radio" name="source" checked={source === choice} onChange={() => setSource(choice)} />
               {t(choice)}
             </label>
@@ -92,10 +92,10 @@ export function ClipFields() {
       )}
       <div className="clip__fields">
         {(source === 'range' ? (['from', 'to'] as const) : []).map((field) => (
-          <label key={field} className="share__option">
-            {t(field)}
+          <label key={field} className="field">
+            <span className="field__label">{t(field)}</span>
             <input
-              className="share-link"
+              className="mono"
               value={fields[field]}
               disabled={progress !== undefined}
               aria-invalid={invalid?.field === field}
@@ -108,7 +108,7 @@ export function ClipFields() {
         <Button type="submit">{t(progress ? 'cancel' : 'record')}</Button>
       </div>
       {progress && (
-        <label className="share__option share__note">
+        <label className="field share__note">
           {progress.frame === 0 ? t('preparing') : t('progress', progress)}
           <progress className="clip__progress" value={progress.frame} max={progress.total} />
         </label>

@@ -40,7 +40,7 @@ export function Handout({ slides, pictures, notes, answers }: HandoutProps) {
     return (
       <section key={at} className="handout__slide">
         <h2>
-          <span className="handout__number">{at + 1}</span> <Text text={title} />
+          <span className="tag">{at + 1}</span> <Text text={title} />
         </h2>
         {!isSecret && (
           <figure>

@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
+import { Check } from '../../../../app/ui/Check.tsx';
 import { Button } from '../../../../app/ui/index.ts';
 import { waitForSlides } from '../complete-deck.ts';
 import { Handout, type HandoutOptions } from './Handout.tsx';
@@ -66,14 +67,12 @@ export function HandoutDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog open onClose={onClose} title={t('title')} text={t('text')} className="handout-dialog">
       {(['notes', 'answers'] as const).map((name) => (
-        <label key={name} className="handout-dialog__option">
-          <input
-            type="checkbox"
-            checked={options[name]}
-            onChange={({ target }) => setOptions({ ...options, [name]: target.checked })}
-          />
-          {t(name)}
-        </label>
+        <Check
+          key={name}
+          label={t(name)}
+          checked={options[name]}
+          onChange={(checked) => setOptions({ ...options, [name]: checked })}
+        />
       ))}
       {slides.some(({ reveal }) => reveal !== undefined) && <p>{t('laterSlides')}</p>}
       {store().session.isServed && !pictures && <p>{t('served')}</p>}

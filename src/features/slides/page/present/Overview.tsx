@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { navigate, store } from '../../../../app/state/index.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
+import { Button } from '../../../../app/ui/index.ts';
 import { goToSlide } from './controls.ts';
 import { outlineOf } from './outline.ts';
 import { playerOf } from '../deck-player.ts';
@@ -49,14 +50,14 @@ function SlideList() {
     <ol className="overview__list">
       {outlineOf(slides, playerOf(store()).seen).map((title, index) => (
         <li key={index}>
-          <button
-            type="button"
+          <Button
+            look="quiet"
             {...(index === at && { ref: current, 'aria-current': 'step' })}
             onClick={() => (close(), goToSlide(store(), index + 1))}
             onKeyDown={moveFocus}
           >
             <b>{index + 1}</b> <span>{title}</span> {slides[index]!.choices && <small>{t('question')}</small>}
-          </button>
+          </Button>
         </li>
       ))}
     </ol>

@@ -30,7 +30,7 @@ export function Notes({
     <main className="notes">
       <h1 className="visually-hidden">{t('title')}</h1>
       {!heard && (
-        <p className="notes__silent" role="status">
+        <p className="card--well tone--wait" role="status">
           {t('silent')}
         </p>
       )}
@@ -85,7 +85,7 @@ function Controls({ stage, say }: { readonly stage: StageWord; readonly say: (wo
       <time className="mono" role="timer" aria-label={tTime('virtualTime')}>
         {formatVirtual(stage.us)}
       </time>{' '}
-      <span className="notes__state">
+      <span className="soft">
         {stage.past ? tTime('past') : stage.paused ? t('paused') : t('runs')} · {stage.cluster}
       </span>
       <div className="notes__hands">
