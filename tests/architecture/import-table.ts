@@ -211,7 +211,7 @@ export const importTable: readonly Room[] = [
   },
   {
     room: 'app/shell/rail',
-    mayImport: [...view, 'app/stage/**', 'app/guide/**', 'app'],
+    mayImport: [...view, 'app/registry/components', 'app/stage/**', 'app/guide/**', 'app'],
     packages: ui,
   },
   {

@@ -72,7 +72,13 @@ const rules: Readonly<Record<string, Rule>> = {
   encoders: {
     use: 'one of the existing kinds of link, or add the new one to the next rule and to tests/exports.tsx',
     pattern: /\b(packText|toBase64Url|toBase64|btoa|deflateSync|zlibSync|gzipSync|CompressionStream)\b/,
-    onlyIn: ['app/export/imported-values.ts', 'app/state/session/share-link.ts', 'protocol/packed-text.ts'],
+    onlyIn: [
+      'app/export/imported-values.ts',
+      // It encodes only the page's own fonts.
+      'app/export/svg/typefaces.ts',
+      'app/state/session/share-link.ts',
+      'protocol/packed-text.ts',
+    ],
   },
   links: {
     use: 'exportLink, CheckedLink or useShareLink, and list the link in tests/exports.tsx',

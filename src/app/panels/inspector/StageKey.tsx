@@ -6,7 +6,6 @@ import { useIntroduced } from '../../registry/components/use-introduced.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Glyph, Icon, IconButton, type Tone } from '../../ui/index.ts';
-import { HUES, workloadStyle } from '../../stage/workload-colors.ts';
 import './stage-key.css';
 
 const tones: readonly Tone[] = ['ok', 'wait', 'bad', 'lost', 'done'];
@@ -45,9 +44,7 @@ export function StageKey({ onClose }: { readonly onClose: () => void }) {
             text={t(`key.tones.${tone}`)}
           />
         ))}
-        {!largeCluster.exists && (
-          <Sign sign={<i className="swatch" style={workloadStyle(HUES)} />} text={t('key.stripe')} />
-        )}
+        {!largeCluster.exists && <Sign sign={<i className="swatch" />} text={t('key.stripe')} />}
         {!largeCluster.exists && <Sign sign={<i className="stand-in-sample" />} text={tStandIns('legend')} />}
       </dl>
       {!largeCluster.exists && <Nodes />}
