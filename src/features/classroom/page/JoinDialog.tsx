@@ -1,4 +1,4 @@
-import { useId, useRef, useState, type ComponentProps, type SyntheticEvent } from 'react';
+import { useRef, useState, type ComponentProps, type SyntheticEvent } from 'react';
 import { MAX_STUDENT_NAME, type ClassView, type JoinProblem } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { replaceAddress } from '../../../app/shell/history/address.ts';
@@ -76,11 +76,10 @@ export function JoinDialog({ isRemoved, onClose }: { readonly isRemoved: boolean
 }
 
 function Field({ label, ...input }: ComponentProps<'input'> & { readonly label: string }) {
-  const id = useId();
   return (
-    <div>
-      <label htmlFor={id}>{label}</label>
-      <input id={id} className="entry" required spellCheck={false} {...input} />
-    </div>
+    <label className="field">
+      <span className="field__label">{label}</span>
+      <input required spellCheck={false} {...input} />
+    </label>
   );
 }

@@ -18,7 +18,7 @@ export function MoveLog({ sinceUs }: { readonly sinceUs: number }) {
     .filter(({ isByUser }) => isByUser)
     .slice(-MAX_SHOWN);
   return (
-    <div className="role-log" role="log" aria-label={t('log.title')}>
+    <div className="card--well role-log" role="log" aria-label={t('log.title')}>
       {moves.map(({ atUs, kind, name, node }) => (
         <p key={`${atUs} ${name}`}>
           <b>{formatVirtual(atUs).slice(0, -4).replace(/^00:/, '')}</b> {t(`log.${kind}`, { name, node })}

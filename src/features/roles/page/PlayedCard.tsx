@@ -32,7 +32,7 @@ export function PlayedCard({ actor, width, height }: SlotProps['playedCard']) {
   const isScheduler = name === 'kube-scheduler';
   const aside = (
     <Menu items={roleItems({ kind: 'actor', key: actor })} align="end">
-      <button ref={menu} type="button" className="role-you" aria-label={`${name}: ${t('you')}`}>
+      <button ref={menu} type="button" className="tag role-you" aria-label={`${name}: ${t('you')}`}>
         {t('you')} ▾
       </button>
     </Menu>

@@ -7,6 +7,7 @@ import { MAX_CHOICES, MAX_NAME, MAX_NOTES, type OwnBookmark } from '../../../pro
 import { isStageSubject, viewOfScene } from '../../../protocol/stage-subjects.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { navigate, SCRIPTED, store } from '../../../app/state/index.ts';
+import { Check } from '../../../app/ui/Check.tsx';
 import { Icon, IconButton, Select } from '../../../app/ui/index.ts';
 import { ViewSelect } from '../../../app/views/frame/ViewSelect.tsx';
 import { currentView } from './current-view.ts';
@@ -46,7 +47,6 @@ export function SlideFields({ index, slides, isNew, onMove, onDelete }: SlideFie
     <div className="slides__fields">
       <input
         ref={title}
-        className="entry"
         defaultValue={slide.name}
         maxLength={MAX_NAME}
         aria-label={t('name')}
@@ -55,7 +55,7 @@ export function SlideFields({ index, slides, isNew, onMove, onDelete }: SlideFie
       />
       <textarea
         ref={body}
-        className="entry slides__text"
+        className="slides__text"
         defaultValue={slide.text}
         maxLength={MAX_NOTES}
         rows={4}
@@ -63,9 +63,9 @@ export function SlideFields({ index, slides, isNew, onMove, onDelete }: SlideFie
         placeholder={`${t('text')}: ${t('textHint')}`}
         onChange={(event) => change({ text: event.target.value })}
       />
-      {problems[0] && <p className="slides__problem">{t('textProblem', { line: problems[0].line })}</p>}
+      {problems[0] && <p className="card--well tone--wait">{t('textProblem', { line: problems[0].line })}</p>}
       <textarea
-        className="entry slides__text"
+        className="slides__text"
         defaultValue={slide.notes}
         maxLength={MAX_NOTES}
         rows={2}
@@ -77,14 +77,11 @@ export function SlideFields({ index, slides, isNew, onMove, onDelete }: SlideFie
       {!slide.story && <StageView index={index} slides={slides} />}
       <Subjects slide={slide} onChange={(show) => change({ show })} />
       <Tempo slide={slide} onChange={(tempo) => change({ tempo })} />
-      <label className="slides__check">
-        <input
-          type="checkbox"
-          checked={slide.covered === true}
-          onChange={(event) => change({ covered: event.target.checked || undefined })}
-        />
-        {t('covered')}
-      </label>
+      <Check
+        label={t('covered')}
+        checked={slide.covered === true}
+        onChange={(checked) => change({ covered: checked || undefined })}
+      />
       <Buttons index={index} slides={slides} onMove={onMove} onDelete={onDelete} />
     </div>
   );
@@ -131,7 +128,7 @@ function QuestionFields({ index, slides }: FieldProps) {
   return (
     <>
       <textarea
-        className="entry slides__text"
+        className="slides__text"
         defaultValue={written(slide)}
         rows={2}
         aria-label={t('choices')}
@@ -143,7 +140,6 @@ function QuestionFields({ index, slides }: FieldProps) {
           <label key={at} className="slides__why">
             {letterOf(at)}
             <input
-              className="entry"
               value={why}
               maxLength={MAX_WHY}
               aria-label={labelOf(at)}
@@ -187,7 +183,6 @@ function Subjects({ slide, onChange }: { readonly slide: OwnBookmark; readonly o
   return (
     <>
       <input
-        className="entry"
         defaultValue={slide.show?.join(', ')}
         maxLength={MAX_SUBJECTS}
         spellCheck={false}
@@ -197,7 +192,7 @@ function Subjects({ slide, onChange }: { readonly slide: OwnBookmark; readonly o
         onBlur={(event) => setUnknown(namesIn(event.target.value).find((name) => !isStageSubject(name)))}
       />
       {unknown !== undefined && (
-        <p className="slides__problem" role="alert">
+        <p className="card--well tone--wait" role="alert">
           {t('showProblem', { name: unknown })}
         </p>
       )}

@@ -20,15 +20,8 @@ export function StormCard({ onDone }: { readonly onDone: () => void }) {
       <h2>{t('title')}</h2>
       <p>{t('card.about')}</p>
       <div className="storm__choice">
-        <input
-          type="date"
-          className="entry"
-          aria-label={t('card.day')}
-          value={day}
-          onChange={({ target }) => setDay(target.value)}
-        />
+        <input type="date" aria-label={t('card.day')} value={day} onChange={({ target }) => setDay(target.value)} />
         <Button
-          look="primary"
           disabled={!isDay(day)}
           onClick={() => begin(day)}
           {...whenNear(() => isDay(day) && store().prefetch(stormOf(day)))}

@@ -14,12 +14,12 @@ export function BusyTerminal() {
   // Ctrl+C would discard the edit.
   if (isEditing)
     return (
-      <p className="guide__feedback guide__feedback--info" role="status">
+      <p className="card--well tone--accent guide__feedback" role="status">
         {t('busy.editing')}
       </p>
     );
   return (
-    <p className="guide__feedback guide__feedback--info" role="status">
+    <p className="card--well tone--accent guide__feedback" role="status">
       {t('busy.text')}{' '}
       <button type="button" className="link" onClick={() => store().type('\u0003')}>
         {t('busy.stop')}

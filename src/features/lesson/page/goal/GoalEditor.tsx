@@ -142,7 +142,7 @@ export function GoalEditor({ player, manifest, hint, showsSolution }: GoalEditor
         extensions={extensions}
       />
       {overwritten.length > 0 && (
-        <p className="guide__feedback guide__feedback--warn" role="alert">
+        <p className="card--well tone--wait guide__feedback" role="alert">
           {t(conflicts.length > 0 ? 'manifest.conflict' : 'manifest.drift', { names: overwritten.join(', ') })}
         </p>
       )}

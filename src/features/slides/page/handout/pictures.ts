@@ -3,6 +3,7 @@ import { navigate, pageState, SCRIPTED, setPage, store, toView, viewUs } from '.
 import { stageElement } from '../../../../app/export/picture.ts';
 import { settleStage } from '../../../../app/export/settle.ts';
 import { svgOf } from '../../../../app/export/svg/svg-of.ts';
+import { withTypefaces } from '../../../../app/export/svg/typefaces.ts';
 
 /** The stage's heights in CSS pixels, from the one that fits two slides on a page. The width is in the style sheet. */
 const HEIGHTS = [560, 720, 900];
@@ -27,7 +28,7 @@ export async function takePictures(signal: AbortSignal, onSlide: (index: number)
         await (height === HEIGHTS[0] ? showStill(index, signal) : settleStage(signal));
         if (!isCutOff()) break;
       }
-      pictures.push(`data:image/svg+xml,${encodeURIComponent(svgOf(stageElement()))}`);
+      pictures.push(`data:image/svg+xml,${encodeURIComponent(await withTypefaces(svgOf(stageElement())))}`);
     }
     return pictures;
   } finally {
