@@ -91,7 +91,9 @@ test('the cluster menu restarts the demo shop on another Kubernetes, and the edi
   await press(/^Scenario: /);
   await click('menuitem', 'Kubernetes v1.37');
   await click('menuitem', 'Kubernetes v1.34');
-  await waitFor(() => expect(screen.getByRole('button', { name: /^Scenario: / })).toHaveTextContent('v1.34'));
+  await waitFor(() =>
+    expect(screen.getByRole('button', { name: /^Scenario: / })).toHaveAccessibleDescription('Kubernetes v1.34'),
+  );
   await hasNodes(app, 4);
   expect(await kubectl(app, 'version')).toContain('Server Version: v1.34.');
   expect(await kubectl(app, 'get deployment shop')).toContain('3/3');

@@ -58,7 +58,7 @@ test('the palette opens a panel and switches the language, and Escape closes it'
 
 test('an abbreviation opens the glossary, and a Korean term starts a lesson from the English page', async () => {
   const app = await openApp();
-  expect(screen.getAllByRole('banner')[0]).toHaveTextContent('· v1.32');
+  expect(screen.getByRole('button', { name: /^Scenario: / })).toHaveAccessibleDescription('Kubernetes v1.32');
   await click('option', /^PersistentVolumeClaim/, await search(app, 'PVC'));
   const glossary = await find('dialog', 'Glossary');
   fireEvent.change(within(glossary).getByRole('searchbox'), { target: { value: 'master' } });

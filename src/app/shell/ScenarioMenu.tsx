@@ -57,12 +57,17 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
   ];
   return (
     <Menu items={withFeatureItems('scenario', items)} align="end">
-      <Button look="quiet" className="top-bar__scenario" aria-label={`${t('scenario')}: ${name}`}>
+      <Button
+        look="quiet"
+        className="top-bar__scenario"
+        aria-label={`${t('scenario')}: ${name}`}
+        aria-description={label}
+      >
         <Icon name="cluster" />
         {/* The key remounts the text when it changes, which avoids a layout shift. */}
         <span key={name + version} title={name}>
           <span>{name}</span>
-          {topology && `\u00a0· ${version}`}
+          {topology && <span data-text={`\u00a0· ${version}`} />}
         </span>
         <Icon name="chevronDown" size={12} />
       </Button>

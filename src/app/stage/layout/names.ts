@@ -14,12 +14,12 @@ export const MONO_WIDTH = 7.2;
 
 /** The widths of Inter's semibold letters in ems, measured in Chromium. Each group has that of its widest letter. */
 const LETTER_WIDTHS: readonly (readonly [string, number])[] = [
-  [' ijl', 0.26],
-  ["I!,.:;·'t", 0.35],
-  ['|()[]/fr', 0.4],
-  ['1{}-_', 0.47],
-  ['?sLakxz7JcFevy', 0.58],
-  ['5Ehnou2bdpqg', 0.62],
+  [' ijl', 0.265],
+  ["I!,.:;·'t", 0.355],
+  ['|()[]/fr', 0.405],
+  ['1{}-_', 0.475],
+  ['?sLakxz7JcFevy', 0.59],
+  ['5Ehnou2bdpqg', 0.625],
   ['KYDXAVCUGHNOQ', 0.76],
   ['wm', 0.9],
   ['MW%@…', 1],
