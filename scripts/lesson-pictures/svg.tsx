@@ -18,19 +18,22 @@ function valueOf(name: string): string {
   return other ? valueOf(other) : value;
 }
 
-const darken = (hex: string, percent: number): string =>
-  `rgb(${hex
-    .match(/\w\w/g)!
-    .map((channel) => Math.round(parseInt(channel, 16) * (1 - percent / 100)))
-    .join()})`;
+const channelsOf = (hex: string): number[] => hex.match(/\w\w/g)!.map((channel) => parseInt(channel, 16));
 
-/** Replaces CSS variables and `color-mix`, which resvg doesn't support. */
+function mix(_all: string, first: string, percent: string, second: string): string {
+  const [from, share] = [channelsOf(second), Number(percent) / 100];
+  const channels = channelsOf(first).map((to, at) => Math.round(from[at]! + (to - from[at]!) * share));
+  return `#${Buffer.from(channels).toString('hex')}`;
+}
+
+const MIX = /color-mix\(in srgb, (#\w+) (\d+)%, (#\w+)\)/g;
+
+/** Replaces CSS variables and `color-mix`, which resvg doesn't support. A tint is a mix of a mix. */
 const withColors = (markup: string): string =>
   markup
     .replace(/var\((--[\w-]+)\)/g, (_all, name: string) => valueOf(name))
-    .replace(/color-mix\(in srgb, (#\w+), black (\d+)%\)/g, (_all, hex: string, percent: string) =>
-      darken(hex, Number(percent)),
-    );
+    .replace(MIX, mix)
+    .replace(MIX, mix);
 
 export const fontOf = (font: Font): SVGProps<SVGTextElement> => ({
   fontFamily: font.mono ? 'JetBrains Mono' : 'IBM Plex Sans KR',

@@ -144,7 +144,7 @@ async function showsRailAsSheet(page: Page): Promise<void> {
   expect(await findings(page)).toEqual([]);
   await openMenu(page);
   await page.getByRole('tab', { name: '장애' }).click();
-  await page.getByRole('button', { name: '전원 끄기', exact: true }).click();
+  await page.getByRole('button', { name: '노드 전원 끄기', exact: true }).click();
   await page.getByRole('button', { name: 'node-1', exact: true }).click();
   await page.getByRole('tabpanel', { name: '장애' }).waitFor({ state: 'detached' });
   await page.getByRole('group', { name: 'node-1 (' }).waitFor();

@@ -57,3 +57,10 @@ test('no workload color is red, amber or green', () => {
     expect(hue % 360, token).toBeLessThan(325);
   }
 });
+
+test('one release after another alternates between the two most different shades', () => {
+  let colors: Colors = assignColors(new Map(), [set('shop', 0)], []);
+  for (const next of [1, 2, 3])
+    colors = assignColors(colors, [set('shop', next - 1), set('shop', next)], [set('shop', next - 1)]);
+  expect([...colors.values()]).toEqual([0, HUES, 0, HUES]);
+});

@@ -5,8 +5,16 @@ import { controllerOf, type World } from '../state/index.ts';
 
 /** The number of `--owner-N` colors in tokens.css. */
 export const HUES = 8;
-/** How much darker than its hue each version of a workload is, in percent. Each has one more stripe than the last. */
-const SHADES = [0, 40, 20];
+/**
+ * The looks of a workload's versions: how much of the hue is in a pod's fill, how much of that is in a chart (both in
+ * percent), and the sides of the pod that have a stripe. Successive versions take turns with the first two.
+ * The third is for three at once.
+ */
+const SHADES = [
+  { fill: 100, tint: 42, sides: [] },
+  { fill: 58, tint: 82, sides: ['left'] },
+  { fill: 79, tint: 62, sides: ['left', 'right'] },
+];
 /** How many versions without pods keep their color, so that rewinding or rolling back shows the same one. */
 const REMEMBERED = 200;
 
@@ -73,7 +81,8 @@ export function assignColors(before: Colors, live: readonly string[], alreadyLiv
       .map(([, color]) => color);
     const kept = given.get(workload)?.[0] ?? earlier.findLast((color) => isFree(workload, color));
     const hue = kept === undefined ? leastUsed(HUES, hues(), [...after.values()].map(hueOf)) : hueOf(kept);
-    const color = hue + HUES * leastUsed(SHADES.length, (given.get(workload) ?? []).map(shadeOf), earlier.map(shadeOf));
+    const used = (given.get(workload) ?? []).map(shadeOf);
+    const color = hue + HUES * leastUsed(new Set(used).size < 2 ? 2 : SHADES.length, used, earlier.map(shadeOf));
     give(workload, color);
     after.set(version, color);
   }
@@ -162,17 +171,27 @@ export const ColorsContext = createContext<Colors>(new Map());
 export const cssHue = (color: number | undefined): string =>
   color === undefined ? 'var(--system)' : `var(--owner-${hueOf(color)})`;
 
-/** The CSS color of a version, for areas. A line of it wouldn't stand out in the dark theme. */
-export const cssColor = (color: number | undefined): string =>
-  shadeOf(color ?? 0) === 0 ? cssHue(color) : `color-mix(in srgb, ${cssHue(color)}, black ${SHADES[shadeOf(color!)]}%)`;
+const mix = (color: string, percent: number, other: string): string =>
+  `color-mix(in srgb, ${color} ${percent}%, var(--${other}))`;
+
+const lookOf = (color = 0): (typeof SHADES)[number] => SHADES[shadeOf(color)]!;
+
+/** The CSS color that fills a version's pods. A line of it wouldn't stand out in the dark theme. */
+export const cssColor = (color: number | undefined): string => mix(cssHue(color), lookOf(color).fill, 'blank');
+
+/** A paler color for a version in a chart, so that pods stay the most saturated shapes. */
+export const cssTint = (color: number | undefined): string => mix(cssColor(color), lookOf(color).tint, 'pale');
 
 /** A style that sets `--hue`, `--workload` and `--stripes` to a version's look. */
-export const workloadStyle = (color: number | undefined): CSSProperties =>
-  ({
+export function workloadStyle(color: number | undefined): CSSProperties {
+  const stripe = `transparent 1.5px, ${mix(cssHue(color), 40, 'on-color')} 0 4.5px, transparent 0`;
+  const stripes = lookOf(color).sides.map((side) => `linear-gradient(${side === 'left' ? 90 : 270}deg, ${stripe})`);
+  return {
     '--hue': cssHue(color),
     '--workload': cssColor(color),
-    '--stripes': `var(--stripes-${shadeOf(color ?? 0)})`,
-  }) as CSSProperties;
+    '--stripes': stripes.join() || 'none',
+  } as CSSProperties;
+}
 
 export function useWorkloadStyle(version: string): CSSProperties {
   const color = useContext(ColorsContext).get(version);

@@ -129,8 +129,7 @@ export const panels = {
       lost: 'unknown: its node sends no heartbeats',
       done: 'terminating or finished',
     },
-    stripe:
-      'Each workload has its own color, and another version of it has another shade and stripes. A solid pod is Ready.',
+    stripe: 'Each workload has its own color, and its versions differ by shade and by a stripe. A solid pod is Ready.',
     nodes: 'Nodes',
     ring: 'Seconds since the last heartbeat. At 50, the node is marked NotReady.',
     bar: 'In the CPU and memory layer, the bar shows requests, and the thin line actual usage.',

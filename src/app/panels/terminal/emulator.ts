@@ -83,7 +83,7 @@ export class Emulator {
       theme: colours(),
       fontFamily: family,
       fontSize: size,
-      lineHeight: 1.2,
+      lineHeight: 1.06,
       cursorBlink: false,
       cursorStyle: 'bar',
       cursorWidth: 2,

@@ -92,7 +92,10 @@ function followRequests(): (() => void)[] {
   return [
     settings.subscribe((now, before) => {
       if (now.drawerOpen && (!before.drawerOpen || now.drawerPanel !== before.drawerPanel)) reveal('drawer');
-      if (now.inspectorOpen && !before.inspectorOpen) raisePane('inspector');
+      if (!now.inspectorOpen || before.inspectorOpen) return;
+      // The legend is shown while nothing is selected.
+      selection.getState().select(null);
+      raisePane('inspector');
     }),
     selection.subscribe(({ selected }) => selected && raisePane('inspector')),
     transcript.subscribe(

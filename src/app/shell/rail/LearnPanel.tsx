@@ -12,7 +12,7 @@ export function LearnPanel({ onDone }: { readonly onDone: () => void }) {
     <>
       <div className="rail__contents">
         {arrange<(typeof links)[number]>([], links).map(({ id, label, run }) => (
-          <Button key={id} onClick={run}>
+          <Button key={id} look="quiet" onClick={run}>
             {label}
           </Button>
         ))}

@@ -167,7 +167,7 @@ export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1, l
       <path className="users__nobody" d={paths.nobody} />
       <path className="users__answered" d={paths.answered} />
       {[...colored].map(([color, path]) => (
-        <path key={color} className="users__answered" d={path} style={{ fill: color }} />
+        <path key={color} d={path} style={{ fill: color }} />
       ))}
       <path className="users__slow" d={paths.slow} />
       {level !== undefined && <path className="users__level" d={`M0 ${height * (1 - level)}H${width}`} />}

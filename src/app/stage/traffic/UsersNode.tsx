@@ -10,7 +10,7 @@ import { sincePowerOff, withFailuresKept } from './earlier-failures.ts';
 import { currentAction } from '../account/useShownAction.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { ColorsContext, cssColor } from '../workload-colors.ts';
+import { ColorsContext, cssTint } from '../workload-colors.ts';
 import { answersByVersion, versionsByIp } from './version-shares.ts';
 import { Strip } from './Strip.tsx';
 import { useDescription } from './useDescription.ts';
@@ -83,7 +83,7 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   const marks = sinceFirstRequest(withFailuresKept(marksOf(tallies, nowUs, count), outage)).map((mark) => ({
     ...mark,
     byColor: answersByVersion(mark.tallies, versions).map(
-      ([one, answers]) => [cssColor(colors.get(one)), answers] as const,
+      ([one, answers]) => [cssTint(colors.get(one)), answers] as const,
     ),
   }));
   const [, failed] = sumOf(tallies.filter(({ atUs }) => atUs > nowUs - MINUTE_US));

@@ -148,8 +148,8 @@ export function drawRow(
     height,
   };
   const isTroubled = row.health === 'down' || row.health === 'degraded';
-  const stroke = isTroubled ? toneOf[row.health] : row.isSubject ? 'accent' : 'edge-strong';
-  const outline = { stroke, strokeWidth: isTroubled || row.isSubject ? 2 : 1, dashed: row.kind === 'Service' } as const;
+  const stroke = isTroubled ? (`${toneOf[row.health]}-fill` as const) : row.isSubject ? 'accent' : 'edge-strong';
+  const outline = { stroke, dashed: row.kind === 'Service' } as const;
   const description = describeRow(context, row);
   if (row.kind === 'Service') {
     sheet.shape('box', box, outline);

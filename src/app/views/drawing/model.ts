@@ -22,7 +22,9 @@ export type Paint =
   | 'card'
   | 'well'
   | 'wire'
-  | `workload:${string}`;
+  | `workload:${string}`
+  /** A version's paler color, for charts. */
+  | `tint:${string}`;
 
 export interface Font {
   /** Default: 13. */

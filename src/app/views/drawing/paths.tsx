@@ -1,17 +1,17 @@
 // The parts of a drawing that are SVG both in the page and in the lessons' link previews.
 import type { CSSProperties, ReactNode } from 'react';
-import { cssColor, cssHue, type Colors } from '../../stage/workload-colors.ts';
+import { cssColor, cssHue, cssTint, type Colors } from '../../stage/workload-colors.ts';
 import type { LineItem, Paint, ShapeItem, Style } from './model.ts';
 import { arrowPath, linePath, outlinePaths } from './outlines.ts';
 
-const WORKLOAD = 'workload:';
 export const STROKE_WIDTH = 1.5;
 export const RADIUS = 10;
 
 /** Areas pass `cssColor`, to have a version's shade. */
 export function cssPaint(paint: Paint | undefined, colors: Colors, toCss = cssHue): string | undefined {
   if (paint === undefined) return undefined;
-  return paint.startsWith(WORKLOAD) ? toCss(colors.get(paint.slice(WORKLOAD.length))) : `var(--${paint})`;
+  const [, kind, version] = /^(workload|tint):(.*)/.exec(paint) ?? [];
+  return kind ? (kind === 'tint' ? cssTint : toCss)(colors.get(version!)) : `var(--${paint})`;
 }
 
 export const svgStyle = ({ fill, stroke, strokeWidth, dashed, opacity }: Style, colors: Colors): CSSProperties => ({

@@ -54,8 +54,7 @@ export function drawCounts(chart: TimeChart, facts: History, lane: Lane): void {
   versions.toReversed().forEach((version, at) => {
     const stacked = lifelines!.filter((one) => versions.indexOf(one.version) < versions.length - at);
     const samples = countOf(stacked, ({ isReady }) => isReady, nowUs);
-    for (const style of [{ fill: 'card' }, { fill: `workload:${version}`, opacity: 0.55 }] as const)
-      chart.area(chart.steps(samples, yOf), floor, style);
+    chart.area(chart.steps(samples, yOf), floor, { fill: `tint:${version}` });
   });
   chart.guide(chart.steps(desired, yOf), { stroke: 'ink', dashed: true });
   const count = desired.at(-1)?.value ?? 0;

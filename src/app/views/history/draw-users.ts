@@ -37,7 +37,7 @@ function drawBars(chart: TimeChart, users: Users, { y, height }: Lane): void {
   for (const { from, to, tallies } of barsOf(chart, users.tallies)) {
     const [answered, failed] = sumOf(tallies);
     const known = answersByVersion(tallies, users.versions).map(
-      ([version, count]) => [`workload:${version}`, count] as const,
+      ([version, count]) => [`tint:${version}`, count] as const,
     );
     const unknown = known.reduce((rest, [, count]) => rest - count, answered);
     const right = Math.max(from + 1, to - GAP);
@@ -57,7 +57,7 @@ function drawBars(chart: TimeChart, users: Users, { y, height }: Lane): void {
     for (const [paint, count] of [...known, ['wire', unknown] as const])
       if (count > 0) add(paint, top, (top += (served * count) / answered));
   }
-  for (const [fill, points] of areas) chart.guide(points, { fill, opacity: fill === 'bad-fill' ? 1 : 0.55 });
+  for (const [fill, points] of areas) chart.guide(points, { fill });
 }
 
 /** Draws the users' request strip on the time axis, so that a failure is under its cause. */
