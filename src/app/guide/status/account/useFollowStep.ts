@@ -20,17 +20,14 @@ function distanceToCurrent(account: HTMLElement, body: HTMLElement): number {
   if (!current) return 0;
   const { top, bottom } = body.getBoundingClientRect();
   const title = body.querySelector('.guide__title')?.getBoundingClientRect().bottom ?? top;
+  // The explanation above the list stays in view for as long as the current step does.
+  if (body.scrollTop === 0 && current.getBoundingClientRect().bottom <= bottom) return 0;
   const last = current.nextElementSibling ?? current;
   return distanceTo(
     { top: current.getBoundingClientRect().top, bottom: last.getBoundingClientRect().bottom },
     { top: Math.max(top, title), bottom },
   );
 }
-
-/** The explanation above the list stays in view for as long as the current step does. */
-const showsTop = (account: HTMLElement, body: HTMLElement): boolean =>
-  body.scrollTop === 0 &&
-  (account.querySelector('[aria-current]')?.getBoundingClientRect().bottom ?? 0) <= body.getBoundingClientRect().bottom;
 
 /** Whether the text above the list asks the user to do something, which matters more than the next step. */
 function hasTaskAbove(account: HTMLElement): boolean {
@@ -54,11 +51,11 @@ export function useFollowStep(ref: RefObject<HTMLElement | null>, progress: stri
       if (hasTaskAbove(account)) {
         if (state.hasFollowed) body.scrollTop = 0;
         state.hasFollowed = false;
-      } else if (!showsTop(account, body) && distanceToCurrent(account, body) !== 0) {
+      } else if (distanceToCurrent(account, body) !== 0) {
         // This pins the headline and frees the room that is reserved below it, which changes the distance.
         account.toggleAttribute('data-overflows', true);
         Object.assign(state, { isScrolling: false, hasFollowed: true });
-        if (!showsTop(account, body)) body.scrollTop += distanceToCurrent(account, body);
+        body.scrollTop += distanceToCurrent(account, body);
       }
     };
     const noteInput = (): void => void (state.isScrolling = true);
