@@ -129,9 +129,11 @@ export const panels = {
       lost: 'unknown: its node sends no heartbeats',
       done: 'terminating or finished',
     },
-    stripe: 'Each workload has its own color, and its versions differ by shade and by a stripe. A solid pod is Ready.',
+    stripe: 'Each workload has its own color, and its versions differ by shade and by a stripe.',
     nodes: 'Nodes',
-    ring: 'Seconds since the last heartbeat. At 50, the node is marked NotReady.',
+    off: 'Without power',
+    dot: "A user's request, on its way to a pod",
+    ring: 'While the timeline shows its lanes, the seconds since the last heartbeat. At 50, the node is marked NotReady.',
     bar: 'In the CPU and memory layer, the bar shows requests, and the thin line actual usage.',
     messages: 'Messages between components',
     message: {
@@ -141,7 +143,7 @@ export const panels = {
       heartbeat: 'a heartbeat: a Lease is renewed',
       raft: 'Raft: etcd members agree on a change',
       cri: 'a CRI call: the kubelet starts, stops or checks a container',
-      packet: 'traffic between users and pods',
+      packet: 'a network packet',
     },
   },
   ingress: {

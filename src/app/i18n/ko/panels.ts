@@ -133,9 +133,11 @@ export const panels: Translation<typeof english> = {
       lost: '노드의 하트비트가 없어 상태를 알 수 없습니다',
       done: '종료 중이거나 종료되었습니다',
     },
-    stripe: '워크로드마다 색이 다르고, 버전은 색의 진하기와 줄무늬로 구분합니다. 색이 채워진 파드는 Ready 상태입니다.',
+    stripe: '워크로드마다 색이 다르고, 버전은 색의 진하기와 줄무늬로 구분합니다.',
     nodes: '노드',
-    ring: '마지막 하트비트 후 지난 시간(초)입니다. 50초가 되면 NotReady로 표시됩니다.',
+    off: '전원이 꺼진 노드',
+    dot: '파드로 가는 사용자 요청',
+    ring: '타임라인의 레인을 켜면 마지막 하트비트 후 지난 시간(초)이 표시됩니다. 50초가 되면 NotReady로 표시됩니다.',
     bar: 'CPU와 메모리 레이어에서 막대는 리소스 요청을, 가는 선은 실제 사용량을 나타냅니다.',
     messages: '컴포넌트 간 메시지',
     message: {
@@ -145,7 +147,7 @@ export const panels: Translation<typeof english> = {
       heartbeat: '하트비트: Lease 갱신',
       raft: 'etcd 멤버끼리 변경에 합의하는 메시지',
       cri: 'CRI 호출: kubelet의 컨테이너 시작, 중지, 상태 확인',
-      packet: '사용자와 파드가 주고받는 데이터',
+      packet: '네트워크 패킷',
     },
   },
   ingress: {

@@ -40,11 +40,19 @@ export function StageKey({ onClose }: { readonly onClose: () => void }) {
         {tones.map((tone) => (
           <Sign
             key={tone}
-            sign={<Glyph tone={tone} className={`stage-key__glyph tone--${tone}`} />}
+            sign={
+              largeCluster.exists ? (
+                <Glyph tone={tone} className={`stage-key__glyph tone--${tone}`} />
+              ) : (
+                <i className={`stage-key__pod tone--${tone}`} />
+              )
+            }
             text={t(`key.tones.${tone}`)}
           />
         ))}
-        {!largeCluster.exists && <Sign sign={<i className="swatch" />} text={t('key.stripe')} />}
+        {!largeCluster.exists && (
+          <Sign sign={<i className="stage-key__pod stage-key__pod--version" />} text={t('key.stripe')} />
+        )}
         {!largeCluster.exists && <Sign sign={<i className="stand-in-sample" />} text={tStandIns('legend')} />}
       </dl>
       {!largeCluster.exists && <Nodes />}
@@ -82,6 +90,8 @@ function Nodes() {
     <>
       <h3 className="facts__title">{t('key.nodes')}</h3>
       <dl className="stage-key__signs">
+        <Sign sign={<i className="stage-key__off" />} text={t('key.off')} />
+        <Sign sign={<i className="stage-key__dot" />} text={t('key.dot')} />
         <Sign sign={<i className="stage-key__ring" />} text={t('key.ring')} />
         <Sign sign={<i className="stage-key__bar" />} text={t('key.bar')} />
       </dl>
