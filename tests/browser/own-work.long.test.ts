@@ -11,7 +11,11 @@ afterAll(() => kubeglass.close());
 async function sessionRows(page: Page) {
   await page.getByRole('button', { name: /^Scenario/ }).click();
   await page.getByRole('menuitem', { name: 'Sessions …' }).click();
-  await page.getByText('create namespace mine').first().waitFor();
+  await page
+    .getByRole('dialog', { name: 'Sessions' })
+    .getByText(/\bmine\b/)
+    .first()
+    .waitFor();
   return page.getByRole('dialog', { name: 'Sessions' }).getByRole('listitem').count();
 }
 

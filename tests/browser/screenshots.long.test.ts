@@ -22,15 +22,15 @@ const powerOff: LoggedCommand = { atUs: 60_000_000, command: { type: 'fault', fa
 const HIGHLIGHT_MS = 2_500;
 
 let kubeglass: Kubeglass;
-let comparable: boolean;
 beforeAll(async () => {
   kubeglass = await Kubeglass.launch();
+});
+beforeEach(async ({ skip }) => {
   const { page } = await kubeglass.open();
   await isLoaded(page);
-  comparable = await drawsTextLikeReferences(page);
+  skip(!(await drawsTextLikeReferences(page)), 'the references were made with other fonts or another browser');
   await page.close();
 });
-beforeEach(({ skip }) => skip(!comparable, 'the references were made with other fonts or another browser'));
 afterAll(() => kubeglass.close());
 
 /** Opens a session and pauses it at 2:10, so that every run shows the same state. */

@@ -1,5 +1,6 @@
 import interUrl from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2?url';
 import monoUrl from '@fontsource-variable/jetbrains-mono/files/jetbrains-mono-latin-wght-normal.woff2?url';
+import { styleNonce } from '../../ui/style-nonce.ts';
 
 /** The single file has the data already, and may not fetch it. */
 async function dataUrlOf(url: string): Promise<string> {
@@ -19,5 +20,8 @@ export async function withTypefaces(svg: string): Promise<string> {
   faces ||= (await Promise.all([faceOf('Inter', interUrl), faceOf('JetBrains Mono', monoUrl)]).catch(() => [])).join(
     '',
   );
-  return svg.replace('<defs>', `<defs><style>${faces}text{font-variant-ligatures:no-contextual}</style>`);
+  return svg.replace(
+    '<defs>',
+    `<defs><style nonce="${styleNonce}">${faces}text{font-variant-ligatures:no-contextual}</style>`,
+  );
 }

@@ -52,7 +52,7 @@ const widthOf = (text: string, bold = true): number => textWidth(text, { size: F
 function textWidths(width: number, name: string, rate: number, hasSlider: boolean): readonly [number, number] {
   const t = translate('stage');
   const failing = widthOf(t('traffic.third'));
-  if (hasSlider && width >= SUMMARY_WIDTH) return [Math.max(170, widthOf(name) + 110), 0.9 * failing];
+  if (hasSlider && width >= SUMMARY_WIDTH) return [Math.max(170, widthOf(name) + 110), failing];
   if (hasSlider) return [Math.min(width - 54, Math.max(116, width / 2, widthOf(name) + 40)), 0];
   // In a narrow row, the failures take two lines.
   if (width < NARROW_WIDTH) return [Math.max(widthOf(name), 0.65 * failing), 0];

@@ -47,7 +47,10 @@ function drawService(context: Context, service: ServiceFacts, box: Rect, label: 
   const { key, name, tone } = service;
   const description = describeService(context, service);
   sheet.thing({ ...box, name: `Service ${name}`, description, target: objectTarget(key) }, () => {
-    sheet.shape('pill', box, { fill: `${tone}-soft`, stroke: tone, dashed: true });
+    sheet.shape('pill', box, {
+      ...(tone === 'ok' ? { fill: 'card', stroke: 'done-fill' } : { fill: `${tone}-soft`, stroke: tone }),
+      dashed: true,
+    });
     sheet.text(label, { x: box.x + 9, y: box.y + 3, size: 12, bold: true, maxWidth: box.width - 16 });
   });
   sheet.say(`Service ${name}: ${description}.`);
