@@ -156,7 +156,7 @@ test("the users' strip has the color of the version that answered, and counts th
   await run({ type: 'traffic', service: 'web', requestsPerSecond: 4 });
   await wait(10);
   expect(strip().description).toBe('4 requests per second, 0 failed in the last minute');
-  const color = `workload:${itemsOf(draw(WEB), 'pod').at(-1)!.version}`;
+  const color = `tint:${itemsOf(draw(WEB), 'pod').at(-1)!.version}`;
   expect(colors()).toEqual([color]);
   await kubectl('kubectl scale deployment web --replicas=0');
   await wait(10);

@@ -89,7 +89,7 @@ function drawHeader(context: Context, places: readonly Place[], y: number): void
 function drawBands({ sheet, columns }: Context, places: readonly Place[], y: number, height: number): void {
   for (const [id, { x, width }] of columns.places) {
     const isDown = places.some((place) => place.id === id && isOff(place));
-    const fill = id === NO_NODE ? 'wait-soft' : isDown ? 'bad-soft' : 'card';
+    const fill = id === NO_NODE ? 'wait-soft' : isDown ? 'no-power' : 'card';
     sheet.shape('box', { x: x + 2, y, width: width - 4, height }, { fill, opacity: isDown ? 1 : 0.7, radius: 8 });
   }
 }

@@ -58,7 +58,7 @@ function drawRequestLevel({ sheet, scale }: Scene, pod: ObjectRecord, { x, y, wi
         { x: x + 2, y: level },
         { x: x + width - 2, y: level },
       ],
-      { stroke: 'card', dashed: true, isGuide: true },
+      { stroke: 'on-color', dashed: true, isGuide: true },
     );
   const limit = limitOf(pod, 'memory');
   const texts = [
@@ -125,8 +125,8 @@ export function drawBlock(scene: Scene, block: Block, box: Rect, rim = -Infinity
     if (used === undefined || height < 52 || hasRuleLine) return;
     sheet.text(t('using', { used: text(used) }), { x: x + 7, y: y + height - 29, size: 12, maxWidth: width - 14 });
     const bar = { x: x + 7, y: y + height - 11, width: width - 14, height: 5 };
-    sheet.shape('pill', bar, { fill: 'card', opacity: 0.35 });
-    sheet.shape('pill', { ...bar, width: bar.width * Math.min(1, used / request) }, { fill: 'card' });
+    sheet.shape('pill', bar, { fill: 'on-color', opacity: 0.35 });
+    sheet.shape('pill', { ...bar, width: bar.width * Math.min(1, used / request) }, { fill: 'on-color' });
   };
   const mark = (): void => sheet.icon(icon!, { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
   const limit = limitOf(pod, facts.resource);
