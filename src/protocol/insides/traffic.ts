@@ -76,6 +76,10 @@ export interface TallyRecord {
   /** How many of the answered took over half a second, and how many of the failed timed out. Absent if 0. */
   readonly slow?: number;
   readonly timedOut?: number;
+  /** How many requests were sent in this second, whether or not they ended in it. */
+  readonly sent?: number;
+  /** How many requests have waited over half a second at `atUs`, and haven't ended. Absent if 0. */
+  readonly waiting?: number;
   /** The average response time of the answered. Absent if there were none. */
   readonly latencyUs?: number;
   /** A sample request: the first that failed, or else the first. */

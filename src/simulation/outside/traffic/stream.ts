@@ -4,7 +4,7 @@ import { followed, hostAddress, methodOf, packetLogOf, type PacketTrail } from '
 import type { RequestRecord, TallyRecord, TrafficStreamInspection } from '../../../protocol/insides/traffic.ts';
 import type { Visits } from './program.ts';
 import { type Gate, Router } from './router.ts';
-import { type Outcome, Tally } from './tally.ts';
+import { type Outcome, SLOW_US, Tally } from './tally.ts';
 
 /** How a Service is reached: at a node port, or at its cluster IP through any node. */
 export interface TrafficTarget {
@@ -57,6 +57,8 @@ export class RequestStream {
   /** The Service's key. The trace keeps one for every packet, so they share this string. */
   private readonly about: string;
   private sent = 0;
+  /** The packets that haven't ended. */
+  private readonly open = new Set<{ readonly askedUs: number; readonly requests: number }>();
   private running = false;
   private readonly self: Actor;
   private readonly router: Router;
@@ -101,16 +103,19 @@ export class RequestStream {
       if (this.requestsPerSecond > 0) quietUs = 0;
       else quietUs += SECOND_US;
       this.target = this.target.recreated() ?? this.target;
-      yield* this.second(this.requestsPerSecond);
-      this.closeSecond();
+      const rate = this.requestsPerSecond;
+      yield* this.second(rate);
+      this.closeSecond(rate);
     }
     this.running = false;
   }
 
-  private closeSecond(): void {
+  private closeSecond(sent: number): void {
     const { service, port } = this.target;
     const record = this.tally.record();
-    if (record) this.onSecond({ atUs: this.self.engine.nowUs, service, port, ...record });
+    const atUs = this.self.engine.nowUs;
+    const waiting = [...this.open].reduce((sum, one) => sum + (atUs - one.askedUs > SLOW_US ? one.requests : 0), 0);
+    if (record) this.onSecond({ atUs, service, port, sent, ...(waiting > 0 && { waiting }), ...record });
     if (this.tally.close()) this.self.touch();
   }
 
@@ -130,7 +135,10 @@ export class RequestStream {
     const gate = this.target.balancer ? this.visits.balancers!() : this.router.gateFor(turn, this.target);
     const first = engine.trace.next;
     const trail: PacketTrail = { hops: [] };
+    const packet = { askedUs, requests };
+    this.open.add(packet);
     const reply = yield* gate ? this.send(requests, turn, gate, trail) : nobodyThere();
+    this.open.delete(packet);
     const status = 'outcome' in reply && reply.outcome === 'open' ? reply.http?.status : undefined;
     const request: Writable<RequestRecord> = {
       askedUs,

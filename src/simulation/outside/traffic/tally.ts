@@ -13,7 +13,7 @@ type Counts = { -readonly [Name in Outcome]: number };
 const none = (): Counts => ({ answered: 0, failed: 0, refused: 0, lost: 0 });
 
 const MAX_TARGETS = 40;
-const SLOW_US = 500_000;
+export const SLOW_US = 500_000;
 /** A request that is lost sooner was reported as unreachable. */
 const TIMEOUT_US = 10_000_000;
 
