@@ -193,11 +193,14 @@ function useTraffic(detailed: boolean): TrafficInput {
     const users = used.length > 0;
     const entrances = [...used, ...entries.flatMap(({ rules }) => rules.map(({ service }) => service))];
     const isRelevant = (id: string): boolean => (id === 'storage' ? hasClaims : id !== 'registry' || hasRegistry);
+    // With calls, Services come and go, and must not push aside those that users reach. Which ones are called isn't
+    // known while their callers are down, so the order can't depend on that.
+    const hasCalls = called.length > 0 || session.file.commands.some(({ command }) => command.type === 'behavior');
+    const rankOf = (key: string): number => (hasCalls ? [...entrances, key].indexOf(key) : 0);
     return {
       services: services
         .filter((key) => detailed || shownQuiet || !quiet.includes(key) || entrances.includes(key))
-        // A Service that appears with its calls doesn't push the others away from the users.
-        .sort((a, b) => Number(called.includes(a)) - Number(called.includes(b))),
+        .sort((a, b) => rankOf(a) - rankOf(b)),
       entries: entries.map(({ key, rules }) => ({ key, service: rules[0]?.service ?? '' })),
       users,
       used,

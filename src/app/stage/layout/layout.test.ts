@@ -257,6 +257,19 @@ describe('any cluster in any size', () => {
     fc.assert(property);
   });
 
+  test("a row of Services keeps its order when one more doesn't fit", () => {
+    const services = ['shop', 'cart', 'db', 'mail'].map((name) => `services/default/${name}`);
+    const input = {
+      services,
+      used: [services[0]!],
+      hasFewServices: true,
+      users: true,
+      expectsUsers: true,
+      outside: [],
+    };
+    expect([...layoutTraffic(input, 400, 0, true, true).services.keys()]).toEqual(services.slice(0, 2));
+  });
+
   test('the names of up to 30 workloads fit on their pods, and stay distinct', () => {
     const word = fc.constantFrom('api', 'notification', 'storage', 'primary', 'replica', 'worker', 'v2');
     const name = fc.array(word, { minLength: 1, maxLength: 4 }).map((words) => words.join('-'));

@@ -7,7 +7,7 @@ export interface TrafficInput {
   readonly services: readonly string[];
   /** The Services that get a card first if not all do. */
   readonly urgent?: readonly string[];
-  /** The Services that users send requests to. If not all get a card, these take the last ones, next to the users. */
+  /** The Services that users send requests to. If not all get a card, these are in the last row, next to the users. */
   readonly used?: readonly string[];
   /** Whether the Services get one row, if the `urgent` and `used` ones fit in it. */
   readonly hasFewServices?: boolean;
@@ -92,7 +92,7 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   );
   if (rowCount === 0 && (hasUsers || (input.hasCloud && input.entries?.length))) nextRow(serviceHeight);
   const shown = cells < input.services.length ? cells - 1 : cells;
-  const ordered = shown < input.services.length ? byImportance(input, shown) : input.services;
+  const ordered = shown < input.services.length ? byImportance(input, shown, rowCount) : input.services;
   const hidden = ordered.slice(shown);
   const services = new Map(
     aboveBypass(input, ordered.slice(0, shown), rects).map((key, index) => [key, rects[index]!]),
@@ -160,13 +160,17 @@ function aboveBypass({ direct = '', entries = [] }: TrafficInput, keys: string[]
 }
 
 /** Orders the Services so that the first `shown` are those that most need a card. */
-function byImportance({ services, urgent = [], used = [] }: TrafficInput, shown: number): string[] {
+function byImportance({ services, urgent = [], used = [] }: TrafficInput, shown: number, rowCount: number): string[] {
   const kept = services.filter((key) => used.includes(key)).slice(0, Math.ceil(shown / 4));
   const ranked = [...new Set([...urgent, ...services])].filter((key) => !kept.includes(key));
   // Those with a card keep their order, so that selecting one doesn't move it.
   const hasCard = (key: string): boolean => ranked.slice(0, shown - kept.length).includes(key);
   const others = [...new Set([...services.filter(hasCard), ...ranked])];
-  return others.toSpliced(shown - kept.length, 0, ...kept);
+  const ordered = others.toSpliced(shown - kept.length, 0, ...kept);
+  // In a single row, every card is next to the users.
+  return rowCount > 1
+    ? ordered
+    : [...new Set([...services.filter((key) => hasCard(key) || kept.includes(key)), ...ordered])];
 }
 
 /** On a phone, one Service and its users share a row. */
