@@ -201,6 +201,8 @@ export interface ActionRecord {
   readonly subjects: readonly string[];
   readonly count: number;
   readonly params: ActionParams;
+  /** The user's kubectl or helm command that caused it. Absent for a storm's or a lesson's, or if it isn't certain. */
+  readonly line?: string;
   /** In the order in which they first happened. */
   readonly steps: readonly ActionStep[];
   /** The first few. Absent if there are none. */

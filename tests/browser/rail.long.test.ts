@@ -31,8 +31,8 @@ async function dragsDeployment(page: Page): Promise<void> {
   await drag(page, thing(page, 'Deployment'), { x: 600, y: 20 });
   await drag(page, thing(page, 'Deployment'), await middle(page.getByRole('group', { name: 'node-1', exact: true })));
   await page
-    .locator('.component__command')
-    .filter({ hasText: /^create deployment web --image=nginx:1.27 --replicas=3$/ })
+    .locator('.guide__line')
+    .filter({ hasText: /^kubectl create deployment web --image=nginx:1.27 --replicas=3$/ })
     .waitFor();
   // Three of web and two of CoreDNS.
   await expect.poll(async () => (await state(page)).pods).toBe(5);

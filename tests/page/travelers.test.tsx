@@ -94,14 +94,18 @@ test("a pod that no scheduler hears of stops in the API server's lane", async ()
   await waitFor(() => expect(stage().querySelector('.traveler--stopped')).toBeNull());
 });
 
-test("scaling down waits for the kubelet, and kubectl's card keeps the command of its number", async () => {
+test('scaling down waits for the kubelet, and the guide keeps its command unless a notice has it', async () => {
   const app = await openApp({ first: true, hash: '', moves: true });
   await press('Scale shop down');
   const steps = await find('list', 'What happened');
   await waitFor(() => expect(steps).toHaveTextContent('The ReplicaSet controller deletes'));
   expect(within(steps).getAllByRole('listitem').at(-1)).toHaveTextContent('Next, a kubelet');
   await app.advanceBy(120_000);
-  expect(await find('group', 'kubectl')).toHaveTextContent('scale deployment/shop --replicas=2');
+  const [guide, code] = [await find('region', 'Cluster status'), 'kubectl scale deployment/shop --replicas=2'];
+  expect(guide).toHaveTextContent(code);
+  expect(stage()).not.toHaveTextContent('scale deployment');
+  store().tell({ tone: 'done', key: 'done', params: {}, code });
+  await waitFor(() => expect(guide).not.toHaveTextContent(code));
 });
 
 test('Watch again plays after a drag of the timeline that never reported its end', async () => {

@@ -1,16 +1,16 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { chooseStatus } from '../../../app/guide/status/choose.ts';
+import { forClass } from '../../../app/guide/status/class-facts.ts';
 import { readFacts } from '../../../app/guide/status/facts.ts';
 import { changeLanguage } from '../../../app/i18n/index.ts';
 import { eventsAbout } from '../../../app/panels/shown-event.ts';
 import { activityAt } from '../../../app/stage/decisions/activity.ts';
 import { chooseNamespace, watchNamespaceFilter } from '../../../app/state/choose-namespace.ts';
-import { lastOwnAct } from '../../../app/state/classmates.ts';
 import { createAppStore, mayChange } from '../../../app/state/index.ts';
 import { createServerFeed } from '../../../app/state/server-feed.ts';
 import { memorySessions, type Connect } from '../../../app/state/session/index.ts';
 import { WorkerHost } from '../../../hosts/worker/worker-host.ts';
-import { shop, type HostMessage } from '../../../protocol/index.ts';
+import { shop, type ActionRecord, type HostMessage } from '../../../protocol/index.ts';
 import { applyRole, showOwnNamespace } from '../page/membership.ts';
 import { classroomState } from '../page/state.ts';
 
@@ -68,25 +68,31 @@ test('a slide and a private cluster have no filter', async () => {
   expect(filter.namespace).toBe(ADA);
 });
 
-test("the guide, events, decisions and kubectl's card leave out other people's work", async () => {
+test("the guide, events and decisions leave out other people's work", async () => {
   const { store, filter } = await join();
   const { world, marks } = store;
   const { nowUs } = store.playback.getState();
   const common = { id: 1e9, cause: 0, actor: 'users/you', about: 'pods/default/web', atUs: nowUs, params: {} };
-  marks.take([
-    { ...common, kind: 'command', method: 'kubectl get pods' },
-    { ...common, kind: 'why', method: 'kube-scheduler.bound' },
-  ]);
+  marks.take([{ ...common, kind: 'why', method: 'kube-scheduler.bound' }]);
   expect(chooseStatus({ ...readFacts(store), cluster: 'other' }, 'en').title).toBe('Your namespace has no pods.');
   const seen = () => [
     eventsAbout(world, world.byResource.keys('events'), undefined).some(({ about }) => about.includes('/default/')),
     activityAt(marks, nowUs, '', false, { shows: filter.shows }).scheduler !== undefined,
-    lastOwnAct(store, nowUs) !== undefined,
   ];
-  expect(seen()).toEqual([false, false, false]);
+  expect(seen()).toEqual([false, false]);
   chooseNamespace(store, '');
-  store.type('k get pods\n');
-  expect(seen()).toEqual([true, true, true]);
+  expect(seen()).toEqual([true, true]);
+});
+
+test("the guide has a student's own commands, and never a classmate's", async () => {
+  const { store } = await join();
+  const actions = [ADA, 'student-bob'].map((student, id): ActionRecord => {
+    const [subjects, line] = [[`pods/${student}/web`], `kubectl run web --image=nginx:${id}`];
+    return { id, line, subjects, atUs: 0, kind: 'create', count: 1, params: {}, steps: [], isShared: false };
+  });
+  const linesFor = (own: string) =>
+    forClass({ ...readFacts(store), actions }, own, false).actions.map(({ line }) => line);
+  expect([linesFor(ADA), linesFor('default')]).toEqual([['kubectl run web --image=nginx:0'], []]);
 });
 
 test('a student is offered changes only in their namespace, and a guest nowhere', async () => {

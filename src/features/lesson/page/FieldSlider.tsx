@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
 import type { Slider as SliderField } from '../logic/schema.ts';
 import { rolloutCommand, sliderCommand, sliderValue } from '../logic/slider.ts';
+import { CommandLine } from '../../../app/guide/document/CommandLine.tsx';
 import { useSliderGesture } from '../../../app/registry/components/use-slider-gesture.ts';
 import { store } from '../../../app/state/index.ts';
 import { Slider } from '../../../app/ui/Slider.tsx';
@@ -16,10 +17,12 @@ interface FieldSliderProps {
   readonly effectUs?: number;
   /** Moving it is the step's task. */
   readonly focus?: boolean;
+  readonly showsCommand?: boolean;
 }
 
 /** A slider that shows a field of an object, and changes it with kubectl as it moves. */
-export function FieldSlider({ slider, label, effectUs = READING_EFFECT_US, focus = false }: FieldSliderProps) {
+export function FieldSlider(props: FieldSliderProps) {
+  const { slider, label, effectUs = READING_EFFECT_US, focus = false, showsCommand } = props;
   const { t } = useTexts('lesson');
   const actual = useStore(store().playback, () => sliderValue(slider, viewOf(store())));
   const { dragged, move, hold } = useSliderGesture({
@@ -44,6 +47,7 @@ export function FieldSlider({ slider, label, effectUs = READING_EFFECT_US, focus
         onChange={move}
         onHold={hold}
       />
+      {showsCommand && <CommandLine line={sliderCommand(slider, value)} />}
       {rollout && (
         <Button title={rollout} onClick={() => void store().actAndNotify({ type: 'kubectl', line: rollout }, rollout)}>
           {t('rollOut')}

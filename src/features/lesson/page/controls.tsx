@@ -51,7 +51,9 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
   const t = translate('lesson', language);
   const { at, waiting } = player.state.getState();
   const isActive = !player.isBehind && waiting === 'no';
-  const label = textAt(player, at, language).step.slider ?? '';
+  const { slider: label = '', blocks } = textAt(player, at, language).step;
+  // Text that names the slider's command refers to it, unless the step has that command in a code block.
+  const showsCommand = blocks.every(({ kind }) => kind !== 'code') && JSON.stringify(blocks).includes('kubectl scale');
   const slider = step.slider && fillAll(step.slider, valuesOf(player));
   const offersComparison = step.compare && pageState.getState().mode !== 'platforms';
   const actions = compact<Action>(
@@ -73,7 +75,7 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
       isActive && {
         kind: 'figure',
         content: (
-          <FieldSlider key={at} slider={slider} label={label} effectUs={effectUsIn(step)} focus={isTask(step)} />
+          <FieldSlider key={at} {...{ slider, label, showsCommand }} effectUs={effectUsIn(step)} focus={isTask(step)} />
         ),
       },
     step.show?.includes('steps') && !step.choices && waiting === 'no' && { kind: 'figure', content: <WhatHappened /> },

@@ -45,6 +45,7 @@ export class Action {
   requests: ActionRequests = { answered: 0, failed: 0, isShared: false };
   /** The mark of the latest command that belongs to it. */
   command: SpanId = 0;
+  line: string | undefined;
   /** When it last had an effect. It doesn't settle before `holdUntilUs`, because more may follow. */
   lastUs: number;
   holdUntilUs = 0;
@@ -162,6 +163,7 @@ export class Action {
     const hasRequests = closedUs !== undefined && requests.answered + requests.failed > 0;
     return {
       ...{ id, atUs, kind, subjects, count: this.allSubjects.size, params, steps, isShared },
+      ...(this.line !== undefined && { line: this.line }),
       ...(lost.length > 0 && { lost }),
       ...(result ? { result } : wait && { wait }),
       ...(closedUs !== undefined && { closedUs }),

@@ -11,6 +11,7 @@ import { isActive, isWorkload, nameOf, targetOf } from './objects.ts';
 export interface Command {
   readonly mark: SpanId;
   readonly params: ActionParams;
+  readonly line: string | undefined;
   readonly isImport?: boolean;
 }
 
@@ -112,7 +113,7 @@ export function onUserWrite(ledger: Ledger, commit: Commit, command: Command): A
   const action = known ?? ledger.begin(kind, params);
   const isMain = RANKS.indexOf(kind) > RANKS.indexOf(action.kind);
   if (isMain) [action.kind, action.params] = [kind, kind === 'drain' ? action.params : params];
-  action.command = command.mark;
+  [action.command, action.line] = [command.mark, command.line ?? action.line];
   action.holdUntilUs = ledger.nowUs + (kind === 'remove-node' ? MACHINE_US : NEXT_WRITE_US);
   // A drain's pods are its steps, and not more subjects. With `--disable-eviction`, it deletes them.
   if (commit.resource === 'pods' && isDraining(action, String(commit.before?.spec.nodeName))) {
@@ -182,7 +183,7 @@ export function onEvictionRequest(ledger: Ledger, pod: string, command: Command)
     ledger.open((one) => isDraining(one, node)).at(-1) ??
     ledger.begin('drain', { ...command.params, objectKind: 'Node' });
   if (action.kind === 'cordon') action.kind = 'drain';
-  action.command = command.mark;
+  [action.command, action.line] = [command.mark, command.line ?? action.line];
   action.addSubject(`nodes/${node}`);
   action.nodes.add(node);
   action.evictions.set(pod, ledger.nowUs);

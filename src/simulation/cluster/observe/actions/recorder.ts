@@ -190,11 +190,12 @@ export class ActionRecorder {
       if (!params) return;
       const action = ledger.begin('fault', { ...params, standIn: method, targets: about });
       ledger.credit([action], { kind: 'fault', actor });
-    } else
-      this.remember(
-        id,
-        (this.latest = params && { mark: id, params: withTool(params, method), isImport: method === 'import' }),
-      );
+    } else {
+      const command = params && { mark: id, params: withTool(params, method), isImport: method === 'import' };
+      // `latest` is only a guess at a request's command, so it has no line.
+      this.latest = command && { ...command, line: undefined };
+      this.remember(id, command && { ...command, line: isUsersLine(mark) ? method : undefined });
+    }
     this.check(true);
   }
 
@@ -236,6 +237,9 @@ export class ActionRecorder {
     if (this.closed.push(action.id) > KEPT_RECORDS) this.send(this.closed.shift()!, null);
   }
 }
+
+const isUsersLine = ({ actor, method, params }: MarkSpan): boolean =>
+  actor === 'users/you' && !params?.['isSetup'] && /^(kubectl|k|helm) /.test(method);
 
 const withTool = (params: ActionParams, line: string): ActionParams =>
   line.startsWith('helm ') ? { ...params, tool: 'Helm' } : params;
