@@ -1,4 +1,4 @@
-import type { MarkRecord, MessageRecord } from '../../../protocol/index.ts';
+import type { MarkRecord, MessageRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { isReady, nodeNameOf, type Marks, type World } from '../../state/index.ts';
 import { isFromEarlierStep, type HighlightState } from '../../state/highlight.ts';
 import { placeOf } from '../layout/route.ts';
@@ -73,6 +73,9 @@ export function decisionBehind({ method, from, about, sentUs }: MessageRecord, m
   return method === 'create pods' ? find((mark) => mark.method.endsWith('.created-pod')) : undefined;
 }
 
+const evicts = (node: ObjectRecord | undefined): boolean =>
+  node?.object['spec']?.taints?.some(({ effect }: { effect: string }) => effect === 'NoExecute') === true;
+
 /** Whether what a decision says about the present or the future is still so. One about the past always is. */
 export function holds({ method, about, params, atUs }: MarkRecord, world: World, nowUs: number): boolean {
   const record = world.object(about);
@@ -81,14 +84,16 @@ export function holds({ method, about, params, atUs }: MarkRecord, world: World,
     case 'kube-scheduler.failed':
       return isThere && !nodeNameOf(record);
     case 'tainteviction.scheduled':
-      return isThere && world.object(`nodes/${nodeNameOf(record)}`) !== undefined;
+      // A controller manager that is down when the node recovers never cancels the eviction.
+      return isThere && nowUs <= (record.pod?.evictedAtUs ?? -1) && evicts(world.object(`nodes/${nodeNameOf(record)}`));
     case 'tainteviction.cancelled':
+    case 'attachdetach.attach':
       return isThere;
     case 'attachdetach.multi-attach':
     case 'nodelifecycle.unknown':
       return isThere && !isReady(record);
     case 'job.backoff':
-      return isThere && nowUs < atUs + Number(params['seconds']) * SECOND_US;
+      return isThere && !record.object['spec'].suspend && nowUs < atUs + Number(params['seconds']) * SECOND_US;
     default:
       // A kubelet does nothing more for a pod that is gone.
       return !method.startsWith('kubelet.') || record !== undefined;
@@ -109,7 +114,7 @@ export function activityAt(
 ): Activity {
   let [controller, scheduler, refusal]: (MarkRecord | undefined)[] = [];
   const kubelets = new Map<string, MarkRecord>();
-  const seen = new Set<string>();
+  const [seen, decided] = [new Set<string>(), new Set<string>()];
   // A decision from before the user's last action is no longer shown once it isn't current.
   // Neither is one that only set up an import.
   const lastActUs = marks.lastAct(nowUs)?.atUs ?? 0;
@@ -118,6 +123,9 @@ export function activityAt(
     const { kind, method, about, actor, atUs } = mark;
     if (kind !== 'why' || BACKGROUND.test(about) || (awaitsAnswer && ANNOUNCEMENT.test(method))) return false;
     if (!shows(about)) return false;
+    // A later decision about the same object ends an announcement, even when that decision is no longer shown.
+    if (ANNOUNCEMENT.test(method) && decided.has(about)) return false;
+    if (CONTROLLER.has(method)) decided.add(about);
     const current = isCurrent(mark, nowUs);
     if (CONTROLLER.has(method) && (current || atUs >= actedUs)) controller ??= mark;
     else if (SCHEDULER.test(method) && (current || atUs >= actedUs)) {
