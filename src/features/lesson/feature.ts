@@ -10,7 +10,7 @@ import { lastLesson } from './page/last-open.ts';
 import { lessonMenus } from './page/menus.ts';
 import { lessonParts } from './page/place-parts.ts';
 import { useLessonStartup } from './page/useLessonStartup.ts';
-import { OpenLesson } from './page/view.ts';
+import { OpenLesson } from './page/view.tsx';
 import { curriculumTexts, editorTexts, texts } from './text/index.ts';
 
 declare module '../../app/state/page-state.ts' {

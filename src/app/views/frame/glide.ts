@@ -1,7 +1,7 @@
 import { podPlaces, type PodPlace } from './pod-places.ts';
 
 const GLIDE_MS = 450;
-/** How long the pods wait in their old places for the next view to load and draw its own. */
+/** How long the next view may take to load and draw its pods. After that, they don't glide. */
 const WAIT_MS = 700;
 
 const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
@@ -24,23 +24,18 @@ async function settledPlaces(stage: HTMLElement, old: ReadonlyMap<string, PodPla
 export async function glidePods(stage: HTMLElement, from: ReadonlyMap<string, PodPlace>): Promise<void> {
   stage.querySelector('.stage__gliding')?.remove();
   const layer = Object.assign(document.createElement('div'), { className: 'stage__gliding' });
-  const copies = [...from].map(([key, { box, color }]) => {
-    const copy = layer.appendChild(document.createElement('i'));
-    Object.assign(copy.style, box, { background: color });
-    return { key, copy };
-  });
   stage.append(layer);
   const to = await settledPlaces(stage, from);
   if (!layer.isConnected) return;
-  for (const { key, copy } of copies) {
+  // A copy is only a colored box, so it's drawn only while it moves.
+  for (const [key, { box, color }] of from) {
     const place = to.get(key);
-    if (place) {
-      copy.animate(
-        { ...place.box, opacity: [1, 1, 0.4] },
-        { duration: GLIDE_MS, easing: 'ease-in-out', fill: 'forwards' },
-      );
-      place.element.animate({ opacity: [0, 0, 0, 1] }, GLIDE_MS);
-    } else copy.remove();
+    if (!place) continue;
+    const copy = layer.appendChild(document.createElement('i'));
+    Object.assign(copy.style, box, { background: color });
+    const timing = { duration: GLIDE_MS, easing: 'ease-in-out', fill: 'forwards' } as const;
+    copy.animate({ ...place.box, opacity: [1, 1, 0.4] }, timing);
+    place.element.animate({ opacity: [0, 0, 0, 1] }, GLIDE_MS);
   }
   setTimeout(() => layer.remove(), GLIDE_MS);
 }
