@@ -18,7 +18,7 @@ const cutParts = (page: Page): Promise<string[]> =>
       const { right, height } = part.getBoundingClientRect();
       return part.scrollWidth > part.clientWidth || right > outer.right + 1 || height > outer.height + 1;
     };
-    return [...row.querySelectorAll('.users__text, b, .users__status, .users__strip')]
+    return [...row.querySelectorAll('.users__label, b, .users__status, .users__strip')]
       .filter(isCut)
       .map((part) => `${part.className}: ${part.textContent}`);
   });

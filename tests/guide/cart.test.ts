@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { stageCalls } from '../../src/app/stage/traffic/useCalls.ts';
+import { usersSummary } from '../../src/app/stage/traffic/users-summary.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 
 const CART = 'services/default/cart';
@@ -7,8 +8,8 @@ const CART = 'services/default/cart';
 async function open() {
   const cluster = await openShop();
   onTestFinished(() => cluster.close());
-  const { world, playback } = cluster.store;
-  return { ...cluster, calls: (selected?: string) => stageCalls(world, playback.getState().nowUs, selected) };
+  const { playback } = cluster.store;
+  return { ...cluster, calls: (selected?: string) => stageCalls(cluster.store, playback.getState().nowUs, selected) };
 }
 
 test("the shop's calls are drawn only while one of their ends is selected", async () => {
@@ -31,6 +32,21 @@ test('a failing call is drawn and explained until it works again', async () => {
   await kubectl('scale deploy cart --replicas=1');
   await wait(15);
   expect(calls().drawn).toEqual([]);
+});
+
+test("a failed call isn't drawn once the users' outage is over", async () => {
+  const { calls, run, wait, store } = await open();
+  await run({ type: 'traffic', service: 'shop', requestsPerSecond: 60 });
+  await run({ type: 'fault', fault: 'power-off', target: 'node-3' });
+  await wait(40);
+  const seen = new Set<string>();
+  for (let second = 0; second < 30; second++) {
+    await wait(1);
+    const { tone } = usersSummary(store.tallies.between(0, Infinity), store.playback.getState().nowUs, 60);
+    seen.add(`${tone} ${calls().drawn.length}`);
+  }
+  expect([...seen]).toEqual(expect.arrayContaining(['bad 1', 'ok 0']));
+  expect(seen).not.toContain('ok 1');
 });
 
 test("a headline that names no Service doesn't give one Service's share as that of all requests", async () => {

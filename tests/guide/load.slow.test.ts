@@ -37,7 +37,7 @@ test("a batch of requests isn't a queue", async () => {
 test('an overload is slow, then times out, and leaves no queue behind', async () => {
   const { follow, loads, summary, send, kubectl } = await openWith(400);
   expect(await follow(8)).toMatch(/The load rose to 400.*Three pods can't keep up.*Scale to 6 replicas/);
-  expect(summary()).toMatch(/^slow: /);
+  expect(summary()).toMatch(/^Slow: /);
   await follow(30);
   expect(summary()).toMatch(/^1 in [56] times out$/);
   expect(loads().map(({ isThrottled, waiting }) => isThrottled && waiting > 100)).toEqual([true, true, true]);

@@ -99,7 +99,7 @@ test('after a recovery the user can try again, and the ending compares the two r
   await powerOffAndWait();
   const failed = parseInt((await caption(/^\d+ requests failed\.$/)).textContent);
   await captionShows(/Kubernetes replaced the pods from node-2 in [56] minutes/);
-  await shows(new RegExp(`${failed} failed after 0:5\\d`));
+  expect(await find('group', 'Users')).toHaveTextContent(/^Users 12 per secondAll answered$/);
   expect(document.querySelector('.users__failed')).not.toHaveAttribute('d', '');
   const ending = await region('Cluster status');
   await shows(/The scheduler picks node-[13]/, ending);

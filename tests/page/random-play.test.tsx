@@ -19,7 +19,8 @@ test('the guide and the users agree on the share that fails after two outages an
     wait 5
   `);
   const { guide, stage } = readScreen();
-  for (const text of [guide, stage]) expect(text).toContain('1 in 2 requests');
+  expect(guide).toContain('1 in 2 requests');
+  expect(stage).toContain('1 in 2 fails');
 });
 
 test("the users' earlier failures are those of the action that the guide lists", async () => {
@@ -34,12 +35,10 @@ test("the users' earlier failures are those of the action that the guide lists",
     wait 120
   `);
   const earlier = screen.getByRole('button', { name: /^node-2 lost power/ });
-  const [last] = /\d+(?= requests failed)/.exec(screen.getByLabelText('Caption').textContent)!;
-  expect(readScreen().stage).toContain(`${last} failed after 6:50`);
+  const redBars = () => document.querySelector('.users__failed')!.getAttribute('d');
+  const last = redBars();
   await userEvent.click(earlier, { delay: null });
-  const [first] = /\d+(?= requests failed)/.exec(screen.getByLabelText('Caption').textContent)!;
-  expect(first).not.toBe(last);
-  expect(readScreen().stage).toContain(`${first} failed after 0:50`);
+  expect(new Set(['', last, redBars()]).size).toBe(3);
 });
 
 test("a write that etcd can't store isn't said to be on its way for long", async () => {

@@ -23,7 +23,7 @@ async function buildInShop(tool: string) {
 async function sendTrafficHere(app: App, inspector: HTMLElement): Promise<void> {
   await app.command({ type: 'traffic', service: 'shop', requestsPerSecond: 0 });
   await press('Send traffic here', inspector);
-  await select('[role=group][aria-label=Users]', '20 requests per second, none failing');
+  await select('[role=group][aria-label=Users]', '20 per secondAll answered');
 }
 
 async function openRules(inspector: HTMLElement): Promise<HTMLElement> {

@@ -14,13 +14,14 @@ async function openUsers(): Promise<{ app: App; users: HTMLElement; strip: HTMLE
 
 test("the users' card shows the request rate, and its strip starts with the first request", async () => {
   const { app, users, strip } = await openUsers();
-  await shows('12 requests per second, none failing', users);
+  await shows('12 per second', users);
+  await shows('All answered', users);
   await waitFor(() =>
     expect(users).toHaveAttribute('aria-description', '12 requests per second, 0 failed in the last minute'),
   );
   strip.focus();
   await app.user.keyboard('{Home}');
-  await shows('00:00:24 – 00:00:26', await card());
+  await shows('00:00:24 – 00:00:25', await card());
 });
 
 test('after a node fails, the strip explains a failed and a successful request, and one can be followed', async () => {
@@ -28,7 +29,7 @@ test('after a node fails, the strip explains a failed and a successful request, 
   await app.advanceTo(80_000);
   await app.command({ type: 'fault', fault: 'power-off', target: 'node-2' });
   await app.advanceTo(105_000);
-  await shows('1 in 3 requests fails', users);
+  await shows('1 in 3 fails', users);
 
   strip.getBoundingClientRect = () => new DOMRect(0, 0, 300, 26);
   const clickNearEnd = () => app.user.pointer({ keys: '[MouseLeft]', target: strip, coords: { clientX: 290 } });
@@ -40,7 +41,7 @@ test('after a node fails, the strip explains a failed and a successful request, 
   );
 
   // Goes back to before the failure.
-  await app.user.keyboard('{ArrowLeft>18/}');
+  await app.user.keyboard('{ArrowLeft>30/}');
   await within(request).findByText(/, 0 failed$/);
   await shows(/The response arrived after/, request);
   await app.user.keyboard('{Escape}');
@@ -56,5 +57,34 @@ test('after a node fails, the strip explains a failed and a successful request, 
   await app.user.keyboard('{Escape}');
 
   await app.command({ type: 'seek', virtualTimeMs: 47_000 });
-  await shows('12 requests per second, none failing', users);
+  await shows('All answered', users);
+});
+
+test("requests that hang aren't said to be answered, and the bars keep their number", async () => {
+  const { app, users, strip } = await openUsers();
+  await shows('All answered', users);
+  const lastBar = strip.getAttribute('aria-valuemax');
+  await app.command({ type: 'pause' });
+  await app.command({ type: 'fault', fault: 'power-off', target: 'node-2' });
+  await waitFor(() => expect(users).not.toHaveTextContent('All answered'));
+  await app.advanceBy(2_000);
+  await shows('Some are waiting', users);
+  await app.advanceBy(90_000);
+  await shows('All answered', users);
+  expect(strip).toHaveAttribute('aria-valuemax', lastBar);
+});
+
+test('the Services keep their order while the pods that call one are gone', async () => {
+  const { app } = await openUsers();
+  const scale = async (name: string) => {
+    await app.command({ type: 'play' });
+    await app.command({ type: 'kubectl', line: `kubectl scale deployment ${name} --replicas=0` });
+    await app.advanceBy(40_000);
+  };
+  const leftOf = async (name: string) =>
+    Number(/translate\(([\d.]+)/.exec((await find('group', `Service ${name}`)).style.transform)![1]);
+  for (const name of ['cart', 'shop']) {
+    await scale(name);
+    expect(await leftOf('shop')).toBeLessThan(await leftOf('cart'));
+  }
 });

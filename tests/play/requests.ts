@@ -12,7 +12,7 @@ const ONE_IN: Readonly<Record<string, number>> = { second: 2, third: 3, fourth: 
 
 /** The share that a text claims: `0`, `1 in 3`, `most`, `all`, `not most`, or `some` if it gives no amount. */
 function shareOf({ key, values }: Said): string | undefined {
-  if (/^(stage:traffic\.(healthy|noneFailing|slow)|status:users\.served)$/.test(key)) return '0';
+  if (/^(stage:traffic\.(healthy|allAnswered|slow)|status:users\.served)$/.test(key)) return '0';
   if (/^(status:users\.failing|load:someTimeOut)$/.test(key)) return 'not most';
   if (/^(status:users\.(failing_most|down)|load:mostTimeOut)$/.test(key)) return 'some';
   const word = SHARE.exec(key)?.[3] ?? '';
@@ -20,7 +20,7 @@ function shareOf({ key, values }: Said): string | undefined {
   return total ? `1 in ${total}` : { none: 'all', most: 'most', few: 'some' }[word];
 }
 
-const COUNT = /^(results:(failed|meanwhile)|status:users\.failedEarlier)$/;
+const COUNT = /^results:(failed|meanwhile)$/;
 
 const failedIn = (tallies: readonly TallyRecord[]): number => tallies.reduce((sum, { failed }) => sum + failed, 0);
 

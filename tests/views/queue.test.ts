@@ -59,6 +59,6 @@ test("a TCP probe isn't drawn in the queue", async () => {
   await wait(55);
   expect(await said()).toMatch(/doesn't join the queue.*\d requests wait .* Answered in/s);
   const users = usersSummary(store.tallies.between(0, Infinity), store.playback.getState().nowUs, 72);
-  expect(users).toMatchObject({ tone: 'bad', others: 'the others are slow' });
+  expect(users).toEqual({ tone: 'bad', text: expect.stringMatching(/^(1 in \d+ times|Some time|Most time) out$/) });
   expect(await probes()).toEqual([]);
 });

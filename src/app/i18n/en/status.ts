@@ -108,8 +108,6 @@ export const status = {
     joinControlPlane: 'To join it as a control plane node, run this instead:',
   },
   users: {
-    failedEarlier: '{{count}} failed after {{time}}',
-    failedEarlier_short: '{{count}} failed earlier',
     served: 'Requests are being answered.',
     failing: 'Some requests are failing.',
     failing_most: 'Most requests are failing.',

@@ -110,8 +110,6 @@ export const status: Translation<typeof english> = {
     joinControlPlane: '컨트롤 플레인 노드로 조인하려면 대신 이 명령을 실행하세요.',
   },
   users: {
-    failedEarlier: '{{time}} 이후 {{count}}건 실패',
-    failedEarlier_short: '앞서 {{count}}건 실패',
     served: '요청은 정상적으로 처리되고 있습니다.',
     failing: '일부 요청이 실패하고 있습니다.',
     failing_most: '대부분의 요청이 실패하고 있습니다.',

@@ -1,7 +1,7 @@
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
-import { MARK_US, type Mark } from './request-outcomes.ts';
-import { countOf, sumText, volumeOf } from './response-times.ts';
+import { BAR_US, type Mark } from './request-outcomes.ts';
+import { countOf, sumText } from './response-times.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
 const RequestCard = lazy(() => import('./RequestCard.tsx').then((module) => module.RequestCard));
@@ -9,6 +9,7 @@ const RequestCard = lazy(() => import('./RequestCard.tsx').then((module) => modu
 const DEFAULT_HEIGHT = 22;
 /** The share of each bar's width that is left as a gap. */
 const GAP = 0.24;
+const RADIUS = 1.5;
 const steps: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowDown: -1,
@@ -31,21 +32,23 @@ interface StripProps {
 
 /** Heights follow the square root of the volume, so that light traffic stays readable beside a peak. */
 function barsOf({ marks, rate, isChanging }: StripProps): Pick<MarksProps, 'marks' | 'level'> {
-  const volumes = marks.map(({ tallies }) => volumeOf(tallies));
+  const volumes = marks.map(({ tallies }) => countOf(tallies, 'sent'));
   const most = Math.max(1, rate, ...volumes);
   const sizeOf = (volume: number): number => Math.sqrt(volume / most);
   return {
-    marks: marks.map((mark, index) => ({
-      ...mark,
-      slow: countOf(mark.tallies, 'slow'),
-      size: Math.max(0.15, sizeOf(volumes[index]!)),
-    })),
+    marks: marks.map((mark, index) => {
+      const { tallies, answered, failed } = mark;
+      // Until they fail, requests that hang count as slow.
+      const hanging = failed > 0 ? 0 : Math.min(countOf(tallies, 'waiting'), Math.max(0, volumes[index]! - answered));
+      const size = tallies.length > 0 ? Math.max(0.15, sizeOf(volumes[index]!)) : 1;
+      return { ...mark, answered: answered + hanging, slow: countOf(tallies, 'slow') + hanging, size };
+    }),
     level: isChanging ? sizeOf(rate) : undefined,
   };
 }
 
 const gapIn = (marks: readonly Mark[]): number =>
-  marks.findIndex(({ fromUs }, index) => fromUs > marks[0]!.fromUs + index * MARK_US);
+  marks.findIndex(({ fromUs }, index) => fromUs > marks[0]!.fromUs + index * BAR_US);
 
 /** A bar chart of recent user requests. Selecting a bar by pointer or keyboard explains one of its requests. */
 export function Strip(props: StripProps) {
@@ -54,10 +57,10 @@ export function Strip(props: StripProps) {
   const strip = useRef<HTMLButtonElement>(null);
   const [chosenUs, choose] = useState<number>();
   const last = marks.length - 1;
-  // Bars from before the start of the simulation can't be selected.
+  // Bars from before the first request can't be selected.
   const first = Math.max(
     0,
-    marks.findIndex(({ fromUs }) => fromUs >= 0),
+    marks.findIndex(({ tallies }) => tallies.length > 0),
   );
   const within = (index: number): number => Math.min(last, Math.max(first, index));
   const at = marks.findIndex(({ fromUs }) => fromUs === chosenUs);
@@ -97,12 +100,12 @@ export function Strip(props: StripProps) {
         onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && point(event)}
         onKeyDown={press}
       >
-        <Marks {...barsOf(props)} width={width} height={height} at={at} gapAt={gapIn(marks)} />
+        <Marks {...barsOf(props)} width={width} height={height} at={at} gapAt={gapIn(marks)} hasSlots />
       </button>
       {chosen && (
         <RequestCard
           mark={chosen}
-          toUs={chosen.fromUs + MARK_US}
+          toUs={chosen.fromUs + BAR_US}
           anchor={strip}
           at={(at + 0.5) / marks.length}
           onClose={() => choose(undefined)}
@@ -130,17 +133,27 @@ interface MarksProps {
   readonly at: number;
   /** The index of the bar before which time is left out, or -1. */
   readonly gapAt?: number;
+  /** Draws a span without requests as a faint bar instead of a dash. */
+  readonly hasSlots?: boolean;
+}
+
+function roundedBox(x: number, y: number, width: number, height: number): string {
+  const radius = Math.min(RADIUS, width / 4, height / 2);
+  const [left, top, r, w, h] = [x + radius, y, radius, width - 2 * radius, height - 2 * radius].map((n) =>
+    n.toFixed(1),
+  );
+  return `M${left} ${top}h${w}q${r} 0 ${r} ${r}v${h}q0 ${r}-${r} ${r}h-${w}q-${r} 0-${r}-${r}v-${h}q0-${r} ${r}-${r}z`;
 }
 
 /** Draws all bars as one path per color. */
-export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1, level }: MarksProps) {
+export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1, level, hasSlots }: MarksProps) {
   const pitch = width / marks.length;
   const paths = { answered: '', slow: '', failed: '', nobody: '' };
   const colored = new Map<string, string>();
   const bar = (index: number, from: number, to: number): string =>
-    `M${(index * pitch).toFixed(1)} ${from.toFixed(1)}h${(pitch * (1 - GAP)).toFixed(1)}V${to.toFixed(1)}h-${(pitch * (1 - GAP)).toFixed(1)}z`;
+    roundedBox(index * pitch, from, pitch * (1 - GAP), to - from);
   marks.forEach(({ answered, failed, byColor = [], slow = 0, size = 1 }, index) => {
-    if (answered + failed === 0) return void (paths.nobody += bar(index, height - 2, height));
+    if (answered + failed === 0) return void (paths.nobody += bar(index, hasSlots ? 0 : height - 2, height));
     const each = (size * height) / (answered + failed);
     let [top, gap] = [height * (1 - size), 0];
     const stack = (count: number, gapAfter = 0): string => {
@@ -150,9 +163,10 @@ export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1, l
       return bar(index, from, top);
     };
     // Gaps keep failed, slow and fast requests apart without relying on color.
-    paths.failed += stack(failed, 1.5);
-    paths.slow += stack(slow, 1.5);
-    const fast = answered && 1 - slow / answered;
+    paths.failed += stack(failed, 1);
+    paths.slow += stack(slow, 1);
+    const known = byColor.reduce((sum, [, count]) => sum + count, 0);
+    const fast = known && Math.min(1, (answered - slow) / known);
     for (const [color, count] of byColor) colored.set(color, (colored.get(color) ?? '') + stack(count * fast));
     paths.answered += stack((height - top) / each);
   });
@@ -164,7 +178,7 @@ export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1, l
       preserveAspectRatio="none"
       aria-hidden="true"
     >
-      <path className="users__nobody" d={paths.nobody} />
+      <path className={hasSlots ? 'users__slots' : 'users__nobody'} d={paths.nobody} />
       <path className="users__answered" d={paths.answered} />
       {[...colored].map(([color, path]) => (
         <path key={color} d={path} style={{ fill: color }} />

@@ -4,10 +4,11 @@ import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { textWidth } from '../layout/names.ts';
-import { clockText, translate, useTexts } from '../../i18n/index.ts';
-import { MARK_US, marksOf, sinceFirstRequest, sumOf } from './request-outcomes.ts';
+import { formatNumber, translate, useTexts } from '../../i18n/index.ts';
+import { BAR_US, marksOf, sumOf } from './request-outcomes.ts';
 import { sincePowerOff, withFailuresKept } from './earlier-failures.ts';
-import { currentAction } from '../account/useShownAction.ts';
+import { endpointsOf } from '../../state/endpoints.ts';
+import { useConcealed } from '../../state/index.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { ColorsContext, cssTint } from '../workload-colors.ts';
@@ -18,7 +19,6 @@ import { useSelected } from '../components/useActor.ts';
 import { classNames } from '../class-names.ts';
 import { LoadSlider, useLoadControl, type LoadControl } from './LoadSlider.tsx';
 import { usersSummary } from './users-summary.ts';
-import { NameAndStatus, SliderLabel, Summary } from './UsersText.tsx';
 import './traffic.css';
 import { useStreams } from './useStreams.ts';
 
@@ -29,13 +29,13 @@ interface UsersBarProps extends Size {
   readonly control?: LoadControl | undefined;
 }
 
-/** From this width, a row with a slider has its summary after the chart. */
-const SUMMARY_WIDTH = 540;
-/** A narrower row has no icon, and shows either the name or the failures. */
-const NARROW_WIDTH = 340;
+/** With less room for the chart, it goes under the text. */
+const MIN_CHART_WIDTH = 110;
+/** The room for the icon, the padding and the gaps. */
+const SPACING = 70;
+const TONES = { ok: '', wait: 'users__slowness', bad: 'users__trouble' };
 /** The usual font size. With another one, the style sheet stretches the chart to fit. */
 const FONT_SIZE = 13;
-const MIN_BARS = 5;
 const MINUTE_US = 60_000_000;
 
 /** Where the requests come from. Only a client inside the cluster can reach a ClusterIP. */
@@ -46,23 +46,22 @@ function originOf(streams: readonly TrafficStreamInspection[]): 'outside' | 'ins
   return inside === 0 ? 'outside' : inside === shown.length ? 'inside' : 'both';
 }
 
-const widthOf = (text: string, bold = true): number => textWidth(text, { size: FONT_SIZE, bold });
+const widthOf = (text: string): number => textWidth(text, { size: FONT_SIZE, bold: true });
 
-/** The widths of the text before and after the chart. They don't depend on the requests, so nothing moves. */
-function textWidths(width: number, name: string, rate: number, hasSlider: boolean): readonly [number, number] {
+/** The widths of the text before and after the chart, and the chart's bars. Requests don't change them, so nothing moves. */
+function measure(width: number, name: string, hasSlider: boolean) {
+  const before = hasSlider ? Math.max(170, widthOf(name) + 120) : Math.max(100, widthOf(name));
   const t = translate('stage');
-  const failing = widthOf(t('traffic.third'));
-  if (hasSlider && width >= SUMMARY_WIDTH) return [Math.max(170, widthOf(name) + 110), failing];
-  if (hasSlider) return [Math.min(width - 54, Math.max(116, width / 2, widthOf(name) + 40)), 0];
-  // In a narrow row, the failures take two lines.
-  if (width < NARROW_WIDTH) return [Math.max(widthOf(name), 0.65 * failing), 0];
-  return [Math.max(widthOf(name), widthOf(t('traffic.healthy', { count: rate }), false), failing), 0];
+  const after = Math.max(widthOf(t('traffic.timeOut.oneIn', { total: 3 })), widthOf(t('traffic.waiting')));
+  const beside = width - before - after - SPACING;
+  const isStacked = beside < MIN_CHART_WIDTH;
+  const [room, pitch] = isStacked ? [(width - 16) * (hasSlider ? 0.55 : 1), 6] : [beside, 7.5];
+  return { before, after, isStacked, pitch, count: Math.max(1, Math.round(room / pitch)) };
 }
 
 /** The end users: where they are, how their requests are doing, and a chart of the latest ones. */
 export const UsersBar = memo(function UsersBar({ width, height, control }: UsersBarProps) {
   const { t } = useTexts('stage');
-  const { t: tStatus } = useTexts('status');
   const streams = useStreams();
   const selected = useSelected('users/traffic');
   const isChanging = control?.dragged !== undefined;
@@ -70,17 +69,15 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   const rate = streams.reduce((total, { requestsPerSecond }) => total + requestsPerSecond, change);
   const origin = originOf(streams);
   const name = { outside: t('users'), inside: t('usersInside'), both: t('usersInsideAndOutside') }[origin];
-  const isNarrow = width < NARROW_WIDTH;
-  const [before, after] = textWidths(width, name, rate, control !== undefined);
-  const [spacing, pitch] = isNarrow ? [16, 8] : [56, 11];
-  const count = Math.max(MIN_BARS, Math.round((width - before - after - spacing) / pitch));
-  const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * MARK_US));
+  const { before, after, isStacked, pitch, count } = measure(width, name, control !== undefined);
+  const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * BAR_US));
   const store = useAppStore();
   const { world, topology } = store;
   useStore(store.highlight, ({ listedAction }) => listedAction);
   const outage = sincePowerOff(store, nowUs);
   const [colors, versions] = [useContext(ColorsContext), versionsByIp(world, topology.getState())];
-  const marks = sinceFirstRequest(withFailuresKept(marksOf(tallies, nowUs, count), outage)).map((mark) => ({
+  // The current second has no bar until it's complete.
+  const marks = withFailuresKept(marksOf(tallies, nowUs - (nowUs % BAR_US), count, BAR_US), outage).map((mark) => ({
     ...mark,
     byColor: answersByVersion(mark.tallies, versions).map(
       ([one, answers]) => [cssTint(colors.get(one)), answers] as const,
@@ -88,39 +85,35 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   }));
   const [, failed] = sumOf(tallies.filter(({ atUs }) => atUs > nowUs - MINUTE_US));
   const element = useDescription<HTMLDivElement>(t('traffic.description', { count: rate, failed }));
-  const summary = usersSummary(tallies, nowUs, rate);
-  const lost = summary.tone === 'ok' ? sumOf(outage)[1] : 0;
-  const context = isNarrow || (control && after === 0) ? 'short' : undefined;
-  const time = clockText(currentAction(store)?.atUs ?? 0);
-  const earlier = lost > 0 ? tStatus('users.failedEarlier', { count: lost, time, context }) : '';
-  const isUnderText = control !== undefined && after === 0 && (summary.tone !== 'ok' || lost > 0);
-  const words = { name, rate, summary, earlier };
+  useStore(world.poweredOff.cell(''));
+  const isLost = ({ service }: TrafficStreamInspection): boolean =>
+    endpointsOf(world, `services/${service}`).some(({ ready, dead }) => ready && dead);
+  const { tone, text } = usersSummary(tallies, nowUs, rate, !useConcealed() && streams.some(isLost));
+  // A long name and the status don't fit on one line.
+  const isCrowded = isStacked && widthOf(name) + after > width - 24;
   return (
     <div
       ref={element}
-      className={selected ? 'users is-selected' : 'users'}
+      className={classNames('users', isStacked && 'users--stacked', selected && 'is-selected')}
+      style={isStacked ? undefined : { gridTemplateColumns: `auto ${before / FONT_SIZE}em 1fr ${after / FONT_SIZE}em` }}
       title={origin === 'inside' ? t('usersInsideHelp') : undefined}
     >
-      {!isNarrow && <Users size={26} aria-hidden="true" />}
-      <div
-        className={classNames('users__text', isNarrow && 'users__text--narrow', control && 'users__text--slider')}
-        style={{ flexBasis: `${before / FONT_SIZE}em` }}
-      >
-        {control ? <SliderLabel {...words} isAlone={after === 0} /> : <NameAndStatus {...words} isNarrow={isNarrow} />}
-        {control && <LoadSlider control={control} />}
-      </div>
+      {!isStacked && <Users size={20} aria-hidden="true" />}
+      <span className="users__label">
+        <b>{isCrowded && tone !== 'ok' ? t('users') : name}</b>{' '}
+        <span>{t(isStacked ? 'load.shortRate' : 'load.rate', { rate: formatNumber(rate) })}</span>
+      </span>
+      {control && <LoadSlider control={control} />}
       <Strip
         marks={marks}
         width={count * pitch}
-        height={height - (isUnderText ? 4 + FONT_SIZE : 4)}
+        height={height - (isStacked ? 2 + FONT_SIZE : 2)}
         rate={rate}
         isChanging={isChanging}
       />
-      {after > 0 && (
-        <div className="users__text users__text--summary" style={{ flexBasis: `${after / FONT_SIZE}em` }}>
-          <Summary {...words} />
-        </div>
-      )}
+      <span className={isCrowded && tone === 'ok' ? 'visually-hidden' : classNames('users__status', TONES[tone])}>
+        {text}
+      </span>
     </div>
   );
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { TallyRecord } from '../../../protocol/index.ts';
-import { failingShare, requestOutcomesOf, MARK_US, marksOf, sinceFirstRequest } from './request-outcomes.ts';
+import { failingShare, requestOutcomesOf, MARK_US, marksOf } from './request-outcomes.ts';
 
 const SECOND = 1_000_000;
 const example = { askedUs: 0, tookUs: 1, outcome: 'answered', span: 1, entered: 'node-1' } as const;
@@ -15,11 +15,6 @@ const tally = (second: number, answered: number, failed = 0): TallyRecord => ({
 
 describe('the strip', () => {
   const all = [tally(1, 12), tally(2, 8, 4), tally(7, 12), tally(8, 0, 12)];
-
-  test('the bars since the first request fill the chart, down to a third of their number', () => {
-    const lengthAt = (second: number) => sinceFirstRequest(marksOf(all, second * SECOND, 9)).length;
-    expect([2, 8, 18].map(lengthAt)).toEqual([3, 4, 9]);
-  });
 
   test('marks are spans of equal length, empty where nobody asked, and end at the instant that is shown', () => {
     const counts = marksOf(all, 8 * SECOND, 4).map(({ answered, failed }) => [answered, failed]);

@@ -1,11 +1,11 @@
 import type { TallyRecord } from '../../../protocol/index.ts';
 
-/** The time span of one bar in the chart. */
-export const MARK_US = 2_000_000;
+/** The time span of one bar in the platform comparison, and in the users' chart. */
+export const [MARK_US, BAR_US] = [2_000_000, 1_000_000];
 
 /** The outcomes of the requests that ended in one time span. */
 export interface Mark {
-  /** The span starts after this time and lasts `MARK_US`. */
+  /** The span starts after this time. */
   readonly fromUs: number;
   /** Both counts are 0 if there were no requests. */
   readonly answered: number;
@@ -18,30 +18,29 @@ export interface Mark {
 
 /**
  * The last `count` spans up to the one that contains `nowUs`, oldest first. Their boundaries are multiples of
- * `MARK_US`, so bars don't change as time passes.
+ * `spanUs`, so bars don't change as time passes.
  */
-export function marksOf(tallies: readonly TallyRecord[], nowUs: number, count: number): readonly Mark[] {
-  const last = Math.ceil(nowUs / MARK_US) * MARK_US;
+export function marksOf(
+  tallies: readonly TallyRecord[],
+  nowUs: number,
+  count: number,
+  spanUs = MARK_US,
+): readonly Mark[] {
+  const last = Math.ceil(nowUs / spanUs) * spanUs;
   const marks = Array.from({ length: count }, (_, index) => ({
-    fromUs: last - (count - index) * MARK_US,
+    fromUs: last - (count - index) * spanUs,
     answered: 0,
     failed: 0,
     tallies: [] as TallyRecord[],
   }));
   for (const tally of tallies) {
-    const mark = marks[count - 1 - Math.floor((last - tally.atUs) / MARK_US)];
+    const mark = marks[count - 1 - Math.floor((last - tally.atUs) / spanUs)];
     if (!mark || tally.atUs > nowUs) continue;
     mark.answered += tally.answered;
     mark.failed += tally.failed;
     mark.tallies.push(tally);
   }
   return marks;
-}
-
-/** Leaves out the spans before the first request, so that the others fill the chart. At least a third are kept. */
-export function sinceFirstRequest<T extends Mark>(marks: readonly T[]): readonly T[] {
-  const first = marks.findIndex(({ answered, failed }) => answered + failed > 0);
-  return marks.slice(Math.min(Math.max(0, first), Math.floor((2 * marks.length) / 3)));
 }
 
 /** An outage is over after this long without a failed request. */

@@ -4,7 +4,9 @@ import { translate } from '../../i18n/index.ts';
 /** Response times are averaged over this long. */
 export const LATELY_US = 3_000_000;
 
-export const countOf = (tallies: readonly TallyRecord[], what: 'answered' | 'failed' | 'slow' | 'timedOut'): number =>
+type Count = 'answered' | 'failed' | 'slow' | 'timedOut' | 'sent' | 'waiting';
+
+export const countOf = (tallies: readonly TallyRecord[], what: Count): number =>
   tallies.reduce((sum, tally) => sum + (tally[what] ?? 0), 0);
 
 export function sumText(tallies: readonly TallyRecord[]): string {
@@ -33,10 +35,4 @@ export function responseTimesOf(tallies: readonly TallyRecord[]): ResponseTimes 
     isSlow: answered > 0 && countOf(tallies, 'slow') >= answered / 4,
     timesOut: failed > 0 && countOf(tallies, 'timedOut') === failed,
   };
-}
-
-/** How many requests ended per second. Each stream has one tally for each second, at its own offset. */
-export function volumeOf(tallies: readonly TallyRecord[]): number {
-  const streams = new Set(tallies.map(({ service, port, atUs }) => `${service}:${port} ${atUs % 1_000_000}`)).size;
-  return streams && ((countOf(tallies, 'answered') + countOf(tallies, 'failed')) * streams) / tallies.length;
 }

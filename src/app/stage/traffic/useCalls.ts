@@ -2,11 +2,11 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../state/calls.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { viewUs } from '../../state/index.ts';
+import { viewUs, type Store } from '../../state/index.ts';
 import { useConcealed } from '../../state/use-concealed.ts';
 import { workloadOf } from '../../state/workload.ts';
-import type { World } from '../../state/world.ts';
 import { endpointsOf } from '../../state/endpoints.ts';
+import { failingShare, RECENT_US } from './request-outcomes.ts';
 
 /** A call that the Cluster view draws, from each of `pods`. */
 export type DrawnCall = Pick<WorkloadCall, 'from' | 'service' | 'host' | 'pods'> & { readonly fails: boolean };
@@ -23,8 +23,29 @@ export interface StageCalls {
 const MAX_PODS = 100;
 const REFRESH_US = 500_000;
 
-export function stageCalls(world: World, atUs: number, selected = ''): StageCalls {
-  const all = world.ownPods.count('') > MAX_PODS ? [] : workloadCalls(world, atUs);
+/** A container still reports a failed call for this long after it, while its other calls succeed. */
+const REPORTED_US = 4_000_000;
+
+type Source = Pick<Store, 'world' | 'tallies'>;
+
+/**
+ * A pod behind a Service calls only when it gets a request, so its last report can outlive an outage. Clears the
+ * failures that belong to one that is over for the users.
+ */
+function currentCalls({ world, tallies }: Source, atUs: number): WorkloadCall[] {
+  const recent = tallies.between(atUs - RECENT_US, atUs);
+  const lastFailure = failingShare(recent, atUs) ? undefined : recent.findLast(({ failed }) => failed > 0);
+  const serves = (pod: string): boolean =>
+    world.byResource.keys('services').some((key) => endpointsOf(world, key).some((one) => one.pod === pod));
+  return workloadCalls(world, atUs).map((call) =>
+    lastFailure && isFailingCall(call) && call.atUs! <= lastFailure.atUs + REPORTED_US && call.pods.some(serves)
+      ? { ...call, state: 'idle', failingPods: [] }
+      : call,
+  );
+}
+
+export function stageCalls({ world, tallies }: Source, atUs: number, selected = ''): StageCalls {
+  const all = world.ownPods.count('') > MAX_PODS ? [] : currentCalls({ world, tallies }, atUs);
   const isSelectedPod = (key: string): boolean =>
     key === selected || (!!world.object(key) && workloadOf(world, world.object(key)!) === selected);
   const isSelected = ({ pods, service = '-' }: WorkloadCall): boolean =>
@@ -46,18 +67,18 @@ export function stageCalls(world: World, atUs: number, selected = ''): StageCall
 
 /** Returns the same object until what is drawn changes. While faults are concealed, calls would give them away. */
 export function useCalls(): StageCalls {
-  const { world, playback, selection } = useAppStore();
+  const { world, tallies, playback, selection } = useAppStore();
   const selected = useStore(selection, (state) => state.selected?.key);
   const isConcealed = useConcealed();
   const select = useMemo(() => {
     let [moment, json] = ['', JSON.stringify({ drawn: [], called: [], quiet: [] })];
     return (state: ReturnType<typeof playback.getState>): string => {
-      const now = `${state.revision} ${Math.floor(viewUs(state) / REFRESH_US)}`;
+      const now = `${state.revision} ${tallies.version.getState()} ${Math.floor(viewUs(state) / REFRESH_US)}`;
       if (now !== moment && !isConcealed)
-        [moment, json] = [now, JSON.stringify(stageCalls(world, viewUs(state), selected))];
+        [moment, json] = [now, JSON.stringify(stageCalls({ world, tallies }, viewUs(state), selected))];
       return json;
     };
-  }, [world, selected, isConcealed]);
+  }, [world, tallies, selected, isConcealed]);
   const json = useStore(playback, select);
   return useMemo(() => JSON.parse(json) as StageCalls, [json]);
 }

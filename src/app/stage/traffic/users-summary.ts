@@ -1,47 +1,44 @@
 import type { TallyRecord } from '../../../protocol/index.ts';
 import { formatSpan, translate } from '../../i18n/index.ts';
 import { failingShare, RECENT_US, requestOutcomesOf } from './request-outcomes.ts';
-import { LATELY_US, responseTimesOf } from './response-times.ts';
+import { countOf, LATELY_US, responseTimesOf } from './response-times.ts';
 
 /** How the users' requests are doing. */
 export interface UsersSummary {
   readonly tone: 'ok' | 'wait' | 'bad';
   readonly text: string;
-  /** For a narrow row, or one that already shows the rate. */
-  readonly short: string;
-  /** For a line that has the slider's label too. It doesn't say how the requests fail. */
-  readonly shortest?: string;
-  /** While some requests fail, says that the others are slow, which explains the chart's amber. */
-  readonly others?: string;
 }
 
 /** A smaller share is only called "some". */
 const LEAST_SHARE = 0.1;
+/** Long enough to contain each stream's latest tally. */
+const LATEST_US = 1_500_000;
 
-export function usersSummary(tallies: readonly TallyRecord[], nowUs: number, rate: number): UsersSummary {
+/** The text is empty while nothing is known. With `isInDoubt`, the latest tally may already be outdated. */
+export function usersSummary(
+  tallies: readonly TallyRecord[],
+  nowUs: number,
+  rate: number,
+  isInDoubt = false,
+): UsersSummary {
   const t = translate('stage');
   const share = failingShare(tallies, nowUs);
   const outcomes = requestOutcomesOf(share);
-  if (outcomes === 'quiet' && rate > 0) return { tone: 'ok', text: t('traffic.rate', { count: rate }), short: '' };
-  if (outcomes === 'quiet') return { tone: 'ok', text: t('traffic.quiet'), short: t('traffic.quiet') };
-  const { latencyUs = 0, isSlow } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - LATELY_US));
-  if (outcomes === 'healthy') {
-    const slow = t('traffic.slow', { time: formatSpan(latencyUs) });
-    if (isSlow) return { tone: 'wait', text: slow, short: slow };
-    return { tone: 'ok', text: t('traffic.healthy', { count: rate }), short: t('traffic.noneFailing') };
+  const within = (spanUs: number) => tallies.filter(({ atUs }) => atUs > nowUs - spanUs && atUs <= nowUs);
+  if (share) {
+    const { timesOut } = responseTimesOf(within(RECENT_US));
+    const how = timesOut ? 'timeOut' : 'fail';
+    const isVague =
+      outcomes === 'none' || outcomes === 'most' || (outcomes === 'few' && (!timesOut || share < LEAST_SHARE));
+    return { tone: 'bad', text: t(`traffic.${how}.${isVague ? outcomes : 'oneIn'}`, { total: Math.round(1 / share) }) };
   }
-  const { timesOut } = responseTimesOf(tallies.filter(({ atUs }) => atUs > nowUs - RECENT_US));
-  const shortOf = (how: 'timeOut' | 'fail'): string =>
-    outcomes === 'none' || outcomes === 'most' || (outcomes === 'few' && (!timesOut || share! < LEAST_SHARE))
-      ? t(`traffic.${how}.${outcomes}`)
-      : t(`traffic.${how}.oneIn`, { total: Math.round(1 / share!) });
-  const short = shortOf(timesOut ? 'timeOut' : 'fail');
-  const others = isSlow && outcomes !== 'none' && { others: t('traffic.othersSlow') };
-  return {
-    ...others,
-    tone: 'bad',
-    text: timesOut ? short : t(`traffic.${outcomes}`),
-    short,
-    shortest: shortOf('fail'),
-  };
+  const latest = within(LATEST_US);
+  if (latest.length === 0 && rate === 0) return { tone: 'ok', text: t('traffic.noTraffic') };
+  if (within(RECENT_US).length === 0) return { tone: 'ok', text: '' };
+  // A second in which no request ended has no tally.
+  if (latest.length === 0) return { tone: 'wait', text: t('traffic.noAnswer') };
+  const { latencyUs = 0, isSlow } = responseTimesOf(within(LATELY_US));
+  if (isSlow) return { tone: 'wait', text: t('traffic.slow', { time: formatSpan(latencyUs) }) };
+  if (countOf(latest, 'waiting') > 0) return { tone: 'wait', text: t('traffic.waiting') };
+  return { tone: 'ok', text: isInDoubt ? '' : t('traffic.allAnswered') };
 }
