@@ -1,6 +1,10 @@
+import { NumbersContext, useNumbers } from './account/numbers.ts';
 import { useMemo, useState, type ReactNode } from 'react';
 import { useAppStore } from '../registry/components/use-app-store.ts';
+import { actingIn, MarkedContext } from './account/marked.ts';
+import { useStageValue } from './account/useShownAction.ts';
 import { AttachmentsContext, useAttachments } from './attachments/useAttachments.ts';
+import { deciderIn } from './decisions/useActivity.ts';
 import { useVerdicts, VerdictsContext } from './decisions/useVerdicts.ts';
 import type { Layout } from './layout/layout.ts';
 import { createPodPorts, TrafficContext, useBackends } from './traffic/backends.ts';
@@ -9,10 +13,12 @@ import { PodNotesContext, usePodNotes } from './travel/pod-notes.ts';
 import { ColorsContext, useAssignedColors } from './workload-colors.ts';
 import { SharedGridContext, useSharedGrid } from './nodes/shared-grid.ts';
 
-/** Computes what several cards need, once: workload colors, the pods' size, the scheduler's verdicts, traffic and attachments. */
+/** Computes once what several cards need, such as the workloads' colors, the pods' size and who is marked. */
 export function StageContexts({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
   const colors = useAssignedColors(useAppStore().world);
-  const verdicts = useVerdicts();
+  const marked = useStageValue((store) => actingIn(store) ?? deciderIn(store));
+  const numbers = useNumbers(layout, marked);
+  const verdicts = useVerdicts(marked);
   const backends = useBackends(layout);
   const entries = useEntries();
   const attachments = useAttachments();
@@ -26,7 +32,11 @@ export function StageContexts({ layout, children }: { readonly layout: Layout; r
         <TrafficContext value={traffic}>
           <AttachmentsContext value={attachments}>
             <SharedGridContext value={shared}>
-              <PodNotesContext value={notes}>{children}</PodNotesContext>
+              <PodNotesContext value={notes}>
+                <MarkedContext value={marked}>
+                  <NumbersContext value={numbers}>{children}</NumbersContext>
+                </MarkedContext>
+              </PodNotesContext>
             </SharedGridContext>
           </AttachmentsContext>
         </TrafficContext>

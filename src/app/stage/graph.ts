@@ -1,8 +1,8 @@
 import type { Node, NodeTypes } from '@xyflow/react';
 import { splitObjectKey, type Target } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
-import { ComponentNode } from './components/ComponentCard.tsx';
 import { ControlPlaneNode } from './components/ControlPlaneNode.tsx';
+import { KUBECTL, KubectlNode } from './components/KubectlNode.tsx';
 import { LabelsNode } from './components/LabelsNode.tsx';
 import { MachineCard } from './components/MachineCard.tsx';
 import { MoreNode, type MoreText } from './components/MoreNode.tsx';
@@ -11,7 +11,7 @@ import { WiresNode } from './components/WiresNode.tsx';
 import { wrapperAttributes } from './interactions/targets.ts';
 import { LazyGridZone, LazyNodeCell } from './large-cluster/cells.tsx';
 import { parseCardId } from './layout/control-plane.ts';
-import { bottomOf, type More } from './layout/geometry.ts';
+import type { More } from './layout/geometry.ts';
 import type { Layout, Rect } from './layout/layout.ts';
 import type { CardShape } from './layout/node-card.ts';
 import { NodeCard } from './nodes/NodeCard.tsx';
@@ -23,7 +23,7 @@ import { UsersNode } from './traffic/UsersNode.tsx';
 
 export const nodeTypes: NodeTypes = {
   'control-plane': ControlPlaneNode,
-  component: ComponentNode,
+  kubectl: KubectlNode,
   machine: MachineCard,
   wires: WiresNode,
   labels: LabelsNode,
@@ -97,10 +97,10 @@ function machine(id: string, type: string, rect: Rect & CardShape, name: string,
 export function graphOf(layout: Layout, keys: string): Node[] {
   const { frame, cards, servers, zones, nodes, services, moreServices, entries, users, outside } = layout;
   const machines = [...cards].filter(([id]) => parseCardId(id).process === 'control-plane');
-  const [kubectl, client] = ['users/kubectl', cards.get('kubectl')];
+  const client = cards.get('kubectl');
   return [
-    ...(client ? [group('kubectl', 'component', client, 'kubectl', actor(kubectl), { actor: kubectl })] : []),
-    decoration('frame', 'control-plane', { ...frame, y: 0, height: bottomOf(frame) }, { layout }),
+    ...(client ? [group('kubectl', 'kubectl', client, 'kubectl', actor(KUBECTL))] : []),
+    decoration('frame', 'control-plane', frame, { layout }),
     // The frames are behind the wires.
     ...(layout.cloud
       ? [{ ...decoration('cloud frame', 'cloud', ORIGIN, { layout, isBackground: true }), zIndex: -2 }]

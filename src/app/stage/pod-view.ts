@@ -147,3 +147,7 @@ export const shortPodName = (name: string): string => name.replace(/-[b-df-hj-np
 
 /** The end of a pod's name or key, which tells it from its siblings. */
 export const suffixOf = (key: string): string => /[^/-]*$/.exec(key)![0];
+
+/** A pod's random suffix, or its whole name if it has none. An ordinal such as a StatefulSet's says too little by itself. */
+export const briefNameOf = (key: string): string =>
+  /-([b-df-hj-np-tv-z2-9]{5})$/.exec(key)?.[1] ?? key.slice(key.lastIndexOf('/') + 1);

@@ -159,8 +159,8 @@ export const stage: Translation<typeof english> = {
     endpoints: '엔드포인트 {{total}}개 중 {{ready}}개 Ready',
     answers_one: '엔드포인트 {{count}}개',
     answers_other: '엔드포인트 {{count}}개',
-    dead_one: '엔드포인트 {{count}}개 중 {{answer}}개만 응답 가능',
-    dead_other: '엔드포인트 {{count}}개 중 {{answer}}개만 응답 가능',
+    dead_one: '{{count}}개 응답 없음',
+    dead_other: '{{count}}개 응답 없음',
     deadShort: '{{count}}개 중 {{answer}}개 응답',
     more_one: '서비스 {{count}}개 더',
     more_other: '서비스 {{count}}개 더',
@@ -187,8 +187,8 @@ export const stage: Translation<typeof english> = {
     cause: {
       off: '전원 꺼짐',
       kubelet: 'kubelet 멈춤',
-      cut: '실행 중, API 서버와 단절',
-      isolated: '실행 중, 네트워크 단절',
+      cut: '실행 중',
+      isolated: '네트워크 단절',
       restarted: '부팅 중',
     },
     causeBrief: {
@@ -198,8 +198,6 @@ export const stage: Translation<typeof english> = {
       isolated: '네트워크 단절',
       restarted: '부팅 중',
     },
-    readyWithPods_one: 'Ready, 파드 {{count}}개 실행 중',
-    readyWithPods_other: 'Ready, 파드 {{count}}개 실행 중',
     state: {
       off: '전원 꺼짐',
       stopped: '중지됨',
@@ -231,7 +229,6 @@ export const stage: Translation<typeof english> = {
   morePods_other: '파드 {{count}}개 더',
   showMore: '아래 내용 보기',
   waiting: '스케줄 대기 {{count}}개',
-  noHeartbeat: '하트비트 없음',
   cut: '링크 끊김',
   slow: '+{{ms}} ms',
   ready: 'Ready',

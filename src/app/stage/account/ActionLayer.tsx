@@ -1,11 +1,11 @@
-import { memo, useMemo } from 'react';
+import { memo, useContext, useMemo } from 'react';
 import type { Layout } from '../layout/layout.ts';
 import { Routes } from '../layout/route.ts';
 import { useHidden } from '../useHidden.ts';
-import { StepNumbers } from './StepNumbers.tsx';
 import { afterFirstPicture } from '../../ui/first-picture.ts';
 import { lazy } from '../../ui/lazy.tsx';
-import './step-numbers.css';
+import { NumbersContext } from './numbers.ts';
+import { StepMessages } from './StepMessages.tsx';
 import '../travel/travelers.css';
 
 /** Nothing travels on the first screen, so it doesn't wait for the animation library. */
@@ -14,13 +14,14 @@ const Travelers = lazy(
   { skipsText: true },
 );
 
-/** Draws the current action over the cards: its steps' numbers, and what is traveling. */
+/** Draws the current action over the cards: the selected step's messages, and what is traveling. */
 export const ActionLayer = memo(function ActionLayer({ layout }: { readonly layout: Layout }) {
+  const { selected } = useContext(NumbersContext);
   const isHidden = useHidden();
   const routes = useMemo(() => new Routes(layout, isHidden), [layout, isHidden]);
   return (
     <>
-      <StepNumbers routes={routes} />
+      {selected?.step && <StepMessages messages={selected.step.messages} routes={routes} />}
       <Travelers routes={routes} />
     </>
   );

@@ -1,87 +1,58 @@
-import { useMemo } from 'react';
-import type { ActionRecord } from '../../../protocol/index.ts';
-import { useLanguage, useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { nodeNameOf, type World } from '../../state/index.ts';
+import { useContext, type SyntheticEvent } from 'react';
+import { useTexts } from '../../i18n/index.ts';
 import { classNames } from '../class-names.ts';
-import type { Routes } from '../layout/route.ts';
-import { useMotion, type Motion } from '../motion.ts';
-import { NUMBER_WIDTH, placeNumbers, type PlacedNumber } from './number-places.ts';
-import { StepMessages } from './StepMessages.tsx';
-import { doneSteps, type ListedStep } from './steps.ts';
-import { nextActorOf } from './under-way.ts';
-import { shownAction, useStageValue } from './useShownAction.ts';
-import { useStepSelection } from './useStepSelection.ts';
+import { NumbersContext, type StepNumber } from './numbers.ts';
+import './step-numbers.css';
 
-/** The numbers of "What happened", each on the actor of its step. */
-export function StepNumbers({ routes }: { readonly routes: Routes }) {
-  const action = useStageValue((store) => shownAction(store, 'steps'));
-  return action && <Numbers key={action.id} action={action} routes={routes} />;
+/** The width of a number's button, in stage pixels. Every header keeps room for at least one. */
+export const NUMBER_WIDTH = 24;
+
+export const useNumbersIn = (header: string): StepNumber[] =>
+  useContext(NumbersContext).all.filter((one) => one.header === header);
+
+interface StepNumbersProps {
+  readonly header: string;
+  /** The width that they may take, in pixels. The earliest that don't fit are only in the guide. */
+  readonly room?: number;
 }
 
-/** A pod that acts, as one does that makes requests wait, has its number on its node. */
-function hostOf(actor: string, world: World): string {
-  const pod = actor.startsWith('pods/') && world.object(actor);
-  return pod ? `nodes/${nodeNameOf(pod)}` : actor;
-}
+/** Without this, the card around a number would be selected or dragged too. */
+const keepFromCard = (event: SyntheticEvent): void => event.stopPropagation();
 
-function Numbers({ action, routes }: { readonly action: ActionRecord; readonly routes: Routes }) {
-  const language = useLanguage();
-  const { isInClass, world } = useAppStore();
-  const steps = useMemo(() => doneSteps(action, { language, hidesNames: isInClass }), [action, language, isInClass]);
-  const [selected, toggle] = useStepSelection(action.id, steps);
-  const chosen = steps.find(({ id }) => id === selected);
-  const next = useStageValue((store) => nextActorOf(store, action));
-  const numbered = steps
-    .map(({ step }) => step!.actors.map((actor) => hostOf(actor, world)))
-    .concat(next === undefined ? [] : [[next]]);
-  const current = chosen ? steps.indexOf(chosen) + 1 : action.result ? 0 : numbered.length;
-  return (
-    <>
-      {chosen?.step && <StepMessages messages={chosen.step.messages} routes={routes} />}
-      {placeNumbers(routes, numbered).map((placed) => (
-        <StepNumber
-          key={`${placed.number} ${placed.copy}`}
-          {...placed}
-          step={steps[placed.number - 1]}
-          isCurrent={placed.number === current}
-          isSelected={chosen !== undefined && placed.number === current}
-          isNew={!action.result}
-          onSelect={toggle}
-        />
-      ))}
-    </>
-  );
-}
-
-interface StepNumberProps extends PlacedNumber {
-  /** Undefined while the step is still under way. */
-  readonly step: ListedStep | undefined;
-  readonly isCurrent: boolean;
-  readonly isSelected: boolean;
-  readonly isNew: boolean;
-  readonly onSelect: (id: string) => void;
-}
-
-const enter = (isNew: boolean, before: boolean | undefined): Motion | undefined =>
-  isNew && before === undefined ? 'enter' : undefined;
-
-function StepNumber({ number, step, x, y, copy, isCurrent, isSelected, isNew, onSelect }: StepNumberProps) {
+/** The numbers of "What happened" that belong in one header. */
+export function StepNumbers({ header, room = NUMBER_WIDTH }: StepNumbersProps) {
   const { t } = useTexts('mechanism');
-  const text = step?.text.replace(/[*`]/g, '');
+  const { selected, toggle } = useContext(NumbersContext);
+  const own = useNumbersIn(header);
+  const count = Math.max(1, Math.floor(room / NUMBER_WIDTH));
+  const last = own.findIndex(({ isCurrent }) => isCurrent);
+  const shown = last >= 0 && last < own.length - count ? own.slice(last, last + count) : own.slice(-count);
+  if (shown.length === 0) return null;
   return (
-    <button
-      ref={useMotion<HTMLButtonElement, boolean>(isNew, enter)}
-      type="button"
-      className="step-number nopan"
-      style={{ left: x - NUMBER_WIDTH / 2, top: y - NUMBER_WIDTH / 2 }}
-      title={text}
-      {...(copy > 0 || !step
-        ? { 'aria-hidden': true, tabIndex: -1 }
-        : { 'aria-label': t('stepNumber', { number }), 'aria-description': text, 'aria-pressed': isSelected })}
-      onClick={() => step && onSelect(step.id)}
-    >
-      <span className={classNames('number', isCurrent && 'number--now')}>{number}</span>
-    </button>
+    <span className="step-numbers">
+      {shown.map(({ number, step, isCopy, isCurrent }) => {
+        const text = step?.text.replace(/[*`]/g, '');
+        return (
+          <button
+            key={number}
+            type="button"
+            className="step-number nopan"
+            title={text}
+            {...(isCopy || !step
+              ? { 'aria-hidden': true, tabIndex: -1 }
+              : {
+                  'aria-label': t('stepNumber', { number }),
+                  'aria-description': text,
+                  'aria-pressed': step === selected,
+                })}
+            onDoubleClick={keepFromCard}
+            onKeyDown={(event) => /^(Enter| )$/.test(event.key) && keepFromCard(event)}
+            onClick={(event) => (keepFromCard(event), step && toggle(step.id))}
+          >
+            <span className={classNames('number', isCurrent && 'number--now')} data-text={number} />
+          </button>
+        );
+      })}
+    </span>
   );
 }

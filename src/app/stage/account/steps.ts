@@ -1,5 +1,11 @@
 // The numbered steps of an action, in words.
-import type { ActionKind, ActionRecord, ActionStep, StepKind } from '../../../protocol/index.ts';
+import {
+  type ActionKind,
+  type ActionRecord,
+  type ActionStep,
+  type StepKind,
+  type WaitKind,
+} from '../../../protocol/index.ts';
 import type { AutoscalerReading } from '../../../protocol/index.ts';
 import { formatDuration } from '../../i18n/index.ts';
 import { amountsOf } from '../decisions/autoscaling.ts';
@@ -81,6 +87,21 @@ export function listedSteps(action: ActionRecord): ActionStep[] {
   for (const kind of LEAST) if (steps.length > room) steps = steps.filter((step) => step.kind !== kind);
   if (isInRounds(action)) steps = steps.map(firstOf);
   return steps.length > room ? [steps[0]!, ...steps.slice(1 - room)] : steps;
+}
+
+/** The step that ends each wait. */
+const AWAITED: Partial<Record<WaitKind, StepKind>> = {
+  controller: 'created',
+  schedule: 'scheduled',
+  start: 'started',
+  ready: 'listed',
+};
+
+/** Whether the list ends with the step that the action waits for. It doesn't if that only repeats an earlier one. */
+export function listsWait(action: ActionRecord): boolean {
+  if (!action.wait || action.kind === 'fault') return false;
+  const awaited = AWAITED[action.wait.kind];
+  return isBlocked(action) || !((awaited && stepOf(action, awaited)) || listedSteps(action).length === MAX_STEPS);
 }
 
 export const idOf = ({ kind, actors, params }: ActionStep): string =>

@@ -7,17 +7,23 @@ import type { Store } from '../../state/index.ts';
 /** What an action leaves on the stage. A lesson's step or a slide asks for them by these names. */
 export type Remains = 'steps' | 'traces';
 
-/** Free play shows everything that an action leaves. A lesson or a slide shows only what it asks for. */
-export function showsRemains({ highlight, activity, storyPlayer, world, deck }: Store, remains: Remains): boolean {
-  const { listedAction, shown, previousSlideUs, explainsFromUs, awaitsAnswer, isAsking } = highlight.getState();
-  const { kind, lesson } = activity.current;
-  if (world.isConcealed || awaitsAnswer || isAsking) return false;
-  const isTaught =
-    lesson !== undefined ||
+/** Whether a lesson, a slide or a story has the stage. Their text can be about what is over, which free play drops. */
+export function isTaught({ highlight, activity, storyPlayer, deck }: Store): boolean {
+  const { previousSlideUs, explainsFromUs } = highlight.getState();
+  return (
+    activity.current.lesson !== undefined ||
     deck.state.getState().shown ||
     (previousSlideUs ?? explainsFromUs) !== undefined ||
-    storyPlayer.state.getState().story !== null;
-  return listedAction !== undefined || (kind === 'sandbox' && !isTaught) || shown.includes(remains);
+    storyPlayer.state.getState().story !== null
+  );
+}
+
+/** Free play shows an action's steps, but no traces. A lesson or a slide shows only what it asks for. */
+export function showsRemains(store: Store, remains: Remains): boolean {
+  const { listedAction, shown, awaitsAnswer, isAsking } = store.highlight.getState();
+  if (store.world.isConcealed || awaitsAnswer || isAsking) return false;
+  if (isTaught(store)) return listedAction !== undefined || shown.includes(remains);
+  return remains === 'steps' && (listedAction !== undefined || store.activity.current.kind === 'sandbox');
 }
 
 /** The action that the guide lists, or else the one that it would list. */

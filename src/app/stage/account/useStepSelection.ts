@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { ListedStep } from './steps.ts';
@@ -21,7 +21,9 @@ export function useStepSelection(
     highlight.setState({ step: keys.split(',') });
     return () => highlight.setState({ step: [] });
   }, [highlight, keys]);
-  const toggle = (id: string): void =>
-    highlight.setState({ selectedStep: id === selected ? undefined : { action, id } });
+  const toggle = useCallback(
+    (id: string): void => highlight.setState({ selectedStep: id === selected ? undefined : { action, id } }),
+    [highlight, selected, action],
+  );
   return [keys === undefined ? undefined : selected, toggle];
 }

@@ -1,3 +1,4 @@
+import { Waypoints } from 'lucide-react';
 import { memo, useContext, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
@@ -16,10 +17,11 @@ import { EtcdStatus } from '../failures/AffectedStatus.tsx';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useEtcdOutage, useOutage } from '../failures/useOutage.ts';
 import { requestStages, type ApiServer } from '../layout/control-plane.ts';
-import { Grip } from './Grip.tsx';
 import { useActorState, useSelected } from './useActor.ts';
 import { useActorVersion, VersionTag } from './VersionTag.tsx';
 import { Slot } from '../../registry/feature/Slot.tsx';
+import { StepNumbers } from '../account/StepNumbers.tsx';
+import { rightOf } from '../layout/geometry.ts';
 import { usePlayedCards } from '../played-cards.ts';
 
 interface ApiServerBarProps {
@@ -42,19 +44,22 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const isPlayed = usePlayedCards() !== undefined;
   const version = useActorVersion(actor);
   const outage = useOutage(actor);
-  const failure = !replicated && rect.width >= 480 ? outage : undefined;
+  const failure = !replicated && rect.width >= 440 ? outage : undefined;
   const mark = useDecision('refusal');
   const refusal = mark?.actor === actor && state === 'running' && !failure ? mark : undefined;
   const etcdOutage = useEtcdOutage();
   const cause = state === 'running' && !failure ? etcdOutage : undefined;
   const running = state === 'running' && !failure && !refusal && !cause;
+  const hasCounters = rightOf(rect) - (stages.at(-1)?.x ?? Infinity) > 200;
   const look = failure ? 'stopped' : cause ? 'affected' : state;
   return (
     <div className={classNames('api-server', `api-server--${look}`, selected && 'is-selected')}>
-      <b className={rect.width >= 480 ? 'component__title--large' : undefined}>
+      {rect.width >= 400 && <Waypoints size={15} aria-hidden="true" />}
+      <b className={rect.width >= 400 ? 'component__title--large' : undefined}>
         {rect.width < 170 && (state !== 'running' || refusal || version) ? 'API' : 'kube-apiserver'}
       </b>
-      {version && (refusal || (running && stages.length === 0)) && <VersionTag of="kube-apiserver" version={version} />}
+      <StepNumbers header={actor} room={stages.length > 0 ? 0 : rect.width / 8} />
+      {version && (refusal || (running && !hasCounters)) && <VersionTag of="kube-apiserver" version={version} />}
       {failure ? <ComponentFailureStatus outage={failure} /> : state !== 'running' && <span>{t(state)}</span>}
       {refusal && <Refusal mark={refusal} />}
       {cause && !refusal && (
@@ -80,9 +85,8 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
           </span>
         ))}
       {running &&
-        stages.length > 0 &&
+        hasCounters &&
         (version ? <VersionTag of="kube-apiserver" version={version} /> : <Counters actor={actor} />)}
-      {running && stages.length === 0 && rect.width >= (version ? 220 : 140) && <Grip />}
     </div>
   );
 });

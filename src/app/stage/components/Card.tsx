@@ -1,20 +1,23 @@
+import { Cloud, Cog, Compass, Database, RefreshCw, Scaling, type LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useIsMarked } from '../account/marked.ts';
+import { NUMBER_WIDTH, StepNumbers } from '../account/StepNumbers.tsx';
 import { classNames } from '../class-names.ts';
-import { Grip } from './Grip.tsx';
+import { textWidth } from '../layout/names.ts';
+import { placeOf } from '../layout/route.ts';
 import { type ShownState, useSelected } from './useActor.ts';
 
 export interface CardProps {
   /** The key of the actor or object that the card shows. */
   readonly subject: string;
   readonly title: string;
-  /** Whether the title has room for large type. */
-  readonly isLarge?: boolean;
-  /** Whether the title leaves room for a grip. */
-  readonly hasGrip?: boolean;
+  /** Replaces the component's own icon. */
   readonly icon?: ReactNode;
+  /** The width that its `aside`, its state or a countdown needs, in pixels. */
+  readonly asideWidth?: number;
   readonly aside?: ReactNode;
   readonly state?: ShownState;
   /** Whether the children explain the state. The single word is then kept only for screen readers. */
@@ -32,7 +35,18 @@ export const TWO_LINES = 32;
 /** A card lower than this has no room for a description. */
 export const ROOMY = 72;
 /** The height that such a card's name, padding and border take. */
-export const CARD_HEAD = 28;
+export const CARD_HEAD = 32;
+
+/** The width that a card's padding and border take, in pixels. */
+export const sidesOf = (height: number): number => (height < ROOMY ? 14 : 20);
+
+const ICONS: Readonly<Record<string, LucideIcon>> = {
+  'kube-scheduler': Compass,
+  'kube-controller-manager': RefreshCw,
+  etcd: Database,
+  'cloud-controller-manager': Cloud,
+  'cluster-autoscaler': Scaling,
+};
 
 /** The card of a control plane component. */
 export function Card({ subject, title, aside, state = 'running', explainsState, width, height, ...rest }: CardProps) {
@@ -40,20 +54,36 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
   const selected = useSelected(subject);
   const restarts = useStore(useAppStore().world.cell('actors', subject), (actor) => actor?.restart !== undefined);
   const size = height < TWO_LINES ? 'component--line' : height < ROOMY ? 'component--low' : '';
+  const isMarked = useIsMarked(subject);
+  const Icon = ICONS[placeOf(subject).component] ?? Cog;
+  const iconWidth = height < ROOMY ? 18 : 28;
+  const roomAt = (size: number): number =>
+    width - sidesOf(height) - (rest.asideWidth ?? 0) - textWidth(title, { size });
+  const isLarge = height >= ROOMY && roomAt(13) >= iconWidth + NUMBER_WIDTH;
+  const room = roomAt(isLarge ? 13 : 12);
+  const hasIcon = rest.icon === undefined && room >= iconWidth + NUMBER_WIDTH - 8;
   return (
     <div
       className={classNames(
         'card component',
         `component--${rest.isAffected ? 'affected' : state}`,
         size,
+        isMarked && 'is-marked',
         selected && 'is-selected',
         rest.className,
       )}
       style={{ width, height }}
     >
       <div className="component__head">
-        {rest.icon}
-        <b className={classNames('component__title', rest.isLarge && 'component__title--large')}>{title}</b>
+        {hasIcon ? (
+          <span className="component__icon">
+            <Icon size={14} aria-hidden="true" />
+          </span>
+        ) : (
+          rest.icon
+        )}
+        <b className={classNames('component__title', isLarge && 'component__title--large')}>{title}</b>
+        <StepNumbers header={subject} room={room - (hasIcon ? iconWidth : 0) + 4} />
         {state === 'running' ? (
           aside
         ) : (
@@ -61,7 +91,6 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
             {t(restarts ? 'restarting' : state)}
           </span>
         )}
-        {rest.hasGrip && state === 'running' && !explainsState && <Grip />}
       </div>
       {rest.children}
     </div>

@@ -1,5 +1,3 @@
-import type { Node, NodeProps } from '@xyflow/react';
-import { Database } from 'lucide-react';
 import { memo, type ComponentType } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage } from '../../i18n/index.ts';
@@ -18,28 +16,23 @@ import { DesiredState } from '../desired-state/DesiredState.tsx';
 import { pendingHeightIn } from '../layout/layout.ts';
 import { textWidth } from '../layout/names.ts';
 import { placeOf } from '../layout/route.ts';
-import { Card, CARD_HEAD, ROOMY, TWO_LINES } from './Card.tsx';
+import { Card, CARD_HEAD, ROOMY, sidesOf, TWO_LINES } from './Card.tsx';
 import { useActorState } from './useActor.ts';
 import { useActorVersion, VERSION_TAG_WIDTH, VersionTag } from './VersionTag.tsx';
 import { Slot } from '../../registry/feature/Slot.tsx';
+import { NUMBER_WIDTH, useNumbersIn } from '../account/StepNumbers.tsx';
 import { usePlayedCards } from '../played-cards.ts';
 
 export interface ComponentCardProps {
   readonly actor: string;
   readonly width: number;
   readonly height: number;
-  /** Whether the control plane is wide enough for large titles. */
-  readonly isWide?: boolean;
 }
 
-/** The width that a card's padding and border take, in pixels. */
-const SIDES = 20;
-/** The same for a low card. */
-const LOW_SIDES = 14;
 /** From this height, a low card has two lines under its name. */
 const WRAPS = 46;
 /** A roomy card's padding above its name and under its body, together. */
-const PADDING = 6;
+const PADDING = 8;
 /** The height in which etcd has room for its role and three lines. */
 const WITH_ROLE = 72 + ROLE_HEIGHT;
 /** The height of a card that has room for its name and a failure's status. */
@@ -55,15 +48,7 @@ const bodies: Readonly<Partial<Record<string, ComponentType<BodyProps>>>> = {
 
 /** Whether a card has room below its name for a sentence of about 60 characters. */
 const fitsSentence = (width: number, height: number): boolean =>
-  height >= ROOMY && Math.floor((height - CARD_HEAD) / 15) * (width - SIDES) >= 480;
-
-const GRIP_WIDTH = 18;
-
-/** Whether a title is large and has a grip beside it, as far as its `room` in pixels allows. */
-function titleLook(title: string, room: number, mayBeLarge: boolean, mayHaveGrip: boolean) {
-  const isLarge = mayBeLarge && textWidth(title, { size: 15 }) <= room;
-  return { isLarge, hasGrip: mayHaveGrip && textWidth(title, isLarge ? { size: 15 } : {}) + GRIP_WIDTH <= room };
-}
+  height >= ROOMY && Math.floor((height - CARD_HEAD) / 15) * (width - sidesOf(height)) >= 480;
 
 export const ComponentCard = (props: ComponentCardProps) =>
   usePlayedCards()?.[placeOf(props.actor).component] ? (
@@ -74,7 +59,7 @@ export const ComponentCard = (props: ComponentCardProps) =>
 
 /** A client of the API server: its name, its role and what it is doing. */
 const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
-  const { actor, width, height, isWide = false } = props;
+  const { actor, width, height } = props;
   const component = componentOf(placeOf(actor).component)!;
   const { id, Aside } = component;
   const { role, short = id } = wordsOf(component, useLanguage());
@@ -85,33 +70,28 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
   const problem = useLeaseProblem(actor);
   const sharesHead = useHasPending(id === 'kube-scheduler' && pendingHeightIn(height) === 0);
   const isStore = id === 'etcd';
-  const isBeside =
-    isStore && !failure && state === 'running' && height < (width >= 280 ? 100 : 76) && width >= BESIDE_WIDTH;
+  const isBeside = isStore && !failure && state === 'running' && height < 80 && width >= BESIDE_WIDTH;
   const bodyHeight = isBeside ? height - 2 : height < TWO_LINES ? 0 : height - (height < ROOMY ? 19 : CARD_HEAD);
   const hasText = height >= TWO_LINES || width >= 200;
   const version = useActorVersion(actor);
-  const hasTag = version && !sharesHead && textWidth(short) + SIDES + VERSION_TAG_WIDTH <= width;
-  const innerWidth = width - (height < ROOMY ? LOW_SIDES : SIDES);
-  const titleWidth = innerWidth - (failure?.untilUs && !problem ? 38 : 0) - (hasTag ? VERSION_TAG_WIDTH : 0);
-  const title =
-    textWidth(id) <= titleWidth + 4 && !sharesHead && (failure || state === 'running' || component.always) ? id : short;
+  const innerWidth = width - sidesOf(height);
+  const hasTag = version && !sharesHead && textWidth(short) + VERSION_TAG_WIDTH <= innerWidth;
+  const asideWidth = failure?.untilUs && !problem ? 38 : hasTag ? VERSION_TAG_WIDTH : 0;
+  const titleWidth = innerWidth - asideWidth - (useNumbersIn(actor).length > 0 ? NUMBER_WIDTH : 0);
+  const title = textWidth(id) <= titleWidth + 4 && !sharesHead && (failure || state === 'running') ? id : short;
   const hasRole = bodyHeight >= WITH_ROLE;
   return (
     <Card
       subject={actor}
       title={title}
-      {...titleLook(title, titleWidth, height >= ROOMY && isWide, !component.always && !isBeside && !sharesHead)}
-      state={component.always ? 'running' : state}
+      asideWidth={asideWidth}
+      state={state}
       explainsState={failure !== undefined}
       isAffected={problem !== undefined}
       width={width}
       height={height}
-      icon={isStore && !isBeside && <Database size={16} aria-hidden="true" />}
-      className={classNames(
-        isBeside && 'component--beside',
-        id === 'kubectl' && 'component--client',
-        height >= WRAPS && 'component--wraps',
-      )}
+      icon={isBeside || sharesHead ? null : undefined}
+      className={classNames(isBeside && 'component--beside', height >= WRAPS && 'component--wraps')}
       aside={
         <>
           {isStore && !isBeside && !hasRole && width >= 240 && <EtcdWrite actor={actor} role={role} narrow />}
@@ -131,7 +111,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
           height={bodyHeight - (hasRole && !isBeside ? ROLE_HEIGHT : 0)}
         />
       )}
-      {!failure && !isStore && hasText && <Work actor={actor} role={role} width={width - SIDES} height={bodyHeight} />}
+      {!failure && !isStore && hasText && <Work actor={actor} role={role} width={innerWidth} height={bodyHeight} />}
     </Card>
   );
 });
@@ -150,11 +130,6 @@ export function Work(props: BodyProps) {
   if (Body) return <Body {...props} />;
   return <p className="component__line">{Now && !isConcealed ? <Now actor={actor} role={role} /> : role}</p>;
 }
-
-/** A component outside the control plane's frame. */
-export const ComponentNode = ({ data }: NodeProps<Node<Omit<ComponentCardProps, never>>>) => (
-  <ComponentCard {...data} />
-);
 
 /** Whether there are pods without a node, if that matters. A small scheduler card has them beside its name. */
 const useHasPending = (matters: boolean): boolean =>

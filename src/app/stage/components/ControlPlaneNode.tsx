@@ -1,11 +1,13 @@
 import type { Node, NodeProps } from '@xyflow/react';
-import { ChevronDown, ChevronRight } from 'lucide-react';
+import { ChevronDown, ChevronRight, Split } from 'lucide-react';
 import { memo, useContext, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useInspection } from '../../registry/components/use-inspection.ts';
 import { lazy } from '../../ui/lazy.tsx';
+import { FOLDED_BAR } from '../account/numbers.ts';
+import { NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
 import { classNames } from '../class-names.ts';
 import { LatestDecision } from '../decisions/LatestDecision.tsx';
 import { useIsEtcdDown } from '../failures/useOutage.ts';
@@ -20,7 +22,8 @@ import { FoldContext } from '../useFold.ts';
 import { useHidden } from '../useHidden.ts';
 import { ApiServerBar } from './ApiServerBar.tsx';
 import { ComponentCard } from './ComponentCard.tsx';
-import { useIsHighlighted, useSelected } from './useActor.ts';
+import { Grip } from './Grip.tsx';
+import { useActorState, useIsHighlighted, useSelected } from './useActor.ts';
 
 const loadReplicated = () => import('./replicated.ts');
 const EtcdGroup = lazy(async () => (await loadReplicated()).EtcdGroup);
@@ -36,7 +39,8 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
   data: { layout },
 }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { t } = useTexts('stage');
-  const { folded, frame, title, servers, machines, pending } = layout;
+  const { folded, frame, notch, title, servers, machines, pending } = layout;
+  const numbers = Math.min(useNumbersIn(FOLDED_BAR).length, Math.floor(frame.width / 150)) * NUMBER_WIDTH;
   const setFold = useContext(FoldContext);
   const { readOnly } = useInteractions();
   const named = useStore(useAppStore().highlight, ({ shown }) => shown.includes('control-plane'));
@@ -68,17 +72,19 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
       onKeyDown={onKeyDown}
     >
       <div
-        className={classNames('control-plane__frame', named && 'is-named')}
+        className={classNames('control-plane__frame', folded && 'control-plane__ground', named && 'is-named')}
         style={styleOf(frame)}
         data-part="control-plane"
         {...(folded ? { onClick: toggle } : { onDoubleClick: openView })}
       >
+        {notch && <Ground frame={frame} notch={notch} />}
         {!folded && <Purpose layout={layout} />}
         {folded && (
-          <LatestDecision left={rightOf(title)} pendingWidth={pending.width}>
-            {servers.length > 1 && <Quorum width={frame.width - title.width - 20} hasName />}
+          <LatestDecision left={rightOf(title)} pendingWidth={pending.width} right={numbers + 12}>
+            {servers.length > 1 && <Quorum width={frame.width - title.width - numbers - 20} hasName />}
           </LatestDecision>
         )}
+        <StepNumbers header={FOLDED_BAR} room={numbers} />
       </div>
       {machines.map((rect) => (
         <div key={rect.x} className="control-plane__machine" style={styleOf(rect)} />
@@ -100,6 +106,26 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
   );
 });
 
+/** The radius of the notch's corner, in pixels. */
+const CORNER = 10;
+
+/** The frame's shape, as boxes with even corners, which the first picture can stretch and an export can draw. */
+function Ground({ frame, notch }: { readonly frame: Rect; readonly notch: Rect }) {
+  const upper = { ...frame, height: notch.y };
+  const corner = { x: notch.width - CORNER, y: notch.y - 1, width: CORNER + 1, height: CORNER + 1 };
+  return (
+    <>
+      <i className="control-plane__ground" style={styleOf(upper)} />
+      <i
+        className="control-plane__ground"
+        style={styleOf({ ...frame, x: notch.width, width: frame.width - notch.width })}
+      />
+      <i className="control-plane__ground control-plane__ground--seam" style={styleOf(upper)} />
+      <i className="control-plane__corner" style={styleOf(corner)} />
+    </>
+  );
+}
+
 /** Fills the frame while a step hides everything in it. */
 function Purpose({ layout: { cards, servers } }: { readonly layout: Layout }) {
   const { t } = useTexts('stage');
@@ -118,7 +144,7 @@ function onSecondClick(action: () => void): void {
 }
 
 function Components({ layout }: { readonly layout: Layout }) {
-  const { cards, servers, balancer, etcdGroup, width } = layout;
+  const { cards, servers, balancer, etcdGroup } = layout;
   const replicated = servers.length > 1;
   const inside = [...cards].filter(([id]) => !['kubectl', 'control-plane'].includes(parseCardId(id).process));
   return (
@@ -130,7 +156,7 @@ function Components({ layout }: { readonly layout: Layout }) {
         const View = etcdGroup && isEtcd(id) ? EtcdMemberCard : replicated ? ReplicaCard : ComponentCard;
         return (
           <Actor key={id} id={actor} label={replicated && !isExternalEtcd(id) ? actor : id} rect={rect}>
-            <View actor={actor} width={rect.width} height={rect.height} isWide={width >= 640} />
+            <View actor={actor} width={rect.width} height={rect.height} />
           </Actor>
         );
       })}
@@ -164,7 +190,9 @@ export function Actor({ id, label, rect, children }: ActorProps) {
     useAppStore().storyPlayer.state,
     ({ scene }) => scene !== null && !scene.subjects.includes(id),
   );
+  const { t } = useTexts('stage');
   const named = useIsHighlighted(id);
+  const isRunning = useActorState(id) === 'running';
   const involved = useContext(InvolvedContext).includes(id);
   if (useHidden()(id)) return null;
   return (
@@ -178,6 +206,7 @@ export function Actor({ id, label, rect, children }: ActorProps) {
       {...targetAttribute({ kind: 'actor', key: id })}
     >
       {children}
+      {isRunning && id !== BALANCER && <Grip title={t('grip')} />}
     </div>
   );
 }
@@ -189,10 +218,11 @@ function LoadBalancer() {
   const isEtcdDown = useIsEtcdDown();
   return (
     <div className={classNames('card balancer', useSelected(BALANCER) && 'is-selected')}>
-      <span>{t('balancer')}</span>
-      <b className={up < servers.length || isEtcdDown ? 'tone--bad' : undefined}>
+      <Split size={15} aria-hidden="true" />
+      <b>{t('balancer')}</b>
+      <span className={up < servers.length || isEtcdDown ? 'tone--bad' : undefined}>
         {t(isEtcdDown ? 'balancerNoQuorum' : 'balancerUp', { up, of: servers.length })}
-      </b>
+      </span>
     </div>
   );
 }

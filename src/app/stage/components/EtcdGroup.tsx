@@ -63,7 +63,7 @@ function DesiredStateCard({ rect }: { readonly rect: Rect }) {
   return (
     <div className="control-plane__actor" style={styleOf(rect)} role="group" aria-label={t('desiredState')}>
       {height >= CARD_HEAD + 48 ? (
-        <Card subject="" title={t('desiredState')} width={width} height={height}>
+        <Card subject="" title={t('desiredState')} icon={null} width={width} height={height}>
           <DesiredState width={width} height={height - CARD_HEAD} />
         </Card>
       ) : (

@@ -28,7 +28,8 @@ export const WORKERS_WIDTH = 88;
 export function headingLeft({ nodes, wires }: Layout): number {
   const [first = ''] = nodes.keys();
   const wire = wires.get(first);
-  return wire?.length === 2 && wire[0]!.x <= ROW_INSET + WORKERS_WIDTH ? wire[0]!.x + 8 : ROW_INSET;
+  const x = wire?.at(-1)!.x ?? 0;
+  return x > (nodes.get(first)?.x ?? 0) && x <= ROW_INSET + WORKERS_WIDTH ? x + 8 : ROW_INSET;
 }
 
 /** What is drawn over the cards: the worker nodes' heading and labels, and the current action. */
@@ -42,8 +43,7 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
   const firstRow = Math.min(...[...nodes.values()].map(({ y }) => y));
   const left = headingLeft(layout);
   // A wire with a fault has a label in the same place.
-  const { poweredOff, linkFaults } = useAppStore().world;
-  const faults = useStore(poweredOff.cell('')).length + useStore(linkFaults.cell('')).length;
+  const faults = useStore(useAppStore().world.linkFaults.cell('')).length;
   const hasHeading = (hasRows || faults === 0) && (left === ROW_INSET || (zones.length === 0 && nodes.size <= 3));
   const host = store()
     .world.machinesByRole.keys('control-plane')

@@ -4,6 +4,7 @@ import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { componentOf, wordsOf } from '../../registry/components/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useConcealed } from '../../state/index.ts';
+import { NUMBER_WIDTH, useNumbersIn } from '../account/StepNumbers.tsx';
 import { classNames } from '../class-names.ts';
 import { ROLE_HEIGHT } from '../decisions/body.tsx';
 import { LeaseStatus, type LeaseProblem } from '../failures/AffectedStatus.tsx';
@@ -17,10 +18,13 @@ import { Work, type ComponentCardProps } from './ComponentCard.tsx';
 import { leadsIn, useActorState } from './useActor.ts';
 import { useActorVersion, VERSION_TAG_WIDTH, VersionTag } from './VersionTag.tsx';
 
-/** The widths of a card's padding, the leader's tag, a grip and a countdown, in pixels. */
-const [SIDES, TAG_WIDTH, GRIP_WIDTH, COUNTDOWN_WIDTH] = [16, 62, 14, 38];
+/** The widths of a card's padding, the leader's tag and a countdown, in pixels. */
+const [SIDES, TAG_WIDTH, COUNTDOWN_WIDTH] = [16, 62, 38];
 /** The height of a card with three lines under its name. */
 const HIGH = 84;
+
+/** Its head is lower than a single instance's, because three machines share the height. */
+const HEAD = CARD_HEAD - 4;
 
 /** The word for an elected leader. */
 export function LeaderTag() {
@@ -48,8 +52,9 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
     : apiOutage && state === 'running' && leads === false
       ? 'noLease'
       : undefined;
-  const title = textWidth(id) + SIDES <= width + 2 ? id : short;
-  const free = width - SIDES - textWidth(title);
+  const room = width - SIDES - (useNumbersIn(actor).length > 0 ? NUMBER_WIDTH - 8 : 0);
+  const title = textWidth(id) <= room + 2 ? id : short;
+  const free = room - textWidth(title);
   const hasLongName = free < COUNTDOWN_WIDTH;
   // A lost leader counts down to the takeover. Once another instance leads, one word says enough.
   const failure =
@@ -59,14 +64,14 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
   const isLeader = isWorking && leads === true && !isConcealed;
   const isStandby = isWorking && leads === false && !isConcealed;
   const hasTagInHead = isLeader && free >= TAG_WIDTH;
-  const bodyHeight = height - (height < ROOMY ? 17 : CARD_HEAD) - (isLeader && !hasTagInHead ? ROLE_HEIGHT : 0);
+  const bodyHeight = height - (height < ROOMY ? 17 : HEAD) - (isLeader && !hasTagInHead ? ROLE_HEIGHT : 0);
   return (
     <Card
       subject={actor}
       title={title}
       state={state}
       explainsState={!isWorking}
-      hasGrip={!version && free - (hasTagInHead ? TAG_WIDTH : 0) >= GRIP_WIDTH}
+      asideWidth={(free >= TAG_WIDTH ? TAG_WIDTH : failure ? COUNTDOWN_WIDTH : 0) + (version ? VERSION_TAG_WIDTH : 0)}
       isAffected={problem !== undefined}
       width={width}
       height={height}

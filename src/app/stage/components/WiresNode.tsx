@@ -61,9 +61,9 @@ function Wire({ points, client, server, pull, labelY }: WireProps) {
     <g className={`wire wire--${fault ?? pull ?? 'whole'}`} data-wire={client}>
       <path d={path} />
       <path className="wire__reach" d={path} />
-      {fault && labelY !== undefined && (
+      {fault && fault !== 'off' && labelY !== undefined && (
         <text x={points[0]!.x} y={labelY}>
-          {fault === 'slow' ? t('slow', { ms }) : `✂ ${t(fault === 'off' ? 'noHeartbeat' : 'cut')}`}
+          {fault === 'slow' ? t('slow', { ms }) : `✂ ${t('cut')}`}
         </text>
       )}
     </g>

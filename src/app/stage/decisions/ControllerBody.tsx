@@ -13,6 +13,7 @@ import { useNews } from './useActivity.ts';
 import { useAutoscaling } from './useAutoscaling.ts';
 import { useSending } from './useSending.ts';
 import { lazy } from '../../ui/lazy.tsx';
+import { isTaught, useStageValue } from '../account/useShownAction.ts';
 
 const AutoscalerDecision = lazy(() => import('./AutoscalerDecision.tsx').then((module) => module.AutoscalerDecision));
 
@@ -49,6 +50,7 @@ export function ControllerBody({ actor, role, width, height }: BodyProps) {
   const hasTraces = !useStore(largeCluster.changes, () => largeCluster.exists) && height >= 2 * TRACE_LINE.height;
   const autoscaling = useAutoscaling(workloads, mark);
   const sending = useSending(actor, mark);
+  const isInLesson = useStageValue(isTaught);
   if (autoscaling) return <AutoscalerDecision {...autoscaling} width={width} height={height} />;
   const text = sending ?? (mark && { ...controllerText(mark, world, language), id: mark.id });
   if (text) {
@@ -66,7 +68,8 @@ export function ControllerBody({ actor, role, width, height }: BodyProps) {
       </>
     );
   }
-  const hasRole = !hasTraces || height - ROLE_HEIGHT >= Math.min(3, nodes) * TRACE_LINE.height;
+  // A lesson introduces the component, so its role may crowd the heartbeats.
+  const hasRole = !hasTraces || height - ROLE_HEIGHT >= Math.min(3, nodes) * (TRACE_LINE.height + (isInLesson ? 0 : 4));
   return (
     <>
       {hasRole && <Role role={phraseWidth(role) <= width ? role : t('shortRole.controllers')} />}

@@ -36,7 +36,7 @@ export function Decision({ id, title, finding = '', action, current, width, heig
   const fits = (...texts: string[]): boolean =>
     texts.reduce((lines, text) => lines + Math.ceil(phraseWidth(text, 12.5) / width), 0) * LINE <= height;
   const parts = [`→ ${action}`, cause, title];
-  const isLarge = height >= 62 && parts.every((text) => phraseWidth(text, 15) <= width);
+  const isLarge = height >= 62 && parts.every((text) => phraseWidth(text, 14) <= width);
   return (
     <div
       ref={useMotion<HTMLDivElement, number>(id, pulse)}

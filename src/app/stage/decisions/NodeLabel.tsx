@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import { parseReason } from '../../../protocol/scheduler-message.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { ROOMY_NODE } from '../account/number-places.ts';
 import { classNames } from '../class-names.ts';
 import type { Rect } from '../layout/layout.ts';
 import { NODE_ROW, nodeRegions, type CardShape } from '../layout/node-card.ts';
@@ -40,14 +39,13 @@ const SCORES = [
   'TaintToleration',
 ] as const;
 
-/** Above a narrower node, a centered label would be under a step's number. */
-const NARROW_NODE = 170;
+/** A narrower node has no room for a whole phrase. */
+const ROOMY_NODE = 200;
 
 /** A label above a node: the scheduler's verdict, or else what the kubelet is doing if the card can't show that. */
 export function NodeLabel({ node, rect }: { readonly node: string; readonly rect: Rect & CardShape }) {
   const verdict = useContext(VerdictsContext)?.byNode.get(node);
   const kubelet = useKubeletText(node, rect.isRow);
-  // A narrower node has its step numbers above it too, which leaves no room for a whole phrase.
   const text = useVerdictText(verdict, rect.width >= ROOMY_NODE && !rect.isRow);
   // In a row of one line, the label would cover the pod that it's about.
   const isLow = rect.isRow && rect.height < NODE_ROW.twoLines;
@@ -61,11 +59,7 @@ export function NodeLabel({ node, rect }: { readonly node: string; readonly rect
   const tone = verdict ? (verdict.fits ? (verdict.chosen ? 'ok' : 'done') : 'bad') : activity?.bad ? 'bad' : 'wait';
   return (
     <div
-      className={classNames(
-        'node-label',
-        !rect.isRow && rect.width < NARROW_NODE && 'node-label--narrow',
-        rect.isRow && (isLow ? 'node-label--row' : 'node-label--plate'),
-      )}
+      className={classNames('node-label', rect.isRow && (isLow ? 'node-label--row' : 'node-label--plate'))}
       style={{
         left: rect.x - 3,
         top: rect.y - (rect.isRow ? Math.max(19, rect.height / 2) : 19),

@@ -5,7 +5,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { CARD_HEAD } from '../components/Card.tsx';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
 import { pendingHeightIn } from '../layout/layout.ts';
-import { shortPodName, suffixOf } from '../pod-view.ts';
+import { briefNameOf, shortPodName } from '../pod-view.ts';
 import { phraseWidth, Role, useHidesRoles, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
@@ -27,7 +27,7 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const isAboutOther =
     (waiting || (numbered !== undefined && numbered !== mark?.about)) && mark?.method.includes('.bound') === true;
   const whose = isAboutOther && {
-    action: t('scheduler.choseFor', { node: String(mark.params['node']), name: suffixOf(mark.about) }),
+    action: t('scheduler.choseFor', { node: String(mark.params['node']), name: briefNameOf(mark.about) }),
   };
   const text = sending ?? (mark && decided && { ...decided, ...whose, id: mark.id });
   const queueHeight = pendingHeightIn(height + CARD_HEAD);

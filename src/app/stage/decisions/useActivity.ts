@@ -6,16 +6,22 @@ import { isJustImported } from '../../state/actions.ts';
 import { currentNamespace, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { isOthers } from '../../state/classmates.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { showsRemains, useStageValue } from '../account/useShownAction.ts';
+import { isTaught, shownAction, useStageValue } from '../account/useShownAction.ts';
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
 import { keepsDecisionsOf } from '../../state/highlight.ts';
+import { useIsMarked } from '../account/marked.ts';
 import { useDaemonSize } from '../useHidden.ts';
 
 const REFRESH_MS = 120;
 /** While nothing is recorded, decisions are searched again after this much virtual time, because they expire. */
 const EXPIRY_STEP_US = 1_000_000;
 
+/** A decision is recorded when its write is answered, which can be this long after the action's last step. */
+const RECORDED_US = 100_000;
 const CARRIED_OUT = /-pod$|scaled$|\.bound/;
+
+/** The decisions that are about the present for as long as they hold. */
+const LASTING = /\.(failed|scheduled|multi-attach|waits-for-volume)$|back-?off$/;
 
 const cache = new WeakMap<Store, { readonly moment: string; readonly activity: Activity }>();
 
@@ -77,31 +83,55 @@ export function useIsCurrent(mark: MarkRecord | undefined): boolean {
   return useStore(playback, (state) => lasts || (mark !== undefined && isCurrent(mark, viewUs(state))));
 }
 
-/** Whether another component's traveler has left since a decision was carried out. Only one card is emphasized. */
-function hasBeenHandedOn(store: Store, { method, actor, atUs }: MarkRecord): boolean {
-  if (!CARRIED_OUT.test(method) || !showsRemains(store, 'steps')) return false;
+/** Whether a later traveler, or the action's result, has ended a decision's turn. */
+function isOver(store: Store, { method, actor, atUs }: MarkRecord): boolean {
+  const action = shownAction(store, 'steps');
+  if (!action || LASTING.test(method)) return false;
+  if (!isTaught(store) && (atUs < action.atUs || atUs <= (action.result?.atUs ?? -1) + RECORDED_US)) return true;
   const last = store.trips.upTo(viewUs(store.playback.getState())).findLast(({ isFollower }) => !isFollower);
-  return last !== undefined && startOf(last) > atUs && last.legs[0]!.from !== actor;
+  return CARRIED_OUT.test(method) && last !== undefined && startOf(last) > atUs && last.legs[0]!.from !== actor;
 }
 
-/** A component's decision while it's news. It stays while the component is selected or the guide's step names it. */
+/** The actor of the newest decision that is still in effect, such as one that no action of the user's has caused. */
+export function deciderIn(store: Store): string | undefined {
+  const [state, highlight] = [store.playback.getState(), store.highlight.getState()];
+  const { controller, scheduler, kubelets } = activityOf(store, state, highlight.awaitsAnswer === true);
+  const nowUs = viewUs(state);
+  const isInEffect = (mark: MarkRecord | undefined): mark is MarkRecord =>
+    mark !== undefined &&
+    (mark.method === 'kube-scheduler.failed' || isCurrent(mark, nowUs)) &&
+    holds(mark, store.world, nowUs) &&
+    !isOutdated(mark, highlight, nowUs) &&
+    !isOver(store, mark);
+  const marks = store.world.isConcealed ? [] : [controller, scheduler, ...kubelets.values()].filter(isInEffect);
+  return marks.sort((a, b) => b.atUs - a.atUs)[0]?.actor;
+}
+
+/**
+ * A component's decision. In free play, that is only while the component is marked, or while the decision describes the
+ * present. A lesson also keeps one that is over, while the component is selected or the step names it.
+ */
 export function useNews(
   of: 'controller' | 'scheduler',
-  actor: string,
+  actor?: string,
 ): { readonly mark: MarkRecord | undefined; readonly current: boolean } {
   const { playback, highlight, selection } = useAppStore();
   const latest = useDecision(of);
-  const current = useIsCurrent(latest);
+  const id = actor ?? latest?.actor ?? '';
+  const isRecent = useIsCurrent(latest);
+  const current = !useStageValue((store) => latest !== undefined && isOver(store, latest)) && isRecent;
+  const isMarked = useIsMarked(id);
   const hasActed = useStore(playback, ({ done }) => done > 0);
-  const isNamed = useStore(highlight, (state) => keepsDecisionsOf(actor, state));
-  const isSelected = useStore(selection, ({ selected }) => selected?.key === actor);
+  const isNamed = useStore(highlight, (state) => keepsDecisionsOf(id, state));
+  const isSelected = useStore(selection, ({ selected }) => selected?.key === id);
   const isSetup = useStore(
     highlight,
     ({ setupUntilUs = 0, stepFromUs = 0 }) => (latest?.atUs ?? 0) < Math.min(setupUntilUs, stepFromUs),
   );
-  const isHandedOn = useStageValue((store) => latest !== undefined && hasBeenHandedOn(store, latest));
   // A slide that builds up the diagram names a component to introduce it, not for what it once did.
   const isIntroduced = useDaemonSize() !== undefined;
-  const isShown = current || (hasActed && ((isNamed && !isSetup && !isIntroduced) || isSelected));
-  return { mark: isShown ? latest : undefined, current: current && !isHandedOn };
+  const isShown = useStageValue(isTaught)
+    ? isRecent || (hasActed && ((isNamed && !isSetup && !isIntroduced) || isSelected))
+    : current && (isMarked || LASTING.test(latest!.method));
+  return { mark: isShown ? latest : undefined, current };
 }

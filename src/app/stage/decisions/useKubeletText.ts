@@ -4,6 +4,8 @@ import { useTexts } from '../../i18n/index.ts';
 import { failsReadiness } from '../../registry/attachments/probe.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs } from '../../state/index.ts';
+import { useIsMarked } from '../account/marked.ts';
+import { isTaught, useStageValue } from '../account/useShownAction.ts';
 import { useDecision } from './useActivity.ts';
 
 type Step =
@@ -27,7 +29,7 @@ function useAwaitsReadiness(mark: MarkRecord | undefined): boolean {
   });
 }
 
-/** What a node's kubelet is doing, in a few words. Undefined while it is idle. A brief text fits a narrow node. */
+/** What a node's kubelet is doing, in a few words. Undefined while it is idle, or in free play not marked. A brief text fits a narrow node. */
 export function useKubeletText(
   node: string,
   isBrief = false,
@@ -39,7 +41,8 @@ export function useKubeletText(
     (actor) => actor?.state === 'running',
   );
   const awaitsReadiness = useAwaitsReadiness(mark);
-  if (!mark || !running) return undefined;
+  const [isMarked, isInLesson] = [useIsMarked(`${node}/kubelet`), useStageValue(isTaught)];
+  if (!mark || !running || !(isMarked || isInLesson)) return undefined;
   if (awaitsReadiness) return { text: t('kubelet.waits-for-readiness'), bad: false };
   const { method, params } = mark;
   const step = method.slice('kubelet.'.length);

@@ -3,6 +3,7 @@ import { leadOf, startOf, type MarkRecord, type TripRecord } from '../../../prot
 import { useTexts, type Translate } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { controllerOf, type Marks, type Store, type World } from '../../state/index.ts';
+import { useIsMarked } from '../account/marked.ts';
 import { nameOf } from '../account/names.ts';
 import { idOf } from '../account/steps.ts';
 import { useStageValue } from '../account/useShownAction.ts';
@@ -93,7 +94,9 @@ export function useSending(actor: string, latest: MarkRecord | undefined): (Deci
   const moving = useStageValue((store) => leadOf(shownTrips(store).filter(isOwn)));
   const selected = useStageValue(selectedTrip);
   const trip = moving ?? (selected && isOwn(selected) ? selected : undefined);
-  if (!trip || (latest?.about === trip.key && latest.atUs >= startOf(trip) - SAME_MOMENT_US)) return undefined;
+  const isMarked = useIsMarked(actor);
+  if (!trip || !isMarked || (latest?.about === trip.key && latest.atUs >= startOf(trip) - SAME_MOMENT_US))
+    return undefined;
   const text = textOf(trip, moving && world, t);
   return text && { ...text, title: text.title || deleterOf(trip, marks, t), id: trip.id };
 }

@@ -4,7 +4,7 @@ import { startOf, type Amounts, type MarkRecord, type SchedulingDecision } from 
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isJustImported } from '../../state/actions.ts';
 import { detailsOf, isReady, nodeNameOf, type Store } from '../../state/index.ts';
-import { useStageValue } from '../account/useShownAction.ts';
+import { isTaught, useStageValue } from '../account/useShownAction.ts';
 import { shownTrips } from '../travel/travelers.ts';
 import { useDecision, useIsCurrent } from './useActivity.ts';
 import { verdictsOf, type Verdict } from './verdicts.ts';
@@ -42,12 +42,13 @@ function bindingOf(store: Store, recorded: MarkRecord | undefined): MarkRecord |
   return bindings.get(store);
 }
 
-/** The scheduler's verdicts for its latest pod, while that pod is Pending or has only just been assigned. */
-export function useVerdicts(): Verdicts | undefined {
+/** The scheduler's verdicts for its latest pod, while that is Pending or the scheduler is `marked`. A lesson keeps them until it's Ready. */
+export function useVerdicts(marked?: string): Verdicts | undefined {
   const store = useAppStore();
   const recorded = useDecision('scheduler');
   const latest = useStageValue((page) => bindingOf(page, recorded)) ?? recorded;
-  const current = useIsCurrent(latest);
+  const isKept = useStageValue(isTaught) || marked === latest?.actor;
+  const current = useIsCurrent(latest) && isKept;
   const pod = useStore(store.world.cell('objects', latest?.about ?? ''));
   const pending = pod !== undefined && !nodeNameOf(pod);
   const isSelected = useStore(store.selection, ({ selected }) => selected?.key === latest?.about);

@@ -11,7 +11,7 @@ import { useWorkloadStyle } from '../workload-colors.ts';
 import type { PodSet, SlotPod, SlotState } from './workloads.ts';
 
 /** The distance from one slot to the next, in pixels. With less room than `least`, a bar replaces them. */
-const PITCH = { least: 6, narrow: 13, most: 23 };
+const PITCH = { least: 6, narrow: 12, most: 18.5 };
 
 export const slotCountOf = ({ desired, pods }: PodSet): number => Math.max(desired, pods.length);
 

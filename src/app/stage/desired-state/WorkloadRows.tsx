@@ -38,13 +38,11 @@ const SCALABLE = new Set(['Deployment', 'StatefulSet', 'ReplicaSet']);
 const UPDATABLE = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
 /** The width that a line's padding, gaps and scale buttons take, and the least that its slots need, in pixels. */
-const [BESIDE_SLOTS, LEAST_SLOTS] = [132, 56];
-/** A name is set in 13 px type. */
-const NAME_SCALE = 13 / 12;
+const [BESIDE_SLOTS, LEAST_SLOTS] = [124, 56];
 
 /** Whether a workload's namespace and kind fit on its line, and the width that is left for its slots. */
 function divideLine({ workload, detail, namesKind, narrow, width, nameWidth }: WorkloadRowsProps, scalable: boolean) {
-  let room = width - BESIDE_SLOTS - nameWidth * NAME_SCALE + (scalable ? 0 : 60) + (narrow ? 8 : 0);
+  let room = width - BESIDE_SLOTS - nameWidth + (scalable ? 0 : 60) + (narrow ? 8 : 0);
   // A count of more than two digits widens the scale buttons.
   if (scalable) room -= 10 * Math.max(0, String(workload.desired).length - 2);
   const takes = (text: string): boolean => {
@@ -87,7 +85,7 @@ export const WorkloadRows = memo(
         <Line subject={key}>
           <b
             className="workload__name workload__name--own"
-            style={isBrief ? undefined : { minWidth: nameWidth * NAME_SCALE }}
+            style={isBrief ? undefined : { minWidth: nameWidth + 3 }}
             title={`${kind} ${namespace}/${name}`}
           >
             {labelOf(label, nameWidth)}

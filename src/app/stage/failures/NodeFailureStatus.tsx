@@ -3,27 +3,26 @@ import type { NodeFailure } from './node-failure.ts';
 
 interface NodeFailureStatusProps {
   readonly failure: NodeFailure;
-  /** Whether there is room for only one or two words per line. */
-  readonly brief: boolean;
+  /** Whether it has room for two columns in a box. Otherwise it has a short line for each. */
+  readonly isBox: boolean;
 }
 
 /** The actual state of a failed node, and the state that Kubernetes believes it is in. */
-export function NodeFailureStatus({ failure: { cause, isolated, believed, running }, brief }: NodeFailureStatusProps) {
+export function NodeFailureStatus({ failure: { cause, isolated, believed }, isBox }: NodeFailureStatusProps) {
   const { t } = useTexts('stage');
+  const really = cause === 'cut' && isolated ? 'isolated' : cause;
   const ready = believed === 'Ready';
   return (
-    <div className="failure-status">
+    <div className={isBox ? 'card failure-status failure-status--box' : 'failure-status'}>
       <p role="group" aria-label={t('failure.really')}>
         <span>{t('failure.really')}</span>
-        <b className="tone--bad">
-          {t(`failure.${brief ? 'causeBrief' : 'cause'}.${cause === 'cut' && isolated ? 'isolated' : cause}`)}
+        <b className={really === 'cut' ? 'tone--ok' : 'tone--bad'}>
+          {t(`failure.${isBox ? 'cause' : 'causeBrief'}.${really}`)}
         </b>
       </p>
       <p role="group" aria-label={t('failure.believes')}>
-        <span>{t('failure.believed')}</span>
-        <b className={ready ? 'tone--ok' : 'tone--bad'}>
-          {ready && !brief ? t('failure.readyWithPods', { count: running }) : t(ready ? 'ready' : 'notReady')}
-        </b>
+        <span>{t(isBox ? 'failure.believes' : 'failure.believed')}</span>
+        <b className={ready ? 'tone--ok' : undefined}>{t(ready ? 'ready' : 'notReady')}</b>
       </p>
     </div>
   );

@@ -29,7 +29,7 @@ export interface NodeFailure {
 }
 
 /** Source: kubernetes v1.32 pkg/apis/core/helper, DefaultTolerationSeconds of the admission plugin. */
-const DEFAULT_TOLERATION_US = 300_000_000;
+export const DEFAULT_TOLERATION_US = 300_000_000;
 const UNREACHABLE = /^node\.kubernetes\.io\/(unreachable|not-ready)$/;
 
 interface Taint {
@@ -159,7 +159,7 @@ function isReplaced(world: World, pod: ObjectRecord): boolean {
 }
 
 /** How long a pod tolerates an unreachable or not-ready node, in µs. */
-function tolerationOf({ object }: ObjectRecord): number {
+export function tolerationOf({ object }: ObjectRecord): number {
   const seconds = ((object['spec']?.tolerations ?? []) as readonly Toleration[])
     .filter(({ key, effect }) => (key === undefined || UNREACHABLE.test(key)) && (!effect || effect === 'NoExecute'))
     .flatMap(({ tolerationSeconds }) => tolerationSeconds ?? []);

@@ -9,8 +9,8 @@ import { MoreList } from '../components/MoreNode.tsx';
 import { Countdown } from '../failures/Countdown.tsx';
 import { useNodeFailure } from '../failures/useNodeFailure.ts';
 import { useApiOutage } from '../failures/useOutage.ts';
-import type { Size } from '../layout/geometry.ts';
-import { compareNames, nodeLabels } from '../layout/names.ts';
+import { clamp, type Size } from '../layout/geometry.ts';
+import { compareNames, nodeLabels, textWidth } from '../layout/names.ts';
 import { isCrowded } from '../nodes/crowd.ts';
 import { LATE_US } from '../nodes/lease-age.ts';
 import { beatsOf, lastBeatUs, TRACE_BOX, tracePath } from './trace.ts';
@@ -62,7 +62,7 @@ export function Heartbeats({ width, height, onlySilent = false }: HeartbeatsProp
           label={labels.get(node)!}
           path={tracePath(own, nowUs)}
           ageUs={nowUs - lastBeatUs(world, node)}
-          hasWord={width / columns >= 180}
+          width={width / columns}
         />
       ))}
       {hasCount && (
@@ -79,16 +79,16 @@ export function Heartbeats({ width, height, onlySilent = false }: HeartbeatsProp
 interface TraceProps {
   readonly node: string;
   readonly label: string;
-  readonly path: string;
+  readonly path: ReturnType<typeof tracePath>;
+  /** The width of the whole line, in pixels. */
+  readonly width: number;
   /** The time since the last heartbeat, or NaN. */
   readonly ageUs: number;
-  /** Whether there is room for what the countdown leads to, or else for the node's status. */
-  readonly hasWord: boolean;
   /** Takes the place of the countdown. */
   readonly children?: ReactNode;
 }
 
-export function Trace({ node, label, path, ageUs, hasWord, children }: TraceProps) {
+export function Trace({ node, label, path, ageUs, width, children }: TraceProps) {
   const { t } = useTexts('stage');
   const failure = useNodeFailure(node);
   // Without the API server or etcd, a healthy node's heartbeats aren't stored either.
@@ -100,29 +100,36 @@ export function Trace({ node, label, path, ageUs, hasWord, children }: TraceProp
     phase === 'silent' || phase === 'toleration'
       ? t(`failure.countdown.${phase}`)
       : failure && failure.believed !== 'Ready' && t('notReady');
+  const shown = width >= 180 ? word : phase && t('failure.countdown.brief');
+  const hasCountdown = !children && failure?.untilUs !== undefined;
+  const room = width - textWidth(label) - (shown ? textWidth(shown) + 6 : 0) - (hasCountdown || children ? 44 : 6);
+  // A short trace keeps only its end, because squeezed beats would look faster.
+  const span = clamp(room, 12, TRACE_BOX.width);
   const text = t('heartbeatsOf', {
     node,
     state: t(`lease.${state}`, { seconds: Math.floor(Math.max(0, ageUs) / 1e6) }),
   });
   return (
     <div
-      className={classNames('heartbeat', `heartbeat--${state}`, isBlocked && 'heartbeat--blocked')}
+      className={classNames(
+        'heartbeat',
+        `heartbeat--${state}`,
+        isBlocked && 'heartbeat--blocked',
+        failure && !children && 'heartbeat--failed',
+      )}
       role="img"
       aria-label={text}
       title={text}
     >
       <span data-text={label} />
-      {/* A short trace keeps only its end, because squeezed beats would look faster. */}
-      <svg
-        viewBox={`0 0 ${TRACE_BOX.width} ${TRACE_BOX.height}`}
-        preserveAspectRatio={phase && !hasWord ? 'xMaxYMid slice' : 'none'}
-      >
-        <path d={path} vectorEffect="non-scaling-stroke" />
+      <svg viewBox={`${TRACE_BOX.width - span} 0 ${span} ${TRACE_BOX.height}`} preserveAspectRatio="none">
+        <path d={path.beats} vectorEffect="non-scaling-stroke" />
+        <path d={path.since} vectorEffect="non-scaling-stroke" />
       </svg>
       {children}
-      {(hasWord ? word : phase) && <b data-text={hasWord ? word : t('failure.countdown.brief')} />}
+      {shown && <b data-text={shown} />}
       {/* The node's own card has this countdown for screen readers. */}
-      {!children && failure?.untilUs !== undefined && (
+      {hasCountdown && (
         <div aria-hidden="true">
           <Countdown fromUs={failure.fromUs} untilUs={failure.untilUs} />
         </div>

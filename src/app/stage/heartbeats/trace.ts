@@ -2,9 +2,9 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime, type World } from '../../state/index.ts';
 
 /** The time that a trace covers. */
-const TRACE_US = 45_000_000;
+const TRACE_US = 60_000_000;
 /** The size of a trace's own coordinates. */
-export const TRACE_BOX = { width: 126, height: 14 };
+export const TRACE_BOX = { width: 210, height: 14 };
 const BEAT_WIDTH = 6;
 const LEASES = 'leases/kube-node-lease/';
 
@@ -27,8 +27,14 @@ export function beatsOf(world: World, nodes: readonly string[], nowUs: number): 
   return beats;
 }
 
-/** An SVG path in `TRACE_BOX` with a spike for each heartbeat. The present is on the right. */
-export function tracePath(beatsUs: readonly number[], nowUs: number): string {
-  const xOf = (atUs: number): number => (TRACE_BOX.width - BEAT_WIDTH) * (1 - (nowUs - atUs) / TRACE_US);
-  return `M0 9${beatsUs.map((atUs) => `H${xOf(atUs).toFixed(1)}l2 -8l2.5 12l1.5 -4`).join('')}H${TRACE_BOX.width}`;
+/** SVG paths in `TRACE_BOX`: a spike for each heartbeat, and the flat line since the last. The present is on the right. */
+export function tracePath(
+  beatsUs: readonly number[],
+  nowUs: number,
+): { readonly beats: string; readonly since: string } {
+  const xs = beatsUs.map((atUs) => (TRACE_BOX.width - BEAT_WIDTH) * (1 - (nowUs - atUs) / TRACE_US));
+  return {
+    beats: `M0 9${xs.map((x) => `H${x.toFixed(1)}l2 -8l2.5 12l1.5 -4`).join('')}`,
+    since: `M${((xs.at(-1) ?? -BEAT_WIDTH) + BEAT_WIDTH).toFixed(1)} 9H${TRACE_BOX.width}`,
+  };
 }

@@ -1,5 +1,15 @@
 import { layoutEtcdGroup, type EtcdGroup } from './etcd-group.ts';
-import { bottomOf, centerOf, equal, rightOf, splitColumns, splitRows, type Point, type Rect } from './geometry.ts';
+import {
+  bottomOf,
+  centerOf,
+  clamp,
+  equal,
+  rightOf,
+  splitColumns,
+  splitRows,
+  type Point,
+  type Rect,
+} from './geometry.ts';
 import { USUAL_SPACING, type Spacing } from './spacing.ts';
 
 /**
@@ -42,7 +52,9 @@ export interface ControlPlane {
   /** Whether it is only one bar, without cards. */
   readonly folded: boolean;
   readonly frame: Rect;
-  /** The button that names the frame and folds it: a tab above it, or the left end of the folded bar. */
+  /** The corner that is cut out of an open frame for kubectl, which isn't part of the control plane. */
+  readonly notch?: Rect;
+  /** The button that names the frame and folds it. */
   readonly title: Rect;
   readonly cards: ReadonlyMap<CardId, Rect>;
   /** The points of each card's wire, from the API server to the card. */
@@ -52,7 +64,7 @@ export interface ControlPlane {
   /** The band under the folded bar, in which a subject such as a disruption budget is drawn. */
   readonly subject?: Rect;
   readonly servers: readonly ApiServer[];
-  /** The outline of each machine that has a name bar, around the components that run on it. */
+  /** The outline of each of several machines, around the components that run on it. */
   readonly machines: readonly Rect[];
   /** The load balancer in front of several API servers. */
   readonly balancer?: Rect;
@@ -76,9 +88,10 @@ export const ROW_GAP = 4;
 export const WIRE_LANE = 10;
 const TITLE_WIDTH = 122;
 const FOLDED_HEIGHT = 30;
+export const KUBECTL_WIDTH = 82;
 const STAGE_WIDTH = 76;
-/** The request stages need room for the API server's name on their left and its counters on their right. */
-const MIN_WIDTH_FOR_STAGES = 700;
+/** The request stages need room for the API server's name on their left. Its counters are on their right, if they fit. */
+const [MIN_WIDTH_FOR_STAGES, COUNTERS_WIDTH] = [590, 160];
 
 /** The range of heights for the row of cards. */
 export function cardHeights(
@@ -90,37 +103,40 @@ export function cardHeights(
   return { min, max: Math.max(min, compact ? 104 : 166) };
 }
 
-/** The row above the frame: its label on the left and kubectl, which is outside the cluster, on the right. */
-export function headerOf(width: number, machine: boolean): { title: Rect; machine: Rect; kubectl: Rect } {
-  const title = { x: 0, y: 0, width: TITLE_WIDTH, height: ROW };
-  const rest = { ...title, x: TITLE_WIDTH, width: width - TITLE_WIDTH };
-  const [left, right] = splitColumns(
-    { ...rest, x: rest.x + 4, width: rest.width - 4 },
-    width < 560 ? [3, 2] : [2, 3],
-    6,
-  );
-  const kubectlWidth = Math.min(machine ? right!.width : rest.width - 6, 460);
+export const TITLE: Rect = { x: 0, y: 0, width: TITLE_WIDTH, height: ROW };
+
+/** Puts kubectl at the start of `row`, and the bar that it talks to in the rest. `above` is the free height over them. */
+export function besideKubectl(row: Rect, above: number, padding: number) {
+  const gap = row.width >= 700 ? 24 : 12;
+  const rect = { ...row, x: 0, width: KUBECTL_WIDTH };
+  const bar = { ...row, x: rightOf(rect) + gap, width: rightOf(row) - rightOf(rect) - gap };
+  const top = row.y - Math.floor(above / 2);
   return {
-    title,
-    machine: { ...left!, width: Math.min(left!.width, 230) },
-    kubectl: { x: width - kubectlWidth, y: 0, width: kubectlWidth, height: ROW - 3 },
+    bar,
+    notch: { x: 0, y: top, width: rightOf(rect) + gap / 2, height: bottomOf(row) + padding - top },
+    kubectl: { id: 'kubectl', rect, wire: [bar.x, rightOf(rect)].map((x) => ({ x, y: centerOf(bar).y })) },
   };
 }
 
-/** The room that the API server's name takes at the start of its bar. */
-export const serverNameWidth = ({ width }: Rect): number => (width >= 480 ? 140 : 108);
+/** The room that the API server's icon and name take at the start of its bar. */
+export const serverNameWidth = ({ width }: Rect): number => (width >= 400 ? 140 : 108);
 
 /** Where a card's wire meets the bar: under its center, or past the API server's name if the card reaches that far. */
 export function wireX(bar: Rect, card: Rect): number {
-  const pastName = bar.x + serverNameWidth(bar) + 2;
-  return Math.max(centerOf(card).x, pastName <= rightOf(card) - 8 ? pastName : 0);
+  const reached = [bar.x + serverNameWidth(bar) + 2, bar.x + 14].find((x) => x <= rightOf(card) - 8);
+  return Math.max(centerOf(card).x, reached ?? 0);
 }
 
-/** A straight wire from the top of `bar` up to the bottom of `card`. */
-export const straightWire = (bar: Rect, card: Rect, x: number): Point[] => [
-  { x, y: bar.y },
-  { x, y: bottomOf(card) },
-];
+/** A vertical wire at `x`, from the bar's edge at `fromY` to `toY`. If the bar starts further right, it turns at `turnY`. */
+export function wireFrom(bar: Rect, x: number, [fromY, turnY, toY]: readonly [number, number, number]): Point[] {
+  const start = Math.max(x, bar.x + 8);
+  const turn = start > x ? [start, x].map((at) => ({ x: at, y: turnY })) : [];
+  return [{ x: start, y: fromY }, ...turn, { x, y: toY }];
+}
+
+/** A wire from the top of `bar` up to the bottom of `card`. */
+export const wireUp = (bar: Rect, card: Rect, x = wireX(bar, card)): Point[] =>
+  wireFrom(bar, x, [bar.y, bottomOf(card) + 2, bottomOf(card)]);
 
 /** Under the scheduler, the controller manager gets the room for its heartbeats. */
 const heightsIn = ({ height }: Rect, ids: readonly CardId[]): number[] =>
@@ -144,7 +160,7 @@ export function stackCards(
     return {
       id: ids[index]!,
       rect,
-      wire: index === ids.length - 1 ? straightWire(bar, rect, wireX(bar, rect)) : beside,
+      wire: index === ids.length - 1 ? wireUp(bar, rect) : beside,
     };
   });
 }
@@ -157,29 +173,29 @@ export function layoutControlPlane(
   compact: boolean,
   spacing: Pick<Spacing, 'wires' | 'bar'> = USUAL_SPACING,
 ): ControlPlane {
-  const [padding, barHeight] = compact ? [4, ROW] : [5, spacing.bar];
-  const header = headerOf(width, input.machineCards);
-  const top = ROW;
-  const row = { x: padding, y: top + padding, width: width - 2 * padding - WIRE_LANE, height: cardHeight };
-  const bar = { x: padding, y: bottomOf(row) + spacing.wires, width: width - 2 * padding, height: barHeight };
+  const [padding, barHeight] = compact ? [4, ROW] : [width >= 700 ? 10 : 6, spacing.bar];
+  const below = compact ? 4 : 6;
+  const row = { x: padding, y: ROW, width: width - 2 * padding, height: cardHeight };
+  const lowest = { ...row, y: bottomOf(row) + spacing.wires, height: barHeight };
+  const { bar, notch, kubectl } = besideKubectl(lowest, spacing.wires, below);
   const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
-  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [23, 35, 20.5][index]!);
-  const columns = splitColumns(row, [...weights, compact ? 5 : 39], WIRE_LANE);
+  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [24, 39.5, 22][index]!);
+  const columns = splitColumns(row, [...weights, compact ? 5 : stacks.length > 2 ? 40 : 36.5], WIRE_LANE);
   const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar);
   const cards = [
     ...stacks.flatMap((ids, index) => stackCards(ids, columns[index]!, bar)),
     ...etcd.cards,
-    { id: 'kubectl', rect: header.kubectl, wire: straightWire(bar, header.kubectl, rightOf(bar) - WIRE_LANE / 2) },
-    ...(input.machineCards ? [machineCard(header.machine, columns[0]!, bar)] : []),
+    kubectl,
+    ...(input.machineCards ? [machineCard(columns[0]!, bar)] : []),
   ];
-  const stages = input.detailed && !compact && width >= MIN_WIDTH_FOR_STAGES ? stagesIn(bar) : [];
+  const stages = input.detailed && !compact && bar.width >= MIN_WIDTH_FOR_STAGES ? stagesIn(bar) : [];
   const store = { x: centerOf(stages.at(-1) ?? columns.at(-1)!).x, y: bar.y };
-  const frame = { x: 0, y: top, width, height: bottomOf(bar) + padding - top };
   return {
     folded: false,
-    frame,
-    machines: input.machineCards ? [frame] : [],
-    title: header.title,
+    frame: { x: 0, y: 0, width, height: bottomOf(bar) + below },
+    notch,
+    machines: [],
+    title: TITLE,
     cards: new Map(cards.map(({ id, rect }) => [id, rect])),
     cardWires: new Map(cards.map(({ id, wire }) => [id, wire])),
     ...(etcd.group && { etcdGroup: etcd.group }),
@@ -214,23 +230,23 @@ function layoutEtcd(members: readonly string[], column: Rect, bar: Rect) {
   return { cards: group.members.flatMap((rect, at) => stackCards([members[at]!], rect, bar)), group };
 }
 
-/** The machine's name bar is on top of the frame. Its wire runs down on the right of the first column. */
-function machineCard(rect: Rect, firstColumn: Rect, bar: Rect) {
-  const x = rightOf(firstColumn) + WIRE_LANE / 2;
-  const inside = Math.min(rightOf(rect) - 12, Math.max(rect.x + 12, x));
-  const y = bottomOf(rect) + 3;
+/** The machine's name bar is beside the frame's title. Its wire runs down on the right of the first column. */
+function machineCard(firstColumn: Rect, bar: Rect) {
+  const x = Math.max(bar.x + 8, rightOf(firstColumn) + WIRE_LANE / 2);
+  const left = clamp(x - 12, TITLE_WIDTH, TITLE_WIDTH + 160);
+  const rect = { ...TITLE, x: left, width: Math.min(199, rightOf(bar) - left) };
   const wire = [
     { x, y: bar.y },
-    { x, y },
-    { x: inside, y },
-    { x: inside, y: bottomOf(rect) },
+    { x, y: ROW - 2 },
+    { x: clamp(x, left + 12, rightOf(rect) - 12), y: ROW - 2 },
   ];
   return { id: 'control-plane', rect, wire };
 }
 
 function stagesIn(bar: Rect): Rect[] {
   const width = requestStages.length * (STAGE_WIDTH + 12) - 12;
-  const row = { x: rightOf(bar) - 160 - width, y: bar.y + Math.floor((bar.height - 18) / 2), width, height: 18 };
+  const after = bar.width >= MIN_WIDTH_FOR_STAGES + COUNTERS_WIDTH ? COUNTERS_WIDTH : 12;
+  const row = { x: rightOf(bar) - after - width, y: bar.y + Math.floor((bar.height - 18) / 2), width, height: 18 };
   return splitColumns(row, equal(requestStages.length), 12);
 }
 

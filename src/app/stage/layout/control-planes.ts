@@ -1,9 +1,10 @@
 import {
-  headerOf,
+  besideKubectl,
   ROW,
   ROW_GAP,
   stackCards,
-  straightWire,
+  TITLE,
+  wireUp,
   WIRE_LANE,
   type ApiServer,
   type CardId,
@@ -19,7 +20,6 @@ const MIN_COLUMN = 114;
 const ROOMY_COLUMN = 186;
 const COLUMN_GAP = 6;
 const MIN_ETCD_WIDTH = 258;
-const BALANCER_HEIGHT = 22;
 /** The space between a machine's outline and its cards. */
 const INSET = 3;
 /** A card with its name, and `leader` or `standby` under it. */
@@ -44,9 +44,9 @@ export function layoutControlPlanes(
 ): ControlPlane {
   const { controlPlanes: machines, etcd } = input;
   const padding = tight ? 4 : 6;
-  const sides = 2 * padding + WIRE_LANE;
+  const sides = 2 * padding;
   const width = Math.max(available, sides + machines.length * (MIN_COLUMN + COLUMN_GAP) - COLUMN_GAP);
-  const inner = { x: padding, y: ROW + padding, width: width - sides };
+  const inner = { x: padding, y: ROW, width: width - sides };
   const etcdWidth = Math.max(MIN_ETCD_WIDTH, etcdGroupWidth(etcd.length), Math.round(width * 0.29));
   const isBeside = inner.width - etcdWidth >= machines.length * (ROOMY_COLUMN + COLUMN_GAP) + ROW_GAP;
   const isRoomy = inner.width >= machines.length * (ROOMY_COLUMN + COLUMN_GAP) - COLUMN_GAP;
@@ -63,29 +63,30 @@ export function layoutControlPlanes(
     width: inner.width - (isBeside ? etcdWidth + COLUMN_GAP + ROW_GAP : 0),
     height: Math.max(band.height, nameHeight + stackHeight + 6 + ROW + INSET),
   };
-  const gap = isBeside ? 16 : 5;
-  const balancer = { x: padding, y: bottomOf(box) + gap, width: width - 2 * padding, height: BALANCER_HEIGHT };
+  const gap = isBeside ? 20 : 8;
+  const lowest = { ...inner, y: bottomOf(box) + gap, height: ROW };
+  const { bar: balancer, notch, kubectl } = besideKubectl(lowest, Math.min(gap, 14), padding);
   const group = layoutEtcdGroup(
     isBeside ? { ...box, x: inner.x + inner.width - etcdWidth, width: etcdWidth } : band,
     etcd.length,
   );
-  const busY = bottomOf(group.frame) + (isBeside ? gap / 2 : 4);
+  const busY = bottomOf(group.frame) + (isBeside ? 6 : 4);
   const outlines = splitColumns(box, equal(machines.length), COLUMN_GAP);
   const servers = outlines.map((outline, at) => serverIn(outline, machines[at]!, balancer, etcd.length > 0 && busY));
-  const { title, kubectl } = headerOf(width, true);
   const cards = [
     ...outlines.flatMap((outline, index) => cardsIn(outline, servers[index]!.rect, index, input, heights, stackHeight)),
     ...group.members.map((rect, at) => {
       const { x } = centerOf(rect);
-      return { id: etcd[at]!, rect, wire: straightWire({ ...rect, y: busY }, rect, x) };
+      return { id: etcd[at]!, rect, wire: [busY, bottomOf(rect)].map((y) => ({ x, y })) };
     }),
-    { id: 'kubectl', rect: kubectl, wire: straightWire(balancer, kubectl, rightOf(balancer) - WIRE_LANE / 2) },
+    kubectl,
   ];
   return {
     folded: false,
     machines: input.machineCards ? outlines : [],
-    frame: { x: 0, y: ROW, width, height: bottomOf(balancer) + padding - ROW },
-    title,
+    frame: { x: 0, y: 0, width, height: bottomOf(balancer) + padding },
+    notch,
+    title: TITLE,
     cards: new Map(cards.map(({ id, rect }) => [id, rect])),
     cardWires: new Map(cards.map(({ id, wire }) => [id, wire])),
     etcdGroup: group,
@@ -136,7 +137,7 @@ function serverIn(outline: Rect, machine: string, balancer: Rect, busY: number |
     rect,
     store: { x, y: rect.y },
     stages: [],
-    toBalancer: down(x, balancer.y),
+    toBalancer: down(Math.max(x, balancer.x + 10), balancer.y),
     ...(busY !== false && { toEtcd: busY > y ? down(rightOf(rect) - 30, busY) : up(busY) }),
   };
 }
@@ -145,7 +146,7 @@ function serverIn(outline: Rect, machine: string, balancer: Rect, busY: number |
 function cardsIn(outline: Rect, bar: Rect, index: number, input: ControlPlaneInput, heights: number[], height: number) {
   const column = { x: bar.x, y: bar.y - 6 - height, width: bar.width - WIRE_LANE, height };
   const rect = { ...outline, height: ROW };
-  const wire = straightWire(bar, rect, rightOf(bar) - WIRE_LANE / 2);
+  const wire = wireUp(bar, rect, rightOf(bar) - WIRE_LANE / 2);
   const ids = stackOf(input).map((process) => cardIdOf(process, index));
   return [
     ...(input.machineCards ? [{ id: cardIdOf('control-plane', index), rect, wire }] : []),

@@ -85,7 +85,7 @@ const isTight = (size: Size): boolean => isCompact(size) || size.height < 440;
 
 /** The height of the pending pods at the bottom of a scheduler's card, which leaves two lines for a decision. 0 if it's too low. */
 export const pendingHeightIn = (cardHeight: number): number =>
-  cardHeight < 72 ? 0 : Math.max(clamp(cardHeight - 66, 26, 52), cardHeight - 82);
+  cardHeight < 72 ? 0 : Math.max(clamp(cardHeight - 70, 26, 52), cardHeight - 86);
 
 /** A level of detail. */
 interface Level extends WorkerLevel {
@@ -238,7 +238,7 @@ function controlPlaneOf(input: LayoutInput, height: number, spacing: Spacing | u
   const spare = height - bottomOf(layoutControlPlane(input, width, min, compact).frame) - wanted;
   // Once the cards are whole, the nodes get room for more pods, and then two thirds of the rest.
   const cardHeight =
-    Math.min(min + spare, FULL_CARD) + Math.max(0, min + spare - FULL_CARD - (count > 4 ? 130 : 60)) / 3;
+    Math.min(min + spare, FULL_CARD) + Math.max(0, min + spare - FULL_CARD - (count > 4 ? 130 : 90)) / 3;
   return layoutControlPlane(input, width, Math.floor(clamp(cardHeight, min, max)), compact);
 }
 
@@ -253,10 +253,10 @@ function pendingOf({ folded, frame, cards, servers, title }: ControlPlane, lane:
   if (folded) return { x: rightOf(title), y: 3, width: Math.min(330, Math.round(frame.width * 0.3)), height: 24 };
   const card = cards.get(cardIdOf('kube-scheduler', leader));
   if (servers.length > 1 && pendingHeightIn(card?.height ?? 0) === 0)
-    return { ...title, x: rightOf(title) + 4, width: cards.get('kubectl')!.x - rightOf(title) - 10 };
+    return { ...title, x: rightOf(title) + 4, width: Math.min(330, frame.width - rightOf(title) - 10) };
   if (!card) return lane;
   const height = pendingHeightIn(card.height);
   if (height === 0)
     return { x: card.x + SCHEDULER_NAME, y: card.y, width: Math.max(24, card.width - SCHEDULER_NAME - 2), height: 20 };
-  return { x: card.x + 6, y: bottomOf(card) - height - 5, width: card.width - 12, height };
+  return { x: card.x + 9, y: bottomOf(card) - height - 8, width: card.width - 18, height };
 }

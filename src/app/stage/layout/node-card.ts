@@ -11,16 +11,13 @@ export interface CardShape extends Size {
 
 /** The regions of a node's card, relative to its corner. A region is left out if the card is too small for it. */
 export interface NodeRegions {
-  /** The dark bar with the name and status. */
+  /** The name, the steps' numbers and the status. */
   readonly header: Rect;
-  /** The kubelet and the container runtime, facing the control plane. */
+  /** The kubelet, the container runtime and kube-proxy. A narrow card has them in two rows. */
   readonly daemons?: Rect;
   readonly pods: Rect;
-  /** kube-proxy, which faces the traffic, or a failure's status. */
+  /** A failure's status, or a spare line for what is shown under the pods. */
   readonly footer?: Rect;
-  /** The width of the rows under the pods, and the x coordinates at which the pods' lines pass them. */
-  readonly textWidth: number;
-  readonly lanes: readonly number[];
 }
 
 /** The smallest card that shows its components. */
@@ -29,11 +26,17 @@ export const WITH_DAEMONS = { width: 116, height: 124 };
 export const LARGE_DAEMONS = { width: 150, height: 106 };
 /** A lower card has no room for a failure's status under a named pod. */
 export const WITH_FOOTER_HEIGHT = 100;
-export const STATUS_HEIGHT = 35;
+/** The heights of a failure's status as two columns in a box, and as two lines. */
+export const STATUS_HEIGHT = { box: 44, lines: 35 };
+/** From this width, a card has its daemons in one row, and its status in a box. */
+export const WIDE_NODE = 222;
+const LINE = 19;
 /** A lower card has no room for a failure's status under a row of dots. */
 const WITH_STATUS_HEIGHT = 74;
 /** Where a node's name starts, after its status sign. */
 export const NAME_INSET = 22;
+/** A wide card has a server's icon there instead. */
+export const nameInset = ({ width, isRow }: CardShape): number => (width >= WIDE_NODE && !isRow ? 32 : NAME_INSET);
 
 /** The widths of a row's name plate and of a failure's status, and the heights for one line and for two. */
 export const NODE_ROW = { plate: 98, status: 112, oneLine: 25, twoLines: 39 };
@@ -44,7 +47,7 @@ function rowRegions({ width, height }: Size, hasStatus: boolean): NodeRegions {
   const inside = { x: NODE_ROW.plate + 2, y: 2, width: width - NODE_ROW.plate - 8, height: height - 6 };
   const pods = { ...inside, width: inside.width - (hasStatus ? NODE_ROW.status + 6 : 0) };
   const status = { ...inside, x: rightOf(inside) - NODE_ROW.status, width: NODE_ROW.status };
-  return { header, pods, textWidth: pods.width, lanes: [width - 2], ...(hasStatus && { footer: status }) };
+  return { header, pods, ...(hasStatus && { footer: status }) };
 }
 
 /** `hasStatus`: whether the footer must hold two lines of text, even if that takes space from the pods. */
@@ -53,7 +56,7 @@ export function nodeRegions(
   hasStatus = false,
 ): NodeRegions {
   if (isRow) return rowRegions({ width, height }, hasStatus);
-  const padding = width >= 176 ? 7 : 4;
+  const padding = width >= 244 ? 10 : width >= 176 ? 7 : 4;
   // The card's border is 1 px wide.
   const row = (y: number, rowHeight: number): Rect => ({
     x: padding,
@@ -61,32 +64,41 @@ export function nodeRegions(
     width: width - 2 * padding - 2,
     height: rowHeight,
   });
-  const header = { x: -1, y: -1, width, height: height >= 100 ? 25 : 21 };
+  const isWide = width >= WIDE_NODE;
+  const isRoomy = isWide && height >= 150;
+  const header = { x: -1, y: -1, width, height: isRoomy ? 32 : height >= 100 ? 25 : 21 };
   const hasDaemons = !isPlain && width >= WITH_DAEMONS.width && height >= WITH_DAEMONS.height;
   const isLarge = hasLargeDaemons && width >= LARGE_DAEMONS.width && height >= LARGE_DAEMONS.height + 74;
-  const daemons = hasDaemons ? row(bottomOf(header) + 4, isLarge ? LARGE_DAEMONS.height : 19) : undefined;
-  const footerHeight = hasStatus && height >= WITH_STATUS_HEIGHT ? STATUS_HEIGHT : hasDaemons && !isLarge ? 19 : 0;
-  // A narrow card has one lane, in its padding.
-  const lanes = width >= 176 ? [width - 13, width - 10, width - 7] : [width - 4];
-  const textWidth = lanes[0]! - padding - (lanes.length > 1 ? 5 : 2);
-  const footer = footerHeight > 0 ? { ...row(height - footerHeight - 5, footerHeight), width: textWidth } : undefined;
-  const top = bottomOf(daemons ?? header) + (daemons ? 4 : isPlain && height >= WITH_DAEMONS.height ? 12 : 3);
+  const daemonsHeight = isLarge ? LARGE_DAEMONS.height : isWide ? LINE : 2 * LINE + 3;
+  const daemons = hasDaemons ? row(bottomOf(header), daemonsHeight) : undefined;
+  const statusHeight = hasStatus && height >= WITH_STATUS_HEIGHT && STATUS_HEIGHT[isRoomy ? 'box' : 'lines'];
+  const footerHeight = statusHeight || (daemonsHeight === LINE && hasDaemons ? LINE : 0);
+  const margin = footerHeight === STATUS_HEIGHT.box ? padding + 2 : 5;
+  const footer = footerHeight > 0 ? row(height - footerHeight - margin, footerHeight) : undefined;
+  const gap = daemons ? (isRoomy ? 8 : 5) : isPlain && height >= WITH_DAEMONS.height ? 12 : 3;
+  const top = bottomOf(daemons ?? header) + gap;
   const pods = row(top, (footer ? footer.y - 3 : height - 5) - top);
-  return { header, pods, textWidth, lanes, ...(daemons && { daemons }), ...(footer && { footer }) };
+  return { header, pods, ...(daemons && { daemons }), ...(footer && { footer }) };
 }
 
 /** Processes that handle packets. Their messages use the bottom edge of the card. */
 const NETWORKING = new Set(['kube-proxy', 'linux', 'coredns', 'ingress-nginx', 'nginx-gateway', 'webhook-certgen']);
 
+/** The distances from the start of the daemons' row, in pixels. The CNI plugin has no badge, and is at its end. */
+const BADGE_CENTERS: Readonly<Record<string, number>> = { kubelet: 26, containerd: 90, 'kube-proxy': 166, cni: 210 };
+
 /** The point on a node's card where the messages of one of its processes start and end. */
 export function portOf(node: Rect & CardShape, component: string): Point {
   const at = (share: number, y: number): Point => ({ x: Math.round(node.x + node.width * share), y });
   if (node.isRow && !NETWORKING.has(component)) return at(component === 'kubelet' ? 0.3 : 0.5, node.y);
-  if (NETWORKING.has(component))
-    return at(component === 'kube-proxy' || component === 'linux' ? 0.7 : 0.85, bottomOf(node));
   const { header, daemons } = nodeRegions(node);
+  if (NETWORKING.has(component) && !(daemons && component === 'kube-proxy'))
+    return at(component === 'kube-proxy' || component === 'linux' ? 0.7 : 0.85, bottomOf(node));
   const y = node.y + (daemons ? daemons.y : bottomOf(header) + 4);
-  return at(component === 'kubelet' ? 0.42 : component === 'cri-dockerd' ? 0.55 : component === 'cni' ? 0.92 : 0.6, y);
+  if (!daemons) return at(component === 'kubelet' ? 0.42 : 0.6, y);
+  const isBelow = component === 'kube-proxy' && daemons.height > LINE;
+  const x = isBelow ? 36 : (BADGE_CENTERS[component] ?? BADGE_CENTERS['containerd']!);
+  return { x: node.x + Math.min(daemons.x + x, node.width - 12), y: isBelow ? y + daemons.height : y };
 }
 
 /** The path between two processes of one node. A row shows its kubelet and its runtime at its bottom edge. */

@@ -2,13 +2,13 @@
 import {
   layoutControlPlane,
   ROW_GAP,
-  straightWire,
+  wireUp,
   WIRE_LANE,
   type CardId,
   type ControlPlane,
   type ControlPlaneInput,
 } from './control-plane.ts';
-import { bottomOf, centerOf, clamp, rightOf, splitColumns, type Rect } from './geometry.ts';
+import { bottomOf, clamp, rightOf, splitColumns, type Rect } from './geometry.ts';
 
 /** How many nodes and ReplicaSets each played card lists. */
 export type PlayedCards = Readonly<Partial<Record<CardId, { readonly nodes: number; readonly sets: number }>>>;
@@ -52,11 +52,11 @@ export function layoutPlayed(
   const plane = layoutControlPlane({ ...input, components: [], detailed: false }, width, total, !isWide);
   const area = plane.cards.get('etcd')!;
   const [cards, cardWires] = [new Map(plane.cards), new Map(plane.cardWires)];
-  const place = (id: CardId, rect: Rect, x = centerOf(rect).x): void => {
+  const place = (id: CardId, rect: Rect, x?: number): void => {
     // The order is the keyboard's.
     cards.delete(id);
     cards.set(id, rect);
-    cardWires.set(id, straightWire(plane.bar, rect, x));
+    cardWires.set(id, wireUp(plane.bar, rect, x));
   };
   if (isWide) {
     const weights = scheduler && controllers ? [27, 48, 25] : scheduler ? [36, 29, 35] : [21, 49, 30];

@@ -3,7 +3,7 @@ import { isExternalEtcd, isEtcd, type ApiServer } from './control-plane.ts';
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { MONO_WIDTH } from './names.ts';
-import { NAME_INSET, nodeRegions, pathInNode, portOf } from './node-card.ts';
+import { nameInset, nodeRegions, pathInNode, portOf } from './node-card.ts';
 import type { GridZone } from './node-grid.ts';
 
 /** The path of a message: its points, and the distance from the start to each. */
@@ -79,11 +79,6 @@ export class Routes {
     return this.isHidden(actor) ? undefined : this.layout.wires.get(this.anchor(actor)?.wire ?? '');
   }
 
-  /** The card of an actor in the control plane, or of kubectl. */
-  cardOf(actor: string): Rect | undefined {
-    return this.isHidden(actor) ? undefined : this.layout.cards.get(this.anchor(actor)?.wire ?? '');
-  }
-
   private find(from: string, to: string): readonly Point[] | undefined {
     if (this.isHidden(from) || this.isHidden(to)) return undefined;
     if (placeOf(to).component === 'kube-apiserver') return this.fromServer(to, from, true)?.toReversed();
@@ -123,7 +118,9 @@ export class Routes {
     if (this.layout.folded || (stages.length === 0 && this.layout.servers.length === 1)) return [...wire, ...inNode];
     const link = this.linkTo(actor, client);
     if (link.length > 0) return [...link, ...wire, ...inNode];
-    return [store, { x, y: store.y }, { x, y: exit.y }, ...wire, ...inNode];
+    // kubectl's wire starts on the bar's left edge.
+    const y = exit.x === this.server(actor).rect.x ? store.y : exit.y;
+    return [store, { x, y: store.y }, { x, y }, { x: exit.x, y }, ...wire, ...inNode];
   }
 
   /**
@@ -144,7 +141,7 @@ export class Routes {
   private passesName(node: string, end: Point): boolean {
     const { nodes, nodeLabels } = this.layout;
     const card = nodes.get(node)!;
-    const nameEnd = card.x + NAME_INSET + nodeLabels.get(node)!.length * MONO_WIDTH;
+    const nameEnd = card.x + nameInset(card) + nodeLabels.get(node)!.length * MONO_WIDTH;
     return end.x > nameEnd + MARKER_RADIUS && nodeRegions(card).daemons !== undefined;
   }
 

@@ -15,22 +15,21 @@ export interface Spacing {
 }
 
 /** The spacing of a stage that has no height to spare. */
-export const USUAL_SPACING = { wires: 7, bar: 26, lane: 22, network: 12 };
+export const USUAL_SPACING = { wires: 8, bar: 26, lane: 22, network: 10 };
 export const NARROW_NETWORK = 8;
-/** With the frame's padding, the lane makes a gap as high as the one above the bar. */
-const MOST_SPACING = { wires: 40, bar: 32, lane: 35 };
+const MOST_SPACING = { wires: 32, bar: 32, lane: 30, network: 24 };
 
-/** The height of a card with its name, its role and three lines. */
-export const FULL_CARD = 118;
+/** The height of a card with its name and three lines. */
+export const FULL_CARD = 104;
 /** A node's card gets no higher than this. */
 export const MAX_NODE_HEIGHT = 260;
 /** More nodes than this share a row only as narrow cards. */
 const FEW_NODES = 4;
 
-/** A node of this height has two rows of pods with their workloads and suffixes, also above a failure's status. */
-const TWO_ROWS_HEIGHT = 167;
+/** A node of this height has two rows of pods with their workloads and suffixes, and a line under them. */
+const TWO_ROWS_HEIGHT = 178;
 /** The heights for two rows of pods that have one, two or three more lines. */
-const WITH_LINES_HEIGHTS = [182, 214, 242];
+const WITH_LINES_HEIGHTS = [194, 222, 246];
 
 /** The narrowest card with two small pods side by side. A projector makes do with that, for the travelers' sake. */
 const TWO_PODS_WIDTH = 150;
@@ -53,26 +52,20 @@ interface Room {
   readonly isProjected?: boolean | undefined;
 }
 
-/**
- * Gives the height that a layout with `USUAL_SPACING` can spare to the wires above the API server, then to the lane
- * under it, and then to its bar. Returns undefined if there is none.
- */
+/** Shares the height that a layout with `USUAL_SPACING` can spare among its gaps. Returns undefined if there is none. */
 export function spacingIn({ cards, leastCards, nodes, podLines, unused, isProjected }: Room): Spacing | undefined {
   const [node] = nodes;
   if (!node || nodes.some(({ y }) => y !== node.y)) return undefined;
   const ofNodes = unused + node.height - keptHeight(node, nodes.length, podLines, isProjected);
   if (ofNodes < 0) return undefined;
   const ofCards = Math.max(0, cards - Math.max(FULL_CARD, leastCards));
-  const ofNetwork = Math.min(ofNodes, USUAL_SPACING.network - NARROW_NETWORK);
-  let taken = 0;
-  const grow = (part: keyof typeof MOST_SPACING): number => {
-    const more = Math.min(ofNodes + ofCards + ofNetwork - taken, MOST_SPACING[part] - USUAL_SPACING[part]);
-    taken += more;
-    return USUAL_SPACING[part] + more;
-  };
-  const grown = { wires: grow('wires'), lane: grow('lane'), bar: grow('bar') };
+  const parts = ['wires', 'bar', 'lane', 'network'] as const;
+  const wanted = parts.reduce((sum, part) => sum + MOST_SPACING[part] - USUAL_SPACING[part], 0);
+  const share = Math.min(1, (ofNodes + ofCards) / wanted);
+  const grown = { ...USUAL_SPACING };
+  for (const part of parts) grown[part] += Math.floor(share * (MOST_SPACING[part] - USUAL_SPACING[part]));
+  const taken = parts.reduce((sum, part) => sum + grown[part] - USUAL_SPACING[part], 0);
   // The cards give a third, as they take a third when the stage grows.
   const fromCards = clamp(Math.max(Math.floor((taken - unused) / 3), taken - ofNodes), 0, ofCards);
-  const fromNetwork = Math.max(0, taken - ofNodes - ofCards);
-  return taken > 0 ? { ...grown, cards: cards - fromCards, network: USUAL_SPACING.network - fromNetwork } : undefined;
+  return taken > 0 ? { ...grown, cards: cards - fromCards } : undefined;
 }

@@ -1,4 +1,4 @@
-import { wireX, type ControlPlane } from './control-plane.ts';
+import { wireFrom, wireX, type ControlPlane } from './control-plane.ts';
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from './geometry.ts';
 import type { NodeGrid } from './node-grid.ts';
 import type { Traffic, TrafficInput } from './traffic.ts';
@@ -15,48 +15,40 @@ export function wiresOf(
   input: TrafficInput,
 ): ReadonlyMap<string, Wire> {
   const firstRow = Math.min(...[...nodes.values()].map(({ y }) => y));
+  // A wire that runs sideways passes under kubectl.
+  const turn = Math.max(bottomOf(bar), bottomOf(frame)) + 3;
   const wired = input.outside.filter((system) => system.wired === true);
   const labelEnds = new Map(zones.map(({ nodes: [first], label }) => [first, rightOf(label)]));
   return new Map([
     ...cardWires,
     ...[...nodes].map(([name, rect]): [string, Wire] => [
       name,
-      nodeWire(bar, rect, rect.y === firstRow && !rect.isRow, gap, labelEnds.get(name)),
+      nodeWire(bar, turn, rect, rect.y === firstRow && !rect.isRow, gap, labelEnds.get(name)),
     ]),
-    ...zoneWires(grid, bar),
+    ...zoneWires(grid, bar, turn),
     ...wired.map(({ id }): [string, Wire] => [id, outsideWire(bar, outside.get(id)!, rightOf(frame) + 4)]),
   ]);
 }
 
 /** Straight down to the first row, past a zone's name that ends at `labelEnd`. To a lower row, down the gap on the left of its column. */
-function nodeWire(bar: Rect, node: Rect, inFirstRow: boolean, gap: number, labelEnd = 0): Wire {
-  const top = bottomOf(bar);
-  const x = Math.max(wireX(bar, node), labelEnd + 8);
+function nodeWire(bar: Rect, turn: number, node: Rect, inFirstRow: boolean, gap: number, labelEnd = 0): Wire {
+  // In the middle of a wide card, it would seem to continue a Service's wire.
+  const offCenter = node.width >= 176 ? Math.round(node.x + node.width * 0.62) : 0;
   if (inFirstRow)
-    return [
-      { x, y: top },
-      { x, y: node.y },
-    ];
-  const side = node.x - gap / 2;
-  const start = Math.max(side, bar.x + 4);
-  return [
-    { x: start, y: top },
-    { x: start, y: top + 12 },
-    { x: side, y: top + 12 },
-    { x: side, y: node.y + 14 },
-    { x: node.x, y: node.y + 14 },
-  ];
+    return wireFrom(bar, Math.max(wireX(bar, node), offCenter, labelEnd + 8), [bottomOf(bar), turn, node.y]);
+  const y = node.y + 14;
+  return [...wireFrom(bar, node.x - gap / 2, [bottomOf(bar), turn, y]), { x: node.x, y }];
 }
 
 /** In a large cluster, the nodes of a zone share one wire. */
-function zoneWires(grid: NodeGrid | undefined, bar: Rect): [string, Wire][] {
+function zoneWires(grid: NodeGrid | undefined, bar: Rect, turn: number): [string, Wire][] {
   const zones = grid?.zones ?? [];
   // If the zones are stacked, all wires end above the first one, side by side.
   const stacked = zones.length > 1 && zones[0]!.x === zones[1]!.x;
   return zones.map(({ name, x, y, width }, index) => {
     const at = stacked ? ((index + 0.5) * width) / zones.length : x + width / 2;
     const end = stacked ? zones[0]!.y - 22 : y;
-    return [`zone ${name}`, [bottomOf(bar), end].map((level) => ({ x: at, y: level }))];
+    return [`zone ${name}`, wireFrom(bar, at, [bottomOf(bar), turn, end])];
   });
 }
 

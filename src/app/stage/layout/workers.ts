@@ -2,7 +2,7 @@ import { MAX_DETAILED_NODES } from '../../../protocol/index.ts';
 import { shortNames } from '../short-names.ts';
 import { bottomOf, clamp, equal, rightOf, splitColumns, type More, type Rect } from './geometry.ts';
 import { compareNames, fitsIn, MONO_WIDTH, nodeLabels, textWidth } from './names.ts';
-import { NAME_INSET, type CardShape } from './node-card.ts';
+import { NAME_INSET, WIDE_NODE, type CardShape } from './node-card.ts';
 import { moved, nodeGrid, type NodeGrid } from './node-grid.ts';
 import { MAX_NODE_HEIGHT } from './spacing.ts';
 
@@ -92,7 +92,7 @@ export function layoutWorkers(
   const nodes = placeNodes(groups, { ...inner, height: area.height - head - padding }, gap, padding, isLow);
   const narrowest = Math.min(MAX.width, ...[...nodes.values()].map(({ width }) => width));
   // A wide card also has its status and a countdown in the name bar.
-  const nameWidth = narrowest - NAME_INSET - (narrowest >= 220 ? 100 : 4);
+  const nameWidth = narrowest - NAME_INSET - (narrowest >= WIDE_NODE ? 110 : 4);
   const bottom = Math.max(area.y + MIN.height, ...[...nodes.values()].map(bottomOf)) + padding;
   const more = nodes.get(MORE);
   nodes.delete(MORE);

@@ -1,11 +1,10 @@
 import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { NUMBER_WIDTH, ROOMY_NODE } from '../account/number-places.ts';
-import { listedSteps } from '../account/steps.ts';
-import { shownAction, useStageValue } from '../account/useShownAction.ts';
 import { targetAttribute } from '../interactions/targets.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useIsMarked } from '../account/marked.ts';
+import { classNames } from '../class-names.ts';
 import { useKubeletText } from '../decisions/useKubeletText.ts';
 import { useActorState, useIsHighlighted } from '../components/useActor.ts';
 import { useHidden } from '../useHidden.ts';
@@ -17,20 +16,12 @@ export interface DaemonBadgeProps {
   readonly component: string;
   /** What it is doing now. */
   readonly activity?: { readonly text: string; readonly bad: boolean } | undefined;
-  /** The room that it leaves before its name, in pixels. */
-  readonly indent?: number;
   /** What it's for, under its name. */
   readonly purpose?: string;
 }
 
 /** A daemon on a node's card. */
-export const DaemonBadge = memo(function DaemonBadge({
-  machine,
-  component,
-  activity,
-  indent = 0,
-  purpose,
-}: DaemonBadgeProps) {
+export const DaemonBadge = memo(function DaemonBadge({ machine, component, activity, purpose }: DaemonBadgeProps) {
   const { t } = useTexts('stage');
   const id = `${machine}/${component}`;
   const { selection, storyPlayer } = useAppStore();
@@ -45,12 +36,20 @@ export const DaemonBadge = memo(function DaemonBadge({
   );
   const named = useIsHighlighted(id);
   const isHidden = useHidden()(id);
+  const isMarked = useIsMarked(id);
   const word = state === 'running' ? activity?.text : t(state);
   return (
     <button
       type="button"
-      className={`daemon daemon--${state} ${selected ? 'is-selected' : ''} ${named ? 'is-named' : ''} ${visited ? 'daemon--visited' : ''} ${activity ? `daemon--busy tone--${activity.bad ? 'bad' : 'wait'}` : ''}`}
-      style={isHidden ? { visibility: 'hidden' } : indent > 0 ? { paddingLeft: indent } : undefined}
+      className={classNames(
+        `daemon daemon--${state}`,
+        selected && 'is-selected',
+        named && 'is-named',
+        visited && 'daemon--visited',
+        isMarked && 'is-marked',
+        activity && `daemon--busy tone--${activity.bad ? 'bad' : isMarked ? 'wait' : 'done'}`,
+      )}
+      style={isHidden ? { visibility: 'hidden' } : undefined}
       tabIndex={-1}
       aria-label={component}
       title={word === undefined ? component : `${component}: ${word}`}
@@ -66,26 +65,6 @@ export const DaemonBadge = memo(function DaemonBadge({
 /** A narrower node would cut off a back-off's seconds. */
 const BRIEF_WIDTH = 140;
 
-/** The kubelet's badge, which says what it is doing. */
-function KubeletBadge({ machine, nodeWidth }: { readonly machine: string; readonly nodeWidth: number }) {
-  const numbers = useStageValue((store) => {
-    const action = nodeWidth >= ROOMY_NODE && shownAction(store, 'steps');
-    return action ? listedSteps(action).filter(({ actors }) => actors.includes(`${machine}/kubelet`)).length : 0;
-  });
-  const activity = useKubeletText(machine, nodeWidth < BRIEF_WIDTH);
-  // The text would hide the runtime's badge on a narrow card.
-  const isRuntimeNamed = useIsHighlighted(`${machine}/containerd`);
-  const isRuntimeCalled = useStore(useAppStore().storyPlayer.state, ({ scene }) => scene?.message.kind === 'cri');
-  return (
-    <DaemonBadge
-      machine={machine}
-      component="kubelet"
-      indent={numbers * NUMBER_WIDTH}
-      activity={isRuntimeNamed || isRuntimeCalled ? undefined : activity}
-    />
-  );
-}
-
 interface DaemonsProps {
   readonly machine: string;
   readonly runtime: string;
@@ -93,9 +72,16 @@ interface DaemonsProps {
   readonly nodeWidth: number;
 }
 
-/** The kubelet and the container runtime. */
+/** A node's three daemons. While the kubelet says what it is doing, it takes the room of those beside it. */
 export function Daemons({ machine, runtime, rect, nodeWidth }: DaemonsProps) {
   const { t } = useTexts('mechanism');
+  const activity = useKubeletText(machine, nodeWidth < BRIEF_WIDTH);
+  const isOtherNamed = [useIsHighlighted(`${machine}/containerd`), useIsHighlighted(`${machine}/kube-proxy`)].includes(
+    true,
+  );
+  const isOtherCalled = useStore(useAppStore().storyPlayer.state, ({ scene }) =>
+    /^(cri|packet)$/.test(scene?.message.kind ?? ''),
+  );
   if (rect.height === LARGE_DAEMONS.height)
     return (
       <div className="node-card__daemons node-card__daemons--large" style={styleOf(rect)}>
@@ -105,8 +91,13 @@ export function Daemons({ machine, runtime, rect, nodeWidth }: DaemonsProps) {
     );
   return (
     <div className="node-card__daemons" style={styleOf(rect)}>
-      <KubeletBadge machine={machine} nodeWidth={nodeWidth} />
+      <DaemonBadge
+        machine={machine}
+        component="kubelet"
+        activity={isOtherNamed || isOtherCalled ? undefined : activity}
+      />
       <DaemonBadge machine={machine} component={runtime} />
+      <DaemonBadge machine={machine} component="kube-proxy" />
     </div>
   );
 }

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { controllerOf, parseTime, viewUs } from '../../state/index.ts';
+import { isTaught, useStageValue } from '../account/useShownAction.ts';
 import { LayersContext } from '../layers/layers.ts';
 import type { Translate } from './PodFace.tsx';
 
@@ -19,8 +20,11 @@ interface NewBadgeProps {
 /** A pod is marked as new for this long, in virtual time. */
 const NEW_US = 30_000_000;
 
+/** Only a lesson or a slide marks new pods. In free play, their travelers have shown where they came from. */
+export const NewBadge = (props: NewBadgeProps) => useStageValue(isTaught) && <Badge {...props} />;
+
 /** Marks a pod that was created a moment ago for a ReplicaSet or other owner that existed before. A replacement stays marked. */
-export function NewBadge({ record, isReplacement, width, height, isBusy, t }: NewBadgeProps) {
+function Badge({ record, isReplacement, width, height, isBusy, t }: NewBadgeProps) {
   const { world, playback, highlight, marks } = useAppStore();
   const { namespace, name, creationTimestamp } = record.object.metadata;
   const owner = controllerOf(record);

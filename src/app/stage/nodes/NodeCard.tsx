@@ -1,15 +1,19 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { refersTo, useConcealed } from '../../state/index.ts';
+import { useIsMarked } from '../account/marked.ts';
+import { isTaught, useStageValue } from '../account/useShownAction.ts';
 import { classNames } from '../class-names.ts';
+import { Grip } from '../components/Grip.tsx';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useNodeFailure } from '../failures/useNodeFailure.ts';
 import { LayersContext } from '../layers/layers.ts';
 import { styleOf, type Rect } from '../layout/geometry.ts';
 import { nodeRegions } from '../layout/node-card.ts';
-import { blockedRangeOf, nodeContents } from '../layout/node-contents.ts';
+import { nodeContents } from '../layout/node-contents.ts';
 import { isLost, nodeView, type NodeView } from '../node-view.ts';
 import { DaemonBadge, Daemons } from './DaemonBadge.tsx';
 import { NodeFooter } from './NodeFooter.tsx';
@@ -17,7 +21,7 @@ import { NodeHeader } from './NodeHeader.tsx';
 import { exitOf } from './pod-line.ts';
 import { PodField } from './PodField.tsx';
 import { usePullHint } from './PullHint.tsx';
-import { usePodsHeights } from './shared-grid.ts';
+import { usePodsHeight } from './shared-grid.ts';
 import { usePlayedCards } from '../played-cards.ts';
 
 type WorkerNode = Node<{
@@ -31,42 +35,44 @@ type WorkerNode = Node<{
   readonly isHeld?: boolean;
 }>;
 
-/** A worker node: the kubelet and runtime at the top, pods in the middle, and kube-proxy at the bottom. */
+/** A worker node: its daemons at the top, and its pods under them. */
 export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) {
   const { name, label, width, height, isRow, isPlain } = data;
+  const { t } = useTexts('stage');
   const { world } = useAppStore();
   const machine = useStore(world.cell('machines', name));
   const view = nodeView(useStore(world.cell('objects', `nodes/${name}`)));
   const selected = useSelected(`nodes/${name}`);
   const highlighted = useIsHighlighted(`nodes/${name}`);
+  const isMarked = useIsMarked(`${name}/kubelet`);
   const reported = useNodeFailure(name);
   const failure = reported?.recoveryPhase === 'returning' ? undefined : reported;
   const hinted = useStore(usePullHint(), (hint) => hint === name) && !failure;
   const off = machine?.powered === false;
   const lost = isLost(machine, view) || failure !== undefined;
-  const shape = { ...data, hasLargeDaemons: data.hasLargeDaemons && !failure };
-  const { header, daemons, textWidth } = nodeRegions(shape);
+  const hasLargeDaemons = data.hasLargeDaemons && !failure;
+  const shape = { ...data, hasLargeDaemons };
+  const { header, daemons } = nodeRegions(shape);
   const runtime = machine?.runtime ?? 'containerd';
   const named = useNamedDaemons(name, daemons ? [] : ['kubelet', runtime, 'kube-proxy']);
   const isPlayed = usePlayedCards() !== undefined;
-  const marks = marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, textWidth);
+  const repeatsStatus = (useStageValue(isTaught) || isPlayed) && width >= MIN_WIDTH_FOR_STATUS_TAINT;
+  const marks = marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, repeatsStatus);
   const contents = nodeContents(shape, {
     status: failure !== undefined,
     hint: hinted,
     meters: useContext(LayersContext).meters === true || view.gpus > 0,
     marks: named.length > 0 || marks.some(({ isStatus }) => !isStatus) ? 'needed' : marks.length > 0 && 'optional',
     daemon: named.length === 1,
-    ...usePodsHeights(name),
+    podsHeight: usePodsHeight(name),
   });
   const { pods } = contents;
   // A node without power runs no daemons, so its taints can have their place.
   const marksRect = contents.marks ?? (off && marks.length > 0 ? daemons : undefined);
   const podsLost = off ? 'dead' : lost && 'unreachable';
-  // Without power, a node has no lines inside, so they end right under its pods.
-  const [from, to] = blockedRangeOf(off ? { pods } : contents);
   const exit = useMemo(
-    () => exitOf({ width, height, isRow, isPlain }, [from, to]),
-    [width, height, isRow, isPlain, from, to],
+    () => exitOf({ width, height, isRow, isPlain, hasLargeDaemons }),
+    [width, height, isRow, isPlain, hasLargeDaemons],
   );
   const className = classNames(
     `card node-card tone--${view.tone}`,
@@ -76,6 +82,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
     lost && 'node-card--lost',
     data.isHeld && 'node-card--dragged',
     hinted && !data.isHeld && 'node-card--hinted',
+    isMarked && !daemons && 'is-marked',
     selected && 'is-selected',
     highlighted && 'is-highlighted',
     view.cordoned && 'node-card--cordoned',
@@ -83,9 +90,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   return (
     <div className={className} style={{ width, height }}>
       <NodeHeader name={name} label={label} view={view} off={off} failure={failure} rect={header} isRow={isRow} />
-      {daemons && daemons !== marksRect && (
-        <Daemons machine={name} runtime={runtime} rect={daemons} nodeWidth={width} />
-      )}
+      {daemons && !off && <Daemons machine={name} runtime={runtime} rect={daemons} nodeWidth={width} />}
       <div className="node-card__pods" style={styleOf(pods)}>
         <PodField node={name} width={pods.width} height={pods.height} lost={podsLost} exit={exit} />
       </div>
@@ -98,6 +103,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
       )}
       {named.length === 0 && marksRect && <Marks marks={marks} rect={marksRect} />}
       <NodeFooter name={name} failure={failure} contents={contents} />
+      {!isRow && !off && <Grip title={t('pull')} />}
     </div>
   );
 });
@@ -114,15 +120,15 @@ interface Mark {
   readonly isStatus?: boolean;
 }
 
-/** The taints that only repeat a node's status. Of their two effects, the card names the one that evicts. */
+/** The taints that only repeat a node's status, which free play leaves out. Of their two effects, the card names the one that evicts. */
 const STATUS_TAINT = /^node\.kubernetes\.io\/(unreachable|not-ready)$/;
-const MIN_WIDTH_FOR_STATUS_TAINT = 150;
+const MIN_WIDTH_FOR_STATUS_TAINT = 166;
 
 /** What keeps pods off a node: a cordon, resource pressure and taints. */
-const marksOf = ({ cordoned, pressures, taints }: NodeView, width: number): readonly Mark[] => [
+const marksOf = ({ cordoned, pressures, taints }: NodeView, repeatsStatus: boolean): readonly Mark[] => [
   ...[...(cordoned ? ['SchedulingDisabled'] : []), ...pressures].map((text) => ({ text, title: text })),
   ...taints
-    .filter(({ key }) => width >= MIN_WIDTH_FOR_STATUS_TAINT || !STATUS_TAINT.test(key))
+    .filter(({ key }) => repeatsStatus || !STATUS_TAINT.test(key))
     .map(({ key, effects }) => ({
       text: `${key.slice(key.lastIndexOf('/') + 1)}:${STATUS_TAINT.test(key) && effects.includes('+') ? 'NoExecute' : effects}`,
       title: `${key}:${effects}`,

@@ -5,7 +5,6 @@ import { styleOf } from '../layout/geometry.ts';
 import { STATUS_HEIGHT } from '../layout/node-card.ts';
 import type { NodeContents } from '../layout/node-contents.ts';
 import { Bars } from './Bars.tsx';
-import { DaemonBadge } from './DaemonBadge.tsx';
 import { PullHint } from './PullHint.tsx';
 
 interface NodeFooterProps {
@@ -18,13 +17,13 @@ interface NodeFooterProps {
 const TWO_METERS = 200;
 
 /** What a node shows under its pods. */
-export function NodeFooter({ name, failure, contents: { status, hint, meters, proxy } }: NodeFooterProps) {
-  const isLine = status !== undefined && status.height < STATUS_HEIGHT && status.width >= 200;
+export function NodeFooter({ name, failure, contents: { status, hint, meters } }: NodeFooterProps) {
+  const isLine = status !== undefined && status.height < STATUS_HEIGHT.lines && status.width >= 200;
   return (
     <>
       {status && failure && (
         <div className={classNames('node-card__footer', isLine && 'node-card__footer--line')} style={styleOf(status)}>
-          <NodeFailureStatus failure={failure} brief={isLine || status.width < 200} />
+          <NodeFailureStatus failure={failure} isBox={status.height === STATUS_HEIGHT.box} />
         </div>
       )}
       {hint && (
@@ -35,11 +34,6 @@ export function NodeFooter({ name, failure, contents: { status, hint, meters, pr
       {meters && (
         <div className="node-card__footer" style={styleOf(meters)}>
           <Bars node={name} width={meters.width} count={meters.width >= TWO_METERS ? 2 : 1} />
-        </div>
-      )}
-      {proxy && (
-        <div className="node-card__footer" style={styleOf(proxy)}>
-          <DaemonBadge machine={name} component="kube-proxy" />
         </div>
       )}
     </>

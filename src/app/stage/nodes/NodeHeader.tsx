@@ -1,17 +1,20 @@
-import { GripHorizontal, PowerOff } from 'lucide-react';
+import { Power, Server } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { conditionOf, parseTime } from '../../state/index.ts';
 import { Glyph } from '../../ui/index.ts';
+import { NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
 import { classNames } from '../class-names.ts';
 import { useHasCloud } from '../cloud/useCloud.ts';
 import { useShownVersion, VERSION_TAG_WIDTH, VersionTag } from '../components/VersionTag.tsx';
 import { Countdown } from '../failures/Countdown.tsx';
-import type { NodeFailure } from '../failures/node-failure.ts';
+import { movable, type NodeFailure } from '../failures/node-failure.ts';
 import type { Rect } from '../layout/layout.ts';
 import { MONO_WIDTH, textWidth } from '../layout/names.ts';
-import { NAME_INSET } from '../layout/node-card.ts';
+import { NAME_INSET, nameInset } from '../layout/node-card.ts';
 import type { NodeView } from '../node-view.ts';
+import { podView } from '../pod-view.ts';
 import { LeaseRing } from './LeaseRing.tsx';
 
 interface NodeHeaderProps {
@@ -33,7 +36,23 @@ const SHORTEST_LABEL = 6;
 const STACKED_HEIGHT = 34;
 const [COUNTDOWN_WIDTH, RING_WIDTH, SIGN_WIDTH, VM_WIDTH] = [42, 26, 16, 30];
 
-/** A node's header: its name, and as much of its status and its Lease as there is room for. */
+/** The wait for Kubernetes' next step. A NotReady node that still reports, as without its runtime, has its pods' eviction. */
+function useWait(name: string, view: NodeView, failure: NodeFailure | undefined) {
+  const { world, playback } = useAppStore();
+  const evictedUs = useStore(playback, () =>
+    view.status !== 'NotReady' || failure || world.isConcealed
+      ? Infinity
+      : Math.min(...movable(world, name).map((pod) => podView(pod).evictedAtUs ?? Infinity)),
+  );
+  if (failure?.untilUs !== undefined) return { fromUs: failure.fromUs, untilUs: failure.untilUs };
+  if (evictedUs === Infinity) return undefined;
+  return {
+    fromUs: parseTime(conditionOf(world.object(`nodes/${name}`)!, 'Ready')?.lastTransitionTime),
+    untilUs: evictedUs,
+  };
+}
+
+/** A node's header: its name, its steps' numbers, and as much of its status and its Lease as there is room for. */
 export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, y, width, height } }: NodeHeaderProps) {
   const { t } = useTexts('stage');
   const { topology, settings, world, highlight } = useAppStore();
@@ -47,9 +66,14 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   const word = view.status === 'joining' ? joining : view.status === 'Ready' ? t('ready') : t('notReady');
   const version = useShownVersion(view.kubeletVersion);
   const isStacked = isRow === true && height >= STACKED_HEIGHT;
-  const beside = isStacked ? width : width - NAME_INSET - label.length * MONO_WIDTH - 8;
-  const countdown = !awaitsAnswer && failure?.untilUs !== undefined && beside + SIGN_WIDTH >= COUNTDOWN_WIDTH && (
-    <Countdown fromUs={failure.fromUs} untilUs={failure.untilUs} />
+  const inset = nameInset({ width, height, isRow: isRow === true });
+  const hasIcon = inset > NAME_INSET;
+  const hasNumbers = useNumbersIn(`nodes/${name}`).length > 0;
+  const afterName = width - inset - textWidth(label, { size: hasIcon ? 13 : 12 }) - (hasIcon ? 24 : 8);
+  const beside = isStacked ? width : afterName - (hasNumbers ? NUMBER_WIDTH : 0);
+  const wait = useWait(name, view, failure);
+  const countdown = !awaitsAnswer && wait && beside + SIGN_WIDTH + NUMBER_WIDTH >= COUNTDOWN_WIDTH && (
+    <Countdown {...wait} />
   );
   // The sign already says that a node is Ready, but nothing else shows its version. A long name gives way.
   const needed = VERSION_TAG_WIDTH + (view.status === 'Ready' ? 0 : textWidth(word));
@@ -62,24 +86,32 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   // If both don't fit, the sign alone says that it is Ready.
   const hasBoth = free - textWidth(fitting ?? '') >= VM_WIDTH;
   const isVm = useHasCloud() && (whole === t('ready') ? free >= VM_WIDTH : hasBoth && !isRow);
-  const status = isVm && !hasBoth ? undefined : fitting;
-  const hasGrip =
-    !isRow && !(isVm && width < 240) && status === t('ready') && !countdown && !tag && beside > width / 2 + 8;
+  // The card says below that Kubernetes only believes a failed node to be Ready.
+  const status = (isVm && !hasBoth) || (failure && view.status === 'Ready' && !view.cordoned) ? undefined : fitting;
+  const spare = isStacked ? 0 : free - textWidth(status ?? '') - (isVm ? VM_WIDTH : 0);
+  const Sign = off ? Power : hasIcon ? Server : undefined;
   return (
     <div
-      className={classNames('node-card__header', isStacked && 'node-card__header--stacked')}
+      className={classNames(
+        'node-card__header',
+        isStacked && 'node-card__header--stacked',
+        hasIcon && 'node-card__header--wide',
+      )}
       style={{ left: x, top: y, width, height }}
       title={whole}
     >
       {/* The name and the countdown matter more than the sign. */}
-      {(!countdown || free >= 0) && (off ? <PowerOff size={12} aria-hidden="true" /> : <Glyph tone={view.tone} />)}
+      {(!countdown || free >= 0) &&
+        (Sign ? <Sign size={hasIcon ? 15 : 12} aria-hidden="true" /> : <Glyph tone={view.tone} />)}
       <NodeName name={name} label={label} />
+      {!(countdown && free < -SIGN_WIDTH) && <StepNumbers header={`nodes/${name}`} room={spare + NUMBER_WIDTH} />}
+      <i className="node-card__gap" />
       {isVm && (
         <abbr className="node-card__vm" title={t('vm')}>
           VM
         </abbr>
       )}
-      {hasGrip && <GripHorizontal className="node-card__grip" size={14} aria-hidden="true" />}
+      {hasIcon && status && <Glyph tone={view.tone === 'lost' ? 'bad' : view.tone} />}
       <span className={status ? 'node-card__status' : 'visually-hidden'}>{status ?? whole}</span>
       {countdown || tag || (hasRing && <LeaseRing node={name} />)}
     </div>

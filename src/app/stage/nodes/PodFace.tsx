@@ -8,6 +8,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs } from '../../state/index.ts';
 import { Sign } from '../../ui/index.ts';
 import { PodMarkBadge } from '../attachments/PodMarkBadge.tsx';
+import { DEFAULT_TOLERATION_US, tolerationOf } from '../failures/node-failure.ts';
 import { LayersContext } from '../layers/layers.ts';
 import { MONO_WIDTH, textWidth } from '../layout/names.ts';
 import { isStaticPod, nameParts, podView, workloadLabel, type PodView } from '../pod-view.ts';
@@ -93,7 +94,7 @@ interface LabeledProps extends FaceProps {
   readonly labels: readonly ReadLabel[];
 }
 
-/** The pod's icon and its workload's name, in type of up to `most` pixels. The icon gives way to a long name. */
+/** Its workload's name and the pod's icon, in type of up to `most` pixels. The icon gives way to a long name. */
 function Title({
   label,
   width,
@@ -101,13 +102,13 @@ function Title({
   most = 12,
 }: Pick<LabeledProps, 'label' | 'width' | 'record'> & { readonly most?: number }) {
   const Icon = record.object.metadata.deletionTimestamp ? Trash2 : podView(record).tone === 'bad' ? X : Box;
-  const size = [18, 15].find((one) => one <= most && textWidth(label, { size: one }) + PADDING <= width) ?? 12;
+  const size = [17, 14].find((one) => one <= most && textWidth(label, { size: one }) + PADDING <= width) ?? 12;
   // Large pods of one size all have the usual icon, or none does.
   const longest = (useContext(NamesContext).width * size) / 12;
   const nameWidth = Math.max(textWidth(label, { size }), Icon === Box && most > 12 ? longest : 0);
   return (
     <>
-      {nameWidth + PADDING + size * 1.4 <= width && <Icon size={size} aria-hidden="true" />}
+      {nameWidth + PADDING + size + 8 <= width && <Icon size={size - 1} aria-hidden="true" />}
       <b className="pod__name" style={{ fontSize: size }} data-text={label} />
     </>
   );
@@ -172,9 +173,11 @@ function CardFace(props: LabeledProps) {
   // The cross of a failing pod is its only sign apart from the color.
   const bothWidth = textWidth(props.label) + PADDING + suffixWidth(suffix) + (view.tone === 'bad' ? ICON_WIDTH : 0);
   const { room, status, read, hasMarkLine, details, spare } = useLines(props, suffix !== '' && bothWidth > width);
-  const hasCounters = view.restarts > 0 || (lost && view.evictedAtUs !== undefined);
+  // The node's own countdown stands for the pods with the usual toleration.
+  const isTimed = lost && view.evictedAtUs !== undefined && tolerationOf(record) !== DEFAULT_TOLERATION_US;
+  const hasCounters = view.restarts > 0 || isTimed;
   const icon = !hasMarkLine && mark?.icon && <PodMarkBadge mark={mark} small />;
-  const counters = hasCounters && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />;
+  const counters = hasCounters && <Counters podKey={podKey} restarts={view.restarts} isTimed={isTimed} t={t} />;
   const isOwn = ownName !== undefined && spare === 0 && bothWidth + (counters || icon ? COUNTER_WIDTH : 0) > width;
   const label = isOwn ? ownName : props.label;
   // A counter never shortens the name. It takes the suffix's line instead.
@@ -185,14 +188,14 @@ function CardFace(props: LabeledProps) {
   const note =
     spare > Number(suffix !== '') &&
     (view.isStandIn ? t('pod.standIn') : isStaticPod(record) ? t('pod.static') : namespaceMark(record, Infinity)?.text);
-  const most = height < 40 ? 12 : spare > 1 || height - podHeightFor(room) >= 4 ? 18 : 15;
+  const most = height < 40 ? 12 : height >= 58 && (spare > 1 || height - podHeightFor(room) >= 4) ? 17 : 14;
   return (
     <>
       <span className="pod__line pod__line--title">
         <Title
           label={label}
           record={record}
-          most={isOwn ? 12 : note || (load && height < 50 && most > 15) ? 15 : most}
+          most={isOwn ? 12 : note ? Math.min(most, 14) : most}
           width={titleWidth - (isInline ? suffixWidth(suffix) : 0)}
         />
         {isInline && <span className="pod__suffix" data-text={suffix} />}
@@ -245,15 +248,15 @@ const statusText = ({ status, ready }: PodView, t: Translate): string =>
 function Counters({
   podKey,
   restarts,
-  lost,
+  isTimed,
   t,
-}: Pick<FaceProps, 'podKey' | 'lost' | 't'> & { readonly restarts: number }) {
+}: Pick<FaceProps, 'podKey' | 't'> & { readonly restarts: number; readonly isTimed: boolean }) {
   return (
     <>
       {restarts > 0 && (
         <span className="pod__restarts" title={t('pod.restarts', { count: restarts })} data-text={`↻${restarts}`} />
       )}
-      {lost && <EvictionCountdown podKey={podKey} t={t} />}
+      {isTimed && <EvictionCountdown podKey={podKey} t={t} />}
     </>
   );
 }

@@ -1,13 +1,12 @@
-import { memo, useCallback, useContext, useMemo } from 'react';
+import { memo, useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { listedPods, useConcealed } from '../../state/index.ts';
 import { AttachmentsContext } from '../attachments/useAttachments.ts';
-import { EndpointStubs } from '../traffic/EndpointStubs.tsx';
 import { MorePods, useVisibleSlots } from './MorePods.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';
-import { serviceLines, type LineExit } from './pod-line.ts';
+import type { LineExit } from './pod-line.ts';
 import { PodTrace } from './PodTrace.tsx';
 import { placeAt, type Occupancy } from './slots.ts';
 import { useGrid } from './useGrid.ts';
@@ -15,6 +14,7 @@ import { usePodSlots } from './usePodSlots.ts';
 import { SharedGridContext, useSharedField } from './shared-grid.ts';
 import { PodNotesContext, type PodNotes } from '../travel/pod-notes.ts';
 import { useReportedPlaces } from '../subjects/useSubject.ts';
+import { EndpointWires } from '../traffic/EndpointWires.tsx';
 
 export interface PodFieldProps {
   /** The node's name, or '' for pods without a node. */
@@ -44,11 +44,6 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
   const slots = useVisibleSlots(occupancy.slots, grid);
   useReportedPlaces(node, grid, slots);
   const hidden = keys.filter((key) => !slots.has(key)).length;
-  const linesOf = useCallback(
-    (endpoints: readonly number[], service: number) =>
-      serviceLines({ grid, taken: [...slots.values()], height }, endpoints, exit!, service),
-    [grid, slots, height, exit],
-  );
   const shown = [...occupancy.keys, ...occupancy.leaving.keys()].filter((key) => slots.has(key));
   const lastInColumn = new Map([...slots.values()].sort((a, b) => a - b).map((slot) => [slot % grid.columns, slot]));
   return (
@@ -80,7 +75,7 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
         />
       )}
       {hidden > 0 && <MorePods node={node} count={hidden} />}
-      {exit && <EndpointStubs node={node} slots={slots} linesOf={linesOf} lost={lost === 'dead'} />}
+      {exit && <EndpointWires node={node} slots={slots} grid={grid} exit={exit} />}
     </div>
   );
 });

@@ -2,7 +2,7 @@ import { useContext } from 'react';
 import { nameOf } from '../account/names.ts';
 import { textWidth } from '../layout/names.ts';
 import { useMotion, type Motion } from '../motion.ts';
-import { shortPodName, suffixOf } from '../pod-view.ts';
+import { shortPodName, briefNameOf } from '../pod-view.ts';
 import type { PodButtonProps } from './PodButton.tsx';
 import type { Translate } from './PodFace.tsx';
 import { podHeightFor } from './slots.ts';
@@ -18,7 +18,7 @@ type TraceProps = Pick<PodButtonProps, 'podKey' | 'size' | 'x' | 'y' | 'width' |
 /** What fits under a trace's name. */
 function linesOf(replacement: string | undefined, width: number, height: number, t: Translate): string[] {
   if (height < podHeightFor(1)) return [];
-  const name = suffixOf(replacement ?? '');
+  const name = briefNameOf(replacement ?? '');
   const text = t('pod.replacedBy', { name });
   if (replacement !== undefined && fits(text, width)) return [text];
   return replacement !== undefined && height >= podHeightFor(2)
@@ -43,7 +43,7 @@ export function PodTrace({ podKey, size, x, y, width, height, note, t }: TracePr
         aria-label={`${name}: ${state}`}
         title={`${name} · ${state}`}
       >
-        {size !== 'dot' && <s data-text={textWidth(name, { bold: false }) + 8 <= width ? name : suffixOf(podKey)} />}
+        {size !== 'dot' && <s data-text={textWidth(name, { bold: false }) + 8 <= width ? name : briefNameOf(podKey)} />}
         {hasAddress && <span data-text={address} />}
         {lines.map((text) => (
           <span key={text} data-text={text} />
@@ -58,6 +58,6 @@ export function replacedText(
   replacement: string,
   { width, height, t }: Pick<TraceProps, 'width' | 'height' | 't'>,
 ): string {
-  const text = t('pod.replacedBy', { name: suffixOf(replacement) });
+  const text = t('pod.replacedBy', { name: briefNameOf(replacement) });
   return fits(text, width) || height >= podHeightFor(3) ? text : t('pod.replaced');
 }

@@ -58,7 +58,9 @@ export function detailsOf(
     qos && most?.memory && `limits: ${most.memory}`,
     limits && most?.cpu && `cpu ≤ ${most.cpu}`,
     limits && most?.memory && `memory ≤ ${most.memory}`,
-    images && ending(image.name + image.tag),
+    images &&
+      ([image.name + image.tag, image.tag].find((text) => text && fitsIn(width + OVERHANG)(text)) ??
+        ending(image.name + image.tag)),
     addresses && ending(String(record.object['status']?.podIP ?? '')),
     labels && !hasLabels && ownLabels(record.object),
   ].flatMap((text) => text || []);

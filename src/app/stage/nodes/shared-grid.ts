@@ -1,14 +1,15 @@
 import { createContext, useContext, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { ActionRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { listedPods } from '../../state/index.ts';
+import { currentAction, useStageValue } from '../account/useShownAction.ts';
 import { LayersContext } from '../layers/layers.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
-import type { NodeNeeds } from '../layout/node-contents.ts';
 import { NamesContext } from '../useNames.ts';
-import { gridFor, nextGrid, placeAt, podHeightFor, reservedIn, type Field, type Grid } from './slots.ts';
+import { gridFor, isSameField, nextGrid, placeAt, podHeightFor, reservedIn, type Field, type Grid } from './slots.ts';
 import { keysReadBy } from '../subjects/read-labels.ts';
 import { SubjectContext } from '../subjects/useSubject.ts';
 
@@ -19,10 +20,8 @@ interface SharedGrid {
   /** The grid of the fullest node, which sets the size of every node's pods. */
   readonly grid: Grid;
   readonly places: StoreApi<Places>;
-  /** The number of slots that every node keeps ready, and whether one needs more. */
-  readonly reserved: number;
-  readonly isCrowded: boolean;
-  readonly tallestPods: number;
+  /** The number of slots that the pods must move into, if closing their gaps would make them larger. */
+  readonly packed: number | undefined;
 }
 
 /** A longer name is shortened instead of widening every pod. In pixels. */
@@ -37,9 +36,12 @@ export const SharedGridContext = createContext<SharedGrid | undefined>(undefined
 export const isNameless = (shared: SharedGrid | undefined): boolean =>
   shared?.grid.size === 'dot' || shared?.grid.size === 'suffix';
 
+const isOpenRollout = (action: ActionRecord | undefined): boolean =>
+  action?.kind.startsWith('roll') === true && !action.result;
+
 /** The value for `SharedGridContext`. Undefined if no node has a card. */
 export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
-  const { world, deck } = useAppStore();
+  const { world, deck, playback } = useAppStore();
   const [places] = useState(() => createStore<Places>()(() => ({})));
   const countOn = (node: string): number => listedPods(world.podsByNode.keys(node), world).length;
   const most = useStore(places, (all) => Math.max(1, ...[...nodes.keys()].map((node) => all[node] ?? countOn(node))));
@@ -59,35 +61,37 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   const field = isRoomy ? wide : { ...wide, textWidth };
   const reserved = isRoomy ? 2 : reservedIn(field, podHeight);
   const [before, setGrid] = useState(() => gridFor(Math.max(most, reserved), field));
-  const grid = nextGrid(before, most, field, reserved);
+  // Pods come and go throughout a rollout, so they don't grow, which would move them, until it's over.
+  const isRolling = useStageValue((store) => isOpenRollout(currentAction(store)));
+  const next = nextGrid(before, most, field, reserved);
+  const grid = isRolling && next.level < before.level && isSameField(before.field, field) ? before : next;
   if (grid !== before) setGrid(grid);
-  const canGrow = gridFor(Math.max(most, reserved), field).level < grid.level;
+  const isLargerFor = (count: number): boolean =>
+    !isRolling && gridFor(Math.max(count, reserved), field).level < grid.level;
+  const canGrow = isLargerFor(most);
   useEffect(() => {
     if (!canGrow) return undefined;
     const timer = setTimeout(() => setGrid((now) => gridFor(Math.max(most, reserved), now.field)), SETTLED_MS);
     return () => clearTimeout(timer);
   }, [canGrow, most, reserved]);
-  const isCrowded = most > reserved;
-  const tallestPods = heightOf(grid, most);
-  return useMemo(
-    () => (hasCards ? { grid, places, reserved, isCrowded, tallestPods } : undefined),
-    [hasCards, grid, places, reserved, isCrowded, tallestPods],
-  );
+  const fullest = useStore(playback, () => (most > reserved ? Math.max(...[...nodes.keys()].map(countOn)) : most));
+  const packed = fullest < most && isLargerFor(fullest) ? Math.max(fullest, reserved) : undefined;
+  return useMemo(() => (hasCards ? { grid, places, packed } : undefined), [hasCards, grid, places, packed]);
 }
 
 const noPlaces = createStore<Places>()(() => ({}));
-const heightOf = (grid: Grid, places: number): number => placeAt(grid, places - 1).y + grid.height;
 
-/** The height that a node's pods take at the shared size, and the most that any node's do. */
-export function usePodsHeights(node: string): Pick<NodeNeeds, 'podsHeight' | 'tallestPods'> {
+/** The height that a node's pods take at the shared size. */
+export function usePodsHeight(node: string): number {
   // React Flow removes the cards one render after the layout has dropped them.
-  const { grid, places = noPlaces, tallestPods = 0 } = useContext(SharedGridContext) ?? {};
-  return { podsHeight: useStore(places, (all) => (grid ? heightOf(grid, all[node] ?? 1) : 0)), tallestPods };
+  const { grid, places = noPlaces } = useContext(SharedGridContext) ?? {};
+  return useStore(places, (all) => (grid ? placeAt(grid, (all[node] ?? 1) - 1).y + grid.height : 0));
 }
 
 /** Reports how many slots a node needs, and limits its field to the shared pod size. Pending pods have their own size. */
 export function useSharedField(node: string, needed: number, field: Field): Field {
   const { grid, places } = useContext(SharedGridContext) ?? {};
   useLayoutEffect(() => places?.setState({ [node]: needed }), [places, node, needed]);
-  return grid && node !== '' ? { ...field, usual: grid } : field;
+  if (node === '') return { ...field, isQueue: true };
+  return grid ? { ...field, usual: grid } : field;
 }

@@ -61,7 +61,7 @@ const sizes: readonly {
   readonly gap: number;
 }[] = [
   ...[80, 66, 58, 50, 42].flatMap((height) =>
-    [104, 74].map((width) => ({ size: 'large', width, maxWidth: 160, height, gap: 4 }) as const),
+    [104, 74].map((width) => ({ size: 'large', width, maxWidth: 160, height, gap: 6 }) as const),
   ),
   { size: 'large', width: 64, maxWidth: 136, height: 50, gap: 4 },
   { size: 'card', width: 100, maxWidth: 150, height: 35, gap: 3 },
@@ -83,6 +83,8 @@ export interface Field {
   readonly height: number;
   /** The width that a pod of several lines needs for its longest text. */
   readonly textWidth?: number;
+  /** Whether it holds the pods without a node, which need no room for wires. */
+  readonly isQueue?: boolean;
   /** The size that its pods have, unless they need a smaller one. */
   readonly usual?: Pick<Grid, 'level' | 'width'>;
 }
@@ -96,7 +98,7 @@ export interface Grid {
   readonly columns: number;
   readonly width: number;
   readonly height: number;
-  /** The space between two rows, and between two columns. Lines to Services run in the latter. */
+  /** The space between two rows, and between two columns. A Service's wires run in the latter. */
   readonly gap: number;
   readonly gutter: number;
 }
@@ -106,6 +108,12 @@ export const podHeightFor = (lines: number): number => 21 + 14 * lines;
 
 const hasLines = ({ size }: Pick<Grid, 'size'>): boolean => size === 'large' || size === 'card';
 
+/** Whether a pod is large enough for a wire of its own. */
+export const hasBranches = (grid: Pick<Grid, 'size'>): boolean => hasLines(grid) || grid.size === 'tile';
+
+/** The space between two columns that wires run in: the least, and what a narrow and a wide node give them. */
+const GUTTER = { least: 8, narrow: 12, wide: 22 };
+
 /** The largest pod size at which `places` pods fit in a field. If even dots don't fit, see `visibleSlots`. */
 export function gridFor(places: number, field: Field): Grid {
   const grids = sizes.map((one, level) => {
@@ -114,9 +122,14 @@ export function gridFor(places: number, field: Field): Grid {
       level === usual?.level
         ? { ...one, width: usual.width, maxWidth: usual.width }
         : { ...one, width: Math.max(one.width, hasLines(one) ? (field.textWidth ?? 0) : 0) };
-    const gutter = size === 'dot' ? gap : size === 'suffix' ? 4 : 6;
-    const columns = Math.max(1, Math.floor((field.width + gutter) / (width + gutter)));
-    const stretched = Math.min(maxWidth, Math.floor((field.width + gutter) / columns) - gutter);
+    const isWired = hasBranches(one) && !field.isQueue;
+    const least = isWired ? GUTTER.least : size === 'dot' ? gap : 4;
+    const columns = Math.max(1, Math.floor((field.width + least) / (width + least)));
+    const spare = columns > 1 ? Math.floor((field.width - columns * width) / (columns - 1)) : least;
+    const gutter = isWired && hasLines(one) ? Math.min(spare, field.width >= 200 ? GUTTER.wide : GUTTER.narrow) : least;
+    // A single column has its wire on the right.
+    const room = field.width + gutter - (isWired && columns === 1 ? GUTTER.least : 0);
+    const stretched = Math.min(maxWidth, Math.floor(room / columns) - gutter);
     return {
       field,
       level,
@@ -203,20 +216,3 @@ export const slotAt = (
   { columns, width, height, gap, gutter }: Grid,
   { x, y }: { readonly x: number; readonly y: number },
 ): number => Math.round(y / (height + gap)) * columns + Math.round(x / (width + gutter));
-
-/**
- * Where the line to a Service starts, which runs straight down from there. That is the bottom of its pod, or the gutter
- * on the pod's right if one of the `taken` slots is under it.
- */
-export function lineStart(grid: Grid, slot: number, taken: Iterable<number>): LineStart {
-  const { x, y } = placeAt(grid, slot);
-  const isBlocked = [...taken].some((other) => other > slot && (other - slot) % grid.columns === 0);
-  if (!isBlocked) return { x: Math.round(x + grid.width / 2), y: y + grid.height };
-  return { x: x + grid.width + grid.gutter / 2, y: y + Math.round(grid.height / 2), isBeside: true };
-}
-
-interface LineStart {
-  readonly x: number;
-  readonly y: number;
-  readonly isBeside?: boolean;
-}

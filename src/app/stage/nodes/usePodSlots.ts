@@ -27,12 +27,12 @@ export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy 
     if (isFading) setTimeout(() => setOccupancy((before) => settle(before, round)), FADE_OUT_MS);
   }, [round, isFading]);
   // A pod in a late slot would keep all pods small after the others have gone.
-  const { reserved = 1, isCrowded = false } = useContext(SharedGridContext) ?? {};
+  const { packed } = useContext(SharedGridContext) ?? {};
   useEffect(() => {
-    if (!isCrowded || isFading) return undefined;
-    const timer = setTimeout(() => setOccupancy((before) => closeGaps(before, reserved)), QUIET_MS);
+    if (packed === undefined || isFading) return undefined;
+    const timer = setTimeout(() => setOccupancy((before) => closeGaps(before, packed)), QUIET_MS);
     return () => clearTimeout(timer);
-  }, [round, isFading, isCrowded, reserved]);
+  }, [round, isFading, packed]);
   // The gaps that deleted pods leave depend on how a slide was reached, so they close once its change has played.
   const isOnSlide = useStore(highlight, (state) => state.previousSlideUs !== undefined);
   const isChanging = useStore(deck.state, ({ change }) => change !== undefined);

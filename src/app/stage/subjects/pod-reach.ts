@@ -1,7 +1,7 @@
 import { clamp, type Point, type Rect } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { MONO_WIDTH } from '../layout/names.ts';
-import { NAME_INSET, nodeRegions } from '../layout/node-card.ts';
+import { nameInset, nodeRegions } from '../layout/node-card.ts';
 import { placeAt } from '../nodes/slots.ts';
 import type { PodPlaces } from './useSubject.ts';
 
@@ -36,7 +36,7 @@ export function reachOf({ nodes, nodeLabels, held }: Layout, places: PodPlaces, 
       ],
     };
   }
-  const nameEnd = card.x + NAME_INSET + nodeLabels.get(name)!.length * MONO_WIDTH;
+  const nameEnd = card.x + nameInset(card) + nodeLabels.get(name)!.length * MONO_WIDTH;
   const x = Math.round(clamp(nameEnd + CLEARANCE, rect.x + 2 * CLEARANCE, rect.x + width - CLEARANCE));
   return { rect, line: [card.y, rect.y].map((y) => ({ x, y })) };
 }

@@ -11,8 +11,8 @@ import { endpointPaths } from './request-paths.ts';
 import type { DrawnCall } from './useCalls.ts';
 import './call-lines.css';
 
-/** A call runs this far beside the line that brings its pod's requests, in pixels. */
-const OFFSET = -10;
+/** A call runs this far beside the trunk that brings its pod's requests, and under its branch, in pixels. */
+const [BESIDE, UNDER] = [3, 8];
 /** A card that is narrower has no room for a label between its name and its status. */
 const LABELED_WIDTH = 340;
 
@@ -28,21 +28,15 @@ export function CallLines({ layout, calls }: { readonly layout: Layout; readonly
     const card = layout.services.get(key);
     if (!card) return null;
     const end: Point = { x: centerOf(card).x, y: card.y };
-    const paths = endpointPaths(
-      layout,
-      callers.map((one) => ({ ...one, service: key })),
-      known,
-    );
-    // One line stands for a node's callers. It reaches the nearest one if no other pod is in the way.
-    const nearestLast = paths.toSorted((a, b) => a.inside.at(-1)!.y - b.inside.at(-1)!.y);
-    const routes = [...new Map(nearestLast.map((path) => [path.backend.node, path])).values()].map(
-      ({ line, inside }) => {
-        const isStraight = inside.every(({ x }) => x === inside[0]!.x);
-        const rest = [...line.slice(2), ...(isStraight ? inside : [])];
-        const beside = layout.hasRows ? rest : rest.map(({ x, y }) => ({ x: x + OFFSET, y }));
-        return pathOf([end, { x: end.x, y: line[1]!.y }, ...beside]);
-      },
-    );
+    const routes = endpointPaths(layout, callers, known).map(({ line, inside }) => {
+      const [way, socket] = [[...line.slice(2), ...inside.slice(0, -1)], inside.at(-1)!];
+      const side = socket.x > inside[0]!.x ? BESIDE : -BESIDE;
+      const shifted = [...way.map(({ x, y }) => ({ x: x + side, y })), socket].map(({ x, y }) => ({
+        x,
+        y: y === socket.y && inside.length > 1 ? y + UNDER : y,
+      }));
+      return pathOf([end, { x: end.x, y: line[1]!.y }, ...(layout.hasRows ? [...way, socket] : shifted)]);
+    });
     const names = { from: splitObjectKey(from).name, to: service ? splitObjectKey(service).name : host };
     const text = t(fails ? 'service.callFails' : 'service.called', names);
     const hasLabel = card.width >= LABELED_WIDTH && !labeled.has(key) && labeled.add(key);

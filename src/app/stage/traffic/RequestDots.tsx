@@ -7,28 +7,31 @@ import type { RequestPath } from './request-paths.ts';
 
 /** One dot starts this often, in real time, however many requests there are. */
 const INTERVAL_MS = 280;
-/** The time for one direction. */
-const TRAVEL_MS = 800;
-const FADE_MS = 500;
+const TRAVEL_MS = 1_100;
+const FADE_MS = 200;
 /** Slower than this, single packets can be followed on the wires instead. */
 const MIN_SPEED = 0.2;
 
-const endOf = ({ points }: RequestPath): string => JSON.stringify(points.at(-1));
+interface RequestDotsProps {
+  readonly paths: readonly RequestPath[];
+  /** The endpoints' wires that are drawn now. */
+  readonly wires: RequestPath['wires'];
+}
 
-/** A sample of the users' requests. Each returns in the color of the version that answered, or turns red and stops. */
-export function RequestDots({ paths }: { readonly paths: readonly RequestPath[] }) {
+/** A sample of the users' requests. Each has the color of the version that answers it, or is red if it fails. */
+export function RequestDots({ paths, wires }: RequestDotsProps) {
   const { playback, storyPlayer } = useAppStore();
   const colors = useContext(ColorsContext);
   const layer = useRef<HTMLDivElement>(null);
   const latest = useRef({ paths, colors });
   useEffect(() => void (latest.current = { paths, colors }));
-  // A dot must not go on to the place that its pod has left, as when a node is dragged.
+  // A dot must not go on along a wire that is gone, or has moved with a dragged node.
   useEffect(() => {
+    const ends = new Set(wires.map((wire) => JSON.stringify(wire)));
     for (const dot of layer.current!.querySelectorAll('i')) {
-      const path = paths.find(({ id }) => id === dot.dataset['path']);
-      if (path && endOf(path) !== dot.dataset['end']) dot.remove();
+      if (dot.dataset['wire'] && !ends.has(dot.dataset['wire'])) dot.remove();
     }
-  }, [paths]);
+  }, [wires]);
   const active = paths.length > 0;
   useEffect(() => {
     if (!active) return undefined;
@@ -54,20 +57,20 @@ export function nextPath(paths: readonly RequestPath[], credit: Map<string, numb
   return best;
 }
 
-/** Moves a dot along a path, and back in `color` if the request was answered. */
-async function send(layer: HTMLElement, path: RequestPath, color: string | undefined): Promise<void> {
-  const { id, points } = path;
+/** Moves a dot along a path's wires. It takes no time to pass through a card, so it never covers its text. */
+async function send(layer: HTMLElement, { wires, reachesNode }: RequestPath, color = 'var(--bad-fill)'): Promise<void> {
   const dot = layer.appendChild(document.createElement('i'));
   dot.className = 'request-dot';
-  Object.assign(dot.dataset, { path: id, end: endOf(path) });
-  const travel = (route: typeof points) => {
-    const { lengths } = routeThrough(route);
-    const transform = route.map(({ x, y }) => `translate(${x}px, ${y}px)`);
-    const offset = lengths.map((length) => length / Math.max(1, lengths.at(-1)!));
-    return dot.animate({ transform, offset }, { duration: TRAVEL_MS, fill: 'forwards' }).finished;
-  };
-  await travel(points);
-  dot.style.background = dot.style.borderColor = color ?? 'var(--bad-fill)';
-  await (color ? travel(points.toReversed()) : dot.animate({ opacity: [1, 0] }, FADE_MS).finished);
+  dot.style.background = color;
+  if (reachesNode) dot.dataset['wire'] = JSON.stringify(wires.at(-1));
+  const lengths: number[] = [];
+  for (const wire of wires) {
+    const before = lengths.at(-1) ?? 0;
+    lengths.push(...routeThrough(wire).lengths.map((length) => before + length));
+  }
+  const transform = wires.flat().map(({ x, y }) => `translate(${x}px, ${y}px)`);
+  const offset = lengths.map((length) => length / Math.max(1, lengths.at(-1)!));
+  await dot.animate({ transform, offset }, { duration: TRAVEL_MS, fill: 'forwards' }).finished;
+  await dot.animate({ opacity: [1, 0] }, FADE_MS).finished;
   dot.remove();
 }

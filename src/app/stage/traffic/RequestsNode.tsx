@@ -5,12 +5,13 @@ import { useConcealed } from '../../state/index.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import type { Layout } from '../layout/layout.ts';
 import { useMotion, type Motion } from '../motion.ts';
-import { ColorsContext, cssHue } from '../workload-colors.ts';
-import { TrafficContext } from './backends.ts';
+import { ColorsContext, workloadStyle } from '../workload-colors.ts';
+import { portKeyOf, TrafficContext } from './backends.ts';
 import { RequestDots } from './RequestDots.tsx';
 import { endpointPaths, legsOf, requestPaths, type EndpointPath } from './request-paths.ts';
 import { entryLine } from './traffic-lines.ts';
 import { lazy } from '../../ui/lazy.tsx';
+import { classNames } from '../class-names.ts';
 import { useCalls } from './useCalls.ts';
 import { useTallies } from './useTallies.ts';
 import { useStreams } from './useStreams.ts';
@@ -21,10 +22,10 @@ const CallLines = lazy(() => import('./CallLines.tsx').then((module) => module.C
 const RECENT_US = 1_500_000;
 const DETACH_MS = 600;
 
-const idOf = ({ backend }: EndpointPath): string => `${backend.service} ${backend.pod}`;
-const nodeIdOf = ({ backend }: EndpointPath): string => `${backend.service} ${backend.node}`;
+/** The endpoints on one trunk share its line. */
+const trunkOf = ({ backend, inside }: EndpointPath): string => `${backend.service} ${backend.node} ${inside[0]!.x}`;
 
-/** The lines from Services to their endpoints' nodes, the requests that travel on them, and a cross where requests fail. */
+/** The lines from Services to their endpoints' nodes, the requests that travel on them, and a cross on a Service without endpoints. */
 export const RequestsNode = memo(function RequestsNode({
   data: { layout },
 }: NodeProps<Node<{ readonly layout: Layout }>>) {
@@ -46,20 +47,20 @@ export const RequestsNode = memo(function RequestsNode({
   );
   const used = streams
     .filter((stream) => stream.requestsPerSecond > 0)
-    .flatMap((stream) => legsOf(layout, entries, stream).map(({ first }) => [pathOf(first), true] as const));
+    .flatMap((stream) => legsOf(layout, entries, stream).map(({ wires }) => [pathOf(wires[0]!), true] as const));
   const routed = entries.flatMap(({ key, rules, works }) =>
     rules.flatMap(({ service }) => {
       const [from, to] = [layout.entries.get(key), layout.services.get(service)];
       return from && to ? [[pathOf(entryLine(layout, from, to)), works] as const] : [];
     }),
   );
-  const lined = [...endpoints, ...detached].filter(({ backend }) => backend.hasLine);
-  // Of the paths that share a line, the first one is drawn, so the line stays while any of them is attached.
-  const drawn = new Map(lined.toReversed().map((path) => [nodeIdOf(path), path]));
-  const failures = [
-    ...requests.filter(({ version }) => version === undefined).map(({ points }) => points.at(-1)!),
-    ...endpoints.filter(({ backend }) => backend.dead).map(({ line }) => line.at(-1)!),
-  ];
+  const attached = useMemo(() => endpoints.filter(({ backend }) => backend.hasLine), [endpoints]);
+  const wires = useMemo(() => attached.map(({ line, inside }) => [...line, ...inside]), [attached]);
+  const failingFirst = (a: EndpointPath, b: EndpointPath): number => Number(b.backend.fails) - Number(a.backend.fails);
+  // Of the paths that share a line, the last one is drawn, so it stays while any is attached, and is red only if all fail.
+  const lined = [...detached.filter(({ backend }) => backend.hasLine), ...attached.toSorted(failingFirst)];
+  const drawn = new Map(lined.map((path) => [trunkOf(path), path]));
+  const failures = requests.flatMap((path) => (path.version || path.reachesNode ? [] : path.wires.at(-1)!.at(-1)!));
   return (
     <>
       <svg className="wires requests" width={1} height={1} aria-hidden="true">
@@ -68,8 +69,7 @@ export const RequestsNode = memo(function RequestsNode({
         ))}
         {/* A stretch that working lines share with a failed one isn't red. */}
         {[...drawn]
-          .reverse()
-          .sort(([, a], [, b]) => Number(b.backend.dead) - Number(a.backend.dead))
+          .sort(([, a], [, b]) => failingFirst(a, b))
           .map(([key, path]) => (
             <EndpointLine key={key} path={path} attached={endpoints.includes(path)} />
           ))}
@@ -78,7 +78,7 @@ export const RequestsNode = memo(function RequestsNode({
         <i key={key} className="request-failure" style={{ left: x, top: y }} aria-hidden="true" data-text="✕" />
       ))}
       {calls.length > 0 && <CallLines layout={layout} calls={calls} />}
-      <RequestDots paths={requests} />
+      <RequestDots paths={requests} wires={wires} />
     </>
   );
 });
@@ -96,11 +96,11 @@ function EndpointLine({
   return (
     <path
       ref={useMotion<SVGPathElement, boolean>(attached, motionFor)}
-      className={attached ? 'endpoint-line' : 'endpoint-line endpoint-line--detached'}
+      className={classNames('endpoint-line', !attached && 'endpoint-line--detached', backend.fails && 'is-failing')}
       d={pathOf(line)}
       pathLength={1}
-      style={{ stroke: backend.dead ? 'var(--bad-fill)' : cssHue(color) }}
-      data-endpoint={attached ? backend.node : undefined}
+      style={workloadStyle(color)}
+      data-node={attached ? backend.node : undefined}
     />
   );
 }
@@ -109,8 +109,11 @@ function EndpointLine({
 function useDetached(endpoints: readonly EndpointPath[]): readonly EndpointPath[] {
   const [state, setState] = useState({ endpoints, detached: [] as readonly EndpointPath[] });
   if (state.endpoints !== endpoints) {
-    const ids = new Set(endpoints.map(idOf));
-    setState({ endpoints, detached: [...state.detached, ...state.endpoints].filter((path) => !ids.has(idOf(path))) });
+    const ids = new Set(endpoints.map(({ backend }) => portKeyOf(backend)));
+    setState({
+      endpoints,
+      detached: [...state.detached, ...state.endpoints].filter((path) => !ids.has(portKeyOf(path.backend))),
+    });
   }
   const count = state.detached.length;
   useEffect(() => {

@@ -1,4 +1,5 @@
 import type { Node, NodeProps } from '@xyflow/react';
+import { Network } from 'lucide-react';
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
@@ -17,9 +18,10 @@ import './traffic.css';
 
 /** The widths of the word Service, and of the number of endpoints with its word, in pixels. */
 const [KIND_WIDTH, STATUS_WIDTH] = [50, 70];
+const ICON_WIDTH = 22;
 const MIN_WIDTH_FOR_WORD = 180;
 
-/** A Service. It is a dashed pill, because it is not a machine: its rules are on every node. */
+/** A Service. It isn't a machine: its rules are on every node. */
 export const ServiceNode = memo(function ServiceNode({
   id: key,
   data: { width, label, isAlone },
@@ -45,8 +47,9 @@ export const ServiceNode = memo(function ServiceNode({
     namespace !== 'default' &&
     !label.includes('.') &&
     free >= KIND_WIDTH + STATUS_WIDTH + textWidth(namespace);
-  const deadStatus = t(wide ? 'service.dead' : 'service.deadShort', { count: ready, answer: ready - dead });
-  const status = dead > 0 ? deadStatus : t('service.answers', { count: ready });
+  const listed = t('service.answers', { count: ready });
+  const silent = dead > 0 && t('service.dead', { count: dead });
+  const status = silent ? t('service.deadShort', { count: ready, answer: ready - dead }) : listed;
   // Narrow cards all show a fraction, whatever their names, so that they can be compared.
   const hasWord =
     (isAlone || width >= MIN_WIDTH_FOR_WORD) && free >= STATUS_WIDTH + (dead > 0 && ready > 9 ? textWidth('00') : 0);
@@ -58,12 +61,13 @@ export const ServiceNode = memo(function ServiceNode({
       {...useHover(key)}
       className={classNames(
         'card service',
-        alias === undefined && (dead > 0 || ready === 0) && 'service--bad',
+        alias === undefined && ((dead > 0 && !wide) || ready === 0) && 'service--bad',
         dead === 0 && ready > 0 && ready < expected && !hasWord && 'service--degraded',
         selected && 'is-selected',
         highlighted && 'is-highlighted',
       )}
     >
+      {free >= KIND_WIDTH + STATUS_WIDTH + ICON_WIDTH && <Network size={15} aria-hidden="true" />}
       <b className="service__name">
         {free >= KIND_WIDTH + STATUS_WIDTH && 'Service '}
         {hasNamespace ? `${label}.${namespace}` : label}
@@ -78,7 +82,10 @@ export const ServiceNode = memo(function ServiceNode({
         </span>
       )}
       {wide && alias !== undefined && <span className="service__role">{t('service.alias', { name: alias })}</span>}
-      <b className="service__endpoints">{alias !== undefined ? 'CNAME' : count}</b>
+      <span className="service__endpoints">
+        {alias !== undefined ? 'CNAME' : wide && silent ? `${listed}, ` : count}
+        {wide && silent && <b>{silent}</b>}
+      </span>
     </div>
   );
 });

@@ -23,17 +23,17 @@ export interface Backend {
   readonly version: string;
   /** Whether its node has no power, so that it can't respond. */
   readonly dead: boolean;
-  /** Whether a line from its Service to its node is drawn. Requests travel to it either way. */
+  /** Whether its Service's wires are drawn. */
   readonly hasLine?: boolean;
-  /** Why that line goes on to the pod itself, if it does. */
-  readonly ownLine?: 'fails' | 'selected' | undefined;
+  /** Whether it's dead, or its latest requests failed. */
+  readonly fails?: boolean;
 }
 
 /** With more endpoints, finding their paths would slow the page down. */
 const MAX_BACKENDS = 100;
 /** With more nodes, lines would fill the gaps between their rows. */
 const MAX_LINED_NODES = 12;
-/** A pod keeps its line this long after a failed request, because it may get none for a few seconds. */
+/** A pod's wire stays red this long after a failed request, because it may get none for a few seconds. */
 const FAILING_US = 4_000_000;
 
 function hasRoomForLines({ nodes, hasRows }: Layout): boolean {
@@ -95,13 +95,15 @@ export function useBackends(layout: Layout): readonly Backend[] {
     backends.map((backend) => ({
       ...backend,
       hasLine: hasRoom && wanted.includes(backend.service) && isInFirstRow(backend.service),
-      ownLine: failing.has(backend.ip) ? 'fails' : backend.pod === selected ? 'selected' : undefined,
+      fails: backend.dead || failing.has(backend.ip),
     })),
   );
   return useMemo(() => JSON.parse(json) as Backend[], [json]);
 }
 
-/** Each backend's line from its pod to its node's edge, by the pod's key, relative to the corner of the node's pod field. */
+export const portKeyOf = ({ service, pod }: Backend): string => `${service} ${pod}`;
+
+/** Each backend's line from its pod to its node's edge, by `portKeyOf`, relative to the corner of the node's pod field. */
 export type PodPorts = StoreApi<ReadonlyMap<string, readonly Point[]>>;
 export const createPodPorts = (): PodPorts => createStore<ReadonlyMap<string, readonly Point[]>>()(() => new Map());
 

@@ -1,10 +1,10 @@
 import type { TallyRecord, TargetTally, TrafficStreamInspection } from '../../../protocol/index.ts';
-import { bottomOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
+import { bottomOf, clamp, rightOf, type Point } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
-import type { Backend } from './backends.ts';
+import { portKeyOf, type Backend } from './backends.ts';
 import { rulesFor, type Entry } from './entries.ts';
-import { clearOfText, entryLine, INSET, usersLine } from './traffic-lines.ts';
+import { entryLine, INSET, usersLine } from './traffic-lines.ts';
 
 /** The path from a Service to one of its backends. */
 export interface EndpointPath {
@@ -18,8 +18,10 @@ export interface EndpointPath {
 /** Requests that took the same path and ended the same way. */
 export interface RequestPath {
   readonly id: string;
-  /** From the users to where the requests were answered or failed. */
-  readonly points: readonly Point[];
+  /** The wires from the users to where the requests were answered or failed. A card is between each and the next. */
+  readonly wires: readonly (readonly Point[])[];
+  /** Whether the last wire leads to a node, and not only to a Service. */
+  readonly reachesNode?: boolean | undefined;
   readonly count: number;
   /** The version that answered. Undefined if the requests failed. */
   readonly version: string | undefined;
@@ -39,7 +41,7 @@ export function endpointPaths(
     const [service, node, port] = [
       layout.services.get(backend.service),
       layout.nodes.get(backend.node),
-      ports.get(backend.pod),
+      ports.get(portKeyOf(backend)),
     ];
     if (!service || !node || !port) return [];
     const { pods } = nodeRegions(node);
@@ -81,10 +83,8 @@ export function endpointPaths(
 export interface Leg {
   readonly service: string;
   readonly share: number;
-  /** The line that leaves the users. */
-  readonly first: readonly Point[];
-  /** From the users to the bottom edge of `service`. */
-  readonly points: readonly Point[];
+  /** The wire that leaves the users, and the one from its entry, if it has one, to the bottom edge of `service`. */
+  readonly wires: RequestPath['wires'];
 }
 
 /** The ways of a stream of requests: through the entry whose rules match it, or else straight to its Service. */
@@ -102,32 +102,11 @@ export function legsOf(
   const total = rules.reduce((sum, { weight }) => sum + weight, 0);
   const legs = rules.map(({ entry, service, weight }) => {
     const card = layout.entries.get(entry)!;
-    const first = usersLine(layout, users, card);
-    const onward = entryLine(layout, card, services.get(service)!);
-    // Along the card's edge, so that its text stays readable.
-    return {
-      service,
-      share: weight / total,
-      first,
-      points: [...first, { x: onward[0]!.x, y: bottomOf(card) }, ...onward],
-    };
+    const wires = [usersLine(layout, users, card), entryLine(layout, card, services.get(service)!)];
+    return { service, share: weight / total, wires };
   });
   if (legs.length > 0 || !services.has(front)) return legs;
-  const first = usersLine(layout, users, services.get(front)!);
-  return [{ service: front, share: 1, first, points: first }];
-}
-
-/** The usual width of the text at each end of a Service's card, in pixels. */
-const TEXT_WIDTH = 96;
-
-/** From where a request reaches a Service's card to its top edge, clear of its name. */
-function across(service: Rect, { x, y }: Point, exit: Point): Point[] {
-  const isClear = exit.x - service.x > TEXT_WIDTH && rightOf(service) - exit.x > TEXT_WIDTH;
-  const clear = isClear ? exit.x : Math.max(x, clearOfText(service));
-  return [
-    { x: clear, y },
-    { x: clear, y: service.y },
-  ];
+  return [{ service: front, share: 1, wires: [usersLine(layout, users, services.get(front)!)] }];
 }
 
 /** The users see only the controller of an Ingress or Gateway, which spreads requests evenly over the endpoints. */
@@ -143,7 +122,7 @@ function spread({ answered, failed }: TallyRecord, share: number, own: readonly 
 
 /**
  * Turns the last second's request counts into paths. A request fails at the Service if it had no endpoint to go to,
- * at the node's edge if that has no power, and otherwise at the pod, which refused it or is behind a NetworkPolicy.
+ * and otherwise at the pod. Where no wire is drawn, its path ends early.
  */
 export function requestPaths(
   layout: Layout,
@@ -152,22 +131,21 @@ export function requestPaths(
   legsFor = (tally: TallyRecord): readonly Leg[] => legsOf(layout, [], tally),
 ): RequestPath[] {
   const ways = tallies.flatMap((tally) => legsFor(tally).map((leg) => ({ tally, ...leg })));
-  return ways.flatMap(({ tally, service: key, share, points: entry }) => {
-    const service = layout.services.get(key)!;
+  return ways.flatMap(({ tally, service: key, share, wires: entry }) => {
     const own = endpoints.filter(({ backend }) => backend.service === key);
     const targets = key === `services/${tally.service}` ? (tally.targets ?? []) : spread(tally, share, own);
     return targets.flatMap(({ ip, answered, failed }): RequestPath[] => {
       const id = `${tally.service}:${tally.port} ${key} ${ip}`;
       if (ip === '')
-        return own.length === 0 && failed > 0 ? [{ id, points: entry, count: failed, version: undefined }] : [];
+        return own.length === 0 && failed > 0 ? [{ id, wires: entry, count: failed, version: undefined }] : [];
       // Timeouts are counted 10 s late, when the pod may no longer be an endpoint.
       const path = own.find(({ backend }) => backend.ip === ip);
       if (!path) return [];
-      const toNode = [...entry, ...across(service, entry.at(-1)!, path.line[0]!), ...path.line];
-      const toPod = [...toNode, ...path.inside];
+      const reachesNode = path.backend.hasLine;
+      const wires = reachesNode ? [...entry, [...path.line, ...path.inside]] : entry;
       return [
-        { id, points: toPod, count: path.backend.dead ? 0 : answered, version: path.backend.version },
-        { id: `${id} failed`, points: path.backend.dead ? toNode : toPod, count: failed, version: undefined },
+        { id, wires, reachesNode, count: path.backend.dead ? 0 : answered, version: path.backend.version },
+        { id: `${id} failed`, wires, reachesNode, count: failed, version: undefined },
       ].filter(({ count }) => count > 0);
     });
   });

@@ -63,7 +63,6 @@ function TravelerView({ traveler, routes }: { readonly traveler: Traveler; reado
   return (
     <>
       <svg ref={ref} className="travelers__ways" width={1} height={1}>
-        {isPresent && isLead && <Author routes={routes} actor={trip.legs[0]!.from} />}
         {isPresent && isLead && !broken && <m.path className="travelers__ahead" d={ahead} />}
         {isPresent && isLead && <m.path className="travelers__trail" d={trail} />}
         {isPresent && broken && <Break points={broken} lane={lane.rect} />}
@@ -73,12 +72,6 @@ function TravelerView({ traveler, routes }: { readonly traveler: Traveler; reado
       </m.div>
     </>
   );
-}
-
-/** Outlines the card of the component that sent the traveler. */
-function Author({ routes, actor }: { readonly routes: Routes; readonly actor: string }) {
-  const card = routes.cardOf(actor);
-  return card && <rect className="travelers__author" {...card} rx={Math.min(9, card.height / 2)} />;
 }
 
 /** The part of the way that a message couldn't take, with a cross where it fails. */

@@ -47,7 +47,8 @@ export class Lane {
       return [...outward, { x: start.x, y: centerOf(bar).y }, { x: station.x, y: centerOf(bar).y }, station];
     // The way runs along the lane's edge until it's past the name.
     const x = Math.max(start.x, Math.min(station.x, rect.x + serverNameWidth(rect)));
-    return [...outward, ...(x > start.x ? [{ x, y: start.y }] : []), { x, y: station.y }];
+    const y = start.x === rect.x ? rect.y : start.y;
+    return [...outward, ...(x > start.x ? [start.x, x].map((at) => ({ x: at, y })) : []), { x, y: station.y }];
   }
 
   /** Where a traveler waits at a client's card: on its edge, clear of the lane. */
@@ -55,10 +56,11 @@ export class Lane {
     const [edge, next] = this.linkOf(actor);
     if (!edge || !next) return undefined;
     const { rect, size } = this;
+    // Under kubectl, because it would cover both names beside it.
+    if (actor.startsWith('users/')) return { x: edge.x, y: edge.y + 10 + size.height / 2 };
     if (edge.y > rect.y) return edge;
     if (next.x !== edge.x) return { x: edge.x - size.width / 2 + 8, y: edge.y };
-    const isStrip = actor.startsWith('users/');
-    return { x: edge.x, y: Math.min(edge.y + (isStrip ? -10 : 4), rect.y - size.height / 2 - 1) };
+    return { x: edge.x, y: Math.min(edge.y + 4, rect.y - size.height / 2 - 1) };
   }
 
   /** Keeps a traveler's center far enough from the stage's sides. */

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { viewUs, type Store } from '../../state/index.ts';
 import { stepOf } from '../account/names.ts';
-import { tracedAction, useStageValue } from '../account/useShownAction.ts';
+import { shownAction, tracedAction, useStageValue } from '../account/useShownAction.ts';
 import { isCrowded } from '../nodes/crowd.ts';
 import { shownTrips, travelUs } from './travelers.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -37,11 +37,12 @@ function notesOf(store: Store, deleted: readonly ObjectRecord[]): PodNotes {
   const notes: Record<string, PodNote> = {};
   const add = (key: string, note: PodNote): void => void (notes[key] = { ...notes[key], ...note });
   for (const pod of deleted) if (nodeNameOf(pod)) add(keyOf(pod), { lostOn: nodeNameOf(pod) });
-  const action = tracedAction(store);
+  const traced = tracedAction(store);
+  const action = traced ?? shownAction(store, 'steps');
   const started = action && stepOf(action, 'started');
   if (action && !action.result && !stepOf(action, 'stuck'))
     for (const key of started?.objects ?? []) add(key, { isStarted: true });
-  for (const { key, node, replacement } of action?.lost ?? []) {
+  for (const { key, node, replacement } of traced?.lost ?? []) {
     // Until the new pods start, more of them may come.
     const isNamed = replacement !== undefined && started !== undefined;
     add(key, { lostOn: node, ...(isNamed && { replacement }) });

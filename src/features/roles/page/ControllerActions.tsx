@@ -57,7 +57,7 @@ export function ControllerActions({ inputs, nowUs, width, height }: Props) {
         const [{ name }, ageUs] = [node, nowUs - lastBeatUs(world, node.name)];
         return (
           <div key={name} className="role-node" role="group" aria-label={t('heartbeats', { name })}>
-            <Trace node={name} label={name} path={tracePath(beats.get(name)!, nowUs)} ageUs={ageUs} hasWord={false}>
+            <Trace node={name} label={name} path={tracePath(beats.get(name)!, nowUs)} ageUs={ageUs} width={170}>
               <span className="role-age">{ageUs >= 0 && t('ago', { seconds: Math.floor(ageUs / 1e6) })}</span>
             </Trace>
             {removeTaints(node).requests.length > 0

@@ -30,7 +30,7 @@ export function Steps({ action, kind, steps, heading, isGrowing }: StepsProps) {
   const isNextUnderWay = useStageValue(
     (store) => nextActorOf(store, store.world.get('actions', String(action))) !== undefined,
   );
-  const latest = steps.findLast(({ state }) => (isNextUnderWay ? state === 'next' : state !== 'next'));
+  const latest = steps.findLast(({ state }) => isNextUnderWay || state !== 'next');
   const current = isGrowing ? latest?.id : undefined;
   const root = useRef<HTMLDivElement>(null);
   useFollowStep(root, current === undefined ? undefined : `${current} ${steps.length}`);

@@ -15,7 +15,7 @@ import {
   timeInWords,
   type Voice,
 } from '../../../stage/account/names.ts';
-import { doneSteps, isBlocked, MAX_STEPS, type ListedStep } from '../../../stage/account/steps.ts';
+import { doneSteps, isBlocked, listsWait, type ListedStep } from '../../../stage/account/steps.ts';
 
 export interface Words {
   readonly title: string;
@@ -134,18 +134,12 @@ function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, vo
   return say(voice, `wait.${kind}.step`, { ...values, context: objects[0]?.startsWith('nodes/') ? 'node' : undefined });
 }
 
-/** The step that ends each wait. */
-const AWAITED = { controller: 'created', schedule: 'scheduled', start: 'started', ready: 'listed' } as const;
-
 /** The items of "What happened": the steps so far, and the one that is awaited. */
 export function stepsOf(action: ActionRecord, facts: StatusFacts, voice: Voice): ListedStep[] {
   const { wait } = action;
   if (action.kind === 'fault') return [];
   const done = doneSteps(action, voice);
-  if (!wait) return done;
-  const awaited = AWAITED[wait.kind as keyof typeof AWAITED] as (typeof AWAITED)[keyof typeof AWAITED] | undefined;
-  const isRepeated = awaited !== undefined && stepOf(action, awaited) !== undefined;
-  if (!isBlocked(action) && (isRepeated || done.length === MAX_STEPS)) return done;
+  if (!wait || !listsWait(action)) return done;
   const text = waitText(action, wait, facts, voice);
   const next = { id: 'wait', text, state: isBlocked(action) ? 'blocked' : 'next', keys: wait.objects } as const;
   return [...done, next];

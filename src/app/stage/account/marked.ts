@@ -1,0 +1,24 @@
+// Decides which actor is marked. There is never more than one.
+import { createContext, useContext } from 'react';
+import { leadOf } from '../../../protocol/index.ts';
+import type { Store } from '../../state/index.ts';
+import { shownTrips } from '../travel/travelers.ts';
+import { idOf } from './steps.ts';
+import { waiterOf } from './under-way.ts';
+import { shownAction } from './useShownAction.ts';
+
+/** The ID of the actor that is acting or waiting. */
+export const MarkedContext = createContext<string | undefined>(undefined);
+
+export const useIsMarked = (actor: string): boolean => useContext(MarkedContext) === actor;
+
+/** The author of what is traveling, the actor of the selected step, or the one that the action waits for. */
+export function actingIn(store: Store): string | undefined {
+  const trips = shownTrips(store);
+  const lead = leadOf(trips.filter(({ isFollower }) => !isFollower)) ?? leadOf(trips);
+  const action = shownAction(store, 'steps');
+  if (lead || !action) return lead?.legs[0]!.from;
+  const { selectedStep } = store.highlight.getState();
+  const selected = selectedStep?.action === action.id && action.steps.find((step) => idOf(step) === selectedStep.id);
+  return selected ? selected.actors[0] : waiterOf(action, store.world);
+}
