@@ -88,7 +88,7 @@ export const ROW_GAP = 4;
 export const WIRE_LANE = 10;
 const TITLE_WIDTH = 122;
 const FOLDED_HEIGHT = 30;
-export const KUBECTL_WIDTH = 82;
+const KUBECTL_WIDTH = 82;
 const STAGE_WIDTH = 76;
 /** The request stages need room for the API server's name on their left. Its counters are on their right, if they fit. */
 const [MIN_WIDTH_FOR_STAGES, COUNTERS_WIDTH] = [590, 160];
@@ -175,12 +175,14 @@ export function layoutControlPlane(
 ): ControlPlane {
   const [padding, barHeight] = compact ? [4, ROW] : [width >= 700 ? 10 : 6, spacing.bar];
   const below = compact ? 4 : 6;
-  const row = { x: padding, y: ROW, width: width - 2 * padding, height: cardHeight };
+  const row = { x: padding, y: ROW + (input.machineCards ? 4 : 0), width: width - 2 * padding, height: cardHeight };
   const lowest = { ...row, y: bottomOf(row) + spacing.wires, height: barHeight };
   const { bar, notch, kubectl } = besideKubectl(lowest, spacing.wires, below);
   const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
   const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [24, 39.5, 22][index]!);
-  const columns = splitColumns(row, [...weights, compact ? 5 : stacks.length > 2 ? 40 : 36.5], WIRE_LANE);
+  // The machine's wire needs a lane beside the first column, even if that is the only one.
+  const used = { ...row, width: row.width - (input.machineCards && stacks.length === 0 ? WIRE_LANE : 0) };
+  const columns = splitColumns(used, [...weights, compact ? 5 : stacks.length > 2 ? 40 : 36.5], WIRE_LANE);
   const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar);
   const cards = [
     ...stacks.flatMap((ids, index) => stackCards(ids, columns[index]!, bar)),
@@ -235,11 +237,8 @@ function machineCard(firstColumn: Rect, bar: Rect) {
   const x = Math.max(bar.x + 8, rightOf(firstColumn) + WIRE_LANE / 2);
   const left = clamp(x - 12, TITLE_WIDTH, TITLE_WIDTH + 160);
   const rect = { ...TITLE, x: left, width: Math.min(199, rightOf(bar) - left) };
-  const wire = [
-    { x, y: bar.y },
-    { x, y: ROW - 2 },
-    { x: clamp(x, left + 12, rightOf(rect) - 12), y: ROW - 2 },
-  ];
+  const inside = clamp(x, left + 12, rightOf(rect) - 12);
+  const wire = [{ x, y: bar.y }, ...[x, inside].map((at) => ({ x: at, y: ROW + 2 })), { x: inside, y: ROW }];
   return { id: 'control-plane', rect, wire };
 }
 

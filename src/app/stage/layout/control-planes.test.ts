@@ -61,7 +61,7 @@ test("pods wait in the leading scheduler's card, and a takeover moves no card", 
   const [before, after] = [shop({ leadingScheduler: 0 }), shop({ leadingScheduler: 2 })];
   expect(isInside(after.pending, after.cards.get('kube-scheduler:2')!)).toBe(true);
   expect(after.cards).toEqual(before.cards);
-  expect(bottomOf(shop({ leadingScheduler: -1 }).pending)).toBeLessThanOrEqual(after.frame.y);
+  expect(bottomOf(shop({ leadingScheduler: -1 }).pending)).toBeLessThanOrEqual(before.machines[0]!.y);
 });
 
 test.each(MACHINES)('the API server on %s reaches nodes through the load balancer, and etcd without it', (machine) => {

@@ -65,7 +65,7 @@ test.each(ROOMS)('up to 12 nodes fit into %o, with the subject in sight and the 
   fc.assert(property, { seed: 24, numRuns: 300 });
 });
 
-test.each([266, 330, 430])('on a phone with %d px, three nodes are rows, and a failed one has its status', (height) => {
+test.each([266, 310, 430])('on a phone with %d px, three nodes are rows, and a failed one has its status', (height) => {
   const { size } = viewportOf({ width: 390, height }, undefined);
   const layout = layoutStage({ ...shop(size, 3), fold: 'if-needed', failed: ['node-2'] });
   expect([layout.folded, layout.hasRows, layout.nodes.size]).toEqual([height < 400, true, 3]);

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { graphOf } from '../graph.ts';
-import { exitOf, serviceLines } from '../nodes/pod-line.ts';
-import { gridFor, placeAt, visibleSlots } from '../nodes/slots.ts';
+import { exitOf, podLine } from '../nodes/pod-line.ts';
+import { gridFor, hasBranches, placeAt, visibleSlots } from '../nodes/slots.ts';
 import { entryLine, usersLine } from '../traffic/traffic-lines.ts';
 import { layoutTraffic } from './traffic.ts';
 import { namesOf } from '../useNames.ts';
 import { bottomOf, rightOf } from './geometry.ts';
 import { layoutStage, type Layout, type LayoutInput, type Point, type Rect } from './layout.ts';
 import { MONO_WIDTH, textWidth } from './names.ts';
-import { NAME_INSET, nodeRegions } from './node-card.ts';
-import { blockedRangeOf, nodeContents } from './node-contents.ts';
+import { NAME_INSET, nameInset, nodeRegions } from './node-card.ts';
+import { nodeContents } from './node-contents.ts';
 import { pointAlong, Routes } from './route.ts';
 import { BESIDE_SERVICE_NAME } from './traffic.ts';
 import { presentedTextSize, viewportOf } from './viewport.ts';
@@ -187,38 +187,36 @@ describe('any cluster in any size', () => {
     holds(({ layout }) => {
       const routes = new Routes(layout);
       expect(boxesOf(layout).filter((box) => overlap(box, layout.lane))).toEqual([]);
-      for (const [name, { x, y }] of layout.nodes) {
+      for (const [name, card] of layout.nodes) {
+        const { x, y } = card;
         const width = layout.nodeLabels.get(name)!.length * MONO_WIDTH;
         // With the radius of a marker on both sides.
-        const text = { x: x + NAME_INSET - 7, y: y + 1, width: width + 14, height: 22 };
+        const text = { x: x + nameInset(card) - 7, y: y + 1, width: width + 14, height: 22 };
         const ways = [routes.between(API, `${name}/kubelet`), routes.between(`${name}/kubelet`, `${name}/containerd`)];
         expect(ways.flatMap((way) => segments(way!.points)).filter((line) => overlap(line, text))).toEqual([]);
       }
     }));
 
-  test("no line to a Service passes behind a pod or a label, wherever a node's pods are", () => {
+  test("a node's contents don't overlap, and a wire touches only its own pod, wherever the pods are", () => {
     const taken = fc.uniqueArray(fc.nat(40), { minLength: 1, maxLength: 20 });
     const property = fc.property(anyStage, taken, anyNeeds, ({ layout }, all, needs) => {
       const [card = { width: 200, height: 200 }] = layout.nodes.values();
       const contents = nodeContents(card, needs);
-      const { pods: field, ...texts } = contents;
+      const { pods: field } = contents;
       const boxes = Object.values(contents);
       expect(boxes.filter((a, at) => boxes.slice(at + 1).some((b) => overlap(a, b)))).toEqual([]);
       const grid = gridFor(Math.max(...all) + 1, field);
       const slots = [...visibleSlots(new Map(all.map((slot) => [`${slot}`, slot])), grid, () => 0).values()];
       const pods = slots.map((slot) => ({ ...placeAt(grid, slot), width: grid.width, height: grid.height }));
-      const obstacles = [
-        ...pods,
-        ...Object.values(texts).map((one) => ({ ...one, x: one.x - field.x, y: one.y - field.y })),
-      ];
-      const exit = exitOf(card, blockedRangeOf(contents));
-      const lines = [slots, ...slots.map((slot) => [slot])].flatMap((endpoints, service) =>
-        serviceLines({ grid, taken: slots, height: field.height }, endpoints, exit, service).own.flatMap(segments),
-      );
-      const drawn = lines.map((line) =>
-        line.width === 0 && line.height > 0 ? { ...line, x: line.x - 1, width: 2 } : line,
-      );
-      expect(drawn.filter((line) => obstacles.some((one) => overlap(line, one)))).toEqual([]);
+      for (const [at, slot] of slots.entries()) {
+        const { socket, points } = podLine(grid, slot, exitOf(card), at);
+        const touched = (line: Rect) =>
+          pods.filter((pod) =>
+            overlap(pod, { ...line, x: line.x - 1, y: line.y - 1, width: line.width + 2, height: line.height + 2 }),
+          );
+        expect(touched({ ...socket, width: 0, height: 0 })).toEqual([pods[at]]);
+        expect(segments(points).flatMap(touched)).toEqual(hasBranches(grid) ? [pods[at]] : []);
+      }
     });
     fc.assert(property, { seed: 24, numRuns: 200 });
   });

@@ -4,6 +4,8 @@ import { nodeRegions, type CardShape } from './node-card.ts';
 /** What a node has to show now, apart from its pods. */
 export interface NodeNeeds {
   readonly status: boolean;
+  /** Without power, a node shows no daemons. */
+  readonly isOff?: boolean;
   readonly hint: boolean;
   readonly meters: boolean;
   /** `optional` marks only repeat the node's status. */
@@ -57,14 +59,14 @@ export function nodeContents(card: CardShape, needs: NodeNeeds): NodeContents {
 }
 
 /** The footer has a failure's status, or else the hint, which stays on the right of the wires if it can. */
-function withFooter(card: CardShape, { status, hint, meters, podsHeight }: NodeNeeds): NodeContents {
-  const [{ pods, footer }, tall] = [nodeRegions(card), nodeRegions(card, true)];
+function withFooter(card: CardShape, { status, isOff, hint, podsHeight }: NodeNeeds): NodeContents {
+  const [{ pods, footer, daemons }, tall] = [nodeRegions(card), nodeRegions(card, true)];
   const isWide = footer !== undefined && footer.width >= WIDE;
-  if (status && isWide && podsHeight > tall.pods.height) return { pods, status: footer };
+  const spare = isWide ? footer : isOff && daemons;
+  if (status && spare && podsHeight > tall.pods.height) return { pods, status: spare };
   if (!tall.footer || !(status || hint)) return { pods };
   if (status) return { pods: tall.pods, status: tall.footer };
   const width = card.isRow ? tall.footer.width : Math.min(HINT_WIDTH, tall.footer.width);
   const rect = { ...tall.footer, x: rightOf(tall.footer) - width, width };
-  // Meters take their line from the pods, so that must be above the hint.
-  return { pods: meters || card.isRow || podsHeight > tall.pods.height ? tall.pods : pods, hint: rect };
+  return { pods: tall.pods, hint: rect };
 }

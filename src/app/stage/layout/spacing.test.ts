@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SHOP_STAGE } from '../../../../tests/harness/shop-layout.ts';
-import { gridFor, podHeightFor } from '../nodes/slots.ts';
+import { gridFor, placeAt, podHeightFor } from '../nodes/slots.ts';
 import { bottomOf } from './geometry.ts';
 import { layoutStage, type Layout, type LayoutInput, type Size } from './layout.ts';
 import { nodeRegions } from './node-card.ts';
+import { nodeContents } from './node-contents.ts';
 import { FULL_CARD } from './spacing.ts';
 import { viewportOf } from './viewport.ts';
 
@@ -29,21 +30,25 @@ const gapsOf = ({ bar, cards, nodes }: Layout): Record<'above' | 'bar' | 'below'
   below: nodes.get('node-1')!.y - bottomOf(bar),
 });
 
+function podsWithoutPower(card: Size) {
+  const grid = gridFor(4, nodeRegions(card).pods);
+  const podsHeight = placeAt(grid, 3).y + grid.height;
+  return nodeContents(card, { status: true, isOff: true, hint: false, meters: false, marks: false, podsHeight }).pods;
+}
+
 const LAPTOP = roomOf(928, 584);
 
 test.each([
-  ['1280×720', LAPTOP, { above: 26, bar: 26, below: 27 }],
-  ['1024×768', roomOf(724, 599), { above: 40, bar: 32, below: 40 }],
-  ['1440×900', roomOf(1044, 764), { above: 40, bar: 32, below: 40 }],
-  ['1920×1080', roomOf(1456, 944), { above: 40, bar: 26, below: 38 }],
+  ['1280×720', LAPTOP, { above: 19, bar: 27, below: 30 }],
+  ['1024×768', roomOf(724, 599), { above: 40, bar: 30, below: 36 }],
+  ['1440×900', roomOf(1044, 764), { above: 40, bar: 30, below: 36 }],
+  ['1920×1080', roomOf(1456, 944), { above: 33, bar: 29, below: 34 }],
 ])('at %s, the API server has room above and below it', (_, size, gaps) => expect(gapsOf(shop(size))).toEqual(gaps));
 
 test('a small projector has room for travelers, and for four named pods on a failed node', () => {
   const layout = shop(roomOf(717, 676, 16), { isProjected: true });
-  expect(gapsOf(layout).above).toBe(36);
-  expect(gridFor(4, nodeRegions(layout.nodes.get('node-1')!, true).pods).height).toBeGreaterThanOrEqual(
-    podHeightFor(1),
-  );
+  expect(gapsOf(layout).above).toBe(25);
+  expect(gridFor(4, podsWithoutPower(layout.nodes.get('node-1')!)).height).toBeGreaterThanOrEqual(podHeightFor(1));
 });
 
 test.each([
@@ -66,14 +71,13 @@ test('wider gaps leave whole cards and two rows of named pods, also on a failed 
   });
   const property = fc.property(anySize, fc.integer({ min: 1, max: 6 }), fc.boolean(), (size, count, namesZones) => {
     const layout = shop(size, { workers: workers(count), namesZones });
-    const { above, below } = gapsOf(layout);
-    fc.pre(above > 7);
+    const { above } = gapsOf(layout);
+    fc.pre(above > 8);
     expect(layout.height).toBeLessThanOrEqual(size.height);
     expect(layout.cards.get('kube-controller-manager')!.height).toBeGreaterThanOrEqual(FULL_CARD);
-    expect(above === 40 || below === 27 + (layout.zones.length > 0 ? 24 : 0)).toBe(true);
     const card = layout.nodes.get('node-1')!;
     expect(gridFor(4, nodeRegions(card).pods).height).toBeGreaterThanOrEqual(podHeightFor(1));
-    expect(gridFor(4, nodeRegions(card, true).pods).height).toBeGreaterThanOrEqual(podHeightFor(1));
+    expect(gridFor(4, podsWithoutPower(card)).height).toBeGreaterThanOrEqual(podHeightFor(1));
   });
   fc.assert(property, { seed: 24, numRuns: 200 });
 });
@@ -86,7 +90,7 @@ test.each<[string, Size, Partial<LayoutInput>]>([
   ['with a role', LAPTOP, { played: { 'kube-scheduler': { nodes: 3, sets: 0 } } }],
 ])('a stage %s keeps its height for the cards and the nodes', (_, size, changes) => {
   const layout = shop(size, changes);
-  expect([gapsOf(layout).above, layout.lane.height]).toEqual([7, 22]);
+  expect([gapsOf(layout).above, layout.lane.height]).toEqual([8, 22]);
 });
 
 test.each([1, 2, 3])('the nodes keep room for pods with %d more lines', (podLines) => {

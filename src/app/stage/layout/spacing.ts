@@ -17,7 +17,7 @@ export interface Spacing {
 /** The spacing of a stage that has no height to spare. */
 export const USUAL_SPACING = { wires: 8, bar: 26, lane: 22, network: 10 };
 export const NARROW_NETWORK = 8;
-const MOST_SPACING = { wires: 32, bar: 32, lane: 30, network: 24 };
+const MOST_SPACING = { wires: 40, bar: 30, lane: 30, network: 22 };
 
 /** The height of a card with its name and three lines. */
 export const FULL_CARD = 104;
@@ -29,7 +29,7 @@ const FEW_NODES = 4;
 /** A node of this height has two rows of pods with their workloads and suffixes, and a line under them. */
 const TWO_ROWS_HEIGHT = 178;
 /** The heights for two rows of pods that have one, two or three more lines. */
-const WITH_LINES_HEIGHTS = [194, 222, 246];
+const WITH_LINES_HEIGHTS = [192, 224, 252];
 
 /** The narrowest card with two small pods side by side. A projector makes do with that, for the travelers' sake. */
 const TWO_PODS_WIDTH = 150;

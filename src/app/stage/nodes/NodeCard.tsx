@@ -60,6 +60,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const marks = marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, repeatsStatus);
   const contents = nodeContents(shape, {
     status: failure !== undefined,
+    isOff: off,
     hint: hinted,
     meters: useContext(LayersContext).meters === true || view.gpus > 0,
     marks: named.length > 0 || marks.some(({ isStatus }) => !isStatus) ? 'needed' : marks.length > 0 && 'optional',
@@ -68,7 +69,8 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   });
   const { pods } = contents;
   // A node without power runs no daemons, so its taints can have their place.
-  const marksRect = contents.marks ?? (off && marks.length > 0 ? daemons : undefined);
+  const marksRect =
+    contents.marks ?? (off && marks.length > 0 && contents.status?.y !== daemons?.y ? daemons : undefined);
   const podsLost = off ? 'dead' : lost && 'unreachable';
   const exit = useMemo(
     () => exitOf({ width, height, isRow, isPlain, hasLargeDaemons }),

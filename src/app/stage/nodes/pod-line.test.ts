@@ -1,13 +1,20 @@
 import { expect, test } from 'vitest';
-import { serviceLines } from './pod-line.ts';
-import { gridFor, placeAt } from './slots.ts';
+import { podLine } from './pod-line.ts';
+import { gridFor } from './slots.ts';
 
-test("a Service's arrow ends at its own pod, even if a label is under that pod", () => {
-  const grid = gridFor(4, { width: 290, height: 56 });
-  const { x, y } = placeAt(grid, 3);
-  const exit = { depth: 90, isRow: false, lanes: [100], text: [200, 290] } as const;
-  const { arrow } = serviceLines({ grid, taken: [0, 1, 2, 3], height: 56 }, [3], exit, 1);
-  expect(arrow.at(-1)!.x).toBeLessThan(x);
-  expect(arrow[0]!.x).toBeGreaterThan(x);
-  expect(arrow[0]!.y).toBe(y + grid.height);
+const FIELD = { width: 229, height: 92 };
+const EXIT = { depth: 120, edge: undefined };
+
+test('the pods of two columns branch off one trunk, and another Service has its own', () => {
+  const grid = gridFor(4, FIELD);
+  const ends = (service: number) => [0, 1, 2, 3].map((slot) => podLine(grid, slot, EXIT, service).points.at(-1));
+  expect(ends(0)).toEqual(Array(4).fill({ x: 114.5, y: 120 }));
+  expect(ends(1)).toEqual(Array(4).fill({ x: 118.5, y: 120 }));
+});
+
+test("small pods have only a socket, and their wire ends at the node's edge", () => {
+  const grid = gridFor(40, FIELD);
+  const [first, last] = [0, 39].map((slot) => podLine(grid, slot, EXIT, 0));
+  expect([first!.points, last!.points]).toEqual(Array(2).fill([{ x: 115, y: 120 }]));
+  expect(first!.socket).not.toEqual(last!.socket);
 });

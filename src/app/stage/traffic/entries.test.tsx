@@ -56,8 +56,9 @@ test('requests pass through the load balancer, or through the Ingress to the Ser
     [way(CONTROLLER, '/cart'), 'ingresses/default/doors'],
     [way('default/web', '/'), WEB],
   ] as const) {
-    expect(leg.points.map(({ y }) => y)).toContain(layout.entries.get(key)!.y);
-    expect(leg.points.at(-1)!.y).toBe(bottomOf(layout.services.get(leg.service)!));
+    const entry = layout.entries.get(key)!;
+    expect([leg.wires[0]!.at(-1)!.y, leg.wires[1]![0]!.y]).toEqual([bottomOf(entry), entry.y]);
+    expect(leg.wires.at(-1)!.at(-1)!.y).toBe(bottomOf(layout.services.get(leg.service)!));
   }
 
   expect(entries[0]!.balanced).toBe(true);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { TallyRecord, TargetTally } from '../../../protocol/index.ts';
 import { bottomOf } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
-import type { Backend } from './backends.ts';
+import { portKeyOf, type Backend } from './backends.ts';
 import { endpointPaths, requestPaths } from './request-paths.ts';
 import { nextPath } from './RequestDots.tsx';
 
@@ -27,29 +27,35 @@ const backends: Backend[] = [1, 2].map((at) => ({
   node: `node-${at}`,
   version: `v${at}`,
   dead: at === 2,
+  hasLine: true,
 }));
 const endpoints = endpointPaths(
   layout,
   backends,
-  new Map(backends.map(({ pod }) => [pod, [72, 150].map((y) => ({ x: 40, y }))])),
+  new Map(backends.map((one) => [portKeyOf(one), [72, 150].map((y) => ({ x: 40, y }))])),
 );
 
 const pathsFor = (targets: TargetTally[], known = endpoints) =>
   requestPaths(layout, known, [{ service: 'default/shop', port: 80, targets } as unknown as TallyRecord]);
 const ends = (targets: TargetTally[], known = endpoints) =>
-  pathsFor(targets, known).map(({ points, version }) => [points.at(-1)!.y, version]);
+  pathsFor(targets, known).map(({ wires, version }) => [wires.flat().at(-1)!.y, version]);
 
-test('a request is answered at its pod, and fails at the pod, the dead node or the empty Service', () => {
+test('a request is answered at its pod, and fails at the pod, even a dead one, or at the empty Service', () => {
   const pod = endpoints[0]!.inside.at(-1)!.y;
   expect(ends([{ ip: '10.0.0.1', answered: 2, failed: 1 }])).toEqual([
     [pod, 'v1'],
     [pod, undefined],
   ]);
-  expect(ends([{ ip: '10.0.0.2', answered: 0, failed: 3 }])).toEqual([
-    [bottomOf(layout.nodes.get('node-2')!), undefined],
-  ]);
+  expect(ends([{ ip: '10.0.0.2', answered: 0, failed: 3 }])).toEqual([[pod, undefined]]);
   expect(ends([{ ip: '', answered: 0, failed: 3 }], [])).toEqual([
     [bottomOf(layout.services.get(SERVICE)!), undefined],
+  ]);
+});
+
+test('a request ends at its Service if no wire is drawn from there', () => {
+  const unlined = endpoints.map((path) => ({ ...path, backend: { ...path.backend, hasLine: false } }));
+  expect(ends([{ ip: '10.0.0.1', answered: 2, failed: 0 }], unlined)).toEqual([
+    [bottomOf(layout.services.get(SERVICE)!), 'v1'],
   ]);
 });
 

@@ -57,7 +57,7 @@ export class Lane {
     if (!edge || !next) return undefined;
     const { rect, size } = this;
     // Under kubectl, because it would cover both names beside it.
-    if (actor.startsWith('users/')) return { x: edge.x, y: edge.y + 10 + size.height / 2 };
+    if (actor.startsWith('users/')) return { x: edge.x, y: bottomOf(rect) + size.height / 2 };
     if (edge.y > rect.y) return edge;
     if (next.x !== edge.x) return { x: edge.x - size.width / 2 + 8, y: edge.y };
     return { x: edge.x, y: Math.min(edge.y + 4, rect.y - size.height / 2 - 1) };

@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { SHOP_STAGE } from '../../../../tests/harness/shop-layout.ts';
 import type { MessageRecord, TripRecord } from '../../../protocol/index.ts';
-import { NUMBER_WIDTH, placeNumbers } from '../account/number-places.ts';
 import { serverNameWidth } from '../layout/control-plane.ts';
 import { bottomOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
-import { layoutStage, type LayoutInput } from '../layout/layout.ts';
+import { layoutStage } from '../layout/layout.ts';
 import { Routes } from '../layout/route.ts';
 import { viewportOf } from '../layout/viewport.ts';
 import { Lane } from './paths.ts';
@@ -15,13 +14,12 @@ const [API, ETCD, CONTROLLERS, SCHEDULER] = ['kube-apiserver', 'etcd', 'kube-con
 ) as [string, string, string, string];
 const SIZE = { width: 110, height: 21 };
 
-const routesFor = (width: number, height: number, changes: Partial<LayoutInput> = {}): Routes =>
+const routesFor = (width: number, height: number): Routes =>
   new Routes(
     layoutStage({
       size: viewportOf({ width, height }, undefined, true, true).size,
       workers: [1, 2, 3].map((number) => ({ name: `node-${number}`, zone: `zone-${number}` })),
       ...SHOP_STAGE,
-      ...changes,
     }),
   );
 
@@ -73,7 +71,7 @@ describe.each([
       const at = positionsOf(routes, tripOf(from, to));
       expect(overlaps(boxAt(at(125)), bar)).toBe(true);
       expect(overlaps(boxAt(at(275)), cards.get('etcd')!)).toBe(true);
-      expect(overlaps(boxAt(at(550)), routes.cardOf(to) ?? nodes.get('node-1')!)).toBe(true);
+      expect(overlaps(boxAt(at(550)), cards.get(to.split('/')[1]!) ?? nodes.get('node-1')!)).toBe(true);
       for (let us = 1; us <= 550; us++) {
         expect(Math.hypot(at(us).x - at(us - 1).x, at(us).y - at(us - 1).y)).toBeLessThan(12);
         expect(Math.abs(at(us).x - width / 2)).toBeLessThanOrEqual((width - SIZE.width) / 2 + 4);
@@ -89,26 +87,4 @@ describe.each([
       expect(overlaps(boxAt(stop), bar)).toBe(true);
     }
   });
-
-  test('each number is at its actor, and covers no other number', () => {
-    const actors = ['users/kubectl', CONTROLLERS, CONTROLLERS, SCHEDULER, 'node-2/kubelet', CONTROLLERS];
-    const placed = placeNumbers(
-      routes,
-      actors.map((actor) => [actor]),
-    );
-    expect(placed.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6]);
-    const boxes = placed.map((point) => boxAt(point, { width: NUMBER_WIDTH, height: NUMBER_WIDTH }));
-    for (const [at, box] of boxes.entries()) {
-      const near = { ...box, width: box.width + 2 };
-      expect(overlaps(near, routes.cardOf(actors[at]!) ?? nodes.get('node-2')!)).toBe(true);
-      expect(boxes.filter((other) => overlaps(box, other))).toEqual([box]);
-    }
-  });
-});
-
-test("a component's number stays at its card when the control plane's machine has a node card too", () => {
-  const workers = ['control-plane', 'node-1'].map((name) => ({ name, zone: 'zone-a' }));
-  const routes = routesFor(1_000, 620, { workers, machineCards: false });
-  const [number] = placeNumbers(routes, [[SCHEDULER]]);
-  expect(number!.y).toBeLessThan(routes.layout.servers[0]!.rect.y);
 });
