@@ -1,10 +1,12 @@
+import { useStore as useFlow } from '@xyflow/react';
 import { useContext, type SyntheticEvent } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { classNames } from '../class-names.ts';
+import { clamp } from '../layout/geometry.ts';
 import { NumbersContext, type StepNumber } from './numbers.ts';
 import './step-numbers.css';
 
-/** The width of a number's button, in stage pixels. Every header keeps room for at least one. */
+/** The most that a number's button takes, in stage pixels. Every header keeps room for at least one. */
 export const NUMBER_WIDTH = 24;
 
 export const useNumbersIn = (header: string): StepNumber[] =>
@@ -21,13 +23,18 @@ const keepFromCard = (event: SyntheticEvent): void => event.stopPropagation();
 
 /** The numbers of "What happened" that belong in one header. */
 export function StepNumbers({ header, room = NUMBER_WIDTH }: StepNumbersProps) {
+  const own = useNumbersIn(header);
+  return own.length > 0 && <Row own={own} room={room} />;
+}
+
+function Row({ own, room }: { readonly own: readonly StepNumber[]; readonly room: number }) {
   const { t } = useTexts('mechanism');
   const { selected, toggle } = useContext(NumbersContext);
-  const own = useNumbersIn(header);
-  const count = Math.max(1, Math.floor(room / NUMBER_WIDTH));
+  // A target needs 24 CSS pixels, which are fewer stage pixels on a magnified stage.
+  const size = useFlow(({ transform }) => clamp(Math.ceil(NUMBER_WIDTH / transform[2]), 21, NUMBER_WIDTH));
+  const count = Math.max(1, Math.floor(room / size));
   const last = own.findIndex(({ isCurrent }) => isCurrent);
   const shown = last >= 0 && last < own.length - count ? own.slice(last, last + count) : own.slice(-count);
-  if (shown.length === 0) return null;
   return (
     <span className="step-numbers">
       {shown.map(({ number, step, isCopy, isCurrent }) => {
@@ -37,6 +44,7 @@ export function StepNumbers({ header, room = NUMBER_WIDTH }: StepNumbersProps) {
             key={number}
             type="button"
             className="step-number nopan"
+            style={{ width: size, height: size }}
             title={text}
             {...(isCopy || !step
               ? { 'aria-hidden': true, tabIndex: -1 }

@@ -73,7 +73,7 @@ export function nodeRegions(
   const daemons = hasDaemons ? row(bottomOf(header), daemonsHeight) : undefined;
   const statusHeight = hasStatus && height >= WITH_STATUS_HEIGHT && STATUS_HEIGHT[isRoomy ? 'box' : 'lines'];
   const footerHeight = statusHeight || (daemonsHeight === LINE && hasDaemons ? LINE : 0);
-  const margin = footerHeight === STATUS_HEIGHT.box ? padding + 2 : 5;
+  const margin = footerHeight === STATUS_HEIGHT.box ? padding + 2 : isRoomy ? 8 : 5;
   const footer = footerHeight > 0 ? row(height - footerHeight - margin, footerHeight) : undefined;
   const gap = daemons ? (isRoomy ? 8 : 5) : isPlain && height >= WITH_DAEMONS.height ? 12 : 3;
   const top = bottomOf(daemons ?? header) + gap;

@@ -1,4 +1,3 @@
-import { classNames } from '../class-names.ts';
 import type { NodeFailure } from '../failures/node-failure.ts';
 import { NodeFailureStatus } from '../failures/NodeFailureStatus.tsx';
 import { styleOf } from '../layout/geometry.ts';
@@ -22,8 +21,11 @@ export function NodeFooter({ name, failure, contents: { status, hint, meters } }
   return (
     <>
       {status && failure && (
-        <div className={classNames('node-card__footer', isLine && 'node-card__footer--line')} style={styleOf(status)}>
-          <NodeFailureStatus failure={failure} isBox={status.height === STATUS_HEIGHT.box} />
+        <div className="node-card__footer" style={styleOf(status)}>
+          <NodeFailureStatus
+            failure={failure}
+            shape={isLine ? 'line' : status.height === STATUS_HEIGHT.box ? 'box' : 'lines'}
+          />
         </div>
       )}
       {hint && (

@@ -103,9 +103,9 @@ function Title({
 }: Pick<LabeledProps, 'label' | 'width' | 'record'> & { readonly most?: number }) {
   const Icon = record.object.metadata.deletionTimestamp ? Trash2 : podView(record).tone === 'bad' ? X : Box;
   const size = [17, 14].find((one) => one <= most && textWidth(label, { size: one }) + PADDING <= width) ?? 12;
-  // Large pods of one size all have the usual icon, or none does.
+  // Pods of one size all have the usual icon, or none does.
   const longest = (useContext(NamesContext).width * size) / 12;
-  const nameWidth = Math.max(textWidth(label, { size }), Icon === Box && most > 12 ? longest : 0);
+  const nameWidth = Math.max(textWidth(label, { size }), Icon === Box ? Math.max(longest, SUFFIX_WIDTH) : 0);
   return (
     <>
       {nameWidth + PADDING + size + 8 <= width && <Icon size={size - 1} aria-hidden="true" />}
