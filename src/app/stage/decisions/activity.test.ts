@@ -14,7 +14,12 @@ async function open() {
     const { controller } = activityAt(store.marks, nowUs());
     return controller && holds(controller, store.world, nowUs()) ? controller.method : undefined;
   };
-  return { ...cluster, store, nowUs, shown };
+  const undo = (): Promise<void> => {
+    let isUndone = false;
+    void store.branches.undo().then(() => (isUndone = true));
+    return tab.until(() => isUndone);
+  };
+  return { ...cluster, store, nowUs, shown, undo };
 }
 
 async function withEvictionDue() {
@@ -36,6 +41,20 @@ test('a canceled eviction is predicted only in the past, also after a later comm
   await kubectl('get pods');
   expect(shown()).toBeUndefined();
   store.seek(dueUs);
+  expect(shown()).toBe('tainteviction.scheduled');
+});
+
+test('Undo shows the eviction of the future that it returns to', async () => {
+  const { run, kubectl, wait, shown, undo } = await withEvictionDue();
+  await run({ type: 'fault', fault: 'power-on', target: 'node-2' });
+  await wait(60);
+  await kubectl('get pods');
+  await kubectl('delete deployment web');
+  await undo();
+  await wait(1);
+  expect(shown()).toBeUndefined();
+  await undo();
+  await wait(1);
   expect(shown()).toBe('tainteviction.scheduled');
 });
 
