@@ -136,6 +136,7 @@ export const mechanism = {
     tooMany: 'Refused for now',
   },
   kubelet: {
+    starting: 'starting a pod',
     pulling: 'pulling image',
     'image-pull-back-off': 'pull back-off {{seconds}} s',
     'pull-failed': 'pull failed',

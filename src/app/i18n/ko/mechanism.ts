@@ -129,6 +129,7 @@ export const mechanism: Translation<typeof english> = {
     tooMany: '일시적으로 거부됨',
   },
   kubelet: {
+    starting: '파드 시작 중',
     pulling: '이미지 받는 중',
     'image-pull-back-off': '이미지 백오프 {{seconds}}초',
     'pull-failed': '이미지 오류',

@@ -15,7 +15,7 @@ export interface Arrow {
 }
 
 /** The two arrows run this far on either side of the wires, in stage pixels. */
-const OFFSET = 5;
+const OFFSET = 3;
 const LABEL = { width: 0, height: 19 };
 
 /** Moves a line of right angles to the right of its direction of travel. */

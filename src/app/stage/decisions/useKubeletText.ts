@@ -3,9 +3,9 @@ import type { MarkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { failsReadiness } from '../../registry/attachments/probe.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { viewUs } from '../../state/index.ts';
+import { viewUs, type Store } from '../../state/index.ts';
 import { useIsMarked } from '../account/marked.ts';
-import { isTaught, useStageValue } from '../account/useShownAction.ts';
+import { isTaught, shownAction, useStageValue } from '../account/useShownAction.ts';
 import { useDecision } from './useActivity.ts';
 
 type Step =
@@ -29,6 +29,15 @@ function useAwaitsReadiness(mark: MarkRecord | undefined): boolean {
   });
 }
 
+const AWAITED = { start: 'starting', ready: 'waits-for-readiness', stop: 'killing' } as const;
+
+/** What the action waits for a kubelet to do, for the moments in which that has recorded nothing. */
+function awaitedIn(store: Store) {
+  const { kind = '', obstacle } = shownAction(store, 'steps')?.wait ?? {};
+  if (obstacle) return obstacle === 'image' ? 'pull-failed' : undefined;
+  return kind in AWAITED ? AWAITED[kind as keyof typeof AWAITED] : undefined;
+}
+
 /** What a node's kubelet is doing, in a few words. Undefined while it is idle, or in free play not marked. A brief text fits a narrow node. */
 export function useKubeletText(
   node: string,
@@ -42,7 +51,9 @@ export function useKubeletText(
   );
   const awaitsReadiness = useAwaitsReadiness(mark);
   const [isMarked, isInLesson] = [useIsMarked(`${node}/kubelet`), useStageValue(isTaught)];
-  if (!mark || !running || !(isMarked || isInLesson)) return undefined;
+  const awaited = useStageValue((store) => (isMarked ? awaitedIn(store) : undefined));
+  if (!running || !(isMarked || isInLesson)) return undefined;
+  if (!mark) return awaited && { text: t(`kubelet.${awaited}`), bad: awaited === 'pull-failed' };
   if (awaitsReadiness) return { text: t('kubelet.waits-for-readiness'), bad: false };
   const { method, params } = mark;
   const step = method.slice('kubelet.'.length);

@@ -2,9 +2,9 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime, type World } from '../../state/index.ts';
 
 /** The time that a trace covers. */
-const TRACE_US = 60_000_000;
+const TRACE_US = 45_000_000;
 /** The size of a trace's own coordinates. */
-export const TRACE_BOX = { width: 210, height: 14 };
+export const TRACE_BOX = { width: 180, height: 14 };
 const BEAT_WIDTH = 6;
 const LEASES = 'leases/kube-node-lease/';
 

@@ -71,7 +71,8 @@ export function nodeRegions(
   const isLarge = hasLargeDaemons && width >= LARGE_DAEMONS.width && height >= LARGE_DAEMONS.height + 74;
   const daemonsHeight = isLarge ? LARGE_DAEMONS.height : isWide ? LINE : 2 * LINE + 3;
   const daemons = hasDaemons ? row(bottomOf(header), daemonsHeight) : undefined;
-  const statusHeight = hasStatus && height >= WITH_STATUS_HEIGHT && STATUS_HEIGHT[isRoomy ? 'box' : 'lines'];
+  const statusHeight =
+    hasStatus && height >= WITH_STATUS_HEIGHT && (isRoomy ? STATUS_HEIGHT.box : isWide ? LINE : STATUS_HEIGHT.lines);
   const footerHeight = statusHeight || (daemonsHeight === LINE && hasDaemons ? LINE : 0);
   const margin = footerHeight === STATUS_HEIGHT.box ? padding + 2 : isRoomy ? 8 : 5;
   const footer = footerHeight > 0 ? row(height - footerHeight - margin, footerHeight) : undefined;

@@ -23,7 +23,7 @@ export interface NodeContents extends Readonly<Partial<Record<'status' | 'hint' 
 
 const LINE = 20;
 const DAEMON_WIDTH = 74;
-const HINT_WIDTH = 84;
+const HINT_WIDTH = 76;
 /** A footer of this width has room for Really and Believed in one line. */
 const WIDE = 200;
 

@@ -32,8 +32,8 @@ export function wiresOf(
 
 /** Straight down to the first row, past a zone's name that ends at `labelEnd`. To a lower row, down the gap on the left of its column. */
 function nodeWire(bar: Rect, turn: number, node: Rect, inFirstRow: boolean, gap: number, labelEnd = 0): Wire {
-  // In the middle of a wide card, it would seem to continue a Service's wire.
-  const offCenter = node.width >= 176 ? Math.round(node.x + node.width * 0.62) : 0;
+  // In the middle of a card with two columns of pods, it would seem to continue a Service's wire.
+  const offCenter = node.width >= 176 && node.width < 400 ? Math.round(node.x + node.width * 0.62) : 0;
   if (inFirstRow)
     return wireFrom(bar, Math.max(wireX(bar, node), offCenter, labelEnd + 8), [bottomOf(bar), turn, node.y]);
   const y = node.y + 14;

@@ -23,6 +23,9 @@ export interface PodLine {
   readonly points: readonly Point[];
 }
 
+/** Nothing is between a row's edge and a pod that is this close to it, in pixels. */
+const NEAR_EDGE = 16;
+
 /** The wire to the pod in `slot`. `service` counts the Services that have a wire to this node, from 0. */
 export function podLine(grid: Grid, slot: number, { depth, edge }: LineExit, service: number): PodLine {
   const { columns, width, height, gutter, field, size } = grid;
@@ -35,12 +38,11 @@ export function podLine(grid: Grid, slot: number, { depth, edge }: LineExit, ser
       points: [edge === undefined ? { x: Math.round(field.width / 2) + 4 * offset, y: depth } : { x: edge, y: middle }],
     };
   const column = slot % columns;
-  const isOnRight = columns === 1 || (column % 2 === 0 && column < columns - 1);
+  const isOnRight = edge !== undefined || columns === 1 || (column % 2 === 0 && column < columns - 1);
   const socket = { x: isOnRight ? x + width : x, y: y + Math.round(height / 2) };
+  if (edge !== undefined && edge - socket.x < NEAR_EDGE) return { socket, points: [socket, { ...socket, x: edge }] };
   const trunk = socket.x + offset + (columns === 1 ? 6 : isOnRight ? gutter / 2 : -gutter / 2);
-  const branch = [socket, { x: trunk, y: socket.y }];
-  if (edge === undefined) return { socket, points: [...branch, { x: trunk, y: depth }] };
-  // Under the row's pods and its status, and then up to the middle of its edge.
-  const under = [trunk, edge - 2].map((at) => ({ x: at, y: depth - 2 }));
-  return { socket, points: [...branch, ...under, { x: edge - 2, y: middle }, { x: edge, y: middle }] };
+  // In a row, it passes under the other pods and the status.
+  const out = edge === undefined ? [{ x: trunk, y: depth }] : [trunk, edge].map((at) => ({ x: at, y: depth - 3 }));
+  return { socket, points: [socket, { x: trunk, y: socket.y }, ...out] };
 }

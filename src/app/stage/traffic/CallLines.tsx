@@ -1,6 +1,7 @@
 import { useContext } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { splitObjectKey } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { pathOf } from '../components/WiresNode.tsx';
@@ -16,11 +17,15 @@ const [BESIDE, UNDER] = [3, 8];
 /** A card that is narrower has no room for a label between its name and its status. */
 const LABELED_WIDTH = 340;
 
-/** Draws calls from their pods to the Service that they ask. If it is missing, the caller's Service gets the label. */
+/**
+ * Labels the Service that a call asks, or the caller's if that one is missing. Lines from the calling pods would tangle
+ * with their own wires, so they are drawn only for a selection, or where the label has no room.
+ */
 export function CallLines({ layout, calls }: { readonly layout: Layout; readonly calls: readonly DrawnCall[] }) {
   const { t } = useTexts('stage');
   const { backends, ports } = useContext(TrafficContext);
   const known = useStore(ports);
+  const hasSelection = useStore(useAppStore().selection, ({ selected }) => Boolean(selected));
   const labeled = new Set<string>();
   return calls.map(({ from, service, host, pods, fails }) => {
     const callers = backends.filter(({ pod }) => pods.includes(pod));
@@ -40,13 +45,12 @@ export function CallLines({ layout, calls }: { readonly layout: Layout; readonly
     const names = { from: splitObjectKey(from).name, to: service ? splitObjectKey(service).name : host };
     const text = t(fails ? 'service.callFails' : 'service.called', names);
     const hasLabel = card.width >= LABELED_WIDTH && !labeled.has(key) && labeled.add(key);
+    const hasLines = service && routes.length > 0 && (hasSelection || (card.width < LABELED_WIDTH && !layout.hasRows));
     return (
       <div key={`${from} ${host}`} className={classNames('call', fails && 'call--fails')} role="img" aria-label={text}>
         <svg className="wires" width={1} height={1}>
-          {service && [...new Set(routes)].map((d) => <path key={d} d={d} />)}
-          {service && routes.length > 0 && (
-            <polygon points="-6,-6 6,-6 0,3" transform={`translate(${end.x} ${end.y})`} />
-          )}
+          {hasLines && [...new Set(routes)].map((d) => <path key={d} d={d} />)}
+          {hasLines && <polygon points="-6,-6 6,-6 0,3" transform={`translate(${end.x} ${end.y})`} />}
         </svg>
         {hasLabel && <b style={{ left: end.x, top: centerOf(card).y, maxWidth: card.width - 190 }}>{text}</b>}
       </div>

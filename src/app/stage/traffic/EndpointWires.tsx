@@ -18,6 +18,7 @@ interface EndpointWiresProps {
 const CORNER = 7;
 
 function branchOf({ points: [socket, corner, ...rest] }: PodLine): string {
+  if (rest.length === 0) return pathOf([socket!, corner!]);
   const radius = Math.min(CORNER, Math.abs(corner!.x - socket!.x));
   const { x, y } = corner!;
   const before = x - Math.sign(x - socket!.x) * radius;

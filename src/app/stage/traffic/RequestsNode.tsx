@@ -23,7 +23,8 @@ const RECENT_US = 1_500_000;
 const DETACH_MS = 600;
 
 /** The endpoints on one trunk share its line. */
-const trunkOf = ({ backend, inside }: EndpointPath): string => `${backend.service} ${backend.node} ${inside[0]!.x}`;
+const trunkOf = ({ backend, inside }: EndpointPath): string =>
+  `${backend.service} ${backend.node} ${inside[0]!.x} ${inside[0]!.y}`;
 
 /** The lines from Services to their endpoints' nodes, the requests that travel on them, and a cross on a Service without endpoints. */
 export const RequestsNode = memo(function RequestsNode({

@@ -11,6 +11,7 @@ import { endpointsOf } from '../../state/endpoints.ts';
 import { useConcealed } from '../../state/index.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { StepNumbers } from '../account/StepNumbers.tsx';
 import { ColorsContext, cssTint } from '../workload-colors.ts';
 import { answersByVersion, versionsByIp } from './version-shares.ts';
 import { Strip } from './Strip.tsx';
@@ -99,6 +100,7 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
       title={origin === 'inside' ? t('usersInsideHelp') : undefined}
     >
       {!isStacked && <Users size={20} aria-hidden="true" />}
+      <StepNumbers header="users/traffic" />
       <span className="users__label">
         <b>{isCrowded && tone !== 'ok' ? t('users') : name}</b>{' '}
         <span>{t(isStacked ? 'load.shortRate' : 'load.rate', { rate: formatNumber(rate) })}</span>
