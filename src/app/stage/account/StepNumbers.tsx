@@ -57,7 +57,7 @@ function Row({ own, room }: { readonly own: readonly StepNumber[]; readonly room
             onKeyDown={(event) => /^(Enter| )$/.test(event.key) && keepFromCard(event)}
             onClick={(event) => (keepFromCard(event), step && toggle(step.id))}
           >
-            <span className={classNames('number', isCurrent && 'number--now')} data-text={number} />
+            <span className={classNames('number', isCurrent && 'number--now')}>{number}</span>
           </button>
         );
       })}

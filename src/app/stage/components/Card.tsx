@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useIsMarked } from '../account/marked.ts';
-import { NUMBER_WIDTH, StepNumbers } from '../account/StepNumbers.tsx';
+import { NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
 import { classNames } from '../class-names.ts';
 import { textWidth } from '../layout/names.ts';
 import { placeOf } from '../layout/route.ts';
@@ -61,7 +61,9 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
     width - sidesOf(height) - (rest.asideWidth ?? 0) - textWidth(title, { size });
   const isLarge = height >= ROOMY && roomAt(13) >= iconWidth + NUMBER_WIDTH;
   const room = roomAt(isLarge ? 13 : 12);
-  const hasIcon = rest.icon === undefined && room >= iconWidth + NUMBER_WIDTH - 8;
+  // In a tight header, the icon gives way to a number.
+  const hasIcon =
+    room >= iconWidth + (useNumbersIn(subject).length > 0 ? NUMBER_WIDTH - 8 : 0) && rest.icon === undefined;
   return (
     <div
       className={classNames(

@@ -94,7 +94,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
       className={classNames(isBeside && 'component--beside', height >= WRAPS && 'component--wraps')}
       aside={
         <>
-          {isStore && !isBeside && !hasRole && width >= 240 && <EtcdWrite actor={actor} role={role} narrow />}
+          {isStore && !isBeside && !hasRole && width >= 220 && <EtcdWrite actor={actor} role={role} narrow />}
           {!hasTag && detailed && Aside && !isBeside && width >= 300 && <Aside actor={actor} />}
           {hasTag && <VersionTag of={id} version={version} />}
         </>

@@ -190,7 +190,6 @@ export function Actor({ id, label, rect, children }: ActorProps) {
     useAppStore().storyPlayer.state,
     ({ scene }) => scene !== null && !scene.subjects.includes(id),
   );
-  const { t } = useTexts('stage');
   const named = useIsHighlighted(id);
   const isRunning = useActorState(id) === 'running';
   const involved = useContext(InvolvedContext).includes(id);
@@ -206,7 +205,7 @@ export function Actor({ id, label, rect, children }: ActorProps) {
       {...targetAttribute({ kind: 'actor', key: id })}
     >
       {children}
-      {isRunning && id !== BALANCER && <Grip title={t('grip')} />}
+      {isRunning && id !== BALANCER && <Grip hint="grip" />}
     </div>
   );
 }

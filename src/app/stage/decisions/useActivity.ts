@@ -96,9 +96,10 @@ function isOver(store: Store, { method, actor, atUs }: MarkRecord): boolean {
 export function deciderIn(store: Store): string | undefined {
   const [state, highlight] = [store.playback.getState(), store.highlight.getState()];
   const { controller, scheduler, kubelets } = activityOf(store, state, highlight.awaitsAnswer === true);
-  const nowUs = viewUs(state);
+  const [nowUs, { scene }] = [viewUs(state), store.storyPlayer.state.getState()];
   const isInEffect = (mark: MarkRecord | undefined): mark is MarkRecord =>
     mark !== undefined &&
+    scene?.subjects.includes(mark.actor) !== false &&
     (mark.method === 'kube-scheduler.failed' || isCurrent(mark, nowUs)) &&
     holds(mark, store.world, nowUs) &&
     !isOutdated(mark, highlight, nowUs) &&

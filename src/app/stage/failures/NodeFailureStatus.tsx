@@ -3,12 +3,13 @@ import type { NodeFailure } from './node-failure.ts';
 
 interface NodeFailureStatusProps {
   readonly failure: NodeFailure;
-  /** Two columns in a box, one wide line, or a short line for each. */
+  /** Two columns in a box, one wide line, or a line for each. */
   readonly shape: 'box' | 'line' | 'lines';
+  readonly isBrief: boolean;
 }
 
 /** The actual state of a failed node, and the state that Kubernetes believes it is in. */
-export function NodeFailureStatus({ failure: { cause, isolated, believed }, shape }: NodeFailureStatusProps) {
+export function NodeFailureStatus({ failure: { cause, isolated, believed }, shape, isBrief }: NodeFailureStatusProps) {
   const { t } = useTexts('stage');
   const really = cause === 'cut' && isolated ? 'isolated' : cause;
   const ready = believed === 'Ready';
@@ -17,7 +18,7 @@ export function NodeFailureStatus({ failure: { cause, isolated, believed }, shap
       <p role="group" aria-label={t('failure.really')}>
         <span>{t('failure.really')}</span>
         <b className={really === 'cut' ? 'tone--ok' : 'tone--bad'}>
-          {t(`failure.${shape === 'lines' ? 'causeBrief' : 'cause'}.${really}`)}
+          {t(`failure.${isBrief ? 'causeBrief' : 'cause'}.${really}`)}
         </b>
       </p>
       <p role="group" aria-label={t('failure.believes')}>

@@ -28,8 +28,9 @@ export const LARGE_DAEMONS = { width: 150, height: 106 };
 export const WITH_FOOTER_HEIGHT = 100;
 /** The heights of a failure's status as two columns in a box, and as two lines. */
 export const STATUS_HEIGHT = { box: 44, lines: 35 };
-/** From this width, a card has its daemons in one row, and its status in a box. */
+/** From this width, a card has an icon, and room for its status in a box. */
 export const WIDE_NODE = 222;
+const DAEMONS_IN_ONE_ROW = 202;
 const LINE = 19;
 /** A lower card has no room for a failure's status under a row of dots. */
 const WITH_STATUS_HEIGHT = 74;
@@ -69,11 +70,11 @@ export function nodeRegions(
   const header = { x: -1, y: -1, width, height: isRoomy ? 32 : height >= 100 ? 25 : 21 };
   const hasDaemons = !isPlain && width >= WITH_DAEMONS.width && height >= WITH_DAEMONS.height;
   const isLarge = hasLargeDaemons && width >= LARGE_DAEMONS.width && height >= LARGE_DAEMONS.height + 74;
-  const daemonsHeight = isLarge ? LARGE_DAEMONS.height : isWide ? LINE : 2 * LINE + 3;
+  const daemonsHeight = isLarge ? LARGE_DAEMONS.height : width >= DAEMONS_IN_ONE_ROW ? LINE : 2 * LINE + 3;
   const daemons = hasDaemons ? row(bottomOf(header), daemonsHeight) : undefined;
   const statusHeight =
     hasStatus && height >= WITH_STATUS_HEIGHT && (isRoomy ? STATUS_HEIGHT.box : isWide ? LINE : STATUS_HEIGHT.lines);
-  const footerHeight = statusHeight || (daemonsHeight === LINE && hasDaemons ? LINE : 0);
+  const footerHeight = statusHeight || (isWide && hasDaemons && !isLarge ? LINE : 0);
   const margin = footerHeight === STATUS_HEIGHT.box ? padding + 2 : isRoomy ? 8 : 5;
   const footer = footerHeight > 0 ? row(height - footerHeight - margin, footerHeight) : undefined;
   const gap = daemons ? (isRoomy ? 8 : 5) : isPlain && height >= WITH_DAEMONS.height ? 12 : 3;
@@ -102,12 +103,15 @@ export function portOf(node: Rect & CardShape, component: string): Point {
   return { x: node.x + Math.min(daemons.x + x, node.width - 12), y: isBelow ? y + daemons.height : y };
 }
 
-/** The path between two processes of one node. A row shows its kubelet and its runtime at its bottom edge. */
+/** The path between two processes of one node. It runs under their badges, or along a row's bottom edge. */
 export function pathInNode(node: Rect & CardShape, from: string, to: string): Point[] {
   const endOf = (component: string): Point =>
     node.isRow && !NETWORKING.has(component)
       ? { x: Math.round(node.x + node.width * (component === 'kubelet' ? 0.32 : 0.66)), y: bottomOf(node) }
       : portOf(node, component);
-  const [start, end] = [endOf(from), endOf(to)];
+  const { daemons } = nodeRegions(node);
+  const under = (at: Point): Point =>
+    daemons?.height === LINE && at.y === node.y + daemons.y ? { ...at, y: at.y + LINE + 5 } : at;
+  const [start, end] = [under(endOf(from)), under(endOf(to))];
   return [start, { x: end.x, y: start.y }, end];
 }

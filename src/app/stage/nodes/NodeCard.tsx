@@ -1,7 +1,6 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { refersTo, useConcealed } from '../../state/index.ts';
 import { useIsMarked } from '../account/marked.ts';
@@ -38,7 +37,6 @@ type WorkerNode = Node<{
 /** A worker node: its daemons at the top, and its pods under them. */
 export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) {
   const { name, label, width, height, isRow, isPlain } = data;
-  const { t } = useTexts('stage');
   const { world } = useAppStore();
   const machine = useStore(world.cell('machines', name));
   const view = nodeView(useStore(world.cell('objects', `nodes/${name}`)));
@@ -55,9 +53,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const { header, daemons } = nodeRegions(shape);
   const runtime = machine?.runtime ?? 'containerd';
   const named = useNamedDaemons(name, daemons ? [] : ['kubelet', runtime, 'kube-proxy']);
-  const isPlayed = usePlayedCards() !== undefined;
-  const repeatsStatus = (useStageValue(isTaught) || isPlayed) && width >= MIN_WIDTH_FOR_STATUS_TAINT;
-  const marks = marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, repeatsStatus);
+  const marks = useMarks(view, width);
   const contents = nodeContents(shape, {
     status: failure !== undefined,
     isOff: off,
@@ -105,7 +101,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
       )}
       {named.length === 0 && marksRect && <Marks marks={marks} rect={marksRect} />}
       <NodeFooter name={name} failure={failure} contents={contents} />
-      {!isRow && !off && <Grip title={t('pull')} />}
+      {!isRow && !off && <Grip hint="pull" />}
     </div>
   );
 });
@@ -137,6 +133,12 @@ const marksOf = ({ cordoned, pressures, taints }: NodeView, repeatsStatus: boole
       isStatus: STATUS_TAINT.test(key),
     })),
 ];
+
+function useMarks(view: NodeView, width: number): readonly Mark[] {
+  const isPlayed = usePlayedCards() !== undefined;
+  const repeatsStatus = (useStageValue(isTaught) || isPlayed) && width >= MIN_WIDTH_FOR_STATUS_TAINT;
+  return marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, repeatsStatus);
+}
 
 function Marks({ marks, rect }: { readonly marks: readonly Mark[]; readonly rect: Rect }) {
   return (

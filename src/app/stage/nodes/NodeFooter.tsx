@@ -25,6 +25,7 @@ export function NodeFooter({ name, failure, contents: { status, hint, meters } }
           <NodeFailureStatus
             failure={failure}
             shape={isLine ? 'line' : status.height === STATUS_HEIGHT.box ? 'box' : 'lines'}
+            isBrief={status.width < 150}
           />
         </div>
       )}

@@ -11,7 +11,7 @@ import { endpointsOf } from '../../state/endpoints.ts';
 import { useConcealed } from '../../state/index.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { StepNumbers } from '../account/StepNumbers.tsx';
+import { NUMBER_WIDTH, StepNumbers } from '../account/StepNumbers.tsx';
 import { ColorsContext, cssTint } from '../workload-colors.ts';
 import { answersByVersion, versionsByIp } from './version-shares.ts';
 import { Strip } from './Strip.tsx';
@@ -51,7 +51,7 @@ const widthOf = (text: string): number => textWidth(text, { size: FONT_SIZE, bol
 
 /** The widths of the text before and after the chart, and the chart's bars. Requests don't change them, so nothing moves. */
 function measure(width: number, name: string, hasSlider: boolean) {
-  const before = hasSlider ? Math.max(170, widthOf(name) + 120) : Math.max(100, widthOf(name));
+  const before = hasSlider ? widthOf(name) + 108 + 2 * NUMBER_WIDTH : Math.max(100, widthOf(name) + NUMBER_WIDTH);
   const t = translate('stage');
   const after = Math.max(widthOf(t('traffic.timeOut.oneIn', { total: 3 })), widthOf(t('traffic.waiting')));
   const beside = width - before - after - SPACING;
@@ -100,7 +100,7 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
       title={origin === 'inside' ? t('usersInsideHelp') : undefined}
     >
       {!isStacked && <Users size={20} aria-hidden="true" />}
-      <StepNumbers header="users/traffic" />
+      <StepNumbers header="users/traffic" room={(isStacked || !control ? 1 : 2) * NUMBER_WIDTH} />
       <span className="users__label">
         <b>{isCrowded && tone !== 'ok' ? t('users') : name}</b>{' '}
         <span>{t(isStacked ? 'load.shortRate' : 'load.rate', { rate: formatNumber(rate) })}</span>

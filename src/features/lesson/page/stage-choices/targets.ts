@@ -74,12 +74,12 @@ function wordsIn(element: Element): Measurable {
   return range;
 }
 
-/** What a mark for an element shouldn't cover: the other answers, and the stage's words and pods. */
+/** What a mark for an element shouldn't cover: the other answers, and the stage's words, icons and pods. */
 export const surroundingsOf = (stage: Element, targets: readonly ChoiceTarget[], own: Element): Surroundings => ({
   stage: boxIn(stage, stage),
   answers: targets.flatMap(({ element, box }) => (element === own ? [] : box)),
-  content: [...stage.querySelectorAll('span, b, p, button, h3, dd')]
+  content: [...stage.querySelectorAll('span, b, p, button, h3, dd, svg.lucide')]
     .filter((element) => element !== own && !element.closest('.stage-choices'))
-    .filter((element) => element.childElementCount === 0 || element.matches('button'))
+    .filter((element) => element.childElementCount === 0 || element.matches('button, svg'))
     .map((element) => boxIn(stage, wordsIn(element))),
 });
