@@ -60,14 +60,7 @@ export { isServiceIp } from './service-ip.ts';
 export { livePresetIds, livePresets, type LivePresetId } from './live-presets.ts';
 export { addedShop, shopTraffic } from './shop-setup.ts';
 export { givenBefore, idleShop, livePresetOf, plainShop, shop, shopOf } from './shop.ts';
-export {
-  PREPARATION_US,
-  restoresNodeOrLink,
-  STORM_ACTOR,
-  stormDayOf,
-  voidsResult,
-  type VoidingAction,
-} from './storm.ts';
+export { PREPARATION_US, restoresNodeOrLink, stormDayOf, voidsResult, type VoidingAction } from './storm.ts';
 export type { Storm, StormEvent, StormFault } from './topology-file.ts';
 export * from './class.ts';
 export {

@@ -10,7 +10,8 @@ const stage = (): HTMLElement => screen.getByRole('region', { name: 'Stage' });
 const numbers = (): string[] =>
   within(stage())
     .queryAllByRole('button', { name: /^Step \d$/ })
-    .map(({ textContent }) => textContent);
+    .map(({ textContent }) => textContent)
+    .sort();
 const pod = (name: string): HTMLElement => within(stage()).getByRole('button', { name });
 
 test('a new pod travels, appears where it arrives, and goes back with the timeline', async () => {
@@ -18,6 +19,7 @@ test('a new pod travels, appears where it arrives, and goes back with the timeli
   await press('Scale shop up');
   await waitFor(() => expect(traveler('shop')).toHaveTextContent(/^(Deployment|shop)/));
   await waitFor(() => expect(traveler('shop')).toHaveTextContent('new pod'));
+  expect(stage().querySelector('.is-marked')).toHaveTextContent('Desired 4, actual 3');
   await waitFor(() => expect(traveler(NEW)).toHaveTextContent('no node yet'));
   await waitFor(() => expect(pod(NEW)).toHaveClass('pod--arriving'));
   await waitFor(() => expect(traveler(NEW)).toHaveTextContent('→ node-2'));
@@ -28,7 +30,7 @@ test('a new pod travels, appears where it arrives, and goes back with the timeli
   expect(traveler(NEW)).toHaveTextContent('→ node-2');
   expect(pod(NEW)).toHaveClass('pod--away');
   // The step that is under way is the current one, and the nodes' verdicts come before the pod arrives.
-  expect(stage().querySelector('.step-number--current')).toHaveTextContent('4');
+  expect(stage().querySelector('.number--now')).toHaveTextContent('4');
   expect(screen.getByRole('listitem', { current: 'step' })).toHaveTextContent('the scheduler picks a node');
   expect(stage()).toHaveTextContent('Chosen for its resources');
 
@@ -61,14 +63,12 @@ test('a second click counts, and is not kept waiting by the first', async () => 
   expect(store().notices.getState().notices).toEqual([]);
 });
 
-test('a deleted pod leaves a trace that names its replacement until the next action', async () => {
+test('in free play, a deleted pod leaves no trace', async () => {
   const app = await openApp({ first: true, hash: '', moves: true });
   await app.command({ type: 'kubectl', line: 'delete pod shop-66d4c6d7b5-rkxfb --wait=false' });
-  await app.advanceBy(60_000);
-  await find('img', 'shop-rkxfb: replaced by shop-rn8wm');
-  await press('Play');
-  await press('Scale cart up');
-  await waitFor(() => expect(stage().querySelector('.pod-trace')).toBeNull());
+  await app.advanceBy(10_000);
+  await find('button', NEW, stage());
+  expect(stage().querySelector('.pod-trace, .pod__new')).toBeNull();
 });
 
 test('with reduced motion, nothing travels and the numbers tell the story', async () => {
@@ -84,14 +84,14 @@ test('with reduced motion, nothing travels and the numbers tell the story', asyn
   expect(seen).toEqual([]);
 });
 
-test("a pod that no scheduler hears of stops in the API server's lane", async () => {
+test("a pod that no scheduler hears of fails in the API server's lane, and then only waits", async () => {
   const app = await openApp({ first: true, hash: '', moves: true });
   await app.command({ type: 'fault', fault: 'stop', target: 'control-plane/kube-scheduler' });
   await press('Scale shop up');
   await waitFor(() => expect(traveler(NEW)).toHaveTextContent("can't reach the scheduler"));
-  await shows('Stored, but no scheduler is watching');
-  await press('Put it back');
-  await waitFor(() => expect(stage().querySelector('.traveler--stopped')).toBeNull());
+  await waitFor(() => expect(traveler(NEW)).toBeNull());
+  await waitFor(() => expect(stage().querySelector('.traveler')).toBeNull());
+  await shows('Stopped. One pod is waiting.');
 });
 
 test('scaling down waits for the kubelet, and the guide keeps its command unless a notice has it', async () => {

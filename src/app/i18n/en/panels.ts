@@ -132,6 +132,7 @@ export const panels = {
     stripe: 'Each workload has its own color, and its versions differ by shade and by a stripe.',
     nodes: 'Nodes',
     off: 'Without power',
+    socket: 'An endpoint: its Service sends requests to this pod',
     dot: "A user's request, on its way to a pod",
     ring: 'While the timeline shows its lanes, the seconds since the last heartbeat. At 50, the node is marked NotReady.',
     bar: 'In the CPU and memory layer, the bar shows requests, and the thin line actual usage.',

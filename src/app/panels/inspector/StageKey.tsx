@@ -91,6 +91,7 @@ function Nodes() {
       <h3 className="facts__title">{t('key.nodes')}</h3>
       <dl className="stage-key__signs">
         <Sign sign={<i className="stage-key__off" />} text={t('key.off')} />
+        <Sign sign={<i className="stage-key__dot stage-key__dot--socket" />} text={t('key.socket')} />
         <Sign sign={<i className="stage-key__dot" />} text={t('key.dot')} />
         <Sign sign={<i className="stage-key__ring" />} text={t('key.ring')} />
         <Sign sign={<i className="stage-key__bar" />} text={t('key.bar')} />

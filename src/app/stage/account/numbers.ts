@@ -33,7 +33,7 @@ export const NumbersContext = createContext<Numbers>({ all: [], toggle: () => un
 export const FOLDED_BAR = 'control-plane';
 
 /** A node's header also stands for its daemons and its pods. Undefined if the actor isn't on the stage. */
-export function headerOf(actor: string, { folded, cloud, nodes, cards }: Layout, world: World): string | undefined {
+function headerOf(actor: string, { folded, cloud, nodes, cards }: Layout, world: World): string | undefined {
   const { machine, component } = placeOf(actor);
   if (machine === 'users' && component !== 'kubectl') return 'users/traffic';
   if (!/^(nodes|pods)$/.test(machine) && /^(etcd|kubectl|kube-(?!proxy)|cloud-|cluster-)/.test(component))

@@ -24,7 +24,7 @@ async function open() {
   return { ...cluster, store: tab.store, web, commands, slots: () => [...web.querySelectorAll<HTMLElement>('.slot')] };
 }
 
-test('two quick clicks on + add two replicas, and the controller says what it compared', async () => {
+test('two quick clicks on + add two replicas, and the controller's decision goes once they run', async () => {
   const { web, wait, commands, slots } = await open();
   expect(web).toHaveAttribute('aria-description', '3 of 3 ready');
   await userEvent.dblClick(within(web).getByRole('button', { name: 'Scale web up' }));
@@ -32,7 +32,7 @@ test('two quick clicks on + add two replicas, and the controller says what it co
   expect(commands().slice(1)).toEqual([4, 5].map((count) => `kubectl scale deployment/web --replicas=${count}`));
   await waitFor(() => expect(web).toHaveAttribute('aria-description', '5 of 5 ready'));
   expect(slots()).toHaveLength(5);
-  expect(await screen.findByText(/^Desired 5, actual [34]$/)).toBeInTheDocument();
+  await waitFor(() => expect(screen.queryByText(/Desired \d, actual/)).toBeNull());
 });
 
 test('a replacement fills the slot that the lost pod left, and hovering over it points at the new pod', async () => {
@@ -90,7 +90,7 @@ test('the image is changed in place; Escape and text that is no image change not
 test("a dead node's heartbeats go flat beside a countdown, and stay under the controller's decision", async () => {
   const { store, wait } = await open();
   const trace = (node: string) => screen.queryByRole('img', { name: new RegExp(`^Heartbeats of ${node}`) });
-  const beats = (node: string) => trace(node)!.querySelector('path')!.getAttribute('d')!.split('H').length - 2;
+  const beats = (node: string) => trace(node)!.querySelector('path')!.getAttribute('d')!.split('H').length - 1;
   await store.act({ type: 'fault', fault: 'power-off', target: 'node-2' });
   await wait(36);
   await waitFor(() => expect(beats('node-2')).toBeLessThanOrEqual(1));

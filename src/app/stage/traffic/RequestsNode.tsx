@@ -101,7 +101,6 @@ function EndpointLine({
       d={pathOf(line)}
       pathLength={1}
       style={workloadStyle(color)}
-      data-node={attached ? backend.node : undefined}
     />
   );
 }

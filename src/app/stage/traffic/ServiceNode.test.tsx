@@ -29,7 +29,7 @@ test('a narrow card drops the namespace and the word Service before it cuts the 
   await kubectl('create namespace tickets');
   await kubectl('create service clusterip storefront -n tickets --tcp=80');
   await wait(1);
-  const label = (name: string, width: number) => card(name, 'tickets', width)?.firstElementChild?.textContent;
+  const label = (name: string, width: number) => card(name, 'tickets', width)?.querySelector('b')?.textContent;
   expect(label('storefront', 700)).toBe('Service storefront.tickets');
   expect(label('storefront', 190)).toBe('storefront');
 });

@@ -39,7 +39,7 @@ function lineUp(
 }
 
 /** The x coordinate between a card's name and its status. */
-export const clearOfText = ({ x, width }: Rect): number => Math.round(x + width * (width > 600 ? 0.62 : 0.5));
+const clearOfText = ({ x, width }: Rect): number => Math.round(x + width * (width > 600 ? 0.62 : 0.5));
 
 /** The line from the users to an entry or a Service. */
 export function usersLine(traffic: Traffic, users: Rect, card: Rect): readonly Point[] {
