@@ -40,6 +40,9 @@ export const CARD_HEAD = 32;
 /** The width that a card's padding and border take, in pixels. */
 export const sidesOf = (height: number): number => (height < ROOMY ? 14 : 20);
 
+/** A title's letters are set closer than `textWidth` assumes. */
+const TRACKING = 0.965;
+
 const ICONS: Readonly<Record<string, LucideIcon>> = {
   'kube-scheduler': Compass,
   'kube-controller-manager': RefreshCw,
@@ -58,7 +61,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
   const Icon = ICONS[placeOf(subject).component] ?? Cog;
   const iconWidth = height < ROOMY ? 18 : 28;
   const roomAt = (size: number): number =>
-    width - sidesOf(height) - (rest.asideWidth ?? 0) - textWidth(title, { size });
+    width - sidesOf(height) - (rest.asideWidth ?? 0) - textWidth(title, { size }) * TRACKING;
   const isLarge = height >= ROOMY && roomAt(13) >= iconWidth + NUMBER_WIDTH;
   const room = roomAt(isLarge ? 13 : 12);
   // In a tight header, the icon gives way to a number.

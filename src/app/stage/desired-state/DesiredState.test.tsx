@@ -24,7 +24,7 @@ async function open() {
   return { ...cluster, store: tab.store, web, commands, slots: () => [...web.querySelectorAll<HTMLElement>('.slot')] };
 }
 
-test('two quick clicks on + add two replicas, and the controller's decision goes once they run', async () => {
+test('two quick clicks on + add two replicas, and no decision is left once they run', async () => {
   const { web, wait, commands, slots } = await open();
   expect(web).toHaveAttribute('aria-description', '3 of 3 ready');
   await userEvent.dblClick(within(web).getByRole('button', { name: 'Scale web up' }));
