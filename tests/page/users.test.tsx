@@ -60,10 +60,9 @@ test('after a node fails, the strip explains a failed and a successful request, 
   await shows('All answered', users);
 });
 
-test("requests that hang aren't said to be answered, and the bars keep their number", async () => {
+test("requests that hang aren't said to be answered, and the outage stays in the chart", async () => {
   const { app, users, strip } = await openUsers();
   await shows('All answered', users);
-  const lastBar = strip.getAttribute('aria-valuemax');
   await app.command({ type: 'pause' });
   await app.command({ type: 'fault', fault: 'power-off', target: 'node-2' });
   await waitFor(() => expect(users).not.toHaveTextContent('All answered'));
@@ -71,7 +70,8 @@ test("requests that hang aren't said to be answered, and the bars keep their num
   await shows('Some are waiting', users);
   await app.advanceBy(90_000);
   await shows('All answered', users);
-  expect(strip).toHaveAttribute('aria-valuemax', lastBar);
+  expect(strip.title).toMatch(/^Each bar is 2 s/);
+  expect(strip.querySelector('.users__failed')!.getAttribute('d')).not.toBe('');
 });
 
 test('the Services keep their order while the pods that call one are gone', async () => {

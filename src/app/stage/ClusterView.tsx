@@ -75,6 +75,9 @@ interface ClusterViewProps {
   readonly bar: HTMLElement | null;
 }
 
+/** A stage of this size has the closed tray beside its tabs, and not under the cluster. */
+const TRAY_IN_BAR = { width: 880, height: 300 };
+
 /** The cluster as a live graph. It fills its parent and lays itself out for that size. */
 export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const element = useRef<HTMLDivElement>(null);
@@ -83,7 +86,11 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const hasTray = useStore(store().world.poweredOff.cell(''), (names) => names.length) + useStoppedIds().length > 0;
   const hasMessageLegend = useStore(store().settings, (now) => now.instruments || now.layers.includes('messages'));
   const mayScroll = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length > MAX_FITTED_NODES);
-  const hasButtons = mayScroll || (!isReadOnly && (hasTray || hasMessageLegend));
+  const { width = 0, height = 0 } = size ?? {};
+  const isTrayInBar = !useConcealed() && !minText && width >= TRAY_IN_BAR.width && height >= TRAY_IN_BAR.height;
+  // Except on a phone, the tray's room is kept, so that nothing moves when a node fails.
+  const keepsTray = !isTrayInBar && (width >= 560 || (hasTray && !isReadOnly));
+  const hasButtons = mayScroll || keepsTray || (!isReadOnly && hasMessageLegend);
   const hasFewNodes = useHasFewNodes();
   const layers = useLayers();
   const hasOneNode = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length === 1);
@@ -99,7 +106,9 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
     <div ref={element} className="cluster-view">
       <InvolvedContext value={involved}>
         <LayersContext value={layers}>
-          {viewport && <SizedStage viewport={viewport} watching={isReadOnly} bar={bar} />}
+          {viewport && (
+            <SizedStage viewport={viewport} watching={isReadOnly} bar={bar} trayPlace={isTrayInBar ? bar : null} />
+          )}
         </LayersContext>
       </InvolvedContext>
     </div>
@@ -121,6 +130,7 @@ function useIsSmallAndReplicated(): boolean {
 interface SizedProps {
   readonly viewport: Viewport;
   readonly watching: boolean;
+  readonly trayPlace: HTMLElement | null;
 }
 
 function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'>) {
@@ -152,7 +162,7 @@ function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'
   );
 }
 
-function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: Routes }) {
+function Graph({ routes, viewport, watching, trayPlace }: SizedProps & { readonly routes: Routes }) {
   useUnmeasuredNodes();
   const { layout } = routes;
   const keys = useTexts('stage').t(useStore(store().playback, voidsStorm('restore')) ? 'nodeKeysInStorm' : 'nodeKeys');
@@ -207,7 +217,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
         {fit.overflows && <div className="stage__toolbar" style={{ height: viewport.toolbar }} />}
         <MessageLayer routes={drag.routes} watching={watching} />
         {fit.isMovable && <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />}
-        {!watching && (!isLocked || offer) && <Tray ref={drag.tray} offer={offer} />}
+        {!watching && (!isLocked || offer) && <Tray ref={drag.tray} offer={offer} place={trayPlace} />}
         {!layout.hasRows && <WorkloadLegend style={{ height: viewport.toolbar }} zoom={viewport.zoom} />}
         {taken && <NodesGhost {...taken} />}
         {!layout.grid && !watching && <MultiSelectBar />}

@@ -35,7 +35,7 @@ export const TWO_LINES = 32;
 /** A card lower than this has no room for a description. */
 export const ROOMY = 72;
 /** The height that such a card's name, padding and border take. */
-export const CARD_HEAD = 32;
+export const CARD_HEAD = 35;
 
 /** The width that a card's padding and border take, in pixels. */
 export const sidesOf = (height: number): number => (height < ROOMY ? 14 : 20);

@@ -32,7 +32,7 @@ export interface ComponentCardProps {
 /** From this height, a low card has two lines under its name. */
 const WRAPS = 46;
 /** A roomy card's padding above its name and under its body, together. */
-const PADDING = 8;
+const PADDING = 7;
 /** The height in which etcd has room for its role and three lines. */
 const WITH_ROLE = 72 + ROLE_HEIGHT;
 /** The height of a card that has room for its name and a failure's status. */
@@ -84,7 +84,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
     <Card
       subject={actor}
       title={title}
-      asideWidth={asideWidth}
+      asideWidth={sharesHead ? width : asideWidth}
       state={state}
       explainsState={failure !== undefined}
       isAffected={problem !== undefined}

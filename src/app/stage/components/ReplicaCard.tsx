@@ -24,7 +24,7 @@ const [SIDES, TAG_WIDTH, COUNTDOWN_WIDTH] = [16, 62, 38];
 const HIGH = 84;
 
 /** Its head is lower than a single instance's, because three machines share the height. */
-const HEAD = CARD_HEAD - 4;
+const HEAD = CARD_HEAD - 7;
 
 /** The word for an elected leader. */
 export function LeaderTag() {

@@ -12,6 +12,9 @@ import { useNews } from './useActivity.ts';
 import { useSending } from './useSending.ts';
 import { shownAction, useStageValue } from '../account/useShownAction.ts';
 
+/** How far the role may reach into the card's padding, in pixels. */
+const ROLE_OVERHANG = 5;
+
 /** The scheduler's card: its queue, or a decision while that is news. `PendingNode` draws the pods over the queue. */
 export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const { t } = useTexts('mechanism');
@@ -45,7 +48,7 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
     );
   return (
     <>
-      <Role role={phraseWidth(role) <= width ? role : t('shortRole.scheduler')} />
+      <Role role={phraseWidth(role) <= width + ROLE_OVERHANG ? role : t('shortRole.scheduler')} />
       {queueHeight > 0 && <p className="component__well">{!waiting && !hidesRole && t('nothingToSchedule')}</p>}
     </>
   );

@@ -95,6 +95,7 @@ export const DesiredState = memo(function DesiredState(props: DesiredStateProps)
           narrow && 'desired-state--narrow',
           isDense && 'desired-state--dense',
           isTall && 'desired-state--tall',
+          wanted === lines - 1 && 'desired-state--centered',
         )}
         // No line is cut in half.
         style={{ height: workloads.every(isBrief) ? height - (height % DENSE_LINE) : (isTall ? wanted : lines) * LINE }}

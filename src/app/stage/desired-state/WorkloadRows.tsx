@@ -144,14 +144,14 @@ function SetImage({ set, workload }: SetProps) {
 
 function SetRow({ set, workload, width }: SetProps & { readonly width: number }) {
   // A narrow line has room for its kind or for its image, which can be changed there.
-  const isWide = width >= 270;
+  const isWide = width >= 256;
   const hasKind = useContext(LayersContext).replicaSets ?? isWide;
   return (
     <SetGroup set={set} owner={workload}>
       <Line subject={set.key} child>
         {hasKind && <span className="workload__kind">ReplicaSet</span>}
         {(isWide || !hasKind) && <SetImage set={set} workload={workload} />}
-        <Slots set={set} pitch={(width - (isWide ? 220 : 134)) / slotCountOf(set)} />
+        <Slots set={set} pitch={(width - (isWide ? 212 : 134)) / slotCountOf(set)} />
         <Count ready={set.ready} desired={set.desired} />
       </Line>
     </SetGroup>

@@ -13,7 +13,7 @@ import { clamp, type Size } from '../layout/geometry.ts';
 import { compareNames, nodeLabels, textWidth } from '../layout/names.ts';
 import { isCrowded } from '../nodes/crowd.ts';
 import { LATE_US } from '../nodes/lease-age.ts';
-import { beatsOf, lastBeatUs, TRACE_BOX, tracePath } from './trace.ts';
+import { beatsOf, lastBeatUs, TRACE_BOX, tracePath, type TracePath } from './trace.ts';
 import './heartbeats.css';
 
 /** The least size of a node's line, in pixels. */
@@ -79,7 +79,7 @@ export function Heartbeats({ width, height, onlySilent = false }: HeartbeatsProp
 interface TraceProps {
   readonly node: string;
   readonly label: string;
-  readonly path: ReturnType<typeof tracePath>;
+  readonly path: TracePath;
   /** The width of the whole line, in pixels. */
   readonly width: number;
   /** The time since the last heartbeat, or NaN. */
@@ -103,8 +103,9 @@ export function Trace({ node, label, path, ageUs, width, children }: TraceProps)
   const shown = width >= 180 ? word : phase && t('failure.countdown.brief');
   const hasCountdown = !children && failure?.untilUs !== undefined;
   const room = width - textWidth(label) - (shown ? textWidth(shown) + 6 : 0) - (hasCountdown || children ? 44 : 6);
-  // A short trace keeps only its end, because squeezed beats would look faster.
+  // Squeezed beats would look faster, so a short trace is only its end, or the part in which the beats stop.
   const span = clamp(room, 12, TRACE_BOX.width);
+  const start = clamp(path.lastX - Math.min(24, span / 3), 0, TRACE_BOX.width - span);
   const text = t('heartbeatsOf', {
     node,
     state: t(`lease.${state}`, { seconds: Math.floor(Math.max(0, ageUs) / 1e6) }),
@@ -122,9 +123,9 @@ export function Trace({ node, label, path, ageUs, width, children }: TraceProps)
       title={text}
     >
       <span data-text={label} />
-      <svg viewBox={`${TRACE_BOX.width - span} 0 ${span} ${TRACE_BOX.height}`} preserveAspectRatio="none">
+      <svg viewBox={`${start} 0 ${span} ${TRACE_BOX.height}`} preserveAspectRatio="none">
         <path d={path.beats} vectorEffect="non-scaling-stroke" />
-        <path d={path.since} vectorEffect="non-scaling-stroke" />
+        <path d={`M${path.lastX - 0.5} 9H${TRACE_BOX.width}`} vectorEffect="non-scaling-stroke" />
       </svg>
       {children}
       {shown && <b data-text={shown} />}

@@ -2,9 +2,9 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime, type World } from '../../state/index.ts';
 
 /** The time that a trace covers. */
-const TRACE_US = 45_000_000;
+const TRACE_US = 50_000_000;
 /** The size of a trace's own coordinates. */
-export const TRACE_BOX = { width: 180, height: 14 };
+export const TRACE_BOX = { width: 200, height: 14 };
 const BEAT_WIDTH = 6;
 const LEASES = 'leases/kube-node-lease/';
 
@@ -27,14 +27,18 @@ export function beatsOf(world: World, nodes: readonly string[], nowUs: number): 
   return beats;
 }
 
-/** SVG paths in `TRACE_BOX`: a spike for each heartbeat, and the flat line since the last. The present is on the right. */
-export function tracePath(
-  beatsUs: readonly number[],
-  nowUs: number,
-): { readonly beats: string; readonly since: string } {
+/** A trace in `TRACE_BOX`. The present is on the right. */
+export interface TracePath {
+  /** An SVG path with a spike for each heartbeat. */
+  readonly beats: string;
+  /** Where the flat line since the last one starts. */
+  readonly lastX: number;
+}
+
+export function tracePath(beatsUs: readonly number[], nowUs: number): TracePath {
   const xs = beatsUs.map((atUs) => (TRACE_BOX.width - BEAT_WIDTH) * (1 - (nowUs - atUs) / TRACE_US));
   return {
     beats: `M0 9${xs.map((x) => `H${x.toFixed(1)}l2 -8l2.5 12l1.5 -4`).join('')}`,
-    since: `M${((xs.at(-1) ?? -BEAT_WIDTH) + BEAT_WIDTH).toFixed(1)} 9H${TRACE_BOX.width}`,
+    lastX: Math.round((xs.at(-1) ?? -BEAT_WIDTH) + BEAT_WIDTH),
   };
 }

@@ -1,5 +1,6 @@
 import { useStore as useFlow, ViewportPortal } from '@xyflow/react';
 import { useContext, useState, type PointerEvent, type Ref } from 'react';
+import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
@@ -25,11 +26,13 @@ interface TrayProps {
   /** Opens the tray. */
   readonly offer: TrayOffer | undefined;
   readonly ref: Ref<HTMLElement>;
+  /** Where it is while it's closed, unless that is the bottom of the stage. */
+  readonly place: HTMLElement | null;
 }
 
 /** The width of an item in the tray without its name, and of the buttons on both sides of the tray, in CSS pixels. */
 const BUTTON_WIDTH = 126;
-const RESERVED_WIDTH = 320;
+const RESERVED_WIDTH = { bottom: 320, bar: 560 };
 const HINT_WIDTH = 220;
 
 const isProcess = (name: string): boolean => name.includes('/');
@@ -37,23 +40,25 @@ const labelOf = (name: string): string => (isProcess(name) ? processName(name) :
 const putBack = (name: string): void => fault(isProcess(name) ? 'start' : 'power-on', name);
 
 /** Holds the machines that are powered off and the processes that are stopped. It opens while one is dragged. */
-export function Tray({ offer, ref }: TrayProps) {
+export function Tray({ offer, ref, place }: TrayProps) {
   const { t } = useTexts('stage');
   const off = [...usePoweredOff(), ...useStoppedIds()];
   const itemWidth = Math.max(0, ...off.map((name) => BUTTON_WIDTH + MONO_WIDTH * labelOf(name).length));
-  const fitting = useFlow(({ width }) => Math.max(1, Math.floor((width - RESERVED_WIDTH) / (itemWidth || Infinity))));
+  const reserved = RESERVED_WIDTH[place ? 'bar' : 'bottom'];
+  const fitting = useFlow(({ width }) => Math.max(1, Math.floor((width - reserved) / (itemWidth || Infinity))));
   // The legend of the pods' colors takes the rest of the strip.
-  const shown = off.slice(0, isNameless(useContext(SharedGridContext)) ? 1 : fitting);
+  const shown = off.slice(0, isNameless(useContext(SharedGridContext)) && !place ? 1 : fitting);
   if (offer) return <DropTarget {...offer} ref={ref} />;
   if (off.length === 0) return null;
-  return (
-    <section ref={ref} className="tray" aria-label={t('tray')}>
+  const tray = (
+    <section ref={ref} className={place ? 'tray tray--in-bar' : 'tray'} aria-label={t('tray')}>
       {shown.map((name) => (
         <TrayItem key={name} name={name} />
       ))}
       {off.length > shown.length && <MoreItems names={off.slice(shown.length)} />}
     </section>
   );
+  return place ? createPortal(tray, place) : tray;
 }
 
 /** A menu that puts back what the tray has no room for. */
@@ -148,5 +153,5 @@ function TrayItem({ name }: { readonly name: string }) {
 }
 
 /** Allows a margin of 8 px around the tray. */
-const isOutside = ({ left, right, top }: DOMRect, { clientX: x, clientY: y }: Spot): boolean =>
-  y < top - 8 || x < left - 8 || x > right + 8;
+const isOutside = ({ left, right, top, bottom }: DOMRect, { clientX: x, clientY: y }: Spot): boolean =>
+  y < top - 8 || y > bottom + 8 || x < left - 8 || x > right + 8;

@@ -123,7 +123,7 @@ export const serverNameWidth = ({ width }: Rect): number => (width >= 400 ? 140 
 
 /** Where a card's wire meets the bar: under its center, or past the API server's name if the card reaches that far. */
 export function wireX(bar: Rect, card: Rect): number {
-  const reached = [bar.x + serverNameWidth(bar) + 2, bar.x + 14].find((x) => x <= rightOf(card) - 8);
+  const reached = [bar.x + serverNameWidth(bar) + 2, bar.x + 44, bar.x + 14].find((x) => x <= rightOf(card) - 8);
   return Math.max(centerOf(card).x, reached ?? 0);
 }
 
@@ -179,10 +179,10 @@ export function layoutControlPlane(
   const lowest = { ...row, y: bottomOf(row) + spacing.wires, height: barHeight };
   const { bar, notch, kubectl } = besideKubectl(lowest, spacing.wires, below);
   const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
-  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [24, 39.5, 22][index]!);
+  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [24, 40, 22][index]!);
   // The machine's wire needs a lane beside the first column, even if that is the only one.
   const used = { ...row, width: row.width - (input.machineCards && stacks.length === 0 ? WIRE_LANE : 0) };
-  const columns = splitColumns(used, [...weights, compact ? 5 : stacks.length > 2 ? 40 : 36.5], WIRE_LANE);
+  const columns = splitColumns(used, [...weights, compact ? 5 : stacks.length > 2 ? 40 : 36], WIRE_LANE);
   const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar);
   const cards = [
     ...stacks.flatMap((ids, index) => stackCards(ids, columns[index]!, bar)),

@@ -329,7 +329,7 @@ describe('reflow', () => {
       expect(layout.height).toBeLessThanOrEqual(size.height);
       const card = layout.nodes.get('node-2')!;
       expect(['large', 'card', 'tile']).toContain(gridFor(3, nodeRegions(card).pods).size);
-      expect(nodeRegions(card, layout.hasRows).footer).toBeDefined();
+      expect(nodeRegions(card, true).footer).toBeDefined();
     },
   );
 

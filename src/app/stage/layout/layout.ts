@@ -85,7 +85,7 @@ const isTight = (size: Size): boolean => isCompact(size) || size.height < 440;
 
 /** The height of the pending pods at the bottom of a scheduler's card, which leaves two lines for a decision. 0 if it's too low. */
 export const pendingHeightIn = (cardHeight: number): number =>
-  cardHeight < 72 ? 0 : Math.max(clamp(cardHeight - 70, 26, 52), cardHeight - 86);
+  cardHeight < 72 ? 0 : Math.max(clamp(cardHeight - 74, 26, 52), cardHeight - 90);
 
 /** A level of detail. */
 interface Level extends WorkerLevel {
@@ -242,8 +242,8 @@ function controlPlaneOf(input: LayoutInput, height: number, spacing: Spacing | u
   return layoutControlPlane(input, width, Math.floor(clamp(cardHeight, min, max)), compact);
 }
 
-/** The width of the scheduler's short name, with the card's padding. */
-const SCHEDULER_NAME = 80;
+/** The widths of the scheduler's short name and of a step's number, each with the card's padding. */
+const [SCHEDULER_NAME, SCHEDULER_NUMBER] = [70, 27];
 
 /**
  * Pending pods wait in the leading scheduler's card: at its bottom, or beside its name. They are beside the title if
@@ -257,6 +257,11 @@ function pendingOf({ folded, frame, cards, servers, title }: ControlPlane, lane:
   if (!card) return lane;
   const height = pendingHeightIn(card.height);
   if (height === 0)
-    return { x: card.x + SCHEDULER_NAME, y: card.y, width: Math.max(24, card.width - SCHEDULER_NAME - 2), height: 20 };
+    return {
+      x: card.x + SCHEDULER_NAME,
+      y: card.y,
+      width: Math.max(24, card.width - SCHEDULER_NAME - SCHEDULER_NUMBER),
+      height: 20,
+    };
   return { x: card.x + 9, y: bottomOf(card) - height - 8, width: card.width - 18, height };
 }

@@ -16,7 +16,7 @@ export interface NodeRegions {
   /** The kubelet, the container runtime and kube-proxy. A narrow card has them in two rows. */
   readonly daemons?: Rect;
   readonly pods: Rect;
-  /** A failure's status, or a spare line for what is shown under the pods. */
+  /** A failure's status. */
   readonly footer?: Rect;
 }
 
@@ -26,8 +26,8 @@ export const WITH_DAEMONS = { width: 116, height: 124 };
 export const LARGE_DAEMONS = { width: 150, height: 106 };
 /** A lower card has no room for a failure's status under a named pod. */
 export const WITH_FOOTER_HEIGHT = 100;
-/** The heights of a failure's status as two columns in a box, and as two lines. */
-export const STATUS_HEIGHT = { box: 44, lines: 35 };
+/** The heights of a failure's status as two columns in a box, as one line, and as two. */
+export const STATUS_HEIGHT = { box: 44, line: 19, lines: 35 };
 /** From this width, a card has an icon, and room for its status in a box. */
 export const WIDE_NODE = 222;
 const DAEMONS_IN_ONE_ROW = 202;
@@ -57,7 +57,7 @@ export function nodeRegions(
   hasStatus = false,
 ): NodeRegions {
   if (isRow) return rowRegions({ width, height }, hasStatus);
-  const padding = width >= 244 ? 10 : width >= 176 ? 7 : 4;
+  const padding = width >= 240 ? 10 : width >= 176 ? 7 : 4;
   // The card's border is 1 px wide.
   const row = (y: number, rowHeight: number): Rect => ({
     x: padding,
@@ -72,14 +72,12 @@ export function nodeRegions(
   const isLarge = hasLargeDaemons && width >= LARGE_DAEMONS.width && height >= LARGE_DAEMONS.height + 74;
   const daemonsHeight = isLarge ? LARGE_DAEMONS.height : width >= DAEMONS_IN_ONE_ROW ? LINE : 2 * LINE + 3;
   const daemons = hasDaemons ? row(bottomOf(header), daemonsHeight) : undefined;
-  const statusHeight =
-    hasStatus && height >= WITH_STATUS_HEIGHT && (isRoomy ? STATUS_HEIGHT.box : isWide ? LINE : STATUS_HEIGHT.lines);
-  const footerHeight = statusHeight || (isWide && hasDaemons && !isLarge ? LINE : 0);
-  const margin = footerHeight === STATUS_HEIGHT.box ? padding + 2 : isRoomy ? 8 : 5;
-  const footer = footerHeight > 0 ? row(height - footerHeight - margin, footerHeight) : undefined;
+  const footerHeight = isRoomy ? STATUS_HEIGHT.box : isWide ? STATUS_HEIGHT.line : STATUS_HEIGHT.lines;
+  const end = height - (isRoomy ? padding + 1 : 5);
+  const footer = hasStatus && height >= WITH_STATUS_HEIGHT ? row(end - footerHeight, footerHeight) : undefined;
   const gap = daemons ? (isRoomy ? 8 : 5) : isPlain && height >= WITH_DAEMONS.height ? 12 : 3;
   const top = bottomOf(daemons ?? header) + gap;
-  const pods = row(top, (footer ? footer.y - 3 : height - 5) - top);
+  const pods = row(top, (footer ? footer.y - 3 : end) - top);
   return { header, pods, ...(daemons && { daemons }), ...(footer && { footer }) };
 }
 

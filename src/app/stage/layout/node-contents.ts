@@ -1,5 +1,5 @@
 import { bottomOf, centerOf, rightOf, splitColumns, type Rect } from './geometry.ts';
-import { nodeRegions, type CardShape } from './node-card.ts';
+import { nodeRegions, STATUS_HEIGHT, type CardShape } from './node-card.ts';
 
 /** What a node has to show now, apart from its pods. */
 export interface NodeNeeds {
@@ -35,13 +35,8 @@ export function nodeContents(card: CardShape, needs: NodeNeeds): NodeContents {
     const pods = (contents.pods = { ...contents.pods, height: contents.pods.height - LINE });
     return { x: pods.x, y: bottomOf(pods) + 2, width: pods.width, height: LINE - 2 };
   };
-  let spare = !contents.status && !contents.hint && nodeRegions(card).footer;
-  const place = (name: 'meters' | 'marks'): void => {
-    if (spare) [contents[name], spare] = [spare, false];
-    else if (hasSpareLine(LINE)) contents[name] = takeLine();
-  };
-  if (needs.meters && !needs.status) place('meters');
-  if (needs.marks === 'needed' || (needs.marks && (spare || hasSpareLine(needs.podsHeight)))) place('marks');
+  if (needs.meters && !needs.status && hasSpareLine(LINE)) contents.meters = takeLine();
+  if (needs.marks && hasSpareLine(needs.marks === 'needed' ? LINE : needs.podsHeight)) contents.marks = takeLine();
   // A row with only one spare line has its marks beside its meter.
   if (card.isRow && needs.marks === 'needed' && !contents.marks && contents.meters && contents.meters.width >= WIDE)
     [contents.marks, contents.meters] = splitColumns(contents.meters, [1, 1], 6) as [Rect, Rect];
@@ -58,13 +53,16 @@ export function nodeContents(card: CardShape, needs: NodeNeeds): NodeContents {
   return contents;
 }
 
-/** The footer has a failure's status, or else the hint, which stays on the right of the wires if it can. */
+/** The footer has a failure's status, or else the hint. If the pods need its room, the status moves or becomes one line. */
 function withFooter(card: CardShape, { status, isOff, hint, podsHeight }: NodeNeeds): NodeContents {
-  const [{ pods, footer, daemons }, tall] = [nodeRegions(card), nodeRegions(card, true)];
-  const isWide = footer !== undefined && footer.width >= WIDE;
-  const spare = isWide ? footer : isOff && daemons;
-  if (status && spare && podsHeight > tall.pods.height) return { pods, status: spare };
+  const [{ pods, daemons }, tall] = [nodeRegions(card), nodeRegions(card, true)];
   if (!tall.footer || !(status || hint)) return { pods };
+  if (status && podsHeight > tall.pods.height && !card.isRow) {
+    const height = STATUS_HEIGHT.line;
+    if (isOff && daemons && (pods.width >= WIDE || daemons.height > height)) return { pods, status: daemons };
+    const line = { ...tall.footer, y: bottomOf(tall.footer) - height, height };
+    if (pods.width >= WIDE) return { pods: { ...pods, height: line.y - pods.y - 2 }, status: line };
+  }
   if (status) return { pods: tall.pods, status: tall.footer };
   const width = card.isRow ? tall.footer.width : Math.min(HINT_WIDTH, tall.footer.width);
   const rect = { ...tall.footer, x: rightOf(tall.footer) - width, width };

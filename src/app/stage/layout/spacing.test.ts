@@ -22,7 +22,7 @@ const shop = (size: Size, changes: Partial<LayoutInput> = {}): Layout =>
 
 /** The room for a few nodes on a stage of this size in CSS pixels. */
 const roomOf = (width: number, height: number, minText?: number): Size =>
-  viewportOf({ width, height }, minText, true, true).size;
+  viewportOf({ width, height }, minText, width < 880, true).size;
 
 const gapsOf = ({ bar, cards, nodes }: Layout): Record<'above' | 'bar' | 'below', number> => ({
   above: bar.y - bottomOf(cards.get('etcd')!),
@@ -39,15 +39,15 @@ function podsWithoutPower(card: Size) {
 const LAPTOP = roomOf(928, 584);
 
 test.each([
-  ['1280×720', LAPTOP, { above: 19, bar: 27, below: 30 }],
+  ['1280×720', LAPTOP, { above: 22, bar: 27, below: 31 }],
   ['1024×768', roomOf(724, 599), { above: 40, bar: 30, below: 36 }],
   ['1440×900', roomOf(1044, 764), { above: 40, bar: 30, below: 36 }],
-  ['1920×1080', roomOf(1456, 944), { above: 33, bar: 29, below: 34 }],
+  ['1920×1080', roomOf(1456, 944), { above: 34, bar: 29, below: 34 }],
 ])('at %s, the API server has room above and below it', (_, size, gaps) => expect(gapsOf(shop(size))).toEqual(gaps));
 
 test('a small projector has room for travelers, and for four named pods on a failed node', () => {
   const layout = shop(roomOf(717, 676, 16), { isProjected: true });
-  expect(gapsOf(layout).above).toBe(25);
+  expect(gapsOf(layout).above).toBe(22);
   expect(gridFor(4, podsWithoutPower(layout.nodes.get('node-1')!)).height).toBeGreaterThanOrEqual(podHeightFor(1));
 });
 

@@ -20,16 +20,16 @@ export const NARROW_NETWORK = 8;
 const MOST_SPACING = { wires: 40, bar: 30, lane: 30, network: 22 };
 
 /** The height of a card with its name and three lines. */
-export const FULL_CARD = 104;
+export const FULL_CARD = 108;
 /** A node's card gets no higher than this. */
 export const MAX_NODE_HEIGHT = 260;
 /** More nodes than this share a row only as narrow cards. */
 const FEW_NODES = 4;
 
-/** A node of this height has two rows of pods with their workloads and suffixes, and a line under them. */
-const TWO_ROWS_HEIGHT = 178;
+/** A node of this height has two rows of pods with their workloads and suffixes, and one more line. */
+const TWO_ROWS_HEIGHT = 176;
 /** The heights for two rows of pods that have one, two or three more lines. */
-const WITH_LINES_HEIGHTS = [192, 224, 252];
+const WITH_LINES_HEIGHTS = [184, 216, 244];
 
 /** The narrowest card with two small pods side by side. A projector makes do with that, for the travelers' sake. */
 const TWO_PODS_WIDTH = 150;

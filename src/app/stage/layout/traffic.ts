@@ -63,7 +63,7 @@ export function layoutTraffic(
 type Rows = Omit<Traffic, 'serviceLabels'> & { readonly bottom: number };
 
 function layoutRows(input: TrafficInput, width: number, top: number, compact: boolean, tight: boolean): Rows {
-  const [serviceHeight, usersHeight, gap] = tight ? [26, 30, 6] : [28, 34, 9];
+  const [serviceHeight, usersHeight, gap] = tight ? [26, 30, 6] : [28, 34, 12];
   let y = top;
   const nextRow = (height: number): Rect => {
     y += height + gap;

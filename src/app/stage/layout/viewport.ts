@@ -50,9 +50,8 @@ export const naturalScale = ({ width, height }: Size): number => Math.max(1, Mat
 const STRIP = { buttons: 28, text: 16 };
 
 /**
- * `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. A phone's
- * strip is low unless it `hasButtons`. A wider one keeps room for the tray, so that nothing moves when a node fails.
- * `natural` is the size that a special picture needs at zoom 1.
+ * `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. The
+ * bottom strip is low unless it `hasButtons`. `natural` is the size that a special picture needs at zoom 1.
  */
 export function viewportOf(
   { width, height }: Size,
@@ -66,8 +65,8 @@ export function viewportOf(
     leastZoom(minText),
     Math.min(width / base.width, height / base.height, minText ? 3 : hasFewNodes || natural ? MAX_ZOOM_FOR_FEW : 1.5),
   );
-  const margin = width < 560 ? 6 : 10;
-  const toolbar = height < 170 ? 0 : width < 560 && !hasButtons ? STRIP.text : STRIP.buttons;
+  const margin = width < 560 ? 6 : width < 900 || minText ? 10 : 16;
+  const toolbar = height < 170 ? 0 : hasButtons ? STRIP.buttons : STRIP.text;
   const size = {
     width: Math.max(280, Math.floor((width - 2 * margin) / zoom)),
     height: Math.floor((height - toolbar - TOP_MARGIN - 2) / zoom),

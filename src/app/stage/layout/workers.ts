@@ -57,7 +57,7 @@ export const ZONE = { head: 24, padding: 4 };
 /** A zone's name leaves room for the first node's wire and for the power button. */
 const BESIDE_ZONE_NAME = 48;
 
-const gapFor = (count: number, compact: boolean): number => (compact || count > 12 ? 8 : 12);
+const gapFor = (count: number, compact: boolean): number => (compact || count > 12 ? 8 : count > 3 ? 12 : 16);
 const columnsIn = (width: number, cardWidth: number, gap: number): number =>
   Math.max(1, Math.floor((width + gap) / (cardWidth + gap)));
 

@@ -86,8 +86,11 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   // If both don't fit, the sign alone says that it is Ready.
   const hasBoth = free - textWidth(fitting ?? '') >= VM_WIDTH;
   const isVm = useHasCloud() && (whole === t('ready') ? free >= VM_WIDTH : hasBoth && !isRow);
-  // The card says below that Kubernetes only believes a failed node to be Ready.
-  const status = (isVm && !hasBoth) || (failure && view.status === 'Ready' && !view.cordoned) ? undefined : fitting;
+  // A failed node's card says below what Kubernetes believes, so its header says what comes next.
+  const isTold = failure && !view.cordoned && (view.status === 'Ready' || (hasIcon && countdown));
+  const status = (isVm && !hasBoth) || isTold ? undefined : fitting;
+  const phase = countdown && isTold && failure.recoveryPhase;
+  const next = (phase === 'silent' || phase === 'toleration') && t(`failure.countdown.${phase}`);
   const spare = isStacked ? 0 : free - textWidth(status ?? '') - (isVm ? VM_WIDTH : 0);
   const Sign = off ? Power : hasIcon ? Server : undefined;
   return (
@@ -104,7 +107,9 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
       {(!countdown || free >= 0) &&
         (Sign ? <Sign size={hasIcon ? 15 : 12} aria-hidden="true" /> : <Glyph tone={view.tone} />)}
       <NodeName name={name} label={label} />
-      {!(countdown && free < -SIGN_WIDTH) && <StepNumbers header={`nodes/${name}`} room={spare + NUMBER_WIDTH} />}
+      {!(countdown && free < -SIGN_WIDTH) && (
+        <StepNumbers header={`nodes/${name}`} room={(next ? 0 : spare) + NUMBER_WIDTH} />
+      )}
       <i className="node-card__gap" />
       {isVm && (
         <abbr className="node-card__vm" title={t('vm')}>
@@ -113,6 +118,7 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
       )}
       {hasIcon && status && <Glyph tone={view.tone === 'lost' ? 'bad' : view.tone} />}
       <span className={status ? 'node-card__status' : 'visually-hidden'}>{status ?? whole}</span>
+      {next && !isRow && textWidth(next) <= spare + 12 && <span className="node-card__next" data-text={next} />}
       {countdown || tag || (hasRing && <LeaseRing node={name} />)}
     </div>
   );

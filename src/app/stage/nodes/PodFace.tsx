@@ -184,7 +184,7 @@ function CardFace(props: LabeledProps) {
   const beside = textWidth(label) + PADDING + COUNTER_WIDTH <= width && (counters || icon);
   const below = spare > 0 && !beside && counters;
   const titleWidth = width - (beside ? COUNTER_WIDTH : 0);
-  const isInline = !isOwn && spare < (load ? 1 : Math.min(2, room)) && suffix !== '' && bothWidth <= titleWidth;
+  const isInline = !isOwn && spare === 0 && suffix !== '' && bothWidth <= titleWidth;
   const note =
     spare > Number(suffix !== '') &&
     (view.isStandIn ? t('pod.standIn') : isStaticPod(record) ? t('pod.static') : namespaceMark(record, Infinity)?.text);

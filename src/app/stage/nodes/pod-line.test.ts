@@ -8,8 +8,8 @@ const EXIT = { depth: 120, edge: undefined };
 test('the pods of two columns branch off one trunk, and another Service has its own', () => {
   const grid = gridFor(4, FIELD);
   const ends = (service: number) => [0, 1, 2, 3].map((slot) => podLine(grid, slot, EXIT, service).points.at(-1));
-  expect(ends(0)).toEqual(Array(4).fill({ x: 114.5, y: 120 }));
-  expect(ends(1)).toEqual(Array(4).fill({ x: 118.5, y: 120 }));
+  expect(ends(0)).toEqual(Array(4).fill({ x: 114, y: 120 }));
+  expect(ends(1)).toEqual(Array(4).fill({ x: 118, y: 120 }));
 });
 
 test("small pods have only a socket, and their wire ends at the node's edge", () => {

@@ -61,7 +61,7 @@ const sizes: readonly {
   readonly gap: number;
 }[] = [
   ...[80, 66, 58, 50, 42].flatMap((height) =>
-    [104, 74].map((width) => ({ size: 'large', width, maxWidth: 160, height, gap: 6 }) as const),
+    [98, 74].map((width) => ({ size: 'large', width, maxWidth: 160, height, gap: 6 }) as const),
   ),
   { size: 'large', width: 64, maxWidth: 136, height: 50, gap: 4 },
   { size: 'card', width: 100, maxWidth: 150, height: 35, gap: 3 },
@@ -112,7 +112,7 @@ const hasLines = ({ size }: Pick<Grid, 'size'>): boolean => size === 'large' || 
 export const hasBranches = (grid: Pick<Grid, 'size'>): boolean => hasLines(grid) || grid.size === 'tile';
 
 /** The space between two columns that wires run in: the least, and what a narrow and a wide node give them. */
-const GUTTER = { least: 8, narrow: 12, wide: 22 };
+const GUTTER = { least: 8, narrow: 12, wide: 26 };
 
 /** The largest pod size at which `places` pods fit in a field. If even dots don't fit, see `visibleSlots`. */
 export function gridFor(places: number, field: Field): Grid {

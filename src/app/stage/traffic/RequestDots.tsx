@@ -6,9 +6,10 @@ import { ColorsContext, cssHue } from '../workload-colors.ts';
 import type { RequestPath } from './request-paths.ts';
 
 /** One dot starts this often, in real time, however many requests there are. */
-const INTERVAL_MS = 280;
-const TRAVEL_MS = 1_100;
-const FADE_MS = 200;
+const INTERVAL_MS = 380;
+const TRAVEL_MS = 1_000;
+/** In pixels. */
+const SHORT_WIRE = 16;
 /** Slower than this, single packets can be followed on the wires instead. */
 const MIN_SPEED = 0.2;
 
@@ -63,14 +64,16 @@ async function send(layer: HTMLElement, { wires, reachesNode }: RequestPath, col
   dot.className = 'request-dot';
   dot.style.background = color;
   if (reachesNode) dot.dataset['wire'] = JSON.stringify(wires.at(-1));
+  // On a very short wire, it would only cover the icon at its end.
+  const way = wires.filter((wire) => wire === wires.at(-1) || routeThrough(wire).lengths.at(-1)! > SHORT_WIRE);
   const lengths: number[] = [];
-  for (const wire of wires) {
+  for (const wire of way) {
     const before = lengths.at(-1) ?? 0;
     lengths.push(...routeThrough(wire).lengths.map((length) => before + length));
   }
-  const transform = wires.flat().map(({ x, y }) => `translate(${x}px, ${y}px)`);
+  const transform = way.flat().map(({ x, y }) => `translate(${x}px, ${y}px)`);
   const offset = lengths.map((length) => length / Math.max(1, lengths.at(-1)!));
-  await dot.animate({ transform, offset }, { duration: TRAVEL_MS, fill: 'forwards' }).finished;
-  await dot.animate({ opacity: [1, 0] }, FADE_MS).finished;
+  dot.animate({ opacity: [1, 1, 0, 0], offset: [0, 0.8, 0.94, 1] }, TRAVEL_MS);
+  await dot.animate({ transform, offset }, TRAVEL_MS).finished;
   dot.remove();
 }

@@ -8,7 +8,7 @@ import { useMotion, type Motion } from '../motion.ts';
 import { ColorsContext, workloadStyle } from '../workload-colors.ts';
 import { portKeyOf, TrafficContext } from './backends.ts';
 import { RequestDots } from './RequestDots.tsx';
-import { endpointPaths, legsOf, requestPaths, type EndpointPath } from './request-paths.ts';
+import { endpointPaths, legsOf, requestPaths, wayOf, type EndpointPath } from './request-paths.ts';
 import { entryLine } from './traffic-lines.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { classNames } from '../class-names.ts';
@@ -56,7 +56,7 @@ export const RequestsNode = memo(function RequestsNode({
     }),
   );
   const attached = useMemo(() => endpoints.filter(({ backend }) => backend.hasLine), [endpoints]);
-  const wires = useMemo(() => attached.map(({ line, inside }) => [...line, ...inside]), [attached]);
+  const wires = useMemo(() => attached.map(wayOf), [attached]);
   const failingFirst = (a: EndpointPath, b: EndpointPath): number => Number(b.backend.fails) - Number(a.backend.fails);
   // Of the paths that share a line, the last one is drawn, so it stays while any is attached, and is red only if all fail.
   const lined = [...detached.filter(({ backend }) => backend.hasLine), ...attached.toSorted(failingFirst)];

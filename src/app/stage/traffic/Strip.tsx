@@ -23,6 +23,8 @@ const steps: Readonly<Record<string, number>> = {
 
 interface StripProps {
   readonly marks: readonly Mark[];
+  /** The time span of one bar, in µs. */
+  readonly spanUs: number;
   readonly width: number;
   readonly height: number;
   /** The requests per second that users send, and whether that is being changed. */
@@ -31,9 +33,10 @@ interface StripProps {
 }
 
 /** Heights follow the square root of the volume, so that light traffic stays readable beside a peak. */
-function barsOf({ marks, rate, isChanging }: StripProps): Pick<MarksProps, 'marks' | 'level'> {
+function barsOf({ marks, spanUs, rate, isChanging }: StripProps): Pick<MarksProps, 'marks' | 'level'> {
   const volumes = marks.map(({ tallies }) => countOf(tallies, 'sent'));
-  const most = Math.max(1, rate, ...volumes);
+  const wanted = (rate * spanUs) / BAR_US;
+  const most = Math.max(1, wanted, ...volumes);
   const sizeOf = (volume: number): number => Math.sqrt(volume / most);
   return {
     marks: marks.map((mark, index) => {
@@ -43,16 +46,13 @@ function barsOf({ marks, rate, isChanging }: StripProps): Pick<MarksProps, 'mark
       const size = tallies.length > 0 ? Math.max(0.15, sizeOf(volumes[index]!)) : 1;
       return { ...mark, answered: answered + hanging, slow: countOf(tallies, 'slow') + hanging, size };
     }),
-    level: isChanging ? sizeOf(rate) : undefined,
+    level: isChanging ? sizeOf(wanted) : undefined,
   };
 }
 
-const gapIn = (marks: readonly Mark[]): number =>
-  marks.findIndex(({ fromUs }, index) => fromUs > marks[0]!.fromUs + index * BAR_US);
-
 /** A bar chart of recent user requests. Selecting a bar by pointer or keyboard explains one of its requests. */
 export function Strip(props: StripProps) {
-  const { marks, width, height } = props;
+  const { marks, spanUs, width, height } = props;
   const { t } = useTexts('stage');
   const strip = useRef<HTMLButtonElement>(null);
   const [chosenUs, choose] = useState<number>();
@@ -88,7 +88,7 @@ export function Strip(props: StripProps) {
         role="slider"
         className="users__strip nodrag nopan"
         aria-label={t('traffic.strip')}
-        title={t('traffic.key')}
+        title={t('traffic.key', { seconds: spanUs / BAR_US })}
         aria-valuemin={first}
         aria-valuemax={last}
         aria-valuenow={chosen ? at : last}
@@ -100,12 +100,12 @@ export function Strip(props: StripProps) {
         onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && point(event)}
         onKeyDown={press}
       >
-        <Marks {...barsOf(props)} width={width} height={height} at={at} gapAt={gapIn(marks)} hasSlots />
+        <Marks {...barsOf(props)} width={width} height={height} at={at} hasSlots />
       </button>
       {chosen && (
         <RequestCard
           mark={chosen}
-          toUs={chosen.fromUs + BAR_US}
+          toUs={chosen.fromUs + spanUs}
           anchor={strip}
           at={(at + 0.5) / marks.length}
           onClose={() => choose(undefined)}
@@ -131,8 +131,6 @@ interface MarksProps {
   readonly height?: number;
   /** The index of the selected bar, or -1. */
   readonly at: number;
-  /** The index of the bar before which time is left out, or -1. */
-  readonly gapAt?: number;
   /** Draws a span without requests as a faint bar instead of a dash. */
   readonly hasSlots?: boolean;
 }
@@ -146,7 +144,7 @@ function roundedBox(x: number, y: number, width: number, height: number): string
 }
 
 /** Draws all bars as one path per color. */
-export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1, level, hasSlots }: MarksProps) {
+export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, level, hasSlots }: MarksProps) {
   const pitch = width / marks.length;
   const paths = { answered: '', slow: '', failed: '', nobody: '' };
   const colored = new Map<string, string>();
@@ -164,7 +162,8 @@ export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1, l
     };
     // Gaps keep failed, slow and fast requests apart without relying on color.
     paths.failed += stack(failed, 1);
-    paths.slow += stack(slow, 1);
+    // A few slow requests among many would be a sliver that looks like a flaw.
+    paths.slow += stack(slow * each < 2 ? 0 : slow, 1);
     const known = byColor.reduce((sum, [, count]) => sum + count, 0);
     const fast = known && Math.min(1, (answered - slow) / known);
     for (const [color, count] of byColor) colored.set(color, (colored.get(color) ?? '') + stack(count * fast));
@@ -186,7 +185,6 @@ export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, gapAt = -1, l
       <path className="users__slow" d={paths.slow} />
       {level !== undefined && <path className="users__level" d={`M0 ${height * (1 - level)}H${width}`} />}
       <path className="users__failed" d={paths.failed} />
-      {gapAt > 0 && <path className="users__gap" d={`M${(gapAt - GAP / 2) * pitch} -2v${height + 4}`} />}
       {at >= 0 && (
         <rect
           className="users__chosen"

@@ -5,19 +5,20 @@ import { useStore } from 'zustand';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { textWidth } from '../layout/names.ts';
 import { formatNumber, translate, useTexts } from '../../i18n/index.ts';
-import { BAR_US, marksOf, sumOf } from './request-outcomes.ts';
-import { sincePowerOff, withFailuresKept } from './earlier-failures.ts';
+import { marksOf, sumOf } from './request-outcomes.ts';
 import { endpointsOf } from '../../state/endpoints.ts';
-import { useConcealed } from '../../state/index.ts';
+import { useConcealed, viewUs } from '../../state/index.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { NUMBER_WIDTH, StepNumbers } from '../account/StepNumbers.tsx';
+import { useStageValue } from '../account/useShownAction.ts';
 import { ColorsContext, cssTint } from '../workload-colors.ts';
 import { answersByVersion, versionsByIp } from './version-shares.ts';
 import { Strip } from './Strip.tsx';
 import { useDescription } from './useDescription.ts';
 import { useSelected } from '../components/useActor.ts';
 import { classNames } from '../class-names.ts';
+import { barSpanOf, sinceFirstRequest } from './chart-span.ts';
 import { LoadSlider, useLoadControl, type LoadControl } from './LoadSlider.tsx';
 import { usersSummary } from './users-summary.ts';
 import './traffic.css';
@@ -71,14 +72,12 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
   const origin = originOf(streams);
   const name = { outside: t('users'), inside: t('usersInside'), both: t('usersInsideAndOutside') }[origin];
   const { before, after, isStacked, pitch, count } = measure(width, name, control !== undefined);
-  const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * BAR_US));
-  const store = useAppStore();
-  const { world, topology } = store;
-  useStore(store.highlight, ({ listedAction }) => listedAction);
-  const outage = sincePowerOff(store, nowUs);
+  const spanUs = useStageValue((store) => barSpanOf(store, viewUs(store.playback.getState()), count));
+  const { tallies, nowUs } = useTallies(Math.max(MINUTE_US, (count + 1) * spanUs));
+  const { world, topology } = useAppStore();
   const [colors, versions] = [useContext(ColorsContext), versionsByIp(world, topology.getState())];
-  // The current second has no bar until it's complete.
-  const marks = withFailuresKept(marksOf(tallies, nowUs - (nowUs % BAR_US), count, BAR_US), outage).map((mark) => ({
+  // The current span has no bar until it's complete.
+  const marks = sinceFirstRequest(marksOf(tallies, nowUs - (nowUs % spanUs), count, spanUs)).map((mark) => ({
     ...mark,
     byColor: answersByVersion(mark.tallies, versions).map(
       ([one, answers]) => [cssTint(colors.get(one)), answers] as const,
@@ -91,7 +90,7 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
     endpointsOf(world, `services/${service}`).some(({ ready, dead }) => ready && dead);
   const { tone, text } = usersSummary(tallies, nowUs, rate, !useConcealed() && streams.some(isLost));
   // A long name and the status don't fit on one line.
-  const isCrowded = isStacked && widthOf(name) + after > width - 24;
+  const isCrowded = isStacked && widthOf(name) + after + (tone === 'ok' ? 0 : widthOf(`${rate}/s`)) > width - 24;
   return (
     <div
       ref={element}
@@ -108,6 +107,7 @@ export const UsersBar = memo(function UsersBar({ width, height, control }: Users
       {control && <LoadSlider control={control} />}
       <Strip
         marks={marks}
+        spanUs={spanUs}
         width={count * pitch}
         height={height - (isStacked ? 2 + FONT_SIZE : 2)}
         rate={rate}

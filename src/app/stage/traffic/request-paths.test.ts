@@ -40,13 +40,15 @@ const pathsFor = (targets: TargetTally[], known = endpoints) =>
 const ends = (targets: TargetTally[], known = endpoints) =>
   pathsFor(targets, known).map(({ wires, version }) => [wires.flat().at(-1)!.y, version]);
 
-test('a request is answered at its pod, and fails at the pod, even a dead one, or at the empty Service', () => {
+test('a request is answered at its pod, and fails at the pod, the dead node or the empty Service', () => {
   const pod = endpoints[0]!.inside.at(-1)!.y;
   expect(ends([{ ip: '10.0.0.1', answered: 2, failed: 1 }])).toEqual([
     [pod, 'v1'],
     [pod, undefined],
   ]);
-  expect(ends([{ ip: '10.0.0.2', answered: 0, failed: 3 }])).toEqual([[pod, undefined]]);
+  expect(ends([{ ip: '10.0.0.2', answered: 0, failed: 3 }])).toEqual([
+    [bottomOf(layout.nodes.get('node-2')!), undefined],
+  ]);
   expect(ends([{ ip: '', answered: 0, failed: 3 }], [])).toEqual([
     [bottomOf(layout.services.get(SERVICE)!), undefined],
   ]);

@@ -109,6 +109,10 @@ export function legsOf(
   return [{ service: front, share: 1, wires: [usersLine(layout, users, services.get(front)!)] }];
 }
 
+/** How far a request gets from a Service. A node without power doesn't let it in. */
+export const wayOf = ({ backend, line, inside }: EndpointPath): readonly Point[] =>
+  backend.dead ? line : [...line, ...inside];
+
 /** The users see only the controller of an Ingress or Gateway, which spreads requests evenly over the endpoints. */
 function spread({ answered, failed }: TallyRecord, share: number, own: readonly EndpointPath[]): TargetTally[] {
   if (own.length === 0) return [{ ip: '', answered: 0, failed }];
@@ -122,7 +126,7 @@ function spread({ answered, failed }: TallyRecord, share: number, own: readonly 
 
 /**
  * Turns the last second's request counts into paths. A request fails at the Service if it had no endpoint to go to,
- * and otherwise at the pod. Where no wire is drawn, its path ends early.
+ * at the node's edge if that has no power, and otherwise at the pod. Where no wire is drawn, its path ends early.
  */
 export function requestPaths(
   layout: Layout,
@@ -142,7 +146,7 @@ export function requestPaths(
       const path = own.find(({ backend }) => backend.ip === ip);
       if (!path) return [];
       const reachesNode = path.backend.hasLine;
-      const wires = reachesNode ? [...entry, [...path.line, ...path.inside]] : entry;
+      const wires = reachesNode ? [...entry, wayOf(path)] : entry;
       return [
         { id, wires, reachesNode, count: path.backend.dead ? 0 : answered, version: path.backend.version },
         { id: `${id} failed`, wires, reachesNode, count: failed, version: undefined },
