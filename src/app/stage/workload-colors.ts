@@ -184,7 +184,7 @@ export const cssTint = (color: number | undefined): string => mix(cssColor(color
 
 /** A style that sets `--hue`, `--workload` and `--stripes` to a version's look. */
 export function workloadStyle(color: number | undefined): CSSProperties {
-  const stripe = `transparent 1.5px, ${mix(cssHue(color), 40, 'on-color')} 0 3.5px, transparent 0`;
+  const stripe = `${mix(cssHue(color), 55, 'on-color')} 4px, transparent 0`;
   const stripes = lookOf(color).sides.map((side) => `linear-gradient(${side === 'left' ? 90 : 270}deg, ${stripe})`);
   return {
     '--hue': cssHue(color),

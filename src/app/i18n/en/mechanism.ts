@@ -137,6 +137,7 @@ export const mechanism = {
   },
   kubelet: {
     starting: 'starting a pod',
+    reporting: 'reporting Ready',
     pulling: 'pulling image',
     'image-pull-back-off': 'pull back-off {{seconds}} s',
     'pull-failed': 'pull failed',

@@ -31,6 +31,7 @@ export const stage = {
   hpa: {
     title: 'Autoscaler (HPA)',
     finding: '{{metric}} {{measured}}, target {{target}}',
+    measured: 'Last measured: {{finding}}',
     up: 'Scale {{name}} from {{from}} to {{to}}',
     down: 'Scale {{name}} from {{from}} to {{to}}',
     atMax: '{{name}} is at its maximum of {{to}}',

@@ -130,6 +130,7 @@ export const mechanism: Translation<typeof english> = {
   },
   kubelet: {
     starting: '파드 시작 중',
+    reporting: 'Ready 보고 중',
     pulling: '이미지 받는 중',
     'image-pull-back-off': '이미지 백오프 {{seconds}}초',
     'pull-failed': '이미지 오류',

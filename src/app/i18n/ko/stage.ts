@@ -34,6 +34,7 @@ export const stage: Translation<typeof english> = {
   hpa: {
     title: '오토스케일러(HPA)',
     finding: '{{metric}} {{measured}}, 목표 {{target}}',
+    measured: '최근 측정: {{finding}}',
     up: '{{name}} {{from}}개에서 {{to}}개로 확장',
     down: '{{name}} {{from}}개에서 {{to}}개로 축소',
     atMax: '{{name}} 최대 {{to}}개에 도달',

@@ -3,7 +3,7 @@ import { createContext, useContext } from 'react';
 import { leadOf } from '../../../protocol/index.ts';
 import type { Store } from '../../state/index.ts';
 import { shownTrips } from '../travel/travelers.ts';
-import { idOf } from './steps.ts';
+import { idOf, listsWait } from './steps.ts';
 import { waiterOf } from './under-way.ts';
 import { shownAction } from './useShownAction.ts';
 
@@ -20,5 +20,8 @@ export function actingIn(store: Store): string | undefined {
   if (lead || !action) return lead?.legs[0]!.from;
   const { selectedStep } = store.highlight.getState();
   const selected = selectedStep?.action === action.id && action.steps.find((step) => idOf(step) === selectedStep.id);
-  return selected ? selected.actors[0] : waiterOf(action, store.world);
+  if (selected) return selected.actors[0];
+  const waiter = waiterOf(action, store.world);
+  // Between a rollout's rounds, the controller has nothing to say. A kubelet always has.
+  return listsWait(action) || waiter?.endsWith('/kubelet') ? waiter : undefined;
 }

@@ -5,7 +5,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { nodeNameOf, type World } from '../../state/index.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
-import { doneSteps, isBlocked, type ListedStep } from './steps.ts';
+import { doneSteps, isBlocked, isRepeating, type ListedStep } from './steps.ts';
 import { nextActorOf } from './under-way.ts';
 import { shownAction, useStageValue } from './useShownAction.ts';
 import { useStepSelection } from './useStepSelection.ts';
@@ -58,7 +58,7 @@ export function useNumbers(layout: Layout, marked: string | undefined): Numbers 
   return useMemo(() => {
     const selected = steps.find((step) => step.id === id);
     const actors = [...steps.map(({ step }) => step!.actors), ...(next === undefined ? [] : [[next]])];
-    const isIdle = !action || action.result || (isBlocked(action) && next === undefined);
+    const isIdle = !action || action.result || isRepeating(action) || (isBlocked(action) && next === undefined);
     const current = selected ? steps.indexOf(selected) : isIdle ? -1 : actors.length - 1;
     const active = marked && headerOf(marked, layout, world);
     const all = actors.flatMap((own, index) =>

@@ -104,6 +104,10 @@ export function listsWait(action: ActionRecord): boolean {
   return isBlocked(action) || !((awaited && stepOf(action, awaited)) || listedSteps(action).length === MAX_STEPS);
 }
 
+/** Whether what happens now isn't in the list, as in a rollout's later rounds. No step is then the current one. */
+export const isRepeating = (action: ActionRecord | undefined): boolean =>
+  action?.wait !== undefined && !listsWait(action);
+
 export const idOf = ({ kind, actors, params }: ActionStep): string =>
   [kind, actors[0], params['controller'], params['verb']].join();
 

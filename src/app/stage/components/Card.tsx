@@ -14,6 +14,8 @@ export interface CardProps {
   /** The key of the actor or object that the card shows. */
   readonly subject: string;
   readonly title: string;
+  /** What it's for, as its header's tooltip. */
+  readonly purpose?: string;
   /** Replaces the component's own icon. */
   readonly icon?: ReactNode;
   /** The width that its `aside`, its state or a countdown needs, in pixels. */
@@ -79,7 +81,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
       )}
       style={{ width, height }}
     >
-      <div className="component__head">
+      <div className="component__head" title={rest.purpose}>
         {hasIcon ? (
           <span className="component__icon">
             <Icon size={14} aria-hidden="true" />

@@ -8,7 +8,7 @@ import { classNames } from '../class-names.ts';
 import { LeaseStatus, useLeaseProblem } from '../failures/AffectedStatus.tsx';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useOutage } from '../failures/useOutage.ts';
-import { phraseWidth, ROLE_HEIGHT, type BodyProps } from '../decisions/body.tsx';
+import { phraseWidth, ROLE_HEIGHT, useHidesRoles, type BodyProps } from '../decisions/body.tsx';
 import { ControllerBody } from '../decisions/ControllerBody.tsx';
 import { EtcdWrite } from '../decisions/EtcdWrite.tsx';
 import { SchedulerBody } from '../decisions/SchedulerBody.tsx';
@@ -84,6 +84,7 @@ const WorkingCard = memo(function WorkingCard(props: ComponentCardProps) {
     <Card
       subject={actor}
       title={title}
+      purpose={useHidesRoles() ? '' : role}
       asideWidth={sharesHead ? width : asideWidth}
       state={state}
       explainsState={failure !== undefined}

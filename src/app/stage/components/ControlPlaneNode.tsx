@@ -41,6 +41,7 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
   const { t } = useTexts('stage');
   const { folded, frame, notch, title, servers, machines, pending } = layout;
   const numbers = Math.min(useNumbersIn(FOLDED_BAR).length, Math.floor(frame.width / 150)) * NUMBER_WIDTH;
+  const isEmpty = useIsEmpty(layout);
   const setFold = useContext(FoldContext);
   const { readOnly } = useInteractions();
   const named = useStore(useAppStore().highlight, ({ shown }) => shown.includes('control-plane'));
@@ -74,11 +75,10 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
       <div
         className={classNames('control-plane__frame', folded && 'control-plane__ground', named && 'is-named')}
         style={styleOf(frame)}
-        data-part="control-plane"
+        data-part={isEmpty ? undefined : 'control-plane'}
         {...(folded ? { onClick: toggle } : { onDoubleClick: openView })}
       >
-        {notch && <Ground frame={frame} notch={notch} />}
-        {!folded && <Purpose layout={layout} />}
+        {notch && <Ground frame={frame} notch={notch} isEmpty={isEmpty} />}
         {folded && (
           <LatestDecision left={rightOf(title)} pendingWidth={pending.width} right={numbers + 12}>
             {servers.length > 1 && <Quorum width={frame.width - title.width - numbers - 20} hasName />}
@@ -110,7 +110,8 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
 const CORNER = 10;
 
 /** The frame's shape, as boxes with even corners, which the first picture can stretch and an export can draw. */
-function Ground({ frame, notch }: { readonly frame: Rect; readonly notch: Rect }) {
+function Ground({ frame, notch, isEmpty }: { readonly frame: Rect; readonly notch: Rect; readonly isEmpty: boolean }) {
+  const { t } = useTexts('stage');
   const upper = { ...frame, height: notch.y };
   const corner = { x: notch.width - CORNER, y: notch.y - 1, width: CORNER + 1, height: CORNER + 1 };
   return (
@@ -122,15 +123,20 @@ function Ground({ frame, notch }: { readonly frame: Rect; readonly notch: Rect }
       />
       <i className="control-plane__ground control-plane__ground--seam" style={styleOf(upper)} />
       <i className="control-plane__corner" style={styleOf(corner)} />
+      {/* As a question's answer, this leaves out kubectl, which can be another. */}
+      {isEmpty && (
+        <p className="control-plane__purpose" style={styleOf(upper)} data-part="control-plane">
+          {t('controlPlanePurpose')}
+        </p>
+      )}
     </>
   );
 }
 
-/** Fills the frame while a step hides everything in it. */
-function Purpose({ layout: { cards, servers } }: { readonly layout: Layout }) {
-  const { t } = useTexts('stage');
+/** Whether a step hides everything in the open frame. */
+function useIsEmpty({ folded, cards, servers }: Layout): boolean {
   const actors = ['kube-apiserver', ...cards.keys()].filter((id) => id !== 'kubectl').map((id) => actorOf(id, servers));
-  return actors.every(useHidden()) && <p className="control-plane__purpose">{t('controlPlanePurpose')}</p>;
+  return actors.every(useHidden()) && !folded;
 }
 
 /** Runs `action` if the next click completes a double-click. The first one has changed what is under the pointer. */

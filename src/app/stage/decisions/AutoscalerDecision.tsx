@@ -20,7 +20,11 @@ export function AutoscalerDecision({ name, reading, width, height }: Autoscaling
   return (
     <div className="autoscaling" role="img" aria-label={label} title={label}>
       {height >= 60 && <span>{title}</span>}
-      {height >= 40 && <span>{fitting(finding, `${values.metric} ${values.measured}/${values.target}`)}</span>}
+      {height >= 40 && (
+        <span>
+          {fitting(t('hpa.measured', { finding }), finding, `${values.metric} ${values.measured}/${values.target}`)}
+        </span>
+      )}
       {height >= 24 && (
         <span
           className={classNames(

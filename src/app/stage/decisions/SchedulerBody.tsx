@@ -43,7 +43,9 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
           height={height - (waiting ? queueHeight : 0)}
           {...text}
         />
-        {waiting && queueHeight > 0 && <p className="component__well" style={{ flex: 'none', height: queueHeight }} />}
+        {waiting && queueHeight > 0 && (
+          <p className="component__well" style={{ flex: 'none', height: queueHeight, margin: '0 0 5px' }} />
+        )}
       </>
     );
   return (

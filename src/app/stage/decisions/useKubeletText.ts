@@ -6,6 +6,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs, type Store } from '../../state/index.ts';
 import { useIsMarked } from '../account/marked.ts';
 import { isTaught, shownAction, useStageValue } from '../account/useShownAction.ts';
+import { shownTrips } from '../travel/travelers.ts';
 import { useDecision } from './useActivity.ts';
 
 type Step =
@@ -31,8 +32,10 @@ function useAwaitsReadiness(mark: MarkRecord | undefined): boolean {
 
 const AWAITED = { start: 'starting', ready: 'waits-for-readiness', stop: 'killing' } as const;
 
-/** What the action waits for a kubelet to do, for the moments in which that has recorded nothing. */
-function awaitedIn(store: Store) {
+/** What a kubelet is sending, or else what the action waits for it to do, for the moments in which that has recorded nothing. */
+function awaitedIn(store: Store, node: string) {
+  if (shownTrips(store).some(({ legs, cargo }) => cargo.type === 'ready' && legs[0]!.from === `${node}/kubelet`))
+    return 'reporting';
   const { kind = '', obstacle } = shownAction(store, 'steps')?.wait ?? {};
   if (obstacle) return obstacle === 'image' ? 'pull-failed' : undefined;
   return kind in AWAITED ? AWAITED[kind as keyof typeof AWAITED] : undefined;
@@ -51,9 +54,10 @@ export function useKubeletText(
   );
   const awaitsReadiness = useAwaitsReadiness(mark);
   const [isMarked, isInLesson] = [useIsMarked(`${node}/kubelet`), useStageValue(isTaught)];
-  const awaited = useStageValue((store) => (isMarked ? awaitedIn(store) : undefined));
+  const awaited = useStageValue((store) => (isMarked ? awaitedIn(store, node) : undefined));
   if (!running || !(isMarked || isInLesson)) return undefined;
-  if (!mark) return awaited && { text: t(`kubelet.${awaited}`), bad: awaited === 'pull-failed' };
+  if (!mark || awaited === 'reporting')
+    return awaited && { text: t(`kubelet.${awaited}`), bad: awaited === 'pull-failed' };
   if (awaitsReadiness) return { text: t('kubelet.waits-for-readiness'), bad: false };
   const { method, params } = mark;
   const step = method.slice('kubelet.'.length);

@@ -1,12 +1,14 @@
 import { memo } from 'react';
 import { useStore } from 'zustand';
-import { useTexts } from '../../i18n/index.ts';
+import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { componentOf, wordsOf } from '../../registry/components/index.ts';
 import { targetAttribute } from '../interactions/targets.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useIsMarked } from '../account/marked.ts';
 import { classNames } from '../class-names.ts';
 import { useKubeletText } from '../decisions/useKubeletText.ts';
 import { useActorState, useIsHighlighted } from '../components/useActor.ts';
+import { useHidesRoles } from '../decisions/body.tsx';
 import { useHidden } from '../useHidden.ts';
 import { styleOf, type Rect } from '../layout/geometry.ts';
 import { LARGE_DAEMONS } from '../layout/node-card.ts';
@@ -37,6 +39,8 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
   const named = useIsHighlighted(id);
   const isHidden = useHidden()(id);
   const isMarked = useIsMarked(id);
+  const [descriptor, language, hidesRoles] = [componentOf(component), useLanguage(), useHidesRoles()];
+  const role = descriptor && !hidesRoles ? wordsOf(descriptor, language).role : undefined;
   const word = state === 'running' ? activity?.text : t(state);
   return (
     <button
@@ -52,7 +56,7 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
       style={isHidden ? { visibility: 'hidden' } : undefined}
       tabIndex={-1}
       aria-label={component}
-      title={word === undefined ? component : `${component}: ${word}`}
+      title={(word ?? role) ? `${component}: ${word ?? role}` : component}
       {...(word === undefined ? {} : { 'aria-description': word })}
       {...targetAttribute({ kind: 'actor', key: id })}
     >

@@ -70,7 +70,7 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   const hasIcon = inset > NAME_INSET;
   const hasNumbers = useNumbersIn(`nodes/${name}`).length > 0;
   const afterName = width - inset - textWidth(label, { size: hasIcon ? 13 : 12 }) - (hasIcon ? 24 : 8);
-  const beside = isStacked ? width : afterName - (hasNumbers ? NUMBER_WIDTH : 0);
+  const beside = isStacked ? width : afterName - (hasNumbers ? NUMBER_WIDTH + (hasIcon ? 0 : 8) : 0);
   const wait = useWait(name, view, failure);
   const countdown = !awaitsAnswer && wait && beside + SIGN_WIDTH + NUMBER_WIDTH >= COUNTDOWN_WIDTH && (
     <Countdown {...wait} />

@@ -45,7 +45,7 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
   useReportedPlaces(node, grid, slots);
   const hidden = keys.filter((key) => !slots.has(key)).length;
   const shown = [...occupancy.keys, ...occupancy.leaving.keys()].filter((key) => slots.has(key));
-  const lastInColumn = new Map([...slots.values()].sort((a, b) => a - b).map((slot) => [slot % grid.columns, slot]));
+  const hasRoom = useContext(SharedGridContext)?.isOneRow === true && grid.size !== 'dot';
   return (
     <div ref={ref} className="pod-field" style={{ width, height }}>
       {shown.map((key) => {
@@ -53,7 +53,6 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
         const { x, y } = placeAt(grid, slot);
         const place = { podKey: key, size: grid.size, x, y, width: grid.width, height: grid.height };
         if (traces.includes(key)) return <PodTrace key={key} {...place} note={notes[key]} t={t} />;
-        const hasRoom = lastInColumn.get(slot % grid.columns) === slot && grid.size !== 'dot';
         return (
           <PodButton
             key={key}

@@ -22,10 +22,12 @@ interface SharedGrid {
   readonly places: StoreApi<Places>;
   /** The number of slots that the pods must move into, if closing their gaps would make them larger. */
   readonly packed: number | undefined;
+  /** Whether no pod is under another. Only then do queues pile up under them, so that all look alike. */
+  readonly isOneRow: boolean;
 }
 
 /** A longer name is shortened instead of widening every pod. In pixels. */
-const WIDEST_TEXT = 108;
+const WIDEST_TEXT = 106;
 
 /** Pods take the room that was kept for more of them after their number has been steady this long. */
 const SETTLED_MS = 3_000;
@@ -76,7 +78,11 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   }, [canGrow, most, reserved]);
   const fullest = useStore(playback, () => (most > reserved ? Math.max(...[...nodes.keys()].map(countOn)) : most));
   const packed = fullest < most && isLargerFor(fullest) ? Math.max(fullest, reserved) : undefined;
-  return useMemo(() => (hasCards ? { grid, places, packed } : undefined), [hasCards, grid, places, packed]);
+  const isOneRow = most <= grid.columns;
+  return useMemo(
+    () => (hasCards ? { grid, places, packed, isOneRow } : undefined),
+    [hasCards, grid, places, packed, isOneRow],
+  );
 }
 
 const noPlaces = createStore<Places>()(() => ({}));

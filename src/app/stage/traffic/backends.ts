@@ -62,7 +62,11 @@ export function backendsOf(world: World, services: readonly string[]): Backend[]
 function useFailingIps(): ReadonlySet<string> {
   const [{ tallies }, isConcealed] = [useTallies(FAILING_US), useConcealed()];
   const latest = new Map(tallies.flatMap(({ targets = [] }) => targets.map(({ ip, failed }) => [ip, failed] as const)));
-  return new Set(isConcealed ? [] : [...latest.keys()].filter((ip) => latest.get(ip)! > 0));
+  // While any fail, a pod that had a lucky second stays red, so that its wire doesn't flicker.
+  const isOver = isConcealed || [...latest.values()].every((failed) => failed === 0);
+  return new Set(
+    isOver ? [] : tallies.flatMap(({ targets = [] }) => targets.flatMap(({ ip, failed }) => (failed > 0 ? ip : []))),
+  );
 }
 
 /** The backends of the Services on the stage. The same array is returned until one of them changes. */

@@ -5,7 +5,7 @@ import { nextActorOf } from '../../../stage/account/under-way.ts';
 import { useStageValue } from '../../../stage/account/useShownAction.ts';
 import { useStepSelection } from '../../../stage/account/useStepSelection.ts';
 import { StepText } from './StepText.tsx';
-import type { ListedStep } from '../../../stage/account/steps.ts';
+import { isRepeating, type ListedStep } from '../../../stage/account/steps.ts';
 import { useFollowStep } from './useFollowStep.ts';
 import './account.css';
 
@@ -31,9 +31,10 @@ export function Steps({ action, kind, steps, heading, isGrowing }: StepsProps) {
     (store) => nextActorOf(store, store.world.get('actions', String(action))) !== undefined,
   );
   const latest = steps.findLast(({ state }) => isNextUnderWay || state !== 'next');
-  const current = isGrowing ? latest?.id : undefined;
+  const isUnlisted = useStageValue(({ world }) => isRepeating(world.get('actions', String(action))));
+  const current = isGrowing && !isUnlisted ? latest?.id : undefined;
   const root = useRef<HTMLDivElement>(null);
-  useFollowStep(root, current === undefined ? undefined : `${current} ${steps.length}`);
+  useFollowStep(root, isGrowing ? `${latest?.id} ${steps.length}` : undefined);
   // A step can be selected on the stage, while its text is out of view.
   useEffect(
     () =>
