@@ -22,8 +22,8 @@ test('nothing jumps while pods are created, replaced and deleted, or when their 
   await command(page, { type: 'play' });
   await page
     .getByRole('group', { name: 'node-1', exact: true })
-    .getByText(/unreachable/)
-    .first()
+    .getByRole('group', { name: 'Kubernetes believes' })
+    .getByText('NotReady')
     .waitFor({ timeout: 60_000 });
   const moved = await shifts(page);
   // The pods of a failed node move once, to make room for its status. A jump of the stage would score 0.02 or more.

@@ -29,7 +29,7 @@ test('a lesson with the terminal open has no stage text under 12 px, whatever is
       const margin = async () =>
         (await stage.boundingBox())!.width -
         (await page.getByRole('group', { name: 'Control plane', exact: true }).boundingBox())!.width;
-      await expect.poll(async () => Math.round((await margin()) / 4)).toBe(5);
+      await expect.poll(async () => Math.round((await margin()) / 4)).toBe(8);
       for (const name of ['node-1', 'node-3'])
         expect(await isWithin(page.getByRole('group', { name, exact: true }), stage)).toBe(true);
       expect(await textUnder(page, 12), JSON.stringify(size)).toEqual([]);

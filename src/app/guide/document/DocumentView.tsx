@@ -4,7 +4,6 @@ import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
 import { BlockView } from './Blocks.tsx';
 import { useBodyBounds } from './body-bounds.ts';
-import { CommandLine } from './CommandLine.tsx';
 import { useHeadline } from './headline.ts';
 import type { Action, Block, GuideDocument } from './model.ts';
 import { QuestionForm } from './QuestionForm.tsx';
@@ -54,7 +53,6 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
       <Header document={document} />
       <div ref={body} className="guide__body" tabIndex={0} onPointerEnter={() => setHovered(true)}>
         <GlossaryContext value={teaches || (hovered && isCaption)}>
-          {document.line && <CommandLine line={document.line} />}
           <div className="guide__step" data-loading={loading ? source : undefined}>
             <div
               className="guide__text"

@@ -124,8 +124,6 @@ export interface GuideDocument {
   /** The accessible name of the region. */
   readonly label: string;
   readonly eyebrow: string;
-  /** The command behind what the eyebrow names. */
-  readonly line?: string | undefined;
   /** `current` counts from 1. */
   readonly progress?: { readonly current: number; readonly total: number; readonly label: string } | undefined;
   /** Shown above the step's title. It says that the stage shows the past. */

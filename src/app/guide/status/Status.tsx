@@ -11,7 +11,7 @@ import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
 import { otherActionsBlock, stepBlocks } from './account/blocks.tsx';
 import { skipAction, useHurry, useListedAction } from './account/on-stage.ts';
-import { chooseStatus, isOwnNamespaceEmpty, nameForViewer, type ChosenStatus, type Picked } from './choose.ts';
+import { chooseStatus, isOwnNamespaceEmpty, type ChosenStatus, type Picked } from './choose.ts';
 import type { StatusFacts } from './facts.ts';
 import { droppedPodHint } from './dropped-pod-hint.ts';
 import { filterBlocks } from './filtered.ts';
@@ -72,7 +72,6 @@ export function Status(props: StatusProps) {
     source: 'status',
     label: translate('status', language)('label'),
     eyebrow,
-    line: action && eyebrow === nameForViewer(action, facts, language) ? action.line : undefined,
     notice: facts.isPast && topic !== 'past' ? translate('account', language)('past') : undefined,
     step: loadingStep ?? {
       id,

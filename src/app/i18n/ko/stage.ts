@@ -71,7 +71,7 @@ export const stage: Translation<typeof english> = {
       few: '일부 시간 초과',
       oneIn: '{{total}}건 중 1건 시간 초과',
     },
-    key: '막대 하나는 {{seconds}}초이며, 높을수록 요청이 많습니다. 황색은 0.5초 넘게 기다린 요청, 빨간색은 실패한 요청입니다. 회색은 끝난 요청이 없는 구간입니다.',
+    key: '막대 하나는 {{seconds}}초이며, 높을수록 요청이 많습니다. 황색은 0.5초 넘게 걸린 요청이고, 빨간색은 이웃한 막대와 평균한 실패 비율입니다. 회색은 끝난 요청이 없는 구간입니다.',
     sumSlow: '성공 {{answered}}건(느린 응답 {{slow}}건), 실패 {{failed}}건',
     quiet: '트래픽 없음',
     healthy_one: '초당 요청 {{count}}건, 모두 성공',

@@ -139,7 +139,7 @@ function TrayItem({ name }: { readonly name: string }) {
       onPointerDown={grab}
       {...targetAttribute(isProcess(name) ? { kind: 'actor', key: name } : { kind: 'object', key: `nodes/${name}` })}
     >
-      <b className="mono">{labelOf(name)}</b>
+      <span className="tray__name">{labelOf(name)}</span>
       {isLocked ? (
         <span>{t('offInStorm')}</span>
       ) : (

@@ -123,7 +123,7 @@ export const serverNameWidth = ({ width }: Rect): number => (width >= 400 ? 140 
 
 /** Where a card's wire meets the bar: under its center, or past the API server's name if the card reaches that far. */
 export function wireX(bar: Rect, card: Rect): number {
-  const reached = [bar.x + serverNameWidth(bar) + 2, bar.x + 44, bar.x + 14].find((x) => x <= rightOf(card) - 8);
+  const reached = [bar.x + serverNameWidth(bar) + 2, bar.x + 60, bar.x + 14].find((x) => x <= rightOf(card) - 8);
   return Math.max(centerOf(card).x, reached ?? 0);
 }
 

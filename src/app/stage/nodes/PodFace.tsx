@@ -188,7 +188,13 @@ function CardFace(props: LabeledProps) {
   const note =
     spare > Number(suffix !== '') &&
     (view.isStandIn ? t('pod.standIn') : isStaticPod(record) ? t('pod.static') : namespaceMark(record, Infinity)?.text);
-  const most = height < 40 ? 12 : height >= 58 && (spare > 1 || height - podHeightFor(room) >= 4) ? 17 : 14;
+  // Three lines would touch a low outline.
+  const most =
+    height < 40 || (lost && height < 58 && room > 1)
+      ? 12
+      : height >= 58 && (spare > 1 || height - podHeightFor(room) >= 4)
+        ? 17
+        : 14;
   return (
     <>
       <span className="pod__line pod__line--title">

@@ -1,6 +1,6 @@
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
-import { BAR_US, type Mark } from './request-outcomes.ts';
+import { BAR_US, sumOf, type Mark } from './request-outcomes.ts';
 import { countOf, sumText } from './response-times.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
@@ -32,6 +32,19 @@ interface StripProps {
   readonly isChanging: boolean;
 }
 
+/** The share that failed is averaged over up to this many bars on each side. */
+const SMOOTHING = 4;
+
+/** One second has too few requests to show a share, so the adjacent bars with failures count too. */
+function failingShareAround(marks: readonly Mark[], index: number): number {
+  const isMixed = (mark: Mark | undefined): boolean => mark !== undefined && mark.failed > 0 && mark.answered > 0;
+  let [from, to] = [index, index];
+  while (isMixed(marks[index]) && isMixed(marks[from - 1]) && index - from < SMOOTHING) from--;
+  while (isMixed(marks[index]) && isMixed(marks[to + 1]) && to - index < SMOOTHING) to++;
+  const [answered, failed] = sumOf(marks.slice(from, to + 1));
+  return failed / (answered + failed);
+}
+
 /** Heights follow the square root of the volume, so that light traffic stays readable beside a peak. */
 function barsOf({ marks, spanUs, rate, isChanging }: StripProps): Pick<MarksProps, 'marks' | 'level'> {
   const volumes = marks.map(({ tallies }) => countOf(tallies, 'sent'));
@@ -41,10 +54,12 @@ function barsOf({ marks, spanUs, rate, isChanging }: StripProps): Pick<MarksProp
   return {
     marks: marks.map((mark, index) => {
       const { tallies, answered, failed } = mark;
-      // Until they fail, requests that hang count as slow.
+      // Requests that hang are missing from their bar until they fail.
       const hanging = failed > 0 ? 0 : Math.min(countOf(tallies, 'waiting'), Math.max(0, volumes[index]! - answered));
-      const size = tallies.length > 0 ? Math.max(0.15, sizeOf(volumes[index]!)) : 1;
-      return { ...mark, answered: answered + hanging, slow: countOf(tallies, 'slow') + hanging, size };
+      const whole = Math.max(0.15, sizeOf(volumes[index]!));
+      const size = hanging > 0 ? (whole * answered) / (answered + hanging) : whole;
+      const shown = failed > 0 ? (answered + failed) * failingShareAround(marks, index) : 0;
+      return { ...mark, failed: shown, answered: answered + failed - shown, slow: countOf(tallies, 'slow'), size };
     }),
     level: isChanging ? sizeOf(wanted) : undefined,
   };
@@ -163,9 +178,9 @@ export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, level, hasSlo
     // Gaps keep failed, slow and fast requests apart without relying on color.
     paths.failed += stack(failed, 1);
     // A few slow requests among many would be a sliver that looks like a flaw.
-    paths.slow += stack(slow * each < 2 ? 0 : slow, 1);
+    paths.slow += stack(slow * each < 3 ? 0 : Math.min(slow, answered), 1);
     const known = byColor.reduce((sum, [, count]) => sum + count, 0);
-    const fast = known && Math.min(1, (answered - slow) / known);
+    const fast = known && (height - top) / each / known;
     for (const [color, count] of byColor) colored.set(color, (colored.get(color) ?? '') + stack(count * fast));
     paths.answered += stack((height - top) / each);
   });

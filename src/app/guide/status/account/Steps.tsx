@@ -6,6 +6,7 @@ import { useStageValue } from '../../../stage/account/useShownAction.ts';
 import { useStepSelection } from '../../../stage/account/useStepSelection.ts';
 import { StepText } from './StepText.tsx';
 import { isRepeating, type ListedStep } from '../../../stage/account/steps.ts';
+import { CommandLine } from '../../document/CommandLine.tsx';
 import { useFollowStep } from './useFollowStep.ts';
 import './account.css';
 
@@ -18,12 +19,14 @@ interface StepsProps {
   readonly steps: readonly ListedStep[];
   /** Names the action, where the headline is about something else. */
   readonly heading?: string | undefined;
+  /** The command that caused the action. */
+  readonly line?: string | undefined;
   /** Whether more steps may follow. The latest one is then marked. */
   readonly isGrowing: boolean;
 }
 
 /** The numbered list "What happened". Selecting a step highlights its actor and objects, and draws its messages. */
-export function Steps({ action, kind, steps, heading, isGrowing }: StepsProps) {
+export function Steps({ action, kind, steps, heading, line, isGrowing }: StepsProps) {
   const { t } = useTexts('account');
   const prefix = useId();
   const [selected, toggle] = useStepSelection(action, steps);
@@ -46,6 +49,7 @@ export function Steps({ action, kind, steps, heading, isGrowing }: StepsProps) {
       <p className="account__heading" data-optional={heading === undefined || undefined}>
         {heading ?? t('label')}
       </p>
+      {line && <CommandLine line={line} />}
       <ol className="account__steps" aria-label={t('label')}>
         {steps.map(({ id, text, state, step }, index) => (
           // The button is the keyboard's way to select. The text can't be inside it, because it has buttons of its own.

@@ -23,6 +23,7 @@ export function stepBlocks(action: ActionRecord, facts: StatusFacts, language: L
       kind={action.kind}
       steps={steps}
       heading={name === eyebrow ? undefined : name}
+      line={action.line}
       isGrowing={!action.result}
     />
   );

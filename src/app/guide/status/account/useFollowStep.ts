@@ -16,7 +16,7 @@ const distanceTo = (wanted: Span, visible: Span): number =>
 
 /** How far the body has to scroll to show the current step and the next one. */
 function distanceToCurrent(account: HTMLElement, body: HTMLElement): number {
-  const current = account.querySelector('[aria-current]');
+  const current = account.querySelector('[aria-current]') ?? account.querySelector('li:last-child');
   if (!current) return 0;
   const { top, bottom } = body.getBoundingClientRect();
   const title = body.querySelector('.guide__title')?.getBoundingClientRect().bottom ?? top;
