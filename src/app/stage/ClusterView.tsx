@@ -42,6 +42,7 @@ import { StageContexts } from './StageContexts.tsx';
 import { InvolvedContext, useInvolved } from './involved.ts';
 import { ViewButtons } from './ViewButtons.tsx';
 import './stage.css';
+import './components/control-plane.css';
 import './cards.css';
 import './nodes/nodes.css';
 import './nodes/failure-status.css';

@@ -47,7 +47,7 @@ test("a setup's command that runs after its step has appeared isn't shown as the
   await app.command({ type: 'advance', toUs: store().playback.getState().nowUs + 25_000_000 });
   await waitFor(() => expect(store().world.object('configmaps/default/late')).toBeDefined());
   await app.wait(300);
-  expect(await region('Stage')).toHaveTextContent('Sends your commands');
+  expect(document.body).not.toHaveTextContent('create configmap late');
 });
 
 test("a task to stop the right component hides the cards' roles until the next step", async () => {
