@@ -20,9 +20,9 @@ test('crowded pods each have a socket, and keep their names through a failing ro
   for (const pod of all('.node-card .pod')) expect(textsOf(pod)).toContain(pod.ariaLabel!.slice(-5));
 });
 
-test('a pod whose requests fail has a red wire', async () => {
+test('a pod whose requests all fail has a red wire', async () => {
   const app = await openApp({ first: true, hash: '' });
-  await app.command({ type: 'traffic', service: 'default/shop', requestsPerSecond: 2_000 });
+  await app.command({ type: 'kubectl', line: 'scale deployment cart --replicas=0' });
   await app.advanceBy(30_000);
   await waitFor(() => expect(failingSockets()).toBe(3));
 });

@@ -56,3 +56,13 @@ test('a node without its runtime counts down to the eviction', async () => {
   const countdown = await find('progressbar', 'Until the next step', group('node-1'));
   expect(countdown.dataset['text']).toMatch(/^4:\d\d$/);
 });
+
+test("a booting node's pods don't look alive", async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await press('Power off node-2');
+  await app.advanceBy(70_000);
+  await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
+  await app.advanceBy(1_000);
+  await find('button', 'kubelet', group('node-2'));
+  expect(group('node-2').querySelector('.pod')).toHaveClass('pod--dead');
+});

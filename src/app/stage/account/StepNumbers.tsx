@@ -6,8 +6,8 @@ import { clamp } from '../layout/geometry.ts';
 import { NumbersContext, type StepNumber } from './numbers.ts';
 import './step-numbers.css';
 
-/** The most that a number's button takes, in stage pixels. Every header keeps room for at least one. */
-export const NUMBER_WIDTH = 24;
+/** The most and the least that a number's button takes, in stage pixels. Every header keeps room for one. */
+export const [NUMBER_WIDTH, LEAST_NUMBER_WIDTH] = [24, 21];
 
 export const useNumbersIn = (header: string): StepNumber[] =>
   useContext(NumbersContext).all.filter((one) => one.header === header);
@@ -31,7 +31,9 @@ function Row({ own, room }: { readonly own: readonly StepNumber[]; readonly room
   const { t } = useTexts('mechanism');
   const { selected, toggle } = useContext(NumbersContext);
   // A target needs 24 CSS pixels, which are fewer stage pixels on a magnified stage.
-  const size = useFlow(({ transform }) => clamp(Math.ceil(NUMBER_WIDTH / transform[2]), 21, NUMBER_WIDTH));
+  const size = useFlow(({ transform }) =>
+    clamp(Math.ceil(NUMBER_WIDTH / transform[2]), LEAST_NUMBER_WIDTH, NUMBER_WIDTH),
+  );
   const count = Math.max(1, Math.floor(room / size));
   const last = own.findIndex(({ isCurrent }) => isCurrent);
   const shown = last >= 0 && last < own.length - count ? own.slice(last, last + count) : own.slice(-count);

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useIsMarked } from '../account/marked.ts';
-import { NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
+import { LEAST_NUMBER_WIDTH, NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
 import { classNames } from '../class-names.ts';
 import { textWidth } from '../layout/names.ts';
 import { placeOf } from '../layout/route.ts';
@@ -66,9 +66,8 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
     width - sidesOf(height) - (rest.asideWidth ?? 0) - textWidth(title, { size }) * TRACKING;
   const isLarge = height >= ROOMY && roomAt(13) >= iconWidth + NUMBER_WIDTH;
   const room = roomAt(isLarge ? 13 : 12);
-  // In a tight header, the icon gives way to a number.
-  const hasIcon =
-    room >= iconWidth + (useNumbersIn(subject).length > 0 ? NUMBER_WIDTH - 8 : 0) && rest.icon === undefined;
+  // In a tight header, the icon gives way to the numbers.
+  const hasIcon = room - 2 >= iconWidth + useNumbersIn(subject).length * LEAST_NUMBER_WIDTH && rest.icon === undefined;
   return (
     <div
       className={classNames(
@@ -90,7 +89,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
           rest.icon
         )}
         <b className={classNames('component__title', isLarge && 'component__title--large')}>{title}</b>
-        <StepNumbers header={subject} room={room - (hasIcon ? iconWidth : 0) + 4} />
+        <StepNumbers header={subject} room={room - (hasIcon ? iconWidth : 0) - 2} />
         {state === 'running' ? (
           aside
         ) : (

@@ -9,6 +9,7 @@ import { actorOf, parseCardId } from '../layout/control-plane.ts';
 import type { Layout, Point } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
 import { useHidden } from '../useHidden.ts';
+import { useActorState } from './useActor.ts';
 
 export const pathOf = (points: readonly Point[]): string =>
   points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${x} ${y}`).join(' ');
@@ -16,10 +17,11 @@ export const pathOf = (points: readonly Point[]): string =>
 /** The connections between the API server and its clients. */
 export const WiresNode = memo(function WiresNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { wires, cards, outside, nodes, servers, lane, held } = layout;
+  const isDown = useActorState(`${servers[0]!.machine}/kube-apiserver`) === 'stopped' && servers.length === 1;
   // The scheduler's verdicts use the same space as the labels.
   const labeled = useContext(VerdictsContext) === undefined;
   return (
-    <svg className="wires" width={1} height={1} aria-hidden="true">
+    <svg className={isDown ? 'wires wires--down' : 'wires'} width={1} height={1} aria-hidden="true">
       {held && <rect className="wires__home" {...held.home} rx={10} />}
       {[...wires].map(([id, points]) => (
         <Wire

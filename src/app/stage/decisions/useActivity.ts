@@ -10,6 +10,8 @@ import { isTaught, shownAction, useStageValue } from '../account/useShownAction.
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
 import { keepsDecisionsOf } from '../../state/highlight.ts';
 import { useIsMarked } from '../account/marked.ts';
+import { waiterOf } from '../account/under-way.ts';
+import { shownTrips } from '../travel/travelers.ts';
 import { useDaemonSize } from '../useHidden.ts';
 
 const REFRESH_MS = 120;
@@ -83,11 +85,14 @@ export function useIsCurrent(mark: MarkRecord | undefined): boolean {
   return useStore(playback, (state) => lasts || (mark !== undefined && isCurrent(mark, viewUs(state))));
 }
 
-/** Whether a later traveler, or the action's result, has ended a decision's turn. */
+/** Whether another actor's turn, or the action's result, has ended a decision. */
 function isOver(store: Store, { method, actor, atUs }: MarkRecord): boolean {
   const action = shownAction(store, 'steps');
   if (!action || LASTING.test(method)) return false;
   if (!isTaught(store) && (atUs < action.atUs || atUs <= (action.result?.atUs ?? -1) + RECORDED_US)) return true;
+  const isSending = shownTrips(store).some(({ legs }) => legs[0]!.from === actor);
+  const isOthersTurn = action.wait !== undefined && waiterOf(action, store.world) !== actor;
+  if (!isTaught(store) && CARRIED_OUT.test(method) && isOthersTurn && !isSending) return true;
   const last = store.trips.upTo(viewUs(store.playback.getState())).findLast(({ isFollower }) => !isFollower);
   return CARRIED_OUT.test(method) && last !== undefined && startOf(last) > atUs && last.legs[0]!.from !== actor;
 }

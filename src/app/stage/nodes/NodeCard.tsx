@@ -8,6 +8,7 @@ import { isTaught, useStageValue } from '../account/useShownAction.ts';
 import { classNames } from '../class-names.ts';
 import { Grip } from '../components/Grip.tsx';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
+import { breakageOf } from '../failures/node-failure.ts';
 import { useNodeFailure } from '../failures/useNodeFailure.ts';
 import { LayersContext } from '../layers/layers.ts';
 import { styleOf, type Rect } from '../layout/geometry.ts';
@@ -67,7 +68,8 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   // A node without power runs no daemons, so its taints can have their place.
   const marksRect =
     contents.marks ?? (off && marks.length > 0 && contents.status?.y !== daemons?.y ? daemons : undefined);
-  const podsLost = off ? 'dead' : lost && 'unreachable';
+  // While a node boots, nothing runs on it yet.
+  const podsLost = off || (reported && breakageOf(world, name) === 'restarted') ? 'dead' : lost && 'unreachable';
   const exit = useMemo(
     () => exitOf({ width, height, isRow, isPlain, hasLargeDaemons }),
     [width, height, isRow, isPlain, hasLargeDaemons],

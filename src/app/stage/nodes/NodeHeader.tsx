@@ -69,7 +69,7 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   const inset = nameInset({ width, height, isRow: isRow === true });
   const hasIcon = inset > NAME_INSET;
   const hasNumbers = useNumbersIn(`nodes/${name}`).length > 0;
-  const afterName = width - inset - textWidth(label, { size: hasIcon ? 13 : 12 }) - (hasIcon ? 24 : 8);
+  const afterName = width - inset - textWidth(label, { size: hasIcon ? 13 : 12 }) - (hasIcon ? 34 : 8);
   const beside = isStacked ? width : afterName - (hasNumbers ? NUMBER_WIDTH + (hasIcon ? 0 : 8) : 0);
   const wait = useWait(name, view, failure);
   const countdown = !awaitsAnswer && wait && beside + SIGN_WIDTH + NUMBER_WIDTH >= COUNTDOWN_WIDTH && (
@@ -118,7 +118,9 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
       )}
       {hasIcon && status && <Glyph tone={view.tone === 'lost' ? 'bad' : view.tone} />}
       <span className={status ? 'node-card__status' : 'visually-hidden'}>{status ?? whole}</span>
-      {next && !isRow && textWidth(next) <= spare + 12 && <span className="node-card__next" data-text={next} />}
+      {next && !isRow && textWidth(next, { bold: false }) <= spare + SIGN_WIDTH && (
+        <span className="node-card__next" data-text={next} />
+      )}
       {countdown || tag || (hasRing && <LeaseRing node={name} />)}
     </div>
   );

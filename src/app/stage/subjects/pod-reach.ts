@@ -26,7 +26,8 @@ export function reachOf({ nodes, nodeLabels, held }: Layout, places: PodPlaces, 
   const rows = new Set([...nodes].map(([node, { y }]) => (node === held?.id ? held.home.y : y)));
   if (rows.size > 1 || card.isRow || grid.size === 'dot') return { rect };
   if (place.y > 0) {
-    const [x, y] = [rect.x + width + gutter / 2, rect.y + height / 2];
+    // Beside a Service's wire, and above its socket.
+    const [x, y] = [rect.x + width + gutter / 4, rect.y + height / 4];
     return {
       rect,
       line: [

@@ -25,7 +25,7 @@ export interface Backend {
   readonly dead: boolean;
   /** Whether its Service's wires are drawn. */
   readonly hasLine?: boolean;
-  /** Whether it's dead, or its latest requests failed. */
+  /** Whether it's dead, or its recent requests all failed. */
   readonly fails?: boolean;
 }
 
@@ -58,15 +58,12 @@ export function backendsOf(world: World, services: readonly string[]): Backend[]
   });
 }
 
-/** The addresses of the pods whose latest requests failed. In a challenge, they would give the cause away. */
+/** The addresses of the pods whose recent requests all failed. In a challenge, they would give the cause away. */
 function useFailingIps(): ReadonlySet<string> {
   const [{ tallies }, isConcealed] = [useTallies(FAILING_US), useConcealed()];
-  const latest = new Map(tallies.flatMap(({ targets = [] }) => targets.map(({ ip, failed }) => [ip, failed] as const)));
-  // While any fail, a pod that had a lucky second stays red, so that its wire doesn't flicker.
-  const isOver = isConcealed || [...latest.values()].every((failed) => failed === 0);
-  return new Set(
-    isOver ? [] : tallies.flatMap(({ targets = [] }) => targets.flatMap(({ ip, failed }) => (failed > 0 ? ip : []))),
-  );
+  const targets = isConcealed ? [] : tallies.flatMap((tally) => tally.targets ?? []);
+  const answering = new Set(targets.flatMap(({ ip, answered }) => (answered > 0 ? ip : [])));
+  return new Set(targets.flatMap(({ ip, failed }) => (failed > 0 && !answering.has(ip) ? ip : [])));
 }
 
 /** The backends of the Services on the stage. The same array is returned until one of them changes. */
