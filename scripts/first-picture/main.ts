@@ -12,7 +12,7 @@ import type { Axis, Sample } from './fluid.ts';
 import { Markup } from './markup.ts';
 import { screens, type Range, type Screen } from './screens.ts';
 import { snapshot, stylesOf, type Part } from './snapshot.ts';
-import { pictureStyles, shopViewport } from './styles.ts';
+import { pictureStyles, shopViewport, stageFor } from './styles.ts';
 import { installWindow, resize } from './window.ts';
 
 const TIMEOUT_MS = 120_000;
@@ -52,10 +52,11 @@ function hasStep(from: Sample, to: Sample): boolean {
 }
 
 async function sample(screen: Screen, side: keyof Size, [first, last, distance]: Range): Promise<Axis> {
-  const margins = screen.stage[side] - shopViewport(screen.stage).size[side];
+  const usual = shopViewport(screen.stage).size;
+  const margins = screen.stage[side] - usual[side];
   const take = async (size: number): Promise<Sample> => ({
     size,
-    styles: stylesOf(await draw({ ...screen, stage: { ...screen.stage, [side]: size + margins } })),
+    styles: stylesOf(await draw({ ...screen, stage: stageFor({ ...usual, [side]: size }, screen) })),
   });
   const between = async (from: Sample, to: Sample): Promise<Sample[]> => {
     if (to.size - from.size < 2 || !hasStep(from, to)) return [];

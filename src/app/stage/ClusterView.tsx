@@ -10,7 +10,15 @@ import type { LargeClusterOnStage } from './large-cluster/useLargeCluster.ts';
 import { classNames } from './class-names.ts';
 import { MAX_FITTED_NODES } from './layout/layout.ts';
 import type { Routes } from './layout/route.ts';
-import { CLOSE_UP, NODES_ONLY, REPLICATED, viewportOf, type Viewport } from './layout/viewport.ts';
+import {
+  CLOSE_UP,
+  isLargeStage,
+  keepsTrayRoom,
+  NODES_ONLY,
+  REPLICATED,
+  viewportOf,
+  type Viewport,
+} from './layout/viewport.ts';
 import { useStoppedIds } from './failures/stopped.ts';
 import { graphOf, nodeTypes } from './graph.ts';
 import { InteractionsContext } from './interactions/interactions-context.ts';
@@ -76,9 +84,6 @@ interface ClusterViewProps {
   readonly bar: HTMLElement | null;
 }
 
-/** A stage of this size has the closed tray beside its tabs, and not under the cluster. */
-const TRAY_IN_BAR = { width: 880, height: 300 };
-
 /** The cluster as a live graph. It fills its parent and lays itself out for that size. */
 export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const element = useRef<HTMLDivElement>(null);
@@ -87,11 +92,9 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const hasTray = useStore(store().world.poweredOff.cell(''), (names) => names.length) + useStoppedIds().length > 0;
   const hasMessageLegend = useStore(store().settings, (now) => now.instruments || now.layers.includes('messages'));
   const mayScroll = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length > MAX_FITTED_NODES);
-  const { width = 0, height = 0 } = size ?? {};
-  const isTrayInBar = !useConcealed() && !minText && width >= TRAY_IN_BAR.width && height >= TRAY_IN_BAR.height;
-  // Except on a phone, the tray's room is kept, so that nothing moves when a node fails.
-  const keepsTray = !isTrayInBar && (width >= 560 || (hasTray && !isReadOnly));
-  const hasButtons = mayScroll || keepsTray || (!isReadOnly && hasMessageLegend);
+  const isTrayInBar = !useConcealed() && size !== undefined && isLargeStage(size, minText);
+  const keepsRoom = size !== undefined && keepsTrayRoom(size, minText);
+  const hasButtons = mayScroll || keepsRoom || (!isReadOnly && ((hasTray && !isTrayInBar) || hasMessageLegend));
   const hasFewNodes = useHasFewNodes();
   const layers = useLayers();
   const hasOneNode = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length === 1);

@@ -37,8 +37,12 @@ export function drawBox(drawing: Drawing, style: CSSStyleDeclaration, box: Box, 
         })
       : '';
   const parts: string[] = [];
+  const inset = (side: string): number =>
+    style.backgroundClip === 'padding-box' ? parseFloat(style.getPropertyValue(`border-${side}-width`)) * scale : 0;
+  const [dx, dy] = [inset('left'), inset('top')];
+  const filled = { x: box.x + dx, y: box.y + dy, width: box.width - 2 * dx, height: box.height - 2 * dy };
   if (drawing.color(style.backgroundColor).alpha > 0)
-    parts.push(tag('rect', { ...box, rx, ...drawing.paint('fill', style.backgroundColor) }));
+    parts.push(tag('rect', { ...filled, rx, ...drawing.paint('fill', style.backgroundColor) }));
   for (const image of splitList(style.backgroundImage).reverse())
     parts.push(drawGradient(drawing, image, box, rx, scale));
   for (const shadow of splitList(style.boxShadow).reverse()) {

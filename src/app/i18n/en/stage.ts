@@ -63,7 +63,7 @@ export const stage = {
     slow: 'Slow: {{time}}',
     fail: { none: 'All fail', most: 'Most fail', few: 'Some fail', oneIn: '1 in {{total}} fails' },
     timeOut: { none: 'All time out', most: 'Most time out', few: 'Some time out', oneIn: '1 in {{total}} times out' },
-    key: 'Each bar is {{seconds}} s, and a taller bar has more requests. Amber requests took over 0.5 s. Red is the share that failed, averaged with the bars beside it. A gray bar had no requests.',
+    key: 'Each bar is {{seconds}} s, and a taller bar has more requests. Amber requests took over 0.5 s. Red is the share that failed, averaged with the bars beside it. Gray means that no answer came in that time.',
     sumSlow: '{{answered}} succeeded ({{slow}} slowly), {{failed}} failed',
     quiet: 'no traffic',
     healthy_one: '{{count}} request per second, none failing',

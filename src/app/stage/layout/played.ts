@@ -17,7 +17,7 @@ const [SCHEDULER, CONTROLLERS] = ['kube-scheduler', 'kube-controller-manager'];
 /** The heights of a played card's name, of a row of actions, and of the scheduler's queue. */
 export const PLAYED = { head: 28, row: 24, queue: 40 };
 /** From this width, the cards are side by side. */
-const WIDE = 770;
+const WIDE = 750;
 /** What the nodes and the rest of the control plane need beside the cards. */
 const REST_HEIGHT = 170;
 
@@ -59,7 +59,7 @@ export function layoutPlayed(
     cardWires.set(id, wireUp(plane.bar, rect, x));
   };
   if (isWide) {
-    const weights = scheduler && controllers ? [27, 48, 25] : scheduler ? [36, 29, 35] : [21, 49, 30];
+    const weights = scheduler && controllers ? [29, 47, 24] : scheduler ? [36, 29, 35] : [21, 49, 30];
     splitColumns(area, weights, WIRE_LANE).forEach((rect, at) => place([SCHEDULER, CONTROLLERS, 'etcd'][at]!, rect));
   } else {
     const row = { ...area, y: bottomOf(area) - lower, height: lower };

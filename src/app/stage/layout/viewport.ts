@@ -46,6 +46,16 @@ export const leastZoom = (minText = STAGE_TEXT): number => Math.ceil((100 * minT
 /** How much a room magnifies a drawing that fills it at any scale. */
 export const naturalScale = ({ width, height }: Size): number => Math.max(1, Math.min(width / 930, height / 540));
 
+/** A stage of this size has wider margins, and the closed tray beside its tabs instead of under the cluster. */
+export const LARGE_STAGE = { width: 880, height: 300 };
+
+export const isLargeStage = ({ width, height }: Size, minText?: number): boolean =>
+  !minText && width >= LARGE_STAGE.width && height >= LARGE_STAGE.height;
+
+/** Whether the bottom strip keeps room for an empty tray, so that nothing moves when a node fails. A phone's doesn't. */
+export const keepsTrayRoom = (size: Size, minText?: number): boolean =>
+  size.width >= 560 && !isLargeStage(size, minText);
+
 /** The height of the bottom strip with buttons in it, and with only text, in CSS pixels. */
 const STRIP = { buttons: 28, text: 16 };
 
@@ -65,7 +75,7 @@ export function viewportOf(
     leastZoom(minText),
     Math.min(width / base.width, height / base.height, minText ? 3 : hasFewNodes || natural ? MAX_ZOOM_FOR_FEW : 1.5),
   );
-  const margin = width < 560 ? 6 : width < 900 || minText ? 10 : 16;
+  const margin = width < 560 ? 6 : isLargeStage({ width, height }, minText) ? 16 : 10;
   const toolbar = height < 170 ? 0 : hasButtons ? STRIP.buttons : STRIP.text;
   const size = {
     width: Math.max(280, Math.floor((width - 2 * margin) / zoom)),

@@ -184,17 +184,12 @@ function CardFace(props: LabeledProps) {
   const beside = textWidth(label) + PADDING + COUNTER_WIDTH <= width && (counters || icon);
   const below = spare > 0 && !beside && counters;
   const titleWidth = width - (beside ? COUNTER_WIDTH : 0);
-  const isInline = !isOwn && spare === 0 && suffix !== '' && bothWidth <= titleWidth;
+  // Three lines would touch a lost pod's outline.
+  const isInline = !isOwn && spare <= Number(lost && height < 58) && suffix !== '' && bothWidth <= titleWidth;
   const note =
     spare > Number(suffix !== '') &&
     (view.isStandIn ? t('pod.standIn') : isStaticPod(record) ? t('pod.static') : namespaceMark(record, Infinity)?.text);
-  // Three lines would touch a low outline.
-  const most =
-    height < 40 || (lost && height < 58 && room > 1)
-      ? 12
-      : height >= 58 && (spare > 1 || height - podHeightFor(room) >= 4)
-        ? 17
-        : 14;
+  const most = height < 40 ? 12 : height >= 58 && (spare > 1 || height - podHeightFor(room) >= 4) ? 17 : 14;
   return (
     <>
       <span className="pod__line pod__line--title">

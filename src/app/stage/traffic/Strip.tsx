@@ -54,12 +54,19 @@ function barsOf({ marks, spanUs, rate, isChanging }: StripProps): Pick<MarksProp
   return {
     marks: marks.map((mark, index) => {
       const { tallies, answered, failed } = mark;
-      // Requests that hang are missing from their bar until they fail.
+      // Requests that hang are gray until they end.
       const hanging = failed > 0 ? 0 : Math.min(countOf(tallies, 'waiting'), Math.max(0, volumes[index]! - answered));
       const whole = Math.max(0.15, sizeOf(volumes[index]!));
       const size = hanging > 0 ? (whole * answered) / (answered + hanging) : whole;
       const shown = failed > 0 ? (answered + failed) * failingShareAround(marks, index) : 0;
-      return { ...mark, failed: shown, answered: answered + failed - shown, slow: countOf(tallies, 'slow'), size };
+      return {
+        ...mark,
+        failed: shown,
+        answered: answered + failed - shown,
+        slow: countOf(tallies, 'slow'),
+        size,
+        whole,
+      };
     }),
     level: isChanging ? sizeOf(wanted) : undefined,
   };
@@ -135,6 +142,8 @@ interface Bar extends Pick<Mark, 'answered' | 'failed' | 'byColor'> {
   readonly slow?: number;
   /** Its share of the full height. */
   readonly size?: number;
+  /** The same with the requests that haven't ended. */
+  readonly whole?: number;
 }
 
 interface MarksProps {
@@ -165,8 +174,9 @@ export function Marks({ marks, width, height = DEFAULT_HEIGHT, at, level, hasSlo
   const colored = new Map<string, string>();
   const bar = (index: number, from: number, to: number): string =>
     roundedBox(index * pitch, from, pitch * (1 - GAP), to - from);
-  marks.forEach(({ answered, failed, byColor = [], slow = 0, size = 1 }, index) => {
+  marks.forEach(({ answered, failed, byColor = [], slow = 0, size = 1, whole = size }, index) => {
     if (answered + failed === 0) return void (paths.nobody += bar(index, hasSlots ? 0 : height - 2, height));
+    if (whole > size) paths.nobody += bar(index, height * (1 - whole), height);
     const each = (size * height) / (answered + failed);
     let [top, gap] = [height * (1 - size), 0];
     const stack = (count: number, gapAfter = 0): string => {

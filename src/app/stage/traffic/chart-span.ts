@@ -13,8 +13,8 @@ export function barSpanOf(store: Store, nowUs: number, count: number): number {
   return seconds > 1 && seconds <= MAX_SECONDS ? BAR_US * 2 ** Math.ceil(Math.log2(seconds)) : BAR_US;
 }
 
-/** Leaves out the spans before the first request, so that the others fill the chart. At least half are kept. */
+/** Leaves out the spans before the first request, so that the others fill the chart. At least a third are kept. */
 export function sinceFirstRequest(marks: readonly Mark[]): readonly Mark[] {
   const first = marks.findIndex(({ tallies }) => tallies.length > 0);
-  return marks.slice(Math.min(Math.max(0, first), Math.floor(marks.length / 2)));
+  return marks.slice(Math.min(Math.max(0, first), Math.floor((2 * marks.length) / 3)));
 }

@@ -41,6 +41,7 @@ export function PlayedCard({ actor, width, height }: SlotProps['playedCard']) {
     <Card
       subject={actor}
       title={isScheduler && !hasQueueRow(props) ? 'scheduler' : name}
+      icon={null}
       className="role-card"
       {...{ width, height, aside }}
     >
