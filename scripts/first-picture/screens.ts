@@ -27,7 +27,7 @@ export const screens: readonly Screen[] = [
     media: `(not ${medium}) and (not ${short})`,
     window: { width: 1280, height: 720 },
     stage: { width: 790, height: 496 },
-    widths: [790, 1390, 60],
+    widths: [778, 1378, 60],
     heights: [416, 704, 8],
     fits: '(aspect-ratio < 2.8)',
   },

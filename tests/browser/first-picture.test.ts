@@ -25,7 +25,7 @@ async function openPicture(view: Partial<View> = {}, link = '') {
 
 const edgesIn = (page: Page, root: string) =>
   page
-    .locator(`${root} :is(.component, .api-server, .node-card, .pod, .service, .guide button):visible`)
+    .locator(`${root} :is(.kubectl, .component, .api-server, .node-card, .pod, .service, .guide button):visible`)
     .evaluateAll((all) =>
       all.map((one) => one.getBoundingClientRect()).flatMap(({ x, y, right, bottom }) => [x, y, right, bottom]),
     );

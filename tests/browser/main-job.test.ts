@@ -46,8 +46,8 @@ test('apply a manifest, drag a node into the tray, see its pod replaced, rewind 
   expect(await podsOf(page, 'node-2').first().getAttribute('aria-label')).toBe(lost);
   await page
     .getByRole('group', { name: 'node-2', exact: true })
-    .getByText(/unreachable/)
-    .first()
+    .getByRole('group', { name: 'Kubernetes believes' })
+    .getByText('NotReady')
     .waitFor();
   await advanceTo(page, 430_000);
   const healthy = (await podsOf(page, 'node-1').count()) + (await podsOf(page, 'node-3').count());
