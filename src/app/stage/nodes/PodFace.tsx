@@ -167,7 +167,7 @@ function useLines(props: LabeledProps, keepsSuffixLine: boolean) {
 
 /** The name and the lines under it. The suffix gets a line that is left, or stands beside the name, or replaces it. */
 function CardFace(props: LabeledProps) {
-  const { podKey, record, ownName, width, height, lost, mark, load, t } = props;
+  const { podKey, record, ownName, width, height, lost, mark, t } = props;
   const view = podView(record);
   const { suffix } = nameParts(record);
   // The cross of a failing pod is its only sign apart from the color.

@@ -38,7 +38,7 @@ async function offersAt(seconds: number, seed?: string) {
   render(
     <>
       <ReactFlowProvider initialWidth={1_000} initialHeight={600}>
-        <Tray offer={undefined} ref={null} />
+        <Tray offer={undefined} ref={null} place={null} />
       </ReactFlowProvider>
       <MultiSelectBar />
       <State target={node} />
