@@ -353,6 +353,16 @@ describe('reflow', () => {
     },
   );
 
+  test.each([
+    [3, 1],
+    [6, 2],
+    [7, 3],
+  ])('%d nodes have one width, and their daemons in %d rows', (count, rows) => {
+    const cards = [...stage({ workers: workers(count), users: false, expectsUsers: false }).nodes.values()];
+    expect(new Set(cards.map(({ width }) => width)).size).toBe(1);
+    expect(cards.map((card) => nodeRegions(card).daemons?.height)).toEqual(Array(count).fill(22 * rows - 3));
+  });
+
   test('the control plane folds by itself only if the nodes need its room', () => {
     const folds = (size: LayoutInput['size']) => stage({ size, controlPlanes: planes(3), fold: 'auto' }).folded;
     expect([folds(LAPTOP), folds(DOCKED)]).toEqual([false, true]);

@@ -12,7 +12,7 @@ import { cardIdOf, layoutControlPlanes } from './control-planes.ts';
 import { bottomOf, clamp, rightOf, type Rect, type Size } from './geometry.ts';
 import type { HeldNode } from './held-node.ts';
 import { compareNames } from './names.ts';
-import { NODE_ROW, WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
+import { NODE_ROW, WITH_DAEMONS_HEIGHT, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutNodeRows } from './node-rows.ts';
 import { FULL_CARD, NARROW_NETWORK, spacingIn, USUAL_SPACING, type Spacing } from './spacing.ts';
 import { subjectLane, withSubject } from './subject.ts';
@@ -111,7 +111,7 @@ export function layoutStage(input: LayoutInput): Layout {
   const { fold = 'open', size } = input;
   const first = arrange(input, { folded: fold === 'folded' || (fold === 'aside' && isPhone(input)) });
   // On a small stage, a card needs room for a failure's status. Elsewhere it should keep its components too.
-  const least = first.hasRows ? ROOMY_ROW : first.compact ? WITH_FOOTER_HEIGHT : WITH_DAEMONS.height;
+  const least = first.hasRows ? ROOMY_ROW : first.compact ? WITH_FOOTER_HEIGHT : WITH_DAEMONS_HEIGHT;
   const isCramped =
     fold !== 'open' &&
     (fold !== 'if-needed' || first.hasRows) &&

@@ -13,15 +13,15 @@ export interface CardShape extends Size {
 export interface NodeRegions {
   /** The name, the steps' numbers and the status. */
   readonly header: Rect;
-  /** The kubelet, the container runtime and kube-proxy. A narrow card has them in two rows. */
+  /** The kubelet, the container runtime and kube-proxy. A narrow card has them in two or three rows. */
   readonly daemons?: Rect;
   readonly pods: Rect;
   /** A failure's status. */
   readonly footer?: Rect;
 }
 
-/** The smallest card that shows its components. */
-export const WITH_DAEMONS = { width: 116, height: 124 };
+/** The lowest card that shows its daemons, in up to two rows. */
+export const WITH_DAEMONS_HEIGHT = 124;
 /** The room for the kubelet above the runtime, each with its role. */
 export const LARGE_DAEMONS = { width: 150, height: 106 };
 /** A lower card has no room for a failure's status under a named pod. */
@@ -30,8 +30,10 @@ export const WITH_FOOTER_HEIGHT = 100;
 export const STATUS_HEIGHT = { box: 44, line: 19, lines: 35 };
 /** From this width, a card has an icon, and room for its status in a box. */
 export const WIDE_NODE = 222;
-const DAEMONS_IN_ONE_ROW = 202;
+/** The narrowest cards that have their daemons in one, two and three rows. */
+const DAEMON_ROWS = [202, 122, 84];
 const LINE = 19;
+const rowsHeight = (rows: number): number => rows * (LINE + 3) - 3;
 /** A lower card has no room for a failure's status under a row of dots. */
 const WITH_STATUS_HEIGHT = 74;
 /** Where a node's name starts, after its status sign. */
@@ -68,14 +70,15 @@ export function nodeRegions(
   const isWide = width >= WIDE_NODE;
   const isRoomy = isWide && height >= 150;
   const header = { x: -1, y: -1, width, height: isRoomy ? 32 : height >= 100 ? 25 : 21 };
-  const hasDaemons = !isPlain && width >= WITH_DAEMONS.width && height >= WITH_DAEMONS.height;
+  const rows = DAEMON_ROWS.findIndex((least) => width >= least) + 1;
+  const hasDaemons = !isPlain && rows > 0 && height >= WITH_DAEMONS_HEIGHT + (rows > 2 ? rowsHeight(rows) : 0);
   const isLarge = hasLargeDaemons && width >= LARGE_DAEMONS.width && height >= LARGE_DAEMONS.height + 74;
-  const daemonsHeight = isLarge ? LARGE_DAEMONS.height : width >= DAEMONS_IN_ONE_ROW ? LINE : 2 * LINE + 3;
+  const daemonsHeight = isLarge ? LARGE_DAEMONS.height : rowsHeight(rows);
   const daemons = hasDaemons ? row(bottomOf(header), daemonsHeight) : undefined;
   const footerHeight = isRoomy ? STATUS_HEIGHT.box : isWide ? STATUS_HEIGHT.line : STATUS_HEIGHT.lines;
   const end = height - (isRoomy ? padding + 1 : 5);
   const footer = hasStatus && height >= WITH_STATUS_HEIGHT ? row(end - footerHeight, footerHeight) : undefined;
-  const gap = daemons ? (isRoomy ? 8 : 5) : isPlain && height >= WITH_DAEMONS.height ? 12 : 3;
+  const gap = daemons ? (isRoomy ? 8 : 5) : isPlain && height >= WITH_DAEMONS_HEIGHT ? 12 : 3;
   const top = bottomOf(daemons ?? header) + gap;
   const pods = row(top, (footer ? footer.y - 3 : end) - top);
   return { header, pods, ...(daemons && { daemons }), ...(footer && { footer }) };
@@ -96,6 +99,9 @@ export function portOf(node: Rect & CardShape, component: string): Point {
     return at(component === 'kube-proxy' || component === 'linux' ? 0.7 : 0.85, bottomOf(node));
   const y = node.y + (daemons ? daemons.y : bottomOf(header) + 4);
   if (!daemons) return at(component === 'kubelet' ? 0.42 : 0.6, y);
+  // In three rows, the runtime is reached from its side.
+  if (daemons.height === rowsHeight(3) && component !== 'kubelet' && component !== 'kube-proxy')
+    return { x: node.x + daemons.x + 66, y: y + Math.round(daemons.height / 2) };
   const isBelow = component === 'kube-proxy' && daemons.height > LINE;
   const x = isBelow ? 36 : (BADGE_CENTERS[component] ?? BADGE_CENTERS['containerd']!);
   return { x: node.x + Math.min(daemons.x + x, node.width - 12), y: isBelow ? y + daemons.height : y };

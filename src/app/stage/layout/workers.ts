@@ -131,13 +131,15 @@ function placeNodes(groups: Zones, area: Rect, gap: number, padding: number, isL
     equal(total),
     gap,
   );
+  // A pixel more could give one card a part that its neighbor has no room for.
+  const cardWidth = Math.min(...columns.map((column) => column.width));
   return new Map(
     groups.flatMap(([, names], group) => {
       const own = columns.splice(0, counts[group]);
       return names.map((name, index): [string, Rect] => {
         const column = own[index % own.length]!;
         const y = area.y + Math.floor(index / own.length) * (height + gap);
-        return [name, { ...column, x: column.x + (2 * group + 1) * padding, y }];
+        return [name, { x: column.x + (2 * group + 1) * padding, y, width: cardWidth, height }];
       });
     }),
   );
