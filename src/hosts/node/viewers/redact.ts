@@ -42,6 +42,7 @@ export function redactObservation(observation: Observation): Observation {
 /** A class's stage and timeline show everyone's commands, and may be on a projector. */
 export const withProjectableCommands = (observation: Observation): Observation => ({
   ...observation,
+  changes: observation.changes.map((change) => withLine(change, projectable)),
   marks: observation.marks.map((mark) =>
     mark.kind === 'command' ? { ...mark, method: projectable(mark.method) } : mark,
   ),
@@ -51,6 +52,12 @@ export const withProjectableCommands = (observation: Observation): Observation =
       : bookmark,
   ),
 });
+
+/** Rewrites the command in an action's record. Other changes are returned as they are. */
+function withLine(change: WireChange, rewrite: (line: string) => string): WireChange {
+  const action = change.table === 'actions' ? (change.after as ActionRecord | null) : null;
+  return action?.line === undefined ? change : { ...change, after: { ...action, line: rewrite(action.line) } };
+}
 
 /** Answers a question from a viewer who may not read Secrets, in a run that has some. */
 export function redactedAnswer(run: RunningSession, question: Question): Answer {
@@ -160,7 +167,7 @@ function redactChange(change: WireChange): WireChange {
   if (change.table === 'actions' && change.after) {
     const action = change.after as ActionRecord;
     const steps = action.steps.map((step) => ({ ...step, messages: step.messages.map(redactSpan) }));
-    return { ...change, after: { ...action, steps } };
+    return withLine({ ...change, after: { ...action, steps } }, commandName);
   }
   if (change.table === 'readings' && change.after) return { ...change, after: redactReading(change.after as Reading) };
   if (change.table !== 'objects' || change.after === null) return change;
