@@ -138,6 +138,10 @@ export class RunningSession {
     this.ownObserver?.onCommand(index, {
       isSetup: 'isSetup' in command || index < givenBefore({ commands: this.log, topology: cluster.topology }),
       isExperiment: 'experiment' in command,
+      isInput:
+        command.type === 'terminal'
+          ? cluster.terminals.of(command.as).isReading(command.terminal)
+          : command.type === 'input',
     });
     if (command.type === 'api')
       cluster.calls.onWriteStatus(command, (code) => this.recordExit(index, code > 0 && code < 400 ? 0 : 1));

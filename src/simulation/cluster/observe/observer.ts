@@ -170,7 +170,7 @@ export class Observer {
   /** Call this before executing the command at `index` in the log. */
   onCommand(index: number, traits: CommandTraits = {}): void {
     this.actions.onCommand(traits);
-    this.relevance.onCommand(index);
+    this.relevance.onCommand(index, traits.isInput);
     this.highlights.onCommand();
     this.trips.onCommand();
     this.noteInterest();

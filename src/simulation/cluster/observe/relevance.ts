@@ -30,12 +30,16 @@ export class Relevance {
   private readonly requested = new WeakSet<MessageSpan>();
   /** The latest command: its index in the log, its time, its first span, and the packets and reads that it has made. */
   private command = { index: -1, atUs: -Infinity, firstSpan: Infinity, requested: new Set<SpanId>() };
+  /** Whether that command can have packets that the trace doesn't link to it: it is input, or has sent one. */
+  private mayHavePackets = false;
 
   constructor(engine: Engine) {
     this.engine = engine;
   }
 
-  onCommand(index: number): void {
+  /** `isInput`: whether the command is input to a running program. */
+  onCommand(index: number, isInput = false): void {
+    this.mayHavePackets = isInput;
     this.command = { index, atUs: this.engine.nowUs, firstSpan: this.engine.trace.next, requested: new Set() };
   }
 
@@ -45,6 +49,7 @@ export class Relevance {
     if (requested.size >= MESSAGES_PER_COMMAND || !isPacketOrRead(message)) return;
     const { id, kind, from, cause } = message;
     if (!(kind === 'packet' ? this.isRequestedPacket(message) : isAtUsers(from) || requested.has(cause))) return;
+    this.mayHavePackets ||= kind === 'packet';
     requested.add(id);
     this.requested.add(message);
   }
@@ -76,6 +81,6 @@ export class Relevance {
       if (isMessage(span) && isAtUsers(span.from)) return true;
       id = span.cause;
     }
-    return sentUs - atUs < TYPED_US;
+    return this.mayHavePackets && sentUs - atUs < TYPED_US;
   }
 }

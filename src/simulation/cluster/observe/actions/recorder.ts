@@ -25,6 +25,8 @@ export interface CommandTraits {
   /** It prepares a ready-made cluster, so it gets no record. */
   readonly isSetup?: boolean;
   readonly isExperiment?: boolean;
+  /** It is input to a running program, such as a line typed into `kubectl exec -it`. */
+  readonly isInput?: boolean;
 }
 
 /** The records of older actions are deleted, unless they're still open. */
