@@ -40,6 +40,7 @@ test('in a rollout, only endpoints have sockets, no pod moves, and at most one a
     await app.advanceBy(1_000);
     await waitFor(() => expect(sockets().sort()).toEqual(endpoints().sort()));
     expect(marked().length).toBeLessThanOrEqual(1);
+    expect(stage()).not.toHaveTextContent('Earlier:');
     for (const pod of all('.node-card .pod')) {
       const [name, place] = [pod.getAttribute('aria-label')!, pod.parentElement!.style.cssText];
       expect(place).toBe(places.get(name) ?? place);

@@ -4,6 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useInspection } from '../../registry/components/use-inspection.ts';
 import { viewUs } from '../../state/index.ts';
+import { isTaught, useStageValue } from '../account/useShownAction.ts';
 import { classNames } from '../class-names.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import type { Point } from '../layout/geometry.ts';
@@ -30,12 +31,13 @@ interface CallArrowProps {
   readonly namesCaller?: boolean;
 }
 
-/** An arrow to the cloud's API, labeled with a call and its result. */
+/** An arrow to the cloud's API, labeled with a call and its result. Only a lesson keeps a call that is over. */
 export function CallArrow({ points, call, namesCaller = false }: CallArrowProps) {
   const { t } = useTexts('cloud');
   const account = useInspection(CLOUD, 'cloud');
   const isRecent = useStore(useAppStore().playback, (state) => !!call && viewUs(state) - call.atUs < CURRENT_US);
   const isCurrent = call && account && (isRecent || call.outcome === 'pending' || isBlocked(call, account));
+  const keepsEarlier = useStageValue(isTaught);
   if (namesCaller && !isCurrent) return null;
   const [start, turn, end] = [points[0]!, points[1]!, points.at(-1)!];
   const text =
@@ -56,7 +58,7 @@ export function CallArrow({ points, call, namesCaller = false }: CallArrowProps)
           d={`M${end.x} ${end.y} ${end === turn ? 'm-2 0l-7 -4v8z' : 'm0 -3l-4 -7h8z'}`}
         />
       </svg>
-      {call && (
+      {call && (isCurrent || keepsEarlier) && (
         <div className="cloud-call__place" style={{ left: start.x, top: start.y, width: turn.x - start.x }}>
           <p className="cloud-call__label" title={call.error ?? `${call.method}: ${text}`}>
             <span>

@@ -15,7 +15,7 @@ const cards = (...services: string[]) => ({ nodes, ...layoutTraffic({ ...input, 
 const balancer = { service: 'default/shop', address: '203.0.113.1', healthy: ['b'], unhealthy: ['a'] };
 
 test('a ready load balancer leads to its healthy nodes, unless a Service is drawn between them', () => {
-  expect(balancerTargets(cards(), [balancer])).toEqual([{ service: SHOP, node: 'b', x: 600, top: 80, bottom: 134 }]);
+  expect(balancerTargets(cards(), [balancer])).toEqual([{ service: SHOP, node: 'b', x: 600, top: 80, bottom: 140 }]);
   expect(balancerTargets(cards(), [{ ...balancer, address: '' }])).toEqual([]);
   expect(balancerTargets(cards(SHOP), [balancer])).toEqual([]);
 });

@@ -22,8 +22,8 @@ type DecisionWords = Readonly<Record<'finding' | 'action', string>>;
 /** A controller's `title`, and the texts of its decisions by the second half of their marks' keys. */
 type ControllerTexts = Readonly<Record<string, string | DecisionWords>>;
 
-/** The decisions that compare desired and actual pods. */
-const COMPARISON = /-pod$|scaled$/;
+/** The decisions that compare desired and actual pods, and those whose finding is that comparison. */
+const [COMPARISON, COUNT] = [/-pod$|scaled$/, /-pod$/];
 
 /** The values that a decision's text can use: its mark's parameters, with names shortened. */
 function valuesOf({ about, params }: MarkRecord, world: World): Record<string, string | number | boolean> {
@@ -54,15 +54,17 @@ export function ControllerBody({ actor, role, width, height }: BodyProps) {
   if (autoscaling) return <AutoscalerDecision {...autoscaling} width={width} height={height} />;
   const text = sending ?? (mark && { ...controllerText(mark, world, language), id: mark.id });
   if (text) {
+    // What the controller compared is out of date once everything matches. Only a lesson still shows it, as past.
+    const isOutdated = !sending && matches && (isInLesson ? COMPARISON : COUNT).test(mark!.method);
     const traceHeight = hasTraces && height >= 50 ? TRACE_LINE.height + 2 : 0;
     return (
       <>
-        {/* What the controller compared is out of date once everything matches. */}
         <Decision
-          current={sending !== undefined || (current && !(matches && COMPARISON.test(mark!.method)))}
+          current={sending !== undefined || (current && !(isOutdated && isInLesson))}
           width={width}
           height={height - traceHeight}
           {...text}
+          finding={isOutdated && !isInLesson ? undefined : text.finding}
         />
         {traceHeight > 0 && <Heartbeats width={width} height={traceHeight} onlySilent />}
       </>
