@@ -92,7 +92,8 @@ test("a dead node's heartbeats go flat beside a countdown, and stay under the co
   const trace = (node: string) => screen.queryByRole('img', { name: new RegExp(`^Heartbeats of ${node}`) });
   const beats = (node: string) => trace(node)!.querySelector('path')!.getAttribute('d')!.split('H').length - 1;
   await store.act({ type: 'fault', fault: 'power-off', target: 'node-2' });
-  await wait(36);
+  // A trace covers 50 s, so one heartbeat at most is left.
+  await wait(41);
   await waitFor(() => expect(beats('node-2')).toBeLessThanOrEqual(1));
   expect(beats('node-1')).toBeGreaterThanOrEqual(4);
   await waitFor(() =>
