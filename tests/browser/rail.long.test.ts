@@ -30,10 +30,12 @@ async function dragsDeployment(page: Page): Promise<void> {
   // A drop outside the stage cancels the drag.
   await drag(page, thing(page, 'Deployment'), { x: 600, y: 20 });
   await drag(page, thing(page, 'Deployment'), await middle(page.getByRole('group', { name: 'node-1', exact: true })));
+  await page.getByRole('button', { name: /Back to the guide/ }).click();
   await page
-    .locator('.guide__line')
+    .locator('.guide__cause')
     .filter({ hasText: /^kubectl create deployment web --image=nginx:1.27 --replicas=3$/ })
     .waitFor();
+  await page.getByRole('tab', { name: 'Build' }).click();
   // Three of web and two of CoreDNS.
   await expect.poll(async () => (await state(page)).pods).toBe(5);
 }

@@ -7,5 +7,5 @@ export function CommandLine({ line }: { readonly line: string }) {
   // A long patch would push the headline out of sight.
   const words = line.replace(/^(.{160}).+/su, '$1…').split(/(?<= )/);
   const spans = words.map((word, index) => <span key={index}>{word}</span>);
-  return !isNoticed && <code className="guide__line">{spans}</code>;
+  return !isNoticed && <code className="guide__cause">{spans}</code>;
 }
