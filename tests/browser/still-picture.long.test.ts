@@ -29,10 +29,16 @@ test('the first screen has large text and straight wires, and no gesture moves i
   const page = await openShop();
   await expect.poll(() => page.locator('.endpoint-line').count()).toBe(3);
   expect(await textUnder(page, 14, '.shell')).toEqual([]);
-  const widths = await page
-    .locator('.wires path, .pod-lines path')
-    .evaluateAll((paths) => paths.map((path) => (path as SVGPathElement).getBBox().width));
-  expect(new Set(widths)).toEqual(new Set([0]));
+  const sizesOf = (selector: string) =>
+    page
+      .locator(selector)
+      .evaluateAll((paths) =>
+        paths.map((path) => (path as SVGPathElement).getBBox()).map(({ width, height }) => ({ width, height })),
+      );
+  // Only kubectl's wire is horizontal, and a branch leaves its trunk just far enough to reach its socket.
+  const sideways = (await sizesOf('.wires path:not(.wire__reach)')).filter(({ width }) => width > 0);
+  expect(sideways).toMatchObject([{ height: 0 }]);
+  expect((await sizesOf('.pod-lines path')).map(({ width }) => width < 16)).toEqual([true, true, true]);
   const before = await boxOf(page, 'node-1');
   await page.mouse.move(before.x + 200, before.y - 10);
   await page.mouse.wheel(0, 500);

@@ -31,7 +31,7 @@ interface TrayProps {
 }
 
 /** The width of an item in the tray without its name, and of the buttons on both sides of the tray, in CSS pixels. */
-const BUTTON_WIDTH = 126;
+const BUTTON_WIDTH = { whole: 126, icon: 48 };
 const RESERVED_WIDTH = { bottom: 320, bar: 560 };
 const HINT_WIDTH = 220;
 
@@ -43,7 +43,10 @@ const putBack = (name: string): void => fault(isProcess(name) ? 'start' : 'power
 export function Tray({ offer, ref, place }: TrayProps) {
   const { t } = useTexts('stage');
   const off = [...usePoweredOff(), ...useStoppedIds()];
-  const itemWidth = Math.max(0, ...off.map((name) => BUTTON_WIDTH + MONO_WIDTH * labelOf(name).length));
+  // Beside the tabs, several items have room only for their buttons' icons.
+  const isBrief = place !== null && off.length > 2;
+  const buttonWidth = BUTTON_WIDTH[isBrief ? 'icon' : 'whole'];
+  const itemWidth = Math.max(0, ...off.map((name) => buttonWidth + MONO_WIDTH * labelOf(name).length));
   const reserved = RESERVED_WIDTH[place ? 'bar' : 'bottom'];
   const fitting = useFlow(({ width }) => Math.max(1, Math.floor((width - reserved) / (itemWidth || Infinity))));
   // The legend of the pods' colors takes the rest of the strip.
@@ -53,7 +56,7 @@ export function Tray({ offer, ref, place }: TrayProps) {
   const tray = (
     <section ref={ref} className={place ? 'tray tray--in-bar' : 'tray'} aria-label={t('tray')}>
       {shown.map((name) => (
-        <TrayItem key={name} name={name} />
+        <TrayItem key={name} name={name} isBrief={isBrief} />
       ))}
       {off.length > shown.length && <MoreItems names={off.slice(shown.length)} />}
     </section>
@@ -112,12 +115,13 @@ function usePoweredOff(): readonly string[] {
 }
 
 /** A machine or an actor in the tray. Dragging it out or pressing P puts it back, except a machine during a storm. */
-function TrayItem({ name }: { readonly name: string }) {
+function TrayItem({ name, isBrief }: { readonly name: string; readonly isBrief: boolean }) {
   const { t } = useTexts('stage');
+  const action = t(isProcess(name) ? 'putBack' : 'powerOn');
   const [offset, setOffset] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const isLocked = useStore(store().playback, voidsStorm('restore')) && !isProcess(name);
   const grab = (event: PointerEvent<HTMLElement>): void => {
-    if (isLocked || event.button !== 0 || (event.target as Element).closest('button')) return;
+    if (isLocked || event.button !== 0) return;
     const tray = event.currentTarget.closest('.tray')!;
     const { clientX, clientY, pointerType, timeStamp } = event;
     startDrag(
@@ -143,9 +147,9 @@ function TrayItem({ name }: { readonly name: string }) {
       {isLocked ? (
         <span>{t('offInStorm')}</span>
       ) : (
-        <Button className="tray__power" onClick={() => putBack(name)}>
+        <Button className="tray__power" aria-label={action} title={action} onClick={() => putBack(name)}>
           <Icon name="power" size={14} />
-          {t(isProcess(name) ? 'putBack' : 'powerOn')}
+          {!isBrief && action}
         </Button>
       )}
     </div>

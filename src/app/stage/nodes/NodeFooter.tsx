@@ -17,14 +17,15 @@ const TWO_METERS = 200;
 
 /** What a node shows under its pods. */
 export function NodeFooter({ name, failure, contents: { status, hint, meters } }: NodeFooterProps) {
-  const isLine = status !== undefined && status.height < STATUS_HEIGHT.lines && status.width >= 200;
+  const isWide = status !== undefined && status.width >= 200;
+  const isLine = isWide && status.height < STATUS_HEIGHT.lines;
   return (
     <>
       {status && failure && (
         <div className="node-card__footer" style={styleOf(status)}>
           <NodeFailureStatus
             failure={failure}
-            shape={isLine ? 'line' : status.height === STATUS_HEIGHT.box ? 'box' : 'lines'}
+            shape={isLine ? 'line' : isWide && status.height === STATUS_HEIGHT.box ? 'box' : 'lines'}
             isBrief={status.width < 150}
           />
         </div>

@@ -10,6 +10,7 @@ import { Sign } from '../../ui/index.ts';
 import { PodMarkBadge } from '../attachments/PodMarkBadge.tsx';
 import { DEFAULT_TOLERATION_US, tolerationOf } from '../failures/node-failure.ts';
 import { LayersContext } from '../layers/layers.ts';
+import { clamp } from '../layout/geometry.ts';
 import { MONO_WIDTH, textWidth } from '../layout/names.ts';
 import { isStaticPod, nameParts, podView, workloadLabel, type PodView } from '../pod-view.ts';
 import { NamesContext } from '../useNames.ts';
@@ -64,7 +65,9 @@ const kubeletReason = ({ object }: ObjectRecord): string | undefined =>
 
 /** As much of a pod's name, version and status as its size allows. The text is generated content, set by `data-text`. */
 export function PodFace(props: FaceProps) {
-  const { record, size, width, height } = props;
+  const { record, size, height } = props;
+  // A large pod's padding grows with its width, by up to 6 px in all.
+  const width = props.width - (size === 'large' ? clamp(props.width - 94, 0, 6) : 0);
   const { labelOf, count } = useContext(NamesContext);
   const { selectors = [] } = useContext(SubjectContext) ?? {};
   const { world } = useAppStore();
@@ -83,7 +86,7 @@ export function PodFace(props: FaceProps) {
   const labels = readLabels(selectors, record.object.metadata.labels);
   // A mark that is only text would repeat the labels.
   const mark = labels.length > 0 && !props.mark?.icon ? undefined : props.mark;
-  return <Face {...props} mark={mark} labels={labels} ownName={ownName} label={labelOf(workload, width - PADDING)} />;
+  return <Face {...props} {...{ width, mark, labels, ownName }} label={labelOf(workload, width - PADDING)} />;
 }
 
 interface LabeledProps extends FaceProps {
