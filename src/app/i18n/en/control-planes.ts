@@ -7,7 +7,6 @@ export const controlPlanes = {
   off: 'off',
   term: 'Raft term {{term}}',
   standby: 'standby',
-  standbyBrief: "Takes over if the leader's Lease expires",
   standbyHelp: "Only the leader works. A standby takes over if the leader's Lease expires.",
   noLease: "Can't become the leader while the API server can't store a Lease",
   external: {

@@ -9,7 +9,6 @@ export const controlPlanes: Translation<typeof english> = {
   off: '꺼짐',
   term: 'Raft 임기 {{term}}',
   standby: '대기',
-  standbyBrief: '리더의 Lease가 만료되면 이어받습니다',
   standbyHelp: '리더만 작업합니다. 대기 중인 인스턴스는 리더의 Lease가 만료되면 작업을 이어받습니다.',
   noLease: 'API 서버가 Lease를 저장하지 못하는 동안에는 리더가 될 수 없습니다',
   external: {

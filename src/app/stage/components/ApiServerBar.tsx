@@ -51,10 +51,11 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const cause = state === 'running' && !failure ? etcdOutage : undefined;
   const running = state === 'running' && !failure && !refusal && !cause;
   const hasCounters = rightOf(rect) - (stages.at(-1)?.x ?? Infinity) > 200;
+  const hasIcon = rect.width >= (replicated && running && !version ? 170 : 400);
   const look = failure ? 'stopped' : cause ? 'affected' : state;
   return (
     <div className={classNames('api-server', `api-server--${look}`, selected && 'is-selected')}>
-      {rect.width >= 400 && <Waypoints size={15} aria-hidden="true" />}
+      {hasIcon && <Waypoints size={replicated ? 13 : 15} aria-hidden="true" />}
       <b className={rect.width >= 400 ? 'component__title--large' : undefined}>
         {rect.width < 170 && (state !== 'running' || refusal || version) ? 'API' : 'kube-apiserver'}
       </b>

@@ -18,6 +18,8 @@ export interface CardProps {
   readonly purpose?: string;
   /** Replaces the component's own icon. */
   readonly icon?: ReactNode;
+  /** Whether its header is too low for a tile behind the icon. */
+  readonly hasLowHead?: boolean;
   /** The width that its `aside`, its state or a countdown needs, in pixels. */
   readonly asideWidth?: number;
   readonly aside?: ReactNode;
@@ -45,6 +47,9 @@ export const sidesOf = (height: number): number => (height < ROOMY ? 14 : 20);
 /** A title's letters are set closer than `textWidth` assumes. */
 const TRACKING = 0.965;
 
+/** The widths that an icon takes on its tile and without it, in pixels. */
+const [TILE_WIDTH, ICON_WIDTH] = [28, 16];
+
 const ICONS: Readonly<Record<string, LucideIcon>> = {
   'kube-scheduler': Compass,
   'kube-controller-manager': RefreshCw,
@@ -61,10 +66,10 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
   const size = height < TWO_LINES ? 'component--line' : height < ROOMY ? 'component--low' : '';
   const isMarked = useIsMarked(subject);
   const Icon = ICONS[placeOf(subject).component] ?? Cog;
-  const iconWidth = height < ROOMY ? 18 : 28;
   const roomAt = (size: number): number =>
     width - sidesOf(height) - (rest.asideWidth ?? 0) - textWidth(title, { size }) * TRACKING;
-  const isLarge = height >= ROOMY && roomAt(13) >= iconWidth + NUMBER_WIDTH;
+  const isLarge = height >= ROOMY && !rest.hasLowHead && roomAt(13) >= TILE_WIDTH + NUMBER_WIDTH;
+  const iconWidth = isLarge ? TILE_WIDTH : ICON_WIDTH;
   const room = roomAt(isLarge ? 13 : 12);
   // In a tight header, the icon gives way to the numbers.
   const hasIcon = room - 2 >= iconWidth + useNumbersIn(subject).length * LEAST_NUMBER_WIDTH && rest.icon === undefined;
@@ -82,8 +87,8 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
     >
       <div className="component__head" title={rest.purpose}>
         {hasIcon ? (
-          <span className="component__icon">
-            <Icon size={14} aria-hidden="true" />
+          <span className={classNames('component__icon', isLarge && 'component__icon--tile')}>
+            <Icon size={isLarge ? 14 : 13} aria-hidden="true" />
           </span>
         ) : (
           rest.icon

@@ -24,7 +24,7 @@ export function EtcdGroup({ group: { frame, summary, members, desiredState } }: 
       <div className={`etcd-summary etcd-summary--${hasTwoLines ? 'high' : 'low'}`} style={styleOf(summary)}>
         {hasName && (
           <b title={t(`${kind}.help`)}>
-            <Database size={hasTwoLines ? 16 : 13} aria-hidden="true" />
+            <Database className="component__icon" size={13} aria-hidden="true" />
             {t(`${kind}.name`)}
           </b>
         )}

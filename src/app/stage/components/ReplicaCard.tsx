@@ -63,7 +63,8 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
   const version = useActorVersion(actor);
   const isLeader = isWorking && leads === true && !isConcealed;
   const isStandby = isWorking && leads === false && !isConcealed;
-  const hasTagInHead = isLeader && free >= TAG_WIDTH;
+  // The tag leaves room for a number, so that it doesn't move when one comes.
+  const hasTagInHead = isLeader && width - SIDES - NUMBER_WIDTH - textWidth(title) >= TAG_WIDTH;
   const bodyHeight = height - (height < ROOMY ? 17 : HEAD) - (isLeader && !hasTagInHead ? ROLE_HEIGHT : 0);
   return (
     <Card
@@ -71,7 +72,8 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
       title={title}
       state={state}
       explainsState={!isWorking}
-      asideWidth={(free >= TAG_WIDTH ? TAG_WIDTH : failure ? COUNTDOWN_WIDTH : 0) + (version ? VERSION_TAG_WIDTH : 0)}
+      hasLowHead
+      asideWidth={(hasTagInHead ? TAG_WIDTH : failure ? COUNTDOWN_WIDTH : 0) + (version ? VERSION_TAG_WIDTH : 0)}
       isAffected={problem !== undefined}
       width={width}
       height={height}
@@ -98,7 +100,7 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
         </p>
       )}
       {isLeader && !hasTagInHead && <LeaderTag />}
-      {isStandby && <Standby isBrief={height < ROOMY} />}
+      {isStandby && <Standby />}
       {isWorking && !isStandby && bodyHeight >= 15 && (
         <Work actor={actor} role={role} width={width - SIDES} height={bodyHeight} />
       )}
@@ -113,12 +115,11 @@ function Problem({ problem, isBrief }: { readonly problem: LeaseProblem; readonl
   return <p className="failure-status__plain tone--wait">{t('noLease')}</p>;
 }
 
-function Standby({ isBrief }: { readonly isBrief: boolean }) {
+function Standby() {
   const { t } = useTexts('controlPlanes');
   return (
     <p className="component__line" title={t('standbyHelp')}>
       <b className="tag">{t('standby')}</b>
-      {!isBrief && <span>{t('standbyBrief')}</span>}
     </p>
   );
 }

@@ -119,7 +119,7 @@ export function besideKubectl(row: Rect, above: number, padding: number) {
 }
 
 /** The room that the API server's icon and name take at the start of its bar. */
-export const serverNameWidth = ({ width }: Rect): number => (width >= 400 ? 140 : 108);
+export const serverNameWidth = ({ width }: Rect): number => (width >= 400 ? 140 : width >= 170 ? 128 : 108);
 
 /** Where a card's wire meets the bar: under its center, or past the API server's name if the card reaches that far. */
 export function wireX(bar: Rect, card: Rect): number {
