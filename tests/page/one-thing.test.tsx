@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { endpointsOf } from '../../src/app/state/endpoints.ts';
 import { store } from '../../src/app/state/index.ts';
@@ -48,6 +48,16 @@ test('in a rollout, only endpoints have sockets, no pod moves, and at most one a
     }
   }
   expect(places.size).toBe(8);
+});
+
+test("a rollout shows only its own workload's images, unless the user asks for all", async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await app.command({ type: 'kubectl', line: 'set image deployment/shop *=nginx:nope' });
+  await app.advanceBy(20_000);
+  await waitFor(() => expect(all('.pod [data-text="nginx:1.27"]')).toHaveLength(3));
+  expect(all('.pod [data-text="redis:7"]')).toEqual([]);
+  act(() => store().settings.setState({ layers: ['images'] }));
+  await waitFor(() => expect(all('.pod [data-text="redis:7"]')).toHaveLength(2));
 });
 
 test('a node without its runtime counts down to the eviction', async () => {

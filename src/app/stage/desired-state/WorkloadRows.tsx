@@ -1,5 +1,6 @@
 import { memo, useContext, type ReactNode } from 'react';
 import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { AttachmentRow } from '../attachments/AttachmentRow.tsx';
 import type { AttachmentLine } from '../attachments/useAttachments.ts';
 import { classNames } from '../class-names.ts';
@@ -10,7 +11,7 @@ import { LayersContext } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
 import { useHover } from '../useHover.ts';
 import { NamesContext } from '../useNames.ts';
-import { ColorsContext, workloadStyle } from '../workload-colors.ts';
+import { colorFor, workloadStyle } from '../workload-colors.ts';
 import { useMayChange } from '../../state/index.ts';
 import type { Detail } from './arrange.ts';
 import { ImageField, imageText } from './ImageField.tsx';
@@ -124,13 +125,14 @@ interface SetProps {
 /** A set's image, which can be changed if it's the workload's current one. Among several, each has its pods' color. */
 function SetImage({ set, workload }: SetProps) {
   const { readOnly } = useInteractions();
-  const color = useContext(ColorsContext).get(set.pods[0]?.version ?? '');
+  const version = set.pods[0]?.version ?? `${workload.namespace}/ReplicaSet/${set.name}`;
+  const { world } = useAppStore();
   const { sets, container, kind } = workload;
   const isEditable = useMayChange(workload.key) && UPDATABLE.has(kind) && !readOnly;
   const isCurrent = set.key === sets.findLast(({ image }) => image === container.image)?.key;
   return (
     <>
-      {sets.length > 1 && <i className="swatch" style={workloadStyle(color)} />}
+      {sets.length > 1 && <i className="swatch" style={workloadStyle(colorFor(world, version))} />}
       {isCurrent && isEditable ? (
         <ImageField workload={workload} />
       ) : (

@@ -169,9 +169,13 @@ test('a layer is needed only while it explains something', async () => {
     return neededLayers(world, workloadsOf(world));
   };
   expect(await after('rollout restart deployment/web', 0.5)).toEqual({});
-  expect(await after('set image deployment/web nginx=nginx:1.28', 0.5)).toEqual({ images: true });
+  expect(await after('set image deployment/web nginx=nginx:1.28', 0.5)).toEqual({ images: true, steadyVersions: [] });
   expect(await after('get pods', 60)).toEqual({});
-  expect(await after('set image deployment/web nginx=nginx:nope', 20)).toEqual({ images: true, registry: true });
+  expect(await after('set image deployment/web nginx=nginx:nope', 20)).toEqual({
+    images: true,
+    steadyVersions: [],
+    registry: true,
+  });
   expect(await after('rollout undo deployment/web', 60)).toEqual({});
   expect(await after('set resources deployment/web --requests=memory=1Ti', 5)).toEqual({
     meters: true,

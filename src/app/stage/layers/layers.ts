@@ -26,6 +26,8 @@ export interface Layers extends Readonly<Partial<Record<Layer, true>>> {
   /** What a step asks pods to show of their resources. */
   readonly qos?: true;
   readonly limits?: true;
+  /** The versions whose pods leave out their image, because only another workload needs that layer. */
+  readonly steadyVersions?: readonly string[];
   /** The lines that each pod needs for the layers that the user has turned on. */
   readonly podLines?: number;
 }
@@ -75,12 +77,15 @@ export function neededLayers(world: World, workloads: readonly Workload[]): Laye
       const running: unknown = oldest && world.object(oldest.key)?.object['spec']?.containers?.[0]?.image;
       return image !== container.image || (running ?? image) !== image;
     });
+  const hasImages = failsToPull || workloads.some(hasTwoImages);
+  const steady = workloads.filter((one) => !one.changing && !hasTwoImages(one));
+  const steadyVersions = steady.flatMap(({ sets }) => sets[0]?.pods[0]?.version ?? []);
   return {
     ...(/Insufficient|MemoryPressure/.test(shortages) && { meters: true }),
     ...((shortages.includes('MemoryPressure') || nodesShortOf('memory') > nodesShortOf('cpu')) && {
       lacksMemory: true,
     }),
-    ...((failsToPull || workloads.some(hasTwoImages)) && { images: true }),
+    ...(hasImages && { images: true, steadyVersions }),
     ...(isCloudNeeded(world) && { cloud: true }),
     ...(failsToPull && { registry: true }),
   };

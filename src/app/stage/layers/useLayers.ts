@@ -32,10 +32,12 @@ export function useLayers(): Layers {
   const needed = useThrottled(playback, read, REFRESH_MS);
   return useMemo(() => {
     const chosen = layerNames.filter((name) => stored.includes(name));
+    const asked = [...chosen, ...namedLayers(shown)];
     return {
       ...(JSON.parse(needed) as Layers),
       ...(isScheduler && { meters: true as const }),
-      ...Object.fromEntries([...chosen, ...namedLayers(shown)].map((name) => [name, true])),
+      ...Object.fromEntries(asked.map((name) => [name, true])),
+      ...(asked.includes('images') && { steadyVersions: [] }),
       podLines: chosen.filter((name) => /^(images|addresses|labels)$/.test(name)).length,
     };
   }, [needed, isScheduler, stored, shown]);

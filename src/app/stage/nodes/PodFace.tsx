@@ -187,8 +187,8 @@ function CardFace(props: LabeledProps) {
   const beside = textWidth(label) + PADDING + COUNTER_WIDTH <= width && (counters || icon);
   const below = spare > 0 && !beside && counters;
   const titleWidth = width - (beside ? COUNTER_WIDTH : 0);
-  // Three lines would touch a lost pod's outline.
-  const isInline = !isOwn && spare <= Number(lost && height < 58) && suffix !== '' && bothWidth <= titleWidth;
+  // Three lines would touch a low pod's outline.
+  const isInline = !isOwn && spare <= Number(spare < room && height < 58) && suffix !== '' && bothWidth <= titleWidth;
   const note =
     spare > Number(suffix !== '') &&
     (view.isStandIn ? t('pod.standIn') : isStaticPod(record) ? t('pod.static') : namespaceMark(record, Infinity)?.text);

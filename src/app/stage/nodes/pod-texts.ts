@@ -5,6 +5,7 @@ import type { Layers } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
 import { podView } from '../pod-view.ts';
 import { shorten } from '../short-names.ts';
+import { versionOf } from '../workload-colors.ts';
 
 /** A pod's lines are set tightly, and aren't bold. */
 export const fitsIn =
@@ -45,7 +46,7 @@ export function statusLines(status: string, width: number, lines: number): strin
 /** The lines that the layers add to a pod. The end of an image or an address tells pods apart, so it's kept. */
 export function detailsOf(
   record: ObjectRecord,
-  { images, addresses, labels, qos, limits }: Layers,
+  { images, steadyVersions, addresses, labels, qos, limits }: Layers,
   width: number,
   hasLabels: boolean,
 ): string[] {
@@ -59,6 +60,7 @@ export function detailsOf(
     limits && most?.cpu && `cpu ≤ ${most.cpu}`,
     limits && most?.memory && `memory ≤ ${most.memory}`,
     images &&
+      !steadyVersions?.includes(versionOf(record)) &&
       ([image.name + image.tag, image.tag].find((text) => text && fitsIn(width + OVERHANG)(text)) ??
         ending(image.name + image.tag)),
     addresses && ending(String(record.object['status']?.podIP ?? '')),
