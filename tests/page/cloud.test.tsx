@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../harness/app.tsx';
 import { click, find, inspector as findInspector, press, shows } from '../harness/app/find.ts';
@@ -76,6 +76,8 @@ test('under a folded control plane, the cloud controller manager shows each call
   await run('kubectl delete service web --wait=false', 50_000);
   await shows('203.0.113.', await card('Load balancer blog'));
   await app.command({ type: 'fault', fault: 'delete-machine', target: 'node-2' });
-  await app.advanceBy(20_000);
+  await app.advanceBy(10_000);
   await shows('Look up the VM node-2 Not found', cloud);
+  await app.advanceBy(20_000);
+  await waitFor(() => expect(cloud).not.toHaveTextContent('node-2'));
 });

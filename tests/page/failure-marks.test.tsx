@@ -91,7 +91,7 @@ test('the kubelet waits for a new readiness probe, and reports a failure once th
   const app = await startProbedPod(80);
   await kubeletSays('awaiting readiness', 'wait');
   await app.advanceBy(8_000);
-  await waitFor(() => expect(screen.queryByTitle(/^kubelet: /)).toBeNull());
+  await waitFor(() => expect(document.querySelector('[aria-label=kubelet][aria-description]')).toBeNull());
   await app.command({ type: 'fault', fault: 'hang-container', target: 'default/web' });
   await app.advanceBy(12_000);
   await kubeletSays('readiness failed', 'bad');

@@ -5,7 +5,7 @@ import { openApp, phone } from '../harness/app.tsx';
 import { click, find, press } from '../harness/app/find.ts';
 
 test('on a phone, the load keeps its label during failures, and the tray puts back what it has no room for', async () => {
-  const app = await openApp({ hash: '#start=shop', size: phone });
+  const app = await openApp({ first: true, hash: '#start=shop', size: phone });
   const users = await find('group', 'Users');
   await app.command({ type: 'fault', fault: 'power-off', target: ['node-2', 'node-3'] });
   await app.advanceBy(10_000);
