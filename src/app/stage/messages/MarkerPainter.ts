@@ -104,12 +104,14 @@ export class MarkerPainter {
     return isTaught || session.isServed || this.layout.grid !== undefined || isCrowded(world);
   }
 
-  /** Without the layer, travelers show an action. Markers remain for a command's packets, and for what is stuck. */
+  /** Without the layer, travelers show an action. Markers remain for heartbeats and for a command's packets. */
   private isDrawn({ kind, background, fate, id, about }: MessageRecord): boolean {
     if (this.hidden.has(kind)) return false;
     if (this.store.isInClass && kind !== 'heartbeat' && !this.store.world.filter.shows(about)) return false;
-    if (this.detailed || kind === 'heartbeat') return true;
-    return !background && (kind === 'packet' || fate === 'held' || (this.isGuided && !this.isCarried(id)));
+    if (this.detailed) return true;
+    // In free play, what is stuck at a cut link would pile up on its node's name and status.
+    if (kind === 'heartbeat') return fate !== 'held' || this.isGuided;
+    return !background && (kind === 'packet' || (this.isGuided && (fate === 'held' || !this.isCarried(id))));
   }
 
   private isCarried(message: number): boolean {

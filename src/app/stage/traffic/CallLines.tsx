@@ -19,7 +19,7 @@ const LABELED_WIDTH = 340;
 
 /**
  * Labels the Service that a call asks, or the caller's if that one is missing. Lines from the calling pods would tangle
- * with their own wires, so they are drawn only for a selection, or where the label has no room.
+ * with their own wires, so they are drawn only for a selection, or where nothing else shows the failure.
  */
 export function CallLines({ layout, calls }: { readonly layout: Layout; readonly calls: readonly DrawnCall[] }) {
   const { t } = useTexts('stage');
@@ -45,7 +45,8 @@ export function CallLines({ layout, calls }: { readonly layout: Layout; readonly
     const names = { from: splitObjectKey(from).name, to: service ? splitObjectKey(service).name : host };
     const text = t(fails ? 'service.callFails' : 'service.called', names);
     const hasLabel = card.width >= LABELED_WIDTH && !labeled.has(key) && labeled.add(key);
-    const hasLines = service && routes.length > 0 && (hasSelection || (card.width < LABELED_WIDTH && !layout.hasRows));
+    const isTold = card.width >= LABELED_WIDTH || backends.some((one) => one.service === key && one.dead);
+    const hasLines = service && routes.length > 0 && (hasSelection || !(isTold || layout.hasRows));
     return (
       <div key={`${from} ${host}`} className={classNames('call', fails && 'call--fails')} role="img" aria-label={text}>
         <svg className="wires" width={1} height={1}>

@@ -25,7 +25,7 @@ export interface Backend {
   readonly dead: boolean;
   /** Whether its Service's wires are drawn. */
   readonly hasLine?: boolean;
-  /** Whether it's dead, or its recent requests all failed. */
+  /** Whether it's dead, or its recent requests all failed, other than through a Service that it calls. */
   readonly fails?: boolean;
 }
 
@@ -76,7 +76,8 @@ export function useBackends(layout: Layout): readonly Backend[] {
   );
   const selected = useStore(selection, (state) => state.selected?.key);
   const failing = useFailingIps();
-  const { called } = useCalls();
+  const { called, drawn } = useCalls();
+  const failedCallers = drawn.flatMap(({ fails, pods }) => (fails ? pods : []));
   useRevision();
   useStore(world.poweredOff.cell(''));
   const streams = streamsIn(world);
@@ -96,7 +97,7 @@ export function useBackends(layout: Layout): readonly Backend[] {
     backends.map((backend) => ({
       ...backend,
       hasLine: hasRoom && wanted.includes(backend.service) && isInFirstRow(backend.service),
-      fails: backend.dead || failing.has(backend.ip),
+      fails: backend.dead || (failing.has(backend.ip) && !failedCallers.includes(backend.pod)),
     })),
   );
   return useMemo(() => JSON.parse(json) as Backend[], [json]);
