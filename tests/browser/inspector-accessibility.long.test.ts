@@ -178,7 +178,7 @@ test('other clusters: a cloud, three control planes, and bare machines before an
     await offer.click();
   }
   await advanceUntil(page, page.getByText("Two etcd members can't survive a failure."));
-  await advanceUntil(page, card(page, 'load-balancer').getByText('2 of 2 API servers healthy'));
+  await advanceUntil(page, card(page, 'load-balancer').getByText('Uses 2 of 2 API servers'));
   await check(page, 'two control planes', card(page, 'node-1/kube-scheduler'));
   expect(complaints).toEqual([]);
 });

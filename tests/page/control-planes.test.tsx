@@ -39,7 +39,7 @@ test('with three control planes, another scheduler takes over, and the load bala
 
   await app.command({ type: 'fault', fault: 'freeze', target: 'control-plane-2/kube-apiserver' });
   await app.advanceBy(25_000);
-  await shows('2 of 3 API servers healthy', await card('load-balancer'));
+  await shows('Uses 2 of 3 API servers', await card('load-balancer'));
   await app.command({ type: 'speed', speed: 10 });
   await app.command({ type: 'play' });
   const nodes = await app.command({ type: 'kubectl', line: 'get nodes --no-headers' });
@@ -100,7 +100,7 @@ test('after a second control plane has joined, the page explains why a third is 
   await runOffered(app, 'Join as a control plane node');
   await card('node-1/kube-scheduler');
   await shows("Two etcd members can't survive a failure.");
-  const expectHealthy = async (count: string) => shows(`${count} API servers healthy`, await card('load-balancer'));
+  const expectHealthy = async (count: string) => shows(`Uses ${count} API servers`, await card('load-balancer'));
   await expectHealthy('2 of 2');
 
   await app.command({ type: 'fault', fault: 'power-off', target: 'node-1' });

@@ -60,6 +60,15 @@ test("a rollout shows only its own workload's images, unless the user asks for a
   await waitFor(() => expect(all('.pod [data-text="redis:7"]')).toHaveLength(2));
 });
 
+test("a node without power gets no number for kube-proxy's rules", async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await press('Power off node-2');
+  await app.advanceBy(365_000);
+  await app.command({ type: 'traffic', service: 'default/shop', requestsPerSecond: 30 });
+  await app.advanceBy(5_000);
+  await waitFor(() => expect(['node-1', 'node-2', 'node-3'].map(numbersIn)).toEqual([['2'], [], ['2']]));
+});
+
 test('a node without its runtime counts down to the eviction', async () => {
   const app = await openApp({ first: true, hash: '' });
   await app.command({ type: 'fault', fault: 'stop', target: 'node-1/containerd' });

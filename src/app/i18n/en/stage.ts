@@ -2,7 +2,7 @@ export const stage = {
   stage: 'Stage',
   apiserver: 'Handles all API calls',
   balancer: 'Load balancer',
-  balancerUp: '{{up}} of {{of}} API servers healthy',
+  balancerUp: 'Uses {{up}} of {{of}} API servers',
   balancerNoQuorum: 'No API server can answer without etcd',
   controlPlanePurpose: 'Decides what runs on which node',
   controlPlane: 'Control plane',

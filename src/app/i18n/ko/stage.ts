@@ -5,7 +5,7 @@ export const stage: Translation<typeof english> = {
   stage: '스테이지',
   apiserver: '모든 API 호출 처리',
   balancer: '로드 밸런서',
-  balancerUp: 'API 서버 {{of}}대 중 {{up}}대 정상',
+  balancerUp: 'API 서버 {{of}}대 중 {{up}}대 사용',
   balancerNoQuorum: 'etcd 없이는 어느 API 서버도 응답 불가',
   controlPlanePurpose: '어느 노드에서 무엇을 실행할지 정합니다',
   controlPlane: '컨트롤 플레인',

@@ -87,9 +87,9 @@ export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, 
   const hasBoth = free - textWidth(fitting ?? '') >= VM_WIDTH;
   const isVm = useHasCloud() && (whole === t('ready') ? free >= VM_WIDTH : hasBoth && !isRow);
   // A failed node's card says below what Kubernetes believes, so its header says what comes next.
-  const isTold = failure && !view.cordoned && (view.status === 'Ready' || (hasIcon && countdown));
+  const isTold = (failure ?? off) && !view.cordoned && (view.status === 'Ready' || (hasIcon && countdown));
   const status = (isVm && !hasBoth) || isTold ? undefined : fitting;
-  const phase = countdown && isTold && failure.recoveryPhase;
+  const phase = countdown && isTold && failure?.recoveryPhase;
   const next = (phase === 'silent' || phase === 'toleration') && t(`failure.countdown.${phase}`);
   const spare = isStacked ? 0 : free - textWidth(status ?? '') - (isVm ? VM_WIDTH : 0);
   const Sign = off ? Power : hasIcon ? Server : undefined;

@@ -85,8 +85,9 @@ export function onLoadTally(ledger: Ledger, { service, atUs, timedOut, targets =
     const isRouted = targets.some(({ ip }) => ip !== '');
     if (isRouted && atUs - action.atUs > 1_000_000 && action.params['to'] !== 0 && !action.step('spread'))
       for (const node of ledger.objects.byResource.get('nodes')) {
-        const actor = `${node.slice('nodes/'.length)}/kube-proxy`;
-        ledger.credit([action], { kind: 'spread', actor, related: action.subjects[0]! });
+        const name = node.slice('nodes/'.length);
+        if (ledger.cluster.assembly.hosts.get(name)?.machine.powered === false) continue;
+        ledger.credit([action], { kind: 'spread', actor: `${name}/kube-proxy`, related: action.subjects[0]! });
       }
     if (timedOut && action.step('queued')) ledger.credit([action], { kind: 'timed-out', actor: 'users/traffic' });
   }
