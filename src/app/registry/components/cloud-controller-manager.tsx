@@ -6,8 +6,8 @@ import type { ComponentDescriptor, NowProps } from './descriptor.ts';
 import { useAppStore } from './use-app-store.ts';
 
 const DECISIONS = ['node-initialized', 'node-deleted', 'load-balancer-ensured', 'load-balancer-failed'] as const;
-/** A decision is shown for this long, in virtual time. */
-const SHOWN_US = 60_000_000;
+/** How long a failure and any other decision are shown, in virtual time. A failed call is repeated. */
+const [FAILURE_US, DONE_US] = [60_000_000, 15_000_000];
 
 const decisionOf = (method: string) => DECISIONS.find((name) => method === `cloud-controller-manager.${name}`);
 
@@ -18,7 +18,9 @@ function Now({ role }: NowProps) {
   const read = useCallback(
     (state: PlaybackState) => {
       const mark = marks.lastBefore(viewUs(state), ({ method }) => decisionOf(method) !== undefined);
-      return mark && viewUs(state) - mark.atUs < SHOWN_US ? mark : undefined;
+      return mark && viewUs(state) - mark.atUs < (mark.method.endsWith('failed') ? FAILURE_US : DONE_US)
+        ? mark
+        : undefined;
     },
     [marks],
   );

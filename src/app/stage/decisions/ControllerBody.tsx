@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { MarkRecord } from '../../../protocol/index.ts';
+import type { MarkRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { fillIn, messagesOf, useLanguage, useTexts, type Language } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { World } from '../../state/index.ts';
@@ -11,7 +11,7 @@ import { phraseWidth, Role, ROLE_HEIGHT, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useAutoscaling } from './useAutoscaling.ts';
-import { useSending } from './useSending.ts';
+import { useSending, withImage } from './useSending.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { isTaught, useStageValue } from '../account/useShownAction.ts';
 
@@ -26,9 +26,7 @@ type ControllerTexts = Readonly<Record<string, string | DecisionWords>>;
 const [COMPARISON, COUNT] = [/-pod$|scaled$/, /-pod$/];
 
 /** The values that a decision's text can use: its mark's parameters, with names shortened. */
-function valuesOf({ about, params }: MarkRecord, world: World): Record<string, string | number | boolean> {
-  const [, namespace] = about.split('/');
-  const set = world.object(`replicasets/${namespace}/${params['replicaset']}`);
+function valuesOf({ about, params }: MarkRecord, set?: ObjectRecord): Record<string, string | number | boolean> {
   const image: unknown = set?.object['spec']?.template?.spec?.containers?.[0]?.image;
   return {
     ...params,
@@ -85,10 +83,11 @@ export function controllerText(mark: MarkRecord, world: World, language: Languag
   const [controller = '', decision = ''] = mark.method.split('.');
   const all = messagesOf('mechanism', language)!.controller as Readonly<Record<string, ControllerTexts>>;
   const { finding, action } = all[controller]![decision] as DecisionWords;
-  const values = valuesOf(mark, world);
+  const set = world.object(`replicasets/${mark.about.split('/')[1]}/${mark.params['replicaset']}`);
+  const values = valuesOf(mark, set);
   return {
     title: all[controller]!['title'] as string,
-    finding: fillIn(language, finding, values),
+    finding: withImage(fillIn(language, finding, values), controller === 'replicaset' ? set : undefined),
     action: fillIn(language, action, values),
   };
 }

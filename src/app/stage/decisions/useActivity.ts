@@ -6,7 +6,7 @@ import { isJustImported } from '../../state/actions.ts';
 import { currentNamespace, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { isOthers } from '../../state/classmates.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { isTaught, shownAction, useStageValue } from '../account/useShownAction.ts';
+import { currentAction, isTaught, shownAction, useStageValue } from '../account/useShownAction.ts';
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
 import { keepsDecisionsOf } from '../../state/highlight.ts';
 import { useIsMarked } from '../account/marked.ts';
@@ -102,10 +102,13 @@ export function deciderIn(store: Store): string | undefined {
   const [state, highlight] = [store.playback.getState(), store.highlight.getState()];
   const { controller, scheduler, kubelets } = activityOf(store, state, highlight.awaitsAnswer === true);
   const [nowUs, { scene }] = [viewUs(state), store.storyPlayer.state.getState()];
+  // A lesson keeps the decisions of a settled action, but nobody is acting on them anymore.
+  const settledUs = (scene ? undefined : currentAction(store)?.result?.atUs) ?? -Infinity;
   const isInEffect = (mark: MarkRecord | undefined): mark is MarkRecord =>
     mark !== undefined &&
     scene?.subjects.includes(mark.actor) !== false &&
     (mark.method === 'kube-scheduler.failed' || isCurrent(mark, nowUs)) &&
+    (mark.atUs > settledUs + RECORDED_US || LASTING.test(mark.method)) &&
     holds(mark, store.world, nowUs) &&
     !isOutdated(mark, highlight, nowUs) &&
     !isOver(store, mark);

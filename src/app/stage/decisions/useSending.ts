@@ -1,5 +1,5 @@
 // A component records a decision when its write has been answered. Until then, its card says what the traveler is for.
-import { leadOf, startOf, type MarkRecord, type TripRecord } from '../../../protocol/index.ts';
+import { leadOf, startOf, type MarkRecord, type ObjectRecord, type TripRecord } from '../../../protocol/index.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { controllerOf, type Marks, type Store, type World } from '../../state/index.ts';
@@ -7,6 +7,7 @@ import { useIsMarked } from '../account/marked.ts';
 import { nameOf } from '../account/names.ts';
 import { idOf } from '../account/steps.ts';
 import { useStageValue } from '../account/useShownAction.ts';
+import { imageText } from '../desired-state/ImageField.tsx';
 import { shortPodName } from '../pod-view.ts';
 import { shownTrips } from '../travel/travelers.ts';
 import type { DecisionText } from './Decision.tsx';
@@ -15,6 +16,13 @@ type T = Translate<'mechanism'>;
 
 /** Some decisions are recorded just before their write is sent. */
 const SAME_MOMENT_US = 5_000;
+
+/** In a rollout, a ReplicaSet's counts differ from its Deployment's, so this adds the image that they are about. */
+export function withImage(counts: string, set: ObjectRecord | undefined): string {
+  const total = set?.object.metadata.annotations?.['deployment.kubernetes.io/desired-replicas'];
+  if (!set || total === undefined || Number(total) === set.object['spec'].replicas) return counts;
+  return `${counts} (${imageText(set.object['spec'].template.spec.containers[0].image)})`;
+}
 
 /** What a ReplicaSet's controller compared before it asked for a pod. */
 function comparisonOf({ key, cargo }: TripRecord, world: World, t: T): string | undefined {
@@ -26,10 +34,8 @@ function comparisonOf({ key, cargo }: TripRecord, world: World, t: T): string | 
     const isActive = !pod.object.metadata.deletionTimestamp && !/Failed|Succeeded/.test(pod.object['status']?.phase);
     return other !== key && isActive && controllerOf(pod)?.uid === owner.uid;
   });
-  return t('controller.replicaset.created-pod.finding', {
-    desired: set.object['spec'].replicas,
-    actual: others.length,
-  });
+  const counts = { desired: set.object['spec'].replicas, actual: others.length };
+  return withImage(t('controller.replicaset.created-pod.finding', counts), set);
 }
 
 /** Without `world`, it leaves out what the component found, which may no longer be so. */

@@ -38,8 +38,12 @@ export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy 
   const isChanging = useStore(deck.state, ({ change }) => change !== undefined);
   const closesGaps = useStore(playback, (state) => isOnSlide && !isFading && state.clock.paused && !isChanging);
   useEffect(() => {
-    if (closesGaps) setOccupancy((before) => ({ ...occupy(vacant, keys), round: before.round }));
-  }, [closesGaps, keys]);
+    if (!closesGaps) return;
+    // Oldest first, so that a new pod doesn't push the others aside. The trace of a deleted one comes last.
+    const createdOf = (key: string): string => world.object(key)?.object.metadata.creationTimestamp ?? '9999';
+    const byAge = keys.toSorted((a, b) => createdOf(a).localeCompare(createdOf(b)));
+    setOccupancy((before) => ({ ...occupy(vacant, byAge), keys, round: before.round }));
+  }, [closesGaps, keys, world]);
   // A lesson's step or a slide's change starts without the gaps that earlier steps' pods have left.
   const step = useStore(lesson, (state) => state.step);
   useEffect(() => setOccupancy((before) => closeGaps(before, 0)), [step, isChanging]);
