@@ -68,11 +68,14 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
   const Icon = ICONS[placeOf(subject).component] ?? Cog;
   const roomAt = (size: number): number =>
     width - sidesOf(height) - (rest.asideWidth ?? 0) - textWidth(title, { size }) * TRACKING;
-  const isLarge = height >= ROOMY && !rest.hasLowHead && roomAt(13) >= TILE_WIDTH + NUMBER_WIDTH;
-  const iconWidth = isLarge ? TILE_WIDTH : ICON_WIDTH;
+  const isHigh = height >= ROOMY && !rest.hasLowHead;
+  const isLarge = isHigh && roomAt(13) >= TILE_WIDTH + NUMBER_WIDTH;
   const room = roomAt(isLarge ? 13 : 12);
-  // In a tight header, the icon gives way to the numbers.
-  const hasIcon = room - 2 >= iconWidth + useNumbersIn(subject).length * LEAST_NUMBER_WIDTH && rest.icon === undefined;
+  // In a tight header, first the tile and then the icon give way to the numbers.
+  const free = room - 2 - useNumbersIn(subject).length * LEAST_NUMBER_WIDTH;
+  const hasTile = isHigh && free >= TILE_WIDTH;
+  const iconWidth = hasTile ? TILE_WIDTH : ICON_WIDTH;
+  const hasIcon = free >= iconWidth && rest.icon === undefined;
   return (
     <div
       className={classNames(
@@ -87,8 +90,8 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
     >
       <div className="component__head" title={rest.purpose}>
         {hasIcon ? (
-          <span className={classNames('component__icon', isLarge && 'component__icon--tile')}>
-            <Icon size={isLarge ? 14 : 13} aria-hidden="true" />
+          <span className={classNames('component__icon', hasTile && 'component__icon--tile')}>
+            <Icon size={hasTile ? 14 : 13} aria-hidden="true" />
           </span>
         ) : (
           rest.icon

@@ -73,7 +73,9 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
       state={state}
       explainsState={!isWorking}
       hasLowHead
-      asideWidth={(hasTagInHead ? TAG_WIDTH : failure ? COUNTDOWN_WIDTH : 0) + (version ? VERSION_TAG_WIDTH : 0)}
+      asideWidth={
+        (hasTagInHead ? TAG_WIDTH : failure && !hasLongName ? COUNTDOWN_WIDTH : 0) + (version ? VERSION_TAG_WIDTH : 0)
+      }
       isAffected={problem !== undefined}
       width={width}
       height={height}

@@ -70,7 +70,7 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
     .map((pod) => ({ color: cssColor(colors.get(versionOf(pod))), requests: requestsOf([pod]), pod }));
   // A pending pod's share, such as `→65`, takes room from the label.
   const each = width / count - (pending ? 36 : 0);
-  const length = each >= 134 ? 'long' : each >= 96 ? 'short' : 'shortest';
+  const length = each >= 146 ? 'long' : each >= 102 ? 'short' : 'shortest';
   const bars = (['cpuMillicores', 'memoryBytes'] as const).map((resource): BarProps => {
     const segments = pods.map(({ color, requests }) => ({
       color,

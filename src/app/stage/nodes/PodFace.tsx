@@ -43,7 +43,6 @@ const [PADDING, SUFFIX_WIDTH, COUNTER_WIDTH] = [12, 40, 28];
 /** The pixels that a tile needs for each character of its name and namespace, with their padding. */
 const CHARACTER_WIDTH = 8;
 const CPU_BAR_HEIGHT = 9;
-const ICON_WIDTH = 15;
 /** The color tells this many workloads apart, so a pod that has room for only one part of its name shows its suffix. */
 const FEW_WORKLOADS = 4;
 
@@ -173,8 +172,7 @@ function CardFace(props: LabeledProps) {
   const { podKey, record, ownName, width, height, lost, mark, t } = props;
   const view = podView(record);
   const { suffix } = nameParts(record);
-  // The cross of a failing pod is its only sign apart from the color.
-  const bothWidth = textWidth(props.label) + PADDING + suffixWidth(suffix) + (view.tone === 'bad' ? ICON_WIDTH : 0);
+  const bothWidth = textWidth(props.label) + PADDING + suffixWidth(suffix);
   const { room, status, read, hasMarkLine, details, spare } = useLines(props, suffix !== '' && bothWidth > width);
   // The node's own countdown stands for the pods with the usual toleration.
   const isTimed = lost && view.evictedAtUs !== undefined && tolerationOf(record) !== DEFAULT_TOLERATION_US;

@@ -35,7 +35,7 @@ function Legend({ style, zoom = 1 }: LegendProps) {
   const { t } = useTexts('stage');
   const { labelOf } = useContext(NamesContext);
   const element = useRef<HTMLDivElement>(null);
-  const room = (useStageSize(element)?.width ?? Infinity) / zoom;
+  const room = (useStageSize(element)?.width ?? Infinity) / zoom - textWidth(t('podColors')) - GAP;
   const all = useWorkloads().filter((workload) => podsOf(workload).length > 0);
   const widthOf = (list: readonly Workload[], most: number): number =>
     list.reduce((sum, one) => sum + versionsOf(one).length * SAMPLE + textWidth(labelOf(one.label, most)) + GAP, 0);
@@ -53,6 +53,7 @@ function Legend({ style, zoom = 1 }: LegendProps) {
       role="group"
       aria-label={t('podColors')}
     >
+      {t('podColors')}
       {all
         .filter((one) => largest.indexOf(one) < count)
         .map((workload) => (
