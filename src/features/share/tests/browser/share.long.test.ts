@@ -113,26 +113,26 @@ test("a picture that shows a Secret's value waits for the user to agree", async 
     await warning.getByRole('button', { name: 'Cancel' }).click({ timeout: 90_000 });
   };
 
-  // The value is too short to search for, so only the command reveals it.
-  await run({ type: 'kubectl', line: 'create secret generic pin --from-literal=pin=4711 --dry-run=client' });
-  await page.getByRole('region', { name: 'Stage' }).getByText('pin=4711').waitFor();
+  // The value is too short to search for, but only the command reveals it, which isn't in the picture.
+  await run({ type: 'kubectl', line: 'create secret generic pin --from-literal=pin=4711' });
   await page.getByRole('button', { name: 'Share', exact: true }).first().click();
-  await expectWarning('Image (PNG)');
+  expect((await download(dialog.getByRole('button', { name: /SVG/ }))).toString()).not.toContain('pin=');
 
-  // Here only the value reveals it.
+  // Here the stage shows the value, as a Service's name.
   await run({
     type: 'apply',
     manifest: 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {a: made-up}',
   });
-  await run({ type: 'kubectl', line: 'annotate service shop password=made-up' });
-  await page.locator('.react-flow').getByText('password=made-up').waitFor();
+  await run({ type: 'kubectl', line: 'create service clusterip made-up --tcp=80' });
+  await page.locator('.react-flow').getByText('Service made-up').waitFor();
+  await expectWarning('Image (PNG)');
   await expectWarning(/SVG/);
   await dialog.getByText('Record a clip').click();
   await expectWarning('Record');
   await dialog.getByText('Recording canceled.').waitFor();
-  expect(downloads).toBe(0);
+  expect(downloads).toBe(1);
 
   await dialog.getByRole('button', { name: /SVG/ }).click();
-  expect((await download(warning.getByRole('button', { name: 'Download anyway' }))).toString()).toContain('annotate');
+  expect((await download(warning.getByRole('button', { name: 'Download anyway' }))).toString()).toContain('made-up');
   expect(complaints).toEqual([]);
 });
