@@ -37,6 +37,7 @@ export class FakeHost implements HostPort {
   /** Handles the messages that have arrived. With `finishesReplay`, it also ends a start or replay. */
   step(finishesReplay = true): void {
     for (const message of this.inbox.splice(0)) this.handle(message);
+    if (this.replay?.keepsPast) this.sendProgress(finishesReplay);
     if (!this.replay || !this.session || !finishesReplay) return;
     const { log, toUs, keepsPast } = this.replay;
     const { seed, naming, revision, topology } = this.session;
@@ -64,6 +65,9 @@ export class FakeHost implements HostPort {
     } else if (message.type === 'branch' && this.branch > 0) {
       const { commands = this.log, toUs = message.atUs } = message.future ?? {};
       this.replay = { log: commands, toUs, keepsPast: true };
+    } else if (message.type === 'cancel' && this.replay?.keepsPast) {
+      this.replay = undefined;
+      this.sendProgress(true);
     } else if (message.type === 'command') {
       const entry = { atUs: (this.nowUs += STEP_US), command: message.command };
       this.log.push(entry);
@@ -71,6 +75,10 @@ export class FakeHost implements HostPort {
       this.send({ type: 'result', id: message.id, result: { exitCode: 0, stdout: '', stderr: '', problems: [] } });
       this.sendFrame();
     }
+  }
+
+  private sendProgress(done: boolean): void {
+    this.send({ type: 'progress', what: 'replay', fraction: Number(done), done });
   }
 
   private sendFrame(): void {

@@ -159,12 +159,29 @@ describe('within a session', () => {
     expect([await countOf(page), noticeOf(page, 'future-kept')?.tone]).toEqual([2, 'info']);
   });
 
-  test('a command given while an undo is replaying stays in the future that was left', async () => {
+  test('a command given just as an undo starts stays in the future that was left', async () => {
     const { page } = await withWork();
     void page.store.branches.undo();
     await turns(1);
     page.run('MEANWHILE');
     expect(fileOf(await page.settle())).toContain('MEANWHILE');
+  });
+
+  test.each([
+    ['ends', ['MINE', 'MEANWHILE']],
+    ['is canceled', ['MINE', 'UNDONE', 'MEANWHILE']],
+  ])('a command given during a long undo runs in the present when that %s', async (end, expected) => {
+    const { page } = await withWork();
+    page.run('UNDONE');
+    void (await page.settle()).store.branches.undo();
+    await turns(5);
+    page.step(false);
+    page.run('MEANWHILE');
+    await turns(5);
+    page.step(false);
+    if (end === 'is canceled') page.store.session.cancel();
+    const { commands } = (await page.settle()).store.session.file;
+    expect(JSON.stringify(commands).match(/MINE|UNDONE|MEANWHILE/g)).toEqual(expected);
   });
 
   test('a session that keeps crashing stays in the list when a fresh one takes over', async () => {

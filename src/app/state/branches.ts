@@ -86,7 +86,10 @@ export class Branches {
       this.store.deck.state.setState({ live: true });
       this.store.toPresent();
     }
-    const { playback, lesson, storyPlayer } = this.store;
+    const { playback, lesson, storyPlayer, session } = this.store;
+    // During an undo, the command would run in the branch that is being left, and seem to do nothing.
+    const isSwitching = playback.getState().progress?.what === 'replay' && !this.forking;
+    if (isSwitching && !session.isServed) await session.replayEnded();
     const { isReplaying, looksBack } = lesson.getState();
     if (looksBack || (isReplaying && storyPlayer.state.getState().scene)) {
       storyPlayer.over();
