@@ -101,8 +101,6 @@ export const stage = {
     stopped: "The request was blocked, because none of the pod's NetworkPolicies allows it.",
     blank: 'The request timed out after {{time}}.',
   },
-  cpu: 'CPU',
-  memory: 'Memory',
   bar: {
     cpu: { long: 'CPU requested', short: 'CPU req.', shortest: 'CPU', used: 'CPU used' },
     memory: { long: 'Memory requested', short: 'Mem. req.', shortest: 'Mem.', used: 'Mem. used' },
@@ -323,9 +321,9 @@ export const stage = {
     clear: 'Clear selection',
     dragHint: 'Selected. To power off, drag it out or press P',
     more: '+ {{count}} more',
-    pods: { ready: 'ready', starting: 'starting', failing: 'failing', ending: 'terminated' },
+    pods: { ready: 'ready', unready: 'not ready', failing: 'failing', ending: 'terminating or done' },
     lost: 'no heartbeat',
-    notReady: 'NotReady',
+    notReady: 'unhealthy',
   },
   many: {
     chosen: 'Selection',

@@ -109,8 +109,6 @@ export const stage: Translation<typeof english> = {
     stopped: '파드의 네트워크폴리시가 허용하지 않아 요청이 차단되었습니다.',
     blank: '{{time}} 뒤에 요청이 시간 초과되었습니다.',
   },
-  cpu: 'CPU',
-  memory: '메모리',
   bar: {
     cpu: { long: 'CPU 요청', short: 'CPU 요청', shortest: 'CPU', used: 'CPU 사용' },
     memory: { long: '메모리 요청', short: '메모리 요청', shortest: '메모리', used: '메모리 사용' },
@@ -344,9 +342,9 @@ export const stage: Translation<typeof english> = {
     clear: '선택 해제',
     dragHint: '선택됨. 밖으로 드래그하거나 P 키를 누르면 전원이 꺼집니다',
     more: '외 {{count}}개',
-    pods: { ready: 'Ready', starting: '시작 중', failing: '실패', ending: '종료' },
+    pods: { ready: 'Ready', unready: '준비 안 됨', failing: '실패', ending: '종료 중·완료' },
     lost: '하트비트 없음',
-    notReady: 'NotReady',
+    notReady: '이상 있음',
   },
   many: {
     chosen: '선택 항목',

@@ -129,7 +129,7 @@ function usePaintedWords(): PaintedWords {
       joining: t('booting'),
       cordoned: t('cordoned'),
       notReady: t('notReady'),
-      lost: t('unknown'),
+      lost: t('fleet.lost'),
     };
     return { moods, zone: (count) => t('fleet.nodes', { count }) };
   }, [t]);

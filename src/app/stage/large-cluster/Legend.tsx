@@ -5,12 +5,12 @@ import { Glyph, type Tone } from '../../ui/index.ts';
 import type { Ground } from './scene.ts';
 
 const groups: readonly {
-  readonly id: 'ready' | 'starting' | 'failing' | 'ending';
+  readonly id: 'ready' | 'unready' | 'failing' | 'ending';
   readonly tone: Tone;
   readonly codes: readonly number[];
 }[] = [
   { id: 'ready', tone: 'ok', codes: [podCodes.ready] },
-  { id: 'starting', tone: 'wait', codes: [podCodes.pending, podCodes.creating, podCodes.notReady] },
+  { id: 'unready', tone: 'wait', codes: [podCodes.pending, podCodes.creating, podCodes.notReady] },
   { id: 'failing', tone: 'bad', codes: [podCodes.failing, podCodes.failed] },
   { id: 'ending', tone: 'done', codes: [podCodes.succeeded, podCodes.terminating] },
 ];

@@ -1,5 +1,6 @@
 import { useReactFlow } from '@xyflow/react';
 import { useStore } from 'zustand';
+import { nodeBits } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Glyph } from '../../ui/index.ts';
 import { isLostState, moodOf, toneOfCode, toneOfMood } from './colours.ts';
@@ -39,26 +40,29 @@ function NodeWords({ ground, spot }: { readonly ground: Ground; readonly spot: S
   const index = ground.largeCluster.indexOf(spot.node);
   if (index === undefined) return null;
   const state = ground.largeCluster.state[index]!;
-  const { off, cpu, memory, pods } = ground.largeCluster.nodeNow(index);
+  const { readiness, off, cpu, memory, pods } = ground.largeCluster.nodeNow(index);
+  const requested = { cpu: Math.round(cpu * 100), memory: Math.round(memory * 100) };
   const mood = moodOf(state);
   const words = {
     well: t('ready'),
     joining: t('booting'),
     cordoned: t('cordoned'),
     notReady: t('notReady'),
-    lost: off ? t('fleet.off') : t('unknown'),
+    lost: t(off ? 'fleet.off' : 'fleet.lost'),
   };
   return (
     <>
       <p className="spot-card__head">
         <b className="mono">{spot.node}</b>
-        <span className={`dot tone--${toneOfMood[mood]}`}>
-          <Glyph tone={toneOfMood[mood]} />
-          {words[mood]}
-        </span>
+        <span className={`dot tone--${toneOfMood[mood]}`}>{words[mood]}</span>
       </p>
+      {mood === 'lost' && (
+        <p>
+          {t('failure.believes')} <b>{t(readiness === nodeBits.ready ? 'ready' : 'notReady')}</b>
+        </p>
+      )}
       <p>
-        {t('pods', { count: pods })} · {t('cpu')} {Math.round(cpu * 100)} % · {t('memory')} {Math.round(memory * 100)} %
+        {t('pods', { count: pods })} · {t('fleet.asked', requested)}
       </p>
       {spot.pod !== undefined && <PodWords ground={ground} slot={spot.pod} lost={isLostState(state)} />}
     </>

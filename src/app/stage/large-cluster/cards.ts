@@ -86,8 +86,8 @@ export class Cards {
     const [left, baseline] = [pad + 3, pad + size];
     context.fillStyle = css['ink']!;
     context.font = `600 ${size}px ${css['font-mono']}`;
-    const room = minText ? width - 2 * left - context.measureText(name).width : Infinity;
-    if (room < 0 || head < minText) return;
+    const room = width - 2 * left - context.measureText(name).width;
+    if ((minText > 0 && room < 0) || head < minText) return;
     context.fillText(name, left, baseline);
     const tone = toneOfMood[mood];
     context.fillStyle = css[tone]!;
