@@ -54,6 +54,7 @@ test("each node shows the scheduler's verdict on a pod that fits nowhere", async
   const verdicts = () => all('.node-label').filter((label) => label.textContent.includes('Filtered: Insufficient cpu'));
   await waitFor(() => expect(verdicts()).toHaveLength(3));
   expect(all('.bars__row--overflows')).toHaveLength(3);
+  for (const bars of all('.bars')) expect(bars).toHaveTextContent(/^CPU requested\d+→1\d\d%$/);
 });
 
 test('a node whose memory is full shows more than 90% and at most 100%', async () => {

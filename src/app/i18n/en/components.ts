@@ -20,7 +20,7 @@ export const components = {
     shortRole: 'Calls the cloud',
   },
   'cluster-autoscaler': {
-    short: 'autoscaler',
+    short: 'node autoscaler',
     role: 'Adds and removes nodes',
     shortRole: 'Scales the nodes',
   },

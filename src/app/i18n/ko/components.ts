@@ -22,7 +22,7 @@ export const components: Translation<typeof english> = {
     shortRole: '클라우드 연동',
   },
   'cluster-autoscaler': {
-    short: '오토스케일러',
+    short: '노드 오토스케일러',
     role: '노드를 추가하고 제거합니다',
     shortRole: '노드 수 조정',
   },

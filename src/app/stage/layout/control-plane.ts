@@ -179,10 +179,14 @@ export function layoutControlPlane(
   const lowest = { ...row, y: bottomOf(row) + spacing.wires, height: barHeight };
   const { bar, notch, kubectl } = besideKubectl(lowest, spacing.wires, below);
   const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
-  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [23.7, 40.6, 22][index]!);
+  const weights = compact
+    ? stacks.map(() => 4)
+    : stacks.length > 2
+      ? [23.7, 38, 25.6]
+      : [23.7, 40.6].slice(0, stacks.length);
   // The machine's wire needs a lane beside the first column, even if that is the only one.
   const used = { ...row, width: row.width - (input.machineCards && stacks.length === 0 ? WIRE_LANE : 0) };
-  const columns = splitColumns(used, [...weights, compact ? 5 : stacks.length > 2 ? 40 : 35.7], WIRE_LANE);
+  const columns = splitColumns(used, [...weights, compact ? 5 : stacks.length > 2 ? 39 : 35.7], WIRE_LANE);
   const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar);
   const cards = [
     ...stacks.flatMap((ids, index) => stackCards(ids, columns[index]!, bar)),

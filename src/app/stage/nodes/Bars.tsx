@@ -43,6 +43,7 @@ interface BarProps {
 
 /** Above this share, a bar names its use instead of its requests, so that a node without memory doesn't say 0%. */
 const NEARLY_FULL = 0.9;
+const RESOURCES = ['cpuMillicores', 'memoryBytes'] as const;
 
 const shareOf = (amount: number, whole: number): number => (whole > 0 ? amount / whole : 0);
 
@@ -60,7 +61,7 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
   // A pod that its kubelet rejects stays on the node, but no longer requests anything.
   useStore(world.pendingPods.cell(''), (pending) => keys.filter((key) => pending.includes(key)).length);
   const record = useStore(world.cell('objects', `nodes/${node}`));
-  const { allocatable } = nodeView(record);
+  const { allocatable, gpus } = nodeView(record);
   const used = useUsed(node);
   const { lacksMemory } = useContext(LayersContext);
   // Without a Node, nothing says what is allocatable.
@@ -68,10 +69,16 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
   const pods = keys
     .map((key) => world.object(key)!)
     .map((pod) => ({ color: cssColor(colors.get(versionOf(pod))), requests: requestsOf([pod]), pod }));
+  // There is room for two bars, or for one. GPUs come first where a node has any.
+  const room = count - Math.sign(gpus);
+  // What a pending pod lacks is shown alone, which leaves room to say that it is about requests.
+  const total = requestsOf(pods.map(({ pod }) => pod));
+  const lacking = RESOURCES.filter((one) => pending?.[one] && total[one] + pending[one] > allocatable[one]);
+  const shown = (lacking.length > 0 ? lacking : RESOURCES.slice(room < 2 && lacksMemory ? 1 : 0)).slice(0, room);
   // A pending pod's share, such as `→65`, takes room from the label.
-  const each = width / count - (pending ? 36 : 0);
+  const each = width / (shown.length + Math.sign(gpus)) - (pending ? 36 : 0);
   const length = each >= 146 ? 'long' : each >= 102 ? 'short' : 'shortest';
-  const bars = (['cpuMillicores', 'memoryBytes'] as const).map((resource): BarProps => {
+  const bars = shown.map((resource): BarProps => {
     const segments = pods.map(({ color, requests }) => ({
       color,
       share: shareOf(requests[resource], allocatable[resource]),
@@ -91,13 +98,9 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
       value: `${percent(bar.used)}%`,
     };
   });
-  const { gpus } = nodeView(record);
-  // There is room for two bars, or for one. GPUs come first where a node has any.
-  const room = count - (gpus > 0 ? 1 : 0);
-  const shown = room === 2 ? bars : [bars[lacksMemory ? 1 : 0]!].slice(0, room);
   return (
     <div className="bars">
-      {shown.map((bar) => (
+      {bars.map((bar) => (
         <Bar key={bar.label} {...bar} />
       ))}
       {gpus > 0 && <Bar {...gpuBar(pods, gpus)} />}
