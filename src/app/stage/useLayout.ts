@@ -204,6 +204,7 @@ function useTraffic(detailed: boolean): TrafficInput {
       entries: entries.map(({ key, rules }) => ({ key, service: rules[0]?.service ?? '' })),
       users,
       used,
+      internal: hasCalls ? services.filter((key) => !entrances.includes(key)) : [],
       direct,
       hasCloud,
       expectsUsers:

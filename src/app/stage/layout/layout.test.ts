@@ -122,6 +122,14 @@ const anyStage = fc
 const holds = (check: (of: { input: Partial<LayoutInput>; layout: Layout }) => void): void =>
   fc.assert(fc.property(anyStage, check), { seed: 24, numRuns: 300 });
 
+test("an internal Service leaves the users' Service under the first two nodes' wires", () => {
+  const [shop, cart] = ['services/default/shop', 'services/default/cart'];
+  const { services, nodes } = stage({ services: [shop, cart], internal: [cart] });
+  const middle = nodes.get('node-2')!;
+  expect(rightOf(services.get(shop)!)).toBeGreaterThan(middle.x + middle.width / 2 + 12);
+  expect(services.get(cart)!.width).toBe(340);
+});
+
 describe('any cluster in any size', () => {
   test('no cards overlap or leave the stage', () =>
     holds(({ layout }) => {

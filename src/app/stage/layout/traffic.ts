@@ -9,6 +9,8 @@ export interface TrafficInput {
   readonly urgent?: readonly string[];
   /** The Services that users send requests to. If not all get a card, these are in the last row, next to the users. */
   readonly used?: readonly string[];
+  /** The Services that only pods call. */
+  readonly internal?: readonly string[];
   /** Whether the Services get one row, if the `urgent` and `used` ones fit in it. */
   readonly hasFewServices?: boolean;
   /** The start that most names share, which labels leave out. */
@@ -46,6 +48,8 @@ const MAX_SERVICE_ROWS = 2;
 export const BYPASS_WIDTH = 44;
 /** What a Service's card needs beside its name, for its padding and its number of endpoints. */
 export const BESIDE_SERVICE_NAME = 46;
+/** A card that is narrower has no room for a call's label between its name and its status. */
+export const LABELED_SERVICE = 340;
 
 /** Lays out the Services, under them the entries, and then the users and whatever else is outside the cluster, from `top` down. */
 export function layoutTraffic(
@@ -88,7 +92,7 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   );
   const rowCount = Math.ceil(cells / perRow);
   const rects = Array.from({ length: rowCount }, () => nextRow(serviceHeight)).flatMap((row) =>
-    splitColumns(insideCloud(row, compact ? { ...space, side: 0 } : space), equal(Math.ceil(cells / rowCount)), gap),
+    serviceColumns(input, insideCloud(row, compact ? { ...space, side: 0 } : space), Math.ceil(cells / rowCount), gap),
   );
   if (rowCount === 0 && (hasUsers || (input.hasCloud && input.entries?.length))) nextRow(serviceHeight);
   const shown = cells < input.services.length ? cells - 1 : cells;
@@ -120,6 +124,13 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
     outside: new Map(outside),
     bottom: Math.max(top, y - gap),
   };
+}
+
+/** An internal Service beside the users' takes only what it needs, so that fewer of the other's wires pass above it. */
+function serviceColumns({ services, internal = [] }: TrafficInput, row: Rect, count: number, gap: number): Rect[] {
+  const rest = row.width - gap - LABELED_SERVICE;
+  const isAside = services.length === 2 && services.findIndex((key) => internal.includes(key)) === 1;
+  return splitColumns(row, isAside && rest > LABELED_SERVICE ? [rest, LABELED_SERVICE] : equal(count), gap);
 }
 
 /** One row of at most `cells` cards, in the order of their Services. The last one lists any entries that have no room. */

@@ -7,6 +7,7 @@ import { classNames } from '../class-names.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import { centerOf, type Point } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
+import { LABELED_SERVICE } from '../layout/traffic.ts';
 import { TrafficContext } from './backends.ts';
 import { endpointPaths } from './request-paths.ts';
 import type { DrawnCall } from './useCalls.ts';
@@ -14,8 +15,6 @@ import './call-lines.css';
 
 /** A call runs this far beside the trunk that brings its pod's requests, and under its branch, in pixels. */
 const [BESIDE, UNDER] = [3, 8];
-/** A card that is narrower has no room for a label between its name and its status. */
-const LABELED_WIDTH = 340;
 
 /**
  * Labels the Service that a call asks, or the caller's if that one is missing. Lines from the calling pods would tangle
@@ -44,8 +43,8 @@ export function CallLines({ layout, calls }: { readonly layout: Layout; readonly
     });
     const names = { from: splitObjectKey(from).name, to: service ? splitObjectKey(service).name : host };
     const text = t(fails ? 'service.callFails' : 'service.called', names);
-    const hasLabel = card.width >= LABELED_WIDTH && !labeled.has(key) && labeled.add(key);
-    const isTold = card.width >= LABELED_WIDTH || backends.some((one) => one.service === key && one.dead);
+    const hasLabel = card.width >= LABELED_SERVICE && !labeled.has(key) && labeled.add(key);
+    const isTold = card.width >= LABELED_SERVICE || backends.some((one) => one.service === key && one.dead);
     const hasLines = service && routes.length > 0 && (hasSelection || !(isTold || layout.hasRows));
     return (
       <div key={`${from} ${host}`} className={classNames('call', fails && 'call--fails')} role="img" aria-label={text}>

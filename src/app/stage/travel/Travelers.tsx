@@ -62,9 +62,9 @@ function TravelerView({ traveler, routes }: { readonly traveler: Traveler; reado
   const broken = (phase === 'failing' || phase === 'stopped') && breakOf(trip, lane);
   return (
     <>
-      <svg ref={ref} className="travelers__ways" width={1} height={1}>
+      <svg ref={ref} className="travelers__ways" data-lead={isLead || undefined} width={1} height={1}>
         {isPresent && isLead && !broken && <m.path className="travelers__ahead" d={ahead} />}
-        {isPresent && isLead && <m.path className="travelers__trail" d={trail} />}
+        {isPresent && phase !== 'stopped' && <m.path className="travelers__trail" d={trail} />}
         {isPresent && broken && <Break points={broken} lane={lane.rect} />}
       </svg>
       <m.div className="travelers__place" data-lead={isLead || undefined} style={{ x, y }}>
