@@ -179,7 +179,7 @@ describe('within a session', () => {
     page.run('MEANWHILE');
     await turns(5);
     page.step(false);
-    if (end === 'is canceled') page.store.session.cancel();
+    if (end === 'is canceled') page.store.branches.cancel();
     const { commands } = (await page.settle()).store.session.file;
     expect(JSON.stringify(commands).match(/MINE|UNDONE|MEANWHILE/g)).toEqual(expected);
   });

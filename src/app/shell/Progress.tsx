@@ -18,7 +18,7 @@ export function Progress() {
     <div className="card card--floating progress">
       <span>{label}</span>
       {!isInGuide && <ProgressBar label={label} />}
-      {!loading && <Button onClick={() => store().session.cancel()}>{t('cancel')}</Button>}
+      {!loading && <Button onClick={() => store().branches.cancel()}>{t('cancel')}</Button>}
       {!isInGuide && loading === 'restoring' && (
         <Button onClick={() => startShop(store())}>{t('loading.startFresh')}</Button>
       )}

@@ -66,6 +66,8 @@ export class Branches {
   private readonly backedUp = new Map<string, (readonly LoggedCommand[])[]>();
   /** The fork that is being replayed. A command that is given meanwhile runs in the same new branch. */
   private forking: Promise<void> | undefined;
+  /** While another branch is replayed, the commands that wait for it. */
+  private waiting: (() => void)[] | undefined;
 
   constructor(store: Store) {
     this.store = store;
@@ -86,10 +88,11 @@ export class Branches {
       this.store.deck.state.setState({ live: true });
       this.store.toPresent();
     }
-    const { playback, lesson, storyPlayer, session } = this.store;
+    const { playback, lesson, storyPlayer } = this.store;
     // During an undo, the command would run in the branch that is being left, and seem to do nothing.
-    const isSwitching = playback.getState().progress?.what === 'replay' && !this.forking;
-    if (isSwitching && !session.isServed) await session.replayEnded();
+    const { waiting } = this;
+    if (waiting && !this.forking && playback.getState().progress?.what === 'replay')
+      await new Promise<void>((resolve) => waiting.push(resolve));
     const { isReplaying, looksBack } = lesson.getState();
     if (looksBack || (isReplaying && storyPlayer.state.getState().scene)) {
       storyPlayer.over();
@@ -149,9 +152,23 @@ export class Branches {
   private async branch(ghost: GhostLane, atUs: number, future?: SavedBranch, resends = false): Promise<GhostLane> {
     const { session, playback } = this.store;
     this.store.deck.keepMoments(ghost.commands, atUs);
+    // Another page could cancel a server's replay, which would leave commands waiting.
+    if (!session.isServed) this.waiting ??= [];
     const commands = await session.branch(atUs, future, resends || atUs < playback.getState().earliestUs);
+    this.runWaiting();
     if (commands.length <= ghost.commands.length) return ghost;
     return { ...ghost, commands, toUs: Math.max(ghost.toUs, commands.at(-1)!.atUs) };
+  }
+
+  /** Cancels a start or replay. Commands that were waiting for it run in the present. */
+  cancel(): void {
+    this.store.session.cancel();
+    this.runWaiting();
+  }
+
+  private runWaiting(): void {
+    for (const run of this.waiting ?? []) run();
+    this.waiting = undefined;
   }
 
   /** Makes a command that just ran part of the same undo step as the one before it. */
@@ -232,6 +249,7 @@ export class Branches {
     const { playback, session } = this.store;
     const { ghosts: before, undone } = playback.getState();
     this.forking = undefined;
+    this.waiting = undefined;
     const known = (future: SavedBranch): GhostLane | undefined =>
       before.find(({ commands }) => commands === future.commands);
     const ghosts = futures.map(

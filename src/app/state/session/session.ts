@@ -35,7 +35,6 @@ export class Session {
   private listener: SessionListener | undefined;
   private readonly replies = new Replies();
   private resets: ((left: SessionFile['commands']) => void)[] = [];
-  private afterReplay: (() => void)[] = [];
   /** Counts requests to open a session. Only the latest one is carried out. */
   private requests = 0;
   private branchNumber = 0;
@@ -283,14 +282,8 @@ export class Session {
     });
   }
 
-  /** Resolves when the current replay has replaced the cluster, or this page has canceled it. */
-  replayEnded(): Promise<void> {
-    return new Promise((resolve) => this.afterReplay.push(resolve));
-  }
-
   /** Cancels a start or replay and returns to the previous state, or to a new session if there was none. */
   cancel(): void {
-    for (const resolve of this.afterReplay.splice(0)) resolve();
     if (!this.next && !this.hasWorld && !this.attached) return this.start(freshSession());
     if (!this.next) return this.port?.post({ type: 'cancel' });
     const { played } = this.next;
@@ -346,7 +339,7 @@ export class Session {
     if (this.attached) this.connection.there(message.readOnly === true);
     if (this.playsAfterReset) this.clock({ type: 'play' });
     for (const said of this.early.splice(0)) this.say(said);
-    for (const resolve of [...this.resets.splice(0), ...this.afterReplay.splice(0)]) resolve(left);
+    for (const resolve of this.resets.splice(0)) resolve(left);
     void this.saveNow();
   }
 
@@ -389,7 +382,6 @@ export class Session {
     this.hasWorld = false;
     this.given.length = 0;
     this.resets = [];
-    this.afterReplay = [];
   }
 
   saveNow(): Promise<void> {
