@@ -37,5 +37,7 @@ async function isAtRest(page: Page): Promise<boolean> {
   const before = await state(page);
   await page.waitForTimeout(600);
   const after = await state(page);
+  // The clock also stands still while the next slide is replayed.
+  if ((await page.locator('.progress').count()) > 0) return false;
   return after.virtualTimeMs === before.virtualTimeMs && after.nowMs === before.nowMs;
 }
