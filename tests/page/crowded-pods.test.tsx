@@ -22,7 +22,16 @@ test('crowded pods each have a socket, and keep their names through a failing ro
 
 test('a pod whose requests all fail has a red wire', async () => {
   const app = await openApp({ first: true, hash: '' });
-  await app.command({ type: 'kubectl', line: 'scale deployment cart --replicas=0' });
+  const patch = '[{"op":"replace","path":"/spec/ports/0/targetPort","value":81}]';
+  await app.command({ type: 'kubectl', line: `patch service shop --type=json -p '${patch}'` });
   await app.advanceBy(30_000);
   await waitFor(() => expect(failingSockets()).toBe(3));
+});
+
+test("a failing call is marked on the Service that is called, and not on its callers' wires", async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await app.command({ type: 'kubectl', line: 'scale deployment cart --replicas=0' });
+  await app.advanceBy(30_000);
+  await waitFor(() => expect(document.querySelector('.call--fails')).toHaveTextContent('shop → cart fails'));
+  expect([document.querySelectorAll('.socket').length, failingSockets()]).toEqual([3, 0]);
 });
