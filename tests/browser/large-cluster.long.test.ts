@@ -80,6 +80,7 @@ async function dragNodeToTray(page: Page): Promise<void> {
   expect((await answer)?.stdout).toMatch(/^node-1 +NotReady/);
   await expect.poll(() => node(page, 'node-1').textContent()).toContain('powered off');
   await expect.poll(() => node(page, 'zone-a').textContent()).toContain('66 of them Ready');
+  await expect.poll(() => page.getByRole('region', { name: 'Legend' }).textContent()).toMatch(/[1-9] not ready/);
 }
 
 async function moveWithKeyboard(page: Page): Promise<void> {

@@ -101,6 +101,8 @@ export const stage = {
     stopped: "The request was blocked, because none of the pod's NetworkPolicies allows it.",
     blank: 'The request timed out after {{time}}.',
   },
+  cpu: 'CPU',
+  memory: 'Memory',
   bar: {
     cpu: { long: 'CPU requested', short: 'CPU req.', shortest: 'CPU', used: 'CPU used' },
     memory: { long: 'Memory requested', short: 'Mem. req.', shortest: 'Mem.', used: 'Mem. used' },

@@ -109,6 +109,8 @@ export const stage: Translation<typeof english> = {
     stopped: '파드의 네트워크폴리시가 허용하지 않아 요청이 차단되었습니다.',
     blank: '{{time}} 뒤에 요청이 시간 초과되었습니다.',
   },
+  cpu: 'CPU',
+  memory: '메모리',
   bar: {
     cpu: { long: 'CPU 요청', short: 'CPU 요청', shortest: 'CPU', used: 'CPU 사용' },
     memory: { long: '메모리 요청', short: '메모리 요청', shortest: '메모리', used: '메모리 사용' },
