@@ -86,6 +86,17 @@ describe('a cluster of seventy nodes', () => {
     expect(fleet.nodeNow(fleet.indexOf('node-7')!)).toMatchObject({ off: false, readiness: 1 });
   });
 
+  it('keeps a Deployment on the page after it was inspected', () => {
+    const { cluster, observer, world, run } = watched();
+    run(30);
+    cluster.execute({ type: 'apply', manifest });
+    for (const keys of [[], ['deployments/default/web'], []]) {
+      observer.look(keys);
+      run(1);
+      expect(world.byResource.keys('deployments')).toEqual(['deployments/default/web']);
+    }
+  });
+
   it('is told whole to who comes late', () => {
     const { cluster, observer, run } = watched();
     run(30);

@@ -5,6 +5,8 @@ import type { Packer } from './packer.ts';
 /** Resources that are so numerous in a large cluster that full objects are sent only while the user inspects them. */
 const NUMEROUS: ReadonlySet<string> = new Set(['pods', 'nodes', 'leases', 'endpointslices', 'events', 'csinodes']);
 const NODE_LEASE = 'leases/kube-node-lease/';
+const isNumerous = (key: string, resource = key.split('/')[0]): boolean =>
+  NUMEROUS.has(resource) && (resource !== 'leases' || key.startsWith(NODE_LEASE));
 /** The maximum number of pods to send for an inspected owner. */
 const MAX_PODS_OF_OWNER = 200;
 /** For Events about objects that aren't inspected: how many are sent with each frame, and how many the page keeps. */
@@ -47,15 +49,14 @@ export class DetailFilter {
     const wanted = new Set([...this.sentEvents, ...keys.flatMap((key) => this.relatedKeys(key))]);
     for (const key of [...this.sent]) if (!wanted.has(key)) this.send(key, null);
     for (const key of wanted) {
-      const object = this.sent.has(key) ? undefined : this.objects.find(key);
+      const object = this.sent.has(key) || !isNumerous(key) ? undefined : this.objects.find(key);
       if (object) this.send(key, object);
     }
   }
 
   /** Sends a written object if it's inspected or its resource isn't numerous. */
   onWrite(key: string, resource: string, object: KubeObject | null): void {
-    if (!NUMEROUS.has(resource) || (resource === 'leases' && !key.startsWith(NODE_LEASE)))
-      return this.objects.send(key, object);
+    if (!isNumerous(key, resource)) return this.objects.send(key, object);
     if (object === null) {
       this.queuedEvents.delete(key);
       if (this.sent.has(key)) this.send(key, null);
