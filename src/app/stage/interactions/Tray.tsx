@@ -141,13 +141,15 @@ function TrayItem({ name, isBrief }: { readonly name: string; readonly isBrief: 
       tabIndex={0}
       style={offset ? { transform: `translate(${offset.x}px, ${offset.y}px) rotate(-2deg)` } : undefined}
       onPointerDown={grab}
+      // The name reads as a part of the button, whose clicks also arrive here.
+      onClick={() => isLocked || putBack(name)}
       {...targetAttribute(isProcess(name) ? { kind: 'actor', key: name } : { kind: 'object', key: `nodes/${name}` })}
     >
       <span className="tray__name">{labelOf(name)}</span>
       {isLocked ? (
         <span>{t('offInStorm')}</span>
       ) : (
-        <Button className="tray__power" aria-label={action} title={action} onClick={() => putBack(name)}>
+        <Button className="tray__power" aria-label={action} title={action}>
           <Icon name="power" size={14} />
           {!isBrief && action}
         </Button>
