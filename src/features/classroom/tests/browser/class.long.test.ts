@@ -185,7 +185,7 @@ test("a student sees the slide's own cluster, can switch to the shared one, and 
   await present(0);
   const page = await visit(`?join=${String((await read('class'))['code'])}`, 1024);
   await join(page, 'Bo');
-  const failure = page.locator('.shell__view').getByText('No heartbeat').filter({ visible: true }).first();
+  const failure = page.locator('.shell__view [aria-label="node-2"] .node-card--off').filter({ visible: true });
   await page.getByText('Time on the slide: 00:00:01.000').waitFor();
   expect(await failure.count()).toBe(0);
   await present(1);
