@@ -77,6 +77,24 @@ test('a node without its runtime counts down to the eviction', async () => {
   expect(countdown.dataset['text']).toMatch(/^4:\d\d$/);
 });
 
+test('a stopped daemon stands out, and a click on its name in the tray puts it back', async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await app.command({ type: 'fault', fault: 'stop', target: 'node-1/containerd' });
+  await app.advanceBy(1_000);
+  await waitFor(() => expect(all('.daemon--fault').map(({ ariaLabel }) => ariaLabel)).toEqual(['containerd']));
+  await act(async () => document.querySelector<HTMLElement>('.tray__name')!.click());
+  await app.advanceBy(2_000);
+  await waitFor(() => expect(all('.daemon--stopped')).toEqual([]));
+});
+
+test('after a skip, the marked scheduler says why a pod waits', async () => {
+  const app = await openApp({ first: true, hash: '#start=live-cloud' });
+  await app.command({ type: 'traffic', service: 'default/shop', requestsPerSecond: 300 });
+  await app.advanceBy(60_000);
+  await waitFor(() => expect(marked()).toEqual(['kube-scheduler']));
+  await waitFor(() => expect(group('kube-scheduler')).toHaveTextContent('stays Pending'));
+});
+
 test("a booting node's pods don't look alive", async () => {
   const app = await openApp({ first: true, hash: '' });
   await press('Power off node-2');

@@ -87,6 +87,7 @@ export const mechanism = {
   scheduler: {
     fit_one: '{{count}} of {{total}} nodes fits',
     fit_other: '{{count}} of {{total}} nodes fit',
+    sampled: 'Checked {{total}}, {{feasible}} fit',
     chose: 'chose {{node}}',
     choseFor: '{{node}} for {{name}}',
     about: 'Scheduler ({{name}})',

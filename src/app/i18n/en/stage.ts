@@ -139,8 +139,7 @@ export const stage = {
     'node-deleted': 'deleted {{name}}',
     'load-balancer-ensured': 'load balancer ready',
     'load-balancer-failed': 'load balancer failed',
-    ordered_one: 'adding {{count}} node',
-    ordered_other: 'adding {{count}} nodes',
+    ordered: 'adding nodes',
   },
   service: {
     called: '{{from}} calls {{to}}',

@@ -78,6 +78,7 @@ export const mechanism: Translation<typeof english> = {
     },
   },
   scheduler: {
+    sampled: '{{total}}개 검사, {{feasible}}개 적합',
     fit_one: '노드 {{total}}개 중 {{count}}개 적합',
     fit_other: '노드 {{total}}개 중 {{count}}개 적합',
     chose: '{{node}} 선택',

@@ -147,8 +147,7 @@ export const stage: Translation<typeof english> = {
     'node-deleted': '{{name}} 삭제',
     'load-balancer-ensured': '로드 밸런서 구성 완료',
     'load-balancer-failed': '로드 밸런서 실패',
-    ordered_one: '노드 {{count}}개 추가 중',
-    ordered_other: '노드 {{count}}개 추가 중',
+    ordered: '노드 추가 중',
   },
   service: {
     called: '{{from}} → {{to}} 호출',

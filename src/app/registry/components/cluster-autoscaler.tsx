@@ -5,13 +5,13 @@ import type { NowProps, ComponentDescriptor } from './descriptor.ts';
 import { useAppStore } from './use-app-store.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
-/** Shows how many machines are being provisioned, or that the cloud provider refused the request. */
+/** Says that machines are coming, or that the cloud refused. It counts them one scan late, so no number is shown. */
 function Now({ actor, role }: NowProps) {
   const { t } = useTexts('stage');
   const cell = useAppStore().world.cell('actors', actor);
   const count = useStore(cell, (record) => inspectionOf(record, 'cluster-autoscaler')?.coming.length ?? 0);
   const isRefused = useStore(cell, (record) => Boolean(inspectionOf(record, 'cluster-autoscaler')?.problem));
-  if (count > 0) return <b className="tone--wait component__now">{t('now.ordered', { count })}</b>;
+  if (count > 0) return <b className="tone--wait component__now">{t('now.ordered')}</b>;
   return isRefused ? <b className="tone--bad component__now">{t('now.refused')}</b> : role;
 }
 

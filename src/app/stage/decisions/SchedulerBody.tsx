@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { conditionOf, type Store } from '../../state/index.ts';
 import { CARD_HEAD } from '../components/Card.tsx';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
 import { pendingHeightIn } from '../layout/layout.ts';
@@ -10,10 +11,14 @@ import { phraseWidth, Role, useHidesRoles, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useSending } from './useSending.ts';
-import { shownAction, useStageValue } from '../account/useShownAction.ts';
+import { useIsMarked } from '../account/marked.ts';
+import { isTaught, shownAction, useStageValue } from '../account/useShownAction.ts';
 
 /** How far the role may reach into the card's padding, in pixels. */
 const ROLE_OVERHANG = 5;
+
+const hasUnschedulablePod = ({ world }: Store): boolean =>
+  world.podsByNode.keys('').some((key) => conditionOf(world.object(key)!, 'PodScheduled')?.reason === 'Unschedulable');
 
 /** The scheduler's card: its queue, or a decision while that is news. `PendingNode` draws the pods over the queue. */
 export function SchedulerBody({ actor, role, width, height }: BodyProps) {
@@ -32,13 +37,17 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const whose = isAboutOther && {
     action: t('scheduler.choseFor', { node: String(mark.params['node']), name: briefNameOf(mark.about) }),
   };
-  const text = sending ?? (mark && decided && { ...decided, ...whose, id: mark.id });
+  // Decisions aren't recorded at high speed, but the pod's condition says why it waits.
+  const isMarked = useIsMarked(actor);
+  const isStuck = useStageValue((store) => isMarked && !isTaught(store) && hasUnschedulablePod(store));
+  const stuck = isStuck && { id: 0, title: '', finding: t('scheduler.noneFits'), action: t('scheduler.staysPending') };
+  const text = sending ?? (mark && decided ? { ...decided, ...whose, id: mark.id } : stuck);
   const queueHeight = pendingHeightIn(height + CARD_HEAD);
   if (text)
     return (
       <>
         <Decision
-          current={current || sending !== undefined}
+          current={current || sending !== undefined || text === stuck}
           width={width}
           height={height - (waiting ? queueHeight : 0)}
           {...text}
@@ -67,12 +76,12 @@ export function useSchedulerText(mark: MarkRecord | undefined): DecisionText | u
   if (method === 'kube-scheduler.preempted')
     return { title, finding: t('scheduler.lowerPriority'), action: t('scheduler.preempted') };
   const feasible = Number(params['feasible']);
+  const total = Math.max(feasible, Math.min(workers, Number(params['evaluated'])));
+  // From 100 nodes that fit, the scheduler may stop searching.
+  const isSample = feasible >= 100 && total < workers;
   return {
     title,
-    finding: t('scheduler.fit', {
-      count: feasible,
-      total: Math.max(feasible, Math.min(workers, Number(params['evaluated']))),
-    }),
+    finding: isSample ? t('scheduler.sampled', { feasible, total }) : t('scheduler.fit', { count: feasible, total }),
     action: t('scheduler.chose', { node: String(params['node']) }),
   };
 }

@@ -18,6 +18,8 @@ import './heartbeats.css';
 
 /** The least size of a node's line, in pixels. */
 export const TRACE_LINE = { width: 112, height: 16 };
+/** What a countdown needs beside the node's name to have a word before it, in pixels. */
+const BRIEF_WIDTH = 80;
 const everyStep = viewUsEvery(250_000);
 
 interface HeartbeatsProps extends Size {
@@ -100,7 +102,7 @@ export function Trace({ node, label, path, ageUs, width, children }: TraceProps)
     phase === 'silent' || phase === 'toleration'
       ? t(`failure.countdown.${phase}`)
       : failure && failure.believed !== 'Ready' && t('notReady');
-  const shown = width >= 180 ? word : phase && t('failure.countdown.brief');
+  const shown = width >= 180 ? word : phase && width - textWidth(label) >= BRIEF_WIDTH && t('failure.countdown.brief');
   const hasCountdown = !children && failure?.untilUs !== undefined;
   const room = width - textWidth(label) - (shown ? textWidth(shown) + 6 : 0) - (hasCountdown || children ? 44 : 6);
   // Squeezed beats would look faster, so a short trace is only its end, or the part in which the beats stop.

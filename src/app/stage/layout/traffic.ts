@@ -135,16 +135,17 @@ function serviceColumns({ services, internal = [] }: TrafficInput, row: Rect, co
 
 /** One row of at most `cells` cards, in the order of their Services. The last one lists any entries that have no room. */
 function layoutEntries(
-  { entries = [], direct }: TrafficInput,
+  input: TrafficInput,
   services: Traffic['services'],
   row: Rect,
   cells: number,
   gap: number,
 ): Pick<Traffic, 'entries' | 'moreEntries'> {
+  const { entries = [], direct } = input;
   const leftOf = (service: string): number => services.get(service)?.x ?? row.width;
   // Load balancers stay in their Services' columns, so that none is under another Service.
   if (!direct && services.size <= cells && entries.every(({ key }) => services.has(key))) {
-    const columns = splitColumns(row, equal(services.size), gap);
+    const columns = serviceColumns(input, row, services.size, gap);
     const placed = [...services.keys()].map((key, index) => [key, columns[index]!] as const);
     return { entries: new Map(placed.filter(([service]) => entries.some(({ key }) => key === service))) };
   }

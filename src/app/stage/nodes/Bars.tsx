@@ -77,7 +77,7 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
   const shown = (lacking.length > 0 ? lacking : RESOURCES.slice(room < 2 && lacksMemory ? 1 : 0)).slice(0, room);
   // A pending pod's share, such as `→65`, takes room from the label.
   const each = width / (shown.length + Math.sign(gpus)) - (pending ? 36 : 0);
-  const length = each >= 146 ? 'long' : each >= 102 ? 'short' : 'shortest';
+  const length = each >= 146 ? 'long' : each >= (shown.includes('memoryBytes') ? 102 : 84) ? 'short' : 'shortest';
   const bars = shown.map((resource): BarProps => {
     const segments = pods.map(({ color, requests }) => ({
       color,

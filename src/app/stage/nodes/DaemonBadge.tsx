@@ -9,6 +9,7 @@ import { classNames } from '../class-names.ts';
 import { useKubeletText } from '../decisions/useKubeletText.ts';
 import { useActorState, useIsHighlighted } from '../components/useActor.ts';
 import { useHidesRoles } from '../decisions/body.tsx';
+import { stoppedProcesses } from '../failures/stopped.ts';
 import { useHidden } from '../useHidden.ts';
 import { styleOf, type Rect } from '../layout/geometry.ts';
 import { LARGE_DAEMONS } from '../layout/node-card.ts';
@@ -26,8 +27,10 @@ export interface DaemonBadgeProps {
 export const DaemonBadge = memo(function DaemonBadge({ machine, component, activity, purpose }: DaemonBadgeProps) {
   const { t } = useTexts('stage');
   const id = `${machine}/${component}`;
-  const { selection, storyPlayer } = useAppStore();
+  const store = useAppStore();
+  const { selection, storyPlayer, playback } = store;
   const state = useActorState(id);
+  const isFault = useStore(playback, () => state === 'stopped' && stoppedProcesses(store).some((one) => one.id === id));
   const selected = useStore(selection, ({ selected: target }) => target?.kind === 'actor' && target.key === id);
   const visited = useStore(
     storyPlayer.state,
@@ -47,6 +50,7 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
       type="button"
       className={classNames(
         `daemon daemon--${state}`,
+        isFault && 'daemon--fault',
         selected && 'is-selected',
         named && 'is-named',
         visited && 'daemon--visited',

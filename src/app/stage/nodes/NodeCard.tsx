@@ -80,6 +80,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
     isRow ? 'node-card--row' : isPlain && 'node-card--plain',
     off && 'node-card--off',
     lost && 'node-card--lost',
+    view.status === 'joining' && 'node-card--joining',
     data.isHeld && 'node-card--dragged',
     hinted && !data.isHeld && 'node-card--hinted',
     isMarked && !daemons && 'is-marked',
