@@ -87,7 +87,7 @@ export const mechanism = {
   scheduler: {
     fit_one: '{{count}} of {{total}} nodes fits',
     fit_other: '{{count}} of {{total}} nodes fit',
-    sampled: 'Checked {{total}}, {{feasible}} fit',
+    sampled: '{{feasible}} fit, of {{total}} checked',
     chose: 'chose {{node}}',
     choseFor: '{{node}} for {{name}}',
     about: 'Scheduler ({{name}})',

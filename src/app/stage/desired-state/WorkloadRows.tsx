@@ -126,13 +126,15 @@ interface SetProps {
 function SetImage({ set, workload }: SetProps) {
   const { readOnly } = useInteractions();
   const version = set.pods[0]?.version ?? `${workload.namespace}/ReplicaSet/${set.name}`;
-  const { world } = useAppStore();
+  const { world, largeCluster } = useAppStore();
   const { sets, container, kind } = workload;
   const isEditable = useMayChange(workload.key) && UPDATABLE.has(kind) && !readOnly;
   const isCurrent = set.key === sets.findLast(({ image }) => image === container.image)?.key;
+  const swatch = sets.length > 1 && <i className="swatch" style={workloadStyle(colorFor(world, version))} />;
   return (
     <>
-      {sets.length > 1 && <i className="swatch" style={workloadStyle(colorFor(world, version))} />}
+      {/* A large cluster's pods are colored by status, and not by version. */}
+      {swatch && largeCluster.exists ? isCurrent && '→' : swatch}
       {isCurrent && isEditable ? (
         <ImageField workload={workload} />
       ) : (

@@ -130,6 +130,12 @@ test("an internal Service leaves the users' Service under the first two nodes' w
   expect(services.get(cart)!.width).toBe(340);
 });
 
+test("a call within a large cluster's node isn't drawn across its zone", () => {
+  const routes = new Routes(stage({ workers: workers(100) }));
+  expect(routes.between('node-1/kubelet', 'node-1/containerd')).toBeUndefined();
+  expect(routes.between('node-1/kubelet', API)).toBeDefined();
+});
+
 describe('any cluster in any size', () => {
   test('no cards overlap or leave the stage', () =>
     holds(({ layout }) => {

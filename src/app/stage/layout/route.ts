@@ -153,6 +153,8 @@ export class Routes {
       return pathInNode(a.node, placeOf(from).component, placeOf(to).component);
     // One card stands for both processes, so there is nothing to draw, as for a probe of a control plane's own pod.
     if (a.wire !== undefined && a.wire === b.wire && this.layout.cards.has(a.wire)) return undefined;
+    // So does a large cluster's zone.
+    if (a.wire === b.wire && this.zones.has(placeOf(from).machine)) return undefined;
     if (isEtcd(a.wire ?? '') && isEtcd(b.wire ?? '')) {
       const [start, end] = [a, b]
         .map(({ wire }) => this.layout.cards.get(wire!)!)
