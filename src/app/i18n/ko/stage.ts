@@ -343,7 +343,7 @@ export const stage: Translation<typeof english> = {
     clear: '선택 해제',
     dragHint: '선택됨. 밖으로 드래그하거나 P 키를 누르면 전원이 꺼집니다',
     more: '외 {{count}}개',
-    pods: { ready: 'Ready', unready: '준비 안 됨', failing: '실패', ending: '종료 중·완료' },
+    pods: { ready: 'Ready', unready: 'Ready 아님', failing: '실패', ending: '종료 중·완료' },
     lost: '하트비트 없음',
     notReady: '이상 있음',
   },
