@@ -87,12 +87,23 @@ test('a stopped daemon stands out, and a click on its name in the tray puts it b
   await waitFor(() => expect(all('.daemon--stopped')).toEqual([]));
 });
 
-test('after a skip, the marked scheduler says why a pod waits', async () => {
+test('the marked scheduler says why a pod waits, also after it has placed another', async () => {
   const app = await openApp({ first: true, hash: '#start=live-cloud' });
   await app.command({ type: 'traffic', service: 'default/shop', requestsPerSecond: 300 });
   await app.advanceBy(60_000);
   await waitFor(() => expect(marked()).toEqual(['kube-scheduler']));
   await waitFor(() => expect(group('kube-scheduler')).toHaveTextContent('stays Pending'));
+});
+
+test("the ReplicaSet controller's decision doesn't return when its pod becomes an endpoint", async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await press('Power off node-2');
+  await app.advanceBy(335_000);
+  while (all('.node-card .pod').length < 6) await app.advanceBy(500);
+  while (endpoints().length < 3) await app.advanceBy(100);
+  await app.advanceBy(100);
+  await waitFor(() => expect(sockets()).toHaveLength(3));
+  expect(group('kube-controller-manager')).not.toHaveTextContent('ReplicaSet controller');
 });
 
 test("a booting node's pods don't look alive", async () => {

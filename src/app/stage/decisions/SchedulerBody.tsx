@@ -37,7 +37,7 @@ export function SchedulerBody({ actor, role, width, height }: BodyProps) {
   const whose = isAboutOther && {
     action: t('scheduler.choseFor', { node: String(mark.params['node']), name: briefNameOf(mark.about) }),
   };
-  // Decisions aren't recorded at high speed, but the pod's condition says why it waits.
+  // The latest decision may have placed another pod, so the one that waits is found by its condition.
   const isMarked = useIsMarked(actor);
   const isStuck = useStageValue((store) => isMarked && !isTaught(store) && hasUnschedulablePod(store));
   const stuck = isStuck && { id: 0, title: '', finding: t('scheduler.noneFits'), action: t('scheduler.staysPending') };

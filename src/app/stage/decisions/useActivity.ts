@@ -94,7 +94,9 @@ function isOver(store: Store, { method, actor, atUs }: MarkRecord): boolean {
   const isOthersTurn = action.wait !== undefined && waiterOf(action, store.world) !== actor;
   if (!isTaught(store) && CARRIED_OUT.test(method) && isOthersTurn && !isSending) return true;
   const last = store.trips.upTo(viewUs(store.playback.getState())).findLast(({ isFollower }) => !isFollower);
-  return CARRIED_OUT.test(method) && last !== undefined && startOf(last) > atUs && last.legs[0]!.from !== actor;
+  if (!CARRIED_OUT.test(method) || !last || startOf(last) <= atUs) return false;
+  // Endpoints come from the same process, but from another controller.
+  return last.legs[0]!.from !== actor || (last.cargo.type === 'endpoints' && !isTaught(store));
 }
 
 /** The actor of the newest decision that is still in effect, such as one that no action of the user's has caused. */
