@@ -357,6 +357,23 @@ describe('undo and redo', () => {
     expect(store.playback.getState()).toMatchObject({ done: 1, undone: [], ghosts: [] });
   });
 
+  test("undo forgets a command's failure, also if its result arrived before the page reached its time", async () => {
+    const { store, host } = await withOneCommand();
+    store.type('kubectl apply -f nope.yaml\n');
+    await settle();
+    const { id, command } = host().said('command').at(-1)!;
+    host().say({ type: 'logged', entry: { atUs: 50, command } });
+    host().say({ type: 'result', id, result: { stdout: '', stderr: 'error', exitCode: 1 } });
+    await settle();
+    host().frame(60);
+    const { failedUs } = store.transcript.getState();
+    const undone = store.branches.undo();
+    await settle();
+    host().reset(49, 2, true, [blue]);
+    await undone;
+    expect([failedUs, store.transcript.getState().failedUs]).toEqual([50, -1]);
+  });
+
   test('with nothing done there is nothing to undo', async () => {
     const { store, host } = open();
     await store.open('');

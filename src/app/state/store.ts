@@ -156,7 +156,9 @@ export class Store {
   /** Sends input to the terminal. The output goes to the transcript. */
   type(input: string, columns?: number, terminal = this.transcript.getState().active): void {
     const ended = ({ exitCode }: CommandResult): void => {
-      this.transcript.setState({ failedUs: exitCode === 0 ? -1 : this.playback.getState().nowUs });
+      // The result can arrive before the frame that brings the page's clock to the command's time.
+      const endedUs = Math.max(this.playback.getState().nowUs, this.session.file.commands.at(-1)?.atUs ?? 0);
+      this.transcript.setState({ failedUs: exitCode === 0 ? -1 : endedUs });
     };
     const { typedHere, epoch } = this.transcript.getState();
     typedHere.set(input.trim(), epoch);
