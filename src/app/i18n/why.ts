@@ -9,14 +9,20 @@ export interface WhyContext {
   readonly actor: string;
 }
 
-const sentenceOf = (language: Language, key: string): string | undefined => messagesOf('why', language)?.[key];
+const sentenceOf = (language: Language, key: string): string | undefined =>
+  messagesOf('why', language)?.[key] ?? messagesOf('why', language)?.[key.replace(/^[^.]+/, '*')];
+
+/** An HPA's reason is its event's English text, which doesn't mention following an earlier recommendation. */
+const rescaleCause = ({ reason, from, to }: WhyParams): string =>
+  /^(cpu|memory)|Spec/.exec(String(reason))?.[0] ?? (Number(to) > Number(from) ? 'earlier' : 'below');
 
 /** A component's reason as a sentence, or its key and values if it has no sentence. Empty until the text has loaded. */
 export function whyText(language: Language, key: string, params: WhyParams, context?: WhyContext): string {
   if (!messagesOf('why', language)) return '';
   const sentence = sentenceOf(language, key);
   if (sentence === undefined) return whyExactly(key, params);
-  return fillIn(language, sentence, { ...placesOf(context), ...inWords(language, key, params) });
+  const values = key === 'horizontalpodautoscaler.rescaled' ? { ...params, reason: rescaleCause(params) } : params;
+  return fillIn(language, sentence, { ...placesOf(key, context), ...inWords(language, key, values) });
 }
 
 /** Translates raw values such as `NewReplicaSetAvailable` using the text at `key/value`. Formats `bytes` as `size`. */
@@ -39,13 +45,10 @@ export function fillIn(language: Language, sentence: string, values: WhyParams):
   return language === 'ko' ? withParticles(text) : text;
 }
 
-const placesOf = (context: WhyContext | undefined): WhyParams =>
-  context
-    ? {
-        name: context.about.slice(context.about.lastIndexOf('/') + 1),
-        machine: context.actor.slice(0, context.actor.indexOf('/')),
-      }
-    : {};
+const placesOf = (key: string, context: WhyContext | undefined): WhyParams => ({
+  component: key.split('.')[0]!,
+  ...(context && { name: context.about.split('/').at(-1)!, machine: context.actor.split('/')[0]! }),
+});
 
 /** The untranslated reason: its key and all its values. */
 export function whyExactly(key: string, params: WhyParams): string {

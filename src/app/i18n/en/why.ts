@@ -1,7 +1,7 @@
 /**
  * Sentences for the reasons that components give, by their message key. Besides the reason's own values there are
- * `name` (the last part of what it is about) and `machine` (where the component runs). A key that is not here is shown
- * as it came, with its values: see `why.ts`.
+ * `name` (the last part of what it is about), `machine` (where the component runs) and `component` (the start of the
+ * key, which `*` stands for in a shared sentence). A key that is not here is shown as it came: see `why.ts`.
  */
 export const why: Readonly<Record<string, string>> = {
   'cloud.healthy':
@@ -97,9 +97,6 @@ export const why: Readonly<Record<string, string>> = {
     'kube-scheduler chose {{node}} for {{name}}: it scored highest of the {{feasible}} nodes that fit.',
   'kube-scheduler.bound-only': "kube-scheduler chose {{node}} for {{name}}: it's the only node that fits.",
   'kube-scheduler.failed': 'kube-scheduler found no node for {{name}}: {{message}}',
-  'kube-scheduler.lost-lease': "kube-scheduler couldn't renew its Lease in time, so it lost leadership and exited.",
-  'kube-scheduler.took-over':
-    "The kube-scheduler on {{machine}} is now the leader. The one on {{before}} hadn't renewed the Lease for {{seconds}} s.",
   'kube-scheduler.preempted':
     'kube-scheduler preempted {{name}} on {{node}} to make room for {{by}}, which has a higher priority.',
   'kubelet.back-off':
@@ -176,6 +173,10 @@ export const why: Readonly<Record<string, string>> = {
     'only {{ready}} nodes are Ready and {{notReady}} are not, so eviction slows down or stops',
   'nodelifecycle.zone-state/FullDisruption': 'no node is Ready',
   'podgc.deleted': 'The pod garbage collector deleted {{pod}}: {{reason}}.',
+  'podgc.deleted/terminated': 'the cluster has too many finished pods',
+  'podgc.deleted/out-of-service': 'its node is out of service',
+  'podgc.deleted/orphaned': 'its node no longer exists',
+  'podgc.deleted/unscheduled': 'it was terminating and had no node',
   'podgc.quarantine':
     '{{node}} no longer exists. The pod garbage collector deletes its pods unless it returns within {{seconds}} s.',
   'replicaset.created-pod': 'The ReplicaSet {{replicaset}} has too few pods, so the ReplicaSet controller created one.',
@@ -200,6 +201,9 @@ export const why: Readonly<Record<string, string>> = {
   'cronjob.started': 'The CronJob {{cronjob}} created the Job {{job}} on schedule.',
   'daemonset.created-pod': '{{node}} has no Pod of the DaemonSet {{daemonset}} yet, so its controller created {{pod}}.',
   'daemonset.deleted-pod': 'The DaemonSet {{daemonset}} deleted {{pod}} from {{node}}: {{reason}}.',
+  'daemonset.deleted-pod/node': 'it should no longer run on that node',
+  'daemonset.deleted-pod/surplus': 'the node has another of its pods',
+  'daemonset.deleted-pod/succeeded': 'it had finished',
   'disruption.budget':
     'The PodDisruptionBudget {{name}} now allows {{allowed}} disruptions: {{healthy}} of {{expected}} pods are healthy, and it requires {{desired}}.',
   'job.backoff':
@@ -218,20 +222,22 @@ export const why: Readonly<Record<string, string>> = {
   'resourcequota.counted': 'The quota controller recalculated the usage of {{quota}}: {{used}}.',
   'statefulset.created-pod': 'The StatefulSet controller created {{pod}}, ordinal {{ordinal}} of {{statefulset}}.',
   'statefulset.deleted-pod': 'The StatefulSet {{statefulset}} deleted {{pod}}: {{reason}}.',
+  'statefulset.deleted-pod/scale-down': 'the replica count or ordinal range changed',
+  '*.deleted-pod/failed': 'it had stopped running',
+  '*.deleted-pod/update': 'it used an old pod template',
   'ttl-after-finished.deleted': 'The Job {{job}} finished {{seconds}} s ago, so the TTL controller deleted it.',
-  'cloud-controller-manager.lost-lease':
-    "cloud-controller-manager couldn't renew its Lease in time, so it lost leadership and exited.",
-  'cluster-autoscaler.lost-lease':
-    "cluster-autoscaler couldn't renew its Lease in time, so it lost leadership and exited.",
-  'kube-controller-manager.lost-lease':
-    "kube-controller-manager couldn't renew its Lease in time, so it lost leadership and exited.",
-  'kube-controller-manager.took-over':
-    "The kube-controller-manager on {{machine}} is now the leader. The one on {{before}} hadn't renewed the Lease for {{seconds}} s.",
+  '*.lost-lease': "{{component}} couldn't renew its Lease in time, so it lost leadership and exited.",
+  '*.took-over':
+    "The {{component}} on {{machine}} is now the leader. The one on {{before}} hadn't renewed the Lease for {{seconds}} s.",
   'load-balancer.down':
     'The API server on {{server}} failed three health checks, so the load balancer closed its connections. Clients reconnect to the others.',
   'load-balancer.up': 'The API server on {{server}} is healthy again, so the load balancer sends it new connections.',
-  'horizontalpodautoscaler.rescaled':
-    'The HorizontalPodAutoscaler {{name}} scaled from {{from}} to {{to}} replicas: {{reason}}.',
+  'horizontalpodautoscaler.rescaled': 'The HPA {{name}} scaled from {{from}} to {{to}} replicas because {{reason}}.',
+  'horizontalpodautoscaler.rescaled/cpu': 'CPU usage was above the target',
+  'horizontalpodautoscaler.rescaled/memory': 'memory usage was above the target',
+  'horizontalpodautoscaler.rescaled/below': 'usage was below the target',
+  'horizontalpodautoscaler.rescaled/Spec': 'the count was outside its minimum and maximum',
+  'horizontalpodautoscaler.rescaled/earlier': 'a recent measurement called for more',
   'kubelet.evicted': '{{machine}} is low on {{resource}}, so its kubelet is evicting {{name}}.',
   'kubelet.system-oom':
     '{{machine}} ran out of memory, so the kernel killed {{process}}, which had the highest OOM score.',

@@ -92,9 +92,6 @@ export const why: Readonly<Record<string, string>> = {
   'kube-scheduler.bound-only':
     'kube-scheduler가 {{name}} 파드를 {{node}} 노드에 배치했습니다. 조건에 맞는 유일한 노드입니다.',
   'kube-scheduler.failed': 'kube-scheduler가 {{name}} 파드를 배치할 노드를 찾지 못했습니다: {{message}}',
-  'kube-scheduler.lost-lease': 'kube-scheduler가 제때 Lease를 갱신하지 못해 리더에서 물러나 종료했습니다.',
-  'kube-scheduler.took-over':
-    '이제 {{machine}}의 kube-scheduler가 리더입니다. {{before}}의 kube-scheduler가 {{seconds}}초 동안 Lease를 갱신하지 않았습니다.',
   'kube-scheduler.preempted':
     'kube-scheduler가 우선순위가 더 높은 {{by}} 파드의 자리를 만들려고 {{node}} 노드에서 {{name}} 파드를 축출했습니다.',
   'kubelet.back-off':
@@ -170,6 +167,10 @@ export const why: Readonly<Record<string, string>> = {
     'Ready 노드가 {{ready}}개, NotReady 노드가 {{notReady}}개여서 축출을 늦추거나 중단합니다',
   'nodelifecycle.zone-state/FullDisruption': 'Ready 노드가 없습니다',
   'podgc.deleted': '파드 가비지 컬렉터가 {{pod}} 파드를 삭제했습니다: {{reason}}.',
+  'podgc.deleted/terminated': '클러스터에 종료된 파드가 너무 많습니다',
+  'podgc.deleted/out-of-service': '노드에 out-of-service 테인트가 있습니다',
+  'podgc.deleted/orphaned': '노드가 더 이상 없습니다',
+  'podgc.deleted/unscheduled': '노드에 배치되지 않은 채 종료 중이었습니다',
   'podgc.quarantine':
     '{{node}} 노드가 없습니다. {{seconds}}초 안에 다시 등록되지 않으면 파드 가비지 컬렉터가 파드를 삭제합니다.',
   'replicaset.created-pod': '레플리카셋 {{replicaset}}의 파드가 부족해 레플리카셋 컨트롤러가 파드를 생성했습니다.',
@@ -196,6 +197,9 @@ export const why: Readonly<Record<string, string>> = {
   'daemonset.created-pod':
     '{{node}} 노드에 아직 데몬셋 {{daemonset}}의 파드가 없어 컨트롤러가 {{pod}} 파드를 만들었습니다.',
   'daemonset.deleted-pod': '데몬셋 {{daemonset}}이(가) {{node}} 노드에서 {{pod}} 파드를 삭제했습니다: {{reason}}.',
+  'daemonset.deleted-pod/node': '더 이상 이 노드에서 실행할 대상이 아닙니다',
+  'daemonset.deleted-pod/surplus': '이 노드에 같은 데몬셋의 파드가 또 있습니다',
+  'daemonset.deleted-pod/succeeded': '실행을 마친 파드입니다',
   'disruption.budget':
     'PodDisruptionBudget {{name}}이(가) 이제 중단을 {{allowed}}건 허용합니다. 파드 {{expected}}개 가운데 {{healthy}}개가 정상이고, {{desired}}개는 정상이어야 합니다.',
   'job.backoff': '잡 {{job}}이(가) {{failures}}번 실패했습니다. {{seconds}}초를 기다렸다가 다음 파드를 만듭니다.',
@@ -213,19 +217,23 @@ export const why: Readonly<Record<string, string>> = {
   'resourcequota.counted': '쿼터 컨트롤러가 {{quota}}의 사용량을 다시 계산했습니다: {{used}}.',
   'statefulset.created-pod': '스테이트풀셋 컨트롤러가 {{statefulset}}의 {{ordinal}}번 파드 {{pod}}을(를) 생성했습니다.',
   'statefulset.deleted-pod': '스테이트풀셋 {{statefulset}}이(가) {{pod}} 파드를 삭제했습니다: {{reason}}.',
+  'statefulset.deleted-pod/scale-down': '레플리카 수 또는 순번 범위가 바뀌었습니다',
+  '*.deleted-pod/failed': '실행이 중단된 파드입니다',
+  '*.deleted-pod/update': '이전 파드 템플릿으로 만든 파드입니다',
   'ttl-after-finished.deleted': '잡 {{job}}이(가) 끝난 지 {{seconds}}초가 지나 TTL 컨트롤러가 삭제했습니다.',
-  'cloud-controller-manager.lost-lease':
-    'cloud-controller-manager가 제때 Lease를 갱신하지 못해 리더에서 물러나 종료했습니다.',
-  'cluster-autoscaler.lost-lease': 'cluster-autoscaler가 제때 Lease를 갱신하지 못해 리더에서 물러나 종료했습니다.',
-  'kube-controller-manager.lost-lease':
-    'kube-controller-manager가 제때 Lease를 갱신하지 못해 리더에서 물러나 종료했습니다.',
-  'kube-controller-manager.took-over':
-    '이제 {{machine}}의 kube-controller-manager가 리더입니다. {{before}}의 kube-controller-manager가 {{seconds}}초 동안 Lease를 갱신하지 않았습니다.',
+  '*.lost-lease': '{{component}}이(가) 제때 Lease를 갱신하지 못해 리더에서 물러나 종료했습니다.',
+  '*.took-over':
+    '이제 {{machine}}의 {{component}}이(가) 리더입니다. {{before}}의 {{component}}이(가) {{seconds}}초 동안 Lease를 갱신하지 않았습니다.',
   'load-balancer.down':
     '{{server}}의 API 서버가 헬스 체크에 3번 실패해 로드 밸런서가 연결을 끊었습니다. 클라이언트는 다른 API 서버로 다시 연결합니다.',
   'load-balancer.up': '{{server}}의 API 서버가 복구되어 로드 밸런서가 새 연결을 전달합니다.',
   'horizontalpodautoscaler.rescaled':
-    'HPA {{name}}이(가) 레플리카를 {{from}}개에서 {{to}}개로 변경했습니다: {{reason}}.',
+    '{{reason}} HPA {{name}}이(가) 레플리카를 {{from}}개에서 {{to}}개로 변경했습니다.',
+  'horizontalpodautoscaler.rescaled/cpu': 'CPU 사용량이 목표보다 높아',
+  'horizontalpodautoscaler.rescaled/memory': '메모리 사용량이 목표보다 높아',
+  'horizontalpodautoscaler.rescaled/below': '사용량이 목표보다 낮아',
+  'horizontalpodautoscaler.rescaled/Spec': '레플리카 수가 최소·최대 범위를 벗어나',
+  'horizontalpodautoscaler.rescaled/earlier': '최근 측정에서 더 많은 파드가 필요했으므로',
   'kubelet.evicted': '{{machine}}에 {{resource}} 리소스가 모자라 kubelet이 {{name}} 파드를 축출합니다.',
   'kubelet.system-oom':
     '{{machine}}의 메모리가 부족해 커널이 OOM 점수가 가장 높은 프로세스 {{process}}을(를) 강제 종료했습니다.',
