@@ -16,10 +16,10 @@ export const watchAction = (page: Page): Promise<JSHandle<ActionTimes>> =>
     const times: ActionTimes = { startAtMs: Date.now() };
     addEventListener('click', () => (times.startAtMs = Date.now()), { capture: true, once: true });
     // Each action gets a list of its own.
-    const earlier = document.querySelector('.account');
+    const earlier = document.querySelector('.account__steps');
     let stepCount = 0;
     const timer = setInterval(() => {
-      const list = document.querySelector('.account');
+      const list = document.querySelector('.account__steps');
       if (!list || list === earlier) return;
       const { length } = list.querySelectorAll('li');
       const isBlocked = length === stepCount && list.querySelector('[data-state=blocked]') !== null;

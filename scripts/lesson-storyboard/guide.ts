@@ -17,13 +17,19 @@ export const readGuide = (page: Page): Promise<Guide> =>
     // Languages put the two numbers in different orders.
     const [place = 0, total = 0] = (textOf('.guide__count').match(/\d+/g) ?? []).map(Number).sort((a, b) => a - b);
     const text = document.querySelector<HTMLElement>('.guide__body')?.innerText.replace(/\s+/g, ' ') ?? '';
-    return { title: textOf('.guide__title'), place, total, next: textOf('.guide__next[aria-disabled="false"]'), text };
+    return {
+      title: textOf('.guide__title'),
+      place,
+      total,
+      next: textOf('.guide__next[aria-disabled="false"], .status__footer > .button--primary'),
+      text,
+    };
   });
 
 /** Presses the forward button only if it has this label, because a wait can end at any moment. */
 export const pressIfShown = (page: Page, label: string): Promise<void> =>
   page.evaluate((wanted) => {
-    const button = document.querySelector<HTMLElement>('.guide__next');
+    const button = document.querySelector<HTMLElement>('.guide__next, .status__footer > .button--primary');
     if (button?.textContent === wanted) button.click();
   }, label);
 

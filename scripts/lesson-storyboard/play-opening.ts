@@ -1,5 +1,7 @@
 import { account as englishAccount } from '../../src/app/i18n/en/account.ts';
 import { account as koreanAccount } from '../../src/app/i18n/ko/account.ts';
+import { next as englishNext } from '../../src/app/i18n/en/next.ts';
+import { next as koreanNext } from '../../src/app/i18n/ko/next.ts';
 import { results as englishResults } from '../../src/app/i18n/en/results.ts';
 import { results as koreanResults } from '../../src/app/i18n/ko/results.ts';
 import { status as english } from '../../src/app/i18n/en/status.ts';
@@ -15,13 +17,13 @@ const UNNOTICED_MS = 15_000;
 /** Powers off a node on the first screen, captures each stage of the recovery, and powers the node on again. */
 export async function playOpening(board: Storyboard, language: View['language']): Promise<void> {
   const { page } = board;
-  const { opening, ending, skip } = { en: english, ko: korean }[language];
+  const { powerOn, skip } = { en: english, ko: korean }[language];
   const { wait } = { en: englishAccount, ko: koreanAccount }[language];
   const result = { en: englishResults, ko: koreanResults }[language];
   const reach = (heading: string) => waitForGuide(page, `"${heading}"`, ({ title }) => patternOf(heading).test(title));
   await isReady(page);
   await board.capture('First screen');
-  await pressButton(page, opening.powerOff);
+  await pressButton(page, { en: englishNext, ko: koreanNext }[language].powerOff);
   const { nowMs: faultAtMs } = await state(page);
   await board.capture('Power off');
   await waitForGuide(page, 'the clock to run', async () => (await state(page)).nowMs > faultAtMs + UNNOTICED_MS);
@@ -35,7 +37,7 @@ export async function playOpening(board: Storyboard, language: View['language'])
   await board.capture('Eviction');
   await reach(result.failed_other);
   await board.capture('Recovered');
-  await pressButton(page, ending.powerOn);
+  await pressButton(page, powerOn);
   await reach(result.returned);
   await board.capture('Power on');
 }

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { mechanism as english } from '../../src/app/i18n/en/mechanism.ts';
-import { status as englishStatus } from '../../src/app/i18n/en/status.ts';
+import { next as englishNext } from '../../src/app/i18n/en/next.ts';
 import { mechanism as korean } from '../../src/app/i18n/ko/mechanism.ts';
-import { status as koreanStatus } from '../../src/app/i18n/ko/status.ts';
+import { next as koreanNext } from '../../src/app/i18n/ko/next.ts';
 import { command, state } from '../../tests/browser/steps.ts';
 import type { View } from '../../tests/browser/visit.ts';
 import { waitForEnding, watchAction } from './action-watch.ts';
@@ -57,7 +57,7 @@ export const shopActions: Readonly<Record<string, ShopAction>> = {
   'delete-pod': { act: deletePod },
   rollout: { act: (page) => kubectl(page, 'set image deployment/shop *=nginx:1.28') },
   'power-off': {
-    act: (page, language) => pressButton(page, { en: englishStatus, ko: koreanStatus }[language].opening.powerOff),
+    act: (page, language) => pressButton(page, { en: englishNext, ko: koreanNext }[language].powerOff),
   },
   'stopped-scheduler': { prepare: stopScheduler, act: scaleUp },
 };

@@ -1,10 +1,12 @@
 import './features.ts';
 import { stepsOf } from '../../src/app/guide/status/account/waits.ts';
 import { chooseStatus, voiceFor, type Picked } from '../../src/app/guide/status/choose.ts';
+import { composeStatus } from '../../src/app/guide/status/compose.ts';
 import { diagnosisOf } from '../../src/app/guide/status/diagnosis/diagnoser.ts';
 import { diagnosisTexts } from '../../src/app/guide/status/diagnosis/text/index.ts';
 import { readFacts, type StatusFacts } from '../../src/app/guide/status/facts.ts';
 import { loadStatusTexts } from '../../src/app/guide/status/load/text/index.ts';
+import type { Footer } from '../../src/app/guide/status/model.ts';
 import { needsDiagnosis } from '../../src/app/guide/status/needs-diagnosis.ts';
 import { changeLanguage, type Language } from '../../src/app/i18n/index.ts';
 import { contributedCode } from '../../src/app/registry/feature/index.ts';
@@ -31,15 +33,20 @@ export async function statusOf(
   const facts = { ...readFacts(store), ...given };
   const diagnosis = needsDiagnosis(store, facts) ? await diagnosisOf(facts, language) : undefined;
   const status = chooseStatus(facts, language, diagnosis, picked);
-  const { topic, eyebrow, title, text, action, load, problem } = status;
+  const { topic, eyebrow, title, text, action, problem } = status;
+  const situation = { ...status, facts, language, picked, pick: () => {}, hasPanels: true, comparePlatforms: () => {} };
+  const document = composeStatus(situation);
   const steps = action ? stepsOf(action, facts, voiceFor(action, facts, language)) : [];
   return {
     facts,
     status,
     problems: diagnosis?.problems ?? [],
-    blocks: [...(load?.blocks ?? []), ...(problem?.offers ?? [])],
+    document,
+    footer: document.footer as Footer,
+    blocks: problem?.offers ?? [],
     headline: { topic, eyebrow, title, text },
     steps: steps.map((step) => step.text.replace(/[*`]/g, '')),
+    times: steps.map(({ time }) => time),
   };
 }
 

@@ -363,7 +363,7 @@ describe('undo and redo', () => {
     await settle();
     const { id, command } = host().said('command').at(-1)!;
     host().say({ type: 'logged', entry: { atUs: 50, command } });
-    host().say({ type: 'result', id, result: { stdout: '', stderr: 'error', exitCode: 1 } });
+    host().say({ type: 'result', id, result: { stdout: '', stderr: 'error', exitCode: 1, problems: [] } });
     await settle();
     host().frame(60);
     const { failedUs } = store.transcript.getState();

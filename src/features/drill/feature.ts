@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
-import { translate } from '../../app/i18n/index.ts';
+import { isImported } from '../../app/guide/status/imported.ts';
+import { messagesOf, translate } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { store } from '../../app/state/index.ts';
 import { lazy, lazyModule } from '../../app/ui/lazy.tsx';
-import { drillOffer } from './page/offer.ts';
 import { drillPanel, lastDrill, openDrill } from './page/open.ts';
 import { drillTexts, texts } from './text/index.ts';
 
@@ -25,7 +25,13 @@ export const drillFeature: Feature = {
     breakPanel: { View: lazy(() => import('./page/DrillButton.tsx').then((module) => module.DrillButton)) },
   },
   lastOpen: lastDrill,
-  statusBlocks: drillOffer,
+  menus: {
+    // After an import, the drill is the next thing to do. The offer appears once its text has loaded.
+    status: () => {
+      const text = isImported() && messagesOf('drillMenu');
+      return [!!text && { id: 'drill', place: 'primary', label: text.run, description: text.offer, run: openDrill }];
+    },
+  },
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.drillChoices)),
   afterImport: {
     label: () => translate('drillMenu')('afterImport'),

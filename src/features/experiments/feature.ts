@@ -1,16 +1,20 @@
+import { messagesOf } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { lazy } from '../../app/ui/lazy.tsx';
-import { useIsAsking, useIsClosed } from './page/pulled.ts';
+import { isClosed, question, useIsAsking } from './page/pulled.ts';
 import { texts } from './text/index.ts';
-
-const code = () => import('./page/ExperimentGuide.tsx');
-const withText = { needs: [texts] };
 
 export const experimentsFeature: Feature = {
   guide: {
-    View: lazy(async () => (await code()).ExperimentGuide, withText),
+    View: lazy(() => import('./page/ExperimentGuide.tsx').then((module) => module.ExperimentGuide), { needs: [texts] }),
     useIsOpen: useIsAsking,
     role: 'status',
   },
-  slots: { aboveGuide: { View: lazy(async () => (await code()).Reopen, withText), useIsShown: useIsClosed } },
+  menus: {
+    // Brings the experiments back after they have given way to the status.
+    status: () => {
+      const label = isClosed() && messagesOf('experiments')?.title;
+      return [!!label && { id: 'experiments', place: 'quiet', label, run: () => question.setState({ closedIn: '' }) }];
+    },
+  },
 };

@@ -43,7 +43,7 @@ export const importFeature: Feature = {
   guide: {
     View: lazy(() => import('./page/editor/OwnYaml.tsx').then((module) => module.OwnYaml), withText),
     useIsOpen,
-    role: 'status',
+    role: 'activity',
     isOnTop: true,
   },
   placeParts: [
@@ -64,10 +64,10 @@ export const importFeature: Feature = {
   },
   menus: {
     scenario: () => [{ ...importAction('scenario'), before: 'sessions' }],
-    status: () => [importAction('yaml')],
+    status: () => [{ ...importAction('yaml'), place: 'link' }],
     next: () => [{ ...importAction('yaml'), before: 'live-ha' }],
   },
-  statusBlocks: untestedBlocks,
+  statusNotice: untestedBlocks,
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.importChoices)),
   files: {
     openText: lazyAction(() => import('./page/apply.ts').then((module) => module.openLargeManifest)),

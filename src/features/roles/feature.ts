@@ -31,7 +31,7 @@ export const rolesFeature: Feature = {
   guide: {
     View: lazy(() => import('./page/RoleGuide.tsx').then((module) => module.RoleGuide), withText),
     useIsOpen: () => [useIsPlaying(), useHasHandedBack()].includes(true),
-    role: 'status',
+    role: 'activity',
   },
   menus: {
     ending: () => [

@@ -14,7 +14,7 @@ export const stormFeature: Feature = {
   guide: {
     View: lazy(() => import('./page/Storm.tsx').then((module) => module.Storm)),
     useIsOpen: () => useCurrentActivity().kind === 'storm',
-    role: 'status',
+    role: 'activity',
   },
   slots: {
     learnPanel: {

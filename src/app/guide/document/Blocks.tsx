@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n/index.ts';
-import { Button, Glyph, Icon, Menu, whenNear } from '../../ui/index.ts';
+import { Button, Glyph, Icon, whenNear } from '../../ui/index.ts';
 import { CodeLines } from './CodeLines.tsx';
 import type { Action, Block, Question, RichText, TimelineEntry, Verdict } from './model.ts';
 import { Text } from './Text.tsx';
@@ -46,25 +46,7 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
     case 'command':
       return <Command {...block} />;
     case 'actions':
-      return (
-        <div className="guide__actions" data-minor={block.isMinor}>
-          {block.actions.map((action) => actionButton(action))}
-          {block.more?.[0] && <MoreActions actions={block.more} />}
-        </div>
-      );
-    case 'menu':
-      return (
-        <div
-          className="guide__menu"
-          role="group"
-          aria-label={block.label}
-          data-optional={block.optional}
-          data-pinned={block.isPinned}
-        >
-          <p aria-hidden="true">{block.label}</p>
-          {block.actions.map((action) => actionButton(action, block.isPinned))}
-        </div>
-      );
+      return <div className="guide__actions">{block.actions.map(actionButton)}</div>;
     case 'verdict':
       return <VerdictView {...block} />;
     case 'figure':
@@ -72,28 +54,19 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
   }
 }
 
-/** With `isOnce`, the second click of a double click does nothing. */
-const actionButton = ({ label, run, primary, focus, prefetch }: Action, isOnce = primary) => (
+/** The second click of a double click on a primary button does nothing. */
+const actionButton = ({ label, run, primary, focus, prefetch }: Action) => (
   <Button
     key={label}
     look={primary ? 'primary' : 'plain'}
     disabled={!run}
     data-focus={focus || undefined}
-    onClick={({ detail }) => (isOnce && detail > 1) || run?.()}
+    onClick={({ detail }) => (primary && detail > 1) || run?.()}
     {...(prefetch && whenNear(prefetch))}
   >
     {label}
   </Button>
 );
-
-function MoreActions({ actions }: { readonly actions: readonly Action[] }) {
-  const { t } = useTexts('guide');
-  return (
-    <Menu items={actions.map(({ label, run }) => ({ id: label, label, onSelect: () => run?.() }))}>
-      <Button>{t('moreActions')}</Button>
-    </Menu>
-  );
-}
 
 export function VerdictView({ correct, text }: Omit<Verdict, 'kind'>) {
   const tone = correct ? 'ok' : 'bad';

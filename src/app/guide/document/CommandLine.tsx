@@ -5,7 +5,7 @@ import { store } from '../../state/index.ts';
 export function CommandLine({ line }: { readonly line: string }) {
   const isNoticed = useStore(store().notices, ({ notices }) => notices.some(({ code }) => code === line));
   // A long patch would push the headline out of sight.
-  const words = line.replace(/^(.{160}).+/su, '$1…').split(/(?<= )/);
+  const words = line.replace(/^(.{110}).+/su, '$1…').split(/(?<= )/);
   const spans = words.map((word, index) => <span key={index}>{word}</span>);
   return !isNoticed && <code className="guide__cause">{spans}</code>;
 }

@@ -1,5 +1,5 @@
 import { RotateCcw } from 'lucide-react';
-import { useRef, useState, type CSSProperties, type RefObject } from 'react';
+import { useRef, type CSSProperties, type RefObject } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
 import { BlockView } from './Blocks.tsx';
@@ -18,16 +18,14 @@ interface DocumentViewProps {
   readonly ref?: RefObject<HTMLElement | null>;
 }
 
-/** Renders any source's document: a header, the current step, and Back and Next. */
+/** Renders a source's document: a header, the current step, and Back and Next. */
 export function DocumentView({ document, ref }: DocumentViewProps) {
   const { t } = useTexts('guide');
-  const { source, label, notice, step, back = document.aside, loading = false } = document;
+  const { source, label, notice, step, back, loading = false } = document;
   const ownRef = useRef<HTMLElement>(null);
   const root = ref ?? ownRef;
   const body = useRef<HTMLDivElement>(null);
   const teaches = source === 'lesson' || source === 'story';
-  // The status loads the glossary only for those who point at it, to keep it out of the first download.
-  const [hovered, setHovered] = useState(false);
   const { question, selected, select, action: next = document.next } = useQuestion(step);
   useGuideKeys({ ...document, next });
   useFocus(root, step.id, teaches && !loading);
@@ -36,23 +34,21 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
     step.id,
     teaches ? `${step.blocks.map(({ kind }) => kind).join()} ${question?.answer} ${question?.correct}` : '',
   );
-  // Another action's buttons are new ones, so that a click that has begun can't land on them.
-  const scope = source === 'status' ? step.id : '';
   const render = (block: Block, index: number, blocks: readonly Block[]) =>
     block.kind === 'question' ? (
       <QuestionForm key={step.id} question={question!} selected={selected} onSelect={select} />
     ) : (
-      <BlockView key={(block.kind === 'figure' && block.id) || `${scope} ${keyOf(blocks, index)}`} block={block} />
+      <BlockView key={(block.kind === 'figure' && block.id) || keyOf(blocks, index)} block={block} />
     );
   const [spoken, controls] = splitAtControls(step.blocks);
-  const isCaption = source === 'status' || source === 'storm';
+  const isCaption = source === 'storm';
   useHeadline(root, isCaption ? step.id : undefined);
   useBodyBounds(body);
   return (
     <section ref={root} className="guide__document" data-source={source} aria-label={label} {...focusTracking}>
       <Header document={document} />
-      <div ref={body} className="guide__body" tabIndex={0} onPointerEnter={() => setHovered(true)}>
-        <GlossaryContext value={teaches || (hovered && isCaption)}>
+      <div ref={body} className="guide__body" tabIndex={0}>
+        <GlossaryContext value={teaches || isCaption}>
           <div className="guide__step" data-loading={loading ? source : undefined}>
             <div
               className="guide__text"

@@ -1,16 +1,19 @@
 import type { ComponentType, ReactNode } from 'react';
 import type { Inline } from '../../../protocol/rich-text.ts';
+import type { IconName } from '../../ui/index.ts';
 
-// Every source (status, lesson, story, slides, storm) describes what to show as a GuideDocument. All text in it is
-// already translated.
+// Every source except the status (lesson, story, slides, storm) describes what to show as a GuideDocument. All text in
+// it is already translated.
 
 /** A string may contain `code` and **bold** as in Markdown. The text of a span is shown as it is. */
 export type RichText = string | Inline;
 
 export interface Action {
   readonly label: string;
-  /** The tooltip of a button in the footer. */
-  readonly description?: string;
+  /** What it does or skips, if its label doesn't say. */
+  readonly description?: string | undefined;
+  /** Only a status's primary action shows it. */
+  readonly icon?: IconName;
   /** Without it, the button is disabled. */
   readonly run?: (() => void) | undefined;
   readonly primary?: boolean;
@@ -18,7 +21,7 @@ export interface Action {
   readonly focus?: boolean;
   /** Called when the pointer or the focus reaches the button. */
   readonly prefetch?: () => void;
-  /** A lowercase letter that presses the button. Only for `next`. */
+  /** A lowercase letter that presses the button. Only in a footer. */
   readonly shortcut?: string;
 }
 
@@ -88,21 +91,7 @@ export type Block =
   | { readonly kind: 'table'; readonly rows: readonly (readonly RichText[])[] }
   | { readonly kind: 'timeline'; readonly label: string; readonly entries: readonly TimelineEntry[] }
   | { readonly kind: 'command'; readonly line: string; readonly run?: () => void; readonly focus?: boolean }
-  /** `more` are in a menu after the buttons. `isMinor` draws them like links. */
-  | {
-      readonly kind: 'actions';
-      readonly actions: readonly Action[];
-      readonly more?: readonly Action[];
-      readonly isMinor?: boolean;
-    }
-  /** An `optional` menu is left out when another panel takes most of the column. A pinned one stays in sight. */
-  | {
-      readonly kind: 'menu';
-      readonly label: string;
-      readonly actions: readonly Action[];
-      readonly optional?: boolean;
-      readonly isPinned?: boolean;
-    }
+  | { readonly kind: 'actions'; readonly actions: readonly Action[] }
   /** A figure with an `id` keeps its state when the blocks before it change. */
   | { readonly kind: 'figure'; readonly content: ReactNode; readonly id?: string }
   | Question
@@ -120,7 +109,7 @@ export interface GuideStep {
 }
 
 export interface GuideDocument {
-  readonly source: 'status' | 'lesson' | 'story' | 'slides' | 'storm' | 'drill';
+  readonly source: 'lesson' | 'story' | 'slides' | 'storm' | 'drill';
   /** The accessible name of the region. */
   readonly label: string;
   readonly eyebrow: string;
@@ -134,8 +123,6 @@ export interface GuideDocument {
   /** The user is asked to watch the stage, so the step's controls don't need room. */
   readonly watching?: boolean;
   readonly back?: Action | undefined;
-  /** Takes the place of Back in a document that has no steps. No key presses it. */
-  readonly aside?: Action | undefined;
   readonly next?: Action | undefined;
   readonly restart?: Action;
   readonly leave?: Action | undefined;

@@ -36,10 +36,8 @@ export interface ChosenStatus extends Headline {
   readonly earlier: readonly ActionRecord[];
   /** The problem whose commands and views are offered, and the problems that are only listed. */
   readonly problem: KnownProblem | undefined;
-  /** Whether that problem is about the listed action's objects. */
-  readonly isOwnProblem: boolean;
   readonly otherProblems: readonly KnownProblem[];
-  /** How the pods cope with the load. If the topic is another one, it's mentioned below the headline. */
+  /** How the pods cope with the load. An overload that isn't the topic is one of the other problems. */
   readonly load: LoadStatus | undefined;
   readonly notes: Diagnosis['notes'];
 }
@@ -47,7 +45,9 @@ export interface ChosenStatus extends Headline {
 /** What the user has selected instead of the status's own choice. */
 export interface Picked {
   readonly action?: number;
+  /** A problem's ID, or `load` for an overload. */
   readonly problem?: string;
+  readonly showsDetails?: boolean;
 }
 
 const SAME_GESTURE_US = 2_000_000;
@@ -56,10 +56,11 @@ const isAboutLoad = (action: ActionRecord | undefined): boolean => /^(load|autos
 const isAboutNode = ({ kind }: ActionRecord): boolean => /^(node-failure|node-repair|add-node)$/.test(kind);
 const isAboutProcess = ({ kind }: ActionRecord): boolean => kind === 'stop' || kind === 'start';
 
-/** Whether it only led up to the `next` action: a load that a slider passed, or the behavior of a new app. */
+/** Whether it only led up to the `next` action: a number that a control passed, or the behavior of a new app. */
 function isPassed(action: ActionRecord, next: ActionRecord | undefined): boolean {
   if (action.params['standIn'] !== undefined)
     return next?.kind === 'create' && next.atUs - action.atUs < SAME_GESTURE_US;
+  if (action.kind === 'scale' && next?.kind === 'scale') return action.result?.outcome === 'superseded';
   return action.kind === 'load' && next?.kind === 'load' && !stepOf(action, 'timed-out') && !stepOf(action, 'rescaled');
 }
 
@@ -74,23 +75,12 @@ export const voiceFor = (
   hidesNames: hidesNames && (params['fault'] !== undefined || subjects[0]?.startsWith('nodes/')),
 });
 
-/** Names the other failures that lasted into the time in which the action's requests failed. */
-function overlapsOf({ id, requests }: ActionRecord, { actions, twins }: StatusFacts, language: Language): string[] {
-  const { isShared, firstFailedUs = Infinity, lastFailedUs = 0 } = requests ?? {};
-  const names = actions
-    .filter((one) => isShared && one.id !== id && /^(node-failure|stop)$/.test(one.kind))
-    .filter(({ atUs, result }) => atUs < lastFailedUs && (result?.atUs ?? Infinity) > firstFailedUs)
-    .map((one) => actionName(one, { language, twins }));
-  return names.length > 0 ? [translate('results', language)('alongside', { names: names.slice(0, 3).join(', ') })] : [];
-}
-
 /** An action's result, or else what it waits for. */
 export function wordsOfAction(action: ActionRecord, facts: StatusFacts, language: Language): Words {
   const voice = voiceFor(action, facts, language);
   if (!action.result) return waitWords(action, facts, voice) ?? { title: translate('account', language)('working') };
-  const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
-  const [title = '', ...rest] = resultSentences(action, action.result, voice, attempt);
-  return { title, text: [...rest, ...overlapsOf(action, facts, language)].join(' ') };
+  const [title = '', ...rest] = resultSentences(action, action.result, facts, voice);
+  return { title, text: rest.join(' ') };
 }
 
 /** Whether a problem is about the action's own objects. */
@@ -193,8 +183,13 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
     action?.kind === 'scale' ||
     !action ||
     (isAboutLoad(action) && (load?.isStrained || (!action.result && !isMeasuring && !needsNode)));
-  if (load && isLoadLeading && !picked.problem && picked.action === undefined)
-    return { topic: 'load', eyebrow: action ? name : load.eyebrow, title: load.title, text: load.text };
+  if (load && (picked.problem === 'load' || (isLoadLeading && !picked.problem && picked.action === undefined)))
+    return {
+      topic: 'load',
+      eyebrow: action && isLoadLeading ? name : load.eyebrow,
+      title: load.title,
+      text: load.text,
+    };
   if (problem) {
     const cause = translate('diagnosis', language)(facts.isPast ? 'eyebrowPast' : 'eyebrow');
     const isOwn = action && action.kind !== 'fault' && concerns(problem, action);
@@ -207,9 +202,14 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
     return { topic: 'outage', ...words, title, ...(action && !action.result && { eyebrow: name }) };
   }
   if (facts.retry?.pending && !facts.isPast)
-    return { topic: 'retry', eyebrow, title: t('retry.title'), text: t('retry.text', { count: facts.retry.failed }) };
+    return {
+      topic: 'retry',
+      eyebrow: t('retry.eyebrow'),
+      title: t('retry.title'),
+      text: t('retry.text', { count: facts.retry.failed }),
+    };
   if (facts.invitesPull && !facts.isPast)
-    return { topic: 'retry', eyebrow, title: t('pull.title'), text: t('pull.text') };
+    return { topic: 'retry', eyebrow: t('retry.eyebrow'), title: t('pull.title'), text: t('pull.text') };
   // The kubelet's reasons would blame the app for what may be a limit of the simulation.
   if (facts.imageProblems?.some(({ cause }) => cause === 'unknown') && (!action || /^(create|roll)/.test(action.kind)))
     return { topic: 'news', eyebrow: name, title: t('standIn.cannotRun') };
@@ -263,7 +263,6 @@ export function chooseStatus(
     open: others.filter(({ result }) => !result),
     earlier: others.filter((one) => one.result && !isPassed(one, actions[actions.indexOf(one) + 1])),
     problem: offered,
-    isOwnProblem: !!action && !!offered && action.kind !== 'fault' && concerns(offered, action),
     otherProblems: problems.filter(
       (one) =>
         one !== offered &&

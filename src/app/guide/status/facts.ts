@@ -23,6 +23,7 @@ import { mayBeChallenge } from './challenge.ts';
 import { forClass } from './class-facts.ts';
 import { isDecision, isStepOf } from './news.ts';
 import { canAddShop } from './next/shop.ts';
+import { outageTotals } from './outage-totals.ts';
 import { lastRetry } from './retry.ts';
 import { endpointsOf } from '../../state/endpoints.ts';
 
@@ -42,12 +43,13 @@ export interface Attempt {
   readonly action: number | undefined;
 }
 
-/** A failed node that is still Ready in the API. It's marked NotReady from `dueUs`, at a check every `periodUs`. */
+/** A failed node that is still Ready in the API. It's marked NotReady at the first check after `dueUs`. */
 interface SilentNode {
   readonly node: string;
   readonly dueUs: number;
   readonly graceUs: number;
-  readonly periodUs: number;
+  /** Its pods that have no power, and still get requests that fail. */
+  readonly deadEndpoints: number;
 }
 
 /** Everything that the status may talk about, at the moment that is shown. */
@@ -76,6 +78,8 @@ export interface StatusFacts {
   readonly standby?: Outage | undefined;
   /** What the user and the storm have done, oldest first. */
   readonly actions: readonly ActionRecord[];
+  /** The requests that failed in each outage that had several causes, by the IDs of the actions in it. */
+  readonly outageTotals?: ReadonlyMap<number, number>;
   readonly silentNodes?: readonly SilentNode[];
   /** The latest decision that belongs to no action, if it is recent. */
   readonly news?: MarkRecord | undefined;
@@ -125,7 +129,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
   // A first visit reads the opening while the shop starts.
   const isLoading = state.ready ? state.loading !== null : !isDemo || (state.loading ?? 'starting') !== 'starting';
   const { failedUs } = transcript.getState();
-  const silentNodes = silentNodesOf(store, actions);
+  const silentNodes = silentNodesOf(store, actions, nowUs);
   const facts: StatusFacts = {
     ...given,
     cluster: isLoading ? 'loading' : isDemo ? 'demo' : 'other',
@@ -147,6 +151,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     },
     standby,
     actions,
+    outageTotals: outageTotals(store.tallies, actions),
     silentNodes,
     emptiedServices: emptiedServicesOf(store, actions),
     isSending: isSending(store, nowUs),
@@ -202,16 +207,23 @@ function newsOf(
   return actions.some((action) => isStepOf(action, mark)) ? undefined : mark;
 }
 
-function silentNodesOf({ world, topology }: Store, actions: readonly ActionRecord[]): SilentNode[] {
-  const timingUs = (name: 'nodeMonitorGracePeriodMs' | 'nodeMonitorPeriodMs'): number =>
-    controllerTiming(world, topology.getState(), name) * 1_000;
+function silentNodesOf(
+  { world, topology, tallies }: Store,
+  actions: readonly ActionRecord[],
+  nowUs: number,
+): SilentNode[] {
+  const deadOn = (node: string): number =>
+    [...new Set(tallies.between(nowUs - RECENT_US, nowUs).flatMap(({ service, failed }) => (failed ? service : [])))]
+      .flatMap((service) => endpointsOf(world, `services/${service}`))
+      .filter((one) => one.ready && one.dead && one.node === node).length;
   return actions
     .flatMap(({ wait }) => (wait?.kind === 'notice' && !wait.obstacle ? wait.objects : []))
     .flatMap((key) => {
-      const failure = nodeFailureOf(world, key.slice('nodes/'.length), timingUs('nodeMonitorGracePeriodMs'));
+      const graceMs = controllerTiming(world, topology.getState(), 'nodeMonitorGracePeriodMs');
+      const failure = nodeFailureOf(world, key.slice('nodes/'.length), graceMs * 1_000);
       if (failure?.recoveryPhase !== 'silent' || failure.untilUs === undefined) return [];
       const { node, untilUs: dueUs, graceUs } = failure;
-      return { node, dueUs, graceUs, periodUs: timingUs('nodeMonitorPeriodMs') };
+      return { node, dueUs, graceUs, deadEndpoints: deadOn(node) };
     })
     .sort((a, b) => a.dueUs - b.dueUs);
 }

@@ -1,5 +1,5 @@
 import type { ActionRecord, MarkRecord, StepKind } from '../../../protocol/index.ts';
-import { translate, whyText, type Language } from '../../i18n/index.ts';
+import { clockText, translate, whyText, type Language } from '../../i18n/index.ts';
 import type { status } from '../../i18n/en/status.ts';
 
 /**
@@ -49,6 +49,20 @@ export function isStepOf({ kind: action, steps, result }: ActionRecord, mark: Ma
     ({ kind, atUs }) =>
       kind === step && mark.atUs > atUs - REASON_US && mark.atUs < (result?.atUs ?? Infinity) + REASON_US,
   );
+}
+
+/** A leader whose Lease renewals hang is replaced within this time. */
+const TAKEOVER_US = 25_000_000;
+
+/** A sentence about a decision that came after an action's steps. It gives the time, since that may be minutes ago. */
+export function laterText(mark: MarkRecord, { params, subjects, atUs }: ActionRecord, language: Language): string {
+  const t = translate('status', language);
+  const [member] = /(?<=^nodes\/)etcd-\d+$/.exec(subjects[0] ?? '') ?? [];
+  const [component = '', decision] = mark.method.split('.');
+  // An API server keeps sending requests to an etcd member without power until its connection times out.
+  if (member && params['fault'] === 'power-off' && decision === 'took-over' && mark.atUs < atUs + TAKEOVER_US)
+    return t('lostEtcd', { component, member, before: String(mark.params['before']) });
+  return t('since', { ...describeDecision(mark, language), time: clockText(mark.atUs) });
 }
 
 /** A headline for a mark that passes `isDecision`, and its full reason. */

@@ -28,7 +28,7 @@ export const notices = {
       off: 'Power on {{machine}}, and then try again.',
       cut: 'Heal the link of {{name}}, and then try again.',
       restart: 'Wait for {{name}} to restart, and then try again.',
-      few: 'Bring back a majority of the etcd members, and then try again.',
+      few: 'Repair a majority of the etcd members, and then try again.',
       unknown: "Check that it's running and reachable, and then try again.",
     },
     details: 'Details',

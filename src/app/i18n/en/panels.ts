@@ -34,9 +34,9 @@ export const panels = {
       "“kubectl get pods” still shows {{ready}} Running, because READY counts the containers' last reported statuses. When a node is NotReady, the node controller changes only the pod's Ready condition, which is what Services and the stage use.",
     try: {
       stop: 'Stop it and see',
-      start: 'Start it again',
+      start: 'Start',
       unplug: 'Power it off and see',
-      plug: 'Power it on',
+      plug: 'Power on',
       delete: 'Delete it and see',
     },
     now: {
@@ -45,7 +45,7 @@ export const panels = {
       fitsNowhere: "It doesn't fit on any node.",
       stuckEnding: "It stays Terminating because {{node}} can't confirm that it stopped.",
       stuckStateful:
-        "{{node}} can't confirm that {{name}} stopped, so its StatefulSet won't replace it. Bring the node back or, if you're sure that it's off, give it the node.kubernetes.io/out-of-service taint.",
+        "{{node}} can't confirm that {{name}} stopped, so its StatefulSet won't replace it. Repair the node or, if you're sure that it's off, give it the node.kubernetes.io/out-of-service taint.",
       lostPod: "Its node {{node}} is powered off. The pod isn't running, although the API still lists it.",
       readyPod: "It's running on {{node}} and is ready for requests.",
       busyPod: "It's running on {{node}} and is ready for requests ({{load}}).",

@@ -37,7 +37,7 @@ export const panels: Translation<typeof english> = {
       '“kubectl get pods”에는 여전히 {{ready}} Running으로 나옵니다. READY 열은 마지막으로 보고된 컨테이너 상태이기 때문입니다. 노드가 NotReady이면 노드 컨트롤러는 파드의 Ready 컨디션만 바꾸며, 서비스와 스테이지는 이 컨디션을 따릅니다.',
     try: {
       stop: '멈추고 지켜보기',
-      start: '다시 시작',
+      start: '시작',
       unplug: '전원을 끄고 지켜보기',
       plug: '전원 켜기',
       delete: '삭제하고 지켜보기',

@@ -30,8 +30,8 @@ export interface Feature {
   readonly menus?: Menus;
   /** Entries for the menu of something on the stage. */
   readonly targetItems?: (target: Target) => MenuItem[];
-  /** What the status offers below its headline, when it also shows its menu. */
-  readonly statusBlocks?: () => Block[];
+  /** A caveat about the open cluster. The status shows it when it has no steps, and otherwise under "More about this". */
+  readonly statusNotice?: () => Block[];
   /** Entries for the command palette, which asks for both languages. */
   readonly palette?: LazyModule<(language: Language) => (Choice & Placed)[]>;
   /** The lessons that the status can offer for a problem. */
@@ -114,8 +114,8 @@ export interface GuideSourceProps extends StatusProps {
 export interface GuideSource {
   readonly View: ComponentType<GuideSourceProps>;
   readonly useIsOpen: () => boolean;
-  /** Decides how the guide shares the left column. A `story` also moves through the past by itself. */
-  readonly role: 'story' | 'lesson' | 'status';
+  /** Decides how the guide shares the left column. Other panes replace a `status`. A `story` moves through the past. */
+  readonly role: 'story' | 'lesson' | 'activity' | 'status';
   /** Is shown before the other open sources, whatever the order of the registry. */
   readonly isOnTop?: boolean;
   /** Stays mounted while another source is shown. */
@@ -155,12 +155,15 @@ export interface Menus {
   readonly topBar?: () => Actions<{ readonly icon: IconName }>;
   readonly more?: () => Actions;
   readonly scenario?: () => Actions;
-  /** The list at the end of the status. */
-  readonly status?: () => Actions;
+  /**
+   * What the status has under ⋯ until the user has done something. A `link` is always there, and in the opening's
+   * footer. `primary` and `quiet` ask for those places, which the table in `footer/offers.ts` gives out.
+   */
+  readonly status?: () => Actions<{ readonly place?: 'link' | 'primary' | 'quiet' }>;
   /** What "Try next" can offer, among the live presets. Each is offered until the user has selected it once. */
   readonly next?: () => Actions;
-  /** What the status offers after a node's failure. `isNext` is the main button, and `isVisible` avoids the menu. */
-  readonly ending?: (ending: Ending) => Actions<{ readonly isNext?: boolean; readonly isVisible?: boolean }>;
+  /** What the status has under ⋯ after a node's failure. */
+  readonly ending?: (ending: Ending) => Actions;
   /** The buttons at the top of the Learn panel. */
   readonly learn?: () => Actions;
 }

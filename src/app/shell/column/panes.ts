@@ -117,7 +117,7 @@ function useGuideContent(railTab: Settings['railTab']): PaneFacts['guide'] {
   const roles = useOpenSources().flatMap(({ role, editedIn }) => (editedIn === railTab ? [] : role));
   if (roles.includes('story')) return 'story';
   if (roles.includes('lesson')) return 'lesson';
-  return roles.length > 0 || isEditor(railTab) ? 'activity' : 'status';
+  return roles.includes('activity') || isEditor(railTab) ? 'activity' : 'status';
 }
 
 function roomOn({ isDocked, isPhone, isShort, hasKeyboard }: Screen): PaneFacts['room'] {

@@ -71,7 +71,7 @@ export function subjectOf({ kind, subjects, count }: ActionRecord, voice: Voice)
   const own = voice.twins?.has(nameOf(first)) ? first.slice(first.indexOf('/') + 1) : nameOf(first);
   const name = isProcess ? processName(first) : first.startsWith('pods/') ? shortPodName(nameOf(first)) : own;
   if (count === 1) return name;
-  if (count > 2 || (!isProcess && !subjects.every((key) => key.startsWith('nodes/'))))
+  if (isProcess ? count > 2 : count > subjects.length || !subjects.every((key) => key.startsWith('nodes/')))
     return say(voice, 'more', { name, count: count - 1 });
   return isProcess ? processesIn(subjects, voice) : nodesIn(subjects, voice);
 }
@@ -83,15 +83,25 @@ export function faultTargetOf(action: ActionRecord, voice: Voice): string {
   return isKubelet ? processesIn(actors, voice) : subjectOf(action, voice);
 }
 
+/** Whether the user asked for a rollback. Any other command that leads to an earlier template is told as a rollout. */
+export const isUndo = ({ kind, line = 'undo' }: ActionRecord): boolean =>
+  kind === 'rollback' && /\b(undo|rollback)\b/.test(line);
+
+function rolloutVariant({ kind, params, line = '' }: ActionRecord): string | undefined {
+  if (line.includes('rollout restart')) return 'restart';
+  return params['image'] === undefined ? undefined : kind === 'rollback' ? 'earlier' : 'image';
+}
+
 /** What was done, as a label. Undefined for a fault that has no more to say than its headline. */
 export function actionName(action: ActionRecord, voice: Voice): string | undefined {
   const { kind, params } = action;
-  const { fault, verb, from, to, objectKind, wholeZone } = params;
+  const { fault, verb, from, to, objectKind, isStorm, wholeZone } = params;
   if (kind === 'fault') return undefined;
-  if (wholeZone !== undefined) return say(voice, `name.${fault}`, { name: wholeZone });
-  if (fault !== undefined && action.count > 1) return faultSentenceOf(action, voice).slice(0, -1);
-  if (fault !== undefined) return say(voice, `name.${fault}`, { name: faultTargetOf(action, voice) });
+  if (fault !== undefined && isStorm) return faultSentenceOf(action, voice).slice(0, -1);
+  if (fault !== undefined) return say(voice, `name.${fault}`, { name: wholeZone ?? faultTargetOf(action, voice) });
+  const name = subjectOf(action, voice);
+  if (kind.startsWith('roll') && !isUndo(action))
+    return say(voice, 'name.rollout', { name, context: rolloutVariant(action) });
   const context = kind === 'load' ? (Number(to) > Number(from) ? 'up' : 'down') : verb;
-  const values = { name: subjectOf(action, voice), to, rate: formatNumber(Number(to)), kind: objectKind, context };
-  return say(voice, `name.${kind}`, values);
+  return say(voice, `name.${kind}`, { name, to, rate: formatNumber(Number(to)), kind: objectKind, context });
 }

@@ -7,16 +7,18 @@ import {
   type WaitKind,
 } from '../../../protocol/index.ts';
 import type { AutoscalerReading } from '../../../protocol/index.ts';
-import { formatDuration } from '../../i18n/index.ts';
+import { clockText, formatDuration } from '../../i18n/index.ts';
 import { amountsOf } from '../decisions/autoscaling.ts';
 import { controllerIn, faultSentenceOf, faultTargetOf, nodesIn, podsIn, processesIn, say, serviceIn } from './names.ts';
-import { stepOf, subjectOf, timeInWords, type Voice } from './names.ts';
+import { isUndo, stepOf, subjectOf, type Voice } from './names.ts';
 
 /** An item of the list "What happened". */
 export interface ListedStep {
   /** Stays the same while the list grows. */
   readonly id: string;
   readonly text: string;
+  /** How long after the action it happened, or how soon it will. Absent if the step before it has the same time. */
+  readonly time?: string | undefined;
   /** `next` is about to happen, and `blocked` can't. */
   readonly state: 'done' | 'next' | 'blocked';
   /** The actor IDs and object keys to highlight. */
@@ -26,10 +28,7 @@ export interface ListedStep {
 }
 
 export const MAX_STEPS = 7;
-/** A step that follows the one before it more closely doesn't get a time of its own. */
-const GAP_US = 500_000;
-/** Equal steps that are further apart didn't happen together. */
-const REPEATED_US = 2_000_000;
+const SECOND_US = 1_000_000;
 
 /** The steps that each kind of action leaves out, so that its list stays short and no item has to disappear later. */
 const OMITTED: Partial<Record<ActionKind, readonly StepKind[]>> = {
@@ -72,7 +71,7 @@ function isListed(action: ActionRecord, { kind, count, params, atUs }: ActionSte
     return !isImplied && !stepOf(action, 'listed')?.count && !has('finished') && action.wait?.kind !== 'endpoints';
   // Only earlier steps count, so that this one doesn't leave the list again.
   const had = (other: StepKind): boolean => (stepOf(action, other)?.atUs ?? Infinity) <= atUs;
-  if (kind === 'removed') return !had('created') && !(had('stopped') && had('unlisted'));
+  if (kind === 'removed') return !had('created');
   return true;
 }
 
@@ -84,7 +83,10 @@ export function listedSteps(action: ActionRecord): ActionStep[] {
   if (action.kind === 'fault') return [];
   const room = MAX_STEPS - Number(isBlocked(action));
   let steps = action.steps.filter((step) => isListed(action, step));
-  for (const kind of LEAST) if (steps.length > room) steps = steps.filter((step) => step.kind !== kind);
+  // A result's headline gives the time of the last step.
+  const last = action.result && steps.at(-1);
+  for (const kind of LEAST)
+    if (steps.length > room) steps = steps.filter((step) => step.kind !== kind || step === last);
   if (isInRounds(action)) steps = steps.map(firstOf);
   return steps.length > room ? [steps[0]!, ...steps.slice(1 - room)] : steps;
 }
@@ -97,9 +99,13 @@ const AWAITED: Partial<Record<WaitKind, StepKind>> = {
   ready: 'listed',
 };
 
+/** Whether a step already says why the action's pods don't run. */
+const isStuck = (action: ActionRecord): boolean =>
+  action.wait?.obstacle !== undefined && action.wait.obstacle === stepOf(action, 'stuck')?.params['verb'];
+
 /** Whether the list ends with the step that the action waits for. It doesn't if that only repeats an earlier one. */
 export function listsWait(action: ActionRecord): boolean {
-  if (!action.wait || action.kind === 'fault') return false;
+  if (!action.wait || action.kind === 'fault' || isStuck(action)) return false;
   const awaited = AWAITED[action.wait.kind];
   return isBlocked(action) || !((awaited && stepOf(action, awaited)) || listedSteps(action).length === MAX_STEPS);
 }
@@ -121,36 +127,32 @@ function storedText(action: ActionRecord, step: ActionStep, voice: Voice): strin
   if (kind === 'scale') return say(voice, 'stored.scale', { tool, count: params['to'] });
   if (/^(cordon|drain|remove-node)$/.test(kind)) return say(voice, 'stored.cordon', { tool, name });
   const isAlone = count === 1 || /^(create|delete|delete-pod|rollout)$/.test(kind);
-  const context = /^\d/.test(String(params['ip'])) ? 'ip' : params['image'] && kind === 'rollout' ? 'image' : undefined;
-  const key = isAlone && kind !== 'import' ? kind : 'change';
+  const context = /^\d/.test(String(params['ip'])) ? 'ip' : params['image'] ? 'image' : undefined;
+  const key = !isAlone || kind === 'import' ? 'change' : kind === 'rollback' && !isUndo(action) ? 'rollout' : kind;
   return say(voice, `stored.${key}`, { ...params, tool, objects, pods: podsIn(step, voice), context });
 }
 
 const replicaSetIn = ({ kind }: ActionRecord, { params }: ActionStep): string =>
   kind.startsWith('roll') ? (params['verb'] === 'down' ? 'old' : 'wanted') : 'only';
 
+/** Whether the first step names one node, so that the next ones can call it "it". */
+export const isOfOneNode = (action: ActionRecord): boolean =>
+  action.count === 1 && action.kind === 'node-failure' && !stepOf(action, 'fault')?.actors[0]?.endsWith('/kubelet');
+
 /** The key of a step's text, and the values that only it has. */
 function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readonly [string, object?] {
-  const { kind, params, actors, objects, related, count } = step;
+  const { kind, params, actors, related, count } = step;
   const isKubelet = actors[0]!.endsWith('/kubelet');
   const kubelets = { count: actors.length };
   // Less load doesn't cause an overload. It can only leave one as it was.
   const still = { context: Number(action.params['to']) < Number(action.params['from']) ? 'still' : undefined };
   switch (kind) {
     case 'traffic':
-      return [kind, { count: action.params['to'], service: serviceIn(objects, voice) }];
+      return [kind, { count: action.params['to'] }];
     case 'replicaset':
       return [`${kind}_${params['verb']}`, { which: say(voice, `replicaSet.${replicaSetIn(action, step)}`) }];
-    case 'created':
-      return [
-        kind,
-        { context: action.kind === 'node-failure' && count === 1 && !voice.hidesNames ? 'new' : undefined },
-      ];
     case 'scheduled':
-      return [
-        isByUser(step) ? 'bound' : isInRounds(action) ? 'scheduled_other' : kind,
-        { nodes: nodesIn(related, voice) },
-      ];
+      return [isByUser(step) ? 'bound' : kind, { nodes: nodesIn(related, voice) }];
     case 'stuck':
       return [String(params['verb']), kubelets];
     case 'started':
@@ -162,14 +164,15 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
       return isKubelet ? [kind, kubelets] : ['purged'];
     case 'deleted':
       return [action.kind === 'rollout' && !voice.hidesNames ? 'retired' : kind];
-    case 'rules':
-      return [count > 1 ? 'rules_many' : kind];
     case 'evicted':
-      return [isByUser(step) ? 'drained' : kind, { context: stepOf(action, 'tainted') && 'tolerated' }];
+      return [isByUser(step) ? 'drained' : kind];
     case 'listed':
       return [count === 0 ? 'listed_none' : kind];
     case 'not-ready':
-      return [kind, { context: isKubelet ? 'kubelet' : isByUser(step) ? 'user' : undefined }];
+      return [
+        kind,
+        { context: isKubelet ? 'kubelet' : isByUser(step) ? 'user' : isOfOneNode(action) ? 'it' : undefined },
+      ];
     case 'node-deleted':
       return [kind, { context: isByUser(step) ? undefined : 'cloud' }];
     case 'tainted':
@@ -177,7 +180,10 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
     case 'busy':
       return params['basis'] ? [kind, { basis: say(voice, `basis.${params['basis']}`) }] : ['idle'];
     case 'queued':
-      return [`queued_${params['isThrottled'] ? 'limit' : 'node'}`, { pods: say(voice, 'pods', { count }), ...still }];
+      return [
+        `queued_${still.context ?? (params['isThrottled'] ? 'limit' : 'node')}`,
+        { pods: say(voice, 'pods', { count }) },
+      ];
     case 'timed-out':
       return [kind, still];
     case 'measured':
@@ -189,41 +195,36 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
   }
 }
 
-/** Whether a rollout's step names a new pod that overtook the pods in the steps before it. */
-function isAboutAnother(action: ActionRecord, { kind, objects }: ActionStep): boolean {
-  const isOfNewPod = (one: ActionStep): boolean => /^(created|scheduled|started|ready|listed)$/.test(one.kind);
-  const steps = isInRounds(action) ? listedSteps(action).filter(isOfNewPod) : [];
-  const index = steps.findIndex((one) => one.kind === kind);
-  return index > 0 && steps.slice(0, index).every((one) => one.objects[0] !== objects[0]);
+/** A step's pods. One that an earlier step created needs no name. */
+function podsOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
+  const created = stepOf(action, 'created');
+  const isKnown = step.kind !== 'created' && step.count === 1 && (created?.count === 1 || isInRounds(action));
+  return isKnown && created?.objects[0] === step.objects[0] ? say(voice, 'newPod') : podsIn(step, voice);
+}
+
+function faultText(action: ActionRecord, voice: Voice): string {
+  const defaultValue = faultSentenceOf(action, voice).slice(0, -1);
+  const key = `fault.${action.params['fault']}`;
+  const values = { name: faultTargetOf(action, voice), defaultValue };
+  return say(voice, action.count > 1 ? `${key}_many` : key, values);
 }
 
 function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
   const { kind, params, actors, objects, related, count } = step;
   if (kind === 'stored') return storedText(action, step, voice);
-  const { fault, wholeZone: name } = action.params;
-  if (kind === 'fault' && name !== undefined)
-    return say(voice, `fault.${fault}`, { name, nodes: nodesIn(objects, voice), context: 'zone' });
-  if (kind === 'fault' && action.count > 1) return faultSentenceOf(action, voice);
-  if (kind === 'fault') {
-    const context = action.kind === 'node-failure' ? 'node' : undefined;
-    return say(voice, `fault.${fault}`, { name: faultTargetOf(action, voice), context });
-  }
+  if (kind === 'fault') return faultText(action, voice);
   const [key, values] = variantOf(action, step, voice);
   return say(voice, `step.${key}`, {
     ...params,
     count,
-    pods: isAboutAnother(action, step) ? say(voice, 'another', { pod: podsIn(step, voice) }) : podsIn(step, voice),
+    pods: podsOf(action, step, voice),
     nodes: nodesIn(objects, voice),
     names: processesIn(actors, voice),
     service: serviceIn(related, voice),
     controller: controllerIn(params['controller'], voice),
-    kubelet: say(voice, actors.length > 1 ? 'kubelets' : 'kubelet', { node: actors[0]!.split('/')[0] }),
     ...values,
   });
 }
-
-/** The words that have a capital only at the start of a sentence. */
-const ORDINARY = /^(\*\*)?(The|A|No|You|Users|Requests)\b/;
 
 /** Whether a rollout goes through its steps for several pods. Their totals would suggest the wrong order. */
 export const isInRounds = ({ kind, steps }: ActionRecord): boolean =>
@@ -237,23 +238,37 @@ function firstOf(step: ActionStep): ActionStep {
     : step;
 }
 
+/**
+ * How long after the action each listed step happened, in µs. A step that happened to several pods counts from the
+ * first, except for the last one, which counts until the end.
+ */
+export function stepTimes(action: ActionRecord): Map<ActionStep, number> {
+  const steps = listedSteps(action);
+  const timeOf = (step: ActionStep): number => (action.result && step === steps.at(-1) ? step.untilUs : step.atUs);
+  // The rules were there before the load, and the record only notes when it first saw them at work.
+  return new Map(steps.map((step) => [step, step.kind === 'spread' ? 0 : timeOf(step) - action.atUs]));
+}
+
+/** A span for the list's column of times: `0.5 s` or `24 s`, or else `5:51`. It rounds as `timeInWords` does. */
+export function shortTime(us: number, voice: Voice, hasMinutes = us >= 59.5 * SECOND_US): string {
+  const seconds = Math.round(us / SECOND_US);
+  if (hasMinutes) return clockText(seconds * SECOND_US);
+  return say(voice, 'seconds', { seconds: us < 9.95 * SECOND_US ? Math.round(us / 100_000) / 10 : seconds });
+}
+
 /** The list's items for the steps that have happened. */
 export function doneSteps(action: ActionRecord, voice: Voice): ListedStep[] {
-  let shownUs = action.atUs;
-  return listedSteps(action).map((step) => {
-    const { kind, actors, objects, related, messages, atUs, untilUs } = step;
-    const context = untilUs - atUs > REPEATED_US ? 'repeated' : undefined;
-    const text = textOf(action, step, voice);
-    const hasTime = atUs - shownUs >= Math.max(GAP_US, (atUs - action.atUs) / 50);
-    if (hasTime) shownUs = atUs;
-    const time = timeInWords(atUs - action.atUs, voice);
+  const timed = [...stepTimes(action)];
+  const hasMinutes = action.kind === 'node-failure' || timed.some(([, us]) => us >= 59.5 * SECOND_US);
+  const times = timed.map(([, us]) => shortTime(us, voice, hasMinutes));
+  return timed.map(([step], index) => {
+    const { kind, actors, objects, related, messages } = step;
     const stores = kind === 'stored' || kind === 'serving' ? messages.map(({ to }) => to) : [];
     return {
       id: idOf(step),
-      text: hasTime
-        ? say(voice, 'after', { time, context, step: text.replace(ORDINARY, (word) => word.toLowerCase()) })
-        : text,
-      state: 'done',
+      text: textOf(action, step, voice),
+      time: times[index] === times[index - 1] ? undefined : times[index],
+      state: kind === 'stuck' && isStuck(action) ? 'blocked' : 'done',
       keys: [...actors, ...stores, ...objects, ...related],
       step,
     };

@@ -1,21 +1,17 @@
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { ActionRecord } from '../../../protocol/index.ts';
-import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
-import { compact, paragraphs, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
-import { droppedPodHint } from '../../../app/guide/status/dropped-pod-hint.ts';
+import { compact } from '../../../app/guide/document/model.ts';
+import { skipAction, useListedAction } from '../../../app/guide/status/account/on-stage.ts';
 import type { StatusFacts } from '../../../app/guide/status/facts.ts';
-import { stepBlocks } from '../../../app/guide/status/account/blocks.tsx';
-import { skipAction, useHurry, useListedAction } from '../../../app/guide/status/account/on-stage.ts';
-import { wordsOfAction } from '../../../app/guide/status/choose.ts';
+import { repairAction } from '../../../app/guide/status/footer/repair.ts';
+import { firstSentences, type StatusDocument } from '../../../app/guide/status/model.ts';
+import { StatusView } from '../../../app/guide/status/StatusView.tsx';
 import { outageWords } from '../../../app/guide/status/outage-words.ts';
 import { useFacts } from '../../../app/guide/status/useFacts.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
 import { showGuide } from '../../../app/shell/column/panes.ts';
 import { processName } from '../../../app/stage/failures/stopped.ts';
-import { strikeAll } from '../../../app/stage/interactions/actions.ts';
 import { store, type Store } from '../../../app/state/index.ts';
-import { Button } from '../../../app/ui/index.ts';
 import { componentOf, roles } from '../../roles/logic/roles.ts';
 import { switchRoles } from '../../roles/page/played.ts';
 import { experimentOf } from '../logic/log.ts';
@@ -54,22 +50,14 @@ function reactionOf({ outage, standby }: StatusFacts, language: Language): strin
   return standby && translate('status', language)('outage.standby', { name: standby.component });
 }
 
-/** The steps of what the user has done since stopping a component, and those of the stops themselves. */
-function actionBlocks(
-  facts: StatusFacts,
-  language: Language,
-): { readonly own: Block[]; readonly stops: Block[]; readonly first: ActionRecord | undefined } {
-  const actions = facts.actions.filter(({ params }) => !params['isExperiment']);
-  const stops = actions.filter(({ params, result }) => params['fault'] === 'stop' && !result);
-  const since = actions.filter((action) => action.id > (stops[0]?.id ?? Infinity) && !stops.includes(action));
-  const own = since.filter((action) => !action.result || action === since.at(-1)).reverse();
-  const blocksOf = (action: ActionRecord): Block[] => {
-    const { title, text } = wordsOfAction(action, facts, language);
-    const isEvident = action.wait?.kind === 'repair' || action.wait?.obstacle !== undefined;
-    const words = compact(`**${title.replaceAll('`', '')}**`, text).join(' ');
-    return [...stepBlocks(action, facts, language), ...paragraphs(isEvident ? undefined : words)];
-  };
-  return { own: own.flatMap(blocksOf), stops: stops.toReversed().flatMap(blocksOf), first: own[0] ?? stops.at(-1) };
+/** Gives way to the status when the user does something else, because that has steps of its own. */
+function useGiveWay({ actions }: StatusFacts, close: () => void): void {
+  const latest = actions.findLast(
+    ({ params }) => !params['isExperiment'] && !/^(stop|start)$/.test(String(params['fault'])),
+  );
+  const seenUs = useRef(latest?.atUs ?? 0);
+  const hasActed = (latest?.atUs ?? 0) > seenUs.current;
+  useEffect(() => (hasActed ? close() : undefined));
 }
 
 function ExperimentList({ runner, situation }: { readonly runner: Runner; readonly situation: string }) {
@@ -97,12 +85,6 @@ function ExperimentList({ runner, situation }: { readonly runner: Runner; readon
   );
 }
 
-/** Starts the stopped components, and powers on the nodes that an experiment turned off. */
-function putBack({ nodesLeftOff }: Runner, ids: readonly string[]): void {
-  if (nodesLeftOff.length > 0) strikeAll('power-on', nodesLeftOff);
-  strikeAll('start', ids);
-}
-
 /** The guide while components are stopped: experiments that show what the cluster can do without them. */
 export function ExperimentGuide() {
   const { t } = useTexts('experiments');
@@ -126,48 +108,34 @@ export function ExperimentGuide() {
   );
   const note = runner.needsSample('users') ? 'sample' : Object.keys(results).length < 2 && 'intro';
   const hasChanged = state.situation !== situation && Object.keys(earlierAnswers(state, situation)).length > 0;
-  const { own, stops, first } = actionBlocks(facts, language);
-  useListedAction(facts.isSending || state.running ? undefined : first?.id);
-  const hurry =
-    useHurry(facts, first, language) ?? skipAction(own.length > 0 && !state.running ? facts.wait : undefined, language);
+  const close = { label: t('close'), run: () => question.setState({ closedIn: situation }) };
+  useGiveWay(facts, close.run);
+  useListedAction(undefined);
   const [job, ...otherJobs] = new Set(jobs.map(componentOf));
-  const document: GuideDocument = {
-    source: 'status',
+  const takeOver = canWork &&
+    job && {
+      label: t(`takeOver.${otherJobs.length > 0 ? 'both' : (job as 'kube-scheduler')}`),
+      run: () => void switchRoles(jobs, true),
+    };
+  // A node whose kubelet is stopped goes through the waits of any other failure.
+  const skip = !state.running && !facts.outage && skipAction(facts, language);
+  const document: StatusDocument = {
     label: t('label'),
-    eyebrow: t('stopped', { names: ids.map(processName).join(', '), count: ids.length }),
-    step: {
-      id: `experiments ${facts.actions.findLast(({ params }) => !params['isExperiment'])?.id}`,
-      title: t('title'),
-      blocks: compact<Block>(
-        droppedPodHint(facts, language),
-        ...own,
-        hurry && { kind: 'actions', isMinor: true, actions: [hurry] },
-        { kind: 'figure', content: <ExperimentList runner={runner} situation={situation} />, id: 'experiments' },
-        leftOff !== '' && !state.running && { kind: 'note', text: t('leftOff', { name: leftOff }) },
-        ...paragraphs(reactionOf(facts, language)),
-        note && { kind: 'note', text: t(hasChanged ? 'changed' : note) },
-        ...stops,
-      ),
+    id: 'experiments',
+    cause: { text: t('stopped', { names: ids.map(processName).join(', ') }) },
+    headline: t('title'),
+    sentences: firstSentences(
+      leftOff !== '' && !state.running && t('leftOff', { name: leftOff }),
+      note === 'sample' && t(note),
+      reactionOf(facts, language),
+      hasChanged ? t('changed') : note === 'intro' && t(note),
+    ),
+    body: { notice: [{ kind: 'figure', content: <ExperimentList runner={runner} situation={situation} /> }] },
+    footer: {
+      primary: repairAction(language),
+      quiet: takeOver || close,
+      more: [{ actions: compact(skip, !!takeOver && close) }],
     },
-    leave: { label: t('close'), run: () => question.setState({ closedIn: situation }) },
-    aside:
-      canWork && job
-        ? {
-            label: t(`takeOver.${otherJobs.length > 0 ? 'both' : (job as 'kube-scheduler')}`),
-            run: () => void switchRoles(jobs, true),
-          }
-        : undefined,
-    next: { label: t(ids.length > 1 || leftOff ? 'putAllBack' : 'putBack'), run: () => putBack(runner, ids) },
   };
-  return <DocumentView document={document} />;
-}
-
-/** Brings the experiments back after the user has closed them to read the status. */
-export function Reopen() {
-  const { t } = useTexts('experiments');
-  return (
-    <Button className="experiments__reopen" onClick={() => question.setState({ closedIn: '' })}>
-      {t('title')}
-    </Button>
-  );
+  return <StatusView document={document} />;
 }

@@ -20,12 +20,10 @@ export const situationOf = (app: Store): string =>
 /** The situation in which the user closed the question, and whether an experiment is replaying the session. */
 export const question = createStore(() => ({ closedIn: '', isRewinding: false }));
 
-function useQuestion(): 'none' | 'open' | 'closed' {
+export function useIsAsking(): boolean {
   const situation = useStore(store().playback, () => situationOf(store()));
   const { closedIn, isRewinding } = useStore(question);
-  if (isRewinding) return 'open';
-  return situation === '' ? 'none' : situation === closedIn ? 'closed' : 'open';
+  return isRewinding || (situation !== '' && situation !== closedIn);
 }
 
-export const useIsAsking = (): boolean => useQuestion() === 'open';
-export const useIsClosed = (): boolean => useQuestion() === 'closed';
+export const isClosed = (): boolean => situationOf(store()) === (question.getState().closedIn || undefined);

@@ -1,13 +1,12 @@
 export const experiments = {
   label: 'Experiments',
   title: 'What still works?',
-  stopped_one: '{{names}} is stopped',
-  stopped_other: 'Stopped: {{names}}',
-  intro: 'Guess first, then try it and watch the cluster. Each experiment starts by rewinding the one before it.',
+  stopped: 'You stopped {{names}}',
+  intro: 'Try each one, and watch the cluster. Each experiment first rewinds the one before it.',
   sample:
     'This cluster has no users. An experiment that needs them, or a pod, first rewinds to before the failure and adds an app named `sample`.',
   ranBefore: 'The cluster still shows what this experiment did.',
-  leftOff: '{{name}} is still powered off from an experiment. “Put all back” also powers it on.',
+  leftOff: '{{name}} is still powered off from an experiment.',
   changed: 'The stopped components have changed, so the answers may change too.',
   earlier: { yes: 'With {{names}} stopped, this worked.', no: "With {{names}} stopped, this didn't work." },
   rewindAndTry: 'Rewind and try',
@@ -25,8 +24,6 @@ export const experiments = {
     'kube-controller-manager': 'Be the controller manager',
     both: 'Do both jobs yourself',
   },
-  putBack: 'Put it back',
-  putAllBack: 'Put all back',
   names: {
     users: 'Users are served',
     kubectl: 'kubectl answers',

@@ -4,13 +4,12 @@ import type { experiments as english } from './en.ts';
 export const experiments: Translation<typeof english> = {
   label: '실험',
   title: '무엇이 아직 동작할까요?',
-  stopped_one: '{{names}} 중지됨',
-  stopped_other: '{{names}} 중지됨',
-  intro: '먼저 예측한 다음 실험하고 클러스터를 지켜보세요. 새 실험을 시작하면 이전 실험은 되감깁니다.',
+  stopped: '{{names}} 중지',
+  intro: '하나씩 실험하면서 클러스터를 지켜보세요. 새 실험을 시작하면 이전 실험은 되감깁니다.',
   sample:
     '이 클러스터에는 사용자가 없습니다. 사용자나 파드가 필요한 실험은 먼저 장애 이전으로 되감은 뒤 `sample` 앱을 추가합니다.',
   ranBefore: '이 실험의 영향이 클러스터에 남아 있습니다.',
-  leftOff: '실험에서 끈 {{name}}의 전원이 아직 꺼져 있습니다. “모두 복구”를 누르면 함께 켜집니다.',
+  leftOff: '실험에서 끈 {{name}}의 전원이 아직 꺼져 있습니다.',
   changed: '중지된 컴포넌트가 바뀌어 결과도 달라질 수 있습니다.',
   earlier: { yes: '{{names}} 중지 상태에서는 동작했습니다.', no: '{{names}} 중지 상태에서는 동작하지 않았습니다.' },
   rewindAndTry: '되감고 실험',
@@ -28,8 +27,6 @@ export const experiments: Translation<typeof english> = {
     'kube-controller-manager': '컨트롤러 매니저 대신하기',
     both: '둘 다 대신하기',
   },
-  putBack: '다시 시작',
-  putAllBack: '모두 복구',
   names: {
     users: '사용자 요청 처리',
     kubectl: 'kubectl 응답',

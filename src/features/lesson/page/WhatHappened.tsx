@@ -9,5 +9,5 @@ export function WhatHappened() {
   const language = useLanguage();
   const action = useStageValue(currentAction);
   const steps = useMemo(() => (action ? doneSteps(action, { language }) : []), [action, language]);
-  return steps.length > 0 && <Steps action={action!.id} kind={action!.kind} steps={steps} isGrowing={false} />;
+  return steps.length > 0 && <Steps action={action!.id} steps={steps} isGrowing={false} />;
 }

@@ -4,6 +4,7 @@ import type { MenuAction, Menus } from '../../../app/registry/feature/feature.ts
 import { openRail } from '../../../app/shell/column/panes.ts';
 import { learnLink } from '../../../app/shell/rail/learn-link.ts';
 import { store } from '../../../app/state/index.ts';
+import { workKeys } from '../../../app/state/stored-work.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { CAPSTONE, FIRST_LESSON, FIRST_OUTAGE, TOUR } from '../logic/first-lessons.ts';
 import { enterLesson, showLesson } from './activity.ts';
@@ -12,12 +13,14 @@ import { progress } from './progress.ts';
 export const startTour = (): void => showLesson(TOUR);
 const continueCourse = lazyAction(() => import('./map/useCourse.ts').then((module) => module.continueCourse));
 
-/** Starts the first lesson. For a learner who has finished any lesson, continues the course. */
-function courseAction(startLabel: 'course' | 'firstLesson'): MenuAction {
+/** Starts the first lesson. For a learner who has begun any lesson, continues the course. */
+function courseAction(): MenuAction {
   const t = translate('lessonMenu');
-  return Object.keys(progress().getState().finished).some((id) => id !== TOUR)
+  const unfinished = workKeys().flatMap((key) => /^kubeglass\.unfinished:(.+)/.exec(key)?.[1] ?? []);
+  const begun = [...Object.keys(progress().getState().finished), ...unfinished];
+  return begun.some((id) => id !== TOUR)
     ? { id: 'course', label: t('continueCourse'), run: () => void continueCourse() }
-    : { id: 'course', label: t(startLabel), run: () => enterLesson(FIRST_LESSON) };
+    : { id: 'course', label: t('course'), run: () => enterLesson(FIRST_LESSON) };
 }
 
 export const lessonMenus: Menus = {
@@ -28,7 +31,7 @@ export const lessonMenus: Menus = {
     const offersTour = givenBefore(session.file) === 0 && !settings.getState().tourSeen;
     return [
       offersTour && { id: 'tour', label: t('quickTour'), run: () => enterLesson(TOUR) },
-      courseAction('course'),
+      { ...courseAction(), place: 'link' },
       { id: 'lessons', label: t('lessons'), run: () => openRail('learn') },
     ];
   },
@@ -36,7 +39,6 @@ export const lessonMenus: Menus = {
     { id: 'outage', before: 'live-ha', label: translate('lessonMenu')('outage'), run: () => showLesson(FIRST_OUTAGE) },
     { id: 'capstone', label: translate('lessonMenu')('capstone'), run: () => showLesson(CAPSTONE) },
   ],
-  ending: () => [{ ...courseAction('firstLesson'), isNext: true }],
   learn: () =>
     (['lessons', 'challenges'] as const).map((id) => learnLink(id, translate('lesson')(`contents.${id}`), 'stories')),
 };

@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
-import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
-import { paragraphs, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { paragraphs } from '../../../app/guide/document/model.ts';
+import { firstSentences, type StatusDocument } from '../../../app/guide/status/model.ts';
+import { StatusView } from '../../../app/guide/status/StatusView.tsx';
 import { formatElapsed } from '../../../app/guide/document/elapsed.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { actionLabel } from '../../../app/registry/faults/index.ts';
@@ -40,20 +41,15 @@ export function HandedBack() {
     requests.length > 0 ? t('report.failed', { count: failedIn(requests) }) : '',
   ];
   const entries = events.map(({ atUs, text }) => ({ time: formatElapsed(atUs, fromUs), text, state: 'done' as const }));
-  const document: GuideDocument = {
-    source: 'status',
+  const more = moves.length > MAX_MOVES ? t('report.more', { count: moves.length - MAX_MOVES }) : undefined;
+  const document: StatusDocument = {
     label: name,
-    eyebrow: name,
-    step: {
-      id: 'handed back',
-      title: t('report.title'),
-      blocks: [
-        ...paragraphs(summary.join(' ')),
-        { kind: 'timeline', label: t('report.title'), entries },
-        ...paragraphs(moves.length > MAX_MOVES ? t('report.more', { count: moves.length - MAX_MOVES }) : undefined),
-      ],
-    },
-    next: { label: t('report.close'), run: () => endedTurn.setState(undefined, true) },
+    id: 'handed back',
+    cause: { text: name },
+    headline: t('report.title'),
+    sentences: firstSentences(...summary),
+    body: { notice: [{ kind: 'timeline', label: t('report.title'), entries }, ...paragraphs(more)] },
+    footer: { primary: { label: t('report.close'), run: () => endedTurn.setState(undefined, true) } },
   };
-  return <DocumentView document={document} />;
+  return <StatusView document={document} />;
 }

@@ -1,7 +1,8 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
-import { compact, paragraphs, type Action, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { compact, type Action, type Block } from '../../../app/guide/document/model.ts';
+import { firstSentences, type StatusDocument } from '../../../app/guide/status/model.ts';
+import { StatusView } from '../../../app/guide/status/StatusView.tsx';
 import { translate, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { inputsOf } from '../logic/inputs.ts';
@@ -68,24 +69,26 @@ function Playing() {
     played !== 'node' && { label: t(hasPods ? 'guide.deletePod' : 'guide.deploy'), run: deletePod },
     roles.includes('node') && { label: t('guide.breakNode'), run: breakNode },
   );
-  const document: GuideDocument = {
-    source: 'status',
+  const jobs = roles.map((role) => t(`guide.job.${role}`));
+  const notice = compact<Block>(
+    jobs.length > 1 && { kind: 'list', items: jobs },
+    { kind: 'actions', actions },
+    { kind: 'figure', content: <MoveLog sinceUs={sinceUs} /> },
+    roles.includes('replicaset') && { kind: 'note', text: t('guide.status') },
+    isRestarting && { kind: 'note', text: t('starting') },
+  );
+  const document: StatusDocument = {
     label: tMenu('lesson'),
-    eyebrow: tMenu('lesson'),
-    step: {
-      id: played,
-      title: t(`guide.title.${roles.length === 1 ? roles[0]! : 'several'}`),
-      blocks: [
-        ...paragraphs(...roles.map((role) => t(`guide.job.${role}`))),
-        { kind: 'actions', actions },
-        { kind: 'figure', content: <MoveLog sinceUs={sinceUs} /> },
-        { kind: 'note', text: [t('guide.hidden'), roles.includes('replicaset') ? t('guide.status') : ''].join(' ') },
-        ...(isRestarting ? [{ kind: 'note', text: t('starting') } as const] : []),
-      ],
+    id: played,
+    cause: { text: tMenu('lesson') },
+    headline: t(`guide.title.${roles.length === 1 ? roles[0]! : 'several'}`),
+    sentences: firstSentences(jobs.length === 1 && jobs[0], t('guide.hidden')),
+    body: { notice },
+    footer: {
+      primary: { label: tMenu('handBack'), run: () => void switchRoles(roles, false) },
+      // A presentation has no time controls.
+      quiet: { label: t(isPaused ? 'play' : 'pause'), run: () => store().replay.toggle() },
     },
-    // A presentation has no time controls.
-    aside: { label: t(isPaused ? 'play' : 'pause'), run: () => store().replay.toggle() },
-    next: { label: tMenu('handBack'), primary: false, run: () => void switchRoles(roles, false) },
   };
-  return <DocumentView document={document} />;
+  return <StatusView document={document} />;
 }

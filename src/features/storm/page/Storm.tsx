@@ -10,7 +10,8 @@ import { paragraphs, type Block, type GuideDocument } from '../../../app/guide/d
 import type { StatusFacts } from '../../../app/guide/status/facts.ts';
 import { chooseStatus } from '../../../app/guide/status/choose.ts';
 import { Status, type StatusProps } from '../../../app/guide/status/Status.tsx';
-import { stepBlocks } from '../../../app/guide/status/account/blocks.tsx';
+import { Steps } from '../../../app/guide/status/account/Steps.tsx';
+import { stepListOf } from '../../../app/guide/status/situation.ts';
 import { useFacts } from '../../../app/guide/status/useFacts.ts';
 import { Preparation } from './Preparation.tsx';
 import { shopImages } from './record.ts';
@@ -124,5 +125,6 @@ function situationOf(facts: StatusFacts, language: Language) {
   const { topic, title, text, action } = chooseStatus(facts, language);
   const isOver = topic === 'action' && (action?.result?.atUs ?? Infinity) < facts.nowUs - RESULT_US;
   if (topic === 'summary' || isOver) return { title: t('quiet.title'), text: t('quiet.text') };
-  return { title, text, timeline: action ? stepBlocks(action, facts, language) : [] };
+  const content = action && <Steps {...stepListOf(action, facts, language)} />;
+  return { title, text, timeline: content ? [{ kind: 'figure', content } as const] : [] };
 }

@@ -1,32 +1,19 @@
 import { useEffect, useId, useRef } from 'react';
-import type { ActionKind } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../i18n/index.ts';
+import { isRepeating } from '../../../stage/account/steps.ts';
 import { nextActorOf } from '../../../stage/account/under-way.ts';
 import { useStageValue } from '../../../stage/account/useShownAction.ts';
 import { useStepSelection } from '../../../stage/account/useStepSelection.ts';
-import { StepText } from './StepText.tsx';
-import { isRepeating, type ListedStep } from '../../../stage/account/steps.ts';
-import { CommandLine } from '../../document/CommandLine.tsx';
-import { useFollowStep } from './useFollowStep.ts';
+import { afterResize } from '../../../ui/watch-size.ts';
+import { Text } from '../../document/Text.tsx';
+import type { StepList } from '../model.ts';
 import './account.css';
 
 const numberLook = (state: string, isNow: boolean): string =>
   isNow ? 'number--now' : state === 'done' ? '' : 'number--next';
 
-interface StepsProps {
-  readonly action: number;
-  readonly kind: ActionKind;
-  readonly steps: readonly ListedStep[];
-  /** Names the action, where the headline is about something else. */
-  readonly heading?: string | undefined;
-  /** The command that caused the action. */
-  readonly line?: string | undefined;
-  /** Whether more steps may follow. The latest one is then marked. */
-  readonly isGrowing: boolean;
-}
-
 /** The numbered list "What happened". Selecting a step highlights its actor and objects, and draws its messages. */
-export function Steps({ action, kind, steps, heading, line, isGrowing }: StepsProps) {
+export function Steps({ action, steps, isGrowing }: StepList) {
   const { t } = useTexts('account');
   const prefix = useId();
   const [selected, toggle] = useStepSelection(action, steps);
@@ -36,46 +23,44 @@ export function Steps({ action, kind, steps, heading, line, isGrowing }: StepsPr
   const latest = steps.findLast(({ state }) => isNextUnderWay || state !== 'next');
   const isUnlisted = useStageValue(({ world }) => isRepeating(world.get('actions', String(action))));
   const current = isGrowing && !isUnlisted ? latest?.id : undefined;
-  const root = useRef<HTMLDivElement>(null);
-  useFollowStep(root, isGrowing ? `${latest?.id} ${steps.length}` : undefined);
+  const list = useRef<HTMLOListElement>(null);
   // A step can be selected on the stage, while its text is out of view.
   useEffect(
-    () =>
-      void root.current!.querySelector('li > [aria-pressed=true]')?.parentElement!.scrollIntoView({ block: 'nearest' }),
+    () => void list.current!.querySelector('[aria-pressed=true]')?.parentElement!.scrollIntoView({ block: 'nearest' }),
     [selected],
   );
+  // While the list grows, its end stays in view.
+  useEffect(() => {
+    const box = list.current!.closest<HTMLElement>('.status__body');
+    return box && isGrowing ? afterResize(box, () => void (box.scrollTop = box.scrollHeight)) : undefined;
+  }, [isGrowing, steps.length]);
   return (
-    <div ref={root} className="account" data-kind={kind} data-growing={isGrowing || undefined}>
-      <p className="account__heading" data-optional={heading === undefined || undefined}>
-        {heading ?? t('label')}
-      </p>
-      {line && <CommandLine line={line} />}
-      <ol className="account__steps" aria-label={t('label')}>
-        {steps.map(({ id, text, state, step }, index) => (
-          // The button is the keyboard's way to select. The text can't be inside it, because it has buttons of its own.
-          <li
-            key={id}
-            data-state={state}
-            aria-current={id === current ? 'step' : undefined}
-            onClick={({ target }) => {
-              if (!(target as Element).closest('.account__text button')) toggle(id);
-            }}
+    <ol ref={list} className="account__steps" aria-label={t('label')} data-growing={isGrowing || undefined}>
+      {steps.map(({ id, text, time, state }, index) => (
+        // The button is the keyboard's way to select. The text can't be inside it, because it has buttons of its own.
+        <li
+          key={id}
+          data-state={state}
+          aria-current={id === current ? 'step' : undefined}
+          onClick={({ target }) => {
+            if (!(target as Element).closest('.account__text button')) toggle(id);
+          }}
+        >
+          <button
+            type="button"
+            className={`number ${numberLook(state, id === selected || (id === current && state !== 'blocked'))}`}
+            aria-pressed={id === selected}
+            id={`${prefix}-number-${index}`}
+            aria-labelledby={`${prefix}-number-${index} ${prefix}-${index}`}
           >
-            <button
-              type="button"
-              className={`number ${numberLook(state, id === selected || (id === current && state !== 'blocked'))}`}
-              aria-pressed={id === selected}
-              id={`${prefix}-number-${index}`}
-              aria-labelledby={`${prefix}-number-${index} ${prefix}-${index}`}
-            >
-              {index + 1}
-            </button>
-            <span id={`${prefix}-${index}`} className="account__text">
-              <StepText text={text} step={step} />
-            </span>
-          </li>
-        ))}
-      </ol>
-    </div>
+            {index + 1}
+          </button>
+          <span id={`${prefix}-${index}`} className="account__text">
+            <Text text={text} />
+          </span>{' '}
+          {time && <span className="account__time">{time}</span>}
+        </li>
+      ))}
+    </ol>
   );
 }

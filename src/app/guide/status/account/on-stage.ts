@@ -3,9 +3,11 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { ActionRecord } from '../../../../protocol/index.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
+import { stepOf } from '../../../stage/account/names.ts';
 import { store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
-import type { StatusFacts, Wait } from '../facts.ts';
+import type { StatusFacts } from '../facts.ts';
+import { waitNote } from '../wait-note.ts';
 
 /** Makes the stage show the numbers and traces of the action with this ID, or none. */
 export function useListedAction(id: number | undefined): void {
@@ -16,11 +18,12 @@ export function useListedAction(id: number | undefined): void {
   }, [highlight, id]);
 }
 
-/** The button that ends a command's slow motion, while there is any. A fault has "Skip the wait" instead. */
+/** The button that ends a command's slow motion, while there is any. A fault first has "Skip the wait". */
 export function useHurry(facts: StatusFacts, action: ActionRecord | undefined, language: Language): Action | undefined {
   const { playback, motion } = store();
   const showsTrips = useStore(playback, ({ clock }) => clock.showsTrips === true);
-  const isUnderWay = facts.isSending === true || (action && !action.result && action.params['fault'] === undefined);
+  const isMoving = action && !action.result && (action.params['fault'] === undefined || stepOf(action, 'evicted'));
+  const isUnderWay = facts.isSending === true || isMoving;
   if (!showsTrips || !isUnderWay || facts.isPast) return undefined;
   const run = (): void => {
     motion.hurry();
@@ -29,5 +32,8 @@ export function useHurry(facts: StatusFacts, action: ActionRecord | undefined, l
   return { label: translate('account', language)('hurry'), shortcut: 'w', run };
 }
 
-export const skipAction = (wait: Wait | undefined, language: Language): Action | undefined =>
-  wait && { label: translate('status', language)('skip'), shortcut: 'w', run: () => store().skip(wait) };
+/** Its description is the countdown. */
+export function skipAction(facts: StatusFacts, language: Language): Action | undefined {
+  const [{ wait }, label] = [facts, translate('status', language)('skip')];
+  return wait && { label, description: waitNote(facts, language), shortcut: 'w', run: () => store().skip(wait) };
+}

@@ -4,10 +4,11 @@ import { formatNumber, translate } from '../../../i18n/index.ts';
 import { faultTargetName } from '../../../registry/faults/index.ts';
 import { describeStandIn } from '../../../registry/stand-ins/describe.ts';
 import { compact } from '../../document/model.ts';
-import type { Attempt } from '../facts.ts';
+import type { StatusFacts } from '../facts.ts';
 import {
   faultSentenceOf,
   faultTargetOf,
+  isUndo,
   nodesIn,
   podsIn,
   say,
@@ -17,6 +18,7 @@ import {
   timeInWords,
   type Voice,
 } from '../../../stage/account/names.ts';
+import { stepTimes } from '../../../stage/account/steps.ts';
 
 /** The first sentence is the headline. */
 type Sentences = readonly (string | false | undefined)[];
@@ -27,8 +29,11 @@ interface Telling {
   readonly voice: Voice;
   /** A text of the `results` namespace, with the action's name and duration. */
   readonly t: (key: string, values?: object) => string;
-  /** The time of a step, for a sentence about that step. */
-  readonly timeOf: (kind: StepKind) => { readonly time: string };
+  /** The time that the list gives a step, or else its last one, for a sentence about that step. */
+  readonly timeOf: (kind?: StepKind) => { readonly time: string };
+  /** The requests that failed. With `isShared`, it's the total of an outage that other actions had a part in. */
+  readonly failed: number | undefined;
+  readonly isShared: boolean;
 }
 
 /** Failures that end this long before the result are worth a sentence. */
@@ -46,34 +51,33 @@ function unreplacedSentences({ result, voice, t }: Telling): Sentences {
 }
 
 /** Says that the replacements are new pods, if a ReplicaSet created them. */
-export function newNames(action: ActionRecord, voice: Voice): string | false {
+function newNames(action: ActionRecord, voice: Voice): string | false {
   const created = stepOf(action, 'created');
   const isRenamed = created?.params['controller'] === 'ReplicaSet' && created.count === action.result?.newPods;
   return isRenamed && say(voice, 'results:newName', { count: created.count, pods: podsIn(created, voice) });
 }
 
 /** What became of the pods that the action created or deleted. */
-function podSentences({ action, result, voice, t }: Telling): Sentences {
+function podSentences({ action, result, voice, t, timeOf }: Telling): Sentences {
   const count = result.newPods;
-  if (stepOf(action, 'finished')) return [t('finished')];
-  if (count > 0) return [t(stepOf(action, 'listed')?.count === count ? 'serving' : 'ready', { count })];
+  if (stepOf(action, 'finished')) return [t('finished', timeOf())];
+  if (count > 0) return [t(stepOf(action, 'listed')?.count === count ? 'serving' : 'ready', { count, ...timeOf() })];
   const gone = stepOf(action, 'deleted') ?? (action.kind === 'delete-pod' ? stepOf(action, 'stored') : undefined);
-  if (gone) return [t('gone', { count: gone.count, pods: podsIn(gone, voice) })];
+  if (gone) return [t('gone', { count: gone.count, pods: podsIn(gone, voice), ...timeOf() })];
   return [t(action.kind === 'delete' || action.params['verb'] === 'deleted' ? 'deleted' : 'stored')];
 }
 
 function rolloutSentences({ action, result, t }: Telling): Sentences {
-  const hasRounds = (stepOf(action, 'created')?.untilUs ?? 0) > (stepOf(action, 'ready')?.atUs ?? Infinity);
+  const count = result.newPods;
   const isKept = action.kind === 'rollback' && !stepOf(action, 'created') && !action.isShared && result.pods > 0;
-  return [t(action.kind), hasRounds && t('rounds'), isKept && t('oldPodsKept')];
+  return [t(isUndo(action) ? 'rollback' : 'rollout'), count > 1 && t('rounds', { count }), isKept && t('oldPodsKept')];
 }
 
-function failureSentences(telling: Telling, attempt: Attempt | undefined): Sentences {
-  const { action, result, voice, t } = telling;
+function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sentences {
+  const { action, result, voice, t, timeOf, failed, isShared } = telling;
   const { requests, params, atUs } = action;
-  const failed = requests?.failed;
-  const context = requests?.isShared ? 'shared' : undefined;
-  const counted = failed !== undefined && (failed > 0 ? t('failed', { count: failed, context }) : t('noneFailed'));
+  const counted =
+    failed !== undefined && t(failed === 0 ? 'noneFailed' : isShared ? 'outage' : 'failed', { count: failed });
   if (result.unreplaced.length > 0) {
     const lost = { objects: result.unreplaced.map(({ key }) => key), count: result.unreplaced.length };
     const title = t('unreplaced', { count: lost.count, pods: podsIn(lost, voice) });
@@ -85,13 +89,15 @@ function failureSentences(telling: Telling, attempt: Attempt | undefined): Sente
   const repairedUs = Number(params['repairedUs']) - atUs;
   return [
     isSolved ? t('solved') : counted,
-    lastFailedUs < result.atUs - EARLY_US && t('early', { time: timeInWords(lastFailedUs - atUs, voice) }),
-    result.outcome === 'repaired' && t('repaired', { time: timeInWords(repairedUs, voice) }),
-    result.newPods > 0 ? t('recovered') : result.outcome === 'done' && t('nothingToReplace'),
-    result.outcome === 'failed' && t('lostPods'),
-    isOff && failed === 1 && result.newPods === 0 && firstFailedUs <= atUs && t('inTransit'),
     attempt && attempt.failedPreparing > 0 && t('preparing', { count: attempt.failedPreparing }),
     attempt && counted && t('lastTime', { count: attempt.failed }),
+    !isShared && lastFailedUs < result.atUs - EARLY_US && t('early', { time: timeInWords(lastFailedUs - atUs, voice) }),
+    result.outcome === 'repaired' && t('repaired', { time: timeInWords(repairedUs, voice) }),
+    result.newPods > 0
+      ? t('recovered', { count: result.newPods, ...timeOf() })
+      : result.outcome === 'done' && t('nothingToReplace'),
+    result.outcome === 'failed' && t('lostPods'),
+    isOff && failed === 1 && result.newPods === 0 && firstFailedUs <= atUs && t('inTransit'),
   ];
 }
 
@@ -106,12 +112,7 @@ function nodeSentences(telling: Telling): Sentences {
     case 'drain':
       if (refused) return [t('notDrained'), t('left', { count: refused })];
       if (!removed) return [t('cordoned'), t('cordonText')];
-      return [
-        t('drained', { time: timeInWords(removed.untilUs - action.atUs, voice) }),
-        newNames(action, voice),
-        ...unreplacedSentences(telling),
-        t('drainText'),
-      ];
+      return [t('drained'), newNames(action, voice), ...unreplacedSentences(telling), t('drainText')];
     case 'remove-node':
       return [t('removed'), newNames(action, voice), ...unreplacedSentences(telling)];
     case 'add-node':
@@ -138,9 +139,9 @@ function nodeSentences(telling: Telling): Sentences {
 function startSentences({ action, result, voice, t, timeOf }: Telling): Sentences {
   const name = faultTargetOf(action, voice);
   if (action.steps.length <= 1) return [t('running', { name })];
-  if (stepOf(action, 'candidate')) return [t('working', { name }), t('waitedForLease')];
+  if (stepOf(action, 'candidate')) return [t('working', { name, ...timeOf() }), t('waitedForLease')];
   const elections = action.steps.filter(({ kind, params }) => kind === 'leader' && params['controller'] !== 'etcd');
-  if (!stepOf(action, 'serving') || elections.length === 0) return [t('working', { name })];
+  if (!stepOf(action, 'serving') || elections.length === 0) return [t('working', { name, ...timeOf() })];
   const isLater = result.atUs - stepOf(action, 'serving')!.atUs > 1_000_000;
   return [t('working', { name, ...timeOf('serving') }), elections.length > 1 && isLater && t('leadersBack')];
 }
@@ -151,7 +152,7 @@ function processSentences(telling: Telling): Sentences {
   const name = faultTargetOf(action, voice);
   if (result.outcome === 'repaired') return [t('wasDown', { name })];
   const [leader] = stepOf(action, 'leader')?.actors ?? [];
-  return [leader ? t('tookOver', { other: leader.split('/')[0] }) : t('standby')];
+  return [leader ? t('tookOver', { other: leader.split('/')[0], ...telling.timeOf('leader') }) : t('standby')];
 }
 
 function loadSentences({ action, result, t, timeOf }: Telling): Sentences {
@@ -192,7 +193,7 @@ function ownSentences(telling: Telling): Sentences {
   }
   if (kind === 'rollout' || kind === 'rollback') return rolloutSentences(telling);
   if (kind === 'delete-pod' && result.newPods > 0)
-    return [t('replaced', { count: result.newPods }), newNames(action, voice)];
+    return [t('replaced', { count: result.newPods, ...telling.timeOf() }), newNames(action, voice)];
   const found = kind === 'expose' && stepOf(action, 'listed');
   if (found) return [found.count > 0 ? t('found', { count: found.count }) : t('foundNone')];
   if (params['verb'] === 'uncordoned') return [t('uncordoned')];
@@ -206,25 +207,38 @@ const isSmoothRollout = (action: ActionRecord): boolean =>
   !stepOf(action, 'stuck') &&
   (stepOf(action, 'listed')?.atUs ?? Infinity) - (stepOf(action, 'deleted')?.untilUs ?? -Infinity) < 1_000_000;
 
-/** The sentences of an action's result, the headline first. `attempt` is the user's try to lose no requests in it. */
-export function resultSentences(action: ActionRecord, result: ActionResult, voice: Voice, attempt?: Attempt): string[] {
+/** The requests that failed in an action. If other problems had a part in that, it's the total of all of them. */
+export const failedIn = ({ id, requests }: ActionRecord, { outageTotals }: StatusFacts): number | undefined =>
+  outageTotals?.get(id) ?? requests?.failed;
+
+/** The sentences of an action's result, the headline first and the least important last. */
+export function resultSentences(
+  action: ActionRecord,
+  result: ActionResult,
+  facts: StatusFacts,
+  voice: Voice,
+): string[] {
   const about = { name: subjectOf(action, voice), time: timeInWords(result.atUs - action.atUs, voice) };
   const t = (key: string, values: object = {}): string =>
     sayOf(action, voice, `results:${key}`, { ...about, ...values });
-  const timeOf = (kind: StepKind) => ({
-    time: timeInWords((stepOf(action, kind) ?? result).atUs - action.atUs, voice),
-  });
-  const telling = { action, result, voice, t, timeOf };
+  const timeOf = (kind?: StepKind) => {
+    const times = [...stepTimes(action)];
+    const [, us] = (kind ? times.find(([step]) => step.kind === kind) : times.at(-1)) ?? [];
+    return { time: timeInWords(us ?? ((kind && stepOf(action, kind)) ?? result).atUs - action.atUs, voice) };
+  };
+  const isShared = facts.outageTotals?.has(action.id) === true;
+  const telling = { action, result, voice, t, timeOf, failed: failedIn(action, facts), isShared };
   const isFollowed = result.outcome !== 'superseded' && result.outcome !== 'dropped';
+  const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
   if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
-  const { failed = 0, isShared = false } = action.requests ?? {};
-  const context = stepOf(action, 'caught-up') ? 'overload' : isShared ? 'shared' : undefined;
+  const { failed = 0 } = telling;
+  const context = stepOf(action, 'caught-up') ? 'overload' : undefined;
   const added = stepOf(action, 'requested') && stepOf(action, 'registered');
   const growth = added && t('grown', { nodes: nodesIn(added.objects, voice) });
   return compact(
     ...ownSentences(telling),
     growth,
-    failed > 0 && t('meanwhile', { count: failed, context }),
+    failed > 0 && t(isShared ? 'outage' : 'meanwhile', { count: failed, context }),
     failed > 0 && !isShared && isSmoothRollout(action) && t('stoppedEarly'),
   );
 }

@@ -12,10 +12,16 @@ import {
   sayOf,
   stepOf,
   subjectOf,
-  timeInWords,
   type Voice,
 } from '../../../stage/account/names.ts';
-import { doneSteps, isBlocked, listsWait, type ListedStep } from '../../../stage/account/steps.ts';
+import {
+  doneSteps,
+  isBlocked,
+  isOfOneNode,
+  listsWait,
+  shortTime,
+  type ListedStep,
+} from '../../../stage/account/steps.ts';
 
 export interface Words {
   readonly title: string;
@@ -62,23 +68,27 @@ export const usersSentence = ({ users, failMost }: StatusFacts, language: Langua
 function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
   const duration = (us: number): string => formatDuration(us, voice.language);
   const emptied = voice.hidesNames ? undefined : facts.emptiedServices?.[0];
-  const cause = emptied === undefined ? '' : say(voice, 'wait.emptied', { service: emptied.split('/').at(-1) });
-  const traffic = `${usersSentence(facts, voice.language)} ${cause}`.trim();
+  const traffic = emptied
+    ? say(voice, 'wait.emptied', { service: emptied.split('/').at(-1) })
+    : usersSentence(facts, voice.language);
+  const restarted = action.params['isTimerRestarted'] === true && say(voice, 'wait.timerRestarted');
   if (wait.kind === 'shutdown') return say(voice, 'wait.stopping');
-  if (action.kind !== 'node-failure' || wait.kind === 'requests') return '';
+  if (wait.kind === 'budget') return say(voice, 'wait.refusing');
+  if (action.kind !== 'node-failure' || wait.kind === 'requests') return (wait.kind === 'evict' && restarted) || '';
   if (wait.kind === 'evict') {
     const seconds = stepOf(action, 'tainted')?.params['seconds'];
     const time = seconds === undefined ? {} : { time: duration(Number(seconds) * 1_000_000), context: 'time' };
-    return compact(traffic, say(voice, 'wait.toleration', time)).join(' ');
+    return compact(traffic, restarted, say(voice, 'wait.toleration', time))
+      .join(' ')
+      .trim();
   }
   const notice = wait.kind === 'notice' && noticeOf(action, facts);
   if (!notice) return wait.kind === 'notice' ? '' : traffic;
-  const beforeUs = Math.round((action.atUs + notice.graceUs - notice.dueUs) / 1_000_000) * 1_000_000;
+  const count = notice.deadEndpoints;
   return compact(
-    facts.users !== 'served' && traffic,
     say(voice, 'wait.grace', { grace: duration(notice.graceUs) }),
-    beforeUs > 0 && say(voice, 'wait.lastBeat', { before: duration(beforeUs) }),
-    beforeUs < 0 && say(voice, 'wait.countsAgain'),
+    notice.dueUs > action.atUs + notice.graceUs + 500_000 && say(voice, 'wait.countsAgain'),
+    /^(failing|down)$/.test(facts.users) && (count > 0 ? say(voice, 'wait.misrouted', { count }) : traffic),
   ).join(' ');
 }
 
@@ -111,36 +121,31 @@ export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice
 function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string {
   const { kind, obstacle, dueUs, objects } = wait;
   const values = valuesOf(action, wait, voice);
-  const after = (us: number): string => timeInWords(us - action.atUs, voice);
   if (obstacle) {
     const until = say(voice, `blocked.until.${obstacle}`);
     return say(voice, `blocked.${kind}`, { ...values, until, defaultValue: say(voice, 'blocked.other', { until }) });
   }
-  const notice = kind === 'notice' && noticeOf(action, facts);
-  if (notice)
-    return say(voice, 'wait.noticeAt', {
-      time: after(notice.dueUs),
-      period: timeInWords(notice.periodUs, voice),
-      context: action.count > 1 ? 'named' : undefined,
-      node: notice.node,
-    });
-  if (dueUs !== undefined && (kind === 'evict' || kind === 'boot'))
-    return compact(
-      say(voice, `wait.${kind}At`, { ...values, time: after(dueUs) }),
-      action.params['isTimerRestarted'] === true && say(voice, 'wait.timerRestarted'),
-    ).join(' ');
+  if (kind === 'notice' && !isOfOneNode(action))
+    return say(voice, 'wait.noticeNamed', { node: noticeOf(action, facts)?.node ?? nodesIn(objects, voice) });
+  if (kind === 'evict' && dueUs !== undefined) return say(voice, 'wait.evictAt', values);
   const isCatchingUp = kind === 'measure' && (action.kind !== 'load' || stepOf(action, 'queued'));
   if (isCatchingUp) return say(voice, 'wait.staysEmpty');
   return say(voice, `wait.${kind}.step`, { ...values, context: objects[0]?.startsWith('nodes/') ? 'node' : undefined });
 }
 
+/** How soon a timer ends the wait. The node controller may take a few seconds more to look. */
+function countdownOf(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string | undefined {
+  const dueUs = wait.kind === 'notice' ? noticeOf(action, facts)?.dueUs : wait.dueUs;
+  if (dueUs === undefined || wait.obstacle) return undefined;
+  const leftUs = Math.ceil((dueUs - facts.nowUs) / 1_000_000) * 1_000_000;
+  return leftUs > 0 ? say(voice, 'due', { time: shortTime(leftUs, voice) }) : say(voice, 'soon');
+}
+
 /** The items of "What happened": the steps so far, and the one that is awaited. */
 export function stepsOf(action: ActionRecord, facts: StatusFacts, voice: Voice): ListedStep[] {
   const { wait } = action;
-  if (action.kind === 'fault') return [];
   const done = doneSteps(action, voice);
   if (!wait || !listsWait(action)) return done;
-  const text = waitText(action, wait, facts, voice);
-  const next = { id: 'wait', text, state: isBlocked(action) ? 'blocked' : 'next', keys: wait.objects } as const;
-  return [...done, next];
+  const [text, time] = [waitText(action, wait, facts, voice), countdownOf(action, wait, facts, voice)];
+  return [...done, { id: 'wait', text, time, state: isBlocked(action) ? 'blocked' : 'next', keys: wait.objects }];
 }

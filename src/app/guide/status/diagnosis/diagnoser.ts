@@ -13,27 +13,25 @@ import { isOverloadEffect, loadStatus, type LoadStatus } from '../load/load-stat
 import { diagnose, type Problem } from './diagnose.ts';
 import { explain, type Explanation } from './explain.ts';
 import { clusterAt, importedFiles, isBehind, isOnlyMissing, keysOf, sayIn } from './mistakes.ts';
-import { fixOf, offersOf, showView } from './offers.tsx';
+import { fixOf, offersOf } from './offers.tsx';
 
 /** A problem, with what the status needs to rank it and to show it. */
 export interface KnownProblem extends Explanation {
   readonly isOverloadEffect: boolean;
   /** Its commands, its view and its lesson. */
   readonly offers: readonly Block[];
-  /** What "Try next" offers. */
+  /** The change that ends it. */
   readonly fix?: Action | undefined;
   /** Whether a stand-in wouldn't fix it. Its offers then come before that of a stand-in. */
   readonly comesFirst: boolean;
-  /** Opens its view. */
-  readonly show: () => void;
 }
 
 /** What is wrong at one time: the problems, the most important first, and how the pods cope with their load. */
 export interface Diagnosis {
   readonly problems: readonly KnownProblem[];
   readonly load?: LoadStatus | undefined;
-  /** The mistakes that are behind none of the problems. */
-  readonly notes?: readonly Block[];
+  /** The mistakes that are behind none of the problems, and whether one is in an object that the latest action wrote. */
+  readonly notes?: { readonly blocks: readonly Block[]; readonly areNew: boolean };
 }
 
 /** Everything in a problem that its explanation can mention. */
@@ -81,12 +79,16 @@ export async function diagnosisOf(facts: StatusFacts, language: Language): Promi
       offers: offersOf(one, facts, language),
       fix: facts.isPast ? undefined : fixOf(one, language),
       comesFirst: !one.isOwnLimit && (one.cause !== 'image' || !!one.undo) && one.cause !== 'unknownImage',
-      show: () => showView(one),
     }));
   const others = mistakes.filter(
     (one) => !problems.some((problem) => problem.mistake === one || (isOnlyMissing(one) && isBehind(one, problem))),
   );
-  return { problems, load: loadStatus(problems, facts, language), notes: notesOn(others, language) };
+  const areNew = others.flatMap(keysOf).some((key) => facts.actions.at(-1)?.subjects.includes(key));
+  return {
+    problems,
+    load: loadStatus(problems, facts, language),
+    notes: { blocks: notesOn(others, language), areNew },
+  };
 }
 
 /** Keeps a diagnosis up to date. It runs one at a time, because each may have to wait for the host. */

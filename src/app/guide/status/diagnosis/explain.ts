@@ -9,6 +9,7 @@ import { namespaceFlag, splitObjectKey, type Store } from '../../../state/index.
 import { nameOf } from '../../../views/network/requests.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
+import { sentencesIn } from '../model.ts';
 import { outageWords } from '../outage-words.ts';
 import { advisedCommand, isDeletedService } from './advice.ts';
 import { outageCauses, type CauseId } from './causes.ts';
@@ -72,7 +73,7 @@ type Words = Pick<Explanation, 'title' | 'text'>;
 
 /** A cause's keys are checked by its ID's type, and its variants by the tests. */
 const textOf = (language: Language, key: string, values: object = {}): string =>
-  translate('diagnosis', language)(key as 'others', { ...values });
+  translate('diagnosis', language)(key as 'eyebrow', { ...values });
 
 /** The cluster autoscaler's latest decision about the first of the pods for which it has made one. */
 const autoscalerMark = ({ keys }: Problem, { store, facts }: Context) =>
@@ -277,12 +278,15 @@ function explainInCluster(problem: Problem, context: Context): Explanation {
   const isNodeFailure = root.keys.length === 1 && (signs.values['phase'] !== undefined || cause.id === 'nodeNotReady');
   const isOutage = !because && cause.id === outage?.component;
   const mistake = mistakeBehind(root, context);
+  // The guide shows two sentences, and a stuck rollout is the second.
+  const [first, ...rest] =
+    rollout && !reason ? sentencesIn(text) : [compact(text, reason?.title, reason?.text).join(' ')];
   const explanation: Explanation = {
     mistake,
     id: root.id,
     cause: cause.id,
     title,
-    text: compact(text, reason?.title, reason?.text, rollout && rolloutText(rollout, context)).join(' '),
+    text: compact(first, rollout && rolloutText(rollout, context), ...rest).join(' '),
     summary: reason?.title ?? (problem.requests ? text.replace(/\. .*/, '.').replaceAll('`', '') : title),
     detail: detail && shortDetail(detail),
     command: `kubectl ${fillIn('en', isComplete ? cause.command : 'get pods -o wide{{ns}}', { ...(signs.values as object), ns })}`,

@@ -9,17 +9,16 @@ import { actionsOf } from '../../../state/actions.ts';
 import { compact, type Action, type Block } from '../../document/model.ts';
 import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';
+import { regainNode } from '../next/try-next.ts';
 import type { Explanation } from './explain.ts';
 import { namespaceFlag, navigate, splitObjectKey, store, toView } from '../../../state/index.ts';
 import './diagnosis.css';
-
-export const showView = ({ view }: Explanation): void => navigate({ ...toView(view), mode: 'stage' });
 
 /** Opens the problem's view, or changes the open view's subject. A view without a subject chooses one in trouble. */
 function viewAction(explanation: Explanation, language: Language): Action | undefined {
   const [{ name, subject }, shown] = [explanation.view, store().navigation.current];
   const views = translate('views', language);
-  const run = (): void => showView(explanation);
+  const run = (): void => navigate({ ...toView(explanation.view), mode: 'stage' });
   if (shown.mode !== 'stage' || shown.view !== name)
     return { label: views('open', { figure: views(`figure.${name}`) }), run };
   if (!subject || !shown.subject || shown.subject === subject) return undefined;
@@ -53,10 +52,13 @@ function canAddNode(): boolean {
 }
 
 /** The change that ends a problem, if there is a plain one. Unlike a command, it leaves the guide on a phone's screen. */
-export function fixOf({ undo, needsNode }: Explanation, language: Language): Action | undefined {
+export function fixOf({ undo, needsNode, cause }: Explanation, language: Language): Action | undefined {
   const t = translate('next', language);
   if (undo) return { label: t('rollBack'), run: () => kubectl(undo) };
-  return needsNode && canAddNode() ? { label: t('addNode'), run: () => void runSteps([addNodeStep()]) } : undefined;
+  // A node that is cordoned or powered off comes before a new one.
+  const regained = (needsNode || /^(cordon|unhealthyNodes)$/.test(cause)) && ownsCluster() && regainNode(language);
+  if (regained || !needsNode) return regained || undefined;
+  return canAddNode() ? { label: t('addNode'), run: () => void runSteps([addNodeStep()]) } : undefined;
 }
 
 /** The commands, the view and the lesson for a problem. */
@@ -82,8 +84,8 @@ export function offersOf(explanation: Explanation, { isPast }: StatusFacts, lang
   });
   return compact<Block>(
     logLine !== undefined && { kind: 'figure', content: <LogLine line={logLine} /> },
+    !!detail && { kind: 'figure', content: <p className="guide__note diagnosis__detail">{detail}</p> },
     ...compact(undo, advised ?? command).map(offer),
     actions.length > 0 && { kind: 'actions', actions },
-    !!detail && { kind: 'figure', content: <p className="guide__note diagnosis__detail">{detail}</p> },
   );
 }

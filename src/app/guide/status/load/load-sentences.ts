@@ -41,11 +41,13 @@ export function effectText(load: LoadFacts, failMost: boolean, language: Languag
   const times = { now: unbrokenSpan(latencyUs), before: unbrokenSpan(usualUs) };
   // The comparison is with the time before the load, so it can't say which way the response time is moving.
   const slower = state === 'draining' || state === 'sharing' ? 'stillSlower' : 'slower';
-  return compact(
-    !(load.autoscaler && state !== 'overloaded') && cpuSentence(load, language),
-    latencyUs !== undefined && t(state !== 'cured' && latencyUs > 2 * (usualUs ?? Infinity) ? slower : 'takes', times),
+  const effects = compact(
     timesOut && t(latencyUs === undefined ? 'allTimeOut' : failMost ? 'mostTimeOut' : 'someTimeOut'),
-  ).join(' ');
+    latencyUs !== undefined && t(state !== 'cured' && latencyUs > 2 * (usualUs ?? Infinity) ? slower : 'takes', times),
+  );
+  // An autoscaler's decision is the second sentence, which leaves one for the users.
+  const cause = (!load.autoscaler || state === 'overloaded') && cpuSentence(load, language);
+  return compact(...(load.autoscaler ? [...effects, cause] : [cause, ...effects])).join(' ');
 }
 
 /** Why an autoscaler leaves the replicas alone although its metric isn't at the target. */
@@ -86,7 +88,8 @@ function autoscalerSentence(
       ? t('hpa.next')
       : t(`hpa.${phase}`, values);
   const reason = phase === 'steady' && !isBehind && reasonToKeep(reading);
-  return `${t(reading.unit === 'percent' ? 'hpa.percent' : 'hpa.amount', values)} ${decision}${reason ? ` ${t(`hpa.${reason}`)}` : ''}`;
+  const measurement = t(reading.unit === 'percent' ? 'hpa.percent' : 'hpa.amount', values);
+  return compact(decision, measurement, reason && t(`hpa.${reason}`)).join(' ');
 }
 
 /** What the autoscaler is doing, and why some pods get no requests. */
@@ -99,10 +102,10 @@ export function scalingText(load: LoadFacts, world: World, nowUs: number, langua
   const dropped = running.filter(({ pod }) => pod!.ready < pod!.total).length;
   const starting = unready.length - pending - running.length;
   return compact(
+    pending > 0 && t('pending', { count: pending }),
     autoscalerSentence(load, world, nowUs, language),
     starting > 0 && t('starting', { count: starting }),
     dropped > 0 && t('notReady', { count: dropped }),
     lost > 0 && t('lost', { count: lost }),
-    pending > 0 && t('pending', { count: pending }),
   ).join(' ');
 }

@@ -4,10 +4,11 @@ import { calculationOf, phaseOf } from '../../../stage/decisions/autoscaling.ts'
 import { kubectl } from '../../../stage/interactions/actions.ts';
 import { autoscale } from '../../../stage/interactions/changes/autoscale.ts';
 import { conditionOf, keyOf, namespaceFlag, store } from '../../../state/index.ts';
-import { compact, paragraphs, type Action, type Block } from '../../document/model.ts';
+import type { Action } from '../../document/model.ts';
 import type { Explanation } from '../diagnosis/explain.ts';
 import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';
+import { sentencesIn } from '../model.ts';
 import { readLoad, type LoadFacts } from './load-facts.ts';
 import { effectText, scalingText, titleOf } from './load-sentences.ts';
 
@@ -18,8 +19,14 @@ export interface LoadStatus {
   readonly text: string;
   /** Whether requests wait, or did until a moment ago. */
   readonly isStrained: boolean;
-  /** What the autoscaler does, and what the user can do. */
-  readonly blocks: readonly Block[];
+  /** What the autoscaler does, and why some pods get no requests. `text` includes it. */
+  readonly scaling: string;
+  /** The command that shows the autoscaler. */
+  readonly line?: string | undefined;
+  /** The best thing to do about the load, the second best, and the rest. */
+  readonly cure?: Action | undefined;
+  readonly alternative?: Action | undefined;
+  readonly others: readonly Action[];
 }
 
 /** The problems that an overload causes. */
@@ -52,7 +59,7 @@ function actionsOf({ state, workload, autoscaler, pods }: LoadFacts, language: L
   if (pods.some(({ object }) => object['status']?.phase === 'Pending')) return [];
   const replicas = 2 * workload.object['spec'].replicas;
   return [
-    { ...addAutoscaler, primary: true },
+    addAutoscaler,
     {
       label: t('scale', { replicas }),
       run: run(`scale ${workload.resource.slice(0, -1)}/${name} --replicas=${replicas}`),
@@ -60,18 +67,15 @@ function actionsOf({ state, workload, autoscaler, pods }: LoadFacts, language: L
   ];
 }
 
-function offersOf(load: LoadFacts, language: Language): Block[] {
+function offersOf(load: LoadFacts, language: Language): Pick<LoadStatus, 'line' | 'cure' | 'alternative' | 'others'> {
   const actions = actionsOf(load, language);
   const { name, namespace = '' } = load.autoscaler?.object.metadata ?? {};
-  const line = `kubectl get hpa ${name}${namespaceFlag(namespace)}`;
-  const lessons = courses()
+  const line = name && `kubectl get hpa ${name}${namespaceFlag(namespace)}`;
+  if (load.state !== 'overloaded' && !load.autoscaler) return { others: actions };
+  const others = courses()
     .flatMap(({ find }) => find('scale-out', language) ?? [])
     .map(({ title, open }) => ({ label: translate('diagnosis', language)('lesson', { title }), run: open }));
-  return compact<Block>(
-    actions.length > 0 && { kind: 'actions', actions },
-    name !== undefined && { kind: 'command', line, run: () => store().offerLine(line, true) },
-    load.state === 'overloaded' && lessons.length > 0 && { kind: 'actions', actions: lessons, isMinor: true },
-  );
+  return { line, cure: actions[0], alternative: actions[1], others };
 }
 
 /** Undefined if there is nothing to say about load, or if one of the `problems` has another cause and matters more. */
@@ -95,11 +99,15 @@ export function loadStatus(
     (isStrained && isOverloadEffect(problem));
   if (!problems.every(isExplained)) return undefined;
   if (!isStrained && (load.isSlow || users === 'failing' || users === 'down')) return undefined;
+  const scaling = scalingText(load, world, nowUs, language);
+  const [effect, ...effects] = sentencesIn(effectText(load, facts.failMost === true, language));
+  const [decision, ...reasons] = sentencesIn(scaling);
   return {
     eyebrow: translate('load', language)(`eyebrow.${isPast ? 'past' : 'other'}`),
     title: titleOf(load, language),
-    text: effectText(load, facts.failMost === true, language),
+    text: sentencesIn(effect, decision, ...effects, ...reasons).join(' '),
     isStrained,
-    blocks: [...paragraphs(scalingText(load, world, nowUs, language)), ...(isPast ? [] : offersOf(load, language))],
+    scaling,
+    ...(isPast ? { others: [] } : offersOf(load, language)),
   };
 }

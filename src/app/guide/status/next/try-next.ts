@@ -11,7 +11,7 @@ import { ownsCluster } from '../../../stage/interactions/changes/steps.ts';
 import { controllerOf, isReady, nodeNameOf, store } from '../../../state/index.ts';
 import { startShop } from '../../../state/start-shop.ts';
 import { markTried } from '../../../state/tried.ts';
-import { compact, type Action, type Block } from '../../document/model.ts';
+import { compact, type Action } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import { invitationOf } from './invitations.ts';
 import { sendToShop, SHOP } from './shop.ts';
@@ -31,13 +31,17 @@ function triedBy(action: ActionRecord): string | false {
 export const triedIn = ({ actions, preset }: StatusFacts): string[] =>
   compact(...actions.map(triedBy), actions.length > 0 && preset);
 
-/** The pods that cure an overload need room, so a node that the user took out comes back first. */
-function regainNode(language: Language): Omit<MenuAction, 'id'> | undefined {
+/** Brings back a node that the user took out, for pods that need its room. */
+export function regainNode(language: Language): Omit<MenuAction, 'id'> | undefined {
   const t = translate('next', language);
   const { world } = store();
   const nodes = world.machinesByRole.keys('worker').filter((node) => world.object(`nodes/${node}`));
   const off = nodes.find((node) => !world.get('machines', node)!.powered);
-  if (off) return { label: t('powerOn', { node: off }), run: () => runFault({ fault: 'power-on', target: off }) };
+  if (off)
+    return {
+      label: translate('status', language)('powerOn', { node: off }),
+      run: () => runFault({ fault: 'power-on', target: off }),
+    };
   const node = nodes.find((one) => world.object(`nodes/${one}`)!.object['spec']?.unschedulable);
   return node ? { label: t('uncordon', { node }), run: () => kubectl(`kubectl uncordon ${node}`) } : undefined;
 }
@@ -97,9 +101,9 @@ export function tryNext(facts: StatusFacts, language: Language, isSolved = false
   const isNew = ({ id }: MenuAction): boolean => !tried.includes(id);
   const elsewhere = offersElsewhere(facts, language);
   const here = clusterOffers(facts, language);
-  // Someone who has done everything can repeat it in this cluster, or pick a lesson.
+  // Someone who has done everything can repeat it in this cluster, or take the course.
   const isNewHere = ({ id }: MenuAction): boolean => !triedIn(facts).includes(id);
-  const lessons = menuActions('status').find(({ id }) => id === 'lessons');
+  const lessons = menuActions('status').find(({ id }) => id === 'course');
   const isCalm = (users === 'none' || users === 'served') && actions.every(({ result }) => result);
   return (
     (isSolved && elsewhere.find(({ id }) => id === 'capstone')) ||
@@ -107,6 +111,3 @@ export function tryNext(facts: StatusFacts, language: Language, isSolved = false
     (isCalm ? ([...here, ...elsewhere].find(isNew) ?? here.find(isNewHere) ?? lessons) : undefined)
   );
 }
-
-export const tryNextBlock = (next: Action | undefined, language: Language): Block | undefined =>
-  next && { kind: 'menu', isPinned: true, label: translate('next', language)('label'), actions: [next] };

@@ -5,7 +5,6 @@ export const lessonMenu = {
   course: 'Start the course',
   continueCourse: 'Continue the course',
   lessons: 'All lessons',
-  firstLesson: 'Start the first lesson',
   outage: 'Lesson: replay a real outage',
   capstone: 'Capstone lesson: keep a shop running',
 } as const;

@@ -85,6 +85,8 @@ export class Action {
   readonly atUs: number;
   private readonly allSubjects = new Set<string>();
   private readonly steps = new Map<string, { step: ActionStep; readonly seen: Set<string> }>();
+  /** The steps of the pods that have overtaken a rollout's first new pod. They're counted after its own. */
+  private readonly overtaking: Effect[] = [];
 
   constructor(id: number, atUs: number, kind: ActionKind, params: ActionParams) {
     this.id = id;
@@ -111,6 +113,7 @@ export class Action {
   /** Adds a step, or counts it with an equal one. `messages` is called only for a new step. */
   add(effect: Effect, nowUs: number, messages: () => readonly MessageRecord[]): void {
     const { kind, actor, object, related, params = {} } = effect;
+    if (this.overtakes(effect)) return void this.overtaking.push(effect);
     const group = groupOf(effect);
     const known = this.steps.get(group) ?? {
       step: {
@@ -143,6 +146,14 @@ export class Action {
     this.steps.set(group, known);
     this.lastUs = nowUs;
     this.isDirty = true;
+    for (const other of this.overtaking.splice(0)) this.add(other, nowUs, messages);
+  }
+
+  /** Each step of a rollout's new pods starts with the same pod, so that a reader can follow it. */
+  private overtakes({ kind, object }: Effect): boolean {
+    if (!this.kind.startsWith('roll') || !/^(scheduled|started|ready|listed)$/.test(kind)) return false;
+    const [first = ''] = this.step('created')?.objects ?? [];
+    return object !== first && this.newPods.has(first) && !this.step(kind);
   }
 
   /** Replaces the values of the steps of a kind, or removes those steps. */

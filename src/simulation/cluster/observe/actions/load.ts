@@ -45,6 +45,16 @@ export function onTraffic(ledger: Ledger, { about }: MarkSpan, from: number, to:
   takeOverLoad(ledger, action, workloadsOf(ledger, about));
 }
 
+/** Notes that the requests reach the pods, which has to come before anything that they cause there. */
+function addSpread(ledger: Ledger, action: Action): void {
+  if (action.params['to'] === 0 || action.step('spread')) return;
+  for (const node of ledger.objects.byResource.get('nodes')) {
+    const name = node.slice('nodes/'.length);
+    if (ledger.cluster.assembly.hosts.get(name)?.machine.powered === false) continue;
+    ledger.credit([action], { kind: 'spread', actor: `${name}/kube-proxy`, related: action.subjects[0]! });
+  }
+}
+
 export function onLoadReading(ledger: Ledger, pod: string, reading: LoadReading | null): void {
   if (ledger.loads.get(pod)?.waiting) ledger.queuedUs = ledger.nowUs;
   if (!reading) return void ledger.loads.delete(pod);
@@ -58,7 +68,10 @@ export function onLoadReading(ledger: Ledger, pod: string, reading: LoadReading 
   );
   const own = causes.filter(({ workloads }) => workloads.has(workload));
   const params = { isThrottled: reading.isThrottled };
-  for (const action of own.length > 0 ? own : causes) action.workloads.add(workload);
+  for (const action of own.length > 0 ? own : causes) {
+    action.workloads.add(workload);
+    addSpread(ledger, action);
+  }
   // New pods that get a queue later don't belong to the moment at which the load rose.
   const isEarly = (action: Action): boolean =>
     ledger.nowUs - (action.step('queued')?.atUs ?? ledger.nowUs) < MEASURING_US;
@@ -83,12 +96,7 @@ export function onCalculation(ledger: Ledger, reading: AutoscalerReading): void 
 export function onLoadTally(ledger: Ledger, { service, atUs, timedOut, targets = [] }: TallyRecord): void {
   for (const action of ledger.open(({ kind, subjects }) => kind === 'load' && subjects[0] === `services/${service}`)) {
     const isRouted = targets.some(({ ip }) => ip !== '');
-    if (isRouted && atUs - action.atUs > 1_000_000 && action.params['to'] !== 0 && !action.step('spread'))
-      for (const node of ledger.objects.byResource.get('nodes')) {
-        const name = node.slice('nodes/'.length);
-        if (ledger.cluster.assembly.hosts.get(name)?.machine.powered === false) continue;
-        ledger.credit([action], { kind: 'spread', actor: `${name}/kube-proxy`, related: action.subjects[0]! });
-      }
+    if (isRouted && atUs - action.atUs > 1_000_000) addSpread(ledger, action);
     if (timedOut && action.step('queued')) ledger.credit([action], { kind: 'timed-out', actor: 'users/traffic' });
   }
 }

@@ -4,7 +4,6 @@ export const diagnosis = {
   eyebrowPast: 'Most likely cause, at the time being viewed',
   lesson: 'Lesson: {{title}}',
   moreMistakes: 'Mistakes that are not listed: {{more}}.',
-  others: 'Other problems',
   who: '{{count}} pods of {{app}}',
   who_single: '{{pod}}',
   failing: {

@@ -6,7 +6,6 @@ export const diagnosis: Translation<typeof english> = {
   eyebrowPast: '이 시점의 가장 유력한 원인',
   lesson: '레슨: {{title}}',
   moreMistakes: '표시하지 않은 실수: {{more}}개.',
-  others: '그 밖의 문제',
   who: '{{app}}의 파드 {{count}}개',
   who_single: '{{pod}} 파드',
   failing: {

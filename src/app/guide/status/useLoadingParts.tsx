@@ -4,7 +4,7 @@ import { clockText, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { hasWork } from '../../state/session/user-work.ts';
 import { startShop } from '../../state/start-shop.ts';
-import { compact, paragraphs, type Block, type GuideDocument } from '../document/model.ts';
+import { firstSentences, type StatusDocument } from './model.ts';
 import { ProgressBar } from './ProgressBar.tsx';
 
 /** A shorter wait needs no explanation, which would only flash. */
@@ -21,19 +21,21 @@ function useHasLasted(isOn: boolean, durationMs: number): boolean {
 }
 
 /** What the guide says while the page has no cluster to describe. Undefined at first, and when it has one. */
-export function useLoadingStep(isLoading: boolean): GuideDocument['step'] | undefined {
+export function useLoadingParts(isLoading: boolean): Partial<StatusDocument> | undefined {
   const { t } = useTexts('shell');
   const { playback, session } = store();
   const loading = useStore(playback, (state) => state.loading) ?? (store().options.attach ? 'connecting' : 'starting');
   if (!useHasLasted(isLoading, QUIET_MS)) return undefined;
   const isRestoring = loading === 'restoring';
   const time = clockText(session.file.playheadUs);
-  const startFresh = { label: t('loading.startFresh'), run: () => startShop(store()) };
-  const blocks = compact<Block>(
-    ...paragraphs(isRestoring ? t('loading.restoringText', { time }) : undefined),
-    loading !== 'connecting' && { kind: 'figure', content: <ProgressBar label={t(`loading.${loading}`)} /> },
-    isRestoring && { kind: 'actions', actions: [startFresh] },
-    isRestoring && hasWork(session.file) && { kind: 'note', text: t('loading.startFreshNote') },
-  );
-  return { id: 'loading', title: t(`loading.${loading}`), blocks };
+  const description = hasWork(session.file) ? t('loading.startFreshNote') : undefined;
+  const startFresh = { label: t('loading.startFresh'), description, run: () => startShop(store()) };
+  const progress = { kind: 'figure', content: <ProgressBar label={t(`loading.${loading}`)} /> } as const;
+  return {
+    id: 'loading',
+    headline: t(`loading.${loading}`),
+    sentences: firstSentences(isRestoring && t('loading.restoringText', { time })),
+    body: loading === 'connecting' ? undefined : { notice: [progress] },
+    footer: { primary: isRestoring ? startFresh : undefined },
+  };
 }

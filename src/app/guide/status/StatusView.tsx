@@ -1,0 +1,67 @@
+import { useRef, useState } from 'react';
+import { useTexts } from '../../i18n/index.ts';
+import { BlockView } from '../document/Blocks.tsx';
+import { useBodyBounds } from '../document/body-bounds.ts';
+import { CommandLine } from '../document/CommandLine.tsx';
+import { useHeadline } from '../document/headline.ts';
+import { GlossaryContext, Text } from '../document/Text.tsx';
+import { focusTracking, useFocus } from '../document/useFocus.ts';
+import { Steps } from './account/Steps.tsx';
+import type { StatusDocument } from './model.ts';
+import { StatusFooter } from './StatusFooter.tsx';
+import '../document/guide.css';
+import './status.css';
+
+/** Renders the five parts of a status. */
+export function StatusView({ document }: { readonly document: StatusDocument }) {
+  const { t } = useTexts('guide');
+  const { label, id, cause, headline, sentences, body, footer } = document;
+  const [root, main] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
+  // The glossary loads only for those who point at the text, to keep it out of the first download.
+  const [isHovered, setHovered] = useState(false);
+  const hasTerms = isHovered && !(body && 'steps' in body && !body.isGrowing);
+  useFocus(root, id, false);
+  useHeadline(root, id);
+  useBodyBounds(main);
+  return (
+    <section ref={root} className="guide__document status" aria-label={label} {...focusTracking}>
+      <div ref={main} className="guide__body" tabIndex={0} onPointerEnter={() => setHovered(true)}>
+        <div className="status__cause">
+          <p>{cause.text}</p>
+          {cause.command && <CommandLine line={cause.command} />}
+        </div>
+        <div className="guide__text" role="status" aria-live="polite" aria-label={t('caption')}>
+          {headline && (
+            <h2 key={headline} className="guide__title">
+              <Text text={headline} />
+            </h2>
+          )}
+          {sentences[0] && (
+            <p className="guide__paragraph">
+              <GlossaryContext value={hasTerms}>
+                <span>
+                  <Text text={sentences[0]} />
+                </span>{' '}
+                <Text text={sentences[1] ?? ''} />
+              </GlossaryContext>
+            </p>
+          )}
+        </div>
+        {body && <Body key={'steps' in body ? body.action : id} body={body} />}
+      </div>
+      <StatusFooter footer={footer} />
+    </section>
+  );
+}
+
+function Body({ body }: { readonly body: NonNullable<StatusDocument['body']> }) {
+  return (
+    <div className="status__body" tabIndex={'steps' in body ? undefined : 0}>
+      {'steps' in body ? (
+        <Steps {...body} />
+      ) : (
+        body.notice.map((block, index) => block.kind !== 'question' && <BlockView key={index} block={block} />)
+      )}
+    </div>
+  );
+}

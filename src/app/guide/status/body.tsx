@@ -1,0 +1,86 @@
+// Chooses what is below the sentences: the steps, or one notice or offer in their place.
+import { translate } from '../../i18n/index.ts';
+import { contributions } from '../../registry/feature/index.ts';
+import { isTerminalBusy, store } from '../../state/index.ts';
+import { lazy } from '../../ui/lazy.tsx';
+import { compact, paragraphs, type Block } from '../document/model.ts';
+import { isOwnNamespaceEmpty } from './choose.ts';
+import type { StatusDocument } from './model.ts';
+import { outOfServiceOffer } from './out-of-service.ts';
+import { lastRetry } from './retry.ts';
+import { endingOf, stopActions } from './rewinds.ts';
+import { stepListOf, toldAction, type Situation } from './situation.ts';
+
+const StandInOffer = lazy(() =>
+  import('../../registry/stand-ins/StandInOffer.tsx').then((module) => module.StandInOffer),
+);
+
+const command = (line: string): Block => ({ kind: 'command', line, run: () => store().offerLine(line, true) });
+
+/** The one thing that the user is asked to do, if it takes more than a button. */
+function taskOf({ topic, facts, language }: Situation): Block[] {
+  const t = translate('status', language);
+  const { setup, retry, invitesPull, isPast } = facts;
+  if (topic === 'summary' && isOwnNamespaceEmpty(facts))
+    return [command('kubectl create deployment web --image=nginx --replicas=2')];
+  if (invitesPull && !isPast) return [{ kind: 'actions', actions: stopActions(language) }];
+  if (retry && retry.action === undefined && lastRetry.getState()?.showsHint)
+    return [{ kind: 'hint', text: t('retry.hint') }];
+  // The command that is running may be this very step.
+  if (!setup || !/^(setup|news)$/.test(topic) || isTerminalBusy(store().transcript.getState())) return [];
+  const text = t(`setup.${setup.step === 'init' ? 'initHa' : 'joinControlPlane'}`);
+  return [command(setup.line), ...(setup.several ? [{ kind: 'note', text } as const, command(setup.several)] : [])];
+}
+
+/** Kubernetes' own message about a problem, and the command that shows more. The footer has the one that fixes it. */
+function evidenceOf({ problem, load, action, hasPanels, facts }: Situation): Block[] {
+  if (!hasPanels) return [];
+  const offers = problem?.offers.filter(
+    (block) => block.kind !== 'actions' && !(block.kind === 'command' && problem.fix && block.line === problem.undo),
+  );
+  const isStateful = !facts.isPast && action?.result?.unreplaced.some((pod) => pod.isStateful);
+  const node = isStateful && endingOf(action)?.node;
+  return compact<Block>(...(offers ?? []), !!load?.line && command(load.line), !!node && outOfServiceOffer(node));
+}
+
+/** What isn't simulated in this cluster. */
+function caveatsOf({ facts, language }: Situation): Block[] {
+  const key = (
+    <p className="guide__note">
+      <i className="stand-in-sample" /> {translate('status', language)('standIn.key')}
+    </p>
+  );
+  const added = contributions('statusNotice').flatMap((notice) => notice());
+  return compact<Block>(facts.hasStandIns === true && { kind: 'figure', content: key }, ...added);
+}
+
+/**
+ * The first notice that matters more than the steps, or else the steps. The other notices and the `rest` of the
+ * sentences are the details, which take that place when the user asks for them.
+ */
+export function bodyOf(
+  situation: Situation,
+  rest: readonly string[],
+): { readonly body: StatusDocument['body']; readonly hasDetails: boolean } {
+  const { topic, problem, notes, picked, facts, language } = situation;
+  const action = toldAction(situation);
+  const list = action && action.kind !== 'fault' ? stepListOf(action, facts, language) : undefined;
+  const problems = facts.isPast ? [] : (facts.imageProblems ?? []);
+  const standIn: Block[] =
+    problems.length > 0 ? [{ kind: 'figure', content: <StandInOffer problems={problems} /> }] : [];
+  const isStandInFirst =
+    problems.length > 0 && (topic === 'problem' ? !problem?.comesFirst : topic === 'news' || !list);
+  const notices: readonly (readonly [blocks: readonly Block[], leads: unknown])[] = [
+    [taskOf(situation), true],
+    [evidenceOf(situation), !isStandInFirst && (!list || (topic === 'problem' && problem?.logLine))],
+    [standIn, isStandInFirst],
+    [notes?.blocks ?? [], !list || (notes?.areNew && action === facts.actions.at(-1) && action?.result)],
+    [caveatsOf(situation), !list],
+  ];
+  const notice = notices.find(([blocks, leads]) => blocks.length > 0 && leads)?.[0];
+  const others = notices.flatMap(([blocks]) => (blocks === notice ? [] : blocks));
+  const hasDetails = rest.length + others.length > 0;
+  if (picked.showsDetails && hasDetails)
+    return { body: { notice: [...paragraphs(rest.join(' ')), ...(notice ?? []), ...others] }, hasDetails };
+  return { body: notice ? { notice } : list, hasDetails };
+}

@@ -1,0 +1,164 @@
+// Everything that the footer can offer, in one table.
+import { translate } from '../../../i18n/index.ts';
+import { runFault } from '../../../registry/faults/index.ts';
+import { arrange } from '../../../registry/feature/arrange.ts';
+import type { MenuAction } from '../../../registry/feature/feature.ts';
+import { menuActions } from '../../../registry/feature/index.ts';
+import { watchFrom } from '../../../stage/failures/watch-from.ts';
+import { chooseNamespace } from '../../../state/choose-namespace.ts';
+import { canComparePlatforms, navigate, store } from '../../../state/index.ts';
+import { compact, type Action } from '../../document/model.ts';
+import { skipAction } from '../account/on-stage.ts';
+import { invitationOf } from '../next/invitations.ts';
+import { addShop } from '../next/shop.ts';
+import { tryNext } from '../next/try-next.ts';
+import { lastRetry } from '../retry.ts';
+import { endingOf, isSolved, rewindsOf } from '../rewinds.ts';
+import { toldAction, type Situation } from '../situation.ts';
+import { DEMO_NODE } from '../usePullableNode.ts';
+import { repairAction } from './repair.ts';
+
+type Offer = (
+  situation: Situation & { readonly hasDetails: boolean },
+) => Action | readonly Action[] | false | undefined;
+
+/** The most prominent place that an offer can get. */
+export type Place = 'primary' | 'quiet' | 'menu';
+
+/** Limits an offer to the present, since a command in the past would start another future. */
+const now =
+  (offer: Offer): Offer =>
+  (situation) =>
+    !situation.facts.isPast && offer(situation);
+
+const powerOff = (node: string, { language }: Situation): Action => ({
+  label: translate('next', language)('powerOff', { node }),
+  icon: 'power',
+  run: () => (navigate({ view: 'cluster' }), runFault({ fault: 'power-off', target: node })),
+});
+
+const invitation: Offer = (situation) => {
+  const { topic, facts, language } = situation;
+  if (facts.preset && /^(opening|problem)$/.test(topic)) return invitationOf(facts.preset, facts.actions, language);
+  if (topic === 'opening') return powerOff(DEMO_NODE, situation);
+  const label = translate('next', language)('addShop');
+  return topic === 'summary' && facts.canAddShop && { label, run: () => void addShop() };
+};
+
+/** An overload's Pending pods are a problem of their own, which has to be fixed first. */
+const fix: Offer = ({ topic, problem, otherProblems }) =>
+  (topic === 'load' ? otherProblems.find((one) => one.needsNode) : topic === 'problem' ? problem : undefined)?.fix;
+
+const problemActions: Offer = ({ problem, hasPanels }) =>
+  hasPanels && problem?.offers.flatMap((block) => (block.kind === 'actions' ? block.actions : []));
+
+/** Whether the headline is about something that the user broke, which only a timer or a repair can change. */
+const isFault = ({ topic, problem, action }: Situation): boolean =>
+  topic === 'outage' || problem?.isNodeFailure === true || (!action?.result && action?.params['fault'] !== undefined);
+
+/** Between two waits of a node's failure, a repair mustn't take the place of "Skip the wait". */
+const needsRepair = (situation: Situation): boolean =>
+  situation.topic === 'action'
+    ? situation.action?.wait?.kind === 'repair' || situation.action?.wait?.obstacle !== undefined
+    : isFault(situation);
+
+/** In "Get it to zero", the node that the user has emptied is the one to power off. */
+const attempt: Offer = (situation) => {
+  const { retry, actions } = situation.facts;
+  const drain = actions.findLast(({ kind, atUs }) => /^(drain|cordon)$/.test(kind) && atUs >= (retry?.atUs ?? 0) - 1);
+  const node = drain?.subjects[0]!.slice('nodes/'.length) ?? DEMO_NODE;
+  const isReady = retry && !retry.pending && retry.action === undefined && actions.every(({ result }) => result);
+  return isReady && store().world.get('machines', node)?.powered && powerOff(node, situation);
+};
+
+const hint: Offer = ({ facts: { retry }, language }) => {
+  const showsHint = lastRetry.getState()?.showsHint === true;
+  const label = translate('status', language)(showsHint ? 'retry.hideHint' : 'retry.showHint');
+  return retry && retry.action === undefined && { label, run: () => lastRetry.setState({ showsHint: !showsHint }) };
+};
+
+/** Something new, once there is nothing left to watch. */
+const next: Offer = ({ topic, action, facts, language, hasPanels }) => {
+  const isOver = topic !== 'problem' && (action ? !!action.result : topic === 'summary' && facts.pods.ready > 0);
+  const isFree = hasPanels && isOver && (!facts.retry || facts.retry.action !== undefined);
+  const offer = isFree && tryNext(facts, language, isSolved(action, facts));
+  return offer && { ...offer, label: translate('next', language)('label', { label: offer.label }) };
+};
+
+const added =
+  (place: 'primary' | 'quiet' | undefined): Offer =>
+  ({ hasPanels, action }) =>
+    hasPanels && menuActions('status').filter((one) => (place ? one.place === place : !action || one.place === 'link'));
+
+const details: Offer = ({ hasDetails, picked, pick, language }) =>
+  hasDetails && {
+    label: translate('guide', language)(picked.showsDetails ? 'fold' : 'details'),
+    run: () => pick({ ...picked, showsDetails: !picked.showsDetails }),
+  };
+
+const replay: Offer = (situation) => {
+  const [action, label] = [toldAction(situation), translate('account', situation.language)('replay')];
+  return action?.result && { label, run: () => watchFrom(action.atUs) };
+};
+
+const undo: Offer = ({ action, facts, language }) => {
+  const { session, branches, playback } = store();
+  const isLatest = action?.result && action === facts.actions.at(-1) && !action.params['isStorm'];
+  const label = translate('account', language)('undo');
+  return isLatest && !session.isServed && playback.getState().done > 0 && { label, run: () => void branches.undo() };
+};
+
+const command: Offer = (situation) => {
+  const [line, label] = [toldAction(situation)?.line, translate('status', situation.language)('useCommand')];
+  return situation.hasPanels && !!line && { label, run: () => store().offerLine(line) };
+};
+
+const afterFailure: Offer = ({ topic, action, language, comparePlatforms: run }) => {
+  const ending = topic === 'action' && endingOf(action);
+  const compare = { id: 'compare', label: translate('status', language)('ending.compare'), run };
+  return ending && arrange<MenuAction>(compact(canComparePlatforms(store()) && compare), menuActions('ending', ending));
+};
+
+const filter: Offer = ({ facts: { filtered, student }, language }) => {
+  const t = translate('status', language);
+  const { home } = store().world.filter;
+  if (filtered) return { label: t('filter.showAll'), run: () => chooseNamespace(store(), '') };
+  return !!student && !!home && { label: t('class.showOwn'), run: () => chooseNamespace(store(), home) };
+};
+
+const latest: Offer = ({ picked, pick, language }) =>
+  (picked.action ?? picked.problem) !== undefined && {
+    label: translate('account', language)('latest'),
+    run: () => pick({}),
+  };
+
+/** The first offer that applies and can be primary is the primary action. The quiet one is chosen from the rest. */
+export const OFFERS: readonly (readonly [Place, Offer])[] = [
+  ['quiet', latest],
+  ['primary', ({ hurry }) => hurry],
+  ['primary', now(fix)],
+  ['primary', now(invitation)],
+  ['primary', now(({ load, topic, action }) => (topic === 'load' || !action?.result) && load?.cure)],
+  ['primary', (situation) => situation.topic === 'problem' && !isFault(situation) && problemActions(situation)],
+  ['primary', ({ facts, hurry, language }) => !hurry && skipAction(facts, language)],
+  ['primary', now(attempt)],
+  ['primary', now((situation) => rewindsOf(situation).retry)],
+  ['quiet', now(hint)],
+  ['primary', now((situation) => needsRepair(situation) && repairAction(situation.language))],
+  ['quiet', now(added('quiet'))],
+  ['primary', now((situation) => !situation.action && added('primary')(situation))],
+  ['primary', now(next)],
+  ['quiet', now(({ load }) => compact(load?.alternative, load?.cure))],
+  ['quiet', ({ picked, ...situation }) => !!picked.showsDetails && details({ picked, ...situation })],
+  ['quiet', now(({ language }) => repairAction(language))],
+  ['quiet', details],
+  ['quiet', now(replay)],
+  ['quiet', problemActions],
+  ['quiet', filter],
+  ['quiet', now((situation) => rewindsOf(situation).pull)],
+  ['quiet', now(undo)],
+  ['menu', command],
+  ['menu', now(afterFailure)],
+  ['menu', now(({ load, hasPanels }) => hasPanels && load?.others)],
+  ['menu', added(undefined)],
+];

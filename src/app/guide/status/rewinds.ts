@@ -1,0 +1,76 @@
+// The ways back to before a node's failure.
+import type { ActionRecord } from '../../../protocol/index.ts';
+import { clockText, translate, type Language } from '../../i18n/index.ts';
+import { runFault } from '../../registry/faults/index.ts';
+import type { Ending } from '../../registry/feature/feature.ts';
+import { nameOf, stepOf } from '../../stage/account/names.ts';
+import { store } from '../../state/index.ts';
+import type { Action } from '../document/model.ts';
+import { failedIn } from './account/results.ts';
+import type { StatusFacts } from './facts.ts';
+import { retryFrom } from './retry.ts';
+import type { Situation } from './situation.ts';
+import { DEMO_NODE } from './usePullableNode.ts';
+
+const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'kubelet'] as const;
+
+const actorOf = (name: string): string => `${name === 'kubelet' ? DEMO_NODE : 'control-plane'}/${name}`;
+const stoppable = () => COMPONENTS.filter((name) => store().world.get('actors', actorOf(name)));
+
+/** When the failures that overlap one at `startUs` began, so that another try starts with every node and component. */
+function firstFailureUs(startUs: number, actions: readonly ActionRecord[]): number {
+  const acts = store().marks.actsUntil(startUs);
+  const offUs = (node: string): number =>
+    acts.findLast(({ method, about }) => method === 'power-off' && about === node)?.atUs ?? startUs;
+  const firstUs = Math.min(startUs, ...store().world.poweredOff.keys('').map(offUs));
+  const stops = actions.filter(({ kind, result }) => kind === 'stop' && (result?.atUs ?? Infinity) > firstUs);
+  return Math.min(firstUs, ...stops.map(({ atUs }) => atUs));
+}
+
+/** The ending of a node's failure, if the action is one that has run its course. */
+export function endingOf(action: ActionRecord | undefined): Ending | undefined {
+  if (action?.kind !== 'node-failure' || action.result?.outcome !== 'done') return undefined;
+  return { node: nameOf(action.subjects[0]), evicted: stepOf(action, 'evicted')?.count ?? 0 };
+}
+
+/** Whether the action ended the user's try to lose a node without failing a request, and none failed. */
+export const isSolved = (action: ActionRecord | undefined, { retry }: StatusFacts): boolean =>
+  !!endingOf(action) &&
+  retry?.action === action!.id &&
+  retry.failedPreparing === 0 &&
+  action!.requests?.failed === 0 &&
+  action!.result!.unreplaced.length === 0;
+
+/** The two ways back: to fail no request this time, or to stop a component instead. */
+export function rewindsOf({
+  topic,
+  action,
+  facts,
+  language,
+}: Situation): Partial<Record<'retry' | 'pull', Action | false>> {
+  if (topic !== 'action' || !action || !endingOf(action)) return {};
+  if (action.result!.unreplaced.length > 0 || store().session.isServed) return {};
+  const t = translate('status', language);
+  const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
+  const failed = (failedIn(action, facts) ?? 0) + (attempt?.failedPreparing ?? 0);
+  const backUs = attempt?.atUs ?? firstFailureUs(action.atUs, facts.actions);
+  const hasChanges = facts.actions.some(({ id, atUs }) => id !== action.id && atUs >= backUs);
+  const rewind = (label: string, goal: 'zero' | 'pull'): Action => ({
+    label,
+    icon: 'undo',
+    description: hasChanges ? t('ending.takesBack', { time: clockText(backUs) }) : undefined,
+    run: () => void retryFrom(backUs, failed, goal),
+  });
+  return {
+    // The challenge is to lose one node, which can't be compared with the loss of a zone.
+    retry: failed > 0 && (action.count === 1 || attempt !== undefined) && rewind(t('ending.retry'), 'zero'),
+    pull: stoppable().length > 0 && rewind(t('ending.pull'), 'pull'),
+  };
+}
+
+/** What the user can stop after going back for that. */
+export const stopActions = (language: Language): Action[] =>
+  stoppable().map((name) => ({
+    label: translate('status', language)(`pull.${name}`),
+    run: () => runFault({ fault: 'stop', target: actorOf(name) }),
+  }));
