@@ -1,6 +1,7 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
+import { shows } from '../../tests/harness/app/find.ts';
 import { openCluster } from '../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../tests/harness/component.ts';
 import { givenBefore, shop } from '../protocol/index.ts';
@@ -48,7 +49,7 @@ test("the status says that it can't run an unknown image, and its offer makes th
   const pod = screen.getByRole('button', { name: 'app' });
   expect(pod).toHaveAttribute('aria-description', 'Running, stand-in');
   expect(pod).toHaveClass('pod--stand-in');
-  await screen.findByText(/Pods with this corner mark run a stand-in/);
+  await shows('A pod with a corner mark runs a stand-in', screen.getByRole('status', { name: 'Caption' }));
   await waitFor(() => expect(screen.queryByRole('button', OFFER)).toBeNull());
   expect(store.playback.getState().upcoming).toEqual([]);
   const { method, about } = store.marks.lastAct(Infinity)!;

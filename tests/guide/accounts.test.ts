@@ -51,9 +51,12 @@ async function open(first?: SessionFile) {
     const { eyebrow, title, text } = english.headline;
     return {
       ...english,
-      said: [eyebrow, title, ...(text ? [text] : []), ...english.steps.map((step, at) => `${at + 1}. ${step}`)].join(
-        '\n',
-      ),
+      said: [
+        eyebrow,
+        title,
+        ...(text ? [text] : []),
+        ...english.steps.map((step, at) => `${at + 1}. ${step}${english.times[at] ? ` (${english.times[at]})` : ''}`),
+      ].join('\n'),
     };
   };
   return { ...cluster, play };
@@ -97,16 +100,19 @@ describe('each kind of action has its steps and its result', () => {
     'an autoscaler': [load(580), 10, 'autoscale deployment shop --min=3 --max=10 --cpu-percent=70', 200],
   };
   test.each(Object.entries(cases))('%s', async (_, moves) => {
-    const { said, steps } = await (await open()).play(...moves);
+    const { said, steps, times, headline, footer } = await (await open()).play(...moves);
     expect(steps.length).toBeGreaterThanOrEqual(3);
     expect(steps.length).toBeLessThanOrEqual(7);
-    expect(said).toMatchSnapshot();
+    // A time in the headline is that of a step.
+    const [, seconds] = /([\d.]+) seconds?/.exec(headline.title) ?? [];
+    if (seconds) expect(times).toContain(`${seconds} s`);
+    expect(`${said}\n[${footer.primary?.label ?? ''}] ${footer.quiet?.label ?? ''}`).toMatchSnapshot();
   });
 
   test('anything else gets a plain account', async () => {
     const { play } = await open();
     expect((await play('create configmap greeting', 1)).said).toMatch(
-      /^You created ConfigMap greeting\nThe change was stored\.\n1\. kubectl sends the change/,
+      /^You created ConfigMap greeting\nThe change was stored\.\n1\. API server stores the change/,
     );
     expect((await play(fault('slow', 'node-1'), 1)).headline.title).toBe('Added latency to a network link of node-1.');
   });
@@ -117,24 +123,24 @@ describe('a step that cannot happen', () => {
     const { play } = await open();
     const stopped = await play(fault('stop', 'kube-scheduler'), 'scale deployment shop --replicas=4', 30);
     expect(stopped.steps.slice(2)).toEqual([
-      'The ReplicaSet controller creates shop-rn8wm.',
-      'Nothing picks a node for shop-rn8wm until a scheduler is active.',
+      'ReplicaSet controller creates shop-rn8wm',
+      'Nothing picks a node for shop-rn8wm until a scheduler is active',
     ]);
     const repaired = await play(fault('start', 'kube-scheduler'), 25);
     expect(repaired.headline).toMatchObject({
       eyebrow: 'You scaled shop to 4',
       title: 'The new pod was serving after 46 seconds.',
     });
-    expect(repaired.steps[3]).toBe('After 45 seconds, the scheduler picks node-2.');
+    expect([repaired.steps[3], repaired.times[3]]).toEqual(['Scheduler picks node-2', '45 s']);
   });
 
   test.each<[string, Move[], RegExp]>([
     [
       'the controller manager',
       [fault('stop', 'kube-controller-manager'), `delete pod ${POD}`, 3],
-      /^No controller can.*controller manager is active\.$/,
+      /^Nothing adds or removes pods until a controller manager is active$/,
     ],
-    ['room', ['scale deployment shop --replicas=20', 10], /^Nothing picks a node for 4 pods.*a node fits\.$/],
+    ['room', ['scale deployment shop --replicas=20', 10], /^Nothing picks a node for 4 pods.*a node fits$/],
     [
       'a dead node',
       [fault('power-off', 'node-2'), 60, `delete pod ${POD} --wait=false`, 10],
@@ -148,7 +154,7 @@ describe('a step that cannot happen', () => {
         { type: 'terminal', terminal: 'page', input: 'kubectl drain node-2 --ignore-daemonsets &\n' },
         8,
       ],
-      /refuses to evict shop-rkxfb, because of a PodDisruptionBudget/,
+      /^API server refuses to evict shop-rkxfb$/,
     ],
   ])('waits for %s', async (_, moves, last) => {
     expect((await (await open(quietShop)).play(...moves)).steps.at(-1)).toMatch(last);
@@ -233,17 +239,17 @@ describe('several things at once', () => {
   test('a scale-up during a node failure has its own pod, and hides nothing', async () => {
     const { play } = await open(quietShop);
     const scaled = await play(fault('power-off', 'node-2'), 70, 'scale deployment shop --replicas=4', 5);
-    expect(scaled.steps).toContain('The ReplicaSet controller creates shop-rn8wm.');
+    expect(scaled.steps).toContain('ReplicaSet controller creates shop-rn8wm');
     expect(scaled.status.open).toMatchObject([{ kind: 'node-failure', wait: { kind: 'evict' } }]);
     const ended = await play(300);
-    expect(ended.headline.eyebrow).toBe('node-2 lost power');
-    expect(ended.steps).toContain('The ReplicaSet controller creates a new pod, shop-tc2q7.');
+    expect(ended.headline.eyebrow).toBe('You powered off node-2');
+    expect(ended.steps).toContain('ReplicaSet controller creates shop-tc2q7');
     expect(ended.status.earlier).toMatchObject([{ kind: 'scale', result: { newPods: 1 } }]);
   });
 
   test('an overload during a node failure is named, with its cure', async () => {
     const { play } = await open();
-    const { headline, status, blocks } = await play(
+    const { headline, status, footer } = await play(
       load(580),
       'scale deployment shop --replicas=6',
       30,
@@ -252,7 +258,7 @@ describe('several things at once', () => {
     );
     expect(headline.title).toBe("node-2 is NotReady, but its pods aren't replaced yet.");
     expect(status.load).toMatchObject({ isStrained: true, title: "Four pods can't keep up." });
-    expect(JSON.stringify(blocks.filter(({ kind }) => kind === 'actions'))).toContain('Add an autoscaler');
+    expect(footer).toMatchObject({ primary: { label: 'Add an autoscaler' }, sign: { count: 1, isUrgent: true } });
   });
 
   test('pods that two actions could explain belong to neither', async () => {
@@ -296,7 +302,7 @@ describe('several things at once', () => {
   test('a drain is done when its node is empty, even if a replacement comes back to it', async () => {
     const { play } = await open(quietShop);
     await play('cordon node-1 node-3', 1, 'drain node-2 --ignore-daemonsets', 30);
-    expect((await play('uncordon node-2', 15)).headline.title).toBe('node-2 was drained after 0.4 seconds.');
+    expect((await play('uncordon node-2', 15)).headline.title).toBe('node-2 was drained.');
   });
 
   test("a deleted workload isn't gone while a silent node has one of its pods", async () => {
@@ -325,7 +331,7 @@ test('a container that keeps exiting stays the obstacle between its restarts', a
 test('Korean names one kubelet as one', async () => {
   const { play, store } = await open(quietShop);
   await play('scale deployment shop --replicas=4', 5);
-  expect((await statusOf(store, 'ko')).steps[4]).toBe('0.5초 뒤, node-2의 kubelet이 shop-rn8wm을 시작합니다.');
+  expect((await statusOf(store, 'ko')).steps[4]).toBe('kubelet이 새 파드 시작');
 });
 
 test('a frozen component that its kubelet restarts counts as repaired, and not as replaced by a standby', async () => {
@@ -340,7 +346,7 @@ test('a frozen component that its kubelet restarts counts as repaired, and not a
 test("a failing Job's retries are its own steps", async () => {
   const { status, steps } = await (await open(quietShop)).play('create job bad --image=busybox -- false', 700);
   expect(status).toMatchObject({ title: expect.stringMatching(/^The Job failed/), action: { isShared: false } });
-  expect(steps[1]).toBe('The Job controller creates 7 pods.');
+  expect(steps[1]).toBe('Job controller creates 7 pods');
 });
 
 test('without the controller manager, requests to a deleted pod are blamed on it', async () => {
@@ -361,26 +367,30 @@ test('a zone with a control plane node fails like its worker nodes', async () =>
   await wait(30);
   await run({ type: 'fault', fault: 'power-off', target: ['node-3', 'control-plane-3'] });
   await wait(400);
-  expect((await statusOf(store)).steps.join(' ')).toMatch(/marks node-3 NotReady.*evicts.*creates a new pod, web-/);
+  expect((await statusOf(store)).steps.join(' ')).toMatch(/marks node-3 NotReady.*evicts.*creates web-/);
 });
 
-test('a rollout of several pods at once says which pod each step is about, and why requests failed', async () => {
+test('a rollout of several pods at once follows one new pod, and says why requests failed', async () => {
   const { play } = await open();
-  const { said } = await play(
+  const { said, status } = await play(
     'scale deployment shop --replicas=8',
     load(100),
     20,
     'set image deployment/shop shop=nginx:1.28',
     60,
   );
-  expect(said).toMatch(/creates (shop-\w+)\..*scheduler assigns \1 to node-\d.*starts another new pod \((?!\1)/s);
+  const ofNewPods = status.action!.steps.filter(({ kind }) => /^(created|scheduled|started|ready|listed)$/.test(kind));
+  expect(ofNewPods.map(({ objects, count }) => [objects[0], count])).toEqual(
+    Array(5).fill([ofNewPods[0]!.objects[0], 8]),
+  );
+  expect(new Set(said.match(/shop-\w{5}/g)).size).toBe(2);
   expect(said).toContain('preStop');
 });
 
 test("a reconnected node's kubelet is named as the one that removes its evicted pod", async () => {
   const { play } = await open(quietShop);
   const { said } = await play(fault('cut', 'node-2'), 380, fault('heal', 'node-2'), 90);
-  expect(said).toMatch(/kubelet on node-2 (stops|removes) shop-rkxfb/);
+  expect(said).toMatch(/kubelet (stops|removes) shop-rkxfb/);
 });
 
 test('the time of a recovery stays the same while the autoscaler goes on', async () => {
@@ -398,9 +408,14 @@ test('the time of a recovery stays the same while the autoscaler goes on', async
   expect(times.size).toBe(1);
 });
 
-test('two failures name each other, and the wait names the Service that has no pod left', async () => {
-  const { play } = await open();
-  const { said } = await play(fault('power-off', 'node-1'), 5, fault('power-off', 'node-3'), 100);
+test('two failures have one total, and the wait names the Service that has no pod left', async () => {
+  const { play, store } = await open();
+  const { said, footer } = await play(fault('power-off', 'node-1'), 5, fault('power-off', 'node-3'), 100);
   expect(said).toContain('cart has no Ready pod');
-  expect((await play(330)).said).toMatch(/Also during that time: node-\d lost power/);
+  expect(footer).toMatchObject({ quiet: { label: 'Power on 2 nodes' }, sign: { count: 1, isUrgent: true } });
+  const { headline, status } = await play(330);
+  const total = store.tallies.between(0, Infinity).reduce((sum, { failed }) => sum + failed, 0);
+  expect(headline.title).toBe(`${total.toLocaleString('en')} requests failed in all.`);
+  const first = await statusOf(store, 'en', { action: status.earlier[0]!.id });
+  expect(first.headline.title).toBe('Requests failed during this and another problem.');
 });

@@ -37,8 +37,10 @@ test("the countdown is for the user's pod, and says why a new leader makes it lo
   expect(await note()).toMatch(/^web-\S+ will be evicted in [^.]+\.$/);
   await run({ type: 'fault', fault: 'power-off', target: holder().split('_')[0]! });
   await wait(25);
-  expect(await note()).toMatch(/^web-\S+ will be evicted in 4 minutes 5.*new leader, which started the eviction timer/);
-  expect(await note('ko')).toMatch(/web-.*리더가 바뀌어/);
+  expect(await note()).toMatch(/^web-\S+ will be evicted in 4 minutes 5/);
   const { id } = (await statusOf(store)).facts.actions.find(({ kind }) => kind === 'node-failure')!;
-  expect((await statusOf(store, 'en', { action: id })).steps.at(-1)).toMatch(/will be evicted.*new leader/);
+  const { document, steps, times } = await statusOf(store, 'en', { action: id });
+  expect(`${steps.at(-1)} ${times.at(-1)}`).toMatch(/will evict .* in 4:5\d$/);
+  expect(document.sentences.join(' ')).toContain('new leader, which started the eviction timer');
+  expect((await statusOf(store, 'ko', { action: id })).document.sentences.join(' ')).toContain('리더가 바뀌어');
 });

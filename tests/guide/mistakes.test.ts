@@ -10,7 +10,7 @@ async function open(...lines: string[]) {
   for (const line of ['create deployment web --image=nginx:1.27', 'expose deployment web --port=80', ...lines])
     await cluster.kubectl(line);
   await cluster.wait(30);
-  return { ...cluster, notes: async () => JSON.stringify((await statusOf(cluster.store)).status.notes ?? []) };
+  return { ...cluster, notes: async () => JSON.stringify((await statusOf(cluster.store)).status.notes?.blocks ?? []) };
 }
 
 test('a mistake is a note until requests run into it, and ends when it is corrected', async () => {
@@ -21,12 +21,12 @@ test('a mistake is a note until requests run into it, and ends when it is correc
   await wait(5);
   expect((await statusOf(store)).status).toMatchObject({
     text: expect.stringContaining(sides),
-    notes: [],
+    notes: { blocks: [] },
     problem: { edit: 'ingresses/default/in' },
   });
   await kubectl(`patch service web --type=merge -p '{"spec":{"ports":[{"port":81,"targetPort":80}]}}'`);
   await wait(20);
-  expect(await statusOf(store)).toMatchObject({ problems: [], status: { notes: [] } });
+  expect(await statusOf(store)).toMatchObject({ problems: [], status: { notes: { blocks: [] } } });
 });
 
 test('a lesson gets no notes', async () => {

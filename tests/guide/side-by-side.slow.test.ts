@@ -59,7 +59,7 @@ test("the control plane's loss of power is told as the API's outage", async () =
   await fault('power-off', 'control-plane');
   await wait(5);
   expect((await status()).headline).toMatchObject({
-    eyebrow: 'control-plane lost power',
+    eyebrow: 'You powered off control-plane',
     title: 'The Kubernetes API is unavailable.',
   });
 });
@@ -95,7 +95,7 @@ test("a pod on a NotReady node isn't said to fail its readiness probe", async ()
   await wait(60);
   await run({ type: 'traffic', service: 'shop', requestsPerSecond: 600 });
   await wait(6);
-  expect((await status()).blocks[0]).toMatchObject({ text: '1 pod gets no requests, because its node is NotReady.' });
+  expect((await status()).document.sentences).toContain('1 pod gets no requests, because its node is NotReady.');
 });
 
 test("a stopped container runtime isn't blamed on the network plugin", async () => {
@@ -126,9 +126,7 @@ test("requests that another action fails aren't put down to a harmless one alone
   const { id } = (await wait(0.1), lastAction(store.world)!);
   await kubectl('delete pods -l app=cart --wait=false');
   await wait(30);
-  expect((await statusOf(store, 'en', { action: id })).headline.text).toMatch(
-    /failed after this action, while something/,
-  );
+  expect((await statusOf(store, 'en', { action: id })).headline.text).toMatch(/failed in all, while something else/);
   expect((await status()).problems).toEqual([]);
 });
 
@@ -176,7 +174,8 @@ test("a node failure isn't blamed alone for the requests to a Service that was d
   await wait(30);
   await fault('power-on', 'node-2');
   await wait(30);
-  expect((await statusOf(store, 'en', { action: id })).headline.title).toMatch(/during this and another problem/);
+  const { headline, document } = await statusOf(store, 'en', { action: id });
+  expect(`${headline.title} ${document.sentences.join(' ')}`).toMatch(/failed in all\..*includes another problem/);
 });
 
 test('a deletion that waits for a dead node names its Terminating pod, and ends when that is gone', async () => {
@@ -210,7 +209,7 @@ test("less load isn't told as the cause of an overload", async () => {
   await wait(20);
   await run({ type: 'traffic', service: 'shop', requestsPerSecond: 0 });
   await wait(3);
-  expect((await status()).steps.join(' ')).toMatch(/requests still wait .* still get timeouts/);
+  expect((await status()).steps.join(' ')).toMatch(/still can't keep up .* still get timeouts/);
 });
 
 test('without a container runtime, no kubelet is said to stop a pod', async () => {

@@ -52,8 +52,8 @@ test.each(livePresetIds)(
 test('a lost zone is named, and costs only pods of the shop', async () => {
   const { select, wait, status } = await open(livePresets['live-zones']);
   const { headline, steps } = await select('Power off zone-b', 10);
-  expect(headline.eyebrow).toBe('zone-b lost power');
-  expect(steps[0]).toBe('zone-b loses power, so the heartbeats of node-2 and node-5 stop.');
+  expect(headline.eyebrow).toBe('You powered off zone-b');
+  expect(steps[0]).toBe('node-2 and node-5 lose power');
   await wait(400);
   expect((await status()).status.action?.result).toMatchObject({ outcome: 'done', newPods: 2 });
 });
@@ -70,7 +70,7 @@ test('the cloud adds a node for the load, and removes one after it', async () =>
   const { store, select } = await open(livePresets['live-cloud']);
   const { headline, steps } = await select('Raise the load', 240);
   expect(headline.text).toBe("The pods didn't all fit, so the cluster autoscaler had the cloud add workers-1.");
-  expect(steps.join('\n')).toMatch(/cluster autoscaler asks the cloud for more.\n.*registers workers-1/);
+  expect(steps.join('\n')).toMatch(/Cluster autoscaler asks the cloud for more nodes\n.*registers workers-1/);
   expect((await select('Lower the load', 1_200)).headline.title).toBe('The autoscaler went from 6 to 3 replicas.');
   expect(store.world.machinesByRole.count('worker')).toBe(2);
 });
@@ -93,7 +93,7 @@ test('each result leads to something new, and a second visit skips what was done
   await wait(0.1);
   await kubectl('cordon -l kubernetes.io/hostname=node-2');
   await wait(60);
-  expect((await select('Bring node-2 back', 60)).headline.text).toContain('no new pods on a cordoned node');
+  expect((await select('Power on node-2', 60)).headline.text).toContain('no new pods on a cordoned node');
   await select('Uncordon node-2', 5);
   expect((await select('Overload the shop', 20)).status.load?.isStrained).toBe(true);
   await run({ type: 'traffic', service: 'shop', requestsPerSecond: 12 });
@@ -109,9 +109,11 @@ test('each result leads to something new, and a second visit skips what was done
     labels.push((await again.offer())?.label);
     markTried(again.store, [id]);
   }
-  expect(labels.join('\n')).toMatch(/lose a zone\n.*outage\n.*YAML\n.*control plane.*\n.*cloud.*\n.*GPUs\nCapstone/);
+  expect(labels.join('\n')).toMatch(
+    /whole zone\n.*outage\n.*YAML\n.*highly available.*\n.*cloud.*\n.*GPUs\nThe capstone/,
+  );
   expect((await again.offer())?.label).toBe('Delete a pod');
-  expect((await again.offer(true))?.label).toMatch(/^Capstone/);
+  expect((await again.offer(true))?.label).toMatch(/^The capstone/);
 }, 60_000);
 
 test.each([presetOf('one'), presetOf('minikube'), defaultTopology])(

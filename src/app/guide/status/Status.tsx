@@ -8,7 +8,6 @@ import { chooseStatus, type Picked } from './choose.ts';
 import { composeStatus } from './compose.ts';
 import type { StatusFacts } from './facts.ts';
 import { triedIn } from './next/try-next.ts';
-import { lastRetry } from './retry.ts';
 import { toldAction } from './situation.ts';
 import { StatusView } from './StatusView.tsx';
 import { useDiagnosis } from './useDiagnosis.ts';
@@ -29,7 +28,6 @@ export function Status({ exploring, presenting, onComparePlatforms }: StatusProp
   const [picked, pick] = usePicked(facts);
   const status = chooseStatus(facts, language, useDiagnosis(facts, language), picked);
   useStore(store().view, ({ name }) => name);
-  useStore(lastRetry, (retry) => retry?.showsHint);
   useStore(store().settings, ({ tried }) => tried);
   useEffect(() => markTried(store(), triedIn(facts)), [facts]);
   const situation = {

@@ -7,7 +7,6 @@ import { compact, paragraphs, type Block } from '../document/model.ts';
 import { isOwnNamespaceEmpty } from './choose.ts';
 import type { StatusDocument } from './model.ts';
 import { outOfServiceOffer } from './out-of-service.ts';
-import { lastRetry } from './retry.ts';
 import { endingOf, stopActions } from './rewinds.ts';
 import { stepListOf, toldAction, type Situation } from './situation.ts';
 
@@ -18,14 +17,13 @@ const StandInOffer = lazy(() =>
 const command = (line: string): Block => ({ kind: 'command', line, run: () => store().offerLine(line, true) });
 
 /** The one thing that the user is asked to do, if it takes more than a button. */
-function taskOf({ topic, facts, language }: Situation): Block[] {
+function taskOf({ topic, picked, facts, language }: Situation): Block[] {
   const t = translate('status', language);
   const { setup, retry, invitesPull, isPast } = facts;
   if (topic === 'summary' && isOwnNamespaceEmpty(facts))
     return [command('kubectl create deployment web --image=nginx --replicas=2')];
   if (invitesPull && !isPast) return [{ kind: 'actions', actions: stopActions(language) }];
-  if (retry && retry.action === undefined && lastRetry.getState()?.showsHint)
-    return [{ kind: 'hint', text: t('retry.hint') }];
+  if (retry && retry.action === undefined && picked.showsHint) return [{ kind: 'hint', text: t('retry.hint') }];
   // The command that is running may be this very step.
   if (!setup || !/^(setup|news)$/.test(topic) || isTerminalBusy(store().transcript.getState())) return [];
   const text = t(`setup.${setup.step === 'init' ? 'initHa' : 'joinControlPlane'}`);
@@ -41,17 +39,6 @@ function evidenceOf({ problem, load, action, hasPanels, facts }: Situation): Blo
   const isStateful = !facts.isPast && action?.result?.unreplaced.some((pod) => pod.isStateful);
   const node = isStateful && endingOf(action)?.node;
   return compact<Block>(...(offers ?? []), !!load?.line && command(load.line), !!node && outOfServiceOffer(node));
-}
-
-/** What isn't simulated in this cluster. */
-function caveatsOf({ facts, language }: Situation): Block[] {
-  const key = (
-    <p className="guide__note">
-      <i className="stand-in-sample" /> {translate('status', language)('standIn.key')}
-    </p>
-  );
-  const added = contributions('statusNotice').flatMap((notice) => notice());
-  return compact<Block>(facts.hasStandIns === true && { kind: 'figure', content: key }, ...added);
 }
 
 /**
@@ -75,7 +62,7 @@ export function bodyOf(
     [evidenceOf(situation), !isStandInFirst && (!list || (topic === 'problem' && problem?.logLine))],
     [standIn, isStandInFirst],
     [notes?.blocks ?? [], !list || (notes?.areNew && action === facts.actions.at(-1) && action?.result)],
-    [caveatsOf(situation), !list],
+    [contributions('statusNotice').flatMap((notice) => notice()), !list],
   ];
   const notice = notices.find(([blocks, leads]) => blocks.length > 0 && leads)?.[0];
   const others = notices.flatMap(([blocks]) => (blocks === notice ? [] : blocks));

@@ -48,6 +48,7 @@ export interface Picked {
   /** A problem's ID, or `load` for an overload. */
   readonly problem?: string;
   readonly showsDetails?: boolean;
+  readonly showsHint?: boolean;
 }
 
 const SAME_GESTURE_US = 2_000_000;
@@ -56,11 +57,10 @@ const isAboutLoad = (action: ActionRecord | undefined): boolean => /^(load|autos
 const isAboutNode = ({ kind }: ActionRecord): boolean => /^(node-failure|node-repair|add-node)$/.test(kind);
 const isAboutProcess = ({ kind }: ActionRecord): boolean => kind === 'stop' || kind === 'start';
 
-/** Whether it only led up to the `next` action: a number that a control passed, or the behavior of a new app. */
+/** Whether it only led up to the `next` action: a load that a slider passed, or the behavior of a new app. */
 function isPassed(action: ActionRecord, next: ActionRecord | undefined): boolean {
   if (action.params['standIn'] !== undefined)
     return next?.kind === 'create' && next.atUs - action.atUs < SAME_GESTURE_US;
-  if (action.kind === 'scale' && next?.kind === 'scale') return action.result?.outcome === 'superseded';
   return action.kind === 'load' && next?.kind === 'load' && !stepOf(action, 'timed-out') && !stepOf(action, 'rescaled');
 }
 
@@ -84,8 +84,9 @@ export function wordsOfAction(action: ActionRecord, facts: StatusFacts, language
 }
 
 /** Whether a problem is about the action's own objects. */
-function concerns({ keys, cause }: KnownProblem, action: ActionRecord): boolean {
+export function concerns({ keys, cause }: KnownProblem, action: ActionRecord): boolean {
   const { subjects, wait } = action;
+  if (cause === 'scaledToZero' && action.kind === 'scale' && action.params['to'] === 0) return true;
   // No process that stops or starts makes its node run out of disk space or memory.
   const isOfMachine = isAboutProcess(action) && !cause.endsWith('Pressure');
   const nodes = isOfMachine ? subjects.map((process) => `nodes/${process.split('/')[0]}`) : [];

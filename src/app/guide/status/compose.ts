@@ -67,6 +67,7 @@ function sentencesOf(situation: Situation): string[] {
     topic === 'action' && news && laterText(news, action!, language),
     ...rest,
     topic !== 'load' && !load?.isStrained && load?.scaling,
+    facts.hasStandIns === true && /^(create|rollout|fault|)$/.test(action?.kind ?? '') && t('standIn.key'),
     hasHiddenValues() && t('hiddenValues'),
     action?.isShared && translate('account', language)('shared'),
   );

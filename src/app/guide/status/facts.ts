@@ -78,7 +78,7 @@ export interface StatusFacts {
   readonly standby?: Outage | undefined;
   /** What the user and the storm have done, oldest first. */
   readonly actions: readonly ActionRecord[];
-  /** The requests that failed in each outage that had several causes, by the IDs of the actions in it. */
+  /** The requests that failed in each outage that had several causes, by the ID of its last action. */
   readonly outageTotals?: ReadonlyMap<number, number>;
   readonly silentNodes?: readonly SilentNode[];
   /** The latest decision that belongs to no action, if it is recent. */

@@ -24,7 +24,7 @@ export interface Footer {
   readonly primary?: Action | undefined;
   readonly quiet?: Action | undefined;
   readonly more?: readonly MenuGroup[];
-  /** How many problems are only under ⋯, and whether requests are failing. */
+  /** How many problems are only under ⋯, and whether one may be why requests fail. */
   readonly sign?: { readonly count: number; readonly isUrgent: boolean } | undefined;
 }
 

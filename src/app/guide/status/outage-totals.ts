@@ -6,23 +6,21 @@ import type { Store } from '../../state/index.ts';
 const GAP_US = 2_000_000;
 
 /**
- * The failed requests of each outage in which several actions had a part, by the IDs of the actions in it. Each record counts from
- * its own start to its own end, which would give one outage several totals.
+ * The failed requests of each outage in which several actions had a part, by the ID of the action that ended last. Each
+ * record counts from its own start to its own end, which would give one outage several totals. A total depends only on
+ * what happened until its action was closed, so it never changes.
  */
 export function outageTotals(tallies: Store['tallies'], actions: readonly ActionRecord[]): Map<number, number> {
-  const outages: ActionRecord[][] = [];
-  const endOf = (own: ActionRecord[]): number => Math.max(...own.map(({ requests }) => requests!.lastFailedUs!));
-  for (const action of actions.filter(({ requests }) => requests?.failed)) {
-    if (action.atUs <= endOf(outages.at(-1) ?? []) + GAP_US) outages.at(-1)!.push(action);
-    else outages.push([action]);
+  const totals = new Map<number, number>();
+  for (const { id, atUs, closedUs = 0, requests } of actions.filter((one) => one.requests?.isShared)) {
+    const outlasts = (one: ActionRecord): boolean => one.atUs < closedUs && (one.closedUs ?? Infinity) > closedUs;
+    if (actions.some((one) => outlasts(one) && /^(node-failure|stop|load|autoscale)$/.test(one.kind))) continue;
+    const fromUs = actions.reduceRight(
+      (us, one) =>
+        !outlasts(one) && (one.requests?.lastFailedUs ?? -Infinity) + GAP_US >= us ? Math.min(us, one.atUs) : us,
+      atUs,
+    );
+    totals.set(id, requests!.failed + sumOf(tallies.between(fromUs, atUs))[1]);
   }
-  return new Map(
-    outages.flatMap((own) => {
-      if (own.length === 1 && !own[0]!.requests!.isShared) return [];
-      const [, failed] = sumOf(tallies.between(own[0]!.atUs, endOf(own)));
-      // The page forgets tallies that are hours old.
-      const total = Math.max(failed, ...own.map(({ requests }) => requests!.failed));
-      return own.map(({ id }) => [id, total] as const);
-    }),
-  );
+  return totals;
 }

@@ -8,7 +8,6 @@ interface Retry {
   readonly seed: string;
   readonly atUs: number;
   readonly failed: number;
-  readonly showsHint?: boolean;
 }
 
 export const lastRetry = createStore<Retry | null>()(() => null);

@@ -285,9 +285,9 @@ export const account = {
     grace: 'A missed heartbeat could be a brief network problem, so it waits {{grace}} after the last one.',
     countsAgain: 'The controller manager has a new leader, which started that wait again.',
     timerRestarted: 'The controller manager has a new leader, which started the eviction timer again.',
-    toleration: "The node might come back, so its pods aren't evicted (deleted) at once.",
-    toleration_time:
-      "The node might come back, so a setting called a toleration gives its pods {{time}} before they're evicted (deleted).",
+    taint: 'A failed node gets a taint, a mark that evicts (deletes) its pods.',
+    toleration: "The node might come back, so its pods aren't evicted at once.",
+    toleration_time: 'The node might come back, so a pod setting called a toleration delays the eviction by {{time}}.',
   },
   /** A step that can't happen: what doesn't, and then why. */
   blocked: {

@@ -6,6 +6,7 @@ export const next = {
   powerOff: 'Power off {{node}}',
   uncordon: 'Uncordon {{node}}',
   addNode: 'Add a node',
+  scaleBack: 'Scale {{name}} back to {{replicas}}',
   rollBack: 'Roll back',
   release: 'Release a new version',
   badRelease: 'Release a broken version',

@@ -5,7 +5,7 @@ export const status = {
   skip: 'Skip the wait',
   opening: {
     title: 'What happens when a server dies?',
-    text: 'This online shop runs on three servers, called nodes, and each colored box is a pod: one running copy of an app.',
+    text: 'This online shop runs on three servers, called nodes, and each colored box is a pod: one running instance of an app.',
     prompt: 'People are shopping right now: **drag {{node}} down to cut its power.**',
   },
   otherProblems: 'Other problems',
@@ -62,7 +62,7 @@ export const status = {
       many: '{{number}} applications',
     },
     cannotRun: "Kubeglass can't run this image.",
-    key: 'Pods with this corner mark run a stand-in, not the real program. Select one for details.',
+    key: 'A pod with a corner mark runs a stand-in, not the real program.',
   },
   cannotMove:
     "**Pods can't move between nodes**, so your drag asked to delete {{name}}. A replacement is a new pod, and the scheduler picks its node.",

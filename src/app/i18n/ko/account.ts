@@ -286,9 +286,9 @@ export const account: Translation<typeof english> = {
     grace: '일시적인 네트워크 문제일 수도 있으므로, 마지막 하트비트부터 {{grace}} 동안 기다립니다.',
     countsAgain: '컨트롤러 매니저의 리더가 바뀌어 처음부터 다시 기다립니다.',
     timerRestarted: '컨트롤러 매니저의 리더가 바뀌어 축출 타이머가 처음부터 다시 시작되었습니다.',
-    toleration: '노드가 돌아올 수도 있으므로 파드를 바로 축출(삭제)하지 않습니다.',
-    toleration_time:
-      '노드가 돌아올 수도 있으므로, 톨러레이션(toleration) 설정에 따라 {{time}} 동안 기다린 뒤 파드를 축출(삭제)합니다.',
+    taint: '장애가 난 노드에는 파드를 축출(삭제)하는 표시인 테인트(taint)가 붙습니다.',
+    toleration: '노드가 돌아올 수도 있으므로 기다린 뒤에 축출합니다.',
+    toleration_time: '노드가 돌아올 수도 있으므로 파드의 톨러레이션(toleration) 설정에 따라 축출을 {{time}} 미룹니다.',
   },
   blocked: {
     title: {

@@ -198,7 +198,10 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
 /** A step's pods. One that an earlier step created needs no name. */
 function podsOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
   const created = stepOf(action, 'created');
-  const isKnown = step.kind !== 'created' && step.count === 1 && (created?.count === 1 || isInRounds(action));
+  const isKnown =
+    /^(started|ready|listed|finished)$/.test(step.kind) &&
+    step.count === 1 &&
+    (created?.count === 1 || isInRounds(action));
   return isKnown && created?.objects[0] === step.objects[0] ? say(voice, 'newPod') : podsIn(step, voice);
 }
 

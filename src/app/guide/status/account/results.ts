@@ -31,9 +31,8 @@ interface Telling {
   readonly t: (key: string, values?: object) => string;
   /** The time that the list gives a step, or else its last one, for a sentence about that step. */
   readonly timeOf: (kind?: StepKind) => { readonly time: string };
-  /** The requests that failed. With `isShared`, it's the total of an outage that other actions had a part in. */
+  /** The requests that failed, as `failedIn` counts them. */
   readonly failed: number | undefined;
-  readonly isShared: boolean;
 }
 
 /** Failures that end this long before the result are worth a sentence. */
@@ -74,10 +73,11 @@ function rolloutSentences({ action, result, t }: Telling): Sentences {
 }
 
 function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sentences {
-  const { action, result, voice, t, timeOf, failed, isShared } = telling;
+  const { action, result, voice, t, timeOf, failed } = telling;
   const { requests, params, atUs } = action;
-  const counted =
-    failed !== undefined && t(failed === 0 ? 'noneFailed' : isShared ? 'outage' : 'failed', { count: failed });
+  const isShared = requests?.isShared === true;
+  const key = failed === 0 ? 'noneFailed' : !isShared ? 'failed' : failed ? 'inAll' : 'uncounted';
+  const counted = requests !== undefined && t(key, { count: failed });
   if (result.unreplaced.length > 0) {
     const lost = { objects: result.unreplaced.map(({ key }) => key), count: result.unreplaced.length };
     const title = t('unreplaced', { count: lost.count, pods: podsIn(lost, voice) });
@@ -97,6 +97,7 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
       ? t('recovered', { count: result.newPods, ...timeOf() })
       : result.outcome === 'done' && t('nothingToReplace'),
     result.outcome === 'failed' && t('lostPods'),
+    key === 'inAll' && t('alongside'),
     isOff && failed === 1 && result.newPods === 0 && firstFailedUs <= atUs && t('inTransit'),
   ];
 }
@@ -207,9 +208,9 @@ const isSmoothRollout = (action: ActionRecord): boolean =>
   !stepOf(action, 'stuck') &&
   (stepOf(action, 'listed')?.atUs ?? Infinity) - (stepOf(action, 'deleted')?.untilUs ?? -Infinity) < 1_000_000;
 
-/** The requests that failed in an action. If other problems had a part in that, it's the total of all of them. */
+/** The requests that failed in an action. Of the actions in one outage, only the last has a number: their total. */
 export const failedIn = ({ id, requests }: ActionRecord, { outageTotals }: StatusFacts): number | undefined =>
-  outageTotals?.get(id) ?? requests?.failed;
+  requests?.isShared ? outageTotals?.get(id) : requests?.failed;
 
 /** The sentences of an action's result, the headline first and the least important last. */
 export function resultSentences(
@@ -226,19 +227,20 @@ export function resultSentences(
     const [, us] = (kind ? times.find(([step]) => step.kind === kind) : times.at(-1)) ?? [];
     return { time: timeInWords(us ?? ((kind && stepOf(action, kind)) ?? result).atUs - action.atUs, voice) };
   };
-  const isShared = facts.outageTotals?.has(action.id) === true;
-  const telling = { action, result, voice, t, timeOf, failed: failedIn(action, facts), isShared };
+  const telling = { action, result, voice, t, timeOf, failed: failedIn(action, facts) };
   const isFollowed = result.outcome !== 'superseded' && result.outcome !== 'dropped';
   const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
   if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
-  const { failed = 0 } = telling;
+  const [{ failed = 0 }, isShared] = [telling, action.requests?.isShared];
   const context = stepOf(action, 'caught-up') ? 'overload' : undefined;
   const added = stepOf(action, 'requested') && stepOf(action, 'registered');
   const growth = added && t('grown', { nodes: nodesIn(added.objects, voice) });
   return compact(
     ...ownSentences(telling),
     growth,
-    failed > 0 && t(isShared ? 'outage' : 'meanwhile', { count: failed, context }),
+    isShared && !failed && t('uncounted'),
+    // The action that took over counts them too.
+    failed > 0 && isFollowed && t(isShared ? 'together' : 'meanwhile', { count: failed, context }),
     failed > 0 && !isShared && isSmoothRollout(action) && t('stoppedEarly'),
   );
 }

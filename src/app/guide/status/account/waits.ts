@@ -78,9 +78,9 @@ function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFact
   if (wait.kind === 'evict') {
     const seconds = stepOf(action, 'tainted')?.params['seconds'];
     const time = seconds === undefined ? {} : { time: duration(Number(seconds) * 1_000_000), context: 'time' };
-    return compact(traffic, restarted, say(voice, 'wait.toleration', time))
-      .join(' ')
-      .trim();
+    const isUrgent = emptied !== undefined || /^(failing|down)$/.test(facts.users);
+    const first = isUrgent ? traffic : !restarted && say(voice, 'wait.taint');
+    return compact(first, restarted, say(voice, 'wait.toleration', time)).join(' ');
   }
   const notice = wait.kind === 'notice' && noticeOf(action, facts);
   if (!notice) return wait.kind === 'notice' ? '' : traffic;

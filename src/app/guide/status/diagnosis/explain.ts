@@ -10,6 +10,7 @@ import { nameOf } from '../../../views/network/requests.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import { sentencesIn } from '../model.ts';
+import type { Obstacle } from '../obstacles.ts';
 import { outageWords } from '../outage-words.ts';
 import { advisedCommand, isDeletedService } from './advice.ts';
 import { outageCauses, type CauseId } from './causes.ts';
@@ -140,11 +141,16 @@ function schedulingText(problem: Problem, context: Context): string[] {
   const kinds = parseSchedulerMessage(detail).reasons.map(({ kind }) => kind);
   const extended = extendedIn(detail);
   const rule = (['antiAffinity', 'spread'] as const).find((kind) => kinds.includes(kind)) ?? 'affinity';
-  const reasons = obstacles.slice(0, 3).map(({ what, count }) => {
-    const nodes = textOf(language, 'nodes', { count });
-    const variant = what === 'resources' && extended ? 'extended' : undefined;
-    return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes, extended, context: variant });
-  });
+  // The guide shows two reasons, and a node that is cordoned says more than a second resource.
+  const isRepeated = ({ what }: Obstacle): number => Number(what === 'memory' && obstacles[0]!.what === 'cpu');
+  const reasons = obstacles
+    .toSorted((a, b) => isRepeated(a) - isRepeated(b))
+    .slice(0, 3)
+    .map(({ what, count }) => {
+      const nodes = textOf(language, 'nodes', { count });
+      const variant = what === 'resources' && extended ? 'extended' : undefined;
+      return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes, extended, context: variant });
+    });
   const mark = autoscalerMark(problem, context);
   return compact(...reasons, mark && whyText(language, mark.method, mark.params, mark));
 }

@@ -1,4 +1,4 @@
-import { usesKubeadm } from '../../../../protocol/index.ts';
+import { usesKubeadm, type ActionRecord } from '../../../../protocol/index.ts';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
 import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
@@ -51,10 +51,23 @@ function canAddNode(): boolean {
   return ownsCluster() && !isJoining && !topology.getState()?.autoscaler && !usesKubeadm(topology.getState());
 }
 
+/** Whether the action scaled a workload to 0, where it still is. */
+const isEmptying = ({ kind, subjects }: ActionRecord): boolean =>
+  kind === 'scale' && store().world.object(subjects[0]!)?.object['spec'].replicas === 0;
+
 /** The change that ends a problem, if there is a plain one. Unlike a command, it leaves the guide on a phone's screen. */
 export function fixOf({ undo, needsNode, cause }: Explanation, language: Language): Action | undefined {
   const t = translate('next', language);
   if (undo) return { label: t('rollBack'), run: () => kubectl(undo) };
+  const emptied = cause === 'scaledToZero' && actionsOf(store().world).findLast(isEmptying);
+  if (emptied) {
+    const [{ resource, namespace, name }, count] = [
+      splitObjectKey(emptied.subjects[0]!),
+      Number(emptied.params['from']),
+    ];
+    const line = `kubectl scale ${resource.slice(0, -1)}/${name} --replicas=${count}${namespaceFlag(namespace)}`;
+    return { label: t('scaleBack', { name, replicas: count }), run: () => kubectl(line) };
+  }
   // A node that is cordoned or powered off comes before a new one.
   const regained = (needsNode || /^(cordon|unhealthyNodes)$/.test(cause)) && ownsCluster() && regainNode(language);
   if (regained || !needsNode) return regained || undefined;

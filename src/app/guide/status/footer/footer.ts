@@ -2,7 +2,7 @@ import type { ActionRecord } from '../../../../protocol/index.ts';
 import { translate } from '../../../i18n/index.ts';
 import { menuActions } from '../../../registry/feature/index.ts';
 import { compact, type Action } from '../../document/model.ts';
-import { nameForViewer, wordsOfAction } from '../choose.ts';
+import { concerns, nameForViewer, wordsOfAction } from '../choose.ts';
 import type { Footer, MenuGroup, StatusDocument } from '../model.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { OFFERS } from './offers.ts';
@@ -24,7 +24,7 @@ const isTrouble = ({ kind, wait }: ActionRecord): boolean =>
 
 /** What the headline isn't about: the other problems, the actions in progress and the earlier results. */
 function othersOf(situation: Situation): Pick<Footer, 'sign'> & Record<'current' | 'past', MenuGroup[]> {
-  const { topic, action, otherProblems, load, facts, language, pick } = situation;
+  const { topic, action, problem, otherProblems, load, facts, language, pick } = situation;
   const t = translate('account', language);
   const untold = compact(!toldAction(situation) && action);
   const open = [...untold.filter(({ result }) => !result), ...situation.open];
@@ -37,11 +37,16 @@ function othersOf(situation: Situation): Pick<Footer, 'sign'> & Record<'current'
     ...overload.map((label) => ({ label, run: () => pick({ problem: 'load' }) })),
     ...distinct.map(({ id, summary }) => ({ label: summary, run: () => pick({ problem: id }) })),
   ];
-  // The failure behind a problem's headline isn't a second problem.
-  const failures = (topic === 'problem' ? situation.open : open).filter(isTrouble);
+  // What the headline gives as its cause isn't a second problem.
+  const isCause = (one: ActionRecord): boolean =>
+    (one.kind === 'stop' && one.subjects.some((id) => id.endsWith(`/${action?.wait?.obstacle}`))) ||
+    (topic === 'problem' && concerns(problem!, one));
+  const failures = open.filter((one) => isTrouble(one) && !isCause(one));
   const count = overload.length + distinct.filter((one) => one.failsRequests || !one.isQuiet).length + failures.length;
+  const mayFail =
+    overload.length > 0 || distinct.some((one) => one.failsRequests) || failures.some(({ params }) => params['fault']);
   return {
-    sign: count > 0 ? { count, isUrgent: /^(failing|down)$/.test(facts.users) } : undefined,
+    sign: count > 0 ? { count, isUrgent: mayFail && /^(failing|down)$/.test(facts.users) } : undefined,
     current: [
       { label: translate('status', language)('otherProblems'), actions: problems },
       { label: t('open'), actions: open.map((one) => entryOf(one, situation)) },

@@ -12,7 +12,6 @@ import { skipAction } from '../account/on-stage.ts';
 import { invitationOf } from '../next/invitations.ts';
 import { addShop } from '../next/shop.ts';
 import { tryNext } from '../next/try-next.ts';
-import { lastRetry } from '../retry.ts';
 import { endingOf, isSolved, rewindsOf } from '../rewinds.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { DEMO_NODE } from '../usePullableNode.ts';
@@ -71,11 +70,13 @@ const attempt: Offer = (situation) => {
   return isReady && store().world.get('machines', node)?.powered && powerOff(node, situation);
 };
 
-const hint: Offer = ({ facts: { retry }, language }) => {
-  const showsHint = lastRetry.getState()?.showsHint === true;
+const hint: Offer = ({ facts: { retry }, picked: { showsHint }, pick, language }) => {
   const label = translate('status', language)(showsHint ? 'retry.hideHint' : 'retry.showHint');
-  return retry && retry.action === undefined && { label, run: () => lastRetry.setState({ showsHint: !showsHint }) };
+  return retry && retry.action === undefined && { label, run: () => pick({ showsHint: !showsHint }) };
 };
+
+/** Nothing takes over after these waits, so a repair is the better offer. */
+const isFutile = ({ facts }: Situation): boolean => /^(ends|exit)$/.test(facts.wait?.[1] ?? '');
 
 /** Something new, once there is nothing left to watch. */
 const next: Offer = ({ topic, action, facts, language, hasPanels }) => {
@@ -140,6 +141,7 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', now(invitation)],
   ['primary', now(({ load, topic, action }) => (topic === 'load' || !action?.result) && load?.cure)],
   ['primary', (situation) => situation.topic === 'problem' && !isFault(situation) && problemActions(situation)],
+  ['primary', now((situation) => isFutile(situation) && repairAction(situation.language))],
   ['primary', ({ facts, hurry, language }) => !hurry && skipAction(facts, language)],
   ['primary', now(attempt)],
   ['primary', now((situation) => rewindsOf(situation).retry)],

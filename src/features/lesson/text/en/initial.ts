@@ -5,6 +5,6 @@ export const lessonMenu = {
   course: 'Start the course',
   continueCourse: 'Continue the course',
   lessons: 'All lessons',
-  outage: 'Lesson: replay a real outage',
-  capstone: 'Capstone lesson: keep a shop running',
+  outage: "Replay a real outage",
+  capstone: "The capstone lesson",
 } as const;

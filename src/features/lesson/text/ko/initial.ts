@@ -7,6 +7,6 @@ export const lessonMenu: Translation<typeof english> = {
   course: '코스 시작하기',
   continueCourse: '코스 이어서 하기',
   lessons: '모든 레슨',
-  outage: '레슨: 실제 장애 사례 재현',
-  capstone: '종합 실습 레슨: 쇼핑몰 운영하기',
+  outage: "실제 장애 사례 재현",
+  capstone: "종합 실습 레슨",
 };
