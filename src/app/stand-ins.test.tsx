@@ -37,7 +37,7 @@ test("the status says that it can't run an unknown image, and its offer makes th
   const { store, wait } = await open({ image: UNKNOWN, livenessProbe: failingProbe }, 400);
   render(
     <>
-      <Status exploring={false} presenting={false} onComparePlatforms={ignore} />
+      <Status exploring={false} presenting={false} />
       <PodField node="node-1" width={300} height={100} lost={false} />
     </>,
   );

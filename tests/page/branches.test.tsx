@@ -17,7 +17,7 @@ test('skip a wait, undo the fault, compare the two futures and redo', async () =
   await app.command({ type: 'fault', fault: 'power-off', target: 'node-1' });
   await app.advanceTo(faultMs + 70_000);
   // Until the guide catches up, its button skips the earlier wait for NotReady.
-  await shows(/will be evicted \(deleted\)/);
+  await shows(/Taint eviction controller will evict web-/);
   await press(/Skip the wait/);
   await screen.findByText(/^Skipped .*web-/);
   expect((await app.state()).nowMs).toBeGreaterThan(faultMs + 340_000);

@@ -3,12 +3,13 @@ import { expect, test } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { captionShows, click, find, inspector, isRemoved, press, region, shows } from '../harness/app/find.ts';
+import { offer, offers } from '../harness/app/offers.ts';
 
 const has = (role: string, name: string): boolean => screen.queryByRole(role, { name }) !== null;
 const markers = (): number => document.querySelectorAll('.timeline__bookmark').length;
 const guide = () => document.querySelector<HTMLElement>('.guide')!;
 
-test('controls appear when they are useful, and the opening ends with its offers in view', async () => {
+test('controls appear when they are useful, and the opening ends with two offers in view and the rest in a menu', async () => {
   const app = await openApp({ first: true, hash: '' });
   await find('button', 'Pause');
   expect([has('button', 'Step'), has('button', 'Undo'), has('tab', 'Metrics'), markers()]).toEqual([
@@ -23,39 +24,45 @@ test('controls appear when they are useful, and the opening ends with its offers
   expect([markers(), store().notices.getState().notices]).toEqual([1, []]);
   await app.advanceBy(400_000);
   await find('button', 'Step');
-  await captionShows('Kubernetes replaced the pods');
+  await captionShows('The lost pod was replaced');
   const labels = [...guide().querySelectorAll('.button:not(.button--icon)')].map(({ textContent }) => textContent);
-  expect(labels).toEqual([
-    'Rewind and get it to zero',
-    'Rewind and stop something else',
+  expect(labels).toEqual(['Rewind and get it to zero', 'Power on node-2', '']);
+  expect((await offers()).slice(2)).toEqual([
+    'Try next: Delete a pod',
     'Watch again',
+    'Rewind and stop something else',
+    'Undo this',
+    'Watch it step by step',
+    'Be the control plane',
+    'Compare without Kubernetes',
     'Share this run',
-    'More',
-    'Delete a pod',
-    'Power on node-2',
-    'Start the first lesson',
+    'Start the course',
+    'Try your own YAML',
   ]);
   await click('tab', 'Events');
   await find('tab', 'Metrics');
 });
 
 test.each([
-  { fault: 'freeze', target: 'node-1/kubelet' },
-  { fault: 'stop', target: 'control-plane/kube-scheduler' },
-  { fault: 'cut', target: 'node-1', peer: 'kube-apiserver' },
-] as const)('Repair is in the guide until $fault is undone, and keeps its place under Break', async (fault) => {
-  const app = await openApp({ first: true, hash: '#start=shop' });
-  await app.command({ type: 'fault', ...fault });
-  if (fault.fault === 'stop') await click('button', "Show the cluster's status");
-  const repair = await find('button', 'Repair', guide());
-  await click('tab', 'Break');
-  await find('button', 'Power off a node');
-  const tools = [...document.querySelectorAll('[data-breakage]')];
-  expect(tools[4]).toHaveAccessibleName('Repair');
-  await app.user.click(repair);
-  await isRemoved(repair);
-  expect([...document.querySelectorAll('[data-breakage]')]).toEqual(tools);
-});
+  { fault: 'freeze', target: 'node-1/kubelet', name: /^Unfreeze: .*kubelet/ },
+  { fault: 'stop', target: 'control-plane/kube-scheduler', name: 'Start kube-scheduler' },
+  { fault: 'cut', target: 'node-1', peer: 'kube-apiserver', name: /^Heal link: node-1/ },
+] as const)(
+  'the guide has a repair until $fault is undone, and Repair keeps its place under Break',
+  async ({ name, ...fault }) => {
+    const app = await openApp({ first: true, hash: '#start=shop' });
+    await app.command({ type: 'fault', ...fault });
+    if (fault.fault === 'stop') await offer("Show the cluster's status");
+    const repair = await find('button', name, guide());
+    await click('tab', 'Break');
+    await find('button', 'Power off a node');
+    const tools = [...document.querySelectorAll('[data-breakage]')];
+    expect(tools[4]).toHaveAccessibleName('Repair');
+    await app.user.click(repair);
+    await isRemoved(repair);
+    expect([...document.querySelectorAll('[data-breakage]')]).toEqual(tools);
+  },
+);
 
 test("the inspector starts with an object's state and its problem", async () => {
   const app = await openApp({ hash: '#start=shop' });

@@ -2,6 +2,7 @@ import { screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../harness/app.tsx';
 import { click, find, inspector as findInspector, press, shows } from '../harness/app/find.ts';
+import { findOffer } from '../harness/app/offers.ts';
 import { alertWith, card, select } from '../harness/app/select.ts';
 import { bigDeployment } from '../harness/scenario-manifests.ts';
 
@@ -17,7 +18,11 @@ test('with the cloud quota used up, the page explains why a pod is Pending, and 
   await app.advanceBy(40_000);
   await shows('scale-up failed', await card('cluster-autoscaler'));
   await shows('New VM refused', await card('VM quota'));
-  await shows(/The cloud request for big-.* will be retried in 4 min/);
+  const skip = await findOffer('Skip the wait');
+  await waitFor(() =>
+    expect(skip).toHaveAccessibleDescription(/The cloud request for big-.* will be retried in 4 min/),
+  );
+  await app.user.keyboard('{Escape}');
 
   await press(/^big-/, await select('.pending'));
   const inspector = await findInspector();

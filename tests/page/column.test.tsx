@@ -16,7 +16,7 @@ test('the inspector replaces the guide until the user breaks something from it',
   await press(/and see$/, pane);
   await isRemoved(pane);
   expect(guide()).toBeVisible();
-  await shows('node-2 lost power', guide());
+  await shows('You powered off node-2', guide());
 });
 
 test('Break stays open on a laptop, and the way back shows the guide’s news', async () => {

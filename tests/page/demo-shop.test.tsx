@@ -1,13 +1,14 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp, type App } from '../harness/app.tsx';
-import { click, find, inspector as findInspector, press, region, shows } from '../harness/app/find.ts';
+import { captionShows, click, find, inspector as findInspector, press, region, shows } from '../harness/app/find.ts';
+import { findEarlier, isNotOffered, offers } from '../harness/app/offers.ts';
 import { card, select } from '../harness/app/select.ts';
 import { openTerminal, terminalShows, typeKeys } from '../harness/app/terminal.ts';
 
 const openShop = (): Promise<App> => openApp({ first: true, hash: '' });
 const shopPods = () => document.querySelectorAll<HTMLElement>('button.pod[aria-label^="shop-"]');
-const skipButton = () => screen.queryByRole('button', { name: /Skip the wait/ });
+const SKIP = 'Skip the wait';
 
 test('the inspector explains a node, and a double-click opens its Inside tab', async () => {
   const app = await openShop();
@@ -77,7 +78,7 @@ test("the terminal's suggestion runs, and the tour starts at its first step on a
   await find('heading', /Create a Deployment/, await region('Lesson'));
 });
 
-test('when the node of the only replica fails, the status says that every request is failing', async () => {
+test('when the node of the only replica fails, the status says that its Service has no pod left', async () => {
   const app = await openShop();
   await app.command({ type: 'speed', speed: 1 });
   await app.command({ type: 'kubectl', line: 'kubectl scale deployment shop --replicas=1' });
@@ -90,7 +91,7 @@ test('when the node of the only replica fails, the status says that every reques
   }))!;
   await app.command({ type: 'fault', fault: 'power-off', target: stdout });
   await app.advanceBy(70_000);
-  await shows('Every request to a Service is failing.');
+  await captionShows('The Service shop has no Ready pod left.');
 });
 
 test('the status follows a node that comes back, and no skip is offered that would pass over its return', async () => {
@@ -100,13 +101,13 @@ test('the status follows a node that comes back, and no skip is offered that wou
   await shows("Kubernetes hasn't noticed yet.");
   await app.advanceTo(120_000);
   await shows("node-2 is NotReady, but its pods aren't replaced yet.");
-  expect(skipButton()).toBeInTheDocument();
+  await find('button', SKIP);
   await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
   await shows("node-2 isn't up yet.");
-  expect(skipButton()).toBeNull();
+  expect(await offers()).not.toContain(SKIP);
   await app.advanceTo(150_000);
   await shows(/evicted, so it stayed where it was/);
-  expect(await find('group', 'Earlier results')).toHaveTextContent(/node-2 lost power: \d+ requests failed\./);
+  expect(await findEarlier('You powered off node-2')).toHaveAccessibleDescription(/^\d+ requests failed\.$/);
 });
 
 test('no skip is offered while a pod is starting', async () => {
@@ -119,11 +120,11 @@ test('no skip is offered while a pod is starting', async () => {
   };
   await run('run deaf --image=busybox -- sleep 9999', 100_000);
   await run('delete pod deaf --grace-period=600 --wait=false', 105_000);
-  await waitFor(() => expect(skipButton()).toBeInTheDocument());
+  await find('button', SKIP);
   await run('run new --image=httpd', 106_000);
-  await waitFor(() => expect(skipButton()).toBeNull());
+  await isNotOffered(SKIP);
   await app.advanceTo(160_000);
-  await waitFor(() => expect(skipButton()).toBeInTheDocument());
+  await find('button', SKIP);
 });
 
 test("a tutorial's first command offers an empty cluster, once", async () => {

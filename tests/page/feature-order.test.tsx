@@ -2,18 +2,13 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../harness/app.tsx';
+import { offers } from '../harness/app/offers.ts';
 
 const textsOf = (elements: readonly HTMLElement[]): string[] => elements.map(({ textContent }) => textContent);
 
 test("the features' entries have their places in the menus, the palette and the Learn panel", async () => {
   const app = await openApp({ hash: '#start=shop' });
-  const status = screen.getByRole('region', { name: 'Cluster status' });
-  expect(textsOf(within(status).getAllByRole('button')).slice(-4)).toEqual([
-    'How a pod is created, in nine steps',
-    'Start the course',
-    'All lessons',
-    'Try your own YAML',
-  ]);
+  expect(await offers()).toEqual(['Power off node-2', 'Start the course', 'Try your own YAML']);
 
   await app.user.click(await screen.findByRole('button', { name: 'More' }));
   expect(textsOf(await screen.findAllByRole('menuitem')).slice(0, 10)).toEqual([

@@ -1,7 +1,9 @@
-import { screen, waitFor } from '@testing-library/react';
+import { act, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { navigate } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
-import { click, find, press, shows } from '../harness/app/find.ts';
+import { click, find, shows } from '../harness/app/find.ts';
+import { offer } from '../harness/app/offers.ts';
 
 test('the filter appears with a second namespace, hides the other one, and the guide takes it off', async () => {
   const app = await openApp({ hash: '#start=live-shop@1.37' });
@@ -15,12 +17,16 @@ test('the filter appears with a second namespace, hides the other one, and the g
   (await find('combobox', 'Namespace')).focus();
   await app.user.keyboard('{Enter}');
   await click('option', 'Namespace staging');
-  await shows('5 of your pods are hidden.');
   await waitFor(() => expect(screen.getAllByRole('button', { name: /^(shop|cart)-/ })).toHaveLength(1));
   for (const name of ['Users', 'Deployment cart', 'Service shop'])
     expect(screen.queryByRole('group', { name })).toBeNull();
 
-  await press('Show all namespaces');
+  // Explore replaces the last result with a summary, which says what it leaves out.
+  await click('tab', 'Explore');
+  await shows('The namespace filter hides 5 more of your pods.');
+
+  await offer('Show all namespaces');
+  act(() => navigate({ mode: 'stage' }));
   await find('group', 'Deployment staging/shop');
   await find('group', 'Users');
 });

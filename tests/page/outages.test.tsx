@@ -4,13 +4,14 @@ import { navigate, store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { card } from '../harness/app/select.ts';
 import { captionShows, click, find, press, region, shows } from '../harness/app/find.ts';
+import { findOffer, isNotOffered, isOffered, offer } from '../harness/app/offers.ts';
 
 test('a stopped scheduler shows its actual state, what Kubernetes believes, and which pods wait', async () => {
   const app = await openApp({ first: true, hash: '' });
   // Auto tempo would race through the wait that is checked here.
   await app.command({ type: 'speed', speed: 1 });
   await app.command({ type: 'fault', fault: 'stop', target: 'control-plane/kube-scheduler' });
-  await press("Show the cluster's status");
+  await offer("Show the cluster's status");
   await captionShows("New pods won't be scheduled.");
   const scheduler = await card('kube-scheduler');
   await shows(/^Really\s*stopped$/, await find('group', 'Really', scheduler));
@@ -19,7 +20,7 @@ test('a stopped scheduler shows its actual state, what Kubernetes believes, and 
 
   await app.command({ type: 'kubectl', line: 'kubectl scale deployment/shop --replicas=5' });
   await captionShows('2 pods are Pending because no scheduler is active.');
-  await press('Skip the wait');
+  await offer('Skip the wait');
   await shows('Stopped. 2 pods are waiting.', scheduler);
   expect(within(scheduler).queryByRole('progressbar')).toBeNull();
 
@@ -39,7 +40,7 @@ test("another of three schedulers takes over when the leader's Lease expires, an
   });
   expect((await app.state()).nodes).toBe(6);
   await app.command({ type: 'fault', fault: 'stop', target: leader });
-  await press("Show the cluster's status");
+  await offer("Show the cluster's status");
   await captionShows(/Lease is still valid. When it expires, control-plane\S* can take over/);
   await press('Skip the wait');
   await captionShows(/^control-plane\S* took over after \d+ seconds/);
@@ -57,11 +58,12 @@ test('the caption explains why a pod fits on no node, and offers the view that s
   );
   const status = await region('Cluster status');
   expect(store().view.getState().name).toBe('cluster');
-  await press('Open the Capacity view', status);
+  await offer('Open the Capacity view');
   await find('figure', 'Capacity view');
+  await offer('Details');
   await shows('kubectl describe pod big', status);
-  await find('button', 'Lesson: Why is my pod Pending?', status);
-  await waitFor(() => expect(status).not.toHaveTextContent('Open the Capacity view'));
+  await isOffered('Lesson: Why is my pod Pending?');
+  await isNotOffered('Open the Capacity view');
 
   // The user's view stays, and the button opens the other one.
   await click('tab', 'App');
@@ -73,18 +75,18 @@ test('the caption explains why a pod fits on no node, and offers the view that s
   await captionShows('broken keeps crashing.');
   await shows('Last log message before it exited: **<b>no</b>**', status);
   expect(screen.getByRole('tab', { name: 'App' })).toHaveAttribute('aria-selected', 'true');
-  await press('Open the Pod view', status);
+  await offer('Open the Pod view');
   await find('figure', 'Pod view');
 
   // An open view is never offered again. The button appears only if the user chose another subject.
   act(() => navigate({ view: 'pod', subject: 'pods/default/big' }));
-  await find('button', 'Show broken', status);
+  await isOffered('Show broken');
   act(() => navigate({ view: 'pod', subject: undefined }));
-  await waitFor(() => expect(status).not.toHaveTextContent(/Show broken|Open the Pod view/));
+  await isNotOffered('Show broken', 'Open the Pod view');
 
   // Nothing happens right when a back-off ends, so a notice explains the skip.
   await app.advanceBy(30_000);
-  await press('Skip the wait', status);
+  await offer('Skip the wait');
   await shows('the kubelet restarts broken at its next sync');
 });
 
@@ -98,17 +100,17 @@ test('after a recovery the user can try again, and the ending compares the two r
   };
   await powerOffAndWait();
   const failed = parseInt((await caption(/^\d+ requests failed\.$/)).textContent);
-  await captionShows(/Kubernetes replaced the pods from node-2 in [56] minutes/);
+  await captionShows(/The lost pod was replaced after [56] minutes/);
   expect(await find('group', 'Users')).toHaveTextContent(/^Users 12 per secondAll answered$/);
   expect(document.querySelector('.users__failed')).not.toHaveAttribute('d', '');
   const ending = await region('Cluster status');
-  await shows(/The scheduler picks node-[13]/, ending);
-  expect(ending).not.toHaveTextContent('takes back');
+  await shows(/Scheduler picks node-[13]/, ending);
+  expect(ending).not.toHaveTextContent('moves your later changes');
   await press('Rewind and get it to zero', ending);
   await captionShows(`Last time, ${failed} requests failed`);
   expect(ending).not.toHaveTextContent(/drain|evict/i);
   await press('Hint', ending);
-  await captionShows('evict its pods first');
+  await shows('evict its pods first', ending);
 
   await app.command({ type: 'speed', speed: 60 });
   await app.command({ type: 'kubectl', line: 'drain node-2 --ignore-daemonsets --delete-emptydir-data' });
@@ -116,7 +118,9 @@ test('after a recovery the user can try again, and the ending compares the two r
   await powerOffAndWait();
   await captionShows('You did it: no requests failed.');
   await captionShows(`Last time, ${failed} failed.`);
-  await shows(/Rewinding to 0:5\d also takes back your later changes/, ending);
+  expect(await findOffer('Rewind and stop something else')).toHaveAccessibleDescription(
+    /^Rewinding to 0:5\d moves your later changes to “Other futures”/,
+  );
   await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
   await app.advanceBy(15_000);
   await captionShows('node-2 was Ready again');
@@ -127,7 +131,7 @@ test('after a recovery the user can stop a component of the healthy cluster', as
   await press('Power off node-2');
   await find('button', 'Power on node-2', await region('Cluster status'));
   await app.advanceBy(420_000);
-  await press('Rewind and stop something else');
+  await offer('Rewind and stop something else');
   await press('Stop etcd');
   await waitFor(() => expect(store().world.get('actors', 'control-plane/etcd')?.state).toBe('stopped'));
   expect(store().world.get('machines', 'node-2')?.powered).toBe(true);

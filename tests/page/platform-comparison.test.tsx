@@ -81,9 +81,8 @@ test.for([
   ['shutdown', 0],
 ] as const)('the ending after %s has %i menu items that open the comparison', async ([type, count]) => {
   await open([fault(type)], 370);
-  const callbacks = { onComparePlatforms: ignore };
-  render(<Status presenting={false} exploring={false} {...callbacks} />);
-  fireEvent.keyDown(await screen.findByRole('button', { name: 'More' }), { key: 'Enter' });
+  render(<Status presenting={false} exploring={false} />);
+  fireEvent.keyDown(await screen.findByRole('button', { name: 'Other actions' }), { key: 'Enter' });
   expect(await screen.findByRole('menuitem', { name: 'Be the control plane' })).toBeInTheDocument();
   expect(screen.queryAllByRole('menuitem', { name: 'Compare without Kubernetes' })).toHaveLength(count);
 });

@@ -4,6 +4,7 @@ import { openRail } from '../../src/app/shell/column/panes.ts';
 import { openApp, phone, type App } from '../harness/app.tsx';
 import { card } from '../harness/app/select.ts';
 import { captionShows, click, find, isRemoved, press, shows } from '../harness/app/find.ts';
+import { offer } from '../harness/app/offers.ts';
 
 async function pressEnterOn(app: App, name: string): Promise<void> {
   // The panel takes the focus in the frame after it opens.
@@ -108,6 +109,6 @@ test.each(['list', 'stage'])('on a phone, picking a target on the %s shows the d
   await app.user.click((await within(parent).findAllByRole('button', { name: /^shop-/ }))[0]!);
   await shows('stopped responding', await find('region', 'Cluster status'));
   expect(document.querySelector('.rail__panel')).toBeNull();
-  await press('Repair');
+  await offer(/^Resume container: /);
   await captionShows(/Resumed a container/);
 });

@@ -1,6 +1,6 @@
-import { screen } from '@testing-library/react';
-import { userEvent } from '@testing-library/user-event';
+import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { findEarlier } from '../harness/app/offers.ts';
 import { playRandomly, playScript } from '../play/play.ts';
 import { readScreen } from '../play/screen.ts';
 
@@ -34,10 +34,10 @@ test("the users' earlier failures are those of the action that the guide lists",
     wait 120
     wait 120
   `);
-  const earlier = screen.getByRole('button', { name: /^node-2 lost power/ });
+  const earlier = await findEarlier('You powered off node-2');
   const redBars = () => document.querySelector('.users__failed')!.getAttribute('d');
   const last = redBars();
-  await userEvent.click(earlier, { delay: null });
+  fireEvent.click(earlier);
   expect(new Set(['', last, redBars()]).size).toBe(3);
 });
 
@@ -49,4 +49,17 @@ test("a write that etcd can't store isn't said to be on its way for long", async
     wait 2
   `);
   expect(screen.getByLabelText('Caption')).toHaveTextContent("Changes can't be stored in etcd.");
+});
+
+test("the tester selects the items of the guide's ⋯ menu", async () => {
+  await playScript(`
+    fault power-off node-2
+    wait 10
+    fault power-on node-2
+    wait 45
+    open Other actions
+    select Earlier results
+    select You powered off node-2
+  `);
+  expect(readScreen().guide).toContain('Back to the latest action');
 });

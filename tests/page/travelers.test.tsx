@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { captionShows, find, press, shows } from '../harness/app/find.ts';
+import { offer } from '../harness/app/offers.ts';
 
 const NEW = 'shop-66d4c6d7b5-rn8wm';
 const traveler = (name: string): HTMLElement | null => document.querySelector(`[data-traveler="${name}"]`);
@@ -31,7 +32,7 @@ test('a new pod travels, appears where it arrives, and goes back with the timeli
   expect(pod(NEW)).toHaveClass('pod--away');
   // The step that is under way is the current one, and the nodes' verdicts come before the pod arrives.
   expect(stage().querySelector('.number--now')).toHaveTextContent('4');
-  expect(screen.getByRole('listitem', { current: 'step' })).toHaveTextContent('the scheduler picks a node');
+  expect(screen.getByRole('listitem', { current: 'step' })).toHaveTextContent('Scheduler will pick a node');
   expect(stage()).toHaveTextContent('Chosen for its resources');
 
   await press('Skip to the result');
@@ -98,8 +99,8 @@ test('scaling down waits for the kubelet, and the guide keeps its command unless
   const app = await openApp({ first: true, hash: '', moves: true });
   await press('Scale shop down');
   const steps = await find('list', 'What happened');
-  await waitFor(() => expect(steps).toHaveTextContent('The ReplicaSet controller deletes'));
-  expect(within(steps).getAllByRole('listitem').at(-1)).toHaveTextContent('Next, a kubelet');
+  await waitFor(() => expect(steps).toHaveTextContent('ReplicaSet controller deletes'));
+  expect(within(steps).getAllByRole('listitem').at(-1)).toHaveTextContent(/kubelet waits for shop-\w+ to stop/);
   await app.advanceBy(120_000);
   const [guide, code] = [await find('region', 'Cluster status'), 'kubectl scale deployment/shop --replicas=2'];
   expect(guide).toHaveTextContent(code);
@@ -115,7 +116,7 @@ test('Watch again plays after a drag of the timeline that never reported its end
   (await find('slider', 'Timeline')).focus();
   await app.user.keyboard('{ArrowLeft}{End}{End}');
   expect(store().playback.getState().scrubbing).toBe(false);
-  await press('Watch again');
+  await offer('Watch again');
   await waitFor(() => expect(traveler(NEW)).toHaveTextContent('no node yet'));
 });
 

@@ -5,6 +5,7 @@ import { store } from '../../src/app/state/index.ts';
 import { shop } from '../../src/protocol/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { captionShows, find, press, shows } from '../harness/app/find.ts';
+import { offer, showEarlier } from '../harness/app/offers.ts';
 
 const steps = async (): Promise<HTMLElement[]> => within(await find('list', 'What happened')).getAllByRole('listitem');
 
@@ -14,7 +15,7 @@ test('selecting a step highlights it without rewinding, and Watch again rewinds'
   await app.advanceBy(5_000);
   await captionShows(/^The new pod was serving after/);
   const created = (await steps())[2]!;
-  const [, suffix] = /creates shop-(\w+)\./.exec(created.textContent)!;
+  const [, suffix] = /creates shop-(\w+)/.exec(created.textContent)!;
   const named = () => [...document.querySelectorAll('.pod.is-named')].map((pod) => pod.getAttribute('aria-label'));
   await app.user.click(created);
   await waitFor(() => expect(named()).toEqual([expect.stringMatching(`-${suffix}$`)]));
@@ -23,25 +24,26 @@ test('selecting a step highlights it without rewinding, and Watch again rewinds'
   await app.user.click(within(created).getByRole('button', { pressed: true }));
   await waitFor(() => expect(named()).toEqual([]));
 
-  await press('Watch again');
+  await offer('Watch again');
   await shows("You're viewing the past");
 });
 
-test('the experiments of a stopped scheduler come with the steps of what the user does', async () => {
+test('the experiments of a stopped scheduler give way to the steps of what the user does', async () => {
   const app = await openApp({ first: true, hash: '' });
   await app.command({ type: 'fault', fault: 'stop', target: 'control-plane/kube-scheduler' });
   await find('group', 'What still works?');
   await press('Scale shop up');
   await app.advanceBy(3_000);
-  await waitFor(() =>
-    expect(screen.getAllByRole('list', { name: 'What happened' })[0]).toHaveTextContent('Nothing picks a node'),
-  );
-  await press('Put it back');
+  await shows('Nothing picks a node', await find('list', 'What happened'));
+  expect(screen.queryByRole('group', { name: 'What still works?' })).toBeNull();
+  await offer('What still works?');
+  await find('group', 'What still works?');
+  await offer('Start kube-scheduler');
   await app.advanceBy(25_000);
   await captionShows(/^The new pod was serving after/);
 });
 
-test("a shared link opens on the sender's last result, with the earlier ones a click away", async () => {
+test("a shared link opens on the sender's last result, with the earlier ones in its menu", async () => {
   const commands = [
     ...shop.commands,
     { atUs: 50_000_000, command: { type: 'fault', fault: 'add-node', target: 'node-4' } },
@@ -49,9 +51,9 @@ test("a shared link opens on the sender's last result, with the earlier ones a c
   ] as const;
   await openApp({ hash: encodeShareLink({ ...shop, commands, playheadUs: 90_000_000 }) });
   await captionShows(/^The new pod was Ready after/);
-  await press(/^node-4 was added/, await find('group', 'Earlier results'));
+  await showEarlier('You added node-4');
   await captionShows(/^node-4 was Ready after .* zone-a/);
-  expect((await steps())[2]).toHaveTextContent('The kubelet registers node-4');
+  expect((await steps())[2]).toHaveTextContent('kubelet registers node-4');
   await press('Back to the latest action');
   await captionShows(/^The new pod was Ready after/);
 });

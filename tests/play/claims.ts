@@ -7,24 +7,30 @@ import { agree, Finding } from './finding.ts';
 import { guideClaims } from './guide-claims.ts';
 import { inspectorClaims } from './inspector-claims.ts';
 import { statusElement, type Screen } from './screen.ts';
+import { checkShape, menuTextOf, type Status } from './shape.ts';
 import { checkStage } from './stage.ts';
 import { plain, saidIn } from './texts.ts';
 
-/** The headline on the screen is the one that the facts of this moment give. */
-async function checkHeadline(): Promise<void> {
+/** The status whose headline is on the screen. It must be one that the facts of this moment give. */
+async function shownStatus(): Promise<Status | undefined> {
   const title = statusElement()?.querySelector('.guide__title');
-  if (!title || pageState.getState().mode === 'explore') return;
+  if (!title || pageState.getState().mode === 'explore') return undefined;
   const { language } = store().settings.getState();
-  const { headline, facts, problems } = await statusOf(store(), language);
+  const status = await statusOf(store(), language);
   const shown = plain(title.textContent);
-  if (facts.cluster === 'loading' || shown === plain(headline.title)) return;
+  if (status.facts.cluster === 'loading') return undefined;
+  if (shown === plain(status.headline.title)) return status;
   // The user may have selected an earlier action or another problem.
   for (const picked of [
     { action: store().highlight.getState().listedAction ?? undefined },
-    ...problems.map(({ id }) => ({ problem: id })),
-  ])
-    if (shown === plain((await statusOf(store(), language, picked)).headline.title)) return;
-  agree('The guide is up to date', 'headline', shown, plain(headline.title));
+    ...status.problems.map(({ id }) => ({ problem: id })),
+    { problem: 'load' },
+  ]) {
+    const other = await statusOf(store(), language, picked);
+    if (shown === plain(other.headline.title)) return other;
+  }
+  agree('The guide is up to date', 'headline', shown, plain(status.headline.title));
+  return undefined;
 }
 
 /** The guide names the pods that an action waits for. */
@@ -39,9 +45,10 @@ const falseClaim = (part: string, { key, text }: { key: string; text: string }):
 
 export async function checkClaims({ guide, inspector }: Screen): Promise<void> {
   checkStage();
-  await checkHeadline();
+  const status = await shownStatus();
+  checkShape(status);
   checkAwaitedPods();
-  for (const said of saidIn(guide, ({ key }) => key in guideClaims))
+  for (const said of saidIn(`${guide}\n${menuTextOf(status)}`, ({ key }) => key in guideClaims))
     if (!guideClaims[said.key]!(said.values)) throw falseClaim('guide', said);
   const selected = objectAt(store().selection.getState().selected?.key ?? '');
   for (const said of saidIn(inspector, ({ key }) => selected && key in inspectorClaims))

@@ -14,6 +14,9 @@ const HAS_ENDED: Readonly<Record<string, (object: KubeObject | undefined) => boo
   eviction: (pod) => !pod || pod.metadata.deletionTimestamp !== undefined,
 };
 
+/** The steps that have a countdown beside them. */
+const AWAITED_STEP = /^account:wait\.(notice\.step|noticeNamed|evictAt)$/;
+
 /** The node controller looks every five seconds. */
 const LATE_US = 6_000_000;
 
@@ -39,7 +42,7 @@ export class Predictions {
         throw new Finding('A countdown ends as it says', `"${text}" (due at ${dueUs} µs)`);
     this.open = this.open.filter(({ wait: [dueUs] }) => nowUs <= dueUs + LATE_US);
     if (!wait || !(wait[1] in HAS_ENDED)) return;
-    const [said] = saidIn(guide, ({ key }) => key === `status:waits.${wait[1]}` || /^account:wait\.\w+At$/.test(key));
+    const [said] = saidIn(guide, ({ key }) => key === `status:waits.${wait[1]}` || AWAITED_STEP.test(key));
     const [past, action] = [pastOf(nowUs), lastAction(store().world)?.id];
     const premise = (): boolean => pastOf(nowUs) === past && lastAction(store().world)?.id === action;
     if (said) this.open.push({ wait, premise, text: said.text });

@@ -1,7 +1,7 @@
 // The page has two quantities of failed requests: the share that fails now, and the number since the listed action.
 import { actionsOf } from '../../src/app/state/actions.ts';
 import { store, viewUs } from '../../src/app/state/index.ts';
-import type { TallyRecord } from '../../src/protocol/index.ts';
+import type { ActionRecord, TallyRecord } from '../../src/protocol/index.ts';
 import { agree, Finding } from './finding.ts';
 import type { Screen } from './screen.ts';
 import { saidIn, type Said } from './texts.ts';
@@ -21,6 +21,7 @@ function shareOf({ key, values }: Said): string | undefined {
 }
 
 const COUNT = /^results:(failed|meanwhile)$/;
+const TOTAL = /^results:(inAll|together)$/;
 
 const failedIn = (tallies: readonly TallyRecord[]): number => tallies.reduce((sum, { failed }) => sum + failed, 0);
 
@@ -44,6 +45,16 @@ function checkShares({ guide, stage }: Screen): void {
     throw new Finding('The share of failed requests is that of now', texts);
 }
 
+/** An outage's total counts until its last action's end, from the start of that action or of an earlier one. */
+function checkTotal(action: ActionRecord, caption: string): void {
+  const { world, tallies } = store();
+  for (const { values, text } of saidIn(caption, ({ key }) => TOTAL.test(key))) {
+    const starts = actionsOf(world).flatMap(({ atUs }) => (atUs <= action.atUs ? atUs : []));
+    const totals = starts.map((fromUs) => failedIn(tallies.between(fromUs, action.closedUs!)));
+    if (!totals.includes(values.count)) throw new Finding(RULE, `"${text}" isn't one of ${totals.join(', ')}`);
+  }
+}
+
 function checkCounts({ stage }: Screen): void {
   const { world, tallies, playback, highlight } = store();
   const action = actionsOf(world).find(({ id }) => id === highlight.getState().listedAction);
@@ -53,6 +64,7 @@ function checkCounts({ stage }: Screen): void {
   const [caption = ''] = [document.querySelector('.guide__text')?.textContent];
   for (const { key, values } of [caption, stage].flatMap((text) => saidIn(text, (said) => COUNT.test(said.key))))
     agree(RULE, key, values['count'], failed);
+  checkTotal(action, caption);
 }
 
 /** The simulation counts an action's requests, and the page has its own copy of each second's. */

@@ -13,6 +13,7 @@ import { explain } from '../../src/app/stage/interactions/actions.ts';
 import { actionItems } from '../../src/app/stage/interactions/menu-items.ts';
 import { targetAt } from '../../src/app/stage/interactions/targets.ts';
 import { isPast, store, type Target } from '../../src/app/state/index.ts';
+import { labelOf, moreButton } from '../harness/app/offers.ts';
 import { READS, writes } from './lines.ts';
 import type { Visit } from './visit.ts';
 
@@ -77,6 +78,19 @@ const buttons = (selector: string): Step[] =>
       group: button.className,
     }));
 
+const openMoreSteps = (): Step[] =>
+  moreButton()?.getAttribute('aria-expanded') === 'false'
+    ? [{ line: 'open Other actions', run: () => moreButton() && fireEvent.keyDown(moreButton()!, { key: 'Enter' }) }]
+    : [];
+
+/** The items of the guide's ⋯ menu while it's open, or those of its open submenu. */
+const moreSteps = (): Step[] =>
+  moreButton()?.getAttribute('aria-expanded') !== 'true'
+    ? []
+    : [...([...document.querySelectorAll('[role=menu]')].at(-1)?.querySelectorAll('[role=menuitem]') ?? [])].map(
+        (item) => ({ line: `select ${labelOf(item)}`, run: () => fireEvent.click(item) }),
+      );
+
 const loadSteps = (): Step[] =>
   [...document.querySelectorAll('.load-slider [role=slider]')].flatMap((thumb) =>
     ['Home', 'PageDown', 'PageUp', 'End'].map((key) => ({
@@ -106,6 +120,8 @@ export const sources: Readonly<Record<string, Source>> = {
   scale: { weight: 4, steps: () => buttons('#stage .workload button:not([data-target])') },
   load: { weight: 4, steps: loadSteps },
   guide: { weight: 9, steps: () => buttons('.guide button') },
+  more: { weight: 9, steps: openMoreSteps },
+  select: { weight: 400, steps: moreSteps },
   write: {
     weight: 7,
     steps: () =>

@@ -2,6 +2,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { captionShows, click, find, press, shows } from '../../../../tests/harness/app/find.ts';
+import { offer } from '../../../../tests/harness/app/offers.ts';
 
 test('a stopped scheduler gets experiments, which can be closed, reopened and left for its role', async () => {
   const app = await openApp({ first: true, hash: '' });
@@ -12,8 +13,8 @@ test('a stopped scheduler gets experiments, which can be closed, reopened and le
   await within(list).findByRole('progressbar');
   await app.advanceBy(46_000);
   await within(list).findByRole('img', { name: "Doesn't work" });
-  await press("Show the cluster's status");
-  await press('What still works?');
+  await offer("Show the cluster's status");
+  await offer('What still works?');
   expect(await find('group', 'What still works?')).toHaveTextContent(
     /shop-\w{5} was created, but nothing picked its node/,
   );
@@ -32,7 +33,7 @@ test("a node's menu stops its kubelet, and restarting the cluster brings the who
   expect((await app.state()).nodes).toBe(4);
 });
 
-test("a second fault keeps the answers in sight, and Put all back also powers on an experiment's node", async () => {
+test("a second fault keeps the answers in sight, and Repair all also powers on an experiment's node", async () => {
   const app = await openApp({ first: true, hash: '' });
   await app.command({ type: 'fault', fault: 'stop', target: 'kube-scheduler' });
   await press('Try: kubectl answers');
@@ -43,6 +44,6 @@ test("a second fault keeps the answers in sight, and Put all back also powers on
   await shows('With kube-scheduler stopped, this worked.');
   await shows(/node-3 is still powered off from an experiment/);
   await find('button', 'Undo: A dead node is noticed');
-  await press('Put all back');
+  await press('Repair all');
   await waitFor(() => expect(screen.queryByRole('region', { name: 'Power-off tray' })).toBeNull());
 });

@@ -3,6 +3,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { type App, openApp } from '../../../../tests/harness/app.tsx';
 import { click, find, press, region, shows } from '../../../../tests/harness/app/find.ts';
+import { offer } from '../../../../tests/harness/app/offers.ts';
 import { openTerminal, typeKeys } from '../../../../tests/harness/app/terminal.ts';
 import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
 import { createBackup } from '../../../app/shell/sessions/backup-file.ts';
@@ -32,7 +33,7 @@ async function leadsWith(headline: string): Promise<HTMLElement> {
 
 async function open(yaml?: string): Promise<App> {
   const app = await openApp();
-  await press('Try your own YAML');
+  await offer('Try your own YAML');
   await find('textbox', 'Your YAML');
   if (yaml) await paste(yaml);
   return app;

@@ -2,6 +2,7 @@ import { render, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
+import { offer } from '../../../../tests/harness/app/offers.ts';
 import { course } from './course/catalog.ts';
 import { loadLesson } from './course/load.ts';
 import { shop, type LoggedCommand } from '../../../protocol/index.ts';
@@ -9,10 +10,9 @@ import { Guide } from '../../../app/guide/Guide.tsx';
 import { enterLesson } from './activity.ts';
 
 const S = 1_000_000;
-const ignore = (): void => {};
 
 function Page() {
-  return <Guide presenting={false} exploring={false} onComparePlatforms={ignore} />;
+  return <Guide presenting={false} exploring={false} />;
 }
 
 /** Shows the guide for the demo shop at `playheadUs`, after node-2 had a fault at 50 s. */
@@ -35,7 +35,7 @@ const press = async (name: string): Promise<void> => userEvent.click(await scree
 test('the ending of the opening reports this run and leads to the first lesson', async () => {
   const { region } = await afterFault('power-off', 420 * S);
   expect(screen.getByRole('status', { name: 'Caption' })).toHaveTextContent(
-    /^\d+ requests failed\.All in the first \d+ seconds\. Kubernetes replaced the pods from node-2 in 5 minutes \d+ seconds\.$/,
+    /^\d+ requests failed\.All in the first \d+ seconds\. The lost pod was replaced after 5 minutes \d+ seconds\.$/,
   );
   expect(
     within(region)
@@ -43,14 +43,14 @@ test('the ending of the opening reports this run and leads to the first lesson',
       .map((item) => item.textContent),
   ).toEqual([
     expect.stringMatching(/^1node-2 loses power/),
-    expect.stringMatching(/^2After \d+ seconds, the node controller marks node-2 NotReady/),
-    expect.stringMatching(/^3The EndpointSlice controller takes shop-\w+ out of Service shop/),
-    expect.stringMatching(/^4After 5 minutes \d+ seconds, the taint eviction controller evicts .* toleration/),
-    expect.stringMatching(/^5The ReplicaSet controller creates a new pod, shop-\w+\.$/),
-    expect.stringMatching(/^6The scheduler picks node-[13]\.$/),
-    expect.stringMatching(/^7The kubelet on node-[13] starts shop-\w+\.$/),
+    expect.stringMatching(/^2Node controller marks it NotReady 0:\d\d$/),
+    expect.stringMatching(/^3EndpointSlice controller takes shop-\w+ out of Service shop/),
+    expect.stringMatching(/^4Taint eviction controller evicts shop-\w+ 5:\d\d$/),
+    expect.stringMatching(/^5ReplicaSet controller creates shop-\w+ $/),
+    expect.stringMatching(/^6Scheduler picks node-[13] $/),
+    expect.stringMatching(/^7kubelet starts the new pod $/),
   ]);
-  await press('Start the first lesson');
+  await offer('Start the course');
   expect(await screen.findByRole('region', { name: 'Lesson' })).toHaveTextContent(course[0]!.title.en);
 });
 
@@ -67,10 +67,8 @@ test('a cluster without users is described without requests', async () => {
 test('after a graceful shutdown the node is off, and its pods are replaced without an eviction', async () => {
   const { region, store } = await afterFault('shutdown', 120 * S);
   expect(store.world.get('machines', 'node-2')?.powered).toBe(false);
-  expect(region).toHaveTextContent(
-    /^node-2 was shut down(No|\d+) requests? failed\.Kubernetes replaced the pods from node-2/,
-  );
-  expect(within(region).getAllByRole('listitem')[0]).toHaveTextContent('node-2 starts a graceful shutdown.');
+  expect(region).toHaveTextContent(/^You shut down node-2(No|\d+) requests? failed\.The lost pod was replaced/);
+  expect(within(region).getAllByRole('listitem')[0]).toHaveTextContent('node-2 starts to shut down');
   expect(region).not.toHaveTextContent(/evicted|hasn't reported/);
 });
 

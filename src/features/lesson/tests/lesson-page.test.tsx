@@ -4,6 +4,7 @@ import { navigate } from '../../../app/state/index.ts';
 import { openApp, type App } from '../../../../tests/harness/app.tsx';
 import { select } from '../../../../tests/harness/app/select.ts';
 import { click, find, press, region, shows } from '../../../../tests/harness/app/find.ts';
+import { offer, offers } from '../../../../tests/harness/app/offers.ts';
 import { isPast, store } from '../../../app/state/index.ts';
 import { loadedLesson } from '../page/course/load.ts';
 import example from './example.md?raw';
@@ -163,7 +164,7 @@ test('the example lesson, saved on Windows, is dropped on the page and solved', 
 
 test('the tour is offered until it has been taken, and then stays in the course', async () => {
   const app = await openApp();
-  await press(/^Take a quick tour/, await region('Cluster status'));
+  await offer('Take a quick tour');
   await says('Create a Deployment');
   await pressInLesson('Apply');
   await skipTo('The pods are running');
@@ -177,8 +178,10 @@ test('the tour is offered until it has been taken, and then stays in the course'
   await pressInLesson('Power on: node-2');
   await pressInLesson('Keep using this cluster');
   await app.advanceBy(20_000);
-  await find('button', /^Start the course/);
-  expect(await region('Cluster status')).not.toHaveTextContent('Take a quick tour');
+  expect(await offers()).toContain('Start the course');
+  // Only a cluster that nobody has changed offers the tour.
+  await app.reload('#start=empty');
+  expect(await offers()).toEqual(['Add the shop', 'Start the course', 'Try your own YAML']);
   await click('tab', 'Learn');
   await find('button', 'New here? Take a quick tour', await region('Course'));
 });

@@ -2,6 +2,7 @@ import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
+import { showEarlier } from '../../../../tests/harness/app/offers.ts';
 import { packText } from '../../../protocol/packed-text.ts';
 import { store } from '../../../app/state/index.ts';
 import { nodeNameOf } from '../../../protocol/index.ts';
@@ -59,9 +60,8 @@ test('an eviction right after marking a node uses the pods as the marking left t
   await screen.findByText('You evicted web.');
   await app.user.click(screen.getByRole('button', { name: 'Hand back' }));
   await app.user.click(await screen.findByRole('button', { name: 'Done' }));
-  await app.user.click(await screen.findByRole('button', { name: /^Show all/ }));
-  await app.user.click(await screen.findByRole('button', { name: new RegExp(`^${node} lost power`) }));
-  expect(await screen.findByRole('list', { name: 'What happened' })).toHaveTextContent(`ou mark ${node} NotReady`);
+  await showEarlier(`You powered off ${node}`);
+  expect(await screen.findByRole('list', { name: 'What happened' })).toHaveTextContent(`You mark ${node} NotReady`);
 });
 
 test('a timed round starts paused, and later steps say and draw what happened in it', async () => {

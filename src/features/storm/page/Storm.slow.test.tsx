@@ -33,7 +33,7 @@ async function open(session: SessionFile, playheadUs = END_US, connect: Connect 
 }
 
 function show(): HTMLElement {
-  render(<Storm presenting={false} exploring={false} onComparePlatforms={ignore} />);
+  render(<Storm presenting={false} exploring={false} />);
   return screen.getByRole('region', { name: 'Storm' });
 }
 

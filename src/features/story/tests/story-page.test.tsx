@@ -32,7 +32,8 @@ async function openFromLearn(title: string): Promise<void> {
 
 test('the story of a pod steps forward and back, and leaving it returns to the present', async () => {
   const app = await openShop();
-  await press('How a pod is created, in nine steps');
+  await app.user.click(within(await region('Stage')).getAllByRole('button', { name: /^shop-/ })[0]!);
+  await press('Tell its story', await inspector());
   const story = await storyAt('1 of 9');
   await says('kube-controller-manager requests a new pod.');
   await isFaded('kube-controller-manager', false);
