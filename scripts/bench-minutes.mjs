@@ -80,11 +80,11 @@ export async function measureMinutes(browser, address) {
   });
   const later = await visit(browser, address, 1, async (page) => {
     await advance(page, 3_600_000);
-    const storyMs = await untilShown(
-      page,
-      page.getByRole('button', { name: /^How a pod is created/ }),
-      '.guide__count',
-    );
+    await page
+      .getByRole('button', { name: /^shop-/ })
+      .first()
+      .click();
+    const storyMs = await untilShown(page, page.getByRole('button', { name: 'Tell its story' }), '.guide__count');
     await page.keyboard.press('Escape');
     await command(page, { type: 'seek', virtualTimeMs: 5_000 });
     const past = await framesOf(page, 10, () => page.getByRole('button', { name: 'Play', exact: true }).click());

@@ -223,23 +223,24 @@ test('on a phone the inspector leaves the stage as it is', async () => {
 
 test('on a phone the sheet follows the current step, until the user scrolls away', async () => {
   const { page } = await open(390, 664, '');
-  const body = page.locator('.guide__body');
-  const showsSteps = () =>
+  const body = page.locator('.status__body');
+  const showsCurrent = () =>
     body.evaluate((element) => {
-      const current = element.querySelector('[aria-current]');
-      if (!current) return false;
-      const box = (one: Element | null) => (one ?? current).getBoundingClientRect();
-      const title = box(element.querySelector('.guide__title'));
-      const isBelowTitle = title.bottom > box(element).top && box(current).top >= title.bottom;
-      return isBelowTitle && box(current.nextElementSibling).bottom <= box(element).bottom;
+      const [box, current] = [element, element.querySelector('[aria-current]')].map((one) =>
+        one?.getBoundingClientRect(),
+      );
+      return !!current && current.bottom <= box!.bottom + 1 && current.bottom > box!.top;
     });
   await press(page, 'Power off node-2');
-  await expect.poll(showsSteps).toBe(true);
+  await expect.poll(showsCurrent).toBe(true);
+  await press(page, 'Skip the wait');
+  await body.getByText(/will evict/).waitFor();
+  await expect.poll(showsCurrent).toBe(true);
   await body.hover();
   await page.mouse.wheel(0, -500);
-  await expect.poll(showsSteps).toBe(false);
+  await expect.poll(showsCurrent).toBe(false);
   await press(page, 'Skip the wait');
-  await body.getByText(/marks node-2 NotReady/).waitFor();
+  await body.getByText(/creates/).waitFor();
   await page.waitForTimeout(200);
   expect(await body.evaluate(({ scrollTop }) => scrollTop)).toBe(0);
 });

@@ -110,13 +110,14 @@ async function guideSources(tab: Tab): Promise<void> {
     await tab.open(address + hash);
   };
   const showsIn = (region: string, text: RegExp) => shows(tab, `.guide > [aria-label^="${region}"]`, text);
-  await open('#start=shop');
+  await open('#story=birth');
   await isReady(tab);
-  await click(tab, 'button', 'How a pod is created, in nine steps');
   await showsIn('Story', /1 of 9/);
   await click(tab, 'button', 'Next');
   await showsIn('Story', /2 of 9/);
   await click(tab, 'button', 'Leave the story');
+  await open('#start=shop');
+  await isReady(tab);
   await click(tab, 'button', 'Power off node-2');
   await showsIn('Cluster status', /1\s*node-2 loses power/);
   expect(await complaints(tab)).toEqual([]);

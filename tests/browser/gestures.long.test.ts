@@ -226,7 +226,7 @@ test('on a phone, a flick takes a node by its pod, and etcd by its middle', asyn
     await node(page, 'What still works?').waitFor();
   }
   await node(page, 'node-1 (powered off)').waitFor();
-  await page.getByRole('button', { name: 'Put it back' }).tap();
+  await page.getByRole('button', { name: 'Repair all' }).tap();
   await node(page, 'What still works?').waitFor({ state: 'detached' });
   expect(complaints).toEqual([]);
 });

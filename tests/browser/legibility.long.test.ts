@@ -117,3 +117,34 @@ test('at each size and in each language, the guide shows the status, and beside 
           .toBe(true);
     }
 });
+
+test('at 1280×720, seven steps fit in both languages, and the first result has three other controls', async () => {
+  const { page } = await kubeglass.open({ first: true, size: { width: 1280, height: 720 } }, '');
+  await isReady(page);
+  const status = page.locator('.status');
+  const expectSevenSteps = async (): Promise<void> => {
+    for (const language of ['ko', 'en'] as const) {
+      await switchView(page, { language });
+      await expect.poll(() => status.getByRole('listitem').count()).toBe(7);
+      const hidden = await page
+        .locator('.status > .guide__body, .status__body')
+        .evaluateAll((parts) => parts.map(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight));
+      expect(hidden, language).toEqual([0, 0]);
+    }
+  };
+  await command(page, { type: 'fault', fault: 'power-off', target: 'node-2' });
+  await advanceTo(page, 450_000);
+  await expectSevenSteps();
+  await status.getByRole('heading').hover();
+  await expect
+    .poll(() => status.locator('button:not(li *)').allTextContents())
+    .toEqual(['Rewind and get it to zero', 'Power on node-2', '']);
+  for (const [index, line] of [
+    'set image deployment/shop shop=nginx:1.28',
+    'scale deployment shop --replicas=16',
+  ].entries()) {
+    await Promise.all([command(page, { type: 'kubectl', line }), advanceTo(page, 520_000 + 60_000 * index)]);
+    await status.getByText(line).waitFor();
+    await expectSevenSteps();
+  }
+});

@@ -48,7 +48,7 @@ function layoutProblems(): string[] {
     return Object.entries({
       'covers the top bar': box.top < top,
       'covers the stage': overlaps(box, 'main'),
-      'covers a button of the guide': overlaps(box, '.guide__back, .guide__next'),
+      'covers a button of the guide': overlaps(box, '.guide__back, .guide__next, .status__footer > .button'),
       'leaves the window': box.left < 0 || box.right > innerWidth || box.bottom > innerHeight,
       'hides its Close button': !close.contains(document.elementFromPoint(x + width / 2, y + height / 2)),
       'scrolls sideways': body.scrollWidth > body.clientWidth,

@@ -55,7 +55,10 @@ async function paletteComparisonAndRecovery(page: Page): Promise<void> {
   await page.getByRole('article', { name: 'Docker Compose' }).getByText('all requests fail').waitFor();
   await passesAxe(page, 'platform comparison');
   await page.keyboard.press('Escape');
-  await page.getByRole('region', { name: 'Cluster status' }).getByRole('button', { name: 'Share this run' }).waitFor();
+  await page
+    .getByRole('region', { name: 'Cluster status' })
+    .getByRole('button', { name: 'Rewind and get it to zero' })
+    .waitFor();
   await passesAxe(page, 'recovery summary');
 }
 

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { waitNote } from '../../src/app/guide/status/wait-note.ts';
+import { skipAction } from '../../src/app/guide/status/account/on-stage.ts';
 import { lastAction } from '../../src/app/state/actions.ts';
 import { workers } from '../../src/protocol/index.ts';
 import { startCluster } from '../harness/random-cluster.ts';
@@ -26,7 +26,7 @@ test('an eviction stays scheduled until the pod is deleted', async () => {
 test("the countdown is for the user's pod, and says why a new leader makes it longer", async () => {
   const { store, kubectl, run, wait, close } = await startCluster(workers({ count: 6, dns: true, replicas: 3 }));
   onTestFinished(close);
-  const note = async (language: 'en' | 'ko' = 'en') => waitNote((await statusOf(store)).facts, language);
+  const note = async (language: 'en' | 'ko' = 'en') => skipAction((await statusOf(store)).facts, language)?.description;
   const holder = () =>
     String(store.world.object('leases/kube-system/kube-controller-manager')!.object['spec'].holderIdentity);
   await kubectl('create deployment web --image=nginx --replicas=6');

@@ -1,7 +1,7 @@
 // What the guide says when one thing happens while another is under way.
 import { expect, onTestFinished, test } from 'vitest';
 import { usersSentence } from '../../src/app/guide/status/account/waits.ts';
-import { waitNote } from '../../src/app/guide/status/wait-note.ts';
+import { skipAction } from '../../src/app/guide/status/account/on-stage.ts';
 import { messagesOf } from '../../src/app/i18n/index.ts';
 import { faultsFor } from '../../src/app/registry/faults/index.ts';
 import { lastAction } from '../../src/app/state/actions.ts';
@@ -39,7 +39,7 @@ test("an outage's countdown is a sentence below another action's headline", asyn
   await fault('crash', 'control-plane/kube-apiserver');
   await fault('fill-disk', 'node-1');
   await wait(2);
-  expect(waitNote((await status()).facts, 'en')).toBe('kube-apiserver will restart in 8 seconds.');
+  expect(skipAction((await status()).facts, 'en')?.description).toBe('kube-apiserver will restart in 8 seconds.');
 });
 
 test("cutting the control plane's machine from its own API server is no outage, and isn't offered", async () => {

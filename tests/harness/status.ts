@@ -34,7 +34,7 @@ export async function statusOf(
   const diagnosis = needsDiagnosis(store, facts) ? await diagnosisOf(facts, language) : undefined;
   const status = chooseStatus(facts, language, diagnosis, picked);
   const { topic, eyebrow, title, text, action, problem } = status;
-  const situation = { ...status, facts, language, picked, pick: () => {}, hasPanels: true, comparePlatforms: () => {} };
+  const situation = { ...status, facts, language, picked, pick: () => {}, hasPanels: true };
   const document = composeStatus(situation);
   const steps = action ? stepsOf(action, facts, voiceFor(action, facts, language)) : [];
   return {

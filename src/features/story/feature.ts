@@ -4,7 +4,6 @@ import type { Feature } from '../../app/registry/feature/feature.ts';
 import { learnLink } from '../../app/shell/rail/learn-link.ts';
 import { store } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
-import { podStoryAction } from './page/pod-story.ts';
 import { useStoryPrefetch } from './page/useStoryPrefetch.ts';
 import { OpenStory } from './page/view.ts';
 import { texts } from './text/index.ts';
@@ -22,7 +21,6 @@ export const storyFeature: Feature = {
     inspector: { View: lazy(() => import('./page/TellStory.tsx').then((module) => module.TellStory)) },
   },
   menus: {
-    status: () => [podStoryAction()],
     ending: ({ evicted, node }) => [
       evicted > 0 && {
         id: 'story',

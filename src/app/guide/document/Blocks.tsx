@@ -1,7 +1,7 @@
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Glyph, Icon, whenNear } from '../../ui/index.ts';
 import { CodeLines } from './CodeLines.tsx';
-import type { Action, Block, Question, RichText, TimelineEntry, Verdict } from './model.ts';
+import type { Action, Block, Question, RichText, Verdict } from './model.ts';
 import { Text } from './Text.tsx';
 import { joinContinuedLines } from './continued-lines.ts';
 
@@ -40,7 +40,7 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
     case 'table':
       return <Table rows={block.rows} />;
     case 'timeline':
-      return <Timeline label={block.label} entries={block.entries} />;
+      return <Timeline {...block} />;
     case 'yaml':
       return <Code {...block} />;
     case 'command':
@@ -121,11 +121,11 @@ function Code({ text, action }: Extract<Block, { kind: 'yaml' }>) {
   );
 }
 
-function Timeline({ label, entries }: { readonly label: string; readonly entries: readonly TimelineEntry[] }) {
+function Timeline({ label, entries }: Extract<Block, { kind: 'timeline' }>) {
   return (
     <ol className="guide__timeline" aria-label={label}>
-      {entries.map(({ time, text, state }, index) => (
-        <li key={index} aria-current={state === 'current' ? 'step' : undefined}>
+      {entries.map(({ time, text }, index) => (
+        <li key={index}>
           <span className="guide__time">{time}</span>
           <span>
             <Text text={text} />

@@ -98,7 +98,7 @@ function useGuideKeys({ source, back, next, leave }: GuideDocument): void {
     PageDown: press(next),
     ...(source === 'story' && { ...arrows, Escape: () => void leave?.run?.() }),
   });
-  useKeyBindings('page', { ...arrows, ...(next?.shortcut && { [next.shortcut]: () => void next.run?.() }) });
+  useKeyBindings('page', arrows);
 }
 
 function Header({ document: { eyebrow, progress, restart, leave } }: { readonly document: GuideDocument }) {
@@ -131,15 +131,14 @@ function Header({ document: { eyebrow, progress, restart, leave } }: { readonly 
 
 /** Uses `aria-disabled` so that the button keeps the focus while it is unavailable. */
 function FooterButton({ action, side }: { readonly action: Action; readonly side: 'back' | 'next' }) {
-  const { label, run, shortcut, description, primary = true } = action;
+  const { label, run, description, primary = true } = action;
   return (
     <Button
       look={side === 'next' && run && primary ? 'primary' : 'plain'}
       className={`guide__${side}`}
       aria-disabled={!run}
       tabIndex={side === 'back' && !run ? -1 : undefined}
-      aria-keyshortcuts={shortcut}
-      title={shortcut ? `${label} (${shortcut.toUpperCase()})` : description}
+      title={description}
       onClick={() => run?.()}
     >
       {label}

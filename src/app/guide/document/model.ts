@@ -21,7 +21,7 @@ export interface Action {
   readonly focus?: boolean;
   /** Called when the pointer or the focus reaches the button. */
   readonly prefetch?: () => void;
-  /** A lowercase letter that presses the button. Only in a footer. */
+  /** A lowercase letter that presses the button. Only in a status. */
   readonly shortcut?: string;
 }
 
@@ -73,13 +73,6 @@ export interface QuestionFormProps {
   readonly onSelect: (choice: string) => void;
 }
 
-export interface TimelineEntry {
-  /** A time such as `0:50`, or a word such as "next". */
-  readonly time: string;
-  readonly text: string;
-  readonly state: 'done' | 'current' | 'upcoming';
-}
-
 export type Block =
   | { readonly kind: 'paragraph' | 'hint' | 'note' | 'heading'; readonly text: RichText }
   /** A reaction to what the user did. */
@@ -89,7 +82,7 @@ export type Block =
   | { readonly kind: 'list'; readonly items: readonly RichText[]; readonly start?: number | undefined }
   /** The first row is the header. */
   | { readonly kind: 'table'; readonly rows: readonly (readonly RichText[])[] }
-  | { readonly kind: 'timeline'; readonly label: string; readonly entries: readonly TimelineEntry[] }
+  | { readonly kind: 'timeline'; readonly label: string; readonly entries: readonly { time: string; text: string }[] }
   | { readonly kind: 'command'; readonly line: string; readonly run?: () => void; readonly focus?: boolean }
   | { readonly kind: 'actions'; readonly actions: readonly Action[] }
   /** A figure with an `id` keeps its state when the blocks before it change. */

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage } from '../../i18n/index.ts';
-import { store, useLocked } from '../../state/index.ts';
+import { store } from '../../state/index.ts';
 import { markTried } from '../../state/tried.ts';
 import { useHurry, useListedAction } from './account/on-stage.ts';
 import { chooseStatus, type Picked } from './choose.ts';
@@ -17,27 +17,20 @@ import { useLoadingParts } from './useLoadingParts.tsx';
 export interface StatusProps {
   readonly exploring: boolean;
   readonly presenting: boolean;
-  readonly onComparePlatforms: () => void;
 }
 
 /** What is happening in the cluster and what to do next, when no other source is open. */
-export function Status({ exploring, presenting, onComparePlatforms }: StatusProps) {
+export function Status({ exploring, presenting }: StatusProps) {
   const language = useLanguage();
   const facts = useFacts(exploring);
-  const isLocked = useLocked();
   const [picked, pick] = usePicked(facts);
   const status = chooseStatus(facts, language, useDiagnosis(facts, language), picked);
   useStore(store().view, ({ name }) => name);
   useStore(store().settings, ({ tried }) => tried);
   useEffect(() => markTried(store(), triedIn(facts)), [facts]);
-  const situation = {
-    ...status,
-    ...{ language, picked, pick },
-    facts: isLocked ? { ...facts, wait: undefined } : facts,
-    hasPanels: !presenting && !store().options.embedded,
-    hurry: useHurry(facts, status.action, language),
-    comparePlatforms: onComparePlatforms,
-  };
+  const hasPanels = !presenting && !store().options.embedded;
+  const hurry = useHurry(facts, status.action, language);
+  const situation = { ...status, facts, language, picked, pick, hasPanels, hurry };
   const document = { ...composeStatus(situation), ...useLoadingParts(status.topic === 'loading') };
   // The numbers on the stage need their list.
   const isListed = (document.body && 'steps' in document.body) || picked.showsDetails || picked.action !== undefined;

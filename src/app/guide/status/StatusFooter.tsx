@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n/index.ts';
-import { Button, Glyph, Icon, Menu, useKeyBindings, whenNear, type MenuItem } from '../../ui/index.ts';
+import { Button, Glyph, Icon, Menu, useKeyBindings, type MenuItem } from '../../ui/index.ts';
 import { compact, type Action } from '../document/model.ts';
 import type { Footer, MenuGroup, OpeningFooter } from './model.ts';
 
@@ -21,7 +21,7 @@ export function StatusFooter({ footer }: { readonly footer: Footer | OpeningFoot
 }
 
 /** Another action gets a new button, so that neither a click that has begun nor a double click can land on it. */
-const actionButton = ({ label, run, icon, shortcut, description, prefetch }: Action, look: 'primary' | 'quiet') => (
+const actionButton = ({ label, run, icon, shortcut, description }: Action, look: 'primary' | 'quiet') => (
   <Button
     key={label}
     look={look}
@@ -29,7 +29,6 @@ const actionButton = ({ label, run, icon, shortcut, description, prefetch }: Act
     aria-keyshortcuts={shortcut}
     title={shortcut && look === 'primary' ? `${label} (${shortcut.toUpperCase()})` : description}
     onClick={({ detail }) => detail > 1 || run?.()}
-    {...(prefetch && whenNear(prefetch))}
   >
     {icon && look === 'primary' && <Icon name={icon} />}
     {label}

@@ -314,10 +314,11 @@ function upcomingOf({ playback, world }: Store, actions: readonly ActionRecord[]
     ...subjects,
     ...(wait?.objects.every(isSystem) ? wait.objects : []),
   ]);
-  // An eviction timer runs on although its pod is being deleted, or is about to be because its node is gone.
+  // An eviction timer runs on although its pod has ended, is being deleted, or is about to be because its node is gone.
   const isMoot = ([, kind, key]: Wait): boolean => {
     const pod = kind === 'eviction' && world.object(key);
-    return !!pod && (!!pod.object.metadata.deletionTimestamp || !world.object(`nodes/${nodeNameOf(pod)}`));
+    const hasEnded = !!pod && /^(Succeeded|Failed)$/.test(pod.object['status']?.phase);
+    return !!pod && (hasEnded || !!pod.object.metadata.deletionTimestamp || !world.object(`nodes/${nodeNameOf(pod)}`));
   };
   return playback
     .getState()

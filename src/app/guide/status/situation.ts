@@ -16,7 +16,6 @@ export interface Situation extends ChosenStatus {
   readonly hasPanels: boolean;
   /** Ends the slow motion, while there is any. */
   readonly hurry?: Action | undefined;
-  readonly comparePlatforms: () => void;
 }
 
 /** The action, if the headline is about it or its effects. Otherwise it's under ⋯, like the others. */

@@ -9,7 +9,6 @@ export const status = {
     prompt: 'People are shopping right now: **drag {{node}} down to cut its power.**',
   },
   otherProblems: 'Other problems',
-  useCommand: 'Put the command in the terminal',
   empty: {
     title: 'None of your pods are running here.',
     text: 'Open **Manifest** and select **Apply** to create a Deployment.',

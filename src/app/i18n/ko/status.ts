@@ -11,7 +11,6 @@ export const status: Translation<typeof english> = {
     prompt: '사용자가 접속 중인 지금, **{{node}}을(를) 아래로 끌어 전원을 꺼 보세요.**',
   },
   otherProblems: '다른 문제',
-  useCommand: '명령을 터미널에 입력',
   empty: {
     title: '실행 중인 내 파드가 없습니다.',
     text: '**매니페스트**를 열고 **적용**을 눌러 디플로이먼트를 만드세요.',

@@ -30,7 +30,7 @@ export interface Feature {
   readonly menus?: Menus;
   /** Entries for the menu of something on the stage. */
   readonly targetItems?: (target: Target) => MenuItem[];
-  /** A caveat about the open cluster. The status shows it when it has no steps, and otherwise under "More about this". */
+  /** A caveat about the open cluster. The status shows it when it has no steps, and otherwise under "Details". */
   readonly statusNotice?: () => Block[];
   /** Entries for the command palette, which asks for both languages. */
   readonly palette?: LazyModule<(language: Language) => (Choice & Placed)[]>;
@@ -138,8 +138,6 @@ export interface MenuAction extends Placed {
   readonly run: () => void;
   /** The key that the feature has bound to the same action. */
   readonly shortcut?: string;
-  /** Called when the pointer or the focus reaches the action in the status. */
-  readonly prefetch?: () => void;
 }
 
 /** A node that has failed, and how many pods were evicted from it. */

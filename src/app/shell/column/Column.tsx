@@ -4,7 +4,7 @@ import { Guide } from '../../guide/Guide.tsx';
 import { useTexts } from '../../i18n/index.ts';
 import { Inspector } from '../../panels/registry.ts';
 import { classNames } from '../../stage/class-names.ts';
-import { hasLesson, navigate, pageState, setPage, store, useCurrentActivity, type Pane } from '../../state/index.ts';
+import { hasLesson, pageState, setPage, store, useCurrentActivity, type Pane } from '../../state/index.ts';
 import { Button, ErrorBoundary, useKeyBindings } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { Splitter } from '../../ui/Splitter.tsx';
@@ -148,13 +148,7 @@ function CloseButton({ pane }: { readonly pane: 'rail' | 'inspector' }) {
 
 function ConnectedGuide() {
   const { presenting, mode } = useStore(pageState);
-  return (
-    <Guide
-      presenting={presenting}
-      exploring={mode === 'explore'}
-      onComparePlatforms={() => navigate({ mode: 'platforms' })}
-    />
-  );
+  return <Guide presenting={presenting} exploring={mode === 'explore'} />;
 }
 
 function PaneSplitter({ setting }: { readonly setting: 'drawerHeight' | 'inspectorHeight' }) {

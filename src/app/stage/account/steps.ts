@@ -152,7 +152,7 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
     case 'replicaset':
       return [`${kind}_${params['verb']}`, { which: say(voice, `replicaSet.${replicaSetIn(action, step)}`) }];
     case 'scheduled':
-      return [isByUser(step) ? 'bound' : kind, { nodes: nodesIn(related, voice) }];
+      return [isByUser(step) ? 'bound' : count > 1 ? 'assigned' : kind, { nodes: nodesIn(related, voice) }];
     case 'stuck':
       return [String(params['verb']), kubelets];
     case 'started':
@@ -163,7 +163,7 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
     case 'removed':
       return isKubelet ? [kind, kubelets] : ['purged'];
     case 'deleted':
-      return [action.kind === 'rollout' && !voice.hidesNames ? 'retired' : kind];
+      return [action.kind === 'rollout' && count === 1 && !voice.hidesNames ? 'retired' : kind];
     case 'evicted':
       return [isByUser(step) ? 'drained' : kind];
     case 'listed':

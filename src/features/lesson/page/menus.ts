@@ -1,7 +1,6 @@
 import { givenBefore } from '../../../protocol/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import type { MenuAction, Menus } from '../../../app/registry/feature/feature.ts';
-import { openRail } from '../../../app/shell/column/panes.ts';
 import { learnLink } from '../../../app/shell/rail/learn-link.ts';
 import { store } from '../../../app/state/index.ts';
 import { workKeys } from '../../../app/state/stored-work.ts';
@@ -32,7 +31,6 @@ export const lessonMenus: Menus = {
     return [
       offersTour && { id: 'tour', label: t('quickTour'), run: () => enterLesson(TOUR) },
       { ...courseAction(), place: 'link' },
-      { id: 'lessons', label: t('lessons'), run: () => openRail('learn') },
     ];
   },
   next: () => [

@@ -40,7 +40,7 @@ export function HandedBack() {
     t('report.moves', { count: moves.filter(({ isByUser }) => isByUser).length }),
     requests.length > 0 ? t('report.failed', { count: failedIn(requests) }) : '',
   ];
-  const entries = events.map(({ atUs, text }) => ({ time: formatElapsed(atUs, fromUs), text, state: 'done' as const }));
+  const entries = events.map(({ atUs, text }) => ({ time: formatElapsed(atUs, fromUs), text }));
   const more = moves.length > MAX_MOVES ? t('report.more', { count: moves.length - MAX_MOVES }) : undefined;
   const document: StatusDocument = {
     label: name,

@@ -29,10 +29,13 @@ export function Steps({ action, steps, isGrowing }: StepList) {
     () => void list.current!.querySelector('[aria-pressed=true]')?.parentElement!.scrollIntoView({ block: 'nearest' }),
     [selected],
   );
-  // While the list grows, its end stays in view.
+  // While the list grows, its end stays in view, unless the user has scrolled away. A result is read from the top.
+  const isAtEnd = useRef(true);
   useEffect(() => {
     const box = list.current!.closest<HTMLElement>('.status__body');
-    return box && isGrowing ? afterResize(box, () => void (box.scrollTop = box.scrollHeight)) : undefined;
+    if (!box || !isGrowing) return void (box && (box.scrollTop = 0));
+    box.onscroll = () => (isAtEnd.current = box.scrollTop + box.clientHeight > box.scrollHeight - 8);
+    return afterResize(box, () => void (isAtEnd.current && (box.scrollTop = box.scrollHeight)));
   }, [isGrowing, steps.length]);
   return (
     <ol ref={list} className="account__steps" aria-label={t('label')} data-growing={isGrowing || undefined}>

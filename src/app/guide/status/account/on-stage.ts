@@ -2,12 +2,12 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { ActionRecord } from '../../../../protocol/index.ts';
-import { translate, type Language } from '../../../i18n/index.ts';
-import { stepOf } from '../../../stage/account/names.ts';
+import { formatDuration, translate, type Language } from '../../../i18n/index.ts';
+import { nameOf, stepOf } from '../../../stage/account/names.ts';
+import { shortPodName } from '../../../stage/pod-view.ts';
 import { store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
-import { waitNote } from '../wait-note.ts';
 
 /** Makes the stage show the numbers and traces of the action with this ID, or none. */
 export function useListedAction(id: number | undefined): void {
@@ -32,8 +32,11 @@ export function useHurry(facts: StatusFacts, action: ActionRecord | undefined, l
   return { label: translate('account', language)('hurry'), shortcut: 'w', run };
 }
 
-/** Its description is the countdown. */
-export function skipAction(facts: StatusFacts, language: Language): Action | undefined {
-  const [{ wait }, label] = [facts, translate('status', language)('skip')];
-  return wait && { label, description: waitNote(facts, language), shortcut: 'w', run: () => store().skip(wait) };
+/** Skips to the end of the wait. Its description is the countdown. */
+export function skipAction({ wait, nowUs }: StatusFacts, language: Language): Action | undefined {
+  if (!wait || store().playback.getState().isLocked) return undefined;
+  const [t, [untilUs, kind, about]] = [translate('status', language), wait];
+  const name = about.startsWith('pods/') ? shortPodName(nameOf(about)) : nameOf(about);
+  const description = t(`waits.${kind as 'eviction'}`, { name, time: formatDuration(untilUs - nowUs, language) });
+  return { label: t('skip'), description, shortcut: 'w', run: () => store().skip(wait) };
 }

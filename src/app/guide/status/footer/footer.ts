@@ -7,9 +7,6 @@ import type { Footer, MenuGroup, StatusDocument } from '../model.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { OFFERS } from './offers.ts';
 
-/** How many earlier results the menu lists. */
-const MAX_EARLIER = 12;
-
 const plain = (text: string): string => text.replaceAll('`', '');
 
 function entryOf(action: ActionRecord, { facts, language, pick }: Situation): Action {
@@ -28,7 +25,7 @@ function othersOf(situation: Situation): Pick<Footer, 'sign'> & Record<'current'
   const t = translate('account', language);
   const untold = compact(!toldAction(situation) && action);
   const open = [...untold.filter(({ result }) => !result), ...situation.open];
-  const earlier = [...untold.filter(({ result }) => result), ...situation.earlier].slice(0, MAX_EARLIER);
+  const earlier = [...untold.filter(({ result }) => result), ...situation.earlier];
   const distinct = otherProblems.filter(
     (one, at, all) => all.findIndex(({ summary }) => summary === one.summary) === at,
   );

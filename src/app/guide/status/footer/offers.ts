@@ -109,12 +109,8 @@ const undo: Offer = ({ action, facts, language }) => {
   return isLatest && !session.isServed && playback.getState().done > 0 && { label, run: () => void branches.undo() };
 };
 
-const command: Offer = (situation) => {
-  const [line, label] = [toldAction(situation)?.line, translate('status', situation.language)('useCommand')];
-  return situation.hasPanels && !!line && { label, run: () => store().offerLine(line) };
-};
-
-const afterFailure: Offer = ({ topic, action, language, comparePlatforms: run }) => {
+const afterFailure: Offer = ({ topic, action, language }) => {
+  const run = (): void => navigate({ mode: 'platforms' });
   const ending = topic === 'action' && endingOf(action);
   const compare = { id: 'compare', label: translate('status', language)('ending.compare'), run };
   return ending && arrange<MenuAction>(compact(canComparePlatforms(store()) && compare), menuActions('ending', ending));
@@ -159,7 +155,6 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['quiet', filter],
   ['quiet', now((situation) => rewindsOf(situation).pull)],
   ['quiet', now(undo)],
-  ['menu', command],
   ['menu', now(afterFailure)],
   ['menu', now(({ load, hasPanels }) => hasPanels && load?.others)],
   ['menu', added(undefined)],

@@ -4,7 +4,6 @@ export const lessonMenu = {
   tour: 'Take the tour',
   course: 'Start the course',
   continueCourse: 'Continue the course',
-  lessons: 'All lessons',
-  outage: "Replay a real outage",
-  capstone: "The capstone lesson",
+  outage: 'Replay a real outage',
+  capstone: 'The capstone lesson',
 } as const;

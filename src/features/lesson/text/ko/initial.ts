@@ -6,7 +6,6 @@ export const lessonMenu: Translation<typeof english> = {
   tour: '둘러보기 시작',
   course: '코스 시작하기',
   continueCourse: '코스 이어서 하기',
-  lessons: '모든 레슨',
-  outage: "실제 장애 사례 재현",
-  capstone: "종합 실습 레슨",
+  outage: '실제 장애 사례 재현',
+  capstone: '종합 실습 레슨',
 };

@@ -12,7 +12,11 @@ test('the story of an old pod is replayed from the log in a second worker, and l
   const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '');
   await isReady(page);
   await advanceTo(page, 5_400_000);
-  await page.getByRole('button', { name: 'How a pod is created, in nine steps' }).click();
+  await page
+    .getByRole('button', { name: /^shop-/ })
+    .first()
+    .click();
+  await page.getByRole('button', { name: 'Tell its story' }).click();
   const story = page.getByRole('region', { name: 'Story' });
   await story.getByText('1 of 9').waitFor();
   await expect.poll(async () => (await state(page)).playheadMs).toBeLessThan(10_000);
