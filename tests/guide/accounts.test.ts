@@ -282,7 +282,7 @@ describe('several things at once', () => {
       'scale deployment shop --replicas=5',
       5,
     );
-    expect(headline.eyebrow).toBe('You scaled shop to 5');
+    expect(headline.eyebrow).toBe('You scaled shop again, to 5');
     expect([status.action, ...status.earlier]).toMatchObject([{ result: { newPods: 1 } }, { result: { newPods: 1 } }]);
     const reversed = await play('scale deployment shop --replicas=6', 'scale deployment shop --replicas=3', 15);
     expect(reversed.status.earlier[0]).toMatchObject({ params: { to: 6 }, result: { outcome: 'superseded' } });

@@ -33,7 +33,7 @@ test('the opening has one action and two links, and its result is short', async 
   const rows = steps.map((step, index) => `${index + 1} ${step} ${times[index] ?? ''}`);
   const text = [document.cause.text, document.headline, ...document.sentences, ...rows, ...labels].join(' ');
   expect(text.split(/\s+/).length).toBeLessThanOrEqual(90);
-  const [, minutes, seconds] = /(\d) minutes (\d+) seconds/.exec(text)!;
+  const [, minutes, seconds] = /after (\d) minutes (\d+) seconds/.exec(text)!;
   expect(times.findLast(Boolean)).toBe(`${minutes}:${seconds}`);
 });
 

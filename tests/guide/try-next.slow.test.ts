@@ -22,7 +22,7 @@ async function open(first: SessionFile) {
   const tab = await openTab({ first, givenBefore }, createAppStore);
   const cluster = { ...tab, ...openCluster(tab) };
   const status = () => statusOf(tab.store);
-  const offer = async (isSolved = false) => tryNext((await status()).facts, 'en', isSolved);
+  const offer = async () => tryNext((await status()).facts, 'en');
   /** Selects the offer, which must have this label, and returns the status some seconds later. */
   const select = async (label: string | RegExp, seconds: number) => {
     const next = await offer();
@@ -113,7 +113,6 @@ test('each result leads to something new, and a second visit skips what was done
     /whole zone\n.*outage\n.*YAML\n.*highly available.*\n.*cloud.*\n.*GPUs\nThe capstone/,
   );
   expect((await again.offer())?.label).toBe('Delete a pod');
-  expect((await again.offer(true))?.label).toMatch(/^The capstone/);
 }, 60_000);
 
 test.each([presetOf('one'), presetOf('minikube'), defaultTopology])(

@@ -16,7 +16,7 @@ declare module '../../app/state/page-state.ts' {
   }
 }
 
-const importAction = (label: 'scenario' | 'yaml') => ({
+const importAction = (label: 'scenario' | 'yaml' | 'next') => ({
   id: 'import',
   label: translate('importMenu')(label),
   run: openEditor,
@@ -65,7 +65,7 @@ export const importFeature: Feature = {
   menus: {
     scenario: () => [{ ...importAction('scenario'), before: 'sessions' }],
     status: () => [{ ...importAction('yaml'), place: 'link' }],
-    next: () => [{ ...importAction('yaml'), before: 'live-ha' }],
+    next: () => [{ ...importAction('next'), before: 'live-ha' }],
   },
   statusNotice: untestedBlocks,
   palette: lazyModule(() => import('./page/palette.ts').then((module) => module.importChoices)),

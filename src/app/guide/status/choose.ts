@@ -78,7 +78,7 @@ export const voiceFor = (
 /** An action's result, or else what it waits for. */
 export function wordsOfAction(action: ActionRecord, facts: StatusFacts, language: Language): Words {
   const voice = voiceFor(action, facts, language);
-  if (!action.result) return waitWords(action, facts, voice) ?? { title: translate('account', language)('working') };
+  if (!action.result) return waitWords(action, facts, voice);
   const [title = '', ...rest] = resultSentences(action, action.result, facts, voice);
   return { title, text: rest.join(' ') };
 }
@@ -94,10 +94,15 @@ export function concerns({ keys, cause }: KnownProblem, action: ActionRecord): b
   return keys.some((key) => own.includes(key));
 }
 
+export const isRepairing = (action: ActionRecord | undefined): boolean =>
+  action?.kind === 'node-repair' && !action.result && !action.wait?.obstacle;
+
 /** Whether a problem says more than the action's own headline would. */
 function outranks(problem: KnownProblem, action: ActionRecord | undefined, facts: StatusFacts): boolean {
   const isFailing = facts.users === 'failing' || facts.users === 'down';
   if (!action) return !problem.isQuiet || isFailing || !(facts.news ?? facts.setup ?? facts.outage);
+  // What is left of a failure is no news while its node comes back.
+  if (isRepairing(action)) return false;
   const isOwn = concerns(problem, action);
   if (facts.outage && isFailing && problem.failsRequests) return true;
   if (problem.isQuiet) return isOwn && action.kind === 'fault';
@@ -111,10 +116,10 @@ export const isOwnNamespaceEmpty = ({ pods, student, filtered }: StatusFacts): b
   pods.total === 0 && student !== undefined && (filtered?.namespace ?? student) === student;
 
 /** An action's name says "You", but a student can't cause a fault or change the load. */
-export const nameForViewer = (action: ActionRecord, { student, twins }: StatusFacts, language: Language) =>
+export const nameForViewer = (action: ActionRecord, { student, twins, actions }: StatusFacts, language: Language) =>
   student && (action.params['fault'] !== undefined || action.kind === 'load')
     ? translate('status', language)('class.byTeacher')
-    : actionName(action, { language, twins });
+    : actionName(action, { language, twins }, actions[actions.indexOf(action) - 1]);
 
 function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyebrow'> {
   const t = translate('status', language);

@@ -57,7 +57,7 @@ function sentencesOf(situation: Situation): string[] {
     return sentencesIn(text, canDrag && t('opening.prompt', { node: DEMO_NODE }));
   }
   return sentencesIn(
-    commandFailed === true && !isPast && t('commandFailed.note'),
+    commandFailed === true && !isPast && (!action || !!action.result) && t('commandFailed.note'),
     hiddenText(situation),
     droppedPodText(situation),
     topic === 'summary' && uncountedText(situation),

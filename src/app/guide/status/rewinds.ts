@@ -7,7 +7,6 @@ import { nameOf, stepOf } from '../../stage/account/names.ts';
 import { store } from '../../state/index.ts';
 import type { Action } from '../document/model.ts';
 import { failedIn } from './account/results.ts';
-import type { StatusFacts } from './facts.ts';
 import { retryFrom } from './retry.ts';
 import type { Situation } from './situation.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
@@ -32,14 +31,6 @@ export function endingOf(action: ActionRecord | undefined): Ending | undefined {
   if (action?.kind !== 'node-failure' || action.result?.outcome !== 'done') return undefined;
   return { node: nameOf(action.subjects[0]), evicted: stepOf(action, 'evicted')?.count ?? 0 };
 }
-
-/** Whether the action ended the user's try to lose a node without failing a request, and none failed. */
-export const isSolved = (action: ActionRecord | undefined, { retry }: StatusFacts): boolean =>
-  !!endingOf(action) &&
-  retry?.action === action!.id &&
-  retry.failedPreparing === 0 &&
-  action!.requests?.failed === 0 &&
-  action!.result!.unreplaced.length === 0;
 
 /** The two ways back: to fail no request this time, or to stop a component instead. */
 export function rewindsOf({

@@ -27,7 +27,16 @@ export const account = {
   shared: "Something else affected the same objects, so steps with more than one possible cause aren't listed.",
   brief: "In a cluster this large, the guide doesn't follow each pod.",
   past: "You're viewing the past",
-  working: 'The cluster is reacting.',
+  /** The headline while an action's steps follow each other quickly. */
+  progress: {
+    rollout: 'The rollout of {{name}} is in progress.',
+    drain: '{{name}} is being drained.',
+    drain_many: '{{name}} are being drained.',
+    'add-node': 'A node is joining the cluster.',
+    'node-repair': '{{name}} is coming back.',
+    'node-repair_many': '{{name}} are coming back.',
+    other: 'Kubernetes is working toward the desired state.',
+  },
   controller: {
     Deployment: 'Deployment controller',
     ReplicaSet: 'ReplicaSet controller',
@@ -40,6 +49,7 @@ export const account = {
   },
   name: {
     scale: 'You scaled {{name}} to {{to}}',
+    scale_again: 'You scaled {{name}} again, to {{to}}',
     'delete-pod': 'You deleted {{name}}',
     create: 'You created {{name}}',
     expose: 'You created the Service {{name}}',
@@ -106,7 +116,7 @@ export const account = {
     rollback: '**{{tool}}** restores an earlier pod template',
     delete: '**{{tool}}** deletes {{objects}}',
     autoscale: '**API server** stores an autoscaler for {{min}} to {{max}} replicas',
-    cordon: '**{{tool}}** cordons {{name}}',
+    cordon: '**{{tool}}** cordons {{name}}: no new pods',
     change: '**API server** stores the change in etcd',
   },
   step: {
@@ -222,7 +232,7 @@ export const account = {
       title: "{{name}} is NotReady, but its pods aren't replaced yet.",
       title_many: "{{name}} are NotReady, but their pods aren't replaced yet.",
       title_tainted: '{{name}} has a taint that evicts pods.',
-      step: '**Taint eviction controller** waits for a NoExecute taint',
+      step: "**Taint eviction controller** waits for the node's taint",
     },
     boot: {
       title: "{{name}} isn't up yet.",
@@ -268,7 +278,6 @@ export const account = {
       title: 'The autoscaler waits before it scales down.',
       step: '**Autoscaler** will scale down, unless the load returns',
     },
-    rollout: 'The rollout of {{name}} is in progress.',
     emptied: 'The Service {{service}} has no Ready pod left.',
     toReplace: 'The lost pods need replacements.',
     replacing_one: 'Kubernetes starts a replacement.',

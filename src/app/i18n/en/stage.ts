@@ -255,7 +255,7 @@ export const stage = {
   },
   grip: 'Drag it out to stop it (P)',
   restarting: 'restarting',
-  putBack: 'Put back',
+  start: 'Start',
   stoppedProcess: '{{name}} (stopped)',
   release: {
     stay: 'Drag farther to stop {{name}}',

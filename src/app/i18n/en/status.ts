@@ -113,6 +113,7 @@ export const status = {
   },
   powerOn: 'Power on {{node}}',
   powerOn_many: 'Power on {{count}} nodes',
+  repairs: 'Broken: {{names}}.',
   repairAll: 'Repair all',
   ending: {
     retry: 'Rewind and get it to zero',

@@ -276,7 +276,7 @@ export const stage: Translation<typeof english> = {
   },
   grip: '끌어내면 중지됩니다 (P)',
   restarting: '재시작 중',
-  putBack: '다시 시작',
+  start: '시작',
   stoppedProcess: '{{name}} (중지됨)',
   release: {
     stay: '더 끌면 {{name}} 중지',

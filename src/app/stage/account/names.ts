@@ -93,7 +93,7 @@ function rolloutVariant({ kind, params, line = '' }: ActionRecord): string | und
 }
 
 /** What was done, as a label. Undefined for a fault that has no more to say than its headline. */
-export function actionName(action: ActionRecord, voice: Voice): string | undefined {
+export function actionName(action: ActionRecord, voice: Voice, before?: ActionRecord): string | undefined {
   const { kind, params } = action;
   const { fault, verb, from, to, objectKind, isStorm, wholeZone } = params;
   if (kind === 'fault') return undefined;
@@ -102,6 +102,12 @@ export function actionName(action: ActionRecord, voice: Voice): string | undefin
   const name = subjectOf(action, voice);
   if (kind.startsWith('roll') && !isUndo(action))
     return say(voice, 'name.rollout', { name, context: rolloutVariant(action) });
-  const context = kind === 'load' ? (Number(to) > Number(from) ? 'up' : 'down') : verb;
+  // Its steps leave out the pods of the change that came just `before` it.
+  const isAgain =
+    kind === 'scale' &&
+    before?.kind === kind &&
+    before.params['to'] === from &&
+    (before.result?.atUs ?? Infinity) > action.atUs;
+  const context = kind === 'load' ? (Number(to) > Number(from) ? 'up' : 'down') : isAgain ? 'again' : verb;
   return say(voice, `name.${kind}`, { name, to, rate: formatNumber(Number(to)), kind: objectKind, context });
 }

@@ -70,7 +70,7 @@ function MoreItems({ names }: { readonly names: readonly string[] }) {
   const isStorm = useStore(store().playback, voidsStorm('restore'));
   const items = names.map((name) => ({
     id: name,
-    label: `${t(isProcess(name) ? 'putBack' : 'powerOn')}: ${labelOf(name)}`,
+    label: `${t(isProcess(name) ? 'start' : 'powerOn')}: ${labelOf(name)}`,
     ...(isStorm && !isProcess(name) && { disabled: true, description: t('offInStorm') }),
     onSelect: () => putBack(name),
   }));
@@ -117,7 +117,7 @@ function usePoweredOff(): readonly string[] {
 /** A machine or an actor in the tray. Dragging it out or pressing P puts it back, except a machine during a storm. */
 function TrayItem({ name, isBrief }: { readonly name: string; readonly isBrief: boolean }) {
   const { t } = useTexts('stage');
-  const action = t(isProcess(name) ? 'putBack' : 'powerOn');
+  const action = t(isProcess(name) ? 'start' : 'powerOn');
   const [offset, setOffset] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const isLocked = useStore(store().playback, voidsStorm('restore')) && !isProcess(name);
   const grab = (event: PointerEvent<HTMLElement>): void => {

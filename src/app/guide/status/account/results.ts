@@ -86,18 +86,20 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
   const isOff = /^(power-off|shutdown)$/.test(String(params['fault'])) && result.outcome === 'done';
   const isSolved = attempt && failed === 0 && attempt.failedPreparing === 0 && isOff;
   const { firstFailedUs = Infinity, lastFailedUs = Infinity } = requests ?? {};
+  const waitedUs = Number(stepOf(action, 'tainted')?.params['seconds']) * 1_000_000;
+  const waited = waitedUs > 0 && stepOf(action, 'evicted') && { wait: timeInWords(waitedUs, voice), context: 'waited' };
   const repairedUs = Number(params['repairedUs']) - atUs;
   return [
     isSolved ? t('solved') : counted,
+    key === 'inAll' && t('alongside'),
     attempt && attempt.failedPreparing > 0 && t('preparing', { count: attempt.failedPreparing }),
     attempt && counted && t('lastTime', { count: attempt.failed }),
     !isShared && lastFailedUs < result.atUs - EARLY_US && t('early', { time: timeInWords(lastFailedUs - atUs, voice) }),
     result.outcome === 'repaired' && t('repaired', { time: timeInWords(repairedUs, voice) }),
     result.newPods > 0
-      ? t('recovered', { count: result.newPods, ...timeOf() })
+      ? t('recovered', { count: result.newPods, ...timeOf(), ...waited })
       : result.outcome === 'done' && t('nothingToReplace'),
     result.outcome === 'failed' && t('lostPods'),
-    key === 'inAll' && t('alongside'),
     isOff && failed === 1 && result.newPods === 0 && firstFailedUs <= atUs && t('inTransit'),
   ];
 }

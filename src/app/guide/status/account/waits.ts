@@ -35,8 +35,9 @@ const KINDS: Readonly<Record<string, string>> = {
   daemonsets: 'DaemonSet',
   jobs: 'Job',
 };
-/** The waits for a pod's next step. They come back with each further pod. */
-const OF_PODS = /^(controller|schedule|start|ready|stop|endpoints)$/;
+/** The waits that are usually over before a headline can be read. One that takes `SLOW_US` gets its own. */
+const QUICK = /^(controller|schedule|start|ready|stop|endpoints|report|untaint|serving)$/;
+const SLOW_US = 4_000_000;
 
 function nameIn(action: ActionRecord, { kind, objects }: ActionWait, voice: Voice): string {
   if (kind === 'report' || kind === 'untaint') return nodesIn(objects, voice);
@@ -99,18 +100,21 @@ function replacingTitle(action: ActionRecord, lost: number, voice: Voice): strin
   return say(voice, 'wait.replacing', { count: Math.max(count, 1) });
 }
 
-/** The headline of an action that has no result yet. Undefined in the moments when it waits for nothing in particular. */
-export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice): Words | undefined {
-  const { wait, kind } = action;
-  if (!wait) return undefined;
-  const values = valuesOf(action, wait, voice);
-  if (wait.obstacle) return { title: say(voice, `blocked.title.${wait.obstacle}`, values) };
-  const text = explanationOf(action, wait, facts, voice);
-  // These go through the same steps for each pod, faster than a headline can be read.
-  if (OF_PODS.test(wait.kind) && kind.startsWith('roll')) return { title: say(voice, 'wait.rollout', values) };
-  const lost =
-    kind === 'node-failure' && OF_PODS.test(wait.kind) && (stepOf(action, 'evicted') ?? stepOf(action, 'stopped'));
-  if (lost) return { title: replacingTitle(action, lost.count, voice), text };
+/** The headline of an action that has no result yet. It stays the same while quick steps follow each other. */
+export function waitWords(action: ActionRecord, facts: StatusFacts, voice: Voice): Words {
+  const { wait, kind, steps } = action;
+  if (wait?.obstacle) return { title: say(voice, `blocked.title.${wait.obstacle}`, valuesOf(action, wait, voice)) };
+  const isQuick = !wait || QUICK.test(wait.kind);
+  const lost = kind === 'node-failure' && isQuick && (stepOf(action, 'evicted') ?? stepOf(action, 'stopped'));
+  if (lost) return { title: replacingTitle(action, lost.count, voice), text: usersSentence(facts, voice.language) };
+  // A rollout goes through its waits again for each pod.
+  const hasLasted =
+    !kind.startsWith('roll') && facts.nowUs > Math.max(...steps.map(({ untilUs }) => untilUs)) + SLOW_US;
+  if (!wait || (isQuick && !hasLasted)) {
+    const values = { name: subjectOf(action, voice), defaultValue: say(voice, 'progress.other') };
+    return { title: sayOf(action, voice, `progress.${kind.startsWith('roll') ? 'rollout' : kind}`, values) };
+  }
+  const [values, text] = [valuesOf(action, wait, voice), explanationOf(action, wait, facts, voice)];
   const context = wait.kind === 'evict' && kind !== 'node-failure' ? 'tainted' : undefined;
   const worded = { ...values, ...(context && { context }) };
   if (wait.kind === 'measure' && (kind !== 'load' || stepOf(action, 'queued')))

@@ -2,7 +2,7 @@ import type { ActionRecord } from '../../../../protocol/index.ts';
 import { translate } from '../../../i18n/index.ts';
 import { menuActions } from '../../../registry/feature/index.ts';
 import { compact, type Action } from '../../document/model.ts';
-import { concerns, nameForViewer, wordsOfAction } from '../choose.ts';
+import { concerns, isRepairing, nameForViewer, wordsOfAction } from '../choose.ts';
 import type { Footer, MenuGroup, StatusDocument } from '../model.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { OFFERS } from './offers.ts';
@@ -34,12 +34,16 @@ function othersOf(situation: Situation): Pick<Footer, 'sign'> & Record<'current'
     ...overload.map((label) => ({ label, run: () => pick({ problem: 'load' }) })),
     ...distinct.map(({ id, summary }) => ({ label: summary, run: () => pick({ problem: id }) })),
   ];
-  // What the headline gives as its cause isn't a second problem.
+  // What the headline gives as its cause, or is repairing, isn't a second problem.
   const isCause = (one: ActionRecord): boolean =>
     (one.kind === 'stop' && one.subjects.some((id) => id.endsWith(`/${action?.wait?.obstacle}`))) ||
+    (isRepairing(action) && one.subjects.every((key) => action!.subjects.includes(key))) ||
     (topic === 'problem' && concerns(problem!, one));
   const failures = open.filter((one) => isTrouble(one) && !isCause(one));
-  const count = overload.length + distinct.filter((one) => one.failsRequests || !one.isQuiet).length + failures.length;
+  const count =
+    overload.length +
+    distinct.filter((one) => one.failsRequests || !(one.isQuiet || isRepairing(action))).length +
+    failures.length;
   const mayFail =
     overload.length > 0 || distinct.some((one) => one.failsRequests) || failures.some(({ params }) => params['fault']);
   return {

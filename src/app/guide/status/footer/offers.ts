@@ -12,7 +12,7 @@ import { skipAction } from '../account/on-stage.ts';
 import { invitationOf } from '../next/invitations.ts';
 import { addShop } from '../next/shop.ts';
 import { tryNext } from '../next/try-next.ts';
-import { endingOf, isSolved, rewindsOf } from '../rewinds.ts';
+import { endingOf, rewindsOf } from '../rewinds.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { DEMO_NODE } from '../usePullableNode.ts';
 import { repairAction } from './repair.ts';
@@ -56,10 +56,12 @@ const isFault = ({ topic, problem, action }: Situation): boolean =>
   topic === 'outage' || problem?.isNodeFailure === true || (!action?.result && action?.params['fault'] !== undefined);
 
 /** Between two waits of a node's failure, a repair mustn't take the place of "Skip the wait". */
-const needsRepair = (situation: Situation): boolean =>
-  situation.topic === 'action'
-    ? situation.action?.wait?.kind === 'repair' || situation.action?.wait?.obstacle !== undefined
-    : isFault(situation);
+function needsRepair(situation: Situation): boolean {
+  const { topic, action, facts } = situation;
+  if (topic === 'action') return action?.wait?.kind === 'repair' || action?.wait?.obstacle !== undefined;
+  const isRecovering = facts.actions.some(({ kind, wait }) => kind === 'node-failure' && wait && !wait.obstacle);
+  return topic === 'outage' || (isFault(situation) && !isRecovering);
+}
 
 /** In "Get it to zero", the node that the user has emptied is the one to power off. */
 const attempt: Offer = (situation) => {
@@ -82,7 +84,7 @@ const isFutile = ({ facts }: Situation): boolean => /^(ends|exit)$/.test(facts.w
 const next: Offer = ({ topic, action, facts, language, hasPanels }) => {
   const isOver = topic !== 'problem' && (action ? !!action.result : topic === 'summary' && facts.pods.ready > 0);
   const isFree = hasPanels && isOver && (!facts.retry || facts.retry.action !== undefined);
-  const offer = isFree && tryNext(facts, language, isSolved(action, facts));
+  const offer = isFree && tryNext(facts, language);
   return offer && { ...offer, label: translate('next', language)('label', { label: offer.label }) };
 };
 
@@ -102,7 +104,8 @@ const replay: Offer = (situation) => {
   return action?.result && { label, run: () => watchFrom(action.atUs) };
 };
 
-const undo: Offer = ({ action, facts, language }) => {
+const undo: Offer = (situation) => {
+  const [action, { facts, language }] = [toldAction(situation), situation];
   const { session, branches, playback } = store();
   const isLatest = action?.result && action === facts.actions.at(-1) && !action.params['isStorm'];
   const label = translate('account', language)('undo');
@@ -141,6 +144,7 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', ({ facts, hurry, language }) => !hurry && skipAction(facts, language)],
   ['primary', now(attempt)],
   ['primary', now((situation) => rewindsOf(situation).retry)],
+  ['primary', now((situation) => situation.topic === 'retry' && !situation.picked.showsHint && hint(situation))],
   ['quiet', now(hint)],
   ['primary', now((situation) => needsRepair(situation) && repairAction(situation.language))],
   ['quiet', now(added('quiet'))],

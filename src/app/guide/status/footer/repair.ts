@@ -1,5 +1,5 @@
 import { translate, type Language } from '../../../i18n/index.ts';
-import { repairLabel, runFault, type FaultAction } from '../../../registry/faults/index.ts';
+import { faultTargetName, repairLabel, runFault, type FaultAction } from '../../../registry/faults/index.ts';
 import { openRepairs } from '../../../registry/faults/repairs.ts';
 import { processName } from '../../../stage/failures/stopped.ts';
 import { strikeAll } from '../../../stage/interactions/actions.ts';
@@ -29,6 +29,10 @@ export function repairAction(language: Language): Action | undefined {
     }
     repairs.filter(({ fault }) => !TOGETHER.some((type) => type === fault)).forEach(runFault);
   };
-  const description = repairs.length > 1 ? repairs.map(repairLabel).join(', ') : undefined;
+  const names = repairs.map(({ fault, target }) => faultTargetName(fault, target, language)).join(', ');
+  const description =
+    repairs.length > 1 && repairs.some(({ fault }) => fault !== 'power-on')
+      ? translate('status', language)('repairs', { names })
+      : undefined;
   return repairs[0] && { label: labelOf(repairs, language), description, run };
 }

@@ -93,8 +93,8 @@ function offersElsewhere({ preset }: StatusFacts, language: Language): MenuActio
     .map((offer) => ({ ...offer, run: () => (markTried(page, [offer.id]), offer.run()) }));
 }
 
-/** The open preset's own step comes first. `isSolved`: the user has just lost a node without failing a request. */
-export function tryNext(facts: StatusFacts, language: Language, isSolved = false): Action | undefined {
+/** The open preset's own step comes first. */
+export function tryNext(facts: StatusFacts, language: Language): Action | undefined {
   const { actions, preset, users, outage, isPast } = facts;
   if (store().isInClass || !ownsCluster() || isPast || outage) return undefined;
   const tried = [...store().settings.getState().tried, ...triedIn(facts)];
@@ -106,7 +106,6 @@ export function tryNext(facts: StatusFacts, language: Language, isSolved = false
   const lessons = menuActions('status').find(({ id }) => id === 'course');
   const isCalm = (users === 'none' || users === 'served') && actions.every(({ result }) => result);
   return (
-    (isSolved && elsewhere.find(({ id }) => id === 'capstone')) ||
     (preset && invitationOf(preset, actions, language)) ||
     (isCalm ? ([...here, ...elsewhere].find(isNew) ?? here.find(isNewHere) ?? lessons) : undefined)
   );
