@@ -50,7 +50,7 @@ test('after a long outage of etcd, the leaders return later than etcd does', asy
   expect(await follow(15)).not.toMatch(LASTING);
   const { title, text } = await headline();
   expect(title).toMatch(/^etcd was working again after 0\.\d seconds\.$/);
-  expect(text).toMatch(/waited for their Leases, and led again after 1\d seconds/);
+  expect(text).toMatch(/waited for their Leases, and were back at work after 1\d seconds/);
 });
 
 test('a standby takes over from a leader, also when another instance is already down', async () => {

@@ -13,10 +13,10 @@ async function openWith(rate: number) {
     const said = [];
     for (let passed = 0; passed < seconds; passed += step) {
       await cluster.wait(step);
-      const { headline, footer, status } = await statusOf(store);
+      const { headline, document, footer, status } = await statusOf(store);
       const subject = headline.topic === 'action' ? status.action!.kind : headline.topic;
       expect(subject, JSON.stringify(headline)).toMatch(/^(load|autoscale)$/);
-      said.push(JSON.stringify([headline, footer.primary, footer.quiet]));
+      said.push(JSON.stringify([headline, document.sentences, footer.primary, footer.quiet]));
     }
     return said.join();
   };

@@ -24,7 +24,7 @@ test('controls appear when they are useful, and the opening ends with two offers
   expect([markers(), store().notices.getState().notices]).toEqual([1, []]);
   await app.advanceBy(400_000);
   await find('button', 'Step');
-  await captionShows('The lost pod was replaced');
+  await captionShows('its pod was replaced');
   const labels = [...guide().querySelectorAll('.button:not(.button--icon)')].map(({ textContent }) => textContent);
   expect(labels).toEqual(['Rewind and get it to zero', 'Power on node-2', '']);
   expect((await offers()).slice(2)).toEqual([

@@ -24,7 +24,7 @@ test('the controller is marked while it waits, and a result leaves only numbers'
   expect(sockets()).toHaveLength(3);
 
   await app.advanceBy(335_000);
-  await captionShows('The lost pod was replaced');
+  await captionShows('its pod was replaced');
   await waitFor(() => expect(marked()).toEqual([]));
   expect(all('.decision, .node-label, .pod__new, .pod__replaced, .pod-trace, .traveler, .number--now')).toEqual([]);
   expect(['node-2', 'kube-scheduler', 'node-3'].map(numbersIn)).toEqual([['1'], ['6'], ['7']]);

@@ -100,7 +100,7 @@ test('after a recovery the user can try again, and the ending compares the two r
   };
   await powerOffAndWait();
   const failed = parseInt((await caption(/^\d+ requests failed\.$/)).textContent);
-  await captionShows(/The lost pod was replaced after [56] minutes/);
+  await captionShows(/its pod was replaced after [56] minutes/);
   expect(await find('group', 'Users')).toHaveTextContent(/^Users 12 per secondAll answered$/);
   expect(document.querySelector('.users__failed')).not.toHaveAttribute('d', '');
   const ending = await region('Cluster status');

@@ -115,11 +115,13 @@ function outranks(problem: KnownProblem, action: ActionRecord | undefined, facts
 export const isOwnNamespaceEmpty = ({ pods, student, filtered }: StatusFacts): boolean =>
   pods.total === 0 && student !== undefined && (filtered?.namespace ?? student) === student;
 
-/** An action's name says "You", but a student can't cause a fault or change the load. */
-export const nameForViewer = (action: ActionRecord, { student, twins, actions }: StatusFacts, language: Language) =>
-  student && (action.params['fault'] !== undefined || action.kind === 'load')
+/** An action's name says "You", but only the teacher of a class can cause a fault or change the load. */
+export function nameForViewer(action: ActionRecord, facts: StatusFacts, language: Language): string | undefined {
+  const { student, hidesNames, isLocked, twins, actions } = facts;
+  return (student || (hidesNames && isLocked)) && (action.params['fault'] !== undefined || action.kind === 'load')
     ? translate('status', language)('class.byTeacher')
     : actionName(action, { language, twins }, actions[actions.indexOf(action) - 1]);
+}
 
 function summaryOf(facts: StatusFacts, language: Language): Omit<Headline, 'eyebrow'> {
   const t = translate('status', language);

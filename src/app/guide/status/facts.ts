@@ -99,6 +99,8 @@ export interface StatusFacts {
   readonly hidesNames?: boolean;
   /** The viewer's namespace, if they are a student in a class's shared cluster. */
   readonly student?: string | undefined;
+  /** The viewer can't control the clock or cause a fault. */
+  readonly isLocked?: boolean;
   /** A wait that can be skipped. */
   readonly wait?: Wait | undefined;
 }
@@ -138,6 +140,7 @@ export function readFacts(store: Store, given: Pick<StatusFacts, 'exploring' | '
     preset: livePresetOf(file),
     nowUs,
     isPast: isPast(state),
+    isLocked: state.isLocked,
     pods,
     ...standInFacts(store),
     users,

@@ -230,7 +230,7 @@ function textOf(action: ActionRecord, step: ActionStep, voice: Voice): string {
 }
 
 /** Whether a rollout goes through its steps for several pods. Their totals would suggest the wrong order. */
-export const isInRounds = ({ kind, steps }: ActionRecord): boolean =>
+const isInRounds = ({ kind, steps }: ActionRecord): boolean =>
   kind.startsWith('roll') && steps.some((step) => /^(created|deleted)$/.test(step.kind) && step.count > 1);
 
 function firstOf(step: ActionStep): ActionStep {

@@ -35,7 +35,7 @@ const press = async (name: string): Promise<void> => userEvent.click(await scree
 test('the ending of the opening reports this run and leads to the first lesson', async () => {
   const { region } = await afterFault('power-off', 420 * S);
   expect(screen.getByRole('status', { name: 'Caption' })).toHaveTextContent(
-    /^\d+ requests failed\.All in the first \d+ seconds\. The lost pod was replaced after 5 minutes \d+ seconds\.$/,
+    /^\d+ requests failed\.All in the first \d+ seconds\. Kubernetes gave the node 5 minutes to come back, so its pod was replaced after 5 minutes \d+ seconds\.$/,
   );
   expect(
     within(region)

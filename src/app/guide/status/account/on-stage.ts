@@ -33,8 +33,8 @@ export function useHurry(facts: StatusFacts, action: ActionRecord | undefined, l
 }
 
 /** Skips to the end of the wait. Its description is the countdown. */
-export function skipAction({ wait, nowUs }: StatusFacts, language: Language): Action | undefined {
-  if (!wait || store().playback.getState().isLocked) return undefined;
+export function skipAction({ wait, nowUs, isLocked }: StatusFacts, language: Language): Action | undefined {
+  if (!wait || isLocked) return undefined;
   const [t, [untilUs, kind, about]] = [translate('status', language), wait];
   const name = about.startsWith('pods/') ? shortPodName(nameOf(about)) : nameOf(about);
   const description = t(`waits.${kind as 'eviction'}`, { name, time: formatDuration(untilUs - nowUs, language) });

@@ -45,8 +45,13 @@ const invitation: Offer = (situation) => {
 };
 
 /** An overload's Pending pods are a problem of their own, which has to be fixed first. */
-const fix: Offer = ({ topic, problem, otherProblems }) =>
-  (topic === 'load' ? otherProblems.find((one) => one.needsNode) : topic === 'problem' ? problem : undefined)?.fix;
+const fix: Offer = ({ topic, problem, otherProblems, load }) =>
+  (topic === 'load'
+    ? otherProblems.find((one) => one.needsNode && load?.isStrained)
+    : topic === 'problem'
+      ? problem
+      : undefined
+  )?.fix;
 
 const problemActions: Offer = ({ problem, hasPanels }) =>
   hasPanels && problem?.offers.flatMap((block) => (block.kind === 'actions' ? block.actions : []));
