@@ -112,7 +112,7 @@ describe('each kind of action has its steps and its result', () => {
   test('anything else gets a plain account', async () => {
     const { play } = await open();
     expect((await play('create configmap greeting', 1)).said).toMatch(
-      /^You created ConfigMap greeting\nThe change was stored\.\n1\. API server stores the change/,
+      /^You created ConfigMap greeting\nThe change was stored\.\n1\. kubectl sends the change/,
     );
     expect((await play(fault('slow', 'node-1'), 1)).headline.title).toBe('Added latency to a network link of node-1.');
   });

@@ -11,7 +11,8 @@ async function open(first?: SessionFile) {
     await cluster.wait(seconds);
     return statusOf(cluster.store);
   };
-  const fault = (type: 'power-off' | 'stop', target: string) => cluster.run({ type: 'fault', fault: type, target });
+  const fault = (type: 'power-off' | 'power-on' | 'stop', target: string) =>
+    cluster.run({ type: 'fault', fault: type, target });
   return { ...cluster, after, fault };
 }
 
@@ -76,6 +77,31 @@ test('a stopped scheduler is the cause of a Pending pod, and not a second proble
   await fault('stop', 'kube-scheduler');
   const { footer } = await after(3, 'scale deployment shop --replicas=4');
   expect([footer.primary?.label, footer.sign]).toEqual(['Start kube-scheduler', undefined]);
+});
+
+test("a node's repair is neither interrupted by its failure nor blamed for it", async () => {
+  const { after, fault } = await open();
+  await fault('power-off', 'node-2');
+  await after(3);
+  await fault('power-on', 'node-2');
+  for (let second = 0; second < 25; second++) {
+    const { footer, document } = await after(1);
+    expect([second, footer.sign, document.cause.text]).toEqual([
+      second,
+      undefined,
+      expect.stringMatching(/^You powered/),
+    ]);
+    expect(JSON.stringify([document.headline, document.sentences])).not.toMatch(/another problem|something else/);
+  }
+});
+
+test('a deleted Service can be created again', async () => {
+  const { after } = await open();
+  const { primary } = (await after(10, 'delete service shop')).footer;
+  expect(primary?.label).toBe('Create the Service shop again');
+  primary!.run!();
+  await after(0.1);
+  expect((await after(20)).facts.users).toBe('served');
 });
 
 test('only another image is called a version, and only an undo a rollback', async () => {

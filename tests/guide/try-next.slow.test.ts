@@ -68,7 +68,8 @@ test('etcd survives the loss of its leader, but not of a second member', async (
 
 test('the cloud adds a node for the load, and removes one after it', async () => {
   const { store, select } = await open(livePresets['live-cloud']);
-  const { headline, steps } = await select('Raise the load', 240);
+  const { headline, steps, times } = await select('Raise the load', 240);
+  expect(times[steps.indexOf('kubelets start 3 pods')]).toMatch(/^0:\d\d–1:\d\d$/);
   expect(headline.text).toBe("The pods didn't all fit, so the cluster autoscaler had the cloud add workers-1.");
   expect(steps.join('\n')).toMatch(/Cluster autoscaler asks the cloud for more nodes\n.*registers workers-1/);
   expect((await select('Lower the load', 1_200)).headline.title).toBe('The autoscaler went from 6 to 3 replicas.');

@@ -50,6 +50,7 @@ export function ObjectName({
   return (
     <span
       className="object-name"
+      data-short={name.length < 28 || undefined}
       onPointerEnter={() => store().highlight.setState({ hovered: key })}
       onPointerLeave={() => leave(key)}
     >

@@ -94,15 +94,21 @@ export function concerns({ keys, cause }: KnownProblem, action: ActionRecord): b
   return keys.some((key) => own.includes(key));
 }
 
-export const isRepairing = (action: ActionRecord | undefined): boolean =>
-  action?.kind === 'node-repair' && !action.result && !action.wait?.obstacle;
+/** Whether the action is a repair, and a node is on its way back. Starting a component may be part of that. */
+export function isRepairing(action: ActionRecord | undefined, { actions }: StatusFacts): boolean {
+  const isStarting = actions.some(({ kind, result }) => kind === 'start' && !result);
+  const isComing = ({ kind, result, wait }: ActionRecord) =>
+    kind === 'node-repair' && !result && (isStarting || !wait?.obstacle);
+  return /^(node-repair|start)$/.test(action?.kind ?? '') && actions.some(isComing);
+}
 
 /** Whether a problem says more than the action's own headline would. */
 function outranks(problem: KnownProblem, action: ActionRecord | undefined, facts: StatusFacts): boolean {
   const isFailing = facts.users === 'failing' || facts.users === 'down';
   if (!action) return !problem.isQuiet || isFailing || !(facts.news ?? facts.setup ?? facts.outage);
-  // What is left of a failure is no news while its node comes back.
-  if (isRepairing(action)) return false;
+  // What is left of a failure is no news while it's being repaired or rolled back.
+  if (isRepairing(action, facts)) return false;
+  if (action.kind === 'rollback' && !action.result && !action.wait?.obstacle && !problem.failsRequests) return false;
   const isOwn = concerns(problem, action);
   if (facts.outage && isFailing && problem.failsRequests) return true;
   if (problem.isQuiet) return isOwn && action.kind === 'fault';
@@ -276,6 +282,8 @@ export function chooseStatus(
         one !== offered &&
         !isTold(one) &&
         one.cause !== 'recovering' &&
+        !(isRepairing(action, facts) && (one.isNodeFailure || !one.failsRequests)) &&
+        !(action?.kind === 'node-repair' && /^(rebooted|podStopped)$/.test(one.cause)) &&
         !(one.isQuiet && actions.some((other) => (other === action || !other.result) && concerns(one, other))) &&
         !others.some((other) => isObstacleOf(one, other)),
     ),

@@ -56,8 +56,10 @@ function sentencesOf(situation: Situation): string[] {
     const canDrag = !preset && store().view.getState().name === 'cluster';
     return sentencesIn(text, canDrag && t('opening.prompt', { node: DEMO_NODE }));
   }
+  const caveat = hasHiddenValues() && t('hiddenValues');
   return sentencesIn(
     commandFailed === true && !isPast && (!action || !!action.result) && t('commandFailed.note'),
+    !action && caveat,
     hiddenText(situation),
     droppedPodText(situation),
     topic === 'summary' && uncountedText(situation),
@@ -68,7 +70,7 @@ function sentencesOf(situation: Situation): string[] {
     ...rest,
     topic !== 'load' && !load?.isStrained && load?.scaling,
     facts.hasStandIns === true && /^(create|rollout|fault|)$/.test(action?.kind ?? '') && t('standIn.key'),
-    hasHiddenValues() && t('hiddenValues'),
+    action && caveat,
     action?.isShared && translate('account', language)('shared'),
   );
 }

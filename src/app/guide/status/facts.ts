@@ -239,7 +239,7 @@ function retryFacts(
   const retry = lastRetry.getState();
   if (retry?.seed !== playback.getState().seed || nowUs < retry.atUs - 1) return {};
   const { goal, atUs, failed } = retry;
-  const since = actions.filter((action) => action.atUs >= atUs - 1);
+  const since = actions.filter((action) => !retry.isRewinding && action.atUs >= atUs - 1);
   const pending = since.length === 0;
   if (goal === 'pull') return { invitesPull: pending };
   // The attempt ends with its first failure.

@@ -7,6 +7,7 @@ export const next = {
   uncordon: 'Uncordon {{node}}',
   addNode: 'Add a node',
   scaleBack: 'Scale {{name}} back to {{replicas}}',
+  recreate: 'Create the Service {{name}} again',
   rollBack: 'Roll back',
   release: 'Release a new version',
   badRelease: 'Release a broken version',

@@ -9,6 +9,7 @@ export const next: Translation<typeof english> = {
   uncordon: '{{node}} 언코든(uncordon)',
   addNode: '노드 추가',
   scaleBack: '{{name}} 레플리카를 다시 {{replicas}}개로',
+  recreate: '서비스 {{name}} 다시 생성',
   rollBack: '이전 버전으로 롤백',
   release: '새 버전 배포',
   badRelease: '잘못된 버전 배포',

@@ -18,9 +18,8 @@ export const results: Translation<typeof english> = {
   foundNone: '서비스가 Ready 파드를 찾지 못했습니다.',
   rollout: '롤아웃이 끝났습니다.',
   rollback: '롤백이 끝났습니다.',
-  rounds: '아래의 파드를 시작으로 {{count}}개를 모두 교체하는 데 {{time}} 걸렸습니다.',
-  stoppedEarly:
-    '노드가 아직 요청을 보내는 동안 이전 파드가 먼저 종료될 수 있습니다. `preStop` 훅으로 종료를 늦출 수 있습니다.',
+  rounds: '파드 {{count}}개를 모두 교체하는 데 {{time}} 걸렸으며, 아래는 첫 번째 파드의 과정입니다.',
+  stoppedEarly: '`preStop` 훅을 쓰면 노드가 반영할 때까지 파드의 종료를 늦출 수 있습니다.',
   oldPodsKept: '그 리비전의 파드가 계속 실행 중이어서 새로 만들 필요가 없었습니다.',
   cordoned: '{{name}}을(를) 코든했습니다.',
   cordonText: '스케줄러는 코든된 노드에 새 파드를 배정하지 않습니다. 실행 중인 파드는 그대로 남습니다.',
@@ -58,6 +57,8 @@ export const results: Translation<typeof english> = {
   dropped: '이 작업의 추적을 중단했습니다.',
   droppedText: '진행 중인 이후 작업이 너무 많았습니다.',
   meanwhile_other: '이 작업 뒤에 요청 {{count}}건이 실패했습니다.',
+  meanwhile_early_other:
+    '요청 {{count}}건이 실패했는데, 노드가 아직 요청을 보내는 동안 이전 파드가 종료된 탓으로 보입니다.',
   meanwhile_overload_other: '이 작업부터 과부하가 풀릴 때까지 요청 {{count}}건이 실패했습니다.',
   together_other: '다른 문제까지 겹쳐 요청이 모두 {{count}}건 실패했습니다.',
   together_overload_other: '과부하 동안 요청이 모두 {{count}}건 실패했습니다.',

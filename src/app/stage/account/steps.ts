@@ -267,10 +267,14 @@ export function doneSteps(action: ActionRecord, voice: Voice): ListedStep[] {
   return timed.map(([step], index) => {
     const { kind, actors, objects, related, messages } = step;
     const stores = kind === 'stored' || kind === 'serving' ? messages.map(({ to }) => to) : [];
+    // Pods that start in several rounds, or wait for a new node, aren't all running before the next step.
+    const isSpread =
+      kind === 'started' && index < timed.length - 1 && step.untilUs > timed[index + 1]![0].atUs + 5 * SECOND_US;
+    const span = isSpread && `${times[index]}–${shortTime(step.untilUs - action.atUs, voice, hasMinutes)}`;
     return {
       id: idOf(step),
       text: textOf(action, step, voice),
-      time: times[index] === times[index - 1] ? undefined : times[index],
+      time: span || (times[index] === times[index - 1] ? undefined : times[index]),
       state: kind === 'stuck' && isStuck(action) ? 'blocked' : 'done',
       keys: [...actors, ...stores, ...objects, ...related],
       step,

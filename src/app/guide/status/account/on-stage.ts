@@ -22,7 +22,11 @@ export function useListedAction(id: number | undefined): void {
 export function useHurry(facts: StatusFacts, action: ActionRecord | undefined, language: Language): Action | undefined {
   const { playback, motion } = store();
   const showsTrips = useStore(playback, ({ clock }) => clock.showsTrips === true);
-  const isMoving = action && !action.result && (action.params['fault'] === undefined || stepOf(action, 'evicted'));
+  const isMoving =
+    action &&
+    !action.result &&
+    !action.wait?.obstacle &&
+    (action.params['fault'] === undefined || stepOf(action, 'evicted'));
   const isUnderWay = facts.isSending === true || isMoving;
   if (!showsTrips || !isUnderWay || facts.isPast) return undefined;
   const run = (): void => {

@@ -94,7 +94,10 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
     key === 'inAll' && t('alongside'),
     attempt && attempt.failedPreparing > 0 && t('preparing', { count: attempt.failedPreparing }),
     attempt && counted && t('lastTime', { count: attempt.failed }),
-    !isShared && lastFailedUs < result.atUs - EARLY_US && t('early', { time: timeInWords(lastFailedUs - atUs, voice) }),
+    !isShared &&
+      !attempt &&
+      lastFailedUs < result.atUs - EARLY_US &&
+      t('early', { time: timeInWords(lastFailedUs - atUs, voice) }),
     result.outcome === 'repaired' && t('repaired', { time: timeInWords(repairedUs, voice) }),
     result.newPods > 0
       ? t('recovered', { count: result.newPods, ...timeOf(), ...waited })
@@ -233,8 +236,11 @@ export function resultSentences(
   const isFollowed = result.outcome !== 'superseded' && result.outcome !== 'dropped';
   const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
   if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
-  const [{ failed = 0 }, isShared] = [telling, action.requests?.isShared];
-  const context = stepOf(action, 'caught-up') ? 'overload' : undefined;
+  // The requests that fail during a repair belong to what it repairs.
+  const isRepair = action.kind === 'node-repair' || (action.kind === 'start' && action.requests?.isShared);
+  const [failed, isShared] = isRepair ? [0, false] : [telling.failed ?? 0, action.requests?.isShared];
+  const isEarly = failed > 0 && !isShared && isSmoothRollout(action);
+  const context = stepOf(action, 'caught-up') ? 'overload' : isEarly ? 'early' : undefined;
   const added = stepOf(action, 'requested') && stepOf(action, 'registered');
   const growth = added && t('grown', { nodes: nodesIn(added.objects, voice) });
   return compact(
@@ -243,6 +249,6 @@ export function resultSentences(
     isShared && !failed && t('uncounted'),
     // The action that took over counts them too.
     failed > 0 && isFollowed && t(isShared ? 'together' : 'meanwhile', { count: failed, context }),
-    failed > 0 && !isShared && isSmoothRollout(action) && t('stoppedEarly'),
+    isEarly && t('stoppedEarly'),
   );
 }

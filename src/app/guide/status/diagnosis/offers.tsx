@@ -1,4 +1,4 @@
-import { usesKubeadm, type ActionRecord } from '../../../../protocol/index.ts';
+import { usesKubeadm, type ActionRecord, type Change, type ObjectRecord } from '../../../../protocol/index.ts';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
 import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
@@ -10,8 +10,9 @@ import { compact, type Action, type Block } from '../../document/model.ts';
 import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';
 import { regainNode } from '../next/try-next.ts';
+import { SECOND_US } from './signs.ts';
 import type { Explanation } from './explain.ts';
-import { namespaceFlag, navigate, splitObjectKey, store, toView } from '../../../state/index.ts';
+import { mayChange, namespaceFlag, navigate, splitObjectKey, store, toView } from '../../../state/index.ts';
 import './diagnosis.css';
 
 /** Opens the problem's view, or changes the open view's subject. A view without a subject chooses one in trouble. */
@@ -55,10 +56,30 @@ function canAddNode(): boolean {
 const isEmptying = ({ kind, subjects }: ActionRecord): boolean =>
   kind === 'scale' && store().world.object(subjects[0]!)?.object['spec'].replicas === 0;
 
+/** Creates a deleted Service again, as it last was. It gets new addresses. */
+function recreateAction(key: string, language: Language): Action | undefined {
+  const { world } = store();
+  const { atUs = Infinity } = actionsOf(world).findLast(({ subjects }) => subjects.includes(key)) ?? {};
+  const changes = world.between(atUs - 1, atUs + SECOND_US) as readonly Change[];
+  const deleted = changes.find((one) => one.key === key && !one.after)?.before as ObjectRecord | undefined;
+  if (!deleted || !mayChange(key)) return undefined;
+  const [{ name = '', namespace, labels }, spec] = [deleted.object.metadata, deleted.object['spec']];
+  const kept = spec.clusterIP === 'None' ? spec : { ...spec, clusterIP: undefined, clusterIPs: undefined };
+  const manifest = JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name, namespace, labels },
+    spec: kept,
+  });
+  const run = (): void => void store().actAndNotify({ type: 'apply', manifest }, `kubectl apply -f ${name}.yaml`);
+  return { label: translate('next', language)('recreate', { name }), run };
+}
+
 /** The change that ends a problem, if there is a plain one. Unlike a command, it leaves the guide on a phone's screen. */
-export function fixOf({ undo, needsNode, cause }: Explanation, language: Language): Action | undefined {
+export function fixOf({ undo, needsNode, cause, id }: Explanation, language: Language): Action | undefined {
   const t = translate('next', language);
   if (undo) return { label: t('rollBack'), run: () => kubectl(undo) };
+  if (cause === 'noService') return recreateAction(`services/${id.split(' ')[1]}`, language);
   const emptied = cause === 'scaledToZero' && actionsOf(store().world).findLast(isEmptying);
   if (emptied) {
     const [{ resource, namespace, name }, count] = [

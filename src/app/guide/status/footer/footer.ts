@@ -15,9 +15,12 @@ function entryOf(action: ActionRecord, { facts, language, pick }: Situation): Ac
   return { ...words, run: () => pick({ action: action.id }) };
 }
 
-/** Whether an open action is a failure, or can't go on. */
-const isTrouble = ({ kind, wait }: ActionRecord): boolean =>
-  /^(node-failure|stop)$/.test(kind) || wait?.obstacle !== undefined || wait?.kind === 'budget';
+/** Whether an open action is a failure that hasn't been repaired, or can't go on. */
+const isTrouble = ({ kind, wait, params }: ActionRecord): boolean =>
+  !!wait &&
+  wait.kind !== 'requests' &&
+  params['repairedUs'] === undefined &&
+  (/^(node-failure|stop)$/.test(kind) || wait.obstacle !== undefined || wait.kind === 'budget');
 
 /** What the headline isn't about: the other problems, the actions in progress and the earlier results. */
 function othersOf(situation: Situation): Pick<Footer, 'sign'> & Record<'current' | 'past', MenuGroup[]> {
@@ -37,13 +40,10 @@ function othersOf(situation: Situation): Pick<Footer, 'sign'> & Record<'current'
   // What the headline gives as its cause, or is repairing, isn't a second problem.
   const isCause = (one: ActionRecord): boolean =>
     (one.kind === 'stop' && one.subjects.some((id) => id.endsWith(`/${action?.wait?.obstacle}`))) ||
-    (isRepairing(action) && one.subjects.every((key) => action!.subjects.includes(key))) ||
+    (one.kind === 'node-repair' && isRepairing(action, facts)) ||
     (topic === 'problem' && concerns(problem!, one));
   const failures = open.filter((one) => isTrouble(one) && !isCause(one));
-  const count =
-    overload.length +
-    distinct.filter((one) => one.failsRequests || !(one.isQuiet || isRepairing(action))).length +
-    failures.length;
+  const count = overload.length + distinct.filter((one) => one.failsRequests || !one.isQuiet).length + failures.length;
   const mayFail =
     overload.length > 0 || distinct.some((one) => one.failsRequests) || failures.some(({ params }) => params['fault']);
   return {
@@ -74,7 +74,7 @@ export function footerOf(
     const [one, other] = situation.hasPanels ? menuActions('status').filter(({ place }) => place === 'link') : [];
     return { primary, links: [one, other] };
   }
-  const others = offered.filter(({ action }) => action.label !== first?.label);
+  const others = offered.filter(({ action }) => !first?.label.endsWith(action.label));
   const quiet = others.find(({ place }) => place === 'quiet')?.action;
   const rest = others.filter(
     ({ action: { label } }, at) =>

@@ -28,8 +28,7 @@ function triedBy(action: ActionRecord): string | false {
 }
 
 /** The IDs of the offers that the user has done in the open cluster, in whichever way. */
-export const triedIn = ({ actions, preset }: StatusFacts): string[] =>
-  compact(...actions.map(triedBy), actions.length > 0 && preset);
+export const triedIn = ({ actions, preset }: StatusFacts): string[] => compact(...actions.map(triedBy), preset);
 
 /** Brings back a node that the user took out, for pods that need its room. */
 export function regainNode(language: Language): Omit<MenuAction, 'id'> | undefined {
@@ -79,7 +78,7 @@ function clusterOffers({ users }: StatusFacts, language: Language): MenuAction[]
   );
 }
 
-/** What opens another cluster, a lesson or a dialog. Selecting one counts as having tried it. */
+/** What opens another cluster, a lesson or a dialog. Opening one counts as having tried it. */
 function offersElsewhere({ preset }: StatusFacts, language: Language): MenuAction[] {
   const page = store();
   if (page.session.isServed || page.options.embedded) return [];
@@ -88,9 +87,11 @@ function offersElsewhere({ preset }: StatusFacts, language: Language): MenuActio
     label: translate('next', language)(`${id}.open`),
     run: () => startShop(page, livePresets[id]),
   }));
-  return arrange<MenuAction>(presets, menuActions('next'))
-    .filter(({ id }) => id !== preset)
-    .map((offer) => ({ ...offer, run: () => (markTried(page, [offer.id]), offer.run()) }));
+  const added = menuActions('next').map((offer) => ({
+    ...offer,
+    run: () => (markTried(page, [offer.id]), offer.run()),
+  }));
+  return arrange<MenuAction>(presets, added).filter(({ id }) => id !== preset);
 }
 
 /** The open preset's own step comes first. */
