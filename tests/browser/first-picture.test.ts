@@ -48,7 +48,7 @@ test.each([
   const [drawn, looked] = [await edgesIn(page, '#first-picture'), await look()];
   await start();
   const live = await edgesIn(page, '#root');
-  expect([drawn.length, live.length]).toEqual([4 * 19, 4 * 19]);
+  expect([drawn.length, live.length]).toEqual([4 * 17, 4 * 17]);
   expect(Math.max(...live.map((edge, index) => Math.abs(edge - drawn[index]!)))).toBeLessThan(3);
   expect(await look()).toEqual(looked);
   expect(complaints).toEqual([]);

@@ -17,6 +17,7 @@ export const status: Translation<typeof english> = {
     text_shop: '작은 쇼핑몰과 사용자를 추가하거나, **매니페스트**를 열어 디플로이먼트를 직접 만드세요.',
   },
   filter: {
+    hides_one: '네임스페이스 필터가 내 파드 {{count}}개를 숨기고 있습니다.',
     hides_other: '네임스페이스 필터가 내 파드 {{count}}개를 숨기고 있습니다.',
     waiting: '이 작업은 네임스페이스 필터로 숨긴 파드를 기다리고 있습니다.',
     elsewhere: '이 작업의 대상은 필터로 숨긴 `{{namespace}}` 네임스페이스에 있습니다.',
@@ -33,10 +34,12 @@ export const status: Translation<typeof english> = {
     byTeacher: '강사가 클러스터를 변경했습니다',
   },
   allReady: {
+    title_one: '파드 {{count}}개가 모두 Ready 상태입니다.',
     title_other: '파드 {{count}}개가 모두 Ready 상태입니다.',
     text: '노드의 전원을 끄거나, 디플로이먼트를 스케일하거나, 원하는 항목을 더블 클릭해 내부를 살펴보세요.',
   },
   someReady: {
+    title_one: '파드 {{count}}개 중 {{ready}}개가 Ready 상태입니다.',
     title_other: '파드 {{count}}개 중 {{ready}}개가 Ready 상태입니다.',
     text: 'Ready가 아닌 파드를 선택하면 이유를 볼 수 있습니다.',
   },
@@ -47,6 +50,7 @@ export const status: Translation<typeof english> = {
   },
   imported: '앱을 가져왔습니다.',
   withController: '인그레스 또는 게이트웨이 컨트롤러를 포함한 수입니다.',
+  systemPods_one: '`kube-system`에 파드 {{count}}개가 더 있습니다.',
   systemPods_other: '`kube-system`에 파드 {{count}}개가 더 있습니다.',
   ran: '실행한 명령: `{{line}}`',
   standIn: {
@@ -123,6 +127,7 @@ export const status: Translation<typeof english> = {
   retry: {
     eyebrow: '장애 전으로 되감기',
     title: '요청 실패 없이 노드를 끌 수 있을까요?',
+    text_one: '지난번에는 요청 {{count}}건이 실패했습니다. 클러스터를 준비한 다음 다시 시도하세요.',
     text_other: '지난번에는 요청 {{count}}건이 실패했습니다. 클러스터를 준비한 다음 다시 시도하세요.',
     reminder: '준비가 되면 요청 실패 없이 노드의 전원을 꺼 보세요.',
     showHint: '힌트',

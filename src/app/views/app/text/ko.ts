@@ -11,6 +11,7 @@ export const appView: Translation<typeof en> = {
   scaleDown: '{{name}} 레플리카 줄이기',
   headline: {
     off: '{{names}}의 전원이 꺼졌습니다.',
+    someOff_one: '노드 {{count}}개의 전원이 꺼졌습니다.',
     someOff_other: '노드 {{count}}개의 전원이 꺼졌습니다.',
     unnoticed: '쿠버네티스는 아직 모릅니다.',
     eviction: '그곳의 파드는 {{time}} 후에 축출됩니다.',
@@ -67,8 +68,11 @@ export const appView: Translation<typeof en> = {
     },
   },
   columns: { services: '서비스', workloads: '워크로드' },
+  workloads_one: '워크로드 {{count}}개',
   workloads_other: '워크로드 {{count}}개',
+  unaffected_one: '영향받지 않은 워크로드 {{count}}개',
   unaffected_other: '영향받지 않은 워크로드 {{count}}개',
+  nodes_one: '노드 {{count}}개',
   nodes_other: '노드 {{count}}개',
   otherZones: '그 외 {{count}}개 영역',
   nodesOff: '{{off}}/{{nodes}} 꺼짐',
@@ -81,6 +85,7 @@ export const appView: Translation<typeof en> = {
   ready: '{{desired}}개 중 {{ready}}개 Ready',
   completed: '{{desired}}개 중 {{ready}}개 완료',
   working: '{{desired}}개 중 {{working}}개 동작',
+  unnoticedPods_one: '파드 {{count}}개의 전원이 꺼졌지만 쿠버네티스는 아직 모릅니다.',
   unnoticedPods_other: '파드 {{count}}개의 전원이 꺼졌지만 쿠버네티스는 아직 모릅니다.',
   missing: '필요하지만 아직 없는 파드',
   notCreated: '생성 안 됨',
@@ -106,6 +111,7 @@ export const appView: Translation<typeof en> = {
   },
   budget: {
     spare: 'PDB: 여유 {{spare}}개',
+    allows_one: '지금은 파드 {{count}}개를 축출할 수 있습니다.',
     allows_other: '지금은 파드 {{count}}개를 축출할 수 있습니다.',
   },
   autoscaler: '레플리카 수를 {{bounds}}개 사이에서 조절합니다.',
@@ -115,5 +121,6 @@ export const appView: Translation<typeof en> = {
   grants: '이 네임스페이스에서 {{who}}에게 {{role}} 권한을 부여합니다.',
   users: '사용자',
   inCluster: '클러스터 내부',
+  usersDescription_one: '초당 요청 {{count}}건, 최근 1분간 {{failed}}건 실패',
   usersDescription_other: '초당 요청 {{count}}건, 최근 1분간 {{failed}}건 실패',
 };

@@ -17,8 +17,10 @@ export const queueView = {
     passed: '{{time}} 만에 응답',
     timedOut: '시간 초과 {{failures}}/{{threshold}}회',
     failed: '실패 {{failures}}/{{threshold}}회',
+    killed_one: '{{count}}회 실패로 강제 종료',
     killed_other: '{{count}}회 실패로 강제 종료',
   },
+  waiting_one: '요청 {{count}}개가 {{time}} 대기',
   waiting_other: '요청 {{count}}개가 {{time}} 대기',
   noQueue: '기다리는 요청 없음',
   starting: '앱이 시작되는 중',
@@ -29,5 +31,6 @@ export const queueView = {
     core: 'CPU 1개의 {{percent}}%',
     low: 'CPU 사용량 적음',
   },
+  restarts_one: '재시작 {{count}}회',
   restarts_other: '재시작 {{count}}회',
 };

@@ -55,7 +55,9 @@ export const diagnosis: Translation<typeof english> = {
     change: '추측 수정',
   },
   sent: { pod: '{{pod}} 파드가 보낸 요청이 실패했습니다.', you: '방금 보낸 요청이 실패했습니다.' },
+  pending_one: '{{who}}는 실행할 노드가 없어 Pending 상태입니다.',
   pending_other: '{{who}}는 실행할 노드가 없어 Pending 상태입니다.',
+  nodes_one: '노드 {{count}}개',
   nodes_other: '노드 {{count}}개',
   namespace: {
     hidden: '원인은 필터로 숨긴 `{{namespace}}` 네임스페이스에 있습니다.',
@@ -87,12 +89,15 @@ export const diagnosis: Translation<typeof english> = {
     waiting: '노드가 모두 NotReady이므로 그 노드의 파드도 Ready로 보지 않습니다.',
     over: '노드는 모두 NotReady이며, 축출할 파드는 남아 있지 않습니다.',
   },
+  evicted_one: '이 노드에서 파드 {{count}}개가 축출되거나 거부되었습니다.',
   evicted_other:
     '이 노드에서 파드 {{count}}개가 축출되거나 거부되었습니다. 스케줄러가 이 노드에 다시 배정한 대체 파드도 함께 셉니다.',
   servedByStaleRules:
     '`{{name}}` 서비스에 Ready 엔드포인트가 없는데도 요청은 성공합니다. kube-proxy가 이 변경을 받지 못해 각 노드의 이전 규칙이 계속 파드로 트래픽을 보내기 때문입니다.',
   rollout: {
+    serving_one: '롤아웃은 멈췄지만 이전 파드가 계속 요청을 처리합니다.',
     serving_other: '롤아웃은 멈췄지만 이전 파드가 계속 요청을 처리합니다.',
+    ready_one: '롤아웃은 멈췄지만 이전 파드 {{count}}개는 아직 Ready 상태입니다.',
     ready_other: '롤아웃은 멈췄지만 이전 파드 {{count}}개는 아직 Ready 상태입니다.',
     gone: '롤아웃이 멈췄고, 이전 파드는 남아 있지 않습니다.',
     outdated:
@@ -106,6 +111,7 @@ export const diagnosis: Translation<typeof english> = {
       text: '`metadata.finalizers`에서 파이널라이저(finalizer)가 제거될 때까지 파드가 API에 남습니다.',
     },
     evicted: {
+      title_one: '{{node}}에서 {{who}}가 축출되었습니다.',
       title_other: '{{node}}에서 파드 {{count}}개가 축출되었습니다.',
       text: '노드의 디스크나 메모리가 부족했습니다. 축출된 파드는 재시작되지 않으며, 삭제할 때까지 목록에 남습니다.',
     },
@@ -185,6 +191,7 @@ export const diagnosis: Translation<typeof english> = {
       text: '이 제한으로는 어떤 프로세스도 시작할 수 없습니다. 단위를 확인하세요. `512Mi`는 512MiB이지만 `512m`은 약 0.5바이트입니다.',
     },
     throttled: {
+      title_one: '{{who}}가 CPU 제한에 걸려 스로틀링됩니다.',
       title_other: '{{who}}가 CPU 제한에 걸려 스로틀링됩니다.',
       text: '`{{container}}` 컨테이너가 과부하 상태입니다. CPU를 {{millicores}}m(1000m은 CPU 1개)만 쓸 수 있어 {{probe}} 프로브가 시간 초과됩니다. 제한이나 레플리카를 늘리거나 부하를 줄이세요.',
       text_starting:
@@ -195,6 +202,7 @@ export const diagnosis: Translation<typeof english> = {
       text: '{{node}}의 CPU가 모두 사용 중이어서 리소스 요청에 비례해 나뉩니다. `{{container}}` 컨테이너는 {{millicores}}m(1000m은 CPU 1개)만 받아 {{probe}} 프로브를 통과하지 못했습니다. CPU 리소스 요청을 늘리세요.',
     },
     overloaded: {
+      title_one: '{{who}}가 과부하 상태입니다.',
       title_other: '{{who}}가 과부하 상태입니다.',
       text: '`{{container}}` 컨테이너가 {{node}}의 CPU를 거의 다 쓰고도 일이 밀려 {{probe}} 프로브가 실패합니다. 다른 노드에 레플리카를 늘리거나 부하를 줄이세요.',
     },
@@ -211,6 +219,7 @@ export const diagnosis: Translation<typeof english> = {
       text: '`{{container}}` 컨테이너는 종료 코드 0으로 끝나지만, `restartPolicy: Always`에서는 계속 실행되어야 합니다. 계속 실행되는 명령을 지정하거나 잡을 사용하세요.',
     },
     crashLoop: {
+      title_one: '{{who}}가 계속 비정상 종료됩니다.',
       title_other: '{{who}}가 계속 비정상 종료됩니다.',
       text: '`{{container}}` 컨테이너의 종료 코드는 {{code}}입니다. kubelet은 재시작할 때마다 더 오래 기다립니다(`CrashLoopBackOff`).',
     },
@@ -220,10 +229,12 @@ export const diagnosis: Translation<typeof english> = {
       text_now: '`{{container}}` 컨테이너의 종료 코드는 {{code}}입니다.',
     },
     readiness: {
+      title_one: '{{who}}의 readiness 프로브가 실패합니다.',
       title_other: '{{who}}의 readiness 프로브가 실패합니다.',
       text: '컨테이너는 실행 중이지만, 서비스는 Ready가 아닌 파드를 사용하지 않습니다. 프로브의 포트와 경로를 확인하세요.',
     },
     notReady: {
+      title_one: '{{who}}가 아직 Ready 상태가 아닙니다.',
       title_other: '{{who}}가 아직 Ready 상태가 아닙니다.',
       text: '상태는 `{{status}}`입니다. 어디까지 진행되었는지는 파드의 이벤트에서 확인하세요.',
     },
