@@ -177,7 +177,7 @@ test('with fingers, on a phone', async () => {
   // The guide takes the sheet back, to list the steps.
   await sheet.waitFor({ state: 'detached' });
   const firstStep = page.getByRole('list', { name: 'What happened' }).getByRole('listitem').first();
-  await firstStep.filter({ hasText: new RegExp(`delete \\S*${name!.split('-').at(-1)}`) }).waitFor();
+  await firstStep.filter({ hasText: new RegExp(`deletes \\S*${name!.split('-').at(-1)}`) }).waitFor();
 
   // A row follows a finger on its name at once, and a slip doesn't power it off.
   await page.getByRole('button', { name: 'Control plane', expanded: true }).tap();
