@@ -28,12 +28,16 @@ export async function imageOf(element: HTMLElement, key?: readonly string[]): Pr
   return image;
 }
 
+export async function pngOf(element: HTMLElement, key?: readonly string[]): Promise<Blob> {
+  const image = await imageOf(element, key);
+  const canvas = new OffscreenCanvas(image.width * PNG_SCALE, image.height * PNG_SCALE);
+  canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return canvas.convertToBlob();
+}
+
 /** What the stage shows now, as a file. */
 export async function pictureOfStage(format: 'png' | 'svg'): Promise<Blob> {
   if (format === 'svg')
     return new Blob([await withTypefaces(svgOf(stageElement(), keyOfStage()))], { type: 'image/svg+xml' });
-  const image = await imageOf(stageElement(), keyOfStage());
-  const canvas = new OffscreenCanvas(image.width * PNG_SCALE, image.height * PNG_SCALE);
-  canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
-  return canvas.convertToBlob();
+  return pngOf(stageElement(), keyOfStage());
 }

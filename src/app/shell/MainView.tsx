@@ -8,6 +8,7 @@ import { lazy } from '../ui/lazy.tsx';
 import { Stage } from '../views/frame/Stage.tsx';
 import { HiddenInChallenge } from './HiddenInChallenge.tsx';
 import { Progress } from './Progress.tsx';
+import { StepBar } from './timeline/StepBar.tsx';
 import { ToPresent } from './timeline/Timeline.tsx';
 import { useFileDrop } from './useFileDrop.ts';
 import { useIsRewound } from './useIsRewound.ts';
@@ -36,7 +37,8 @@ export function MainView({ isNarrow, isPhone }: { readonly isNarrow: boolean; re
   const mode = useStore(pageState, (state) => state.mode);
   const view = useStore(store().view, ({ name }) => name);
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
-  const isRewound = useIsRewound();
+  const hasStepBar = useStore(store().highlight, ({ moment }) => moment !== undefined) && mode === 'stage' && !isPhone;
+  const isRewound = useIsRewound() && !hasStepBar;
   return (
     <main className="shell__stage" {...files.handlers}>
       <Slot name="aboveStage" />
@@ -50,7 +52,7 @@ export function MainView({ isNarrow, isPhone }: { readonly isNarrow: boolean; re
             </Button>
           }
         >
-          <View needsStage={hasStory} isNarrow={isNarrow} />
+          <View needsStage={hasStory} isNarrow={isNarrow} hasStepBar={hasStepBar} />
           <Slot name="overStage" />
         </ErrorBoundary>
         <Progress />
@@ -61,7 +63,11 @@ export function MainView({ isNarrow, isPhone }: { readonly isNarrow: boolean; re
   );
 }
 
-function View({ needsStage, isNarrow }: { readonly needsStage: boolean; readonly isNarrow: boolean }) {
+function View({
+  needsStage,
+  isNarrow,
+  hasStepBar,
+}: Readonly<Record<'needsStage' | 'isNarrow' | 'hasStepBar', boolean>>) {
   const mode = useStore(pageState, (state) => state.mode);
   const presenting = useStore(pageState, (state) => state.presenting);
   const isConcealed = useConcealed();
@@ -79,7 +85,7 @@ function View({ needsStage, isNarrow }: { readonly needsStage: boolean; readonly
       if (isComparing) return <BranchComparison narrow={isNarrow} />;
       return (
         <PullHintContext value={hint}>
-          <Stage large={presenting} />
+          <Stage large={presenting} timeNote={hasStepBar && <StepBar />} />
         </PullHintContext>
       );
   }

@@ -82,6 +82,7 @@ export class Branches {
 
   /** If the playhead is in the past, starts a new branch there and runs its clock. Call this before a command. */
   async forkHere(): Promise<void> {
+    this.store.stepView.leave();
     // In a class, a new branch would discard the students' work, so the command runs in the present.
     if (this.store.isInClass) {
       // As with a branch, the slide stays shown.

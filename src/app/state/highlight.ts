@@ -1,6 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import { resourceOfKind } from '../../protocol/stage-subjects.ts';
 import { splitObjectKey } from './objects.ts';
+import type { StepMoment } from './step-view.ts';
 
 /** One side of a mistake, such as `port: 80`. */
 export interface ValueTag {
@@ -23,6 +24,8 @@ export interface HighlightState {
   readonly listedAction?: number | null | undefined;
   /** The step that the user has selected, in "What happened" or on the stage. */
   readonly selectedStep?: { readonly action: number; readonly id: string } | undefined;
+  /** Set while the stage shows the time of that step. Only `StepView` changes it. */
+  readonly moment?: StepMoment | undefined;
   /** The actor IDs and object keys of that step. */
   readonly step?: readonly string[];
   /** What happened before this time doesn't count for the guide's step, so the History view starts here. */

@@ -52,6 +52,7 @@ export type StateKey =
   | 'kubeglass.experiments'
   | `kubeglass.answer.${string}`
   // Kubeglass's own records.
+  | 'kubeglass.retry'
   | `${DraftKey}.example`
   | `kubeglass.own-yaml.${'run' | 'behind'}`
   | 'kubeglass.probe'

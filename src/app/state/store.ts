@@ -43,6 +43,7 @@ import { notifySessionEvent } from './session-notices.ts';
 import { createSettings } from './settings.ts';
 import { isEmptyTab } from './inspector-tabs.ts';
 import { Skipper } from './skipping.ts';
+import { StepView } from './step-view.ts';
 import { Tallies } from './tallies.ts';
 import { createTranscript, takeOutput, truncateOutput } from './transcripts.ts';
 import { StoryPlayer } from './story-player.ts';
@@ -72,6 +73,7 @@ export class Store {
   readonly branches = new Branches(this);
   readonly trail = createTrail();
   readonly highlight = createHighlight();
+  readonly stepView = new StepView(this);
   readonly navigation: Navigation;
   readonly view: Navigation['view'];
   readonly navigate: Navigation['navigate'];
@@ -230,16 +232,15 @@ export class Store {
     this.playback.setState({ scrubbing });
   }
 
-  toPresent(): void {
-    if (this.playback.getState().playheadUs === null) return;
-    this.world.seekTo(Infinity);
-    this.largeCluster.seekTo(Infinity);
-    this.playback.setState(({ nowRevision }) => ({ playheadUs: null, revision: nowRevision }));
-    this.runOn();
-  }
-
-  private runOn(): void {
-    if (this.pausedToLook) this.session.clock({ type: 'play' });
+  /** A clock that rewinding has paused runs again, unless the caller is about to rewind once more. */
+  toPresent({ resumes = true } = {}): void {
+    if (this.playback.getState().playheadUs !== null) {
+      this.world.seekTo(Infinity);
+      this.largeCluster.seekTo(Infinity);
+      this.playback.setState(({ nowRevision }) => ({ playheadUs: null, revision: nowRevision }));
+    }
+    if (!resumes || !this.pausedToLook) return;
+    this.session.clock({ type: 'play' });
     this.pausedToLook = false;
   }
 

@@ -1,3 +1,5 @@
+import { useStore } from 'zustand';
+import { shownWin } from '../../app/guide/status/zero/win.ts';
 import { translate } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { lazy, lazyModule } from '../../app/ui/lazy.tsx';
@@ -19,6 +21,12 @@ const shareAction = (label: 'share' | 'ending') => ({
 export const shareFeature: Feature = {
   texts,
   dialogs: { share: { View: lazy(() => import('./page/ShareDialog.tsx').then((module) => module.ShareDialog)) } },
+  slots: {
+    overStage: {
+      View: lazy(() => import('./page/win/WinCard.tsx').then((module) => module.WinCard)),
+      useIsShown: () => useStore(shownWin) !== null,
+    },
+  },
   menus: {
     topBar: () => [{ ...shareAction('share'), icon: 'share' }],
     more: () => [{ ...shareAction('share'), before: 'cluster' }],

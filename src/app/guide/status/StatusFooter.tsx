@@ -1,7 +1,14 @@
 import { useTexts } from '../../i18n/index.ts';
+import { store } from '../../state/index.ts';
 import { Button, Glyph, Icon, Menu, useKeyBindings, type MenuItem } from '../../ui/index.ts';
 import { compact, type Action } from '../document/model.ts';
 import type { Footer, MenuGroup, OpeningFooter } from './model.ts';
+
+/** The footer is about the present, even while the stage shows a step's moment. */
+function perform(run: Action['run']): void {
+  store().stepView.leave();
+  run?.();
+}
 
 /** One primary action, one quiet one, and ⋯ for the rest. */
 export function StatusFooter({ footer }: { readonly footer: Footer | OpeningFooter }) {
@@ -9,7 +16,7 @@ export function StatusFooter({ footer }: { readonly footer: Footer | OpeningFoot
   const quiets = compact(...(links ?? [quiet]));
   const groups = more.filter(({ actions }) => actions.length > 0);
   const withKey = compact(primary, quiet, ...groups.flatMap(({ actions }) => actions)).find((one) => one.shortcut);
-  useKeyBindings('page', withKey ? { [withKey.shortcut!]: () => void withKey.run?.() } : {});
+  useKeyBindings('page', withKey ? { [withKey.shortcut!]: () => perform(withKey.run) } : {});
   return (
     <div className={links ? 'status__footer status__footer--opening' : 'status__footer'}>
       {primary?.description && <p className="guide__note">{primary.description}</p>}
@@ -28,7 +35,7 @@ const actionButton = ({ label, run, icon, shortcut, description }: Action, look:
     data-focus={look === 'primary' || undefined}
     aria-keyshortcuts={shortcut}
     title={shortcut && look === 'primary' ? `${label} (${shortcut.toUpperCase()})` : description}
-    onClick={({ detail }) => detail > 1 || run?.()}
+    onClick={({ detail }) => detail > 1 || perform(run)}
   >
     {icon && look === 'primary' && <Icon name={icon} />}
     {label}
@@ -38,7 +45,7 @@ const actionButton = ({ label, run, icon, shortcut, description }: Action, look:
 function itemsOf({ label, actions, isFolded }: MenuGroup, group: number): MenuItem[] {
   const items = actions.map(({ label: text, description, run }, index): MenuItem => {
     const id = `${group} ${index} ${text}`;
-    return { id, label: text, ...(description && { description }), onSelect: () => run?.() };
+    return { id, label: text, ...(description && { description }), onSelect: () => perform(run) };
   });
   if (label === undefined) return items;
   return isFolded ? [{ kind: 'menu', id: label, label, items }] : [{ kind: 'label', id: label, label }, ...items];

@@ -9,6 +9,7 @@ import type { StatusDocument } from './model.ts';
 import { outOfServiceOffer } from './out-of-service.ts';
 import { endingOf, stopActions } from './rewinds.ts';
 import { stepListOf, toldAction, type Situation } from './situation.ts';
+import { changesOf, winningDrain } from './zero/words.ts';
 
 const StandInOffer = lazy(() =>
   import('../../registry/stand-ins/StandInOffer.tsx').then((module) => module.StandInOffer),
@@ -23,11 +24,20 @@ function taskOf({ topic, picked, facts, language }: Situation): Block[] {
   if (topic === 'summary' && isOwnNamespaceEmpty(facts))
     return [command('kubectl create deployment web --image=nginx --replicas=2')];
   if (invitesPull && !isPast) return [{ kind: 'actions', actions: stopActions(language) }];
-  if (retry && retry.action === undefined && picked.showsHint) return [{ kind: 'hint', text: t('retry.hint') }];
+  if (retry && !retry.fault && picked.showsHint) return [{ kind: 'hint', text: t('retry.hint') }];
   // The command that is running may be this very step.
   if (!setup || !/^(setup|news)$/.test(topic) || isTerminalBusy(store().transcript.getState())) return [];
   const text = t(`setup.${setup.step === 'init' ? 'initHa' : 'joinControlPlane'}`);
   return [command(setup.line), ...(setup.several ? [{ kind: 'note', text } as const, command(setup.several)] : [])];
+}
+
+/** What won "Get it to zero", unless the sentences explain that. */
+function solutionOf({ facts: { retry }, language }: Situation): StatusDocument['body'] {
+  if (retry?.outcome !== 'won' || winningDrain(retry)) return undefined;
+  const notice = changesOf(retry, language).map(({ text, isCommand }): Block =>
+    isCommand ? { kind: 'command', line: text } : { kind: 'note', text },
+  );
+  return { notice };
 }
 
 /** Kubernetes' own message about a problem, and the command that shows more. The footer has the one that fixes it. */
@@ -50,6 +60,7 @@ export function bodyOf(
   rest: readonly string[],
 ): { readonly body: StatusDocument['body']; readonly hasDetails: boolean } {
   const { topic, problem, notes, picked, facts, language } = situation;
+  if (topic === 'verdict') return { body: solutionOf(situation), hasDetails: false };
   const action = toldAction(situation);
   const list = action && action.kind !== 'fault' ? stepListOf(action, facts, language) : undefined;
   const problems = facts.isPast ? [] : (facts.imageProblems ?? []);

@@ -15,11 +15,11 @@ const hasCourses = (): boolean => courses().length === contributions('course').l
 export const mayBeChallenge = (session: SessionFile): boolean =>
   session.seed !== shop.seed && (!hasCourses() || courses().some(({ isChallenge }) => isChallenge(session)));
 
-/** Loads the courses once `mayBeChallenge` needs them. Returns whether they have loaded. */
-export function useCourses(): boolean {
+/** Loads the courses once they're wanted, or `mayBeChallenge` needs them. Returns whether they have loaded. */
+export function useCourses(isWanted = false): boolean {
   const { playback, world } = store();
   const [isLoaded, setLoaded] = useState(hasCourses);
-  const isNeeded = useStore(playback, ({ seed }) => seed !== shop.seed && world.tables.actions.size > 0);
+  const isNeeded = useStore(playback, ({ seed }) => seed !== shop.seed && world.tables.actions.size > 0) || isWanted;
   useEffect(() => {
     // Without them, the status still describes the cluster.
     if (isNeeded && !isLoaded)

@@ -10,6 +10,8 @@ import type { StatusFacts } from './facts.ts';
 import type { LoadStatus } from './load/load-status.ts';
 import { describeDecision } from './news.ts';
 import { outageWords } from './outage-words.ts';
+import { isAboutRun } from './zero/attempt.ts';
+import { challengeWords, verdictWords } from './zero/words.ts';
 
 export interface Headline extends Words {
   readonly topic:
@@ -19,6 +21,7 @@ export interface Headline extends Words {
     | 'outage'
     | 'action'
     | 'retry'
+    | 'verdict'
     | 'opening'
     | 'news'
     | 'setup'
@@ -49,6 +52,8 @@ export interface Picked {
   readonly problem?: string;
   readonly showsDetails?: boolean;
   readonly showsHint?: boolean;
+  /** The verdict of "Get it to zero", although the user has acted since. */
+  readonly verdict?: boolean;
 }
 
 const SAME_GESTURE_US = 2_000_000;
@@ -176,6 +181,12 @@ function isOutageLeading({ actions, outage }: StatusFacts, action: ActionRecord 
   return action && !action.result ? isCause(action) : !actions.some(isCause);
 }
 
+/** Whether the headline is that a run of "Get it to zero" is won or doesn't count. A lost one has its usual result. */
+function hasVerdict({ retry, isPast }: StatusFacts, action: ActionRecord | undefined, picked: Picked): boolean {
+  if (!retry?.outcome || retry.outcome === 'lost' || retry.closed === 'verdict' || isPast) return false;
+  return picked.verdict ?? ((picked.action ?? picked.problem) === undefined && isAboutRun(retry, action));
+}
+
 interface Candidates {
   readonly action: ActionRecord | undefined;
   readonly problem: KnownProblem | undefined;
@@ -191,6 +202,7 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
   if (facts.cluster === 'loading') return { topic: 'loading', eyebrow, title: '' };
   if (facts.isSending) return { topic: 'sending', eyebrow, title: translate('account', language)('sending') };
   if (own && picked.action === action.id && !problem) return own;
+  if (hasVerdict(facts, action, picked)) return { topic: 'verdict', ...verdictWords(facts.retry!, language) };
   const isMeasuring = action?.wait?.kind === 'measure' && Number(action.params['to']) > 0 && !stepOf(action, 'queued');
   const needsNode = !!problem && action?.wait?.obstacle === 'unschedulable' && !!stepOf(action, 'requested');
   const isLoadLeading =
@@ -215,13 +227,7 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
     const title = own && action.kind === 'start' && action.wait?.kind === 'lease' ? own.title : words.title;
     return { topic: 'outage', ...words, title, ...(action && !action.result && { eyebrow: name }) };
   }
-  if (facts.retry?.pending && !facts.isPast)
-    return {
-      topic: 'retry',
-      eyebrow: t('retry.eyebrow'),
-      title: t('retry.title'),
-      text: t('retry.text', { count: facts.retry.failed }),
-    };
+  if (facts.retry?.pending && !facts.isPast) return { topic: 'retry', ...challengeWords(facts.retry, language) };
   if (facts.invitesPull && !facts.isPast)
     return { topic: 'retry', eyebrow: t('retry.eyebrow'), title: t('pull.title'), text: t('pull.text') };
   // The kubelet's reasons would blame the app for what may be a limit of the simulation.

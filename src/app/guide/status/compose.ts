@@ -12,6 +12,7 @@ import { laterText } from './news.ts';
 import { answerOf } from './next/invitations.ts';
 import { toldAction, type Situation } from './situation.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
+import { flawText } from './zero/words.ts';
 
 /** Says that pods can't move, from the time that one is dropped on another node until the user's next change. */
 function droppedPodText({ action, facts, language }: Situation): string | false {
@@ -51,21 +52,23 @@ function sentencesOf(situation: Situation): string[] {
   const { commandFailed, news, isPast, preset, retry } = facts;
   const t = translate('status', language);
   const [first, ...rest] = sentencesIn(text);
-  if (topic === 'past' || (topic === 'news' && !action)) return sentencesIn(text);
+  if (topic === 'past' || topic === 'verdict' || (topic === 'news' && !action)) return sentencesIn(text);
   if (topic === 'opening') {
     const canDrag = !preset && store().view.getState().name === 'cluster';
     return sentencesIn(text, canDrag && t('opening.prompt', { node: DEMO_NODE }));
   }
+  const isPreparing = !isPast && retry && !retry.fault;
   const caveat = hasHiddenValues() && t('hiddenValues');
   return sentencesIn(
     commandFailed === true && !isPast && (!action || !!action.result) && t('commandFailed.note'),
+    isPreparing && retry.flaw && flawText(retry.flaw, retry, language),
     !action && caveat,
     hiddenText(situation),
     droppedPodText(situation),
     topic === 'summary' && uncountedText(situation),
     topic === 'action' && preset && answerOf(preset, facts.actions, language),
     first,
-    topic === 'action' && !isPast && retry && retry.action === undefined && t('retry.reminder'),
+    topic === 'action' && isPreparing && !retry.flaw && t('retry.reminder'),
     topic === 'action' && news && laterText(news, action!, language),
     ...rest,
     topic !== 'load' && !load?.isStrained && load?.scaling,

@@ -6,7 +6,7 @@ import { runsStandIn } from '../../registry/stand-ins/containers.ts';
 import { nodeFailureOf } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
 import { readOutages } from '../../stage/failures/useOutage.ts';
-import { failingShare, RECENT_US, requestOutcomesOf, sumOf } from '../../stage/traffic/request-outcomes.ts';
+import { failingShare, RECENT_US, requestOutcomesOf } from '../../stage/traffic/request-outcomes.ts';
 import { shownTrips } from '../../stage/travel/travelers.ts';
 import { actionsOf, isJustImported } from '../../state/actions.ts';
 import {
@@ -24,24 +24,11 @@ import { forClass } from './class-facts.ts';
 import { isDecision, isStepOf } from './news.ts';
 import { canAddShop } from './next/shop.ts';
 import { outageTotals } from './outage-totals.ts';
-import { lastRetry } from './retry.ts';
+import { retryFacts, type Attempt } from './zero/attempt.ts';
 import { endpointsOf } from '../../state/endpoints.ts';
 
 /** When a wait ends in virtual µs, its kind, and the key of the object that it is about. */
 export type Wait = readonly [number, string, string];
-
-/** An attempt to power off a node without failing a request. */
-export interface Attempt {
-  readonly atUs: number;
-  /** The failed requests of the previous attempt. */
-  readonly failed: number;
-  /** The requests that failed in this attempt before the node did. */
-  readonly failedPreparing: number;
-  /** The user hasn't acted yet. */
-  readonly pending: boolean;
-  /** The ID of the node failure that ended it. */
-  readonly action: number | undefined;
-}
 
 /** A failed node that is still Ready in the API. It's marked NotReady at the first check after `dueUs`. */
 interface SilentNode {
@@ -229,24 +216,6 @@ function silentNodesOf(
       return { node, dueUs, graceUs, deadEndpoints: deadOn(node) };
     })
     .sort((a, b) => a.dueUs - b.dueUs);
-}
-
-function retryFacts(
-  { playback, tallies }: Store,
-  actions: readonly ActionRecord[],
-  nowUs: number,
-): Pick<StatusFacts, 'retry' | 'invitesPull'> {
-  const retry = lastRetry.getState();
-  if (retry?.seed !== playback.getState().seed || nowUs < retry.atUs - 1) return {};
-  const { goal, atUs, failed } = retry;
-  const since = actions.filter((action) => !retry.isRewinding && action.atUs >= atUs - 1);
-  const pending = since.length === 0;
-  if (goal === 'pull') return { invitesPull: pending };
-  // The attempt ends with its first failure.
-  const fault = since.find(({ kind, params }) => params['fault'] !== undefined && kind !== 'add-node');
-  if (fault && fault.kind !== 'node-failure') return {};
-  const [, failedPreparing] = sumOf(tallies.between(atUs, fault?.atUs ?? atUs));
-  return { retry: { atUs, failed, failedPreparing, pending, action: fault?.id } };
 }
 
 const emptiedServicesOf = ({ world }: Store, actions: readonly ActionRecord[]): string[] =>

@@ -7,9 +7,11 @@ import { nameOf, stepOf } from '../../stage/account/names.ts';
 import { store } from '../../state/index.ts';
 import type { Action } from '../document/model.ts';
 import { failedIn } from './account/results.ts';
-import { retryFrom } from './retry.ts';
+import { retryFrom, type Start } from './retry.ts';
 import type { Situation } from './situation.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
+import { isAboutRun } from './zero/attempt.ts';
+import { lostRunOf } from './zero/traffic.ts';
 
 const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'kubelet'] as const;
 
@@ -32,30 +34,42 @@ export function endingOf(action: ActionRecord | undefined): Ending | undefined {
   return { node: nameOf(action.subjects[0]), evicted: stepOf(action, 'evicted')?.count ?? 0 };
 }
 
+/** Goes back to `atUs`, and says so if that takes back more than the `fault`. */
+function rewind({ facts, language }: Situation, fault: ActionRecord, label: string, start: Start): Action {
+  const { atUs } = start;
+  const hasChanges = facts.actions.some((one) => one.id !== fault.id && one.atUs >= atUs);
+  const description = translate('status', language)('ending.takesBack', { time: clockText(atUs) });
+  return { label, icon: 'undo', description: hasChanges ? description : undefined, run: () => void retryFrom(start) };
+}
+
+/** Another run of "Get it to zero", after one that is lost or doesn't count. */
+export function anotherTry(situation: Situation): Action | false {
+  const { retry } = situation.facts;
+  if (!retry?.outcome || retry.outcome === 'won' || !isAboutRun(retry, situation.action)) return false;
+  const [{ atUs, failed, first }, fault] = [retry, retry.fault!];
+  const count = retry.failedPreparing + (fault.requests?.failed ?? 0);
+  const run = retry.flaw ? { failed, first } : { failed: count, first: first ?? lostRunOf(store(), fault, count) };
+  return rewind(situation, fault, translate('status', situation.language)('zero.again'), {
+    goal: 'zero',
+    atUs,
+    ...run,
+  });
+}
+
 /** The two ways back: to fail no request this time, or to stop a component instead. */
-export function rewindsOf({
-  topic,
-  action,
-  facts,
-  language,
-}: Situation): Partial<Record<'retry' | 'pull', Action | false>> {
+export function rewindsOf(situation: Situation): Partial<Record<'retry' | 'pull', Action | false>> {
+  const { topic, action, facts, language } = situation;
   if (topic !== 'action' || !action || !endingOf(action)) return {};
   if (action.result!.unreplaced.length > 0 || store().session.isServed) return {};
   const t = translate('status', language);
-  const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
-  const failed = (failedIn(action, facts) ?? 0) + (attempt?.failedPreparing ?? 0);
-  const backUs = attempt?.atUs ?? firstFailureUs(action.atUs, facts.actions);
-  const hasChanges = facts.actions.some(({ id, atUs }) => id !== action.id && atUs >= backUs);
-  const rewind = (label: string, goal: 'zero' | 'pull'): Action => ({
-    label,
-    icon: 'undo',
-    description: hasChanges ? t('ending.takesBack', { time: clockText(backUs) }) : undefined,
-    run: () => void retryFrom(backUs, failed, goal),
-  });
+  const attempt = facts.retry?.fault?.id === action.id ? facts.retry : undefined;
+  const failed = failedIn(action, facts) ?? 0;
+  const atUs = attempt?.atUs ?? firstFailureUs(action.atUs, facts.actions);
+  // The challenge is to lose one node, which can't be compared with the loss of a zone.
+  const first = !attempt && failed > 0 && action.count === 1 && lostRunOf(store(), action, failed);
   return {
-    // The challenge is to lose one node, which can't be compared with the loss of a zone.
-    retry: failed > 0 && (action.count === 1 || attempt !== undefined) && rewind(t('ending.retry'), 'zero'),
-    pull: stoppable().length > 0 && rewind(t('ending.pull'), 'pull'),
+    retry: first && rewind(situation, action, t('ending.retry'), { goal: 'zero', atUs, failed, first }),
+    pull: stoppable().length > 0 && rewind(situation, action, t('ending.pull'), { goal: 'pull', atUs }),
   };
 }
 

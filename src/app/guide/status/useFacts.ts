@@ -4,19 +4,22 @@ import { legAt } from '../../../protocol/index.ts';
 import { useBareStep } from '../../registry/components/use-bare-step.ts';
 import { useStageValue } from '../../stage/account/useShownAction.ts';
 import { shownTrips, travelUs } from '../../stage/travel/travelers.ts';
-import { store, type PlaybackState, type Store } from '../../state/index.ts';
+import { isPast, store, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { useCourses } from './challenge.ts';
 import { readFacts, type StatusFacts } from './facts.ts';
+import { lastRetry, retryIn } from './retry.ts';
 
 const REFRESH_MS = 250;
 
 const wholeState = (state: PlaybackState): PlaybackState => state;
 
 const momentOf = (page: Store): string =>
-  shownTrips(page)
-    .map((trip) => `${trip.id} ${legAt(trip, travelUs(page)) >= 2}`)
-    .join();
+  [
+    isPast(page.playback.getState()),
+    page.stepView.moment !== undefined,
+    ...shownTrips(page).map((trip) => `${trip.id} ${legAt(trip, travelUs(page)) >= 2}`),
+  ].join();
 
 /** The facts for the status, refreshed a few times a second. */
 export function useFacts(exploring: boolean): StatusFacts {
@@ -24,10 +27,11 @@ export function useFacts(exploring: boolean): StatusFacts {
   // A click gets its answer at once, and a step appears in the list together with its number on the stage.
   const moment = useStageValue(momentOf);
   const setup = useBareStep();
-  const hasCourses = useCourses();
+  const hasCourses = useCourses(retryIn(store()) !== undefined);
   const namespace = useStore(store().world.filter.state);
+  const retry = useStore(lastRetry);
   return useMemo(() => {
-    void [tick, moment, hasCourses, namespace];
+    void [tick, moment, hasCourses, namespace, retry];
     return readFacts(store(), { exploring, setup });
-  }, [tick, moment, hasCourses, namespace, exploring, setup]);
+  }, [tick, moment, hasCourses, namespace, retry, exploring, setup]);
 }

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { givenBefore, livePresetOf } from '../../../protocol/index.ts';
 import { store, isPast } from '../../state/index.ts';
-import { lastRetry } from './retry.ts';
+import { lastRetry, retryIn } from './retry.ts';
 
 /** The node that the opening asks the user to power off. */
 export const DEMO_NODE = 'node-2';
@@ -17,8 +17,7 @@ export function usePullableNode(): StoreApi<string> {
       const untouched =
         state.ready && state.done === 0 && !isPast(state) && !state.topology?.storm && givenBefore(session.file) > 0;
       const { id, pulls = '' } = lesson.getState();
-      const wanted =
-        id !== '' ? pulls : untouched && !livePresetOf(session.file) && !lastRetry.getState() ? DEMO_NODE : '';
+      const wanted = id !== '' ? pulls : untouched && !livePresetOf(session.file) && !retryIn(store()) ? DEMO_NODE : '';
       if (hint.getState() !== wanted) hint.setState(wanted, true);
     };
     update();

@@ -42,6 +42,9 @@ export const notices = {
     'You ran a command at {{time}}, so the cluster continues from there. The original run is under “Other futures”.',
   'import-undone': 'The import was undone. Select Redo to get your objects back.',
   undone: 'Your last change was undone. Select Redo to bring it back.',
+  'step-forgotten': "This page no longer has the history of that step, so it can't show its moment.",
+  'link-challenge':
+    'This link names the challenge "{{name}}", but the only one is "zero". The cluster opened without it.',
   'nothing-to-undo': 'There is nothing to undo.',
   skipped: {
     stabilization: 'Skipped {{span}} while the autoscaler of {{name}} waited to scale down.',

@@ -103,10 +103,10 @@ export const results = {
   stateful:
     "A StatefulSet never runs two pods with the same name, and {{name}} can't confirm that {{pods}} stopped. Repair the node or, if you're sure that it's off, mark it out of service. A replacement also needs a node that can reach any disk that the pod used.",
   inTransit: 'Users enter through every node, and one request was passing through this one. That was bad luck.',
-  solved: 'You did it: no requests failed.',
   noneFailed: 'No requests failed.',
   failed_one: '{{count}} request failed.',
   failed_other: '{{count}} requests failed.',
   preparing: 'Before that, {{count}} failed while you prepared.',
+  toBeat: 'The number to beat was {{count}}.',
   lastTime: 'Last time, {{count}} failed.',
 } as const;

@@ -9,7 +9,7 @@ export const terminal = {
   completionCount: '{{count}} completions; press Tab for the next one',
   paused: "The clock is paused, so commands can't finish yet.",
   play: 'Resume',
-  pastInClass: 'This is the terminal at an earlier time. Running a command returns to the present.',
+  pastReturns: 'This is the terminal at an earlier time. Running a command returns to the present.',
   past: 'This is the terminal at an earlier time. Running a command here starts another future.',
   search: 'search: {{what}}',
   addFiles: 'Add files',

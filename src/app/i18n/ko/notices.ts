@@ -43,6 +43,8 @@ export const notices: Translation<typeof english> = {
   forked: '{{time}} 시점에서 명령을 실행해 여기서부터 다시 진행합니다. 원래 진행 내용은 ‘다른 분기’에 남습니다.',
   'import-undone': '가져오기를 취소했습니다. 오브젝트를 되돌리려면 다시 실행을 선택하세요.',
   undone: '마지막 변경을 취소했습니다. 되살리려면 ‘다시 실행’을 선택하세요.',
+  'step-forgotten': '이 페이지에 그 단계의 기록이 더 이상 없어 그 시점을 보여 줄 수 없습니다.',
+  'link-challenge': '링크에 있는 도전 과제("{{name}}")를 알 수 없습니다. "zero"만 쓸 수 있어 클러스터만 열었습니다.',
   'nothing-to-undo': '실행 취소할 작업이 없습니다.',
   skipped: {
     stabilization: '{{name}}의 오토스케일러가 축소를 기다리는 시간({{span}})을 건너뛰었습니다.',

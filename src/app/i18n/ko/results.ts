@@ -105,10 +105,10 @@ export const results: Translation<typeof english> = {
   stateful:
     '스테이트풀셋은 이름이 같은 파드를 동시에 실행하지 않는데, {{name}}이(가) {{pods}}의 종료를 확인해 주지 못합니다. 노드를 복구하거나, 꺼진 것이 확실하면 out-of-service 테인트를 추가하세요. 디스크를 쓰던 파드라면 그 디스크에 접근할 수 있는 노드도 있어야 합니다.',
   inTransit: '사용자 요청은 모든 노드로 들어오는데, 하필 요청 하나가 이 노드를 지나던 중이었습니다.',
-  solved: '성공! 실패한 요청이 없습니다.',
   noneFailed: '실패한 요청은 없습니다.',
   failed_one: '요청 {{count}}건이 실패했습니다.',
   failed_other: '요청 {{count}}건이 실패했습니다.',
   preparing: '그 전에 준비하는 동안에도 {{count}}건이 실패했습니다.',
+  toBeat: '깨야 할 기록은 {{count}}건이었습니다.',
   lastTime: '지난번에는 {{count}}건이 실패했습니다.',
 };

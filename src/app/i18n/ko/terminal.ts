@@ -12,7 +12,7 @@ export const terminal: Translation<typeof english> = {
   completionCount: '자동 완성 {{count}}개. Tab을 누르면 다음 항목을 선택합니다',
   paused: '시간이 일시 정지되어 명령이 아직 완료되지 않습니다.',
   play: '재개',
-  pastInClass: '과거 시점의 터미널입니다. 명령을 실행하면 현재로 돌아갑니다.',
+  pastReturns: '과거 시점의 터미널입니다. 명령을 실행하면 현재로 돌아갑니다.',
   past: '과거 시점의 터미널입니다. 여기서 명령을 실행하면 새 분기가 시작됩니다.',
   search: '검색: {{what}}',
   addFiles: '파일 추가',

@@ -21,7 +21,8 @@ export function BrowserPane() {
   const visit = records.findLast(({ kind }) => kind === 'visit');
   // A request is recorded just before the result of its visit.
   const request = visit?.result && records.at(-2)?.request;
-  const past = useStore(store().playback, isPast);
+  const isStep = useStore(store().highlight, ({ moment }) => moment !== undefined);
+  const past = useStore(store().playback, isPast) && !isStep;
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const pane = useFullHeightIfLow();
   return (

@@ -29,8 +29,11 @@ export function ClockHint({ busy }: { readonly busy: boolean }) {
   const { t } = useTexts('terminal');
   const paused = useStore(store().playback, (state) => state.clock.paused && state.progress === null && state.ready);
   const past = useStore(store().playback, isPast);
+  const isStep = useStore(store().highlight, ({ moment }) => moment !== undefined);
   if (past)
-    return <p className="terminal__hint terminal__hint--past">{t(store().isInClass ? 'pastInClass' : 'past')}</p>;
+    return (
+      <p className="terminal__hint terminal__hint--past">{t(store().isInClass || isStep ? 'pastReturns' : 'past')}</p>
+    );
   if (!busy || !paused) return null;
   return (
     <div className="terminal__hint terminal__hint--paused" role="status">

@@ -1,4 +1,5 @@
 import { givenBefore, type Topology } from '../../../protocol/index.ts';
+import { startChallenge } from '../../guide/status/retry.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
 import { store, type PlaybackState } from '../../state/index.ts';
 import type { Asked } from '../../state/session/link-request.ts';
@@ -25,6 +26,12 @@ export function offerReplay(before: Topology | null): void {
       notices.getState().dismiss(id);
     });
   });
+}
+
+/** Starts a link's challenge where its session ends. */
+export function openChallenge({ name, beat }: NonNullable<Asked['challenge']>, before: Topology | null): void {
+  if (name === 'zero') whenThere(before, () => startChallenge(beat));
+  else store().tell({ tone: 'error', key: 'link-challenge', params: { name } });
 }
 
 /** Calls back once a cluster other than `before` has loaded. */

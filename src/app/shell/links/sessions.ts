@@ -7,6 +7,9 @@ import { lazyAction } from '../../ui/lazy.tsx';
 const clusterOf = lazyAction(() => import('./cluster.ts').then((module) => module.clusterOf), { skipsText: true });
 const showTime = lazyAction(() => import('./arrival.ts').then((module) => module.showTime), { skipsText: true });
 const offerReplay = lazyAction(() => import('./arrival.ts').then((module) => module.offerReplay), { skipsText: true });
+const openChallenge = lazyAction(() => import('./arrival.ts').then((module) => module.openChallenge), {
+  skipsText: true,
+});
 
 const routeOf = (link: Asked): LinkRoute | undefined => contributions('links').findLast(({ matches }) => matches(link));
 
@@ -28,5 +31,6 @@ export async function admitsSession(session: SessionFile): Promise<boolean> {
 export async function arrive(link: Asked, before: Topology | null): Promise<void> {
   const hasChosenTime = await routeOf(link)?.arrive?.(link, before);
   if (link.at !== undefined && !(hasChosenTime && typeof link.at === 'number')) await showTime(link, before);
+  if (link.challenge) await openChallenge(link.challenge, before);
   if (link.offersReplay) await offerReplay(before);
 }

@@ -16,12 +16,12 @@ const Travelers = lazy(
 
 /** Draws the current action over the cards: the selected step's messages, and what is traveling. */
 export const ActionLayer = memo(function ActionLayer({ layout }: { readonly layout: Layout }) {
-  const { selected } = useContext(NumbersContext);
+  const { selected, isMoving } = useContext(NumbersContext);
   const isHidden = useHidden();
   const routes = useMemo(() => new Routes(layout, isHidden), [layout, isHidden]);
   return (
     <>
-      {selected?.step && <StepMessages messages={selected.step.messages} routes={routes} />}
+      {selected?.step && !isMoving && <StepMessages messages={selected.step.messages} routes={routes} />}
       <Travelers routes={routes} />
     </>
   );

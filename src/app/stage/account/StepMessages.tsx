@@ -1,11 +1,17 @@
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import type { Store } from '../../state/index.ts';
 import { pathOf } from '../components/WiresNode.tsx';
-import { clamp, type Point } from '../layout/geometry.ts';
+import { bottomOf, clamp, type Point } from '../layout/geometry.ts';
 import { textWidth } from '../layout/names.ts';
 import type { Routes } from '../layout/route.ts';
 import { labelOf } from '../messages/message-label.ts';
+import { Lane } from '../travel/paths.ts';
+import { poseAt } from '../travel/pose.ts';
+import { travelersOf, travelUs } from '../travel/travelers.ts';
 import { arrowsOf } from './step-arrows.ts';
+import { useStageValue } from './useShownAction.ts';
 
 interface StepMessagesProps {
   readonly messages: readonly MessageRecord[];
@@ -41,16 +47,40 @@ function watchText({ method }: MessageRecord, t: Translate<'mechanism'>): string
   return t(`watched.${type as 'ADDED' | 'MODIFIED' | 'DELETED'}`, { kind, defaultValue: method });
 }
 
-/** The messages of the selected step: what its actor heard through its watch, and what it wrote. */
+/** Half the width of a wide traveler, in stage pixels. */
+const TRAVELER_REACH = 75;
+
+/** The center of a row of labels that is `width` wide: near `x`, and beside a traveler that is in the lane. */
+function besideTraveler(store: Store, routes: Routes, x: number, width: number): number {
+  const { trip, delivery } = travelersOf(store)[0]!;
+  const lane = new Lane(routes, trip.legs[0]!.to, { width: 0, height: 0 });
+  const { at } = poseAt({ trip, delivery, lane, origin: undefined, target: undefined }, travelUs(store));
+  const reach = width / 2 + TRAVELER_REACH;
+  if (at.y > bottomOf(lane.rect) || Math.abs(at.x - x) > reach) return x;
+  return at.x < routes.layout.width / 2 ? at.x + reach : at.x - reach;
+}
+
+/**
+ * The messages of the selected step: what its actor heard through its watch, and what it wrote. A traveler's trail
+ * takes the place of their arrows, and their labels then share a row.
+ */
 export function StepMessages({ messages, routes }: StepMessagesProps) {
   const { t } = useTexts('mechanism');
-  const arrows = arrowsOf(messages, routes);
+  const store = useAppStore();
+  const hasTraveler = useStageValue((page) => page.stepView.moment !== undefined && travelersOf(page).length > 0);
+  const arrows = arrowsOf(messages, routes, hasTraveler).map((arrow) => {
+    const { message, about } = arrow;
+    const text = message.kind === 'watch' ? watchText(message, t) : labelOf({ ...message, about }, t);
+    return { ...arrow, text, width: textWidth(text, { bold: false }) + 20 };
+  });
+  const rows = hasTraveler && arrows.length > 0 ? [arrows] : arrows.map((arrow) => [arrow]);
   return (
     <>
       <svg className="step-messages" width={1} height={1} aria-hidden="true">
         {arrows.map(
           ({ points, message }) =>
-            points.length > 1 && (
+            points.length > 1 &&
+            !hasTraveler && (
               <g key={message.id} className={`step-messages__${message.kind}`}>
                 <path d={pathOf(points)} />
                 <path className="step-messages__head" d={headOf(points)} />
@@ -58,16 +88,21 @@ export function StepMessages({ messages, routes }: StepMessagesProps) {
             ),
         )}
       </svg>
-      {arrows.map(({ message, about, labelAt: { x, y } }) => {
-        const text = message.kind === 'watch' ? watchText(message, t) : labelOf({ ...message, about }, t);
-        const half = Math.min(textWidth(text, { bold: false }) + 16, routes.layout.width) / 2;
+      {rows.map((row) => {
+        const { x, y } = row[0]!.labelAt;
+        const width = Math.min(
+          routes.layout.width,
+          row.reduce((sum, label) => sum + label.width, 0),
+        );
+        const center = hasTraveler ? besideTraveler(store, routes, x, width) : x;
+        const left = clamp(center, width / 2, routes.layout.width - width / 2);
         return (
-          <span
-            key={message.id}
-            className={`tag tone--wait step-messages__label step-messages__${message.kind}`}
-            style={{ left: clamp(x, half, routes.layout.width - half), top: y, maxWidth: 2 * half }}
-          >
-            {text}
+          <span key={row[0]!.message.id} className="step-messages__row" style={{ left, top: y, maxWidth: width }}>
+            {row.map(({ message, text }) => (
+              <span key={message.id} className={`tag tone--wait step-messages__label step-messages__${message.kind}`}>
+                {text}
+              </span>
+            ))}
           </span>
         );
       })}

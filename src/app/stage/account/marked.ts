@@ -14,11 +14,12 @@ export const useIsMarked = (actor: string): boolean => useContext(MarkedContext)
 
 /** The author of what is traveling, the actor of the selected step, or the one that the action waits for. */
 export function actingIn(store: Store): string | undefined {
+  const { selectedStep, moment } = store.highlight.getState();
+  if (moment) return moment.action.steps.find((step) => idOf(step) === moment.id)!.actors[0];
   const trips = shownTrips(store);
   const lead = leadOf(trips.filter(({ isFollower }) => !isFollower)) ?? leadOf(trips);
   const action = shownAction(store, 'steps');
   if (lead || !action) return lead?.legs[0]!.from;
-  const { selectedStep } = store.highlight.getState();
   const selected = selectedStep?.action === action.id && action.steps.find((step) => idOf(step) === selectedStep.id);
   if (selected) return selected.actors[0];
   const waiter = waiterOf(action, store.world);

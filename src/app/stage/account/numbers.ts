@@ -24,6 +24,8 @@ export interface StepNumber {
 interface Numbers {
   readonly all: readonly StepNumber[];
   readonly selected?: ListedStep | undefined;
+  /** Whether the stage is still on its way to the selected step's moment. */
+  readonly isMoving?: boolean;
   readonly toggle: (id: string) => void;
 }
 
@@ -48,8 +50,9 @@ function headerOf(actor: string, { folded, cloud, nodes, cards }: Layout, world:
 export function useNumbers(layout: Layout, marked: string | undefined): Numbers {
   const language = useLanguage();
   const { isInClass, world } = useAppStore();
-  const action = useStageValue((store) => shownAction(store, 'steps'));
-  const next = useStageValue((store) => nextActorOf(store, action));
+  const moment = useStageValue(({ stepView }) => stepView.moment);
+  const action = useStageValue((store) => moment?.action ?? shownAction(store, 'steps'));
+  const next = useStageValue((store) => (moment ? undefined : nextActorOf(store, action)));
   const steps = useMemo(
     () => (action ? doneSteps(action, { language, hidesNames: isInClass }) : []),
     [action, language, isInClass],
@@ -70,6 +73,8 @@ export function useNumbers(layout: Layout, marked: string | undefined): Numbers 
         isCurrent: index === current && (active ? header === active : copy === 0),
       })),
     );
-    return { all, selected, toggle };
-  }, [steps, id, next, action, marked, layout, world, toggle]);
+    // In a step's moment, nothing else is marked. Its messages wait for its traveler.
+    const own = moment && all.filter(({ isCurrent }) => isCurrent).map((one) => ({ ...one, isCopy: false }));
+    return { all: own ?? all, selected, isMoving: moment?.from !== undefined, toggle };
+  }, [moment, steps, id, next, action, marked, layout, world, toggle]);
 }

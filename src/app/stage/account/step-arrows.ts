@@ -42,8 +42,8 @@ function arrowOf(message: MessageRecord, stored: MessageRecord | undefined, rout
   return { points: beside(isWatch ? outward.reverse() : outward), message, about, labelAt: { x, y } };
 }
 
-/** The watch's label is above the lane and the write's below it. A folded control plane has both below. */
-export function arrowsOf(messages: readonly MessageRecord[], routes: Routes): Arrow[] {
+/** The watch's label is above the lane and the write's below it, unless they share a row. A folded control plane has both below. */
+export function arrowsOf(messages: readonly MessageRecord[], routes: Routes, sharesRow = false): Arrow[] {
   const watch = messages.findLast(({ kind, from }) => kind === 'watch' && isServer(from));
   const write = messages.findLast(({ kind, to }) => kind === 'request' && isServer(to));
   const [fromEtcd, toEtcd] = ['etcd watch', 'etcd Txn'].map((name) =>
@@ -52,6 +52,6 @@ export function arrowsOf(messages: readonly MessageRecord[], routes: Routes): Ar
   const firstRow = routes.layout.folded ? 0 : -1;
   return [
     ...(watch ? [arrowOf(watch, fromEtcd, routes, firstRow)] : []),
-    ...(write ? [arrowOf(write, toEtcd, routes, watch ? firstRow + 1 : 0)] : []),
+    ...(write ? [arrowOf(write, toEtcd, routes, sharesRow ? firstRow : watch ? firstRow + 1 : 0)] : []),
   ];
 }

@@ -1,6 +1,7 @@
 import { useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { selectStep } from './select-step.ts';
 import type { ListedStep } from './steps.ts';
 
 /**
@@ -11,19 +12,23 @@ export function useStepSelection(
   action: number,
   steps: readonly ListedStep[],
 ): readonly [string | undefined, (id: string) => void] {
-  const { highlight } = useAppStore();
+  const store = useAppStore();
+  const { highlight } = store;
   const selected = useStore(highlight, ({ selectedStep }) =>
     selectedStep?.action === action ? selectedStep.id : undefined,
   );
-  const keys = steps.find(({ id }) => id === selected)?.keys.join();
+  const isMoment = useStore(highlight, ({ moment }) => moment !== undefined);
+  const step = steps.find(({ id }) => id === selected);
+  // Its moment marks only its actor. Naming one of the control plane opens that, if it's folded.
+  const keys = (isMoment ? step?.step?.actors.filter((id) => id.includes('/kube-')) : step?.keys)?.join();
   useEffect(() => {
     if (keys === undefined) return undefined;
     highlight.setState({ step: keys.split(',') });
     return () => highlight.setState({ step: [] });
   }, [highlight, keys]);
   const toggle = useCallback(
-    (id: string): void => highlight.setState({ selectedStep: id === selected ? undefined : { action, id } }),
-    [highlight, selected, action],
+    (id: string): void => selectStep(store, action, id === selected ? undefined : id),
+    [store, selected, action],
   );
   return [keys === undefined ? undefined : selected, toggle];
 }

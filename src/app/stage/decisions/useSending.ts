@@ -5,6 +5,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { controllerOf, type Marks, type Store, type World } from '../../state/index.ts';
 import { useIsMarked } from '../account/marked.ts';
 import { nameOf } from '../account/names.ts';
+import { tripOf } from '../account/select-step.ts';
 import { idOf } from '../account/steps.ts';
 import { useStageValue } from '../account/useShownAction.ts';
 import { imageText } from '../desired-state/ImageField.tsx';
@@ -82,10 +83,8 @@ function deleterOf(trip: TripRecord, marks: Marks, t: T): string {
 function selectedTrip(store: Store): TripRecord | undefined {
   const { action: id, id: step } = store.highlight.getState().selectedStep ?? {};
   const action = id === undefined ? undefined : store.world.get('actions', String(id));
-  const { messages = [], atUs = 0 } = action?.steps.find((one) => idOf(one) === step) ?? {};
-  return messages.length === 0
-    ? undefined
-    : store.trips.upTo(atUs).find((trip) => messages.some((one) => one.id === trip.id));
+  const selected = action?.steps.find((one) => idOf(one) === step);
+  return selected && tripOf(store, selected);
 }
 
 /**

@@ -26,7 +26,10 @@ export function ScaleButtons({ workload }: ScaleButtonsProps) {
     if (requested.current === desired) request(undefined);
   }, [desired]);
   const scale = async (step: number): Promise<void> => {
-    const replicas = Math.max(0, (requested.current ?? desired) + step);
+    // A step's moment may show an earlier count.
+    store.stepView.leave();
+    const current: number = store.world.object(workload.key)?.object['spec'].replicas ?? desired;
+    const replicas = Math.max(0, (requested.current ?? current) + step);
     request(replicas);
     const isScaled = await runScale(workload.key, replicas, scaleCommand(workload, replicas), store);
     if (!isScaled || requested.current === replicas) request(undefined);

@@ -36,8 +36,8 @@ interface StripProps {
 const SMOOTHING = 4;
 
 /** One second has too few requests to show a share, so the adjacent bars with failures count too. */
-function failingShareAround(marks: readonly Mark[], index: number): number {
-  const isMixed = (mark: Mark | undefined): boolean => mark !== undefined && mark.failed > 0 && mark.answered > 0;
+export function failingShareAround(marks: readonly Bar[], index: number): number {
+  const isMixed = (mark: Bar | undefined): boolean => mark !== undefined && mark.failed > 0 && mark.answered > 0;
   let [from, to] = [index, index];
   while (isMixed(marks[index]) && isMixed(marks[from - 1]) && index - from < SMOOTHING) from--;
   while (isMixed(marks[index]) && isMixed(marks[to + 1]) && to - index < SMOOTHING) to++;

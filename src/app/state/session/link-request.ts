@@ -8,6 +8,8 @@ export interface Asked {
   readonly opens: string;
   /** Whether to offer to play the session from its first action. */
   readonly offersReplay?: true;
+  /** The name of the challenge to start, and the number of failed requests to beat. */
+  readonly challenge?: { readonly name: string; readonly beat?: number };
   /** The slide to show, counted from 1. */
   readonly slide?: number;
   /** The time to show, in virtual µs, or the original text if it isn't a valid time. */
@@ -26,10 +28,15 @@ export function askedBy(hash: string): Asked {
   const opens = parts.find((part) => OPENS.test(part));
   const at = parts.find((part) => part.startsWith('at='))?.slice('at='.length);
   const slide = parts.map((part) => /^slide=([1-9]\d{0,2})$/.exec(part)?.[1]).find(Boolean);
+  const name = parts.find((part) => part.startsWith('challenge='))?.slice('challenge='.length);
+  const beat = parts.map((part) => /^beat=([1-9]\d{0,8})$/.exec(part)?.[1]).find(Boolean);
   const step = parts.find((part) => part.startsWith('step='));
   return {
     opens: opens === undefined ? '' : step === undefined ? `#${opens}` : `#${step}&${opens}`,
     ...(opens !== undefined && parts.includes('replay') ? { offersReplay: true } : {}),
+    ...(opens !== undefined && name !== undefined
+      ? { challenge: { name: decoded(name), ...(beat && { beat: Number(beat) }) } }
+      : {}),
     ...(slide === undefined ? {} : { slide: Number(slide) }),
     ...(at === undefined ? {} : { at: instantIn(at) }),
   };

@@ -27,6 +27,7 @@ import { MAX_PLACES, zonesOf } from './places.ts';
 function createScaler(store: Store): NonNullable<AppActions['scale']> {
   const requested = new Map<string, number>();
   return ({ key, kind, name, namespace }: Row, step) => {
+    store.stepView.leave();
     const current = requested.get(key) ?? Number(store.world.object(key)?.object['spec']?.replicas ?? 0);
     const replicas = Math.max(0, current + step);
     const line = `kubectl scale ${kind.toLowerCase()}/${name} --replicas=${replicas}${namespaceFlag(namespace)}`;

@@ -1,5 +1,5 @@
 import { Tabs } from 'radix-ui';
-import { useRef, useState, type KeyboardEvent } from 'react';
+import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { mainViews, type ViewName } from '../../../protocol/views.ts';
 import { useTexts } from '../../i18n/index.ts';
@@ -21,6 +21,8 @@ export interface StageProps {
   readonly large?: boolean;
   /** Makes the stage read-only and gives it this accessible name. It shows the same view as the page's stage. */
   readonly onlooker?: string;
+  /** Says which time is shown, beside the view's controls. */
+  readonly timeNote?: ReactNode;
 }
 
 const tabOf = (name: ViewName): ViewName => mainViews.find((tab) => tab === name) ?? 'cluster';
@@ -33,7 +35,7 @@ const ClusterButtons = ({ isConcealed }: { readonly isConcealed: boolean }) => (
 );
 
 /** One live cluster, in the view that its tabs select. It fills its parent. Only the current view is mounted. */
-export function Stage({ large = false, onlooker }: StageProps) {
+export function Stage({ large = false, onlooker, timeNote }: StageProps) {
   const { t } = useTexts('views');
   const label = useTexts('stage').t('stage');
   const { view, navigate, selection, concealment, lesson, playback, world } = useAppStore();
@@ -89,6 +91,7 @@ export function Stage({ large = false, onlooker }: StageProps) {
           {isConcealed && <p className="view-bar__note">{t(concealment.isChallenge ? 'concealed' : 'inRole')}</p>}
           {isCloserLook && <strong className="view-bar__look">{t(`name.${name}`)}</strong>}
           <div className="view-bar__controls" ref={setControls} />
+          {timeNote}
           {name === 'cluster' && !isReadOnly && <ClusterButtons isConcealed={isConcealed} />}
         </div>
         <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1} inert={isLeaving}>

@@ -7,12 +7,13 @@ import { useStepSelection } from '../../../stage/account/useStepSelection.ts';
 import { afterResize } from '../../../ui/watch-size.ts';
 import { Text } from '../../document/Text.tsx';
 import type { StepList } from '../model.ts';
+import { useStepKeys } from './useStepKeys.ts';
 import './account.css';
 
 const numberLook = (state: string, isNow: boolean): string =>
   isNow ? 'number--now' : state === 'done' ? '' : 'number--next';
 
-/** The numbered list "What happened". Selecting a step highlights its actor and objects, and draws its messages. */
+/** The numbered list "What happened". See `selectStep` for what selecting a step does. */
 export function Steps({ action, steps, isGrowing }: StepList) {
   const { t } = useTexts('account');
   const prefix = useId();
@@ -22,13 +23,9 @@ export function Steps({ action, steps, isGrowing }: StepList) {
   );
   const latest = steps.findLast(({ state }) => isNextUnderWay || state !== 'next');
   const isUnlisted = useStageValue(({ world }) => isRepeating(world.get('actions', String(action))));
-  const current = isGrowing && !isUnlisted ? latest?.id : undefined;
+  const current = isGrowing && !isUnlisted && selected === undefined ? latest?.id : undefined;
   const list = useRef<HTMLOListElement>(null);
-  // A step can be selected on the stage, while its text is out of view.
-  useEffect(
-    () => void list.current!.querySelector('[aria-pressed=true]')?.parentElement!.scrollIntoView({ block: 'nearest' }),
-    [selected],
-  );
+  useStepKeys(list, { action, steps }, selected);
   // While the list grows, its end stays in view, unless the user has scrolled away. A result is read from the top.
   const isAtEnd = useRef(true);
   useEffect(() => {

@@ -84,16 +84,15 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
     return [title, ...unreplacedSentences(telling), counted];
   }
   const isOff = /^(power-off|shutdown)$/.test(String(params['fault'])) && result.outcome === 'done';
-  const isSolved = attempt && failed === 0 && attempt.failedPreparing === 0 && isOff;
   const { firstFailedUs = Infinity, lastFailedUs = Infinity } = requests ?? {};
   const waitedUs = Number(stepOf(action, 'tainted')?.params['seconds']) * 1_000_000;
   const waited = waitedUs > 0 && stepOf(action, 'evicted') && { wait: timeInWords(waitedUs, voice), context: 'waited' };
   const repairedUs = Number(params['repairedUs']) - atUs;
   return [
-    isSolved ? t('solved') : counted,
+    counted,
     key === 'inAll' && t('alongside'),
     attempt && attempt.failedPreparing > 0 && t('preparing', { count: attempt.failedPreparing }),
-    attempt && counted && t('lastTime', { count: attempt.failed }),
+    attempt?.failed !== undefined && counted && t(attempt.first ? 'lastTime' : 'toBeat', { count: attempt.failed }),
     !isShared &&
       !attempt &&
       lastFailedUs < result.atUs - EARLY_US &&
@@ -234,7 +233,7 @@ export function resultSentences(
   };
   const telling = { action, result, voice, t, timeOf, failed: failedIn(action, facts) };
   const isFollowed = result.outcome !== 'superseded' && result.outcome !== 'dropped';
-  const attempt = facts.retry?.action === action.id ? facts.retry : undefined;
+  const attempt = facts.retry?.fault?.id === action.id && !facts.retry.flaw ? facts.retry : undefined;
   if (action.kind === 'node-failure' && isFollowed) return compact(...failureSentences(telling, attempt));
   // The requests that fail during a repair belong to what it repairs.
   const isRepair = action.kind === 'node-repair' || (action.kind === 'start' && action.requests?.isShared);

@@ -12,9 +12,10 @@ import { skipAction } from '../account/on-stage.ts';
 import { invitationOf } from '../next/invitations.ts';
 import { addShop } from '../next/shop.ts';
 import { tryNext } from '../next/try-next.ts';
-import { endingOf, rewindsOf } from '../rewinds.ts';
+import { anotherTry, endingOf, rewindsOf } from '../rewinds.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { DEMO_NODE } from '../usePullableNode.ts';
+import { keepPlaying, lessonAfterWin, zeroMenu } from '../zero/offers.ts';
 import { repairAction } from './repair.ts';
 
 type Offer = (
@@ -73,13 +74,13 @@ const attempt: Offer = (situation) => {
   const { retry, actions } = situation.facts;
   const drain = actions.findLast(({ kind, atUs }) => /^(drain|cordon)$/.test(kind) && atUs >= (retry?.atUs ?? 0) - 1);
   const node = drain?.subjects[0]!.slice('nodes/'.length) ?? DEMO_NODE;
-  const isReady = retry && !retry.pending && retry.action === undefined && actions.every(({ result }) => result);
+  const isReady = retry && !retry.fault && actions.every(({ result }) => result);
   return isReady && store().world.get('machines', node)?.powered && powerOff(node, situation);
 };
 
 const hint: Offer = ({ facts: { retry }, picked: { showsHint }, pick, language }) => {
   const label = translate('status', language)(showsHint ? 'retry.hideHint' : 'retry.showHint');
-  return retry && retry.action === undefined && { label, run: () => pick({ showsHint: !showsHint }) };
+  return retry && !retry.fault && { label, run: () => pick({ showsHint: !showsHint }) };
 };
 
 /** Nothing takes over after these waits, so a repair is the better offer. */
@@ -88,7 +89,7 @@ const isFutile = ({ facts }: Situation): boolean => /^(ends|exit)$/.test(facts.w
 /** Something new, once there is nothing left to watch. */
 const next: Offer = ({ topic, action, facts, language, hasPanels }) => {
   const isOver = topic !== 'problem' && (action ? !!action.result : topic === 'summary' && facts.pods.ready > 0);
-  const isFree = hasPanels && isOver && (!facts.retry || facts.retry.action !== undefined);
+  const isFree = hasPanels && isOver && (!facts.retry || facts.retry.fault !== undefined);
   const offer = isFree && tryNext(facts, language);
   return offer && { ...offer, label: translate('next', language)('label', { label: offer.label }) };
 };
@@ -140,6 +141,9 @@ const latest: Offer = ({ picked, pick, language }) =>
 /** The first offer that applies and can be primary is the primary action. The quiet one is chosen from the rest. */
 export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['quiet', latest],
+  ['primary', now((situation) => situation.topic === 'verdict' && anotherTry(situation))],
+  ['primary', lessonAfterWin],
+  ['quiet', keepPlaying],
   ['primary', ({ hurry }) => hurry],
   ['primary', now(fix)],
   ['primary', now(invitation)],
@@ -147,10 +151,12 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', (situation) => situation.topic === 'problem' && !isFault(situation) && problemActions(situation)],
   ['primary', now((situation) => isFutile(situation) && repairAction(situation.language))],
   ['primary', ({ facts, hurry, language }) => !hurry && skipAction(facts, language)],
-  ['primary', now(attempt)],
+  ['primary', now((situation) => situation.topic !== 'retry' && attempt(situation))],
+  ['primary', now(anotherTry)],
   ['primary', now((situation) => rewindsOf(situation).retry)],
   ['primary', now((situation) => situation.topic === 'retry' && !situation.picked.showsHint && hint(situation))],
   ['quiet', now(hint)],
+  ['quiet', now(attempt)],
   ['primary', now((situation) => needsRepair(situation) && repairAction(situation.language))],
   ['quiet', now(added('quiet'))],
   ['primary', now((situation) => !situation.action && added('primary')(situation))],
@@ -164,6 +170,7 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['quiet', filter],
   ['quiet', now((situation) => rewindsOf(situation).pull)],
   ['quiet', now(undo)],
+  ['menu', now(zeroMenu)],
   ['menu', now(afterFailure)],
   ['menu', now(({ load, hasPanels }) => hasPanels && load?.others)],
   ['menu', added(undefined)],

@@ -1,2 +1,3 @@
 export { clip } from './clip.ts';
 export { share } from './share.ts';
+export { win } from './win.ts';

@@ -1,0 +1,21 @@
+/** The card of a win in "Get it to zero". */
+export const win = {
+  label: 'Your win',
+  lostPower: '{{node}} lost power',
+  shutDown: '{{node}} was shut down',
+  failedRequests: 'failed requests',
+  firstRun: 'First run',
+  keptUsing_one: 'The Service kept using the dead pod for {{time}}',
+  keptUsing_other: 'The Service kept using the dead pods for {{time}}',
+  yourRun: 'Your run',
+  allAnswered: 'Every request was answered',
+  changes: 'What you changed',
+  key: 'Each bar is {{time}} of requests, and red is the share that failed. The node went off at the dashed line.',
+  copy: "Copy the challenge's link",
+  copied: 'Copied. The link starts before the failure, without your solution.',
+  copiedFile: 'Copied. This page is a file, so the link works only where that file has the same path.',
+  tooLong: 'This session is too long for a link.',
+  save: 'Save as a picture',
+  close: 'Close',
+  failed: "That didn't work, so try again: {{message}}",
+} as const;
