@@ -17,6 +17,7 @@ afterEach(() => history.replaceState(null, '', '/'));
 
 const slide = { atUs: 1_000_000, name: 'Who notices?', choices: ['etcd', 'kubelet'] };
 const close = (): void => {};
+const openQrCode = (): Promise<void> => userEvent.click(screen.getByText('QR code'));
 const qrText = async (): Promise<string> => (await screen.findByLabelText('QR')).textContent;
 
 function slidesIn(address: string): unknown {
@@ -42,6 +43,7 @@ test('the link and the embed code have no token, notes or answers until the send
   const { store } = await openStore();
   store.deck.add({ ...slide, notes: 'Exam question', right: 1 });
   render(<ShareDialog onClose={close} />);
+  await openQrCode();
   const link = await qrText();
   expect(screen.getByRole('textbox', { name: 'Share' })).toHaveValue(link);
   expect(new URL(link).search).toBe('?lang=en');
@@ -50,6 +52,7 @@ test('the link and the embed code have no token, notes or answers until the send
   expect(embedded).not.toContain('chalkboard');
   expect([slidesIn(link), slidesIn(embedded)]).toEqual([[slide], [slide]]);
 
+  await openQrCode();
   await userEvent.click(screen.getByRole('checkbox', { name: 'Correct answers' }));
   expect(slidesIn(await qrText())).toEqual([{ ...slide, right: 1 }]);
   await userEvent.click(screen.getByRole('checkbox', { name: 'Speaker notes' }));
@@ -62,6 +65,7 @@ test('the link and the embed code name the current view, and not the one that th
   const { store } = await openStore();
   store.navigate({ view: 'capacity', subject: 'pods/default/web' });
   render(<ShareDialog onClose={close} />);
+  await openQrCode();
   expect(new URL(await qrText()).search).toBe('?lang=en&view=capacity&subject=pods/default/web');
   expect(await embedCode()).toContain('?embed=1&amp;show=time&amp;view=capacity&amp;subject=pods%2Fdefault%2Fweb#z=');
 });
@@ -101,8 +105,10 @@ test('a deleted Secret is named in a warning, and there is no link until the sen
   render(<ShareDialog onClose={close} />);
   expect(await screen.findByRole('alert')).toHaveTextContent(/contains Secrets.*default\/db/);
   expect(screen.queryByRole('textbox', { name: 'Share' })).toBeNull();
+  expect(screen.queryByText('QR code')).toBeNull();
 
   await userEvent.click(screen.getByRole('button', { name: 'Share with Secrets' }));
+  await openQrCode();
   expect(await qrText()).toContain('#z=');
 });
 

@@ -1,28 +1,26 @@
-import { useState } from 'react';
-import { exportFile } from '../../../app/export/exports.ts';
-import { translate, formatVirtual, useTexts } from '../../../app/i18n/index.ts';
+import { useCallback, useRef, useState, type ReactNode, type Ref } from 'react';
+import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Check } from '../../../app/ui/Check.tsx';
 import { Button, copyText, Icon } from '../../../app/ui/index.ts';
 import { ClipFields } from './clip/ClipFields.tsx';
 import { CheckedLink } from '../../../app/export/CheckedLink.tsx';
+import { Downloads } from './Downloads.tsx';
 import { openStep } from './embed-lessons.ts';
 import { EmbedFields } from './EmbedFields.tsx';
 import { ImportedValues } from '../../../app/export/imported-values.ts';
 import { LinkProblem } from './LinkProblem.tsx';
 import { QrCode } from './QrCode.tsx';
-import { type Included, useShareLink } from '../../../app/export/share-address.ts';
-import { lazyModule } from '../../../app/ui/lazy.tsx';
+import { type Included, type ShareLink, useShareLink } from '../../../app/export/share-address.ts';
 import { pageAddress } from '../../../app/ui/page-address.ts';
 import { isImported } from '../../../app/guide/status/imported.ts';
 import './export.css';
 
-/**
- * Offers a link that replays the session, and file exports. Everything is generated locally and nothing is uploaded.
- */
+/** Leads with a link, and folds the other ways to share. Everything is generated locally and nothing is uploaded. */
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('share');
+  const { t: tClip } = useTexts('clip');
   const [seenUs] = useState(() => store().playback.getState().playheadUs);
   const [step] = useState(openStep);
   const [start, setStart] = useState(() => startsAt(seenUs, step?.title)[0]!);
@@ -30,33 +28,51 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const [hasEnv] = useState(() => new ImportedValues(store().session.file).hasValues);
   const include = (changes: Included): void => setIncluded((before) => ({ ...before, ...changes }));
   const link = useShareLink(start === 'moment' ? seenUs : null, { ...included, fromStart: start === 'firstSlide' });
-  const offersReplay = start === 'present' && store().deck.slides.length === 0 && store().playback.getState().done > 0;
+  const target = targetOf(start, seenUs);
+  const linkedStep = start === 'step' ? step : undefined;
+  const address = linkedStep ? pageAddress() + linkedStep.fragment : addressOf(link, target === 'replay');
+  const text = t(`text.${target}`, { time: formatVirtual(seenUs ?? 0) });
+  const hasFocused = useRef(false);
+  // Only the first link moves the focus, so that it stays on a choice that changes the link.
+  const focusOnce = useCallback((button: HTMLButtonElement | null) => {
+    if (!hasFocused.current) button?.focus();
+    hasFocused.current = true;
+  }, []);
   return (
-    <Dialog
-      open
-      onClose={onClose}
-      title={t('title')}
-      text={t(start === 'step' ? 'stepText' : 'text')}
-      className="share"
-    >
-      <Opens step={step?.title} seenUs={seenUs} start={start} onChoose={setStart} />
-      {start === 'step' && step ? (
-        <CheckedLink text={step.text}>
-          <Link link={pageAddress() + step.fragment} />
-        </CheckedLink>
-      ) : (
-        <>
-          <Extras hasEnv={hasEnv} included={included} onChange={include} />
-          <LinkProblem link={link} onShareSecrets={() => include({ secrets: true })} />
-          {link.status === 'ready' && <Link link={offersReplay ? `${link.address}&replay` : link.address} />}
-          {link.status === 'loading' && <Link link="" />}
-        </>
-      )}
-      <Take withheld={link.status === 'withheld'} hasEnv={hasEnv} />
-      <Clip />
-      <Embed seenUs={seenUs} included={included} />
-      <div className="dialog__buttons share__buttons">
-        <Button onClick={onClose}>{t('close')}</Button>
+    <Dialog open onClose={onClose} title={t('title')} text={text} className="share" closeLabel={t('close')}>
+      <CheckedLink text={linkedStep?.text ?? ''}>
+        {address !== undefined && <Link link={address} copyRef={address ? focusOnce : null} />}
+      </CheckedLink>
+      <div className="share__rest">
+        {!linkedStep && <LinkProblem link={link} onShareSecrets={() => include({ secrets: true })} />}
+        <Opens step={step?.title} seenUs={seenUs} start={start} onChoose={setStart} />
+        {!linkedStep && <Extras hasEnv={hasEnv} included={included} onChange={include} />}
+        <Rows
+          qr={
+            address !== undefined &&
+            location.protocol !== 'file:' && (
+              <CheckedLink text={linkedStep?.text ?? ''}>
+                {address && <QrCode text={address} label={t('code')} tooLong={t('codeTooLong')} />}
+              </CheckedLink>
+            )
+          }
+          files={
+            <>
+              {slideExtras().length > 0 && <p className="soft share__file-note">{t('include.file')}</p>}
+              {hasEnv && <p className="soft share__file-note">{t('include.envFiles')}</p>}
+              {isImported() && <p className="soft share__file-note">{t('adapted')}</p>}
+              <Downloads kinds={['session', 'yaml']} withheld={link.status === 'withheld'} />
+            </>
+          }
+          pictures={
+            <>
+              <Downloads kinds={['png', 'svg']} />
+              <h3 className="share__title">{tClip('title')}</h3>
+              <ClipFields />
+            </>
+          }
+          embed={<EmbedFields seenUs={seenUs} included={included} />}
+        />
       </div>
     </Dialog>
   );
@@ -80,13 +96,26 @@ const startsAt = (seenUs: number | null, step: string | undefined): Start[] => [
   'present',
 ];
 
+/** What the recipient sees first. As in `useShareLink`, a slide on the stage takes the place of its time. */
+function targetOf(start: Start, seenUs: number | null): Start | 'slide' | 'replay' {
+  const { deck, playback } = store();
+  if (deck.state.getState().shown && start === (seenUs === null ? 'present' : 'moment')) return 'slide';
+  return start === 'present' && deck.slides.length === 0 && playback.getState().done > 0 ? 'replay' : start;
+}
+
+/** Returns '' while the link is being generated, and undefined if there is none. */
+function addressOf(link: ShareLink, offersReplay: boolean): string | undefined {
+  if (link.status === 'ready') return offersReplay ? `${link.address}&replay` : link.address;
+  return link.status === 'loading' ? '' : undefined;
+}
+
 function Opens({ seenUs, step, start, onChoose }: OpensProps) {
   const { t } = useTexts('share');
   const starts = startsAt(seenUs, step);
   if (starts.length < 2) return null;
   return (
     <fieldset className="share__opens">
-      <legend>{t('opens')}</legend>
+      <legend className="soft">{t('opens')}</legend>
       {starts.map((one) => (
         <label key={one} className="check">
           <input type="radio" name="opens" checked={start === one} onChange={() => onChoose(one)} />
@@ -119,7 +148,7 @@ function Extras({ hasEnv, included, onChange }: ExtrasProps) {
   if (extras.length === 0) return null;
   return (
     <fieldset className="share__opens">
-      <legend>{t('include.title')}</legend>
+      <legend className="soft">{t('include.title')}</legend>
       {extras.map((extra) => (
         <Check
           key={extra}
@@ -128,127 +157,53 @@ function Extras({ hasEnv, included, onChange }: ExtrasProps) {
           onChange={(checked) => onChange({ [extra]: checked })}
         />
       ))}
-      {hasEnv && <p className="soft share__env-note">{t(included.env ? 'include.envIn' : 'include.envOut')}</p>}
+      {hasEnv && <p className="share__note">{t(included.env ? 'include.envIn' : 'include.envOut')}</p>}
     </fieldset>
   );
 }
 
-/** Shows the link with a copy button and as a QR code. `link` is '' while it's being generated. */
-function Link({ link }: { readonly link: string }) {
+/** Shows the link with a copy button. `link` is '' while it's being generated. */
+function Link({ link, copyRef }: { readonly link: string; readonly copyRef: Ref<HTMLButtonElement> }) {
   const { t } = useTexts('share');
-  const [copied, setCopied] = useState(false);
-  const copy = async (): Promise<void> => {
-    setCopied(await copyText(link));
-  };
+  const [attempt, setAttempt] = useState<{ link: string; isCopied: boolean }>();
+  const isCopied = attempt?.link === link ? attempt.isCopied : undefined;
+  const copy = async (): Promise<void> => setAttempt({ link, isCopied: await copyText(link) });
   return (
     <div className="share__link">
-      <div className="share__address">
-        <input
-          className="mono share-link"
-          readOnly
-          value={link}
-          aria-label={t('link')}
-          onFocus={(event) => event.target.select()}
-        />
-        <Button look="primary" disabled={link === ''} onClick={() => void copy()}>
-          <Icon name="copy" />
-          {copied ? t('copied') : t('copy')}
-        </Button>
-      </div>
-      {location.protocol === 'file:' ? (
-        <p className="share__note">{t('fileLink')}</p>
-      ) : (
-        link !== '' && <QrCode text={link} label={t('code')} tooLong={t('codeTooLong')} />
+      <input
+        className="mono share-link"
+        readOnly
+        value={link}
+        aria-label={t('link')}
+        onFocus={(event) => event.target.select()}
+      />
+      <Button ref={copyRef} look="primary" disabled={link === ''} onClick={() => void copy()}>
+        <Icon name="copy" />
+        {isCopied ? t('copied') : t('copy')}
+      </Button>
+      {isCopied === false && (
+        <p className="share__problem" role="alert">
+          {t('copyFailed')}
+        </p>
       )}
+      {location.protocol === 'file:' && <p className="share__note">{t('fileLink')}</p>}
     </div>
   );
 }
 
-/** Collapsed by default, because embedding is rarely used. */
-function Embed({ seenUs, included }: { readonly seenUs: number | null; readonly included: Included }) {
+const ROWS = ['qr', 'files', 'pictures', 'embed'] as const;
+
+/** A collapsed row for each way to share whose content isn't `false`. Only the open row's content is mounted. */
+function Rows(content: Readonly<Record<(typeof ROWS)[number], ReactNode>>) {
   const { t } = useTexts('share');
-  const [open, setOpen] = useState(false);
-  return (
-    <details className="share__embed" onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{t('embed.title')}</summary>
-      {open && <EmbedFields seenUs={seenUs} included={included} />}
+  const [open, setOpen] = useState<string>();
+  return ROWS.filter((row) => content[row] !== false).map((row) => (
+    <details key={row} className="share__row" open={row === open}>
+      <summary onClick={(event) => (event.preventDefault(), setOpen(row === open ? undefined : row))}>
+        {t(`rows.${row}`)}
+        <Icon name={row === open ? 'chevronUp' : 'chevronDown'} />
+      </summary>
+      {row === open && content[row]}
     </details>
-  );
-}
-
-function Clip() {
-  const { t } = useTexts('clip');
-  const [open, setOpen] = useState(false);
-  return (
-    <details className="share__embed" onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>{t('title')}</summary>
-      {open && <ClipFields />}
-    </details>
-  );
-}
-
-type What = 'session' | 'yaml' | 'png' | 'svg';
-
-/** How long to wait for a view that is still downloading. */
-const PICTURE_MS = 60_000;
-
-const manifests = lazyModule(() => import('../../../app/export/manifests.ts'));
-const picture = lazyModule(() => import('../../../app/export/picture.ts'));
-const settle = lazyModule(() => import('../../../app/export/settle.ts'));
-
-async function take(what: What): Promise<boolean> {
-  if (what === 'session') await store().deck.whenComplete();
-  if (what === 'session') return exportFile('kubeglass-session.json', JSON.stringify(await store().session.signed()));
-  if (what === 'yaml')
-    return exportFile(
-      'kubeglass-objects.yaml',
-      (isImported() ? `# ${translate('share')('adapted')}\n` : '') +
-        (await manifests.load()).manifestsOf(store().world.tables.objects) ||
-        '# No objects have been created in this cluster yet\n',
-    );
-  const [{ pictureOfStage, textOfStage }, { withStage }] = await Promise.all([picture.load(), settle.load()]);
-  // The stage shows the latest command line.
-  const capture = async () => ({ shown: textOfStage(), file: await pictureOfStage(what) });
-  const { shown, file } = await withStage(store().view.getState().name, AbortSignal.timeout(PICTURE_MS), capture);
-  return exportFile(`kubeglass.${what}`, file, [shown]);
-}
-
-/** The files that can be made of a session. `withheld`: this viewer can't download the session itself. */
-function Take({ withheld, hasEnv }: { readonly withheld: boolean; readonly hasEnv: boolean }) {
-  const { t } = useTexts('share');
-  const [busy, setBusy] = useState<What>();
-  const [problem, setProblem] = useState<string>();
-  const run = (what: What) => async (): Promise<void> => {
-    setBusy(what);
-    setProblem(undefined);
-    await take(what).catch((error: unknown) => setProblem(t('failed', { message: String(error) })));
-    setBusy(undefined);
-  };
-  return (
-    <section aria-label={t('take')}>
-      <h3 className="share__title">{t('take')}</h3>
-      {slideExtras().length > 0 && <p className="soft share__file-note">{t('include.file')}</p>}
-      {hasEnv && <p className="soft share__file-note">{t('include.envFiles')}</p>}
-      {isImported() && <p className="soft share__file-note">{t('adapted')}</p>}
-      <div className="share__files">
-        {(['session', 'yaml', 'png', 'svg'] as const).map((what) => (
-          <Button
-            key={what}
-            disabled={busy !== undefined || (withheld && what === 'session')}
-            aria-description={t(`hints.${what}`)}
-            title={t(`hints.${what}`)}
-            onClick={() => void run(what)()}
-          >
-            <Icon name="download" />
-            {t(`files.${what}`)}
-          </Button>
-        ))}
-      </div>
-      {problem !== undefined && (
-        <p className="share__problem" role="alert">
-          {problem}
-        </p>
-      )}
-    </section>
-  );
+  ));
 }

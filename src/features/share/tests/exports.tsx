@@ -1,5 +1,5 @@
 import { fireEvent, screen } from '@testing-library/react';
-import { close, SECRET_LINE, show, showAndPress, type Exports } from '../../../../tests/harness/exports.tsx';
+import { close, press, SECRET_LINE, show, type Exports } from '../../../../tests/harness/exports.tsx';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
 import { store } from '../../../app/state/index.ts';
 import { loadLesson } from '../../lesson/page/course/load.ts';
@@ -17,14 +17,21 @@ async function embedLesson(): Promise<void> {
 }
 
 const dialog = <ShareDialog onClose={close} />;
+
+async function saveFile(name: string): Promise<void> {
+  await show(dialog);
+  fireEvent.click(screen.getByText('Save as a file'));
+  await press(name);
+}
+
 const picture = { browserTest: "a picture that shows a Secret's value waits for the user to agree" };
 
 export const exported: Exports = {
   'page/EmbedFields.tsx': { 'embedded lesson': { asks: 'Show the link anyway', make: embedLesson } },
-  'page/ShareDialog.tsx': {
-    link: { asks: 'Share with Secrets', make: () => show(dialog) },
-    session: { asks: 'Download anyway', make: () => showAndPress(dialog, 'Session') },
-    objects: { asks: 'Download anyway', make: () => showAndPress(dialog, 'Objects as YAML') },
+  'page/ShareDialog.tsx': { link: { asks: 'Share with Secrets', make: () => show(dialog) } },
+  'page/Downloads.tsx': {
+    session: { asks: 'Download anyway', make: () => saveFile('Session') },
+    objects: { asks: 'Download anyway', make: () => saveFile('Objects as YAML') },
     images: picture,
   },
   'page/clip/ClipFields.tsx': { GIF: picture },

@@ -48,9 +48,14 @@ test('the stage is shared as a link, a PNG, a plain SVG and a looping GIF, and c
   const names = await pods.evaluateAll((all) => all.map((pod) => pod.ariaLabel!.slice(-5)));
   await page.getByRole('button', { name: 'Share', exact: true }).first().click();
   const dialog = page.getByRole('dialog');
+  const copy = dialog.getByRole('button', { name: 'Copy the link' });
+  const place = await copy.boundingBox();
+  await dialog.getByText('QR code').click();
   await dialog.getByRole('img', { name: 'QR code for the link' }).waitFor();
   expect(await findings(page)).toEqual([]);
 
+  await dialog.getByText('Save a picture or a clip').click();
+  expect(await copy.boundingBox()).toEqual(place);
   const png = await download(dialog.getByRole('button', { name: 'Image (PNG)' }));
   expect(png.subarray(1, 4).toString()).toBe('PNG');
   // The image has twice the stage's width, and it isn't blank.
@@ -73,7 +78,6 @@ test('the stage is shared as a link, a PNG, a plain SVG and a looping GIF, and c
   ]);
   for (const name of ['node-1', 'node-2', 'node-3', ...names]) expect(parsed.text).toContain(name);
 
-  await dialog.getByText('Record a clip').click();
   const [to, record] = [dialog.getByLabel('To', { exact: true }), dialog.getByRole('button', { name: 'Record' })];
   const end = await to.inputValue();
   await to.fill('99:00:00');
@@ -116,6 +120,7 @@ test("a picture that shows a Secret's value waits for the user to agree", async 
   // The value is too short to search for, but only the command reveals it, which isn't in the picture.
   await run({ type: 'kubectl', line: 'create secret generic pin --from-literal=pin=4711' });
   await page.getByRole('button', { name: 'Share', exact: true }).first().click();
+  await dialog.getByText('Save a picture or a clip').click();
   expect((await download(dialog.getByRole('button', { name: /SVG/ }))).toString()).not.toContain('pin=');
 
   // Here the stage shows the value, as a Service's name.
@@ -127,7 +132,6 @@ test("a picture that shows a Secret's value waits for the user to agree", async 
   await page.locator('.react-flow').getByText('Service made-up').waitFor();
   await expectWarning('Image (PNG)');
   await expectWarning(/SVG/);
-  await dialog.getByText('Record a clip').click();
   await expectWarning('Record');
   await dialog.getByText('Recording canceled.').waitFor();
   expect(downloads).toBe(1);

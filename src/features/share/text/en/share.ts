@@ -1,10 +1,16 @@
 /** Sharing, and what can be taken along. */
 export const share = {
   title: 'Share this session',
-  text: 'The link contains the seed, the cluster and every command so far, and replays them when opened. Nothing is uploaded.',
+  text: {
+    present: 'The link opens your cluster as it is now; nothing is uploaded.',
+    replay: 'The link opens your cluster as it is now and offers a replay; nothing is uploaded.',
+    moment: 'The link opens your cluster as it was at {{time}}; nothing is uploaded.',
+    firstSlide: 'The link opens your first slide; nothing is uploaded.',
+    slide: 'The link opens the current slide; nothing is uploaded.',
+    step: 'The link opens this lesson step without your work; nothing is uploaded.',
+  },
   opens: 'The link opens',
   step: 'this step, “{{name}}”',
-  stepText: 'The link opens this step of the lesson, without your work. Nothing is uploaded.',
   ownCluster: 'your cluster as it is now',
   firstSlide: 'the first slide',
   moment: 'this moment, {{time}}',
@@ -12,10 +18,11 @@ export const share = {
   link: 'Share',
   copy: 'Copy the link',
   copied: 'Copied',
+  copyFailed: 'The link couldn’t be copied. Select it and copy it yourself.',
   code: 'QR code for the link',
   codeTooLong: 'This session is too long for a QR code. The link still works.',
   tooLong:
-    'This session is too long for a link. Save it as a file instead (Share, then Session), and open the file under Sessions.',
+    'This session is too long for a link. Download it instead (Share > Save as a file > Session), and open it under Sessions.',
   include: {
     title: 'Also include in the link',
     notes: 'Speaker notes',
@@ -37,7 +44,7 @@ export const share = {
   teacherOnly: 'Only your teacher can share this session, because it contains everyone’s commands.',
   fileLink:
     'This link works only on this computer, because Kubeglass is running from a file. For other people, download the session and send that file.',
-  take: 'Save as a file',
+  rows: { qr: 'QR code', files: 'Save as a file', pictures: 'Save a picture or a clip', embed: 'Embed in a web page' },
   adapted:
     "Don't apply this YAML to a real cluster. Kubeglass replaced your Secret values, and added or changed objects. Download your own text under Files in the editor.",
   files: { session: 'Session', yaml: 'Objects as YAML', png: 'Image (PNG)', svg: 'Vector image (SVG)' },
@@ -48,7 +55,6 @@ export const share = {
     svg: 'The stage as it is now, as scalable shapes and text',
   },
   embed: {
-    title: 'Embed in a web page',
     opens: 'Opens',
     present: 'this session, in the present',
     lesson: 'Lesson: {{name}}',

@@ -3,10 +3,16 @@ import type { share as english } from '../en/share.ts';
 
 export const share: Translation<typeof english> = {
   title: '이 세션 공유',
-  text: '이 링크에는 시드와 클러스터, 지금 이 순간까지의 모든 명령이 들어 있고, 열면 다시 재생합니다. 아무것도 업로드하지 않습니다.',
+  text: {
+    present: '링크를 열면 지금 내 클러스터가 보이며, 아무것도 업로드하지 않습니다.',
+    replay: '링크를 열면 지금 내 클러스터와 재생 버튼이 보이며, 아무것도 업로드하지 않습니다.',
+    moment: '링크를 열면 {{time}} 시점의 내 클러스터가 보이며, 아무것도 업로드하지 않습니다.',
+    firstSlide: '링크를 열면 첫 번째 슬라이드가 보이며, 아무것도 업로드하지 않습니다.',
+    slide: '링크를 열면 현재 슬라이드가 보이며, 아무것도 업로드하지 않습니다.',
+    step: '링크를 열면 내 작업 없이 레슨의 현재 단계가 보이며, 아무것도 업로드하지 않습니다.',
+  },
   opens: '링크를 열면 보이는 시점',
   step: '현재 단계, “{{name}}”',
-  stepText: '이 링크는 레슨의 현재 단계를 엽니다. 내 작업은 포함되지 않으며, 아무것도 업로드하지 않습니다.',
   ownCluster: '지금 내 클러스터',
   firstSlide: '첫 번째 슬라이드',
   moment: '지금 보는 순간, {{time}}',
@@ -14,6 +20,7 @@ export const share: Translation<typeof english> = {
   link: '공유',
   copy: '링크 복사',
   copied: '복사됨',
+  copyFailed: '링크를 복사하지 못했습니다. 링크를 선택해 직접 복사하세요.',
   code: '링크의 QR 코드',
   codeTooLong: '세션이 길어 QR 코드에 담을 수 없습니다. 링크는 그대로 사용할 수 있습니다.',
   tooLong: '세션이 길어 링크에 담을 수 없습니다. 공유 창에서 파일로 저장한 뒤 세션 목록에서 여세요.',
@@ -38,7 +45,7 @@ export const share: Translation<typeof english> = {
   teacherOnly: '이 세션에는 모든 학생의 명령이 들어 있어 강사만 공유할 수 있습니다.',
   fileLink:
     'Kubeglass를 파일에서 실행하고 있어 이 링크는 이 컴퓨터에서만 열립니다. 다른 사람에게는 세션을 내려받아 파일로 보내세요.',
-  take: '파일로 저장',
+  rows: { qr: 'QR 코드', files: '파일로 저장', pictures: '이미지나 클립으로 저장', embed: '웹 페이지에 넣기' },
   adapted:
     '이 YAML을 실제 클러스터에 적용하지 마세요. Kubeglass가 시크릿 값을 바꾸고 오브젝트를 추가하거나 수정했습니다. 직접 작성한 내용은 편집기의 파일 메뉴에서 내려받으세요.',
   files: { session: '세션', yaml: '오브젝트 (YAML)', png: '이미지(PNG)', svg: '벡터 이미지(SVG)' },
@@ -49,7 +56,6 @@ export const share: Translation<typeof english> = {
     svg: '현재 스테이지 화면(확대해도 선명)',
   },
   embed: {
-    title: '웹 페이지에 넣기',
     opens: '열면 보이는 것',
     present: '이 세션의 현재',
     lesson: '레슨: {{name}}',
