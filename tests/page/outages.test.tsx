@@ -116,8 +116,16 @@ test('after a recovery the user can try again, and the ending compares the two r
   await app.command({ type: 'kubectl', line: 'drain node-2 --ignore-daemonsets --delete-emptydir-data' });
   await app.advanceBy(40_000);
   await powerOffAndWait();
-  await captionShows('You did it: no requests failed.');
+  await captionShows(/^No requests failed\.You drained node-2 first, so its pod was replaced/);
+  const card = await region('Your win');
+  expect(card).toHaveTextContent(`${failed} → 0 failed requests`);
+  expect(card).toHaveTextContent('kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data');
+  const red = [...card.querySelectorAll('.users__failed')].map((path) => path.getAttribute('d') !== '');
+  expect(red).toEqual([true, false]);
+  await find('button', 'Lesson: When a node fails', ending);
+  await press('Keep playing', ending);
   await captionShows(`Last time, ${failed} failed.`);
+  expect(card).not.toBeInTheDocument();
   expect(await findOffer('Rewind and stop something else')).toHaveAccessibleDescription(
     /^Rewinding to 0:5\d moves your later changes to “Other futures”/,
   );

@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { store } from '../../src/app/state/index.ts';
@@ -9,21 +9,79 @@ import { offer, showEarlier } from '../harness/app/offers.ts';
 
 const steps = async (): Promise<HTMLElement[]> => within(await find('list', 'What happened')).getAllByRole('listitem');
 
-test('selecting a step highlights it without rewinding, and Watch again rewinds', async () => {
-  const app = await openApp({ first: true, hash: '' });
+const playback = () => store().playback.getState();
+const numbers = (): string[] => [...document.querySelectorAll('#stage .step-number')].map((one) => one.textContent);
+const selected = (): string | undefined => document.querySelector('.account__steps [aria-pressed=true]')?.textContent;
+
+async function scaleUp() {
+  const app = await openApp({ first: true, hash: '', moves: true });
   await press('Scale shop up');
   await app.advanceBy(5_000);
   await captionShows(/^The new pod was serving after/);
-  const created = (await steps())[2]!;
-  const [, suffix] = /creates shop-(\w+)/.exec(created.textContent)!;
-  const named = () => [...document.querySelectorAll('.pod.is-named')].map((pod) => pod.getAttribute('aria-label'));
-  await app.user.click(created);
-  await waitFor(() => expect(named()).toEqual([expect.stringMatching(`-${suffix}$`)]));
-  expect(store().highlight.getState().step).toContain('control-plane/kube-controller-manager');
-  expect(store().playback.getState().playheadUs).toBeNull();
-  await app.user.click(within(created).getByRole('button', { pressed: true }));
-  await waitFor(() => expect(named()).toEqual([]));
+  return app;
+}
 
+test('selecting a step shows its moment, while the guide stays in the present', async () => {
+  const app = await scaleUp();
+  const guide = await find('region', 'Cluster status');
+  const text = guide.textContent;
+  await app.command({ type: 'play' });
+  await app.wait(200);
+  await app.user.click((await steps())[2]!);
+  await shows(/Step 3 of \d, at /);
+  await app.wait(500);
+  expect(store().world.podsByNode.keys('')).toHaveLength(1);
+  expect(await find('group', 'kube-controller-manager')).toHaveTextContent('Desired 4, actual 3');
+  expect(numbers()).toEqual(['3']);
+  expect(document.querySelectorAll('[data-traveler]')).toHaveLength(1);
+  expect(document.querySelector('.pod.is-named')).toBeNull();
+  expect([guide.textContent, playback().clock.paused]).toEqual([text, true]);
+
+  const fromUs = playback().playheadUs!;
+  await app.user.keyboard('{ArrowDown}');
+  await app.wait(500);
+  const onTheWayUs = playback().playheadUs!;
+  await app.wait(1_500);
+  expect([fromUs < onTheWayUs, onTheWayUs < playback().playheadUs!]).toEqual([true, true]);
+  expect([selected(), numbers(), document.activeElement!.textContent]).toEqual(['4', ['4'], '4']);
+  await app.user.keyboard('{ArrowLeft}');
+  await app.wait(2_000);
+  expect(playback().playheadUs).toBe(fromUs);
+
+  await app.user.keyboard('{Escape}');
+  await app.wait(300);
+  expect([playback().playheadUs, playback().clock.paused, selected()]).toEqual([null, false, undefined]);
+});
+
+test('acting in a moment returns to now first, and a paused clock stays paused', async () => {
+  const app = await scaleUp();
+  await press('Scale shop up');
+  await app.advanceBy(5_000);
+  await showEarlier('You scaled shop to 4');
+  await press('Step 1');
+  await press('Back to now');
+  await app.wait(300);
+  expect([playback().playheadUs, playback().clock.paused]).toEqual([null, true]);
+  await shows('You scaled shop to 4');
+  await press('Step 1');
+  await press('Scale shop up');
+  await app.advanceBy(5_000);
+  expect(store().world.object('deployments/default/shop')!.object['spec'].replicas).toBe(6);
+  expect(playback().ghosts).toEqual([]);
+});
+
+test("a step that is selected in the past brings back the present's steps, and the timeline ends its moment", async () => {
+  const app = await scaleUp();
+  const { length } = await steps();
+  store().seek(store().world.get('actions', '1')!.steps[1]!.atUs);
+  await shows("You're viewing the past");
+  await app.user.click((await steps())[0]!);
+  await captionShows(/^The new pod was serving after/);
+  expect(await steps()).toHaveLength(length);
+  store().seek(playback().playheadUs! - 1_000_000);
+  await captionShows("You're viewing the past");
+  expect(screen.queryByRole('button', { name: 'Back to now' })).toBeNull();
+  await press('To the present');
   await offer('Watch again');
   await shows("You're viewing the past");
 });
@@ -49,11 +107,15 @@ test("a shared link opens on the sender's last result, with the earlier ones in 
     { atUs: 50_000_000, command: { type: 'fault', fault: 'add-node', target: 'node-4' } },
     { atUs: 70_000_000, command: { type: 'kubectl', line: 'create deployment web --image=nginx:1.27' } },
   ] as const;
-  await openApp({ hash: encodeShareLink({ ...shop, commands, playheadUs: 90_000_000 }) });
+  const app = await openApp({ hash: encodeShareLink({ ...shop, commands, playheadUs: 90_000_000 }) });
   await captionShows(/^The new pod was Ready after/);
   await showEarlier('You added node-4');
   await captionShows(/^node-4 was Ready after .* zone-a/);
   expect((await steps())[2]).toHaveTextContent('kubelet registers node-4');
+  await app.user.click((await steps())[0]!);
+  await find('button', 'Back to now');
+  expect(store().world.object('nodes/node-4')).toBeUndefined();
   await press('Back to the latest action');
+  expect(playback().playheadUs).toBeNull();
   await captionShows(/^The new pod was Ready after/);
 });

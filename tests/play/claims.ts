@@ -14,7 +14,7 @@ import { plain, saidIn } from './texts.ts';
 /** The status whose headline is on the screen. It must be one that the facts of this moment give. */
 async function shownStatus(): Promise<Status | undefined> {
   const title = statusElement()?.querySelector('.guide__title');
-  if (!title || pageState.getState().mode === 'explore') return undefined;
+  if (!title || store().stepView.moment || pageState.getState().mode === 'explore') return undefined;
   const { language } = store().settings.getState();
   const status = await statusOf(store(), language);
   const shown = plain(title.textContent);

@@ -99,6 +99,18 @@ const loadSteps = (): Step[] =>
     })),
   );
 
+const stepSteps = (): Step[] =>
+  [...document.querySelectorAll('.account__steps li > button, #stage .step-number[aria-label]')].map((button) => {
+    const group = button.matches('.step-number') ? 'stage' : 'guide';
+    return { line: `step ${button.textContent} in the ${group}`, run: () => fireEvent.click(button), group };
+  });
+
+const momentSteps = (): Step[] =>
+  (store().stepView.moment ? ['ArrowDown', 'ArrowRight', 'ArrowUp', 'Escape'] : []).map((key) => ({
+    line: `key ${key}`,
+    run: () => fireEvent.keyDown(document.activeElement!, { key }),
+  }));
+
 /** A preset gets a random seed. Vitest needs real random numbers too, so they're replaced only during the call. */
 const withFixedSeed = (step: Step): Step => ({
   ...step,
@@ -120,6 +132,8 @@ export const sources: Readonly<Record<string, Source>> = {
   scale: { weight: 4, steps: () => buttons('#stage .workload button:not([data-target])') },
   load: { weight: 4, steps: loadSteps },
   guide: { weight: 9, steps: () => buttons('.guide button') },
+  step: { weight: 6, steps: stepSteps },
+  moment: { weight: 40, steps: momentSteps },
   more: { weight: 9, steps: openMoreSteps },
   select: { weight: 400, steps: moreSteps },
   write: {

@@ -9,6 +9,7 @@ import { checkClaims } from './claims.ts';
 import { agree, Finding } from './finding.ts';
 import { compareWithKubectl } from './kubectl.ts';
 import { Predictions } from './predictions.ts';
+import { StepMoments } from './step-moments.ts';
 import { checkRequests } from './requests.ts';
 import { checkScreen, readScreen } from './screen.ts';
 
@@ -59,6 +60,7 @@ export class Visit {
   /** The times that were checked in the open cluster, oldest first. */
   private times: number[] = [];
   private readonly results = new Map<string, unknown>();
+  private readonly stepMoments = new StepMoments();
   private readonly predictions = new Predictions();
 
   constructor(app: App) {
@@ -69,8 +71,14 @@ export class Visit {
   async play(run: () => unknown): Promise<void> {
     if (!isPast(playback())) store().clock({ type: 'play' });
     await this.app.wait(50);
+    const wasMoment = store().stepView.moment !== undefined;
+    const lastNotice = store().notices.getState().notices.at(-1)?.id ?? 0;
     await run();
     await this.app.wait(PLAY_MS);
+    const hasForked = store()
+      .notices.getState()
+      .notices.some(({ key, id }) => key === 'forked' && id > lastNotice);
+    if (wasMoment && hasForked) throw new Finding("A step's moment starts no other future", 'a command forked');
   }
 
   async wait(seconds: number): Promise<void> {
@@ -156,8 +164,11 @@ export class Visit {
     const screen = readScreen();
     checkScreen(screen, this.app.errors);
     if (store().world.isConcealed || store().largeCluster.exists) return;
-    await this.app.finish(checkClaims(screen));
-    checkRequests(screen);
+    // In a step's moment, the guide is about the present and the stage isn't.
+    const cluster = store().stepView.moment ? { ...screen, guide: '' } : screen;
+    await this.app.finish(checkClaims(cluster));
+    checkRequests(cluster);
+    this.stepMoments.check(screen);
     this.checkResults();
     if (!isPast(playback())) this.predictions.check(screen, pastOf);
     await this.checkMoment();

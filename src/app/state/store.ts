@@ -239,9 +239,8 @@ export class Store {
       this.largeCluster.seekTo(Infinity);
       this.playback.setState(({ nowRevision }) => ({ playheadUs: null, revision: nowRevision }));
     }
-    if (!resumes || !this.pausedToLook) return;
-    this.session.clock({ type: 'play' });
-    this.pausedToLook = false;
+    if (resumes && this.pausedToLook) this.session.clock({ type: 'play' });
+    if (resumes) this.pausedToLook = false;
   }
 
   /** Starts the clock in a new branch, because a command completes only as time passes. */

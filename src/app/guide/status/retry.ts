@@ -33,7 +33,10 @@ function storedRetry(): Retry | null {
   }
 }
 
-export const lastRetry = createStore<Retry | null>()(storedRetry);
+export const lastRetry = createStore<Retry | null>()(() => null);
+
+/** Call this when the page loads. */
+export const restoreRetry = (): void => lastRetry.setState(storedRetry(), true);
 
 export function setRetry(retry: Retry | null): void {
   lastRetry.setState(retry, true);
@@ -45,6 +48,9 @@ export function retryIn({ session, playback }: Store): Retry | undefined {
   const retry = lastRetry.getState();
   return retry?.session === session.saved.present && retry.seed === playback.getState().seed ? retry : undefined;
 }
+
+/** A command would still go to the run that the user is leaving. */
+export const isRewinding = (): boolean => lastRetry.getState()?.isRewinding === true;
 
 export type Start = Pick<Retry, 'goal' | 'atUs' | 'failed' | 'first'>;
 

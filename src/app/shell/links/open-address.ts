@@ -1,4 +1,5 @@
 // Decides what the page opens: what its URL names, or else what was open last.
+import { restoreRetry } from '../../guide/status/retry.ts';
 import { contributions } from '../../registry/feature/index.ts';
 import { store } from '../../state/index.ts';
 import { askedBy } from '../../state/session/link-request.ts';
@@ -16,6 +17,7 @@ export async function openAddress(cause: 'load' | 'hashchange'): Promise<void> {
   const namesTarget = asked.opens !== '';
   const isLink = namesTarget || asked.at !== undefined || asked.slide !== undefined;
   const count = namesTarget ? ++linkCount : linkCount;
+  if (cause === 'load') restoreRetry();
   if (cause === 'load' && !options.embedded)
     for (const { forget, resume } of contributions('lastOpen')) {
       if (namesTarget) forget();

@@ -12,6 +12,8 @@ test.each([
   ['#at=noon', { opens: '', at: { unreadable: 'noon' } }],
   ['#at=%E', { opens: '', at: { unreadable: '%E' } }],
   ['#slide=3&s=abc', { opens: '#s=abc', slide: 3 }],
+  ['#s=abc&challenge=zero&beat=174', { opens: '#s=abc', challenge: { name: 'zero', beat: 174 } }],
+  ['#start=shop&challenge=zero&beat=-1', { opens: '#start=shop', challenge: { name: 'zero' } }],
   ['#slide=0', { opens: '' }],
   ['#terminal', { opens: '' }],
   ['', { opens: '' }],

@@ -41,6 +41,7 @@ function othersOf(situation: Situation): Pick<Footer, 'sign'> & Record<'current'
   const isCause = (one: ActionRecord): boolean =>
     (one.kind === 'stop' && one.subjects.some((id) => id.endsWith(`/${action?.wait?.obstacle}`))) ||
     (one.kind === 'node-repair' && isRepairing(action, facts)) ||
+    (topic === 'verdict' && one.id === facts.retry?.fault?.id) ||
     (topic === 'problem' && concerns(problem!, one));
   const failures = open.filter((one) => isTrouble(one) && !isCause(one));
   const count = overload.length + distinct.filter((one) => one.failsRequests || !one.isQuiet).length + failures.length;

@@ -12,6 +12,7 @@ import { skipAction } from '../account/on-stage.ts';
 import { invitationOf } from '../next/invitations.ts';
 import { addShop } from '../next/shop.ts';
 import { tryNext } from '../next/try-next.ts';
+import { isRewinding } from '../retry.ts';
 import { anotherTry, endingOf, rewindsOf } from '../rewinds.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { DEMO_NODE } from '../usePullableNode.ts';
@@ -74,8 +75,8 @@ const attempt: Offer = (situation) => {
   const { retry, actions } = situation.facts;
   const drain = actions.findLast(({ kind, atUs }) => /^(drain|cordon)$/.test(kind) && atUs >= (retry?.atUs ?? 0) - 1);
   const node = drain?.subjects[0]!.slice('nodes/'.length) ?? DEMO_NODE;
-  const isReady = retry && !retry.fault && actions.every(({ result }) => result);
-  return isReady && store().world.get('machines', node)?.powered && powerOff(node, situation);
+  const isReady = retry && !retry.fault && !retry.flaw && actions.every(({ result }) => result);
+  return isReady && !isRewinding() && store().world.get('machines', node)?.powered && powerOff(node, situation);
 };
 
 const hint: Offer = ({ facts: { retry }, picked: { showsHint }, pick, language }) => {

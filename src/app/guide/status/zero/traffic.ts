@@ -22,11 +22,11 @@ export interface LostRun {
 export const isLostRun = ({ failed, bars, spanUs, unlisted }: LostRun): boolean =>
   [failed, spanUs, unlisted?.afterUs ?? 0, ...bars.flatMap((bar) => [bar.answered, bar.failed])].every(Number.isFinite);
 
-/** The bars around a fault. Those that haven't happened yet are empty. */
-export function barsAround(tallies: Store['tallies'], faultUs: number, spanUs: number): Bar[] {
+/** The bars around a fault. Those after `untilUs` or the present are empty. */
+export function barsAround(tallies: Store['tallies'], faultUs: number, spanUs: number, untilUs = Infinity): Bar[] {
   const endUs = (Math.floor(faultUs / spanUs) + BARS_AFTER) * spanUs;
   const count = BARS_BEFORE + BARS_AFTER;
-  const marks = marksOf(tallies.between(endUs - count * spanUs, endUs), endUs, count, spanUs);
+  const marks = marksOf(tallies.between(endUs - count * spanUs, Math.min(endUs, untilUs)), endUs, count, spanUs);
   return marks.map(({ answered, failed }) => ({ answered, failed }));
 }
 

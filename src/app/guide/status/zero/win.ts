@@ -7,6 +7,8 @@ import { changesOf, nodesOf, type Change } from './words.ts';
 /** What the card of a win shows. `atUs` is when the challenge began, and `faultUs` when the node went off. */
 export interface Win extends Pick<Attempt, 'atUs' | 'failed' | 'first'> {
   readonly faultUs: number;
+  /** When the user next acted. What came after that isn't a part of the run. */
+  readonly untilUs?: number | undefined;
   readonly node: string;
   readonly isShutdown: boolean;
   readonly changes: readonly Change[];
@@ -15,11 +17,12 @@ export interface Win extends Pick<Attempt, 'atUs' | 'failed' | 'first'> {
 /** The win whose card is open. */
 export const shownWin = createStore<Win | null>()(() => null);
 
-function winIn({ topic, facts: { retry }, language }: Situation): Win | null {
+function winIn({ topic, facts: { retry, actions }, language }: Situation): Win | null {
   if (topic !== 'verdict' || retry?.outcome !== 'won' || retry.closed) return null;
   const [{ atUs, failed, first }, fault] = [retry, retry.fault!];
   const [node, isShutdown] = [nodesOf(fault), fault.params['fault'] === 'shutdown'];
-  return { atUs, failed, first, faultUs: fault.atUs, node, isShutdown, changes: changesOf(retry, language) };
+  const untilUs = actions.find((one) => one.atUs > fault.closedUs!)?.atUs;
+  return { atUs, failed, first, faultUs: fault.atUs, untilUs, node, isShutdown, changes: changesOf(retry, language) };
 }
 
 /** Opens the card for as long as the status tells of a win, unless the user closes it. */

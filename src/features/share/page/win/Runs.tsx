@@ -16,7 +16,7 @@ export function Runs({ win }: { readonly win: Win }) {
   const { tallies } = store();
   // The last seconds of the user's run may still be coming in.
   useStore(tallies.version);
-  const { first, faultUs, node, isShutdown, changes } = win;
+  const { first, faultUs, untilUs, node, isShutdown, changes } = win;
   const [before, spanUs] = [first?.failed ?? win.failed, first?.spanUs ?? BAR_US];
   const { count = 0, afterUs = 0 } = first?.unlisted ?? {};
   const time = formatDuration(Math.round(afterUs / BAR_US) * BAR_US, language);
@@ -32,7 +32,7 @@ export function Runs({ win }: { readonly win: Win }) {
         <b>0</b> <span>{t('failedRequests')}</span>
       </h2>
       {first && <Run name={t('firstRun')} note={count > 0 ? t('keptUsing', { count, time }) : ''} bars={first.bars} />}
-      <Run name={t('yourRun')} note={t('allAnswered')} bars={barsAround(tallies, faultUs, spanUs)} />
+      <Run name={t('yourRun')} note={t('allAnswered')} bars={barsAround(tallies, faultUs, spanUs, untilUs)} />
       <ul className="win__changes" aria-label={t('changes')}>
         {changes.map(({ text, isCommand }, index) => (
           <li key={index} className={isCommand ? 'mono' : undefined}>
