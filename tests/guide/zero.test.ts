@@ -68,7 +68,10 @@ test.each([
   ["node-4 didn't", ['add-node node-4', 'power-off node-4']],
 ])("a run doesn't count, and says: %s", async (reason, faults) => {
   const { after, fault, wait } = await start();
-  for (const [type, target] of faults.map((one) => one.split(' '))) (await fault(type, target), await wait(20));
+  for (const [type, target] of faults.map((one) => one.split(' '))) {
+    await fault(type, target);
+    await wait(20);
+  }
   expect(await after(1)).toMatchObject(isVoid(reason));
 });
 

@@ -3,7 +3,7 @@ import { Button } from '../ui/Button.tsx';
 import { Dialog } from '../ui/Dialog.tsx';
 import './key-map.css';
 
-type KeyPlace = 'anywhere' | 'timeline' | 'stage' | 'rail' | 'presenting' | 'manifest' | 'terminal';
+type KeyPlace = 'anywhere' | 'timeline' | 'steps' | 'stage' | 'rail' | 'presenting' | 'manifest' | 'terminal';
 const SPACE = 'Space';
 /** All keyboard shortcuts, grouped by where they work. */
 const MAP: Readonly<Record<KeyPlace, Readonly<Record<string, readonly string[]>>>> = {
@@ -23,6 +23,7 @@ const MAP: Readonly<Record<KeyPlace, Readonly<Record<string, readonly string[]>>
     map: ['?'],
   },
   timeline: { tenth: ['←', '→'], second: ['Shift ←', 'Shift →'], start: ['Home'], present: ['End'] },
+  steps: { move: ['←', '↑', '↓', '→'], leave: ['Esc'] },
   stage: {
     walk: ['←', '↑', '↓', '→'],
     inspect: ['Enter', SPACE],

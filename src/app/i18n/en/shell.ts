@@ -121,6 +121,7 @@ export const shell = {
   keyPlaces: {
     anywhere: 'Anywhere',
     timeline: 'On the timeline',
+    steps: 'In the steps of What happened',
     stage: 'On the stage',
     rail: 'In the toolbar',
     presenting: 'While presenting',
@@ -149,6 +150,7 @@ export const shell = {
       start: 'Go to the beginning',
       present: 'Go to the present',
     },
+    steps: { move: 'Show the next or the previous step', leave: 'Back to now' },
     stage: {
       walk: 'Move to the next item',
       inspect: 'Inspect',

@@ -124,6 +124,7 @@ export const shell: Translation<typeof english> = {
   keyPlaces: {
     anywhere: '어디서나',
     timeline: '타임라인에서',
+    steps: '단계 목록에서',
     stage: '스테이지에서',
     rail: '도구 모음에서',
     presenting: '발표 중에',
@@ -147,6 +148,7 @@ export const shell: Translation<typeof english> = {
       map: '단축키 보기',
     },
     timeline: { tenth: '0.1초씩 앞뒤로', second: '1초씩 앞뒤로', start: '처음으로', present: '현재로' },
+    steps: { move: '앞뒤 단계 보기', leave: '지금으로 돌아가기' },
     stage: {
       walk: '옆 항목으로 이동',
       inspect: '살펴보기',

@@ -81,6 +81,7 @@ function deleterOf(trip: TripRecord, marks: Marks, t: T): string {
 
 /** The trip of the write that the selected step made. */
 function selectedTrip(store: Store): TripRecord | undefined {
+  if (store.stepView.moment) return store.stepView.moment.trip;
   const { action: id, id: step } = store.highlight.getState().selectedStep ?? {};
   const action = id === undefined ? undefined : store.world.get('actions', String(id));
   const selected = action?.steps.find((one) => idOf(one) === step);

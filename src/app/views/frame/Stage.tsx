@@ -34,6 +34,25 @@ const ClusterButtons = ({ isConcealed }: { readonly isConcealed: boolean }) => (
   </div>
 );
 
+/** `onCluster` also leads out of a closer look, in which the Cluster tab is selected already. */
+function ViewTabs({ isConcealed, onCluster }: { readonly isConcealed: boolean; readonly onCluster: () => void }) {
+  const { t } = useTexts('views');
+  return (
+    <Tabs.List className="view-bar__tabs" aria-label={t('tabs')}>
+      {(isConcealed ? (['cluster'] as const) : mainViews).map((tab) => (
+        <Tabs.Trigger
+          key={tab}
+          value={tab}
+          onClick={() => tab === 'cluster' && onCluster()}
+          onPointerEnter={DrawnView.prefetch}
+        >
+          {t(`name.${tab}`)}
+        </Tabs.Trigger>
+      ))}
+    </Tabs.List>
+  );
+}
+
 /** One live cluster, in the view that its tabs select. It fills its parent. Only the current view is mounted. */
 export function Stage({ large = false, onlooker, timeNote }: StageProps) {
   const { t } = useTexts('views');
@@ -75,18 +94,7 @@ export function Stage({ large = false, onlooker, timeNote }: StageProps) {
           style={{ fontSize: minText }}
           inert={isReadOnly}
         >
-          <Tabs.List className="view-bar__tabs" aria-label={t('tabs')}>
-            {(isConcealed ? (['cluster'] as const) : mainViews).map((tab) => (
-              <Tabs.Trigger
-                key={tab}
-                value={tab}
-                onClick={() => tab === 'cluster' && open(tab)}
-                onPointerEnter={DrawnView.prefetch}
-              >
-                {t(`name.${tab}`)}
-              </Tabs.Trigger>
-            ))}
-          </Tabs.List>
+          <ViewTabs isConcealed={isConcealed} onCluster={() => open('cluster')} />
           {!isReadOnly && <NamespaceSelect />}
           {isConcealed && <p className="view-bar__note">{t(concealment.isChallenge ? 'concealed' : 'inRole')}</p>}
           {isCloserLook && <strong className="view-bar__look">{t(`name.${name}`)}</strong>}
