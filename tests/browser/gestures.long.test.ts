@@ -82,7 +82,7 @@ test('with a mouse', async () => {
   const line = (await page.getByRole('slider', { name: 'Timeline' }).locator('..').locator('..').boundingBox())!;
   await mouseDrag(page, { x: line.x + line.width - 4, y: line.y + 40 }, { x: line.x + line.width / 2, y: line.y + 40 });
   await expect.poll(async () => (await state(page)).playheadMs).not.toBeNull();
-  await page.getByRole('button', { name: 'To the present' }).click();
+  await page.getByRole('button', { name: 'Back to now' }).click();
   await expect.poll(async () => (await state(page)).playheadMs).toBeNull();
 
   // A scenario or a session is no manifest: it begins.
@@ -208,7 +208,7 @@ test('with fingers, on a phone', async () => {
   await page.waitForTimeout(150);
   await finger.lift();
   await expect.poll(async () => (await state(page)).playheadMs).not.toBeNull();
-  await page.getByRole('button', { name: 'To the present' }).tap();
+  await page.getByRole('button', { name: 'Back to now' }).tap();
   await expect.poll(async () => (await state(page)).playheadMs).toBeNull();
   expect(complaints).toEqual([]);
 });

@@ -3,6 +3,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { setRetry, startChallenge } from '../../src/app/guide/status/retry.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 
+type Fault = 'power-off' | 'power-on' | 'stop' | 'add-node';
+
 const DRAIN = 'drain node-2 --ignore-daemonsets';
 
 async function start() {
@@ -17,7 +19,7 @@ async function start() {
     const notice = document.body && 'notice' in document.body ? document.body.notice : [];
     return { says: [document.headline, ...document.sentences].join(' '), primary: footer.primary?.label, notice };
   };
-  const fault = (type: string, target: string) => cluster.run({ type: 'fault', fault: type, target });
+  const fault = (type: Fault, target: string) => cluster.run({ type: 'fault', fault: type, target });
   const load = (requestsPerSecond: number) => cluster.run({ type: 'traffic', service: 'shop', requestsPerSecond });
   const prepare = async (line: string) => (await cluster.kubectl(line), cluster.wait(20));
   return { ...cluster, after, fault, load, prepare };
@@ -58,8 +60,15 @@ test('any other solution is listed', async () => {
   for (const line of lines) await prepare(line);
   await fault('power-off', 'node-2');
   const { says, notice } = await after(60);
-  expect(says).toBe('No requests failed. This is what you did differently:');
+  expect(says).toMatch(/^No requests failed\. No request needed node-2 .* This is what you did differently:$/);
   expect(notice).toEqual(lines.map((line) => ({ kind: 'command', line: `kubectl ${line}` })));
+});
+
+test('a win by scaling down says that it is riskier', async () => {
+  const { after, fault, prepare } = await start();
+  await prepare('scale deployment shop --replicas=1');
+  await fault('power-off', 'node-2');
+  expect((await after(60)).says).toContain('with fewer replicas');
 });
 
 test.each([
@@ -69,7 +78,7 @@ test.each([
 ])("a run doesn't count, and says: %s", async (reason, faults) => {
   const { after, fault, wait } = await start();
   for (const [type, target] of faults.map((one) => one.split(' '))) {
-    await fault(type, target);
+    await fault(type as Fault, target);
     await wait(20);
   }
   expect(await after(1)).toMatchObject(isVoid(reason));
@@ -82,7 +91,9 @@ test('a node that is powered on too early leaves another try, whether requests f
     await fault('power-off', 'node-2');
     await wait(5);
     await fault('power-on', 'node-2');
-    const expected = isDrained ? isVoid('had power again') : { primary: 'Rewind and try again' };
+    const expected = isDrained
+      ? isVoid('had power again')
+      : { primary: 'Rewind and try again', says: expect.stringMatching(/\d+ requests failed in this run/) };
     expect(await after(40)).toMatchObject(expected);
   }
 });

@@ -10,7 +10,7 @@ const link = encodeShareLink({ ...shop, playheadUs: 60_000_000 });
 
 test('a link starts the challenge, which survives a reload and belongs to its session', async () => {
   const app = await openApp({ hash: `${link}&challenge=zero&beat=174` });
-  await captionShows('The number to beat is 174 failed requests.');
+  await captionShows('The number to beat is 174 failed requests');
   await app.command({ type: 'speed', speed: 60 });
   await app.command({ type: 'kubectl', line: 'drain node-2 --ignore-daemonsets' });
   await app.advanceBy(20_000);
@@ -32,6 +32,6 @@ test('the challenge can be left, and an unknown one is named', async () => {
   await captionShows('Can you power off a node');
   await offer('Leave the challenge');
   await isNotOffered('Hint');
-  await app.revisit(`${link}&challenge=one`);
+  await app.revisit(`${link}&challenge=one`, 'same tab');
   await shows('names the challenge "one"');
 });

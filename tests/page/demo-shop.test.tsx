@@ -47,7 +47,7 @@ test('a selected pod highlights its siblings, and its causes can be followed fro
   await press('Close the panel');
   await click('tab', 'Causes');
   await shows('click a message on the stage');
-  await press('To the present');
+  await press('Back to now');
   await press(/^Close/, inspector);
   expect(await find('status', 'Caption')).not.toHaveTextContent(/Apply|idle/);
 });

@@ -33,7 +33,7 @@ test('a link that is made while rewound opens at that time, or at the present on
   await app.reload(past);
   expect((await app.state()).playheadMs).toBe(61_500);
   expect((await app.state()).nowMs).toBeGreaterThanOrEqual(100_000);
-  await find('button', 'To the present');
+  await find('button', 'Back to now');
   await app.reload(present);
   expect((await app.state()).playheadMs).toBeNull();
   await press('Play from the start');
@@ -59,7 +59,7 @@ test('a link opens a file beside the page, and runs the cluster to a time in the
   await app.wait(500);
   expect((await app.state()).nowMs).toBeGreaterThanOrEqual(120_000);
   location.hash = '#at=1:00';
-  await find('button', 'To the present');
+  await find('button', 'Back to now');
   expect((await app.state()).playheadMs).toBe(60_000);
 });
 

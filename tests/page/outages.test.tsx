@@ -86,6 +86,8 @@ test('the caption explains why a pod fits on no node, and offers the view that s
 
   // Nothing happens right when a back-off ends, so a notice explains the skip.
   await app.advanceBy(30_000);
+  // Until the status is refreshed, its button is that of a back-off that has ended.
+  await app.wait(300);
   await offer('Skip the wait');
   await shows('the kubelet restarts broken at its next sync');
 });

@@ -135,7 +135,7 @@ test('the terminal rewinds with the timeline, and a reload restores it', async (
   await app.command({ type: 'seek', virtualTimeMs: nowMs + 10_000 });
   await shows(/the terminal at an earlier time/);
   await terminalShows(/^(?![^]*after)[^]*before/);
-  await press('To the present');
+  await press('Back to now');
   await terminalShows(/after/);
   await app.reload();
   await terminalShows(/\$ echo before\s*\n\s*before\s*\n\s*~ \$ echo after\s*\n\s*after/);

@@ -28,7 +28,7 @@ test('selecting a step shows its moment, while the guide stays in the present', 
   await app.command({ type: 'play' });
   await app.wait(200);
   await app.user.click((await steps())[2]!);
-  await shows(/Step 3 of \d, at /);
+  await shows(/Step 3 of \d, clock at /);
   await app.wait(500);
   expect(store().world.podsByNode.keys('')).toHaveLength(1);
   expect(await find('group', 'kube-controller-manager')).toHaveTextContent('Desired 4, actual 3');
@@ -80,8 +80,8 @@ test("a step that is selected in the past brings back the present's steps, and t
   expect(await steps()).toHaveLength(length);
   store().seek(playback().playheadUs! - 1_000_000);
   await captionShows("You're viewing the past");
-  expect(screen.queryByRole('button', { name: 'Back to now' })).toBeNull();
-  await press('To the present');
+  expect(screen.queryByText(/^Step 1 of/)).toBeNull();
+  await press('Back to now');
   await offer('Watch again');
   await shows("You're viewing the past");
 });

@@ -1,4 +1,5 @@
 // For each text of the guide that describes the present, whether it's true. The functions get the text's values.
+import { shortPodName } from '../../src/app/stage/pod-view.ts';
 import { actionsOf } from '../../src/app/state/actions.ts';
 import { parseTime, store, viewUs } from '../../src/app/state/index.ts';
 import type { WaitKind } from '../../src/protocol/index.ts';
@@ -76,7 +77,7 @@ const summaries: Claims = {
   'status:commandFailed.title': hasLastCommandFailed,
   'status:commandFailed.note': hasLastCommandFailed,
   'status:waits.eviction': ({ name }) =>
-    podsThat(({ metadata }) => metadata.name === name && !metadata.deletionTimestamp) > 0,
+    podsThat(({ metadata }) => shortPodName(metadata.name!) === name && !metadata.deletionTimestamp) > 0,
   'status:waits.silence': ({ name }) => isReady(objectAt(`nodes/${name}`)!),
 };
 

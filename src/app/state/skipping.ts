@@ -40,9 +40,13 @@ export class Skipper {
     const { upcoming, nowUs } = this.store.playback.getState();
     const next = wait ?? upcoming[0];
     if (!next) return this.store.clock({ type: 'next' });
+    // A button can outlast its wait for a moment.
+    if (wait && wait[0] - 1 <= nowUs) return;
+    // The clock seems paused to a second skip, while the first is still under way.
+    const resumes = plays || this.skipping?.plays === true;
     // Stop 1 µs early so that the user sees the event happen.
     this.store.clock({ type: 'advance', toUs: Math.max(nowUs, next[0] - 1) });
-    this.skipping = { fromUs: nowUs, wait: next, plays };
+    this.skipping = { fromUs: nowUs, wait: next, plays: resumes };
   }
 
   cancel(): void {

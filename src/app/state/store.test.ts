@@ -421,3 +421,21 @@ test('skipping a wait runs to just before what is waited for, says what was skip
   expect(notices(store)).toMatchObject([{ key: 'skipped.eviction', params: { name: 'web', span: 299_999_979 } }]);
   expect(host().said('clock').at(-1)?.command).toEqual({ type: 'play' });
 });
+
+test('pressing "Skip the wait" again, on the way or just after it, leaves the clock running', async () => {
+  const { store, host } = open();
+  await store.open('');
+  host().reset(10);
+  host().frame(20);
+  const wait = [300_000_000, 'eviction', 'pods/default/web'] as const;
+  const skipWhilePaused = (): void => {
+    store.playback.setState(({ clock }) => ({ clock: { ...clock, paused: true } }));
+    store.skip(wait);
+  };
+  store.skip(wait);
+  host().frame(100_000_000);
+  skipWhilePaused();
+  host().frame(299_999_999);
+  skipWhilePaused();
+  expect(host().said('clock').at(-1)?.command).toEqual({ type: 'play' });
+});

@@ -10,7 +10,7 @@ import { failedIn } from './account/results.ts';
 import { retryFrom, type Start } from './retry.ts';
 import type { Situation } from './situation.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
-import { isAboutRun } from './zero/attempt.ts';
+import { failedInRun, isAboutRun } from './zero/attempt.ts';
 import { lostRunOf } from './zero/traffic.ts';
 
 const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'kubelet'] as const;
@@ -42,13 +42,14 @@ function rewind({ facts, language }: Situation, fault: ActionRecord, label: stri
   return { label, icon: 'undo', description: hasChanges ? description : undefined, run: () => void retryFrom(start) };
 }
 
-/** Another run of "Get it to zero", after one that is lost or doesn't count. */
+/** Another run of "Get it to zero", after one that has ended. */
 export function anotherTry(situation: Situation): Action | false {
   const { retry } = situation.facts;
-  if (!retry?.outcome || retry.outcome === 'won' || !isAboutRun(retry, situation.action)) return false;
+  if (!retry?.outcome || !isAboutRun(retry, situation.action)) return false;
   const [{ atUs, failed, first }, fault] = [retry, retry.fault!];
-  const count = retry.failedPreparing + (fault.requests?.failed ?? 0);
-  const run = retry.flaw ? { failed, first } : { failed: count, first: first ?? lostRunOf(store(), fault, count) };
+  const count = failedInRun(retry);
+  const run =
+    retry.outcome !== 'lost' ? { failed, first } : { failed: count, first: first ?? lostRunOf(store(), fault, count) };
   return rewind(situation, fault, translate('status', situation.language)('zero.again'), {
     goal: 'zero',
     atUs,

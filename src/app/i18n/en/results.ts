@@ -107,6 +107,6 @@ export const results = {
   failed_one: '{{count}} request failed.',
   failed_other: '{{count}} requests failed.',
   preparing: 'Before that, {{count}} failed while you prepared.',
-  toBeat: 'The number to beat was {{count}}.',
+  toBeat: 'The number to beat was {{count}}, and the goal is zero.',
   lastTime: 'Last time, {{count}} failed.',
 } as const;

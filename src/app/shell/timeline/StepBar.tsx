@@ -13,7 +13,7 @@ export function StepBar() {
     <p className="step-bar" title={t('stepKeys')}>
       <span role="status">{t('stepAt', { number, total, time: clockText(atUs) })}</span>
       <Button look="quiet" aria-keyshortcuts="Escape" onClick={() => store().toPresent()}>
-        {t('backToNow')}
+        {t('present')}
       </Button>
     </p>
   );

@@ -153,11 +153,10 @@ export function ToPresent() {
   const past = useStore(store().playback, isPast);
   // A lesson's step that looks back returns by itself, and the button would cover its picture.
   const looksBack = useStore(store().lesson, (lesson) => lesson.looksBack);
-  const isStep = useStore(store().highlight, ({ moment }) => moment !== undefined);
   if (!past || looksBack) return null;
   return (
     <Button look="primary" onClick={() => store().toPresent()} className="to-present">
-      {t(isStep ? 'backToNow' : 'present')}
+      {t('present')}
     </Button>
   );
 }

@@ -49,6 +49,8 @@ function watchText({ method }: MessageRecord, t: Translate<'mechanism'>): string
 
 /** Half the width of a wide traveler, in stage pixels. */
 const TRAVELER_REACH = 75;
+/** On a narrower stage, in stage pixels, a row of labels beside a traveler would cover the actor's decision. */
+const LEAST_WIDTH = 560;
 
 /** The center of a row of labels that is `width` wide: near `x`, and beside a traveler that is in the lane. */
 function besideTraveler(store: Store, routes: Routes, x: number, width: number): number {
@@ -73,7 +75,8 @@ export function StepMessages({ messages, routes }: StepMessagesProps) {
     const text = message.kind === 'watch' ? watchText(message, t) : labelOf({ ...message, about }, t);
     return { ...arrow, text, width: textWidth(text, { bold: false }) + 20 };
   });
-  const rows = hasTraveler && arrows.length > 0 ? [arrows] : arrows.map((arrow) => [arrow]);
+  const hasRoom = arrows.length > 0 && routes.layout.width >= LEAST_WIDTH;
+  const rows = !hasTraveler ? arrows.map((arrow) => [arrow]) : hasRoom ? [arrows] : [];
   return (
     <>
       <svg className="step-messages" width={1} height={1} aria-hidden="true">

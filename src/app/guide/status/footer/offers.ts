@@ -79,6 +79,8 @@ const attempt: Offer = (situation) => {
   return isReady && !isRewinding() && store().world.get('machines', node)?.powered && powerOff(node, situation);
 };
 
+const isWon = ({ facts }: Situation): boolean => facts.retry?.outcome === 'won';
+
 const hint: Offer = ({ facts: { retry }, picked: { showsHint }, pick, language }) => {
   const label = translate('status', language)(showsHint ? 'retry.hideHint' : 'retry.showHint');
   return retry && !retry.fault && { label, run: () => pick({ showsHint: !showsHint }) };
@@ -142,7 +144,7 @@ const latest: Offer = ({ picked, pick, language }) =>
 /** The first offer that applies and can be primary is the primary action. The quiet one is chosen from the rest. */
 export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['quiet', latest],
-  ['primary', now((situation) => situation.topic === 'verdict' && anotherTry(situation))],
+  ['primary', now((situation) => situation.topic === 'verdict' && !isWon(situation) && anotherTry(situation))],
   ['primary', lessonAfterWin],
   ['quiet', keepPlaying],
   ['primary', ({ hurry }) => hurry],
@@ -152,8 +154,8 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', (situation) => situation.topic === 'problem' && !isFault(situation) && problemActions(situation)],
   ['primary', now((situation) => isFutile(situation) && repairAction(situation.language))],
   ['primary', ({ facts, hurry, language }) => !hurry && skipAction(facts, language)],
-  ['primary', now((situation) => situation.topic !== 'retry' && attempt(situation))],
-  ['primary', now(anotherTry)],
+  ['primary', now((situation) => (situation.topic !== 'retry' || !!situation.picked.showsHint) && attempt(situation))],
+  ['primary', now((situation) => !isWon(situation) && anotherTry(situation))],
   ['primary', now((situation) => rewindsOf(situation).retry)],
   ['primary', now((situation) => situation.topic === 'retry' && !situation.picked.showsHint && hint(situation))],
   ['quiet', now(hint)],
@@ -172,6 +174,7 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['quiet', now((situation) => rewindsOf(situation).pull)],
   ['quiet', now(undo)],
   ['menu', now(zeroMenu)],
+  ['menu', now(anotherTry)],
   ['menu', now(afterFailure)],
   ['menu', now(({ load, hasPanels }) => hasPanels && load?.others)],
   ['menu', added(undefined)],

@@ -79,13 +79,17 @@ export function retryFacts(
   const run = { atUs, failed, first, changes, failedPreparing, pending, fault };
   if (!fault) return { retry: { ...run, flaw: loweredLoad(since, fault) } };
   const isOver = fault.closedUs !== undefined;
-  const isClean = isOver && failedPreparing + (fault.requests?.failed ?? 0) === 0;
+  const isClean = isOver && failedInRun(run) === 0;
   const flaw =
     wrongFault(store, fault, changes) ?? loweredLoad(since, fault) ?? (isClean ? hollowWin(fault, changes) : undefined);
   const outcome = flaw ? 'void' : isClean ? 'won' : isOver ? 'lost' : undefined;
   const closed = retry.closed?.faultUs === fault.atUs ? retry.closed.part : undefined;
   return { retry: { ...run, flaw, outcome, closed } };
 }
+
+/** The requests that have failed in a run, as far as they're counted. */
+export const failedInRun = ({ failedPreparing, fault }: Pick<Attempt, 'failedPreparing' | 'fault'>): number =>
+  failedPreparing + (fault?.requests?.failed ?? 0);
 
 /** Whether the guide is still about the run, because its `action` is the fault or came before that was judged. */
 export const isAboutRun = ({ fault }: Attempt, action: ActionRecord | undefined): boolean =>

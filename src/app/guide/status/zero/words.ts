@@ -50,13 +50,19 @@ export function challengeWords({ failed: count, first }: Attempt, language: Lang
   return { eyebrow: t('zero.name'), title: t('retry.title'), text };
 }
 
+/** Why a run was won. Unless that was a drain, the list of changes follows. */
+function winText(attempt: Attempt, language: Language): string {
+  const t = translate('status', language);
+  const [drain, node] = [winningDrain(attempt), nodesOf(attempt.fault!)];
+  if (drain) return `${t('zero.drained', { node, count: drain.result!.newPods })} ${t('zero.planned')}`;
+  const scales = attempt.changes.filter(({ kind }) => kind === 'scale');
+  const added = scales.reduce((sum, { params }) => sum + Number(params['to']) - Number(params['from']), 0);
+  return `${added < 0 ? t('zero.fewer') : t('zero.spared', { node })} ${t('zero.changed')}`;
+}
+
 /** The verdict on a run that is won or doesn't count. */
 export function verdictWords(attempt: Attempt, language: Language): Words & { eyebrow: string } {
-  const t = translate('status', language);
-  const { flaw, fault } = attempt;
-  const eyebrow = t('zero.name');
-  if (flaw) return { eyebrow, title: t('zero.void'), text: flawText(flaw, attempt, language) };
-  const drain = winningDrain(attempt);
-  const why = drain && t('zero.drained', { node: nodesOf(fault!), count: drain.result!.newPods });
-  return { eyebrow, title: t('zero.won'), text: why ? `${why} ${t('zero.planned')}` : t('zero.changed') };
+  const [t, { flaw }] = [translate('status', language), attempt];
+  const text = flaw ? flawText(flaw, attempt, language) : winText(attempt, language);
+  return { eyebrow: t('zero.name'), title: t(flaw ? 'zero.void' : 'zero.won'), text };
 }

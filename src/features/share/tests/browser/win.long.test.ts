@@ -51,6 +51,6 @@ test("a win's picture waits for consent if it has a Secret, and its link has no 
   expect(session).toMatchObject({ ok: true });
   expect(JSON.stringify(session)).not.toMatch(/drain|made-up|power-off|futures/);
   const recipient = await app.open({ reducedMotion: true }, hash);
-  await recipient.page.getByText(`The number to beat is ${failed} failed requests.`).waitFor();
+  await recipient.page.getByText(`The number to beat is ${failed} failed requests`).waitFor();
   expect([...complaints, ...recipient.complaints]).toEqual([]);
 });
