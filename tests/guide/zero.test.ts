@@ -71,6 +71,14 @@ test('a win by scaling down says that it is riskier', async () => {
   expect((await after(60)).says).toContain('with fewer replicas');
 });
 
+test('requests that failed while preparing end the run, whatever is still broken', async () => {
+  const { after, fault, prepare } = await start();
+  await prepare('scale deployment shop --replicas=0');
+  await fault('power-off', 'node-2');
+  expect(await after(1)).toMatchObject(isVoid('requests failed while you prepared'));
+  expect(await after(400)).toMatchObject(isVoid('requests failed while you prepared'));
+});
+
 test.each([
   ['another kind of failure', ['stop node-2/kubelet']],
   ["control-plane didn't", ['power-off control-plane']],

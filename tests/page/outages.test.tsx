@@ -134,6 +134,8 @@ test('after a recovery the user can try again, and the ending compares the two r
   await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
   await app.advanceBy(15_000);
   await captionShows('node-2 was Ready again');
+  await offer('Rewind and try again');
+  await captionShows(`In your first run, ${failed} requests failed`);
 });
 
 test('after a recovery the user can stop a component of the healthy cluster', async () => {

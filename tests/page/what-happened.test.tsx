@@ -28,7 +28,7 @@ test('selecting a step shows its moment, while the guide stays in the present', 
   await app.command({ type: 'play' });
   await app.wait(200);
   await app.user.click((await steps())[2]!);
-  await shows(/Step 3 of \d, clock at /);
+  await shows(/Step 3 of \d/);
   await app.wait(500);
   expect(store().world.podsByNode.keys('')).toHaveLength(1);
   expect(await find('group', 'kube-controller-manager')).toHaveTextContent('Desired 4, actual 3');

@@ -12,7 +12,7 @@ import { laterText } from './news.ts';
 import { answerOf } from './next/invitations.ts';
 import { toldAction, type Situation } from './situation.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
-import { failedInRun, isAboutRun } from './zero/attempt.ts';
+import { isAboutRun } from './zero/attempt.ts';
 import { flawText } from './zero/words.ts';
 
 /** Says that pods can't move, from the time that one is dropped on another node until the user's next change. */
@@ -64,7 +64,7 @@ function sentencesOf(situation: Situation): string[] {
   return sentencesIn(
     commandFailed === true && !isPast && (!action || !!action.result) && t('commandFailed.note'),
     isPreparing && retry.flaw && flawText(retry.flaw, retry, language),
-    isLostOtherwise && t('zero.lost', { count: failedInRun(retry) }),
+    isLostOtherwise && t('zero.lost', { count: retry.fault!.requests!.failed }),
     !action && caveat,
     hiddenText(situation),
     droppedPodText(situation),

@@ -11,7 +11,7 @@ export interface Retry {
   readonly session: string;
   readonly seed: string;
   readonly atUs: number;
-  /** The failed requests of the previous run, or a link's number to beat. */
+  /** The failed requests of the previous run if that was lost, or a link's number to beat. */
   readonly failed?: number | undefined;
   /** The first run that the user lost. Someone who came by a link has none yet. */
   readonly first?: LostRun | undefined;

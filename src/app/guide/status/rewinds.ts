@@ -10,7 +10,6 @@ import { failedIn } from './account/results.ts';
 import { retryFrom, type Start } from './retry.ts';
 import type { Situation } from './situation.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
-import { failedInRun, isAboutRun } from './zero/attempt.ts';
 import { lostRunOf } from './zero/traffic.ts';
 
 const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'kubelet'] as const;
@@ -42,19 +41,14 @@ function rewind({ facts, language }: Situation, fault: ActionRecord, label: stri
   return { label, icon: 'undo', description: hasChanges ? description : undefined, run: () => void retryFrom(start) };
 }
 
-/** Another run of "Get it to zero", after one that has ended. */
-export function anotherTry(situation: Situation): Action | false {
-  const { retry } = situation.facts;
-  if (!retry?.outcome || !isAboutRun(retry, situation.action)) return false;
-  const [{ atUs, failed, first }, fault] = [retry, retry.fault!];
-  const count = failedInRun(retry);
-  const run =
-    retry.outcome !== 'lost' ? { failed, first } : { failed: count, first: first ?? lostRunOf(store(), fault, count) };
-  return rewind(situation, fault, translate('status', situation.language)('zero.again'), {
-    goal: 'zero',
-    atUs,
-    ...run,
-  });
+/** Another run of "Get it to zero". It's possible as soon as the user has done anything in this one. */
+export function anotherTry({ facts: { retry }, language }: Situation): Action | false {
+  if (!retry || retry.pending) return false;
+  const { atUs, first, fault, outcome } = retry;
+  const lost = outcome === 'lost' ? lostRunOf(store(), fault!, fault!.requests!.failed) : undefined;
+  const failed = lost?.failed ?? (first ? undefined : retry.failed);
+  const run = (): void => void retryFrom({ goal: 'zero', atUs, failed, first: first ?? lost });
+  return { label: translate('status', language)('zero.again'), icon: 'undo', run };
 }
 
 /** The two ways back: to fail no request this time, or to stop a component instead. */

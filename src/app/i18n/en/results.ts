@@ -22,7 +22,7 @@ export const results = {
   foundNone: 'The Service found no Ready pods at first.',
   rollout: 'The rollout finished.',
   rollback: 'The rollback finished.',
-  rounds: 'Replacing all {{count}} pods took {{time}}, and the steps follow the first.',
+  rounds: 'Replacing all {{count}} pods took {{time}}, and the steps follow the first pod.',
   stoppedEarly: "A `preStop` hook can delay a pod's stop until the nodes have caught up.",
   oldPodsKept: 'The pods of that revision were still running, so none had to be created.',
   cordoned: '{{name}} was cordoned.',
@@ -106,7 +106,6 @@ export const results = {
   noneFailed: 'No requests failed.',
   failed_one: '{{count}} request failed.',
   failed_other: '{{count}} requests failed.',
-  preparing: 'Before that, {{count}} failed while you prepared.',
   toBeat: 'The number to beat was {{count}}, and the goal is zero.',
   lastTime: 'Last time, {{count}} failed.',
 } as const;

@@ -17,7 +17,7 @@ export const timeline = {
   virtualTime: 'Virtual time',
   past: 'viewing the past',
   present: 'Back to now',
-  stepAt: 'Step {{number}} of {{total}}, clock at {{time}}',
+  stepOf: 'Step {{number}} of {{total}}',
   stepKeys: 'Use the arrow keys for the next or the previous step, and Escape to return.',
   lanes: { you: 'you', nodes: 'nodes', pods: 'pods', control: 'control' },
   bookmark: '{{time}}: {{what}}',

@@ -108,7 +108,6 @@ export const results: Translation<typeof english> = {
   noneFailed: '실패한 요청은 없습니다.',
   failed_one: '요청 {{count}}건이 실패했습니다.',
   failed_other: '요청 {{count}}건이 실패했습니다.',
-  preparing: '그 전에 준비하는 동안에도 {{count}}건이 실패했습니다.',
   toBeat: '깨야 할 기록은 {{count}}건이었고, 목표는 0건입니다.',
   lastTime: '지난번에는 {{count}}건이 실패했습니다.',
 };

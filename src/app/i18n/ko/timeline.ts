@@ -20,7 +20,7 @@ export const timeline: Translation<typeof english> = {
   virtualTime: '가상 시간',
   past: '과거 보는 중',
   present: '지금으로 돌아가기',
-  stepAt: '{{number}}/{{total}}단계, 시계 {{time}}',
+  stepOf: '{{number}}/{{total}}단계',
   stepKeys: '화살표 키로 앞뒤 단계를 보고, Escape 키로 돌아가세요.',
   lanes: { you: '나', nodes: '노드', pods: '파드', control: '컨트롤' },
   bookmark: '{{time}}: {{what}}',

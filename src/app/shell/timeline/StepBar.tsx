@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { clockText, useTexts } from '../../i18n/index.ts';
+import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 
@@ -8,10 +8,10 @@ export function StepBar() {
   const { t } = useTexts('timeline');
   const moment = useStore(store().highlight, (state) => state.moment);
   if (!moment) return null;
-  const { number, count: total, atUs } = moment;
+  const { number, count: total } = moment;
   return (
     <p className="step-bar" title={t('stepKeys')}>
-      <span role="status">{t('stepAt', { number, total, time: clockText(atUs) })}</span>
+      <span role="status">{t('stepOf', { number, total })}</span>
       <Button look="quiet" aria-keyshortcuts="Escape" onClick={() => store().toPresent()}>
         {t('present')}
       </Button>

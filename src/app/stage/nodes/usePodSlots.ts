@@ -10,12 +10,21 @@ const FADE_OUT_MS = 320;
 /** Gaps close after no pod has come or gone for this long. */
 const QUIET_MS = 2_000;
 
+function withOnly(occupancy: Occupancy, keys: readonly string[]): Occupancy {
+  const staying = occupy(
+    occupancy,
+    occupancy.keys.filter((key) => keys.includes(key)),
+  );
+  return settle(staying, staying.round);
+}
+
 /** The slots of a node's pods, including those that are fading out. `waits` is true for the pending pods. */
 export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy {
-  const { playback, world, highlight, lesson, deck } = useAppStore();
+  const { playback, world, highlight, lesson, deck, stepView } = useAppStore();
   const [occupancy, setOccupancy] = useState(() => occupy(vacant, keys));
   if (occupancy.keys !== keys) {
-    const next = occupy(occupancy, keys);
+    // A jump to a step's moment can exchange many pods, and those that come take the places of those that go.
+    const next = occupy(stepView.moment ? withOnly(occupancy, keys) : occupancy, keys);
     // Skip the fade-out when showing the past, and for pending pods that were only assigned to a node.
     const wereOnlyScheduled = [...next.leaving.keys()].every((key) => world.object(key) && waits);
     setOccupancy(isPast(playback.getState()) || wereOnlyScheduled ? settle(next, next.round) : next);

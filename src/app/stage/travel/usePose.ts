@@ -9,6 +9,8 @@ import type { Lane } from './paths.ts';
 import { poseAt, type Journey } from './pose.ts';
 import { travelUs, type Traveler } from './travelers.ts';
 
+const SETTLE_MS = 100;
+
 /**
  * Feeds the traveler's position at the time being viewed into motion values, without rendering. Attach `ref` to an
  * element on the stage, from which the pods' places are measured.
@@ -47,7 +49,13 @@ export function usePose({ trip, delivery }: Traveler, lane: Lane) {
       ahead.set(pathOf(pose.ahead));
     };
     update();
-    return store.playback.subscribe(update);
+    // In a step's moment the time stands still, while the pods may yet settle into their places.
+    const timer = setInterval(() => store.stepView.moment && update(), SETTLE_MS);
+    const stop = store.playback.subscribe(update);
+    return () => {
+      clearInterval(timer);
+      stop();
+    };
   }, [store, trip, delivery, lane, isPresent, screenToFlowPosition, x, y, trail, ahead]);
   return { ref, x, y, trail, ahead };
 }

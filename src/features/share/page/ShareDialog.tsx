@@ -21,7 +21,8 @@ import './export.css';
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('share');
   const { t: tClip } = useTexts('clip');
-  const [seenUs] = useState(() => store().playback.getState().playheadUs);
+  // A step's moment needs the guide of the present, so the link opens that.
+  const [seenUs] = useState(() => (store().stepView.moment ? null : store().playback.getState().playheadUs));
   const [step] = useState(openStep);
   const [start, setStart] = useState(() => startsAt(seenUs, step?.title)[0]!);
   const [included, setIncluded] = useState<Included>({});

@@ -91,7 +91,6 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
   return [
     counted,
     key === 'inAll' && t('alongside'),
-    attempt && attempt.failedPreparing > 0 && t('preparing', { count: attempt.failedPreparing }),
     attempt?.failed !== undefined && counted && t(attempt.first ? 'lastTime' : 'toBeat', { count: attempt.failed }),
     !isShared &&
       !attempt &&

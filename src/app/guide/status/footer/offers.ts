@@ -16,6 +16,7 @@ import { isRewinding } from '../retry.ts';
 import { anotherTry, endingOf, rewindsOf } from '../rewinds.ts';
 import { toldAction, type Situation } from '../situation.ts';
 import { DEMO_NODE } from '../usePullableNode.ts';
+import { isAboutRun } from '../zero/attempt.ts';
 import { keepPlaying, lessonAfterWin, zeroMenu } from '../zero/offers.ts';
 import { repairAction } from './repair.ts';
 
@@ -79,7 +80,8 @@ const attempt: Offer = (situation) => {
   return isReady && !isRewinding() && store().world.get('machines', node)?.powered && powerOff(node, situation);
 };
 
-const isWon = ({ facts }: Situation): boolean => facts.retry?.outcome === 'won';
+const needsAnotherTry = ({ topic, action, facts: { retry } }: Situation): boolean =>
+  retry?.outcome === 'void' ? topic === 'verdict' : retry?.outcome === 'lost' && isAboutRun(retry, action);
 
 const hint: Offer = ({ facts: { retry }, picked: { showsHint }, pick, language }) => {
   const label = translate('status', language)(showsHint ? 'retry.hideHint' : 'retry.showHint');
@@ -144,7 +146,7 @@ const latest: Offer = ({ picked, pick, language }) =>
 /** The first offer that applies and can be primary is the primary action. The quiet one is chosen from the rest. */
 export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['quiet', latest],
-  ['primary', now((situation) => situation.topic === 'verdict' && !isWon(situation) && anotherTry(situation))],
+  ['primary', now((situation) => needsAnotherTry(situation) && anotherTry(situation))],
   ['primary', lessonAfterWin],
   ['quiet', keepPlaying],
   ['primary', ({ hurry }) => hurry],
@@ -155,7 +157,6 @@ export const OFFERS: readonly (readonly [Place, Offer])[] = [
   ['primary', now((situation) => isFutile(situation) && repairAction(situation.language))],
   ['primary', ({ facts, hurry, language }) => !hurry && skipAction(facts, language)],
   ['primary', now((situation) => (situation.topic !== 'retry' || !!situation.picked.showsHint) && attempt(situation))],
-  ['primary', now((situation) => !isWon(situation) && anotherTry(situation))],
   ['primary', now((situation) => rewindsOf(situation).retry)],
   ['primary', now((situation) => situation.topic === 'retry' && !situation.picked.showsHint && hint(situation))],
   ['quiet', now(hint)],

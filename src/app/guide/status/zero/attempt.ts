@@ -8,13 +8,12 @@ import { retryIn, type Retry } from '../retry.ts';
 /** Why a run doesn't count. `from` and `to` are requests per second. */
 export type Flaw =
   | { readonly reason: 'load'; readonly from: number; readonly to: number }
+  | { readonly reason: 'preparing'; readonly count: number }
   | { readonly reason: 'fault' | 'node' | 'repaired' | 'unfinished' | 'noUsers' | 'unchanged' };
 
 export interface Attempt extends Pick<Retry, 'atUs' | 'failed' | 'first'> {
   /** What the user has done to prepare. */
   readonly changes: readonly ActionRecord[];
-  /** The requests that failed before the node did. */
-  readonly failedPreparing: number;
   /** The user hasn't acted yet. */
   readonly pending: boolean;
   /** The first fault, which ends the preparation. */
@@ -75,22 +74,21 @@ export function retryFacts(
   // The user has returned to the future that they rewound from.
   if (fault?.atUs === atUs) return {};
   const changes = since.filter(({ id }) => id < (fault?.id ?? Infinity));
-  const [, failedPreparing] = sumOf(store.tallies.between(atUs, fault?.atUs ?? atUs));
-  const run = { atUs, failed, first, changes, failedPreparing, pending, fault };
+  const run = { atUs, failed, first, changes, pending, fault };
   if (!fault) return { retry: { ...run, flaw: loweredLoad(since, fault) } };
+  const [, count] = sumOf(store.tallies.between(atUs, fault.atUs));
   const isOver = fault.closedUs !== undefined;
-  const isClean = isOver && failedInRun(run) === 0;
+  const isClean = isOver && !fault.requests?.failed;
   const flaw =
-    wrongFault(store, fault, changes) ?? loweredLoad(since, fault) ?? (isClean ? hollowWin(fault, changes) : undefined);
+    wrongFault(store, fault, changes) ??
+    loweredLoad(since, fault) ??
+    (count > 0 ? ({ reason: 'preparing', count } as const) : undefined) ??
+    (isClean ? hollowWin(fault, changes) : undefined);
   const outcome = flaw ? 'void' : isClean ? 'won' : isOver ? 'lost' : undefined;
   const closed = retry.closed?.faultUs === fault.atUs ? retry.closed.part : undefined;
   return { retry: { ...run, flaw, outcome, closed } };
 }
 
-/** The requests that have failed in a run, as far as they're counted. */
-export const failedInRun = ({ failedPreparing, fault }: Pick<Attempt, 'failedPreparing' | 'fault'>): number =>
-  failedPreparing + (fault?.requests?.failed ?? 0);
-
-/** Whether the guide is still about the run, because its `action` is the fault or came before that was judged. */
+/** Whether the guide is still about the run, because the fault has come, and its `action` came before that was judged. */
 export const isAboutRun = ({ fault }: Attempt, action: ActionRecord | undefined): boolean =>
-  !!fault && !!action && action.id >= fault.id && action.atUs <= (fault.closedUs ?? Infinity);
+  !!fault && !!action && action.atUs <= (fault.closedUs ?? Infinity);

@@ -35,6 +35,7 @@ export function winningDrain({ changes, fault }: Attempt): ActionRecord | undefi
 
 export function flawText(flaw: Flaw, { fault }: Attempt, language: Language): string {
   const t = translate('status', language);
+  if (flaw.reason === 'preparing') return t('zero.flaw.preparing', { count: flaw.count });
   if (flaw.reason !== 'load') return t(`zero.flaw.${flaw.reason}`, { node: nodesOf(fault!) });
   return t(fault ? 'zero.flaw.load' : 'zero.flaw.lowLoad', {
     from: formatNumber(flaw.from),
@@ -45,7 +46,10 @@ export function flawText(flaw: Flaw, { fault }: Attempt, language: Language): st
 /** The challenge, before the user has acted. */
 export function challengeWords({ failed: count, first }: Attempt, language: Language): Words & { eyebrow: string } {
   const t = translate('status', language);
-  if (first) return { eyebrow: t('retry.eyebrow'), title: t('retry.title'), text: t('retry.text', { count }) };
+  if (first) {
+    const text = t(count === undefined ? 'retry.first' : 'retry.text', { count: count ?? first.failed });
+    return { eyebrow: t('retry.eyebrow'), title: t('retry.title'), text };
+  }
   const text = compact(count !== undefined && t('zero.toBeat', { count }), t('zero.invitation')).join(' ');
   return { eyebrow: t('zero.name'), title: t('retry.title'), text };
 }
