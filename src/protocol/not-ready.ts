@@ -2,7 +2,7 @@
 import type { ContainerStateTerminated, ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import type { ContainerReading } from './index.ts';
-import { parseTime } from './parse-time.ts';
+import { parseTime } from './time.ts';
 
 /** A Warning event. */
 export interface Warning {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseTime } from './parse-time.ts';
+import { parseTime } from './time.ts';
 
 test('timestamps of Kubernetes in virtual µs', () => {
   expect(parseTime('2025-01-01T00:00:00Z')).toBe(0);
