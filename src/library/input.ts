@@ -8,6 +8,7 @@ import {
 } from '../protocol/index.ts';
 import { refusalText } from '../protocol/refusal-text.ts';
 import { contentOf, readScenarioText, wrongFileProblem } from '../protocol/scenario-text.ts';
+import { SECOND_US } from '../protocol/time.ts';
 import { parseGoDuration } from '../session/index.ts';
 import { positionAt } from '../yaml/index.ts';
 
@@ -52,6 +53,7 @@ export function readSource(source: unknown): { readonly session: SessionFile; re
 export function durationUs(field: string, text: unknown, maxUs: number): number {
   const us = typeof text === 'string' ? parseGoDuration(text) : undefined;
   if (us === undefined || us < 0) throw new Error(`${field}: must be text with a unit, such as "30s", "6m" or "1h30m"`);
-  if (us > maxUs) throw new Error(`${field}: must be at most ${Math.floor(maxUs / 1e6)}s, where the session would end`);
+  if (us > maxUs)
+    throw new Error(`${field}: must be at most ${Math.floor(maxUs / SECOND_US)}s, where the session would end`);
   return us;
 }

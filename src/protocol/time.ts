@@ -1,3 +1,8 @@
+/** Virtual time is counted in microseconds (µs). */
+export const SECOND_US = 1_000_000;
+export const MINUTE_US = 60_000_000;
+export const DAY_US = 86_400_000_000;
+
 /** The wall-clock time that corresponds to virtual time 0. */
 const EPOCH_MS = Date.UTC(2025, 0, 1);
 

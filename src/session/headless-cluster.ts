@@ -7,8 +7,6 @@ import { RunningSession } from '../simulation/cluster/running-session.ts';
 import type { Pace } from './pace/pace.ts';
 import { play } from './pace/stride.ts';
 
-export const SECOND_US = 1_000_000;
-
 /** A command that was started. `result` is set when it ends. */
 export interface Call {
   result?: CommandResult;

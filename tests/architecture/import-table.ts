@@ -4,6 +4,7 @@ import { dependenciesOf, featureOf, featureRules } from './feature-rules.ts';
 export interface Room {
   /** As in this table. Files in the same room may always import each other. */
   readonly room: string;
+  /** Rooms, `x/**` for all rooms in x, or single files. */
   readonly mayImport: readonly string[];
   /** Imported as types only: nothing of these rooms is in the room's code when it runs. */
   readonly typesOnly?: readonly string[];
@@ -139,7 +140,7 @@ export const importTable: readonly Room[] = [
     packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws'],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
-  { room: 'app/i18n', mayImport: ['protocol/korean'], packages: ['i18next', 'react'] },
+  { room: 'app/i18n', mayImport: ['protocol/korean', 'protocol/time.ts'], packages: ['i18next', 'react'] },
   { room: 'app/ui', mayImport: ['app/i18n'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
   { room: 'app/state', mayImport: ['app/state/session', 'protocol', 'simulation/apimachinery'], packages: ['zustand'] },
@@ -328,7 +329,7 @@ export function objection(from: string, to: string, typeOnly: boolean): string |
   if (feature && other && feature !== other && !dependenciesOf(feature).includes(other))
     return `${feature} doesn't depend on ${other}`;
   if (importer.name === imported.name) return clusterObjection(from, to);
-  if (importer.row.mayImport.some((pattern) => covers(pattern, imported))) return undefined;
+  if (importer.row.mayImport.some((pattern) => pattern === to || covers(pattern, imported))) return undefined;
   if (importer.row.typesOnly?.includes(imported.row.room) === true)
     return typeOnly ? undefined : `${importer.name} may import types only from ${imported.name}`;
   return `${importer.name || 'main.tsx'} may not import ${imported.name || 'main.tsx'}`;

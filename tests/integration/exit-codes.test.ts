@@ -14,7 +14,8 @@ import {
   type SessionFile,
   type SimulationCommand,
 } from '../../src/protocol/index.ts';
-import { HeadlessCluster, SECOND_US } from '../../src/session/index.ts';
+import { SECOND_US } from '../../src/protocol/time.ts';
+import { HeadlessCluster } from '../../src/session/index.ts';
 import { openTab } from '../harness/tab.ts';
 
 const typed = (line: string): SimulationCommand => ({ type: 'terminal', terminal: 'page', input: `${line}\n` });

@@ -1,8 +1,9 @@
 // For each text of the guide that describes the present, whether it's true. The functions get the text's values.
 import { shortPodName } from '../../src/app/stage/pod-view.ts';
 import { actionsOf } from '../../src/app/state/actions.ts';
-import { parseTime, store, viewUs } from '../../src/app/state/index.ts';
+import { store, viewUs } from '../../src/app/state/index.ts';
 import type { WaitKind } from '../../src/protocol/index.ts';
+import { parseTime } from '../../src/protocol/time.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import {
   containersOf,

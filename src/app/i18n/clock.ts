@@ -1,4 +1,5 @@
 import i18next from 'i18next';
+import { MINUTE_US, SECOND_US } from '../../protocol/time.ts';
 
 const two = (value: number): string => String(value).padStart(2, '0');
 
@@ -24,8 +25,8 @@ export function formatSpan(us: number): string {
   if (us > 0 && us < 1_000) return `${Math.round(us)} µs`;
   if (us > 0 && us < 1_000_000) return `${trim(us / 1_000)} ms`;
   const { h, min, s } = units[i18next.language === 'ko' ? 'ko' : 'en'];
-  if (us < 60_000_000) return `${trim(us / 1_000_000)}${s}`;
-  const seconds = Math.round(us / 1_000_000);
+  if (us < MINUTE_US) return `${trim(us / SECOND_US)}${s}`;
+  const seconds = Math.round(us / SECOND_US);
   const [minutes, rest] = [Math.floor(seconds / 60), seconds % 60];
   if (minutes < 60) return rest === 0 ? `${minutes}${min}` : `${minutes}${min} ${rest}${s}`;
   return `${Math.floor(minutes / 60)}${h} ${minutes % 60}${min}`;
@@ -37,7 +38,7 @@ const UNIT_SECONDS = { hour: 3_600, minute: 60, second: 1 };
 
 /** A duration for use in a sentence, in its two largest units: `50 seconds`, `5 minutes 50 seconds`, `5분 50초`. */
 export function formatDuration(us: number, language: string): string {
-  let rest = Math.max(0, Math.round(us / 1_000_000));
+  let rest = Math.max(0, Math.round(us / SECOND_US));
   const parts = Object.entries(UNIT_SECONDS).flatMap(([unit, seconds]) => {
     const value = Math.floor(rest / seconds);
     rest -= value * seconds;

@@ -27,7 +27,6 @@ export { type SelectionState, type Target, type InspectorTab } from './selection
 export { RECENT, type Language, type Settings, type SettingsState, type Theme } from './settings.ts';
 export { matches, type Selector } from './label-selector.ts';
 export { eventUidOf } from './event-uid.ts';
-export { parseTime } from '../../protocol/time.ts';
 export { detailsOf } from './details.ts';
 export { fieldChanges, type FieldChange } from './field-changes.ts';
 export { canComparePlatforms } from './comparable.ts';

@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream';
 import { getRequestListener, type HttpBindings } from '@hono/node-server';
 import { Hono } from 'hono';
 import { differenceLines } from '../../protocol/differences.ts';
+import { SECOND_US } from '../../protocol/time.ts';
 import { forbidden, internalError, type Status } from '../../simulation/cluster/api.ts';
 import { bare, isLoopback, outsideAddress, outsideNames, urlOf } from './address.ts';
 import { knock } from './api/handler.ts';
@@ -65,7 +66,7 @@ export async function startServer(options: ServeOptions, surroundings: ServerSur
   const { astrayUs, divergence } = serverHost.run;
   if (astrayUs !== undefined)
     console.error(
-      `serve: ${options.data === undefined ? '--scenario' : '--data'}: at ${astrayUs / 1e6} s this session differs from the one that was saved, because the simulation has changed`,
+      `serve: ${options.data === undefined ? '--scenario' : '--data'}: at ${astrayUs / SECOND_US} s this session differs from the one that was saved, because the simulation has changed`,
     );
   for (const line of divergence ? differenceLines(divergence) : []) console.error(`  ${line}`);
   const streams = new StreamHandler(serverHost);

@@ -1,5 +1,6 @@
 import { givenBefore, isWorker, livePresetOf, nodeNameOf, podCodes, shop } from '../../../protocol/index.ts';
 import type { ActionRecord, LivePresetId, MarkRecord, TallyRecord } from '../../../protocol/index.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import type { BareStep } from '../../registry/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../registry/stand-ins/problems.ts';
 import { runsStandIn } from '../../registry/stand-ins/containers.ts';
@@ -9,15 +10,7 @@ import { readOutages } from '../../stage/failures/useOutage.ts';
 import { failingShare, RECENT_US, requestOutcomesOf } from '../../stage/traffic/request-outcomes.ts';
 import { shownTrips } from '../../stage/travel/travelers.ts';
 import { actionsOf, isJustImported } from '../../state/actions.ts';
-import {
-  currentNamespace,
-  isPast,
-  isWorthSkipping,
-  parseTime,
-  splitObjectKey,
-  viewUs,
-  type Store,
-} from '../../state/index.ts';
+import { currentNamespace, isPast, isWorthSkipping, splitObjectKey, viewUs, type Store } from '../../state/index.ts';
 import { controllerTiming } from '../../state/timings.ts';
 import { mayBeChallenge } from './challenge.ts';
 import { forClass } from './class-facts.ts';
@@ -191,7 +184,7 @@ function newsOf(
   if (stays && mark.method === 'job.finished') return undefined;
   // The taint eviction controller also deletes a pod that is already Terminating, which changes nothing.
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = world.object(mark.about)?.object.metadata ?? {};
-  const deletedUs = parseTime(deletionTimestamp) - deletionGracePeriodSeconds * 1_000_000;
+  const deletedUs = parseTime(deletionTimestamp) - deletionGracePeriodSeconds * SECOND_US;
   if (mark.method === 'tainteviction.evicted' && deletionTimestamp && deletedUs < mark.atUs - 2_000_000)
     return undefined;
   return actions.some((action) => isStepOf(action, mark)) ? undefined : mark;

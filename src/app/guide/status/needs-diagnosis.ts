@@ -1,7 +1,8 @@
 import { givenBefore, type ObjectRecord } from '../../../protocol/index.ts';
+import { parseTime } from '../../../protocol/time.ts';
 import { isFailingCall, workloadCalls } from '../../state/calls.ts';
 import { troubledServices } from '../../state/endpoints.ts';
-import { isReady, parseTime, type Store } from '../../state/index.ts';
+import { isReady, type Store } from '../../state/index.ts';
 import { isOwnPod } from '../../state/objects.ts';
 import { hasQueues } from '../../state/traffic.ts';
 import type { StatusFacts } from './facts.ts';

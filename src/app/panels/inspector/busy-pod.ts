@@ -1,4 +1,5 @@
 import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { formatNumber } from '../../i18n/index.ts';
 import { describeLoad } from '../../registry/components/load-text.ts';
 import { isReady, keyOf, store, viewUs } from '../../state/index.ts';
@@ -11,7 +12,7 @@ const RECENT_SECONDS = 10;
 function timeoutsText({ object }: ObjectRecord, t: Translate): string {
   const { tallies, playback } = store();
   const nowUs = viewUs(playback.getState());
-  const recent = tallies.between(nowUs - RECENT_SECONDS * 1_000_000, nowUs);
+  const recent = tallies.between(nowUs - RECENT_SECONDS * SECOND_US, nowUs);
   const { count, isExact } = timeoutsAt(recent, object['status']?.podIP);
   const values = { count, number: formatNumber(count), seconds: RECENT_SECONDS };
   return count > 0 ? t(isExact ? 'explain.now.timeouts' : 'explain.now.leastTimeouts', values) : '';

@@ -1,5 +1,6 @@
 import { type CSSProperties, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
+import { MINUTE_US } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { OpenView } from '../../registry/components/OpenView.tsx';
 import { store } from '../../state/index.ts';
@@ -22,7 +23,7 @@ export function MetricsPanel() {
   const [minutes, setMinutes] = useState<number>(15);
   const [text, setText] = useState('');
   const measures = useStore(store().playback, ({ topology }) => topology?.metrics === true);
-  const span: Span = { fromUs: Math.max(0, toUs - minutes * 60_000_000), toUs };
+  const span: Span = { fromUs: Math.max(0, toUs - minutes * MINUTE_US), toUs };
   const names = namesAt(samples, toUs, text);
   return (
     <div className="metrics">

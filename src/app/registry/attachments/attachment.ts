@@ -1,4 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import { matches, splitObjectKey, type Marks, type Selector, type World } from '../../state/index.ts';
 import type { IconName } from '../../ui/index.ts';
@@ -55,7 +56,6 @@ export interface AttachmentKind {
   describe(key: string, context: Context): Description;
 }
 
-export const SECOND_US = 1_000_000;
 /** Something that has happened counts as a cause for this long, in virtual time. */
 export const RECENT_US = 20 * SECOND_US;
 

@@ -1,6 +1,7 @@
 import type { Change, ObjectRecord } from '../../../protocol/index.ts';
-import { isRunning, parseTime } from '../../state/index.ts';
-import { keyIn, lastMark, nameOf, SECOND_US, type AttachmentKind, type Context, type PodLike } from './attachment.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { isRunning } from '../../state/index.ts';
+import { keyIn, lastMark, nameOf, type AttachmentKind, type Context, type PodLike } from './attachment.ts';
 
 interface Reference {
   readonly name?: string;

@@ -1,4 +1,5 @@
-import { keyIn, labelText, lastMark, nameOf, podKey, SECOND_US, selecting, type AttachmentKind } from './attachment.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
+import { keyIn, labelText, lastMark, nameOf, podKey, selecting, type AttachmentKind } from './attachment.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 
 const ipOf = ({ object }: ObjectRecord): string => String(object['status']?.podIP ?? '');

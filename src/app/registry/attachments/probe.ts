@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { parseTime } from '../../state/index.ts';
-import { keyIn, lastMark, nameOf, RECENT_US, SECOND_US, type AttachmentKind, type PodLike } from './attachment.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { keyIn, lastMark, nameOf, RECENT_US, type AttachmentKind, type PodLike } from './attachment.ts';
 
 interface Probe {
   readonly httpGet?: { readonly path?: string };

@@ -1,5 +1,6 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { isRunning, nodeNameOf, parseTime } from '../../state/index.ts';
+import { parseTime } from '../../../protocol/time.ts';
+import { isRunning, nodeNameOf } from '../../state/index.ts';
 import { keyIn, nameOf, RECENT_US, type AttachmentKind } from './attachment.ts';
 
 type Volume = { readonly persistentVolumeClaim?: { readonly claimName: string } };

@@ -1,6 +1,7 @@
+import { parseTime } from '../../../protocol/time.ts';
 import { isJustImported } from '../../state/actions.ts';
 import { type ImportLimit, limitBehind, type Symptom } from '../../../protocol/import-limit.ts';
-import { parseTime, type Store, viewUs } from '../../state/index.ts';
+import { type Store, viewUs } from '../../state/index.ts';
 import { type ContainerStatus, specOf } from './containers.ts';
 
 /** An init container that runs for longer than this is probably waiting for something. */

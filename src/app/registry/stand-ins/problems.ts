@@ -1,6 +1,7 @@
 import { inspectionOf, nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
 import type { ImportLimit } from '../../../protocol/import-limit.ts';
-import { parseTime, viewUs, voidsStorm, type Store } from '../../state/index.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { viewUs, voidsStorm, type Store } from '../../state/index.ts';
 import { failsToPull, isStandIn, specOf, statusesOf, type ContainerStatus } from './containers.ts';
 import { importLimitOf } from './import-limits.ts';
 
@@ -58,7 +59,7 @@ function isFailing({ world, marks, playback }: Store, key: string, status: Conta
       (sum, probe) => sum + (probe ? (probe.initialDelaySeconds ?? 0) + 2 * (probe.periodSeconds ?? 10) : 0),
       0,
     );
-    if (seconds > 0 && nowUs - parseTime(running.startedAt) > (seconds + 2) * 1_000_000) return true;
+    if (seconds > 0 && nowUs - parseTime(running.startedAt) > (seconds + 2) * SECOND_US) return true;
   }
   return marks
     .about(key)

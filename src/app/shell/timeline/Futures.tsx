@@ -1,12 +1,11 @@
 import { useStore } from 'zustand';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, formatSpan, useLanguage, useTexts } from '../../i18n/index.ts';
 import { store, type GhostLane } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { futureName } from './future-name.ts';
 import './moments.css';
-
-const SECOND_US = 1_000_000;
 
 interface FuturesProps {
   readonly onClose: () => void;

@@ -1,11 +1,10 @@
 import { useState } from 'react';
+import { MINUTE_US } from '../../../protocol/time.ts';
 import { clockText, useTexts } from '../../i18n/index.ts';
 import { store, REMEMBERED_BYTES } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Slider } from '../../ui/index.ts';
 import './moments.css';
-
-const MINUTE_US = 60_000_000;
 
 /** Explains how much history is in memory and offers to replay to an earlier time. */
 export function Replay({ onClose }: { readonly onClose: () => void }) {

@@ -1,5 +1,5 @@
-const SECOND_US = 1_000_000;
-const DAY_US = 86_400 * SECOND_US;
+import { DAY_US, SECOND_US } from '../../../protocol/time.ts';
+
 /** Round time steps, from fractions of a second up to a day. */
 const STEPS_US: readonly number[] = [
   ...[1, 10, 100, 1_000, 10_000, 100_000].flatMap((unit) => [unit, 2 * unit, 5 * unit]),

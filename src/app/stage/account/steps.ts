@@ -7,6 +7,7 @@ import {
   type WaitKind,
 } from '../../../protocol/index.ts';
 import type { AutoscalerReading } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, formatDuration } from '../../i18n/index.ts';
 import { amountsOf } from '../decisions/autoscaling.ts';
 import { controllerIn, faultSentenceOf, faultTargetOf, nodesIn, podsIn, processesIn, say, serviceIn } from './names.ts';
@@ -28,7 +29,6 @@ export interface ListedStep {
 }
 
 export const MAX_STEPS = 7;
-const SECOND_US = 1_000_000;
 
 /** The steps that each kind of action leaves out, so that its list stays short and no item has to disappear later. */
 const OMITTED: Partial<Record<ActionKind, readonly StepKind[]>> = {
@@ -176,7 +176,7 @@ function variantOf(action: ActionRecord, step: ActionStep, voice: Voice): readon
     case 'node-deleted':
       return [kind, { context: isByUser(step) ? undefined : 'cloud' }];
     case 'tainted':
-      return [kind, { time: formatDuration(Number(params['seconds']) * 1_000_000, voice.language) }];
+      return [kind, { time: formatDuration(Number(params['seconds']) * SECOND_US, voice.language) }];
     case 'busy':
       return params['basis'] ? [kind, { basis: say(voice, `basis.${params['basis']}`) }] : ['idle'];
     case 'queued':

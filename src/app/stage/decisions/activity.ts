@@ -1,9 +1,9 @@
 import type { MarkRecord, MessageRecord, ObjectRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { isReady, nodeNameOf, type Marks, type World } from '../../state/index.ts';
 import { isFromEarlierStep, type HighlightState } from '../../state/highlight.ts';
 import { placeOf } from '../layout/route.ts';
 
-const SECOND_US = 1_000_000;
 /** A decision counts as current for this long, in virtual time. */
 const CURRENT_US = 20 * SECOND_US;
 /** How many marks to search. A quiet cluster makes a few per second. */

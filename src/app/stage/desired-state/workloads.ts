@@ -1,5 +1,6 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { controllerOf, keyOf, parseTime, type World } from '../../state/index.ts';
+import { parseTime } from '../../../protocol/time.ts';
+import { controllerOf, keyOf, type World } from '../../state/index.ts';
 import { podView } from '../pod-view.ts';
 import { versionOf } from '../workload-colors.ts';
 

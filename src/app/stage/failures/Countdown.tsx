@@ -1,9 +1,8 @@
 import { useEffect, useRef } from 'react';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { viewUs } from '../../state/index.ts';
-
-const SECOND_US = 1_000_000;
 
 /** The time until Kubernetes acts next, on a bar that fills. It updates the DOM directly, because it can change in every frame. */
 export function Countdown({ fromUs, untilUs }: { readonly fromUs: number; readonly untilUs: number }) {

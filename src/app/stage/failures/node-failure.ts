@@ -1,6 +1,6 @@
-import { copiesOf, type ObjectRecord } from '../../../protocol/index.ts';
-import { inspectionOf } from '../../../protocol/index.ts';
-import { conditionOf, controllerOf, parseTime, type World } from '../../state/index.ts';
+import { copiesOf, type ObjectRecord, inspectionOf } from '../../../protocol/index.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { conditionOf, controllerOf, type World } from '../../state/index.ts';
 import type { Source } from '../../ui/useThrottled.ts';
 
 /** The phases of recovery after a node stops sending heartbeats, in order. */
@@ -163,5 +163,5 @@ export function tolerationOf({ object }: ObjectRecord): number {
   const seconds = ((object['spec']?.tolerations ?? []) as readonly Toleration[])
     .filter(({ key, effect }) => (key === undefined || UNREACHABLE.test(key)) && (!effect || effect === 'NoExecute'))
     .flatMap(({ tolerationSeconds }) => tolerationSeconds ?? []);
-  return seconds.length === 0 ? Infinity : Math.min(...seconds) * 1_000_000;
+  return seconds.length === 0 ? Infinity : Math.min(...seconds) * SECOND_US;
 }

@@ -1,5 +1,6 @@
 import { inspectionOf, type ActorRecord } from '../../../protocol/index.ts';
-import { parseTime, type World } from '../../state/index.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import type { World } from '../../state/index.ts';
 
 /** The control plane components and the cloud provider, from the most to the least critical. */
 const components = [
@@ -171,7 +172,7 @@ function leaseOf(world: World, component: string): Held | undefined {
   return {
     holder: spec.holderIdentity as string,
     renewedUs: parseTime(spec.renewTime),
-    durationUs: spec.leaseDurationSeconds * 1_000_000,
+    durationUs: spec.leaseDurationSeconds * SECOND_US,
   };
 }
 

@@ -1,5 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs, viewUsEvery } from '../../state/index.ts';
@@ -110,7 +111,7 @@ export function Trace({ node, label, path, ageUs, width, children }: TraceProps)
   const start = clamp(path.lastX - Math.min(24, span / 3), 0, TRACE_BOX.width - span);
   const text = t('heartbeatsOf', {
     node,
-    state: t(`lease.${state}`, { seconds: Math.floor(Math.max(0, ageUs) / 1e6) }),
+    state: t(`lease.${state}`, { seconds: Math.floor(Math.max(0, ageUs) / SECOND_US) }),
   });
   return (
     <div

@@ -1,5 +1,6 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { parseTime, type World } from '../../state/index.ts';
+import { parseTime } from '../../../protocol/time.ts';
+import type { World } from '../../state/index.ts';
 
 /** The time that a trace covers. */
 const TRACE_US = 50_000_000;

@@ -1,5 +1,6 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useMemo, useRef } from 'react';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { viewUs, type Store } from '../../state/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -97,7 +98,7 @@ function paintOn(
 function everySecond({ playback }: Store, view: LargeClusterViewStore, tell: () => void): () => void {
   let said = -1;
   return playback.subscribe((state) => {
-    const second = Math.floor(viewUs(state) / 1_000_000);
+    const second = Math.floor(viewUs(state) / SECOND_US);
     if (second === said || view.getState().near.length === 0) return;
     said = second;
     tell();

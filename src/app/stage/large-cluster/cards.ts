@@ -1,5 +1,6 @@
 import { podCodes } from '../../../protocol/index.ts';
-import { parseTime, viewUs, type Store } from '../../state/index.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { viewUs, type Store } from '../../state/index.ts';
 import { daemonsOf } from '../layout/route.ts';
 import { podView, shortPodName, stripeOfFamily } from '../pod-view.ts';
 import { shorten } from '../short-names.ts';
@@ -137,7 +138,7 @@ export class Cards {
     if (Number.isNaN(ageUs)) return;
     context.fillStyle = css[ageUs > 14_000_000 ? 'lost' : 'ink-soft']!;
     context.textAlign = 'right';
-    context.fillText(`Lease ${Math.max(0, Math.floor(ageUs / 1_000_000))} s`, width - left, baseline);
+    context.fillText(`Lease ${Math.max(0, Math.floor(ageUs / SECOND_US))} s`, width - left, baseline);
     context.textAlign = 'left';
   }
 

@@ -1,7 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
+import { parseTime } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { parseTime, viewUs } from '../../state/index.ts';
+import { viewUs } from '../../state/index.ts';
 import { controllerTiming } from '../../state/timings.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { leaseAge, type LeaseAge } from './lease-age.ts';

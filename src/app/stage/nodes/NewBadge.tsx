@@ -1,8 +1,9 @@
 import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { parseTime } from '../../../protocol/time.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { controllerOf, parseTime, viewUs } from '../../state/index.ts';
+import { controllerOf, viewUs } from '../../state/index.ts';
 import { isTaught, useStageValue } from '../account/useShownAction.ts';
 import { LayersContext } from '../layers/layers.ts';
 import type { Translate } from './PodFace.tsx';

@@ -1,8 +1,9 @@
 import { Power, Server } from 'lucide-react';
 import { useStore } from 'zustand';
+import { parseTime } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { conditionOf, parseTime } from '../../state/index.ts';
+import { conditionOf } from '../../state/index.ts';
 import { Glyph } from '../../ui/index.ts';
 import { NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
 import { classNames } from '../class-names.ts';

@@ -2,6 +2,7 @@ import { Box, Trash2, X } from 'lucide-react';
 import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { LoadReading, ObjectRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -268,7 +269,7 @@ function EvictionCountdown({ podKey, t }: { readonly podKey: string; readonly t:
   const { world, playback } = useAppStore();
   const atUs = useStore(world.cell('objects', podKey), (record) => record && podView(record).evictedAtUs);
   const seconds = useStore(playback, (state) =>
-    atUs === undefined ? 0 : Math.max(0, Math.ceil((atUs - viewUs(state)) / 1_000_000)),
+    atUs === undefined ? 0 : Math.max(0, Math.ceil((atUs - viewUs(state)) / SECOND_US)),
   );
   if (seconds === 0) return null;
   const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

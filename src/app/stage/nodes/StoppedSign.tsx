@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useLanguage, whyText } from '../../i18n/index.ts';
 import { viewUs, type PlaybackState } from '../../state/index.ts';
 
 /** How long the sign stays after a packet is blocked, in virtual time. */
 const SHOWN_US = 5_000_000;
-const SECOND_US = 1_000_000;
 /** The sign stays at least this long in real time, even if the clock runs fast. */
 const SEEN_MS = 4_000;
 

@@ -1,3 +1,5 @@
+import { SECOND_US } from '../../../protocol/time.ts';
+
 /** How the node lifecycle controller sees a node's Lease. */
 export interface LeaseAge {
   readonly state: 'none' | 'fresh' | 'late' | 'expired';
@@ -14,6 +16,6 @@ export const LATE_US = 14_000_000;
 export function leaseAge(ageUs: number, graceMs: number): LeaseAge {
   if (Number.isNaN(ageUs)) return { state: 'none', share: 0, seconds: 0 };
   const share = Math.min(1, Math.max(0, ageUs / (graceMs * 1_000)));
-  const seconds = Math.max(0, Math.floor(ageUs / 1_000_000));
+  const seconds = Math.max(0, Math.floor(ageUs / SECOND_US));
   return { state: share === 1 ? 'expired' : ageUs > LATE_US ? 'late' : 'fresh', share, seconds };
 }

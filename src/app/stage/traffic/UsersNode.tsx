@@ -3,6 +3,7 @@ import { Users } from 'lucide-react';
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
+import { MINUTE_US } from '../../../protocol/time.ts';
 import { textWidth } from '../layout/names.ts';
 import { formatNumber, translate, useTexts } from '../../i18n/index.ts';
 import { marksOf, sumOf } from './request-outcomes.ts';
@@ -38,7 +39,6 @@ const SPACING = 70;
 const TONES = { ok: '', wait: 'users__slowness', bad: 'users__trouble' };
 /** The usual font size. With another one, the style sheet stretches the chart to fit. */
 const FONT_SIZE = 13;
-const MINUTE_US = 60_000_000;
 
 /** Where the requests come from. Only a client inside the cluster can reach a ClusterIP. */
 function originOf(streams: readonly TrafficStreamInspection[]): 'outside' | 'inside' | 'both' {

@@ -1,4 +1,5 @@
 import type { TallyRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 
 /** The time span of one bar in the platform comparison, and in the users' chart. */
 export const [MARK_US, BAR_US] = [2_000_000, 1_000_000];
@@ -47,7 +48,6 @@ export function marksOf(
 const OVER_US = 3_000_000;
 /** It is over sooner if the run of successful requests would be less likely than this at the current failure rate. */
 const NO_LUCK = 0.001;
-const SECOND_US = 1_000_000;
 /** The failure rate covers at most this much time, so that it stays current. */
 export const RECENT_US = 20_000_000;
 

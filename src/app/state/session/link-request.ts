@@ -1,3 +1,5 @@
+import { SECOND_US } from '../../../protocol/time.ts';
+
 /** The parsed URL fragment. */
 export interface Asked {
   /**
@@ -46,13 +48,13 @@ function instantIn(written: string): NonNullable<Asked['at']> {
   const found = INSTANT.exec(decoded(written));
   if (!found) return { unreadable: decoded(written) };
   const [, hours = '0', minutes = '0', seconds, rest = ''] = found;
-  return (Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds)) * 1_000_000 + Number(rest.padEnd(6, '0'));
+  return (Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds)) * SECOND_US + Number(rest.padEnd(6, '0'));
 }
 
 /** Formats a time for a link, with µs precision: `1:20.35`. */
 export function writtenInstant(us: number): string {
   const [seconds, rest] = [
-    Math.floor(us / 1_000_000),
+    Math.floor(us / SECOND_US),
     String(us % 1_000_000)
       .padStart(6, '0')
       .replace(/0+$/, ''),

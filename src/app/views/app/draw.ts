@@ -1,4 +1,5 @@
 import { Power } from 'lucide-react';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { formatSpan, translate } from '../../i18n/index.ts';
 import { sharedPrefix, shortNames } from '../../stage/short-names.ts';
 import type { World } from '../../state/index.ts';
@@ -25,7 +26,7 @@ function headlineOf({ places, namespaces, evictionSeconds }: AppFacts, t: Contex
   const outage = hit.every(isOff) ? t('headline.off', { names }) : t('headline.someOff', { count: off });
   const knowledge = hit.some(({ unnoticed }) => unnoticed > 0)
     ? t('headline.unnoticed')
-    : evictionSeconds !== undefined && t('headline.eviction', { time: formatSpan(evictionSeconds * 1_000_000) });
+    : evictionSeconds !== undefined && t('headline.eviction', { time: formatSpan(evictionSeconds * SECOND_US) });
   const parts: string[] = (['down', 'degraded', 'recovered'] as const).flatMap((health) =>
     count(health) > 0 ? t(`headline.${health}`, { number: count(health) }) : [],
   );

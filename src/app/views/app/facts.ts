@@ -1,10 +1,10 @@
+import { SECOND_US } from '../../../protocol/time.ts';
 import { milliValue } from '../../../simulation/apimachinery/quantity.ts';
 import { sharedPrefix } from '../../stage/short-names.ts';
 import { entriesOf, routeOf, type Entry } from '../../stage/traffic/entries.ts';
 import { sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import { knownCalls } from './calls/known-calls.ts';
 import { ranksOf } from './calls/ranks.ts';
 import {

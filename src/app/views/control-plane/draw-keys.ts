@@ -1,9 +1,9 @@
 import { Trash2 } from 'lucide-react';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import type { Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import { isUp, type Etcd } from './members.ts';
 import { isCompacted, type KeyHistory, type Version } from './revisions.ts';
 import { fieldsOf, labelerOf } from './values.ts';

@@ -1,10 +1,10 @@
 import { ArrowUpDown, Bell, Eye } from 'lucide-react';
 import type { MessageRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import type { Version } from './revisions.ts';
 import { componentOf, isWatchEvent, notificationsOf, watchersOf, type Watcher } from './watches.ts';
 

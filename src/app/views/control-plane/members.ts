@@ -1,5 +1,6 @@
 import { inspectionOf, type ActorRecord, type EtcdInspection } from '../../../protocol/index.ts';
-import { parseTime, type World } from '../../state/index.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import type { World } from '../../state/index.ts';
 import { instancesOf } from './request.ts';
 
 type Condition = 'running' | 'stopped' | 'frozen' | 'off';
@@ -56,6 +57,6 @@ export function leaseOf(
 ): { holder: string; seconds: number } | undefined {
   const spec = world.object(`leases/kube-system/${component}`)?.object['spec'];
   if (!spec?.holderIdentity) return undefined;
-  const seconds = Math.ceil(spec.leaseDurationSeconds - (atUs - parseTime(spec.renewTime)) / 1_000_000);
+  const seconds = Math.ceil(spec.leaseDurationSeconds - (atUs - parseTime(spec.renewTime)) / SECOND_US);
   return { holder: String(spec.holderIdentity).split('_')[0]!, seconds };
 }

@@ -6,9 +6,9 @@ import {
   type RequestStage,
 } from '../../../protocol/index.ts';
 import { projectable } from '../../../protocol/projectable.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 
 /** The API server's stages, in the order in which they run. */
 export const STAGES = ['authentication', 'authorization', 'mutating', 'validation', 'validating'] as const;

@@ -1,6 +1,6 @@
 // Small readings of objects that several views need.
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { parseTime } from '../../state/index.ts';
+import { parseTime } from '../../../protocol/time.ts';
 
 export const objectTarget = (key: string) => ({ kind: 'object', key }) as const;
 

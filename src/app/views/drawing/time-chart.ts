@@ -1,9 +1,10 @@
 import { Check, RotateCw, X } from 'lucide-react';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, formatSpan } from '../../i18n/index.ts';
 import { lineHeight } from './measure.ts';
 import type { LineStyle, Paint, Point, Rect, Style } from './model.ts';
 import type { Sheet, TextOptions } from './sheet.ts';
-import { SECOND_US, type TimeRange } from './time-range.ts';
+import type { TimeRange } from './time-range.ts';
 
 export const AXIS_HEIGHT = 20;
 const QUIET_SHARE = 0.14;

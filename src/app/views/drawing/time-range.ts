@@ -1,4 +1,4 @@
-export const SECOND_US = 1_000_000;
+import { SECOND_US } from '../../../protocol/time.ts';
 
 /** The times that a chart covers. */
 export interface TimeRange {

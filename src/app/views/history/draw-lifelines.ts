@@ -1,4 +1,5 @@
 import { X } from 'lucide-react';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, translate } from '../../i18n/index.ts';
 import { nameParts, podView } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
@@ -8,7 +9,6 @@ import type { Sheet } from '../drawing/sheet.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { ownerKeyOf } from '../drawing/recording.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import type { History } from './facts.ts';
 import type { Lifeline, Span, Stage } from './lifelines.ts';
 

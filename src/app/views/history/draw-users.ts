@@ -1,11 +1,11 @@
 import { Users as UsersIcon } from 'lucide-react';
 import type { TallyRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, formatNumber, translate } from '../../i18n/index.ts';
 import { sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { answersByVersion } from '../../stage/traffic/version-shares.ts';
 import type { Paint, Point } from '../drawing/model.ts';
 import type { Lane, TimeChart } from '../drawing/time-chart.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import type { Users } from './facts.ts';
 
 export const USERS_HEIGHT = 34;

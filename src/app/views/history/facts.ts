@@ -7,12 +7,13 @@ import {
   type TallyRecord,
   type TrafficStreamInspection,
 } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { versionsByIp, type VersionsByIp } from '../../stage/traffic/version-shares.ts';
 import { ownerKeyOf, recordingOf, type Recording } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
-import { rangeAround, rangeOver, SECOND_US, type Moment, type TimeRange } from '../drawing/time-range.ts';
+import { rangeAround, rangeOver, type Moment, type TimeRange } from '../drawing/time-range.ts';
 import { keyOf, objectsOf, scaledBy } from '../drawing/workloads.ts';
 import { lifelineOf, type Lifeline } from './lifelines.ts';
 import { serves, subjectOf } from './subject.ts';

@@ -1,8 +1,8 @@
 import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import { nodeNameOf, type MachineRecord, type ObjectRecord } from '../../../protocol/index.ts';
+import { parseTime } from '../../../protocol/time.ts';
 import { podView } from '../../stage/pod-view.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
-import { parseTime } from '../../state/index.ts';
 import type { Life, Recording } from '../drawing/recording.ts';
 import type { Period } from '../drawing/time-chart.ts';
 

@@ -1,10 +1,10 @@
 // What a node talks to: the API server and the image registry.
 import { Copy, Heart, HeartCrack, X } from 'lucide-react';
 import { inspectionOf, type ObjectRecord, type PullInspection } from '../../../protocol/index.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
 import { nodeView } from '../../stage/node-view.ts';
 import { shortImage } from '../../stage/pod-view.ts';
-import { parseTime } from '../../state/index.ts';
 import { controllerTiming } from '../../state/timings.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';
@@ -28,7 +28,7 @@ interface Heartbeat {
 export function heartbeatOf({ snapshot: { world, atUs, topology }, machine }: Scene): Heartbeat | undefined {
   const spec = world.object(`leases/kube-node-lease/${machine.name}`)?.object['spec'];
   if (!spec?.renewTime) return undefined;
-  const seconds = Math.max(0, Math.floor((atUs - parseTime(spec.renewTime)) / 1_000_000));
+  const seconds = Math.max(0, Math.floor((atUs - parseTime(spec.renewTime)) / SECOND_US));
   const graceMs = controllerTiming(world, topology, 'nodeMonitorGracePeriodMs');
   return { seconds, graceSeconds: graceMs / 1_000, isLate: seconds > spec.leaseDurationSeconds * LATE_SHARE };
 }

@@ -1,5 +1,6 @@
 import { Check, Cog, Ellipsis, Network, Route, X, type LucideIcon } from 'lucide-react';
 import { inspectionOf, type ActorRecord, type CriCallInspection } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../stage/pod-view.ts';
 import type { Tone } from '../../ui/index.ts';
@@ -23,7 +24,10 @@ function stateOf({ machine, snapshot }: Scene, { state, restart }: ActorRecord):
   const t = translate('nodeView');
   if (!machine.isPowered) return [translate('views')('noPower'), 'bad'];
   if (!restart) return [t(`service.${state}`), state === 'running' ? 'ok' : 'bad'];
-  return [t('service.restarts', { seconds: Math.max(0, Math.ceil((restart.atUs - snapshot.atUs) / 1e6)) }), 'wait'];
+  return [
+    t('service.restarts', { seconds: Math.max(0, Math.ceil((restart.atUs - snapshot.atUs) / SECOND_US)) }),
+    'wait',
+  ];
 }
 
 /** What the kubelet is doing, or why it can't. */

@@ -1,10 +1,10 @@
 // What the cards of a pod's containers and volumes say.
 import { FileText, RotateCw, Variable, type LucideIcon } from 'lucide-react';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
 import { statusTone, type Tone } from '../../ui/index.ts';
 import type { Paint } from '../drawing/model.ts';
 import { secondsText } from '../drawing/time-chart.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import type { ContainerFacts, ProbeFacts } from './containers.ts';
 import type { Entry, VolumeFacts } from './data.ts';
 import type { PodFacts } from './facts.ts';

@@ -7,11 +7,11 @@ import {
   type ProbeReading,
   type Reading,
 } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { value as quantityValue } from '../../../simulation/apimachinery/quantity.ts';
 import { recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import type { ContainerSpec } from './spec.ts';
 import { isStandIn, statusesOf } from '../../registry/stand-ins/containers.ts';

@@ -1,3 +1,4 @@
+import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, translate } from '../../i18n/index.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
@@ -109,7 +110,7 @@ function drawRuns(chart: TimeChart, container: ContainerFacts, whole: Lane, hasN
 function drawBeats(chart: TimeChart, { beats, spec, type }: ProbeFacts, lane: Lane): string[] {
   const shown = beats.filter(({ atUs }) => chart.has(atUs));
   const y = lane.y + lane.height / 2;
-  const pitch = chart.x(chart.range.fromUs + (spec.periodSeconds ?? 10) * 1e6) - chart.left;
+  const pitch = chart.x(chart.range.fromUs + (spec.periodSeconds ?? 10) * SECOND_US) - chart.left;
   const size = Math.max(5, Math.min(type === 'readiness' ? 14 : 18, pitch - 1));
   let lastX = -Infinity;
   shown.forEach(({ atUs, passed }, at) => {

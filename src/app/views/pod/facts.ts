@@ -1,9 +1,10 @@
 import { inspectionOf, type ActorRecord, type ObjectRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { isReady } from '../../state/index.ts';
 import { recordingOf, type Version } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
-import { rangeAround, rangeOver, SECOND_US, type TimeRange } from '../drawing/time-range.ts';
+import { rangeAround, rangeOver, type TimeRange } from '../drawing/time-range.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { containerOf, type ContainerFacts } from './containers.ts';
 import { variablesOf, volumesOf, type Entry, type VolumeFacts } from './data.ts';

@@ -1,9 +1,9 @@
 import type { ContainerReading, ObjectRecord } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { podView } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
 import { recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import { keyOf, lineageOf, shownOf, scaledBy, selects } from '../drawing/workloads.ts';
 import { isInKubeSystem } from '../drawing/records.ts';
 import { specsOf } from './spec.ts';

@@ -1,5 +1,6 @@
 // A row for each pod of a workload: its kubelet, the queue that the kubelet's probe joins, and the pod.
 import { nodeNameOf } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { formatSpan, translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
@@ -8,7 +9,6 @@ import { drawMeter } from '../drawing/meter.ts';
 import type { Drawing, Figure, Rect, Room } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import { handlerText } from '../pod/spec.ts';
 import { drawTrack, placeIn } from './draw-lane.ts';
 import type { Lane, QueueFacts } from './facts.ts';

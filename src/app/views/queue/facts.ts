@@ -1,12 +1,12 @@
 import type { Probe } from 'kubernetes-types/core/v1.d.ts';
 import type { ContainerReading, LoadReading, ObjectRecord, ProbeReading } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { loadOf } from '../../state/traffic.ts';
 import { workloadOf } from '../../state/workload.ts';
 import { podStateOf } from '../drawing/parts.ts';
 import { recordingOf } from '../drawing/recording.ts';
 import { createdUs, isInKubeSystem } from '../drawing/records.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { specsOf, statusOf, type ContainerSpec } from '../pod/spec.ts';
 import { podsFor, podsOf } from '../pod/subject.ts';

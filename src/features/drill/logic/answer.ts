@@ -1,3 +1,4 @@
+import { SECOND_US } from '../../../protocol/time.ts';
 import type { DrillPlan, DrillReply, DrillRequest, Failure, FailureOutcome } from './types.ts';
 import type { SessionFile, SimulationCommand } from '../../../protocol/index.ts';
 import { startTrial } from './attempt.ts';
@@ -10,7 +11,7 @@ import { notTestedIn } from './not-tested.ts';
 import { groupBy } from './collections.ts';
 import { WorkloadCounter } from './working-pods.ts';
 import { stuckPods, withoutPods } from './stuck-pods.ts';
-import { type HeadlessCluster, SECOND_US } from '../../../session/index.ts';
+import type { HeadlessCluster } from '../../../session/index.ts';
 
 const COMMAND_SECONDS = 60;
 

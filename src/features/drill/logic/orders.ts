@@ -1,8 +1,9 @@
 // Kubernetes evicts the pods of a node concurrently, so their replacements reach the scheduler in any order. The
 // simulation always evicts them in the same order, whatever the seed. These commands bring about other orders.
+import { SECOND_US } from '../../../protocol/time.ts';
 import { DRILL_LIMITS } from './types.ts';
 import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
-import { formatMicroTime, type PodObject, podRequests, RandomStream, SECOND_US } from '../../../session/index.ts';
+import { formatMicroTime, type PodObject, podRequests, RandomStream } from '../../../session/index.ts';
 import { groupBy } from './collections.ts';
 
 /** Enough for a controller to create the replacement and for the scheduler to place it. */

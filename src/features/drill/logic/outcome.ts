@@ -1,3 +1,4 @@
+import { SECOND_US } from '../../../protocol/time.ts';
 import type {
   DataLoss,
   Failure,
@@ -12,7 +13,6 @@ import { attempt, type Attempt, type Disruption, type Start, startTrial } from '
 import { mergeFindings } from './findings.ts';
 import { deletionCommands, drainCommands, lastHeartbeats } from './orders.ts';
 import { screenOrders } from './screening.ts';
-import { SECOND_US } from '../../../session/index.ts';
 import { groupBy, worstFirst } from './collections.ts';
 import type { WorkloadHistory } from './working-pods.ts';
 

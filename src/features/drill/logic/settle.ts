@@ -1,3 +1,4 @@
+import { SECOND_US } from '../../../protocol/time.ts';
 import { DRILL_LIMITS } from './types.ts';
 import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
 import {
@@ -12,7 +13,6 @@ import {
   noExecuteTaints,
   podCondition,
   type PodObject,
-  SECOND_US,
   settle,
   stayOf,
   timeToUs,

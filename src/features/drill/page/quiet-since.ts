@@ -1,8 +1,7 @@
 import { bisect } from '../../../protocol/bisect.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { Store } from '../../../app/state/index.ts';
-
-const SECOND_US = 1_000_000;
+import { SECOND_US } from '../../../protocol/time.ts';
 
 /**
  * The time since which the open cluster hasn't changed, apart from heartbeats, rounded up to a second. Every failure

@@ -1,11 +1,12 @@
 // Compares the simulation and the drill with a real control plane. The fixtures' README describes the recordings.
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { applyFix, tryFailure } from '../logic/answer.ts';
 import { startTrial } from '../logic/attempt.ts';
 import { EndpointCounter } from '../logic/endpoints.ts';
 import { outcomeOf } from '../logic/outcome.ts';
-import { HeadlessCluster, SECOND_US } from '../../../session/index.ts';
+import { HeadlessCluster } from '../../../session/index.ts';
 import type { FailureOutcome } from '../logic/types.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../../protocol/index.ts';
 import type { ImportResult } from '../../import/logic/types.ts';

@@ -7,6 +7,7 @@ import { useTexts } from '../../../app/i18n/index.ts';
 import { processName } from '../../../app/stage/failures/stopped.ts';
 import { store } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { stoppedIn, type EarlierAnswer } from './earlier-answers.ts';
 import type { ExperimentId, Result } from './experiments.ts';
 import type { Runner, Running } from './runner.ts';
@@ -65,6 +66,6 @@ export function ExperimentRow({ id, runner, result, running, isInPlace, rewinds,
 
 function Elapsed({ startUs, trial }: Running) {
   const { t } = useTexts('experiments');
-  const seconds = useStore(store().playback, ({ nowUs }) => Math.floor((nowUs - startUs) / 1_000_000));
+  const seconds = useStore(store().playback, ({ nowUs }) => Math.floor((nowUs - startUs) / SECOND_US));
   return <progress max={trial.seconds} value={seconds} aria-label={t('waiting', { seconds: trial.seconds })} />;
 }

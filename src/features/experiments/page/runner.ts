@@ -1,6 +1,7 @@
 import { createStore } from 'zustand';
 import { mayWrite, isPast, wordsOf, type Store } from '../../../app/state/index.ts';
 import type { CommandResult, LoggedCommand, SavedBranch } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { experimentOf, SAMPLE, without, withSample } from '../logic/log.ts';
 import { earlierAnswers, type EarlierAnswers } from './earlier-answers.ts';
 import { experiments, type ExperimentId, type Result, type Trial } from './experiments.ts';
@@ -136,7 +137,7 @@ export class Runner {
     this.state.setState({ running });
     this.stopWatching = store.playback.subscribe((state) => {
       if (state.branch !== branch || store.session.file.commands.slice(logged).some(isUsers)) return this.cancel();
-      const isOver = state.nowUs >= startUs + trial.seconds * 1_000_000;
+      const isOver = state.nowUs >= startUs + trial.seconds * SECOND_US;
       const result = !isPast(state) && trial.judge({ startUs, output, isOver });
       if (result) this.finish(id, result);
     });

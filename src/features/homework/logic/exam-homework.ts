@@ -1,5 +1,6 @@
 // Makes a graded lesson of tasks from the practice exams. It has copies of them, so later exams can't change it.
 import { CORE_SCHEMA, dump } from 'js-yaml';
+import { MINUTE_US } from '../../../protocol/time.ts';
 import { fnv1a32 } from '../../../simulation/apimachinery/hash.ts';
 import {
   cleanName,
@@ -131,6 +132,6 @@ export function choiceOf({
     title: lesson.text.title,
     tasks: tasksOf(lesson).map(({ step }) => step.id),
     help: exam ? 'none' : hints ? 'hints' : 'check',
-    limitMinutes: timeLimit === undefined ? undefined : Math.ceil(durationUs(timeLimit) / 60_000_000),
+    limitMinutes: timeLimit === undefined ? undefined : Math.ceil(durationUs(timeLimit) / MINUTE_US),
   };
 }

@@ -1,5 +1,6 @@
 import { type ChangedExit, firstChangedExit } from '../../../protocol/differences.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import {
   durationUs,
   entryOf,
@@ -70,7 +71,7 @@ function gradeTask(lesson: Lesson, task: GradedTask, handIn: HandIn): TaskResult
 function isLate({ graded }: Lesson, work: readonly TaskWork[], seconds: number): boolean {
   const workedUs = work.reduce((sum, { startUs, commands }) => sum + (commands.at(-1)?.atUs ?? startUs) - startUs, 0);
   const limit = graded!.timeLimit;
-  return limit !== undefined && Math.max(workedUs, seconds * 1_000_000) > durationUs(limit) + GRACE_US;
+  return limit !== undefined && Math.max(workedUs, seconds * SECOND_US) > durationUs(limit) + GRACE_US;
 }
 
 /** Scores each task of a graded lesson in its own cluster, with the original's tests and answers. */

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, type MouseEvent } from 'react';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { tasksOf } from '../../lesson/logic/index.ts';
 import { totalIn } from '../logic/report.ts';
 import { type Grade, isUnconfirmed, type Score } from '../logic/result.ts';
@@ -116,7 +117,7 @@ function Value({ column, grade, lesson }: ValueProps) {
         .map(({ step }) => grade.scores?.[step.id]?.points)
         .join(' · ')
     );
-  if (column === 'time') return formatSpan(grade.seconds * 1_000_000);
+  if (column === 'time') return formatSpan(grade.seconds * SECOND_US);
   return (
     <>
       {grade.hints}

@@ -1,6 +1,7 @@
 import type { SimulationCommand, StandInCommand } from '../../../protocol/commands.ts';
 import { MAX_COMMAND_LENGTH } from '../../../protocol/excess.ts';
 import { freshSession, SETTLED_US } from '../../../protocol/fresh-session.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import {
   type ClusterShape,
   DEFAULT_SHAPE,
@@ -151,7 +152,7 @@ function planObjects(
     ...freshSession('1', onVersion(setup.topology, version.kubernetesVersion)),
     commands: commands.map((command) => ({ atUs: SETTLED_US, command })),
     playheadUs:
-      SETTLED_US + (secondsToStart(objects, setup) + startupSeconds + Math.ceil(pods / PODS_PER_SECOND)) * 1_000_000,
+      SETTLED_US + (secondsToStart(objects, setup) + startupSeconds + Math.ceil(pods / PODS_PER_SECOND)) * SECOND_US,
   };
   return {
     summary: {

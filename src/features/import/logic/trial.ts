@@ -4,17 +4,11 @@ import { findMistakes } from '../../../mistakes/index.ts';
 import { byEvidence } from '../../../mistakes/model.ts';
 import { SETTLED_US } from '../../../protocol/fresh-session.ts';
 import { whyNotReady } from '../../../protocol/not-ready.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { fileMistakes, filesOf } from './check/file-mistakes.ts';
 import { withUnexplained } from './check/unexplained.ts';
 import type { ImportProblem, ImportResult } from './types.ts';
-import {
-  type HeadlessCluster,
-  isPodReady,
-  type KubeObject,
-  type PodObject,
-  SECOND_US,
-  settle,
-} from '../../../session/index.ts';
+import { type HeadlessCluster, isPodReady, type KubeObject, type PodObject, settle } from '../../../session/index.ts';
 import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
 import { outcomeOf, TrialCluster, waitForCrashes } from './app/outcome.ts';
 import { withUsers } from './app/plan.ts';

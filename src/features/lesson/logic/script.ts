@@ -1,4 +1,5 @@
 // What a scripted learner does, whether its cluster runs in this thread or in a worker.
+import { SECOND_US } from '../../../protocol/time.ts';
 import { SETUP_TERMINAL } from './actions.ts';
 import type { ClusterView } from './conditions/view.ts';
 import type { Step } from './lesson.ts';
@@ -6,7 +7,6 @@ import type { Approach, Playthrough } from './playthrough.ts';
 import type { Action } from './schema.ts';
 import { durationUs } from './values.ts';
 
-const SECOND_US = 1_000_000;
 /** The time that passes after a command is given, before anything is evaluated. */
 const GAP_US = 1_000;
 /** A command that runs longer than this is interrupted. */

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import { Marks } from '../../../app/stage/traffic/Strip.tsx';
 import { watchSize } from '../../../app/ui/watch-size.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import type { RequestCounts } from '../logic/request-counts.ts';
 
 /** Requests are counted once a second, so no bar is shorter. */
-const SECOND_US = 1_000_000;
 const MIN_BAR_PIXELS = 9;
 
 interface RequestBarsProps {

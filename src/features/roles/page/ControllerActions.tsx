@@ -5,6 +5,7 @@ import type { Size } from '../../../app/stage/layout/layout.ts';
 import { PLAYED } from '../../../app/stage/layout/played.ts';
 import { store } from '../../../app/state/index.ts';
 import { keyOf } from '../../../app/state/objects.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { inputsOf, type Inputs, type NodeInput, type SetInput } from '../logic/inputs.ts';
 import { createPod, deletePod, evictPods, markNotReady, removeTaints, type Move } from '../logic/moves.ts';
 import { MoveButton } from './MoveButton.tsx';
@@ -58,7 +59,7 @@ export function ControllerActions({ inputs, nowUs, width, height }: Props) {
         return (
           <div key={name} className="role-node" role="group" aria-label={t('heartbeats', { name })}>
             <Trace node={name} label={name} path={tracePath(beats.get(name)!, nowUs)} ageUs={ageUs} width={170}>
-              <span className="role-age">{ageUs >= 0 && t('ago', { seconds: Math.floor(ageUs / 1e6) })}</span>
+              <span className="role-age">{ageUs >= 0 && t('ago', { seconds: Math.floor(ageUs / SECOND_US) })}</span>
             </Trace>
             {removeTaints(node).requests.length > 0
               ? button('untaint', node, removeTaints)

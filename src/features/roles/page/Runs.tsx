@@ -3,12 +3,13 @@ import { useStore } from 'zustand';
 import { formatElapsed } from '../../../app/guide/document/elapsed.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import { failedIn, periodOf } from '../../lesson/logic/index.ts';
 import { activePlayer, RequestBars, textIn } from '../../lesson/page/index.ts';
 import { runEvents } from '../logic/run-events.ts';
 import './runs.css';
 
-const TICKS_US = [5, 10, 30, 60, 120, 300, 1_200].map((seconds) => seconds * 1_000_000);
+const TICKS_US = [5, 10, 30, 60, 120, 300, 1_200].map((seconds) => seconds * SECOND_US);
 const MAX_TICKS = 7;
 
 interface RunProps {

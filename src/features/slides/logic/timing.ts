@@ -1,3 +1,5 @@
+import { SECOND_US } from '../../../protocol/time.ts';
+
 /** The virtual time that is shown after `ms` of real time. */
 export interface Keyframe {
   readonly ms: number;
@@ -31,7 +33,7 @@ export function timingOf(fromUs: number, toUs: number, eventsUs: readonly number
   const times = thinned([...new Set([fromUs, ...eventsUs, toUs])]);
   let totalMs = 0;
   const keyframes = times.map((us, at) => {
-    if (at > 0) totalMs += STRETCH_MS + WAIT_MS * Math.log10(1 + (us - times[at - 1]!) / 1_000_000);
+    if (at > 0) totalMs += STRETCH_MS + WAIT_MS * Math.log10(1 + (us - times[at - 1]!) / SECOND_US);
     return { ms: totalMs, us };
   });
   return keyframes.map(({ ms, us }) => ({ ms: ms * Math.min(1, MAX_MS / totalMs), us }));

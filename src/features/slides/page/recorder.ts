@@ -1,11 +1,10 @@
+import { SECOND_US } from '../../../protocol/time.ts';
 import { type Action, type ClusterView, commandOf, type Script, type ScriptTarget } from '../../lesson/logic/index.ts';
 import { viewOf } from '../../lesson/page/index.ts';
 import type { SlideCluster } from '../../../protocol/index.ts';
 import { when } from '../../../app/state/waiting.ts';
 import { Store, TERMINAL } from '../../../app/state/index.ts';
 import { memorySessions } from '../../../app/state/session/index.ts';
-
-const SECOND_US = 1_000_000;
 
 /** Runs a cluster out of sight and as fast as possible, in a simulation of its own. Close it after use. */
 export class Recorder implements ScriptTarget {

@@ -1,6 +1,6 @@
 import type { LoggedCommand, Storm, TrafficMinute, TallyRecord } from '../../../protocol/index.ts';
+import { MINUTE_US } from '../../../protocol/time.ts';
 
-const MINUTE_US = 60_000_000;
 /** A request fails at most this long after it was sent: users wait 10 seconds, and outcomes are reported each second. */
 const FAILS_WITHIN_US = 11_000_000;
 /** A request that took this long got no answer from a pod that it had reached. */

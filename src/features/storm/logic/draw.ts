@@ -5,10 +5,9 @@ import {
   type StormFault,
   workers,
 } from '../../../protocol/index.ts';
+import { MINUTE_US, SECOND_US } from '../../../protocol/time.ts';
 import { deployment, prepared, service } from './prepared.ts';
 
-const SECOND_US = 1_000_000;
-const MINUTE_US = 60 * SECOND_US;
 /** The shop is open by then; ten minutes to prepare it, ten of storm. */
 const OPEN_US = 40 * SECOND_US;
 const FROM_US = OPEN_US + PREPARATION_US;

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { MINUTE_US } from '../../../protocol/time.ts';
 import { foulOf } from '../logic/rules.ts';
 import { scoreOf } from '../logic/score.ts';
 import { inspectionOf } from '../../../protocol/index.ts';
@@ -35,7 +36,6 @@ function replaceAutoTempo(): (() => void) | undefined {
     if (isUnchanged && !owner.session.isServed) owner.clock({ type: 'speed', speed: 'auto' });
   };
 }
-const MINUTE_US = 60_000_000;
 /** How long a result stays during the storm. */
 const RESULT_US = 30_000_000;
 

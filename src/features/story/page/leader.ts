@@ -8,6 +8,7 @@ import {
   type Facts,
   type Step,
 } from '../../../app/state/story-steps.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 
 /** The steps of a leader failover, from the old leader's last Lease renewal to the new leader's first action. */
 export const leader: readonly StepSpec[] = [
@@ -72,7 +73,7 @@ export function leaderFacts(_: string, spans: readonly SpanRecord[], steps: read
   const took = takeover(spans);
   const bound = reasonIn(spans, 'kube-scheduler.bound', 'kube-scheduler.bound-only');
   const [renewed, idle, taken, chosen, runs] = ['renewed', 'idle', 'taken', 'chosen', 'runs'].map(messageOf);
-  const leaseUs = took && Number(took.params['seconds']) * 1_000_000;
+  const leaseUs = took && Number(took.params['seconds']) * SECOND_US;
   return {
     component: took && componentOf(took.actor),
     old: renewed && machineOf(renewed.from),

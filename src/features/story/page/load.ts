@@ -1,5 +1,6 @@
 import type { FollowedRequest, Question, SchedulingDecision as Decision, SpanRecord } from '../../../protocol/index.ts';
-import { conditionOf, detailsOf, parseTime, type Store, type StoryRef } from '../../../app/state/index.ts';
+import { conditionOf, detailsOf, type Store, type StoryRef } from '../../../app/state/index.ts';
+import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { firstChoice, takeover } from './leader.ts';
 import { mainOf, placesOf, ruleFor, type RequestPath } from './request.ts';
 import { isMessage } from '../../../app/state/story-steps.ts';
@@ -17,7 +18,6 @@ type Asked = Extract<Question, { about: 'said' | 'done' }>;
 
 /** An object has started within this time of its creation, including image pulls. */
 const STARTUP_US = 120_000_000;
-const SECOND_US = 1_000_000;
 /** Timestamps are whole seconds, and the status is written a moment later. */
 const WRITTEN_US = 2_000_000;
 /** The margins before a node's last heartbeat and after it was marked NotReady. */
@@ -43,7 +43,7 @@ const podCreation: Loader = (store, key, signal) => {
 const loss: Loader = async (store, node, signal) => {
   const given = store.marks.about(node).findLast(({ method }) => method === 'nodelifecycle.unknown');
   if (!given) return NOTHING;
-  const fromUs = given.atUs - Number(given.params['seconds']) * 1_000_000 - BEFORE_US;
+  const fromUs = given.atUs - Number(given.params['seconds']) * SECOND_US - BEFORE_US;
   return done(store, { fromUs, toUs: given.atUs + AFTER_US }, signal);
 };
 
@@ -59,7 +59,7 @@ const leader: Loader = async (store, lease, signal) => {
   if (!took) return NOTHING;
   const toUs = took.atUs + STARTUP_US;
   const pod = firstChoice(took, store.marks.between(took.atUs, took.atUs + RENEWAL_US))?.about;
-  const fromUs = took.atUs - Number(took.params['seconds']) * 1_000_000 - RENEWAL_US;
+  const fromUs = took.atUs - Number(took.params['seconds']) * SECOND_US - RENEWAL_US;
   return done(store, { fromUs, toUs, whole: pod === undefined ? [lease] : [lease, pod] }, signal);
 };
 

@@ -1,5 +1,6 @@
 import type { MarkRecord, SpanRecord } from '../../../protocol/index.ts';
 import { isMessage, reasonIn, type StepSpec, type Facts, type Step } from '../../../app/state/story-steps.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 
 const CONTROLLER = { from: 'kube-controller-manager' };
 
@@ -59,7 +60,7 @@ export function aboutLoss(node: string, spans: readonly SpanRecord[]): readonly 
 export function lossFacts(node: string, spans: readonly SpanRecord[], steps: readonly Step[]): Facts {
   const seconds = (method: string): number | undefined => {
     const value = reasonIn(spans, method)?.params['seconds'];
-    return value === undefined ? undefined : Number(value) * 1_000_000;
+    return value === undefined ? undefined : Number(value) * SECOND_US;
   };
   const lost = reasonIn(spans, 'tainteviction.scheduled', 'nodelifecycle.pod-not-ready')?.about;
   const bound = reasonIn(spans, 'kube-scheduler.bound', 'kube-scheduler.bound-only');

@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { otherVersion, thisEngine } from '../../../protocol/engine.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
 import type { Identity } from '../auth/certificates.ts';
 import type { ServeOptions } from '../options.ts';
 import type { PluginStorage } from '../plugin.ts';
@@ -101,7 +102,7 @@ export class DataDirectory implements PluginStorage {
     const { session, clock } = this.saved;
     if (!session) return `Saving the session in ${this.path}`;
     const paused = clock?.paused ? '. The clock is paused, as it was before' : '';
-    return `Continuing the session in ${this.path} at ${Math.floor(session.playheadUs / 1e6)} s of virtual time${paused}`;
+    return `Continuing the session in ${this.path} at ${Math.floor(session.playheadUs / SECOND_US)} s of virtual time${paused}`;
   }
 
   /** The certificate authority of an earlier start with `--tls`. */

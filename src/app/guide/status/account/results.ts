@@ -1,5 +1,6 @@
 // An action's result in words. They come from its record alone and are in the past tense, so they stay true.
 import type { ActionRecord, ActionResult, StepKind, StormFault } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { formatNumber, translate } from '../../../i18n/index.ts';
 import { faultTargetName } from '../../../registry/faults/index.ts';
 import { describeStandIn } from '../../../registry/stand-ins/describe.ts';
@@ -85,7 +86,7 @@ function failureSentences(telling: Telling, attempt: StatusFacts['retry']): Sent
   }
   const isOff = /^(power-off|shutdown)$/.test(String(params['fault'])) && result.outcome === 'done';
   const { firstFailedUs = Infinity, lastFailedUs = Infinity } = requests ?? {};
-  const waitedUs = Number(stepOf(action, 'tainted')?.params['seconds']) * 1_000_000;
+  const waitedUs = Number(stepOf(action, 'tainted')?.params['seconds']) * SECOND_US;
   const waited = waitedUs > 0 && stepOf(action, 'evicted') && { wait: timeInWords(waitedUs, voice), context: 'waited' };
   const repairedUs = Number(params['repairedUs']) - atUs;
   return [

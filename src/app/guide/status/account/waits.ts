@@ -1,5 +1,6 @@
 // What an open action waits for, in words.
 import type { ActionRecord, ActionWait } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { formatDuration, formatNumber, translate, type Language } from '../../../i18n/index.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
@@ -78,7 +79,7 @@ function explanationOf(action: ActionRecord, wait: ActionWait, facts: StatusFact
   if (action.kind !== 'node-failure' || wait.kind === 'requests') return (wait.kind === 'evict' && restarted) || '';
   if (wait.kind === 'evict') {
     const seconds = stepOf(action, 'tainted')?.params['seconds'];
-    const time = seconds === undefined ? {} : { time: duration(Number(seconds) * 1_000_000), context: 'time' };
+    const time = seconds === undefined ? {} : { time: duration(Number(seconds) * SECOND_US), context: 'time' };
     const isUrgent = emptied !== undefined || /^(failing|down)$/.test(facts.users);
     const first = isUrgent ? traffic : !restarted && say(voice, 'wait.taint');
     return compact(first, restarted, say(voice, 'wait.toleration', time)).join(' ');
@@ -141,7 +142,7 @@ function waitText(action: ActionRecord, wait: ActionWait, facts: StatusFacts, vo
 function countdownOf(action: ActionRecord, wait: ActionWait, facts: StatusFacts, voice: Voice): string | undefined {
   const dueUs = wait.kind === 'notice' ? noticeOf(action, facts)?.dueUs : wait.dueUs;
   if (dueUs === undefined || wait.obstacle) return undefined;
-  const leftUs = Math.ceil((dueUs - facts.nowUs) / 1_000_000) * 1_000_000;
+  const leftUs = Math.ceil((dueUs - facts.nowUs) / SECOND_US) * SECOND_US;
   return leftUs > 0 ? say(voice, 'due', { time: shortTime(leftUs, voice) }) : say(voice, 'soon');
 }
 

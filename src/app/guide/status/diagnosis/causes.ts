@@ -1,5 +1,6 @@
 // Every cause that the guide can name. In each list, the first row that matches wins, and the last matches whatever is
 // left. The text of a row is under its ID in `text/en.ts`.
+import { SECOND_US } from '../../../../protocol/time.ts';
 import type { ViewName } from '../../../../protocol/views.ts';
 import type { Component } from '../../../stage/failures/outage.ts';
 import { nodeNameOf } from '../../../state/index.ts';
@@ -7,7 +8,7 @@ import { isLost } from '../../../state/objects.ts';
 import type { NodeSigns } from './node-signs.ts';
 import type { PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';
-import { SECOND_US, type Signs } from './signs.ts';
+import type { Signs } from './signs.ts';
 import type { diagnosis } from './text/en.ts';
 
 export type CauseId = keyof typeof diagnosis.cause | Component;

@@ -1,4 +1,5 @@
-import { type Moment, SECOND_US, type Signs } from './signs.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
+import type { Moment, Signs } from './signs.ts';
 
 /** A component that lost its lease tries again within this time, even in its first restart back-offs. */
 const RECENT_US = 30 * SECOND_US;

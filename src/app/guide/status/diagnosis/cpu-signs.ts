@@ -1,7 +1,8 @@
 import type { ContainerReading, LoadReading, ProbeReading } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
 import { loadKeyOf } from '../../../state/traffic.ts';
-import { SECOND_US, type Moment } from './signs.ts';
+import type { Moment } from './signs.ts';
 
 /** Whether the pod at `ip` was busy while a request waited in it. */
 export function wasBusy(

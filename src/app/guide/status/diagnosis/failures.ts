@@ -1,5 +1,6 @@
 // Collects the failed requests that the diagnosis explains.
 import type { FollowedRequest, RequestRecord, TallyRecord } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { failingShare, RECENT_US } from '../../../stage/traffic/request-outcomes.ts';
 import { detailsOf, type Store } from '../../../state/index.ts';
 import { mainOf } from '../../../views/network/requests.ts';
@@ -7,7 +8,6 @@ import type { StatusFacts } from '../facts.ts';
 import { workloadCalls } from '../../../state/calls.ts';
 import { calledBy, hasFailed, stopOfTally, stopOfTrace, withDeadEndpoints, type Stop } from './request-signs.ts';
 import { wasBusy } from './cpu-signs.ts';
-import { SECOND_US } from './signs.ts';
 
 const FAILING_US = 3 * SECOND_US;
 const MAX_SERVICES = 3;

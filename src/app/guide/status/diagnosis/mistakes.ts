@@ -12,12 +12,12 @@ import { isImmutable, type Mistake, objectsIn, type RuleId } from '../../../../m
 import type { Say } from '../../../../mistakes/words.ts';
 import { memoized } from '../../../../protocol/collections.ts';
 import type { ContainerReading, Reading } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
 import { failingShare } from '../../../stage/traffic/request-outcomes.ts';
 import type { Store } from '../../../state/index.ts';
 import { streamsIn } from '../../../state/traffic.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
-import { SECOND_US } from './signs.ts';
 
 /** A rule's keys are checked by its ID's type, and its variants by the tests. */
 export const sayIn =

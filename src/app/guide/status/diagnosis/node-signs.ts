@@ -1,11 +1,12 @@
 import { type ActorState, isWorker } from '../../../../protocol/index.ts';
+import { parseTime, SECOND_US } from '../../../../protocol/time.ts';
 import { movable, nodeFailureOf, type NodeFailure } from '../../../stage/failures/node-failure.ts';
-import { conditionOf, isReady, parseTime, pressuresOf } from '../../../state/index.ts';
+import { conditionOf, isReady, pressuresOf } from '../../../state/index.ts';
 import { createdUs } from '../../../views/drawing/records.ts';
 import { objectsOf } from '../../../views/drawing/workloads.ts';
 import { isLost } from '../../../state/objects.ts';
 import { isProxyDown } from './request-signs.ts';
-import { SECOND_US, type Moment, type Signs } from './signs.ts';
+import type { Moment, Signs } from './signs.ts';
 
 export interface NodeSigns extends Signs {
   readonly failure: NodeFailure | undefined;

@@ -1,4 +1,5 @@
 import { usesKubeadm, type ActionRecord, type Change, type ObjectRecord } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
 import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
@@ -10,7 +11,6 @@ import { compact, type Action, type Block } from '../../document/model.ts';
 import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';
 import { regainNode } from '../next/try-next.ts';
-import { SECOND_US } from './signs.ts';
 import type { Explanation } from './explain.ts';
 import { mayChange, namespaceFlag, navigate, splitObjectKey, store, toView } from '../../../state/index.ts';
 import './diagnosis.css';

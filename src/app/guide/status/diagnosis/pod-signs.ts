@@ -2,15 +2,16 @@ import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import type { ContainerReading, ObjectRecord } from '../../../../protocol/index.ts';
 import { whyNotReady, type ContainerSigns, type Warning } from '../../../../protocol/not-ready.ts';
 import { parseSchedulerMessage } from '../../../../protocol/scheduler-message.ts';
+import { parseTime, SECOND_US } from '../../../../protocol/time.ts';
 import { specOf } from '../../../registry/stand-ins/containers.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
-import { conditionOf, isReady, nodeNameOf, parseTime, splitObjectKey, type World } from '../../../state/index.ts';
+import { conditionOf, isReady, nodeNameOf, splitObjectKey, type World } from '../../../state/index.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
 import { createdUs } from '../../../views/drawing/records.ts';
 import { keyOf, lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
 import { obstaclesIn, withNodeHealth, type Obstacle } from '../obstacles.ts';
 import { cpuShortageOf, type CpuShortage } from './cpu-signs.ts';
-import { namesOf, SECOND_US, type Moment, type Signs } from './signs.ts';
+import { namesOf, type Moment, type Signs } from './signs.ts';
 
 export interface PodSigns extends Signs {
   readonly pod: ObjectRecord;

@@ -5,6 +5,7 @@ import type {
   PacketRefusal,
   TallyRecord,
 } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { selectorFromSet } from '../../../../simulation/apimachinery/labels.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { endpointsOf } from '../../../state/endpoints.ts';
@@ -16,7 +17,7 @@ import { portsOf } from '../../../views/network/services.ts';
 import { lastAction } from '../../../state/actions.ts';
 import { isLost } from '../../../state/objects.ts';
 import { readingOf } from './pod-signs.ts';
-import { SECOND_US, type Moment, type Signs } from './signs.ts';
+import type { Moment, Signs } from './signs.ts';
 import { calledService } from '../../../state/calls.ts';
 import { workloadOf } from '../../../state/workload.ts';
 

@@ -1,9 +1,9 @@
 // Finds the requests that succeed in spite of a problem.
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { endpointsOf } from '../../../state/endpoints.ts';
 import type { Store } from '../../../state/index.ts';
 import { isProxyDown } from './request-signs.ts';
-import { SECOND_US } from './signs.ts';
 
 const LATELY_US = 5 * SECOND_US;
 

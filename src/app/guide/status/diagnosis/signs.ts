@@ -20,8 +20,6 @@ export interface Signs {
   readonly detail?: string | undefined;
 }
 
-export const SECOND_US = 1_000_000;
-
 /** The Warning events by the UID of the object that they are about, newest first. */
 export const warningsOf = (world: World): ReadonlyMap<string, readonly Warning[]> =>
   warningsByObject(world.byResource.keys('events').map((key) => world.object(key)!.object));

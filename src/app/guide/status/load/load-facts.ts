@@ -1,9 +1,10 @@
 import { givenBefore } from '../../../../protocol/index.ts';
 import type { LoadReading, ObjectRecord, TallyRecord, TrafficStreamInspection } from '../../../../protocol/index.ts';
+import { parseTime } from '../../../../protocol/time.ts';
 import { endpointsOf } from '../../../state/endpoints.ts';
 import { entriesOf, rulesFor } from '../../../stage/traffic/entries.ts';
 import { LATELY_US, responseTimesOf, type ResponseTimes } from '../../../stage/traffic/response-times.ts';
-import { conditionOf, isReady, nodeNameOf, parseTime, type Store, type World } from '../../../state/index.ts';
+import { conditionOf, isReady, nodeNameOf, type Store, type World } from '../../../state/index.ts';
 import { latestStream, loadKeyOf, loadOf, rateChanges, streamsIn } from '../../../state/traffic.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
 import { keyOf, lineageOf, objectsOf, scaledBy } from '../../../views/drawing/workloads.ts';

@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { parseTime } from '../../../../protocol/time.ts';
 import { formatVirtual } from '../../../i18n/index.ts';
-import { parseTime } from '../../../state/index.ts';
 import { conditionsSection, facts, type FactContext, type Section } from './fact.ts';
 
 export function nodeFacts({ object }: ObjectRecord, { world }: FactContext): readonly Section[] {

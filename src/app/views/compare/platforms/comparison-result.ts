@@ -1,4 +1,5 @@
 import type { MarkRecord } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 
 /**
  * The time from power-on until a machine responds again: it boots like a simulated node, and Docker starts the
@@ -7,7 +8,6 @@ import type { MarkRecord } from '../../../../protocol/index.ts';
 const BACK_US = 7_000_000;
 /** The time until a client learns that an address is unreachable. Linux tries three times, a second apart. */
 const UNREACHABLE_US = 3_000_000;
-const SECOND_US = 1_000_000;
 
 /** A period in which a machine doesn't respond. */
 export interface Dark {

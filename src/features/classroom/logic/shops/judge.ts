@@ -1,6 +1,7 @@
 // Decides how a shop did from its users' requests, and why from its pods.
 import type { RoundId, ShopPod, ShopResult, ShopSetup, ShopsMoment } from '../../../../protocol/class-shops.ts';
-import { APPS, CPU_MS_PER_REQUEST, JUDGED_SECONDS, PEAK_RATE, ROUNDS, SECOND_US } from './rounds.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
+import { APPS, CPU_MS_PER_REQUEST, JUDGED_SECONDS, PEAK_RATE, ROUNDS } from './rounds.ts';
 
 /** A shop is up if at most this share of the judged requests failed. Random bursts cost even a good shop a few. */
 const TOLERATED_SHARE = 0.02;

@@ -1,6 +1,5 @@
 import type { RoundId, ShopSettings } from '../../../../protocol/class-shops.ts';
 
-export const SECOND_US = 1_000_000;
 export const APPS = ['shop', 'cart'] as const;
 export const ROUND_IDS = ['power', 'release', 'load'] as const satisfies readonly RoundId[];
 

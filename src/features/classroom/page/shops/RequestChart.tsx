@@ -1,6 +1,7 @@
 import type { ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { JUDGED_SECONDS, ROUNDS, SECOND_US } from '../../logic/shops/rounds.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
+import { JUDGED_SECONDS, ROUNDS } from '../../logic/shops/rounds.ts';
 import { elapsedSeconds } from './status.ts';
 
 interface RequestChartProps {

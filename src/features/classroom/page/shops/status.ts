@@ -1,5 +1,6 @@
 import type { ShopEntry, ShopHealth, ShopResult, ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
-import { ROUNDS, SECOND_US } from '../../logic/shops/rounds.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
+import { ROUNDS } from '../../logic/shops/rounds.ts';
 
 export type ShopStatus = ShopHealth | ShopResult['outcome'];
 

@@ -9,7 +9,7 @@ import { explainCause, type Explanation } from '../../../../app/guide/status/dia
 import { clusterAt, isBehind, sayIn } from '../../../../app/guide/status/diagnosis/mistakes.ts';
 import { troubledNodes } from '../../../../app/guide/status/diagnosis/node-signs.ts';
 import { podSigns, type PodSigns } from '../../../../app/guide/status/diagnosis/pod-signs.ts';
-import { SECOND_US, type Signs, warningsOf } from '../../../../app/guide/status/diagnosis/signs.ts';
+import { type Signs, warningsOf } from '../../../../app/guide/status/diagnosis/signs.ts';
 import { workloadSigns } from '../../../../app/guide/status/diagnosis/workload-signs.ts';
 import { readFacts } from '../../../../app/guide/status/facts.ts';
 import { type Language, translate } from '../../../../app/i18n/index.ts';
@@ -17,6 +17,7 @@ import { podView } from '../../../../app/stage/pod-view.ts';
 import { eventUidOf, nodeNameOf, type Store } from '../../../../app/state/index.ts';
 import { isLost } from '../../../../app/state/objects.ts';
 import { objectsOf } from '../../../../app/views/drawing/workloads.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import type { Trouble, Work } from './standing.ts';
 
 /** A pod that shows no error counts as starting for this long. */

@@ -1,5 +1,6 @@
 import type { RequestCounts, ShopHealth, ShopsMoment } from '../../../../protocol/class-shops.ts';
-import { APPS, SECOND_US } from '../../logic/shops/rounds.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
+import { APPS } from '../../logic/shops/rounds.ts';
 import type { ShopReader } from './read-shops.ts';
 import type { RoundRecord } from './record.ts';
 

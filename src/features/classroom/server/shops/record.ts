@@ -1,7 +1,8 @@
 import type { RequestCounts, RoundId, ShopResult, ShopSetup, ShopsMoment, ShopsTry } from '../../../../protocol/class-shops.ts';
 import type { SessionFile } from '../../../../protocol/index.ts';
 import type { Speed } from '../../../../hosts/node/options.ts';
-import { ROUNDS, SECOND_US } from '../../logic/shops/rounds.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
+import { ROUNDS } from '../../logic/shops/rounds.ts';
 import { judge } from '../../logic/shops/judge.ts';
 
 export interface RoundRecord {

@@ -1,3 +1,4 @@
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { describeAction, SETUP_TERMINAL } from '../actions.ts';
 import type { Lesson, Step } from '../lesson.ts';
 import { LessonCluster } from '../lesson-cluster.ts';
@@ -8,7 +9,7 @@ import type { TestRun } from '../task-tests/result.ts';
 import { runTests } from '../task-tests/run-test.ts';
 import { fillAll } from '../values.ts';
 import type { CommandResult, SessionFile } from '../../../../protocol/index.ts';
-import { type Call, SECOND_US } from '../../../../session/headless-cluster.ts';
+import type { Call } from '../../../../session/headless-cluster.ts';
 import '../../../../session/preload.ts';
 
 export { SECOND_US };

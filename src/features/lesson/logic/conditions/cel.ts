@@ -1,3 +1,4 @@
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { CelEnvironment } from '../../../../simulation/kinds/cel/environment.ts';
 import { isCelError } from '../../../../simulation/kinds/cel/program.ts';
 import { dynValue } from '../../../../simulation/kinds/cel/values.ts';
@@ -51,7 +52,7 @@ export function evaluateCel(
     self: items[0] ? convert(items[0]) : null,
     items: program.uses('items') ? items.map(convert) : [],
     values: dynValue(values),
-    now: BigInt(Math.floor((view.nowUs - startUs) / 1_000_000)),
+    now: BigInt(Math.floor((view.nowUs - startUs) / SECOND_US)),
   });
   return isCelError(result) ? { error: result.message } : { value: scalarOf(result) };
 }

@@ -1,4 +1,5 @@
 import type { MarkRecord, MessageRecord, OutputRecord } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { compileGoRegExp, type SafeRegExp } from '../../../../simulation/apimachinery/regexp/safe-regexp.ts';
 import type { MessagePattern, Query } from '../schema.ts';
 import { durationUs } from '../values.ts';
@@ -7,7 +8,6 @@ import type { Context, Reading } from './view.ts';
 
 // Queries about what has happened, as opposed to the cluster's current state.
 
-const SECOND_US = 1_000_000;
 /** A request times out after 10 s, so a Service with traffic reports at least this often. */
 const MAX_TALLY_GAP_US = 12 * SECOND_US;
 

@@ -1,4 +1,5 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { parseTemplate } from '../../../../simulation/apimachinery/jsonpath/parse.ts';
 import { printTemplate } from '../../../../simulation/components/kubectl/jsonpath/print.ts';
 import type { Query } from '../schema.ts';
@@ -116,5 +117,5 @@ function readEvents({ event = '', about, namespace }: Query, { view }: Context):
 /** The value is the number of seconds that have passed. */
 function readClock({ after = '0s', since }: Query, { view, waitUs, reachedUs }: Context): Reading {
   const passedUs = view.nowUs - (since === undefined ? waitUs : reachedUs(since));
-  return { count: Number(passedUs >= durationUs(after)), value: Math.round(passedUs / 1_000_000) };
+  return { count: Number(passedUs >= durationUs(after)), value: Math.round(passedUs / SECOND_US) };
 }

@@ -1,5 +1,6 @@
 import { type CommandResult, withoutOutcomes } from '../../../../protocol/index.ts';
-import { type Call, SECOND_US } from '../../../../session/headless-cluster.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
+import type { Call } from '../../../../session/headless-cluster.ts';
 import { SETUP_TERMINAL } from '../actions.ts';
 import { evaluate, type Timers } from '../conditions/evaluate.ts';
 import { plainOutput } from '../conditions/history.ts';

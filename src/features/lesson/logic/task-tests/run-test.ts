@@ -1,5 +1,6 @@
 import type { CommandResult, SessionFile } from '../../../../protocol/index.ts';
-import { type Call, SECOND_US } from '../../../../session/headless-cluster.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
+import type { Call } from '../../../../session/headless-cluster.ts';
 import { describeAction, SETUP_TERMINAL, TEST_TERMINAL } from '../actions.ts';
 import { evaluate, type Timers } from '../conditions/evaluate.ts';
 import { matchesText, plainOutput } from '../conditions/history.ts';

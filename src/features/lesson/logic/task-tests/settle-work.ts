@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { SECOND_US } from '../../../../session/headless-cluster.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { settle } from '../../../../session/settle.ts';
 import type { LessonCluster } from '../lesson-cluster.ts';
 

@@ -3,12 +3,11 @@ import type { Block } from '../../../../app/guide/document/model.ts';
 import { formatElapsed } from '../../../../app/guide/document/elapsed.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { store, viewUs } from '../../../../app/state/index.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { failedIn } from '../../logic/request-counts.ts';
 import { periodOf } from '../../logic/step-period.ts';
 import { durationUs } from '../../logic/values.ts';
 import type { Player } from '../player.ts';
-
-const SECOND_US = 1_000_000;
 
 function Round({ player, at }: { readonly player: Player; readonly at: number }) {
   const { t } = useTexts('goal');

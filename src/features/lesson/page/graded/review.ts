@@ -2,6 +2,7 @@ import { formatSpan, translate } from '../../../../app/i18n/index.ts';
 import { enterOpenCluster } from '../../../../app/state/activity-switch.ts';
 import { navigate, store } from '../../../../app/state/index.ts';
 import { startSession, whenLoaded } from '../../../../app/state/waiting.ts';
+import { SECOND_US } from '../../../../protocol/time.ts';
 import { entryOf, sessionAfter, type ScoringRun, type TaskScore, type TaskStart } from '../../logic/graded/attempt.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
 import type { LoadedLesson } from '../course/load.ts';
@@ -40,8 +41,8 @@ export function timeOn(
   { taskSeconds, work }: Pick<Attempt, 'taskSeconds' | 'work'>,
 ): string | undefined {
   const { startUs = 0, endUs = 0 } = entryOf(work, step.id) ?? {};
-  const seconds = Math.round(entryOf(taskSeconds ?? {}, step.id) ?? (endUs - startUs) / 1_000_000);
-  return seconds > 0 ? formatSpan(seconds * 1_000_000) : undefined;
+  const seconds = Math.round(entryOf(taskSeconds ?? {}, step.id) ?? (endUs - startUs) / SECOND_US);
+  return seconds > 0 ? formatSpan(seconds * SECOND_US) : undefined;
 }
 
 /** The time after the last command in which the replay shows its effects. */

@@ -1,3 +1,5 @@
+import { SECOND_US } from '../../../../protocol/time.ts';
+
 export interface TimeRange {
   readonly fromUs: number;
   readonly toUs: number;
@@ -14,7 +16,7 @@ const LEAD_IN_US = 1_000_000;
 /** Reads `hh:mm:ss`, `mm:ss` or seconds, with optional decimals. Returns NaN for anything else. */
 function parseClock(text: string): number {
   if (!/^\d+(:[0-5]?\d){0,2}(\.\d+)?$/.test(text.trim())) return NaN;
-  return Math.round(text.split(':').reduce((seconds, part) => seconds * 60 + Number(part), 0) * 1_000_000);
+  return Math.round(text.split(':').reduce((seconds, part) => seconds * 60 + Number(part), 0) * SECOND_US);
 }
 
 /** From just before the last action to the end of `history`. */
