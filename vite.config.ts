@@ -176,14 +176,14 @@ const scripts: Plugin = {
 };
 
 /**
- * Protocol modules have no side effects, so unused exports, such as a validator next to a type, can be dropped. Neither
- * have the files that list a feature's exports, so importing one name doesn't load the others.
+ * The modules of protocol and read-cluster have no side effects, so unused exports, such as a validator next to a type,
+ * can be dropped. Neither have the files that list a feature's exports, so importing one name doesn't load the others.
  */
 const treeshake = {
   // Radix names each of its functions with this call, which would keep the unused ones.
   manualPureFunctions: ['__name'],
   moduleSideEffects: [
-    { test: /\/src\/protocol\//, sideEffects: false },
+    { test: /\/src\/(protocol|read-cluster)\//, sideEffects: false },
     { test: /\/src\/features\/\w+\/(logic|page)\/(\w+\/)?index\.ts$/, sideEffects: false },
   ],
 };

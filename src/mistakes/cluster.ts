@@ -1,7 +1,7 @@
 import { groupBy, memoized } from '../protocol/collections.ts';
 import type { ObjectName } from '../protocol/import.ts';
 import type { ContainerReading, Reading, TrafficStreamInspection } from '../protocol/index.ts';
-import { type Warning, warningsByObject } from '../protocol/not-ready.ts';
+import { type Warning, warningsByObject } from '../read-cluster/not-ready.ts';
 import { controllerOf, type KubeObject } from '../simulation/apimachinery/meta.ts';
 import { keyOfName } from './model.ts';
 import { isSimilar } from './names.ts';

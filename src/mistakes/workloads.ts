@@ -1,7 +1,7 @@
 // The user's workloads, with what the run showed of their pods and containers.
 import type { Container, ContainerStatus, Pod, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { groupBy, memoized } from '../protocol/collections.ts';
-import { type NotReady, whyNotReady } from '../protocol/not-ready.ts';
+import { type NotReady, whyNotReady } from '../read-cluster/not-ready.ts';
 import { STAND_IN_DIGEST } from '../protocol/stand-in.ts';
 import { findCondition } from '../simulation/apimachinery/conditions.ts';
 import { controllerOf, type KubeObject } from '../simulation/apimachinery/meta.ts';

@@ -33,6 +33,7 @@ const view = [
   'app/ui',
   'app/i18n',
   'protocol',
+  'read-cluster',
   // Quantities and selectors mean the same on the page as in the simulation.
   'simulation/apimachinery',
 ];
@@ -88,10 +89,11 @@ export const importTable: readonly Room[] = [
     typesOnly: ['simulation/apimachinery'],
     packages: [...types, 'zod', 'fflate'],
   },
+  { room: 'read-cluster', mayImport: ['protocol', 'simulation/apimachinery'], packages: types },
   // It evaluates NetworkPolicies with the network plugin's rules, and takes only base64 from the kinds.
   {
     room: 'mistakes',
-    mayImport: ['protocol', 'simulation/apimachinery', 'simulation/components/cni', 'simulation/kinds'],
+    mayImport: ['protocol', 'read-cluster', 'simulation/apimachinery', 'simulation/components/cni', 'simulation/kinds'],
     packages: types,
   },
   { room: 'session/jobs', mayImport: [], packages: [] },
@@ -103,7 +105,16 @@ export const importTable: readonly Room[] = [
   {
     room: 'features/*/logic',
     // Lessons read objects with the simulation's own functions.
-    mayImport: ['features/*/logic', 'session/**', 'simulation/**', 'protocol', 'protocol/korean', 'yaml', 'mistakes'],
+    mayImport: [
+      'features/*/logic',
+      'session/**',
+      'simulation/**',
+      'protocol',
+      'protocol/korean',
+      'yaml',
+      'read-cluster',
+      'mistakes',
+    ],
     packages: [...types, 'js-yaml', 'markdown-it', 'markdown-it-cjk-friendly', 'zod'],
   },
   {
@@ -117,6 +128,7 @@ export const importTable: readonly Room[] = [
       'app/**',
       'embed',
       'mistakes',
+      'read-cluster',
       'protocol',
       'yaml',
     ],
@@ -143,7 +155,11 @@ export const importTable: readonly Room[] = [
   { room: 'app/i18n', mayImport: ['protocol/korean', 'protocol/time.ts'], packages: ['i18next', 'react'] },
   { room: 'app/ui', mayImport: ['app/i18n'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
-  { room: 'app/state', mayImport: ['app/state/session', 'protocol', 'simulation/apimachinery'], packages: ['zustand'] },
+  {
+    room: 'app/state',
+    mayImport: ['app/state/session', 'protocol', 'read-cluster', 'simulation/apimachinery'],
+    packages: ['zustand'],
+  },
   // The `Feature` type describes what a feature adds to every part of the page.
   {
     room: 'app/registry/feature',
@@ -266,7 +282,7 @@ export const importTable: readonly Room[] = [
   },
   {
     room: 'app',
-    mayImport: ['app/**', 'embed', 'protocol'],
+    mayImport: ['app/**', 'embed', 'protocol', 'read-cluster'],
     packages: [...ui, 'workbox-window', 'zod'],
   },
   { room: 'embed', mayImport: [], packages: [] },

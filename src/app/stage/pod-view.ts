@@ -1,6 +1,6 @@
 import type { ObjectRecord, PodFamily } from '../../protocol/index.ts';
 import { usesObject } from '../registry/attachments/index.ts';
-import { runsStandIn } from '../registry/stand-ins/containers.ts';
+import { runsStandIn } from '../../read-cluster/containers.ts';
 import { controllerOf, store, isReady, matches, type World } from '../state/index.ts';
 import { statusTone, type Tone } from '../ui/index.ts';
 

@@ -1,6 +1,6 @@
 import { copiesOf, inspectionOf, type TrafficStreamInspection } from '../../protocol/index.ts';
 import { actionsOf } from './actions.ts';
-import { matches } from './label-selector.ts';
+import { matches } from '../../read-cluster/selectors.ts';
 import { viewUs } from './playback.ts';
 import type { Store } from './store.ts';
 import type { World } from './world.ts';

@@ -1,5 +1,5 @@
 import { MAX_DETAILED_NODES } from '../../protocol/fleet.ts';
-import { splitObjectKey } from './objects.ts';
+import { splitObjectKey } from '../../read-cluster/objects.ts';
 import type { World } from './world.ts';
 
 /** An entry of an EndpointSlice, as the API has it. */

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { resourceOfKind } from '../../protocol/stage-subjects.ts';
-import { splitObjectKey } from './objects.ts';
+import { splitObjectKey } from '../../read-cluster/objects.ts';
 import type { StepMoment } from './step-view.ts';
 
 /** One side of a mistake, such as `port: 80`. */

@@ -19,13 +19,13 @@ export {
   requestsOf,
   splitObjectKey,
   type ObjectName,
-} from './objects.ts';
+} from '../../read-cluster/objects.ts';
 export { isPast, viewUs, viewUsEvery, type GhostLane, type PlaybackState } from './playback.ts';
 export { voidsStorm } from './storm.ts';
 export { isWorthSkipping } from './skipping.ts';
 export { type SelectionState, type Target, type InspectorTab } from './selection.ts';
 export { RECENT, type Language, type Settings, type SettingsState, type Theme } from './settings.ts';
-export { matches, type Selector } from './label-selector.ts';
+export { matches, type Selector } from '../../read-cluster/selectors.ts';
 export { eventUidOf } from './event-uid.ts';
 export { detailsOf } from './details.ts';
 export { fieldChanges, type FieldChange } from './field-changes.ts';

@@ -1,6 +1,6 @@
 import type { Marks } from './marks.ts';
 import type { Target, InspectorTab } from './selection.ts';
-import { splitObjectKey } from './objects.ts';
+import { splitObjectKey } from '../../read-cluster/objects.ts';
 import type { World } from './world.ts';
 
 /** Whether an inspector tab is empty for a target. If so, selecting the target opens the overview instead. */

@@ -1,4 +1,4 @@
-import { splitObjectKey } from './objects.ts';
+import { splitObjectKey } from '../../read-cluster/objects.ts';
 import type { StoreOptions } from './store-options.ts';
 import { Store } from './store.ts';
 

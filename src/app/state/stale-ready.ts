@@ -1,5 +1,5 @@
 import { nodeNameOf, type ObjectRecord } from '../../protocol/index.ts';
-import { isReady } from './objects.ts';
+import { isReady } from '../../read-cluster/objects.ts';
 import { store } from './page.ts';
 
 /**

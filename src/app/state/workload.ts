@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../protocol/index.ts';
-import { controllerOf, keyOf } from './objects.ts';
+import { controllerOf, keyOf } from '../../read-cluster/objects.ts';
 import type { World } from './world.ts';
 
 /** The key of the workload that a pod belongs to, or the pod's own key. */

@@ -17,7 +17,7 @@ import { BucketIndex } from './bucket-index.ts';
 import { Cells, type Cell } from './cell.ts';
 import { History } from './history.ts';
 import { ChangeTimes } from './change-times.ts';
-import { controllerUid, isOwnPod, isReady, isRunning, nodeNameOf } from './objects.ts';
+import { controllerUid, isOwnPod, isReady, isRunning, nodeNameOf } from '../../read-cluster/objects.ts';
 import { outwardRecord } from './outward-record.ts';
 import { NamespaceFilter } from './namespace-filter.ts';
 

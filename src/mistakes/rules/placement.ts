@@ -1,6 +1,6 @@
 // Constraints that no node meets.
 import type { NodeSelectorTerm, Taint } from 'kubernetes-types/core/v1.d.ts';
-import { parseSchedulerMessage } from '../../protocol/scheduler-message.ts';
+import { parseSchedulerMessage } from '../../read-cluster/scheduler-message.ts';
 import { selectorFromLabelSelector } from '../../simulation/apimachinery/labels.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';

@@ -3,7 +3,7 @@ import type { ActionRecord, LivePresetId, MarkRecord, TallyRecord } from '../../
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import type { BareStep } from '../../registry/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../registry/stand-ins/problems.ts';
-import { runsStandIn } from '../../registry/stand-ins/containers.ts';
+import { runsStandIn } from '../../../read-cluster/containers.ts';
 import { nodeFailureOf } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
 import { readOutages } from '../../stage/failures/useOutage.ts';

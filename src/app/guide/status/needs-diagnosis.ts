@@ -3,7 +3,7 @@ import { parseTime } from '../../../protocol/time.ts';
 import { isFailingCall, workloadCalls } from '../../state/calls.ts';
 import { troubledServices } from '../../state/endpoints.ts';
 import { isReady, type Store } from '../../state/index.ts';
-import { isOwnPod } from '../../state/objects.ts';
+import { isOwnPod } from '../../../read-cluster/objects.ts';
 import { hasQueues } from '../../state/traffic.ts';
 import type { StatusFacts } from './facts.ts';
 

@@ -1,5 +1,9 @@
 import type { NodeSpec } from 'kubernetes-types/core/v1.d.ts';
-import { parseSchedulerMessage, type ReasonKind, type SchedulerReason } from '../../../protocol/scheduler-message.ts';
+import {
+  parseSchedulerMessage,
+  type ReasonKind,
+  type SchedulerReason,
+} from '../../../read-cluster/scheduler-message.ts';
 
 type Reason = Exclude<ReasonKind, 'antiAffinity' | 'spread'> | 'cpu' | 'memory';
 

@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { type ContainerSigns, warningsByObject, whyNotReady } from '../../../protocol/not-ready.ts';
+import { type ContainerSigns, warningsByObject, whyNotReady } from '../../../read-cluster/not-ready.ts';
 import { conditionOf, eventUidOf, isReady, keyOf, type World } from '../../state/index.ts';
 import { podsOf } from './owner-levels.ts';
 

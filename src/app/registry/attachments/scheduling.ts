@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { parseSchedulerMessage, type SchedulerReason } from '../../../protocol/scheduler-message.ts';
+import { parseSchedulerMessage, type SchedulerReason } from '../../../read-cluster/scheduler-message.ts';
 import { conditionOf, nodeNameOf } from '../../state/index.ts';
 import {
   keyIn,

@@ -1,6 +1,6 @@
 import type { ActorRecord, ContainerReading } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
-import { statusesOf } from '../stand-ins/containers.ts';
+import { statusesOf } from '../../../read-cluster/containers.ts';
 import type { FaultArguments, Faults, Subject } from './fault.ts';
 
 /** Offers a fault for a process that is in one of these states, on a machine that has power. */

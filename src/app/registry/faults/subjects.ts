@@ -1,5 +1,5 @@
 import { splitObjectKey, store, type Target } from '../../state/index.ts';
-import { isOwnPod } from '../../state/objects.ts';
+import { isOwnPod } from '../../../read-cluster/objects.ts';
 import { componentOf } from '../components/index.ts';
 import type { Subject } from './fault.ts';
 

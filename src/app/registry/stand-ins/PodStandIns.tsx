@@ -5,7 +5,7 @@ import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, viewUsEvery } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
-import { isStandIn, specOf, statusesOf } from './containers.ts';
+import { isStandIn, specOf, statusesOf } from '../../../read-cluster/containers.ts';
 import { allowsStandIns, imageProblemsOf } from './problems.ts';
 import { sendStandIn } from './send.ts';
 import { StandInOffer } from './StandInOffer.tsx';

@@ -1,8 +1,8 @@
 import { parseTime } from '../../../protocol/time.ts';
 import { isJustImported } from '../../state/actions.ts';
-import { type ImportLimit, limitBehind, type Symptom } from '../../../protocol/import-limit.ts';
+import { type ImportLimit, limitBehind, type Symptom } from '../../../read-cluster/import-limit.ts';
 import { type Store, viewUs } from '../../state/index.ts';
-import { type ContainerStatus, specOf } from './containers.ts';
+import { type ContainerStatus, specOf } from '../../../read-cluster/containers.ts';
 
 /** An init container that runs for longer than this is probably waiting for something. */
 const STUCK_US = 60_000_000;

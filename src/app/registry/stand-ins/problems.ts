@@ -1,8 +1,8 @@
 import { inspectionOf, nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
-import type { ImportLimit } from '../../../protocol/import-limit.ts';
+import type { ImportLimit } from '../../../read-cluster/import-limit.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { viewUs, voidsStorm, type Store } from '../../state/index.ts';
-import { failsToPull, isStandIn, specOf, statusesOf, type ContainerStatus } from './containers.ts';
+import { failsToPull, isStandIn, specOf, statusesOf, type ContainerStatus } from '../../../read-cluster/containers.ts';
 import { importLimitOf } from './import-limits.ts';
 
 /** An image that may be failing only because Kubeglass doesn't have it, or lacks something that it needs. */

@@ -1,8 +1,8 @@
 import { useContext, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { requirementsOf } from '../../state/label-selector.ts';
-import { keyOf } from '../../state/objects.ts';
+import { requirementsOf } from '../../../read-cluster/selectors.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { countsOf } from '../desired-state/workloads.ts';
 import { bottomOf, clamp, rightOf, splitColumns, styleOf } from '../layout/geometry.ts';
 import { ColorsContext, cssHue, versionOf } from '../workload-colors.ts';

@@ -1,7 +1,7 @@
 // What the subject layers say about their objects.
 import type { ApiRequestReading, ObjectRecord } from '../../../protocol/index.ts';
 import type { World } from '../../state/index.ts';
-import { controllerUid, keyOf, nodeNameOf } from '../../state/objects.ts';
+import { controllerUid, keyOf, nodeNameOf } from '../../../read-cluster/objects.ts';
 import { slotOf, type SlotPod } from '../desired-state/workloads.ts';
 import { apiRequests, definitionOf, definitionsOf, refusedAtUs, selectsPod, type Moment } from './subject.ts';
 

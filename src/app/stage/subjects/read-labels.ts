@@ -1,4 +1,4 @@
-import { matches, requirementsOf, type Selector } from '../../state/label-selector.ts';
+import { matches, requirementsOf, type Selector } from '../../../read-cluster/selectors.ts';
 
 export interface ReadLabel {
   readonly key: string;

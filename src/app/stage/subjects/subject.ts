@@ -3,7 +3,7 @@ import type { ApiRequestReading, ObjectRecord, WireChange } from '../../../proto
 import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
 import { refersTo } from '../../state/highlight.ts';
 import { controllerOf, splitObjectKey, type World } from '../../state/index.ts';
-import { matches, type Selector } from '../../state/label-selector.ts';
+import { matches, type Selector } from '../../../read-cluster/selectors.ts';
 import { isJustImported, lastAction } from '../../state/actions.ts';
 import type { Marks } from '../../state/marks.ts';
 

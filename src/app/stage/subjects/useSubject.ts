@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useConcealed, viewUs, type PlaybackState } from '../../state/index.ts';
-import type { Selector } from '../../state/label-selector.ts';
+import type { Selector } from '../../../read-cluster/selectors.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { momentOf } from '../desired-state/useWorkloads.ts';
 import type { Grid, Slots } from '../nodes/slots.ts';

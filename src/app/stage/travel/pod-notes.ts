@@ -9,7 +9,7 @@ import { isCrowded } from '../nodes/crowd.ts';
 import { shownTrips, travelUs } from './travelers.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { podsDeletedIn } from '../../state/earlier.ts';
-import { keyOf, nodeNameOf } from '../../state/objects.ts';
+import { keyOf, nodeNameOf } from '../../../read-cluster/objects.ts';
 
 export interface PodNote {
   /**

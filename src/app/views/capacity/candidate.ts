@@ -2,7 +2,7 @@ import { nodeNameOf, type ObjectRecord, type SchedulingDecision } from '../../..
 import { DryRun, staticListers, type DryRunCluster, type PodObject } from '../../../simulation/cluster/objects.ts';
 import { belongsTo } from '../../stage/pod-view.ts';
 import { controllerOf, type World } from '../../state/index.ts';
-import { isOwnPod } from '../../state/objects.ts';
+import { isOwnPod } from '../../../read-cluster/objects.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import {

@@ -5,7 +5,7 @@ import {
   type ObjectRecord,
   type SchedulingDecision,
 } from '../../../protocol/index.ts';
-import { parseSchedulerMessage } from '../../../protocol/scheduler-message.ts';
+import { parseSchedulerMessage } from '../../../read-cluster/scheduler-message.ts';
 import { matches, type Selector, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';

@@ -1,5 +1,5 @@
 import { nodeNameOf } from '../../../protocol/index.ts';
-import { parseReason } from '../../../protocol/scheduler-message.ts';
+import { parseReason } from '../../../read-cluster/scheduler-message.ts';
 import { messagesOf, translate } from '../../i18n/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Bin, Capacity } from './facts.ts';

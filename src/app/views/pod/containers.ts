@@ -14,7 +14,7 @@ import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import type { ContainerSpec } from './spec.ts';
-import { isStandIn, statusesOf } from '../../registry/stand-ins/containers.ts';
+import { isStandIn, statusesOf } from '../../../read-cluster/containers.ts';
 import { callsReadingOf } from '../../state/calls.ts';
 
 type Timed<T> = T & { readonly atUs: number };

@@ -1,7 +1,7 @@
 import { IMPLIED_VERSION, type ObjectRecord, usesKubeadm } from '../../../protocol/index.ts';
 import { nodeView } from '../../stage/node-view.ts';
 import type { World } from '../../state/index.ts';
-import { isOwnPod } from '../../state/objects.ts';
+import { isOwnPod } from '../../../read-cluster/objects.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 /** In the order in which kubeadm upgrades them. */

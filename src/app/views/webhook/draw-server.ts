@@ -1,5 +1,5 @@
 import { translate } from '../../i18n/index.ts';
-import { requirementsOf, type Selector } from '../../state/label-selector.ts';
+import { requirementsOf, type Selector } from '../../../read-cluster/selectors.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Font, Paint, Rect } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';

@@ -1,6 +1,6 @@
 import { inspectionOf, type ObjectRecord, type WebhookRequest } from '../../../protocol/index.ts';
 import { isReady, splitObjectKey, type Selector, type World } from '../../state/index.ts';
-import { isLost } from '../../state/objects.ts';
+import { isLost } from '../../../read-cluster/objects.ts';
 import { ownerKeyOf } from '../drawing/recording.ts';
 import { isInKubeSystem } from '../drawing/records.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';

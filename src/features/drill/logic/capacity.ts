@@ -1,5 +1,5 @@
 import type { Node, PodSpec } from 'kubernetes-types/core/v1.d.ts';
-import { parseSchedulerMessage } from '../../../protocol/scheduler-message.ts';
+import { parseSchedulerMessage } from '../../../read-cluster/scheduler-message.ts';
 import {
   DryRun,
   type DryRunCluster,

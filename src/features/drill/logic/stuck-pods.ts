@@ -1,5 +1,5 @@
 import type { PendingPods } from './types.ts';
-import { warningsByObject, whyNotReady } from '../../../protocol/not-ready.ts';
+import { warningsByObject, whyNotReady } from '../../../read-cluster/not-ready.ts';
 import {
   type HeadlessCluster,
   isPodFinished,

@@ -3,7 +3,7 @@ import { Cluster } from '../../../mistakes/cluster.ts';
 import { findMistakes } from '../../../mistakes/index.ts';
 import { byEvidence } from '../../../mistakes/model.ts';
 import { SETTLED_US } from '../../../protocol/fresh-session.ts';
-import { whyNotReady } from '../../../protocol/not-ready.ts';
+import { whyNotReady } from '../../../read-cluster/not-ready.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { fileMistakes, filesOf } from './check/file-mistakes.ts';
 import { withUnexplained } from './check/unexplained.ts';

@@ -1,7 +1,7 @@
 import type { Fix, Mistake, Side } from '../../../mistakes/model.ts';
 import type { FieldPath } from '../../../mistakes/spec/references.ts';
 import type { ImportProblem, ObjectName } from '../../../protocol/import.ts';
-import type { ImportLimit } from '../../../protocol/import-limit.ts';
+import type { ImportLimit } from '../../../read-cluster/import-limit.ts';
 import type { KubernetesVersion } from '../../../protocol/index.ts';
 import type { SessionFile } from '../../../protocol/session-file.ts';
 

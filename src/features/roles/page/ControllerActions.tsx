@@ -4,7 +4,7 @@ import { beatsOf, lastBeatUs, tracePath } from '../../../app/stage/heartbeats/tr
 import type { Size } from '../../../app/stage/layout/layout.ts';
 import { PLAYED } from '../../../app/stage/layout/played.ts';
 import { store } from '../../../app/state/index.ts';
-import { keyOf } from '../../../app/state/objects.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { inputsOf, type Inputs, type NodeInput, type SetInput } from '../logic/inputs.ts';
 import { createPod, deletePod, evictPods, markNotReady, removeTaints, type Move } from '../logic/moves.ts';

@@ -5,7 +5,7 @@ import type { Size } from '../../../app/stage/layout/layout.ts';
 import { hasQueueRow, PLAYED } from '../../../app/stage/layout/played.ts';
 import { played } from '../../../app/stage/played-cards.ts';
 import { store } from '../../../app/state/index.ts';
-import { keyOf, requestsOf } from '../../../app/state/objects.ts';
+import { keyOf, requestsOf } from '../../../read-cluster/objects.ts';
 import { memoryText } from '../../../app/ui/amounts.ts';
 import { isReady } from '../../../protocol/index.ts';
 import type { Inputs } from '../logic/inputs.ts';

@@ -4,7 +4,7 @@ import { SECOND_US } from '../../../../protocol/time.ts';
 import type { ViewName } from '../../../../protocol/views.ts';
 import type { Component } from '../../../stage/failures/outage.ts';
 import { nodeNameOf } from '../../../state/index.ts';
-import { isLost } from '../../../state/objects.ts';
+import { isLost } from '../../../../read-cluster/objects.ts';
 import type { NodeSigns } from './node-signs.ts';
 import type { PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';

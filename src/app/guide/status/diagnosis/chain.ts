@@ -3,7 +3,7 @@ import { type Language, translate } from '../../../i18n/index.ts';
 import { endpointsOf } from '../../../state/endpoints.ts';
 import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/calls.ts';
-import { keyOf, splitObjectKey } from '../../../state/objects.ts';
+import { keyOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { workloadOf } from '../../../state/workload.ts';
 import type { World } from '../../../state/world.ts';
 import type { Problem } from './diagnose.ts';

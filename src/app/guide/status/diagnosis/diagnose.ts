@@ -1,7 +1,7 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import type { Outage } from '../../../stage/failures/outage.ts';
 import { eventUidOf, nodeNameOf, type Store } from '../../../state/index.ts';
-import { isOwnPod } from '../../../state/objects.ts';
+import { isOwnPod } from '../../../../read-cluster/objects.ts';
 import { keyOf, objectsOf } from '../../../views/drawing/workloads.ts';
 import type { StatusFacts } from '../facts.ts';
 import { certificateSigns } from './certificate-signs.ts';

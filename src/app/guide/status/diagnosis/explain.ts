@@ -1,7 +1,7 @@
 import type { Mistake } from '../../../../mistakes/model.ts';
 import { withoutLines, wordsOf as mistakeWords } from '../../../../mistakes/words.ts';
 import type { ViewName } from '../../../../protocol/views.ts';
-import { parseSchedulerMessage } from '../../../../protocol/scheduler-message.ts';
+import { parseSchedulerMessage } from '../../../../read-cluster/scheduler-message.ts';
 import { fillIn, translate, whyText, type Language } from '../../../i18n/index.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';

@@ -4,7 +4,7 @@ import { movable, nodeFailureOf, type NodeFailure } from '../../../stage/failure
 import { conditionOf, isReady, pressuresOf } from '../../../state/index.ts';
 import { createdUs } from '../../../views/drawing/records.ts';
 import { objectsOf } from '../../../views/drawing/workloads.ts';
-import { isLost } from '../../../state/objects.ts';
+import { isLost } from '../../../../read-cluster/objects.ts';
 import { isProxyDown } from './request-signs.ts';
 import type { Moment, Signs } from './signs.ts';
 

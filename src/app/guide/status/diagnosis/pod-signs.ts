@@ -1,9 +1,9 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import type { ContainerReading, ObjectRecord } from '../../../../protocol/index.ts';
-import { whyNotReady, type ContainerSigns, type Warning } from '../../../../protocol/not-ready.ts';
-import { parseSchedulerMessage } from '../../../../protocol/scheduler-message.ts';
+import { whyNotReady, type ContainerSigns, type Warning } from '../../../../read-cluster/not-ready.ts';
+import { parseSchedulerMessage } from '../../../../read-cluster/scheduler-message.ts';
 import { parseTime, SECOND_US } from '../../../../protocol/time.ts';
-import { specOf } from '../../../registry/stand-ins/containers.ts';
+import { specOf } from '../../../../read-cluster/containers.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { conditionOf, isReady, nodeNameOf, splitObjectKey, type World } from '../../../state/index.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';

@@ -15,7 +15,7 @@ import { keyOf, objectsOf, selects } from '../../../views/drawing/workloads.ts';
 import { askedName, ipOf, isResolved, mainOf, nameOf, onwardOf, portOf } from '../../../views/network/requests.ts';
 import { portsOf } from '../../../views/network/services.ts';
 import { lastAction } from '../../../state/actions.ts';
-import { isLost } from '../../../state/objects.ts';
+import { isLost } from '../../../../read-cluster/objects.ts';
 import { readingOf } from './pod-signs.ts';
 import type { Moment, Signs } from './signs.ts';
 import { calledService } from '../../../state/calls.ts';

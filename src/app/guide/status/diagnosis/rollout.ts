@@ -1,7 +1,7 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { conditionOf, isReady, namespaceFlag, nodeNameOf, type World } from '../../../state/index.ts';
 import { lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
-import { isLost } from '../../../state/objects.ts';
+import { isLost } from '../../../../read-cluster/objects.ts';
 import type { Problem } from './diagnose.ts';
 import { namesOf } from './signs.ts';
 

@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { warningsByObject, type Warning } from '../../../../protocol/not-ready.ts';
+import { warningsByObject, type Warning } from '../../../../read-cluster/not-ready.ts';
 import type { Store, World } from '../../../state/index.ts';
 
 /** The cluster at the time being viewed. */

@@ -1,8 +1,8 @@
-import type { Warning } from '../../../../protocol/not-ready.ts';
+import type { Warning } from '../../../../read-cluster/not-ready.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { conditionOf, splitObjectKey, type World } from '../../../state/index.ts';
 import { lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
-import { isLost } from '../../../state/objects.ts';
+import { isLost } from '../../../../read-cluster/objects.ts';
 import { namesOf, type Signs } from './signs.ts';
 
 function desiredOf({ resource, object: { spec, status } }: ObjectRecord): number {

@@ -15,7 +15,7 @@ import { readFacts } from '../../../../app/guide/status/facts.ts';
 import { type Language, translate } from '../../../../app/i18n/index.ts';
 import { podView } from '../../../../app/stage/pod-view.ts';
 import { eventUidOf, nodeNameOf, type Store } from '../../../../app/state/index.ts';
-import { isLost } from '../../../../app/state/objects.ts';
+import { isLost } from '../../../../read-cluster/objects.ts';
 import { objectsOf } from '../../../../app/views/drawing/workloads.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import type { Trouble, Work } from './standing.ts';

@@ -1,6 +1,6 @@
 import { compact } from '../../../../app/guide/document/model.ts';
 import { type Language, type Translate, translate } from '../../../../app/i18n/index.ts';
-import { statusesOf } from '../../../../app/registry/stand-ins/containers.ts';
+import { statusesOf } from '../../../../read-cluster/containers.ts';
 import { kubectl } from '../../../../app/stage/interactions/actions.ts';
 import { conditionOf, namespaceFlag, type Store, type World } from '../../../../app/state/index.ts';
 import { ownerKeyOf, recordingOf } from '../../../../app/views/drawing/recording.ts';

@@ -1,6 +1,6 @@
 import { compact } from '../../../../app/guide/document/model.ts';
 import { translate } from '../../../../app/i18n/index.ts';
-import { runsStandIn, isStandIn, specOf, statusesOf } from '../../../../app/registry/stand-ins/containers.ts';
+import { runsStandIn, isStandIn, specOf, statusesOf } from '../../../../read-cluster/containers.ts';
 import { store } from '../../../../app/state/index.ts';
 import { objectsOf } from '../../../../app/views/drawing/workloads.ts';
 import { shortLabel } from '../../../../mistakes/words.ts';

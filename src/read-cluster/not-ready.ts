@@ -1,8 +1,8 @@
 // index.ts doesn't export this file, so that it stays out of the page's first download.
 import type { ContainerStateTerminated, ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
-import type { ContainerReading } from './index.ts';
-import { parseTime } from './time.ts';
+import type { ContainerReading } from '../protocol/index.ts';
+import { parseTime } from '../protocol/time.ts';
 
 /** A Warning event. */
 export interface Warning {

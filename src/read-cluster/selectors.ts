@@ -1,5 +1,5 @@
-import { selectorFromLabelSelector, selectorFromSet, type Labels } from '../../simulation/apimachinery/labels.ts';
-import type { LabelSelector } from '../../simulation/apimachinery/meta.ts';
+import { selectorFromLabelSelector, selectorFromSet, type Labels } from '../simulation/apimachinery/labels.ts';
+import type { LabelSelector } from '../simulation/apimachinery/meta.ts';
 
 export type Selector = LabelSelector;
 

@@ -1,6 +1,6 @@
-import type { Amounts, Condition, ObjectRecord } from '../../protocol/index.ts';
+import type { Amounts, Condition, ObjectRecord } from '../protocol/index.ts';
 
-export { type Condition, conditionOf, isReady, nodeNameOf } from '../../protocol/index.ts';
+export { type Condition, conditionOf, isReady, nodeNameOf } from '../protocol/index.ts';
 
 /** Resource, namespace ('' when it has none) and name of an object key such as `pods/default/web`. */
 export interface ObjectName {

@@ -1,5 +1,5 @@
-import type { ObjectRecord } from '../../../protocol/index.ts';
-import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
+import type { ObjectRecord } from '../protocol/index.ts';
+import { STAND_IN_DIGEST } from '../protocol/stand-in.ts';
 
 /** The fields of a container's status that stand-ins depend on. */
 export interface ContainerStatus {

@@ -1,6 +1,6 @@
 import type { ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
 import { expect, test } from 'vitest';
-import type { ContainerReading } from './index.ts';
+import type { ContainerReading } from '../protocol/index.ts';
 import { warningsByObject, whyNotReady } from './not-ready.ts';
 
 const podWith = (status: Partial<ContainerStatus>): Pod => ({
