@@ -6,7 +6,7 @@ import { workloadsOf } from '../../src/app/stage/desired-state/workloads.ts';
 import { parseCardId } from '../../src/app/stage/layout/control-plane.ts';
 import { bottomOf, centerOf, rightOf } from '../../src/app/stage/layout/geometry.ts';
 import { layoutStage, type Layout } from '../../src/app/stage/layout/layout.ts';
-import { endpointsOf } from '../../src/app/state/endpoints.ts';
+import { endpointsOf } from '../../src/read-cluster/endpoints.ts';
 import { refersTo } from '../../src/app/state/highlight.ts';
 
 import type { Drawing, Rect, Room, Style } from '../../src/app/views/drawing/model.ts';

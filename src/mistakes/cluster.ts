@@ -2,6 +2,7 @@ import { groupBy, memoized } from '../protocol/collections.ts';
 import type { ObjectName } from '../protocol/import.ts';
 import type { ContainerReading, Reading, TrafficStreamInspection } from '../protocol/index.ts';
 import { type Warning, warningsByObject } from '../read-cluster/not-ready.ts';
+import { LAST_APPLIED } from '../read-cluster/objects.ts';
 import { controllerOf, type KubeObject } from '../simulation/apimachinery/meta.ts';
 import { keyOfName } from './model.ts';
 import { isSimilar } from './names.ts';
@@ -10,7 +11,6 @@ import type { Objects } from './spec/variables.ts';
 
 export const SYSTEM_NAMESPACE = /^(kube-system|kube-flannel|ingress-nginx|nginx-gateway|local-path-storage)$/;
 const CREATES_NO_PODS = /Monitor|Rule|Secret|Certificate|Issuer|Policy|Route|Gateway|VirtualService|Config|Scale/;
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 export interface Stream extends Pick<TrafficStreamInspection, 'service' | 'port' | 'host' | 'path' | 'via'> {
   /** How many of its recent requests fail. */

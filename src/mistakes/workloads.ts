@@ -3,13 +3,14 @@ import type { Container, ContainerStatus, Pod, PodSpec } from 'kubernetes-types/
 import { groupBy, memoized } from '../protocol/collections.ts';
 import { type NotReady, whyNotReady } from '../read-cluster/not-ready.ts';
 import { STAND_IN_DIGEST } from '../protocol/stand-in.ts';
-import { findCondition } from '../simulation/apimachinery/conditions.ts';
+import { isReady, isTrue } from '../read-cluster/objects.ts';
+import { selectsLabels } from '../read-cluster/selectors.ts';
+import { podsOf, revisionOf } from '../read-cluster/workloads.ts';
 import { controllerOf, type KubeObject } from '../simulation/apimachinery/meta.ts';
 import type { Cluster } from './cluster.ts';
 import type { Side, Symptom } from './model.ts';
 import { inPod, valueAt } from './sides.ts';
 import { placedContainers, podSpecPath } from './spec/references.ts';
-import { selectsLabels } from './spec/selects.ts';
 import { type Setting, settingsOf } from './spec/settings.ts';
 import type { Objects, PodSource } from './spec/variables.ts';
 
@@ -61,11 +62,6 @@ export interface Program {
   readonly trouble: Trouble | undefined;
 }
 
-export const isTrue = ({ status }: KubeObject, condition: string): boolean =>
-  findCondition(status?.conditions, condition)?.status === 'True';
-
-const revisionOf = ({ metadata }: KubeObject): unknown => metadata.annotations?.['deployment.kubernetes.io/revision'];
-
 /** The objects that create a workload's current pods. */
 export function creatorsOf(cluster: Cluster, object: KubeObject): readonly KubeObject[] {
   if (object.kind === 'CronJob') return cluster.childrenOf(object).slice(-1);
@@ -77,11 +73,11 @@ export function creatorsOf(cluster: Cluster, object: KubeObject): readonly KubeO
 const stableLabels = (labels: Workload['labels'] = {}): Workload['labels'] =>
   Object.fromEntries(Object.entries(labels).filter(([key]) => !/(^|\/)controller-uid$/.test(key)));
 
-function podsOf(cluster: Cluster, object: KubeObject): KubeObject[] {
+function currentPodsOf(cluster: Cluster, object: KubeObject): KubeObject[] {
   if (object.kind === 'Pod') return object.status ? [object] : [];
   const revision: string | undefined = object.status?.updateRevision;
   return creatorsOf(cluster, object)
-    .flatMap((one) => cluster.childrenOf(one))
+    .flatMap((one) => podsOf(cluster, one))
     .filter(({ metadata }) => !revision || metadata.labels?.['controller-revision-hash'] === revision);
 }
 
@@ -93,13 +89,10 @@ function symptomOf(pod: KubeObject, { isUnschedulable, troubled }: NotReady): Sy
 }
 
 function troubleOf(cluster: Cluster, pod: KubeObject): Trouble | [] {
-  if (
-    isTrue(pod, 'Ready') &&
-    !pod.status.containerStatuses?.some(({ restartCount }: ContainerStatus) => restartCount > 0)
-  )
+  if (isReady(pod) && !pod.status.containerStatuses?.some(({ restartCount }: ContainerStatus) => restartCount > 0))
     return [];
   const why = whyNotReady(pod as Pod, { warnings: cluster.warningsOf(pod) });
-  if (pod.status?.phase === 'Succeeded' || (isTrue(pod, 'Ready') && !why.troubled)) return [];
+  if (pod.status?.phase === 'Succeeded' || (isReady(pod) && !why.troubled)) return [];
   const log =
     why.troubled?.exit && cluster.historyOf(pod, why.troubled.status.name).findLast(({ exit }) => exit)?.lastLogLine;
   return { ...why, pod, symptom: symptomOf(pod, why), log: log ?? '' };
@@ -112,7 +105,7 @@ export const workloadsIn = memoized((cluster: Cluster): Workload[] => {
     const spec: PodSpec | undefined = template?.spec;
     if (!spec?.containers || controllerOf(object)) return [];
     const { name = '', namespace = '' } = object.metadata;
-    const [labels, pods] = [stableLabels(template!.metadata?.labels), podsOf(cluster, object)];
+    const [labels, pods] = [stableLabels(template!.metadata?.labels), currentPodsOf(cluster, object)];
     const isDone = creatorsOf(cluster, object).some((one) => isTrue(one, 'Complete'));
     const troubles = isDone ? [] : pods.flatMap((pod) => troubleOf(cluster, pod));
     const isSelectedBy = (service: KubeObject): boolean =>

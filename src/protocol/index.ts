@@ -33,7 +33,6 @@ export { CURRENT_REVISION } from './revision.ts';
 export { describeCommand, type Hang, HangPolicy, type HangReport } from './hang.ts';
 export type * from './insides/index.ts';
 export { Messages } from './messages.ts';
-export * from './objects.ts';
 export { withoutExitCode, withoutOutcomes } from './outcomes.ts';
 export * from './records.ts';
 export { groupsOf } from './node-groups.ts';

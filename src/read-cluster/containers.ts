@@ -1,26 +1,6 @@
+import type { Container, ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../protocol/index.ts';
 import { STAND_IN_DIGEST } from '../protocol/stand-in.ts';
-
-/** The fields of a container's status that stand-ins depend on. */
-export interface ContainerStatus {
-  readonly name: string;
-  readonly imageID?: string;
-  readonly ready?: boolean;
-  readonly state?: {
-    readonly waiting?: { readonly reason?: string; readonly message?: string };
-    readonly running?: { readonly startedAt?: string };
-    readonly terminated?: { readonly exitCode: number; readonly reason?: string };
-  };
-}
-
-type Probes = Partial<
-  Record<'startupProbe' | 'readinessProbe', { readonly initialDelaySeconds?: number; readonly periodSeconds?: number }>
->;
-
-interface ContainerSpec extends Probes {
-  readonly name: string;
-  readonly image: string;
-}
 
 /** The statuses of a pod's init containers and containers. */
 export const statusesOf = ({ object: { status } }: ObjectRecord): readonly ContainerStatus[] => [
@@ -28,8 +8,8 @@ export const statusesOf = ({ object: { status } }: ObjectRecord): readonly Conta
   ...(status?.containerStatuses ?? []),
 ];
 
-export const specOf = ({ object: { spec } }: ObjectRecord, { name }: ContainerStatus): ContainerSpec =>
-  [...(spec.initContainers ?? []), ...spec.containers].find((container: ContainerSpec) => container.name === name);
+export const specOf = ({ object: { spec } }: ObjectRecord, { name }: ContainerStatus): Container & { image: string } =>
+  [...(spec.initContainers ?? []), ...spec.containers].find((container: Container) => container.name === name);
 
 export const failsToPull = ({ state }: ContainerStatus): boolean =>
   /^(ErrImage|ImagePull)/.test(state?.waiting?.reason ?? '');

@@ -1,4 +1,3 @@
-// index.ts doesn't export this file, so that it stays out of the page's first download.
 import type { ContainerStateTerminated, ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import type { ContainerReading } from '../protocol/index.ts';

@@ -1,6 +1,10 @@
-import type { Amounts, Condition, ObjectRecord } from '../protocol/index.ts';
+// Keys, lists, metadata and conditions, for objects of any kind.
+import type { ObjectRecord } from '../protocol/index.ts';
+import { parseTime } from '../protocol/time.ts';
+import type { KubeObject } from '../simulation/apimachinery/meta.ts';
+import type { AnyObject, ClusterReader } from './reader.ts';
 
-export { type Condition, conditionOf, isReady, nodeNameOf } from '../protocol/index.ts';
+export const objectOf = (one: AnyObject): KubeObject => ('metadata' in one ? one : one.object);
 
 /** Resource, namespace ('' when it has none) and name of an object key such as `pods/default/web`. */
 export interface ObjectName {
@@ -18,39 +22,42 @@ export function splitObjectKey(key: string): ObjectName {
 export const keyOf = ({ resource, object: { metadata } }: ObjectRecord): string =>
   `${resource}/${metadata.namespace}/${metadata.name}`;
 
-/** A node's active problem conditions, such as MemoryPressure. */
-export const pressuresOf = ({ object }: ObjectRecord): readonly string[] =>
-  ((object['status']?.conditions ?? []) as readonly Condition[])
-    .filter(({ type, status }) => type !== 'Ready' && status === 'True')
-    .map(({ type }) => type);
+/** The last part of a key or of `namespace/name`. */
+export const nameIn = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 
-/** Whether this is a user's pod, meaning one outside kube-system. */
-export const isOwnPod = ({ resource, object }: ObjectRecord): boolean =>
-  resource === 'pods' && object.metadata.namespace !== 'kube-system';
+/** All objects of a resource such as `pods`, ordered by key. */
+export const objectsOf = (world: ClusterReader, resource: string): ObjectRecord[] =>
+  world.byResource.keys(resource).map((key) => world.object(key)!);
 
-export const isRunning = ({ object }: ObjectRecord): boolean => object['status']?.phase === 'Running';
+/** The objects of a resource that the namespace filter shows. */
+export const shownOf = (world: ClusterReader, resource: string): ObjectRecord[] =>
+  world.byResource.keys(resource).flatMap((key) => (world.filter.shows(key) ? world.object(key)! : []));
 
-/** The total resource requests of these pods, excluding those that succeeded or failed. */
-export function requestsOf(pods: readonly (ObjectRecord | undefined)[]): Amounts {
-  let [cpuMillicores, memoryBytes] = [0, 0];
-  for (const record of pods) {
-    const phase: unknown = record?.object['status']?.phase;
-    if (!record?.pod || phase === 'Succeeded' || phase === 'Failed') continue;
-    cpuMillicores += record.pod.requests.cpuMillicores;
-    memoryBytes += record.pod.requests.memoryBytes;
-  }
-  return { cpuMillicores, memoryBytes };
+export const createdUs = ({ object }: ObjectRecord): number => parseTime(object.metadata.creationTimestamp);
+
+export const isInKubeSystem = ({ object }: ObjectRecord): boolean => object.metadata.namespace === 'kube-system';
+
+export const isTerminating = (one: AnyObject): boolean => !!objectOf(one).metadata.deletionTimestamp;
+
+/** The UID by which events refer to an object. For a mirror pod, it's that of the static pod. */
+export const eventUidOf = ({ object: { metadata } }: ObjectRecord): string =>
+  metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid!;
+
+/** A condition in an object's status, such as `Ready`. */
+export interface Condition {
+  readonly type: string;
+  readonly status: string;
+  readonly lastTransitionTime?: string;
+  readonly reason?: string;
+  readonly message?: string;
 }
 
-/** The owner that manages an object, if there is one. */
-export function controllerOf(
-  record: ObjectRecord,
-): { readonly kind: string; readonly name: string; readonly uid: string } | undefined {
-  return record.object.metadata.ownerReferences?.find((reference) => reference.controller === true);
-}
+export const conditionOf = (one: AnyObject, type: string): Condition | undefined =>
+  objectOf(one).status?.conditions?.find((condition: Condition) => condition.type === type);
 
-export const controllerUid = (record: ObjectRecord): string | undefined => controllerOf(record)?.uid;
+export const isTrue = (one: AnyObject, condition: string): boolean => conditionOf(one, condition)?.status === 'True';
 
-/** Whether the pod was deleted or has terminated. */
-export const isLost = ({ object }: ObjectRecord): boolean =>
-  object.metadata.deletionTimestamp !== undefined || ['Failed', 'Succeeded'].includes(object['status']?.phase);
+export const isReady = (one: AnyObject): boolean => isTrue(one, 'Ready');
+
+/** `kubectl apply` stores the file that it sent in this annotation. */
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

@@ -1,5 +1,9 @@
+import type { ObjectRecord } from '../protocol/index.ts';
 import { selectorFromLabelSelector, selectorFromSet, type Labels } from '../simulation/apimachinery/labels.ts';
 import type { LabelSelector } from '../simulation/apimachinery/meta.ts';
+import { objectOf } from './objects.ts';
+import type { AnyObject } from './reader.ts';
+import type { PodLike } from './workloads.ts';
 
 export type Selector = LabelSelector;
 
@@ -18,3 +22,26 @@ export const requirementsOf = ({
     ...Object.entries(matchLabels).map(([key, value]) => ({ key, selector: { matchLabels: { [key]: value } } })),
     ...matchExpressions.map((one) => ({ key: one.key, selector: { matchExpressions: [one] } })),
   ].map((one) => ({ ...one, text: selectorFromLabelSelector(one.selector).toString() }));
+
+/** The pod selector of a Service, a NetworkPolicy, a PodDisruptionBudget or a workload. Undefined selects nothing. */
+export function selectorOf(one: AnyObject | undefined): Selector | undefined {
+  if (!one) return undefined;
+  const { spec } = objectOf(one);
+  const type = 'metadata' in one ? one.kind : one.resource;
+  if (type === 'NetworkPolicy' || type === 'networkpolicies') return spec?.podSelector ?? {};
+  if (type !== 'Service' && type !== 'services') return spec?.selector ?? undefined;
+  // A Service has only labels, and selects nothing without them.
+  return Object.keys(spec?.selector ?? {}).length > 0 ? { matchLabels: spec.selector } : undefined;
+}
+
+/** Whether an object's selector matches these labels, whatever their namespace. */
+export function selectsLabels(one: AnyObject | undefined, labels: Labels | undefined): boolean {
+  const selector = selectorOf(one);
+  return selector !== undefined && matches(selector, labels ?? {});
+}
+
+/** Whether an object selects a pod, or the pods of a template, in its own namespace. */
+export function selects(one: AnyObject | undefined, pod: PodLike | ObjectRecord): boolean {
+  const { namespace, labels } = ('metadata' in pod ? pod : pod.object).metadata;
+  return one !== undefined && objectOf(one).metadata.namespace === namespace && selectsLabels(one, labels);
+}

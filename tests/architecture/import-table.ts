@@ -18,7 +18,7 @@ const world = [...ground, 'yaml', 'simulation/linux', 'simulation/kinds', 'simul
 const types = ['kubernetes-types'];
 /** What a component shows of itself has one type, for it and for the page. */
 const shown = ['protocol/insides'];
-const ui = ['react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zustand', 'lucide-react'];
+const ui = [...types, 'react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zustand', 'lucide-react'];
 const editor = ['codemirror', '@codemirror', '@lezer', '@replit/codemirror-vim'];
 const charts = ['d3-scale', 'd3-shape', '@tanstack/react-virtual'];
 const terminal = ['@xterm', 'xterm-readline', 'dompurify'];
@@ -153,7 +153,7 @@ export const importTable: readonly Room[] = [
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
   { room: 'app/i18n', mayImport: ['protocol/korean', 'protocol/time.ts'], packages: ['i18next', 'react'] },
-  { room: 'app/ui', mayImport: ['app/i18n'], packages: [...ui, 'react-error-boundary'] },
+  { room: 'app/ui', mayImport: ['app/i18n'], typesOnly: ['read-cluster'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
   {
     room: 'app/state',
@@ -179,7 +179,7 @@ export const importTable: readonly Room[] = [
   { room: 'app/registry/components', mayImport: view, packages: ui },
   { room: 'app/registry/stand-ins', mayImport: view, packages: ui },
   { room: 'app/registry/routing', mayImport: view, packages: [] },
-  { room: 'app/registry/attachments', mayImport: view, packages: [] },
+  { room: 'app/registry/attachments', mayImport: view, packages: types },
   { room: 'app/registry/faults', mayImport: [...view, 'app/registry/components'], packages: [] },
   {
     room: 'app/export',
@@ -210,7 +210,7 @@ export const importTable: readonly Room[] = [
     mayImport: [...view, 'app/registry/**', 'app/stage/**', 'app/views/drawing', 'yaml'].concat(
       name === 'capacity' ? ['simulation/cluster'] : [],
     ),
-    packages: [...ui, ...charts, ...types, ...(name === 'app' ? ['@dagrejs/dagre'] : [])],
+    packages: [...ui, ...charts, ...(name === 'app' ? ['@dagrejs/dagre'] : [])],
   })),
   ...['dns', 'queue'].map((name) => ({
     room: `app/views/${name}`,
@@ -219,7 +219,7 @@ export const importTable: readonly Room[] = [
       'app/stage',
       ...['drawing', 'data', 'pod', 'capacity', 'network'].map((one) => `app/views/${one}`),
     ],
-    packages: [...ui, ...types],
+    packages: [...ui],
   })),
   {
     room: 'app/views/helm',
@@ -278,7 +278,7 @@ export const importTable: readonly Room[] = [
       'app/views/network',
       'mistakes',
     ],
-    packages: [...ui, ...types],
+    packages: [...ui],
   },
   {
     room: 'app',

@@ -1,6 +1,6 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { endpointsOf } from '../../src/app/state/endpoints.ts';
+import { endpointsOf } from '../../src/read-cluster/endpoints.ts';
 import { store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { captionShows, find, press } from '../harness/app/find.ts';

@@ -1,5 +1,6 @@
 // The lines that the tester types into the terminal.
-import { splitObjectKey, store } from '../../src/app/state/index.ts';
+import { store } from '../../src/app/state/index.ts';
+import { splitObjectKey } from '../../src/read-cluster/objects.ts';
 
 /** None of these changes the cluster, although some look as if they would. */
 export const READS = [

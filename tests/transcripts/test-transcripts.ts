@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { podView } from '../../src/app/stage/pod-view.ts';
 import { cellText } from '../../src/protocol/index.ts';
+import { podStatusOf } from '../../src/read-cluster/pod-status.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import { recordOf } from '../../src/simulation/cluster/observe/object-record.ts';
 import { kindByKind } from '../../src/simulation/kinds/registry.ts';
@@ -20,7 +20,7 @@ function differencesOf(object: KubeObject, nowUs: number): readonly (readonly st
   const printed = new Map(row(object, nowUs).map((cell, at) => [columns[at]!.name, String(cell ?? '')]));
   const shown = new Map(Object.entries(record.cells).map(([heading, cell]) => [heading, cellText(cell, nowUs)]));
   if (record.pod) {
-    const { status, restarts } = podView(record);
+    const { status, restarts } = podStatusOf(record);
     shown.set('Status', status);
     // kubectl prints the time of the last restart after the count.
     shown.set('Restarts', printed.get('Restarts')!.replace(/^\d+/, String(restarts)));

@@ -1,7 +1,7 @@
 // Every view, on random clusters, in every room and both languages.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { changeLanguage, type TextBundle } from '../../src/app/i18n/index.ts';
-import { lineageOf } from '../../src/app/panels/inspector/owner-levels.ts';
+import { lineageRows } from '../../src/app/panels/inspector/owner-levels.ts';
 import { isOwnConfig } from '../../src/app/state/index.ts';
 import { drawAll, fit, omittedIn } from '../../src/app/views/drawing/fit.ts';
 import type { Drawing, Figure, Room } from '../../src/app/views/drawing/model.ts';
@@ -75,7 +75,7 @@ export function testEveryView({ seed, nodes, workloads }: Record<'seed' | 'nodes
     const pods = [...(await podStatuses()).keys()];
     for (const key of ['deployments', 'statefulsets', 'jobs'].flatMap((resource) => world.byResource.keys(resource))) {
       const own = pods.filter((pod) => pod.startsWith(`${key.replace(/^\w+/, 'pods')}-`));
-      const listed = lineageOf(world, key).flatMap(({ keys }) => keys);
+      const listed = lineageRows(world, key).flatMap(({ keys }) => keys);
       expect(listed.filter((one) => one.startsWith('pods/')).toSorted(), key).toEqual(own.toSorted());
     }
   });

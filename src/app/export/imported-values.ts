@@ -1,5 +1,6 @@
 import type { Behavior } from '../../protocol/behavior.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../protocol/index.ts';
+import { LAST_APPLIED } from '../../read-cluster/objects.ts';
 import { splitDocuments, toYaml, tryYaml } from '../../yaml/index.ts';
 import { callsOf } from '../../protocol/behavior-fields.ts';
 
@@ -8,8 +9,6 @@ type Log = { readonly commands: readonly LoggedCommand[] };
 export type Logs = Pick<SessionFile, 'commands' | 'futures' | 'bookmarks'>;
 /** Gets a value and a key that says where it's used. Returns what replaces it. */
 type Replace = (key: string, value: string) => string;
-
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 export const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {});

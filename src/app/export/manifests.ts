@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../protocol/index.ts';
+import { controllerOf } from '../../read-cluster/owners.ts';
 import { toYaml } from '../../yaml/index.ts';
-import { controllerOf } from '../state/index.ts';
 
 type Fields = Record<string, unknown>;
 

@@ -1,6 +1,7 @@
 import { useStore } from 'zustand';
+import { splitObjectKey } from '../../read-cluster/objects.ts';
 import { useTexts } from '../i18n/index.ts';
-import { splitObjectKey, store } from '../state/index.ts';
+import { store } from '../state/index.ts';
 import { eventsAbout, type ShownEvent } from './shown-event.ts';
 import './events.css';
 

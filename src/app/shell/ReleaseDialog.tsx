@@ -1,9 +1,10 @@
 import { useEffect, useState, type FormEvent } from 'react';
+import { splitObjectKey } from '../../read-cluster/objects.ts';
 import { useTexts } from '../i18n/index.ts';
 import { IMAGE_PATTERN, setImageCommand } from '../stage/desired-state/commands.ts';
 import { kubectl } from '../stage/interactions/actions.ts';
 import { nextVersionOf, releasedKey } from '../stage/interactions/changes/release.ts';
-import { splitObjectKey, store } from '../state/index.ts';
+import { store } from '../state/index.ts';
 import { Dialog } from '../ui/Dialog.tsx';
 import { Button } from '../ui/index.ts';
 import { Field } from '../ui/Field.tsx';

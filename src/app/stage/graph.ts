@@ -1,5 +1,6 @@
 import type { Node, NodeTypes } from '@xyflow/react';
-import { splitObjectKey, type Target } from '../state/index.ts';
+import { splitObjectKey } from '../../read-cluster/objects.ts';
+import type { Target } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { ControlPlaneNode } from './components/ControlPlaneNode.tsx';
 import { KUBECTL, KubectlNode } from './components/KubectlNode.tsx';

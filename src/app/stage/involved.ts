@@ -2,10 +2,11 @@ import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../protocol/index.ts';
 import { resourceOfKind } from '../../protocol/stage-subjects.ts';
+import { nodeNameOf } from '../../read-cluster/pods.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
-import { nodeNameOf, refersTo, type PlaybackState, type World } from '../state/index.ts';
+import { refersTo, type PlaybackState, type World } from '../state/index.ts';
 import { useThrottled } from '../ui/index.ts';
-import { belongsTo } from './pod-view.ts';
+import { isRelated } from './pod-view.ts';
 
 /** Limits on what is examined, so that the cost doesn't grow with the cluster. */
 const [MAX_OBJECTS, MAX_NODES] = [60, 12];
@@ -25,7 +26,7 @@ function keysOf(world: World, name: string): string[] {
     .filter((key) => refersTo(name, key))
     .slice(0, MAX_OBJECTS);
   const owners = objects.filter((key) => !/^(pods|nodes)\//.test(key));
-  const isOwned = (pod: ObjectRecord): boolean => owners.some((key) => belongsTo(pod, key));
+  const isOwned = (pod: ObjectRecord): boolean => owners.some((key) => isRelated(pod, key));
   const pods = byResource
     .keys('pods')
     .filter((key) => objects.includes(key) || !key.startsWith('pods/kube-'))

@@ -15,7 +15,7 @@ import type { Viewport } from './layout/viewport.ts';
 import { Routes } from './layout/route.ts';
 import type { TrafficInput } from './layout/traffic.ts';
 import { useCalls } from './traffic/useCalls.ts';
-import { troubledServices } from '../state/endpoints.ts';
+import { troubledServices } from '../../read-cluster/endpoints.ts';
 import { rulesFor, useEntries } from './traffic/entries.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
 import { usePlayedCards } from './played-cards.ts';

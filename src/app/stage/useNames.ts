@@ -1,7 +1,8 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { splitObjectKey } from '../../read-cluster/objects.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
-import { splitObjectKey, type World } from '../state/index.ts';
+import type { World } from '../state/index.ts';
 import { fitsIn, textWidth } from './layout/names.ts';
 import { workloadLabel } from './pod-view.ts';
 import { type Fits, sharedPrefix, shorten, shortNames } from './short-names.ts';

@@ -1,16 +1,17 @@
 import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { nodeHealthOf } from '../../read-cluster/nodes.ts';
+import { podStatusOf } from '../../read-cluster/pod-status.ts';
+import { nodeNameOf } from '../../read-cluster/pods.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
-import { listedPods, nodeNameOf, type PlaybackState, type World } from '../state/index.ts';
+import { listedPods, type PlaybackState, type World } from '../state/index.ts';
 import { useThrottled } from '../ui/index.ts';
 import { nodeFailureOf } from './failures/node-failure.ts';
 import { keeping, LOOK_MS } from './failures/useNodeFailure.ts';
 import { InvolvedContext } from './involved.ts';
 import { MAX_FITTED_NODES } from './layout/layout.ts';
 import { placeOf } from './layout/route.ts';
-import { nodeView } from './node-view.ts';
 import { usePullHint } from './nodes/PullHint.tsx';
-import { podView } from './pod-view.ts';
 
 /** The name of the node that an object or actor is, or runs on. */
 export function nodeOf(world: World, key: string): string {
@@ -29,8 +30,8 @@ interface Trouble {
 /** Returns a selector for the nodes in trouble. It examines pods only when an object has changed. */
 function troubleIn(world: World): (state: PlaybackState) => Trouble {
   const isUnhealthy = (name: string): boolean =>
-    ['bad', 'lost'].includes(nodeView(world.object(`nodes/${name}`)).tone) ||
-    listedPods(world.podsByNode.keys(name), world).some((key) => podView(world.object(key)!).tone === 'bad');
+    ['bad', 'lost'].includes(nodeHealthOf(world.object(`nodes/${name}`)).tone) ||
+    listedPods(world.podsByNode.keys(name), world).some((key) => podStatusOf(world.object(key)!).tone === 'bad');
   let [revision, unhealthy]: [number, string[]] = [-1, []];
   const names = (): readonly string[] =>
     world.machinesByRole.count('worker') > MAX_FITTED_NODES ? [] : world.machinesByRole.keys('worker');

@@ -1,7 +1,8 @@
 import { createContext, useContext, useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord, WireChange } from '../../protocol/index.ts';
-import { controllerOf, type World } from '../state/index.ts';
+import { controllerOf } from '../../read-cluster/owners.ts';
+import type { World } from '../state/index.ts';
 
 /** The number of `--owner-N` colors in tokens.css. */
 export const HUES = 8;

@@ -1,6 +1,8 @@
 // Who calls whom, from what each container reports about its own calls.
-import { type CallsReading, type CallState, nodeNameOf } from '../../protocol/index.ts';
-import { workloadOf } from './workload.ts';
+import type { CallsReading, CallState } from '../../protocol/index.ts';
+import { isPoweredOff } from '../../read-cluster/nodes.ts';
+import { topOwnerKeyOf } from '../../read-cluster/owners.ts';
+import { isActive, nodeNameOf } from '../../read-cluster/pods.ts';
 import type { World } from './world.ts';
 
 /** A result that is older than this says nothing about the present. */
@@ -39,8 +41,8 @@ export function calledService(world: World, namespace: string, { host, ip = host
 function callsOfPod(world: World, key: string, atUs: number): WorkloadCall[] {
   const pod = world.object(key)!;
   const { metadata, spec, status } = pod.object;
-  if (metadata.deletionTimestamp || /^(Succeeded|Failed)$/.test(status?.phase)) return [];
-  const isPowered = world.get('machines', nodeNameOf(pod))?.powered !== false;
+  if (!isActive(pod)) return [];
+  const isPowered = !isPoweredOff(world, nodeNameOf(pod));
   // An init container that waits for a Service explains why its pod doesn't start.
   const inits: readonly { name: string; state?: { terminated?: { exitCode: number } } }[] =
     status?.initContainerStatuses ?? [];
@@ -55,7 +57,7 @@ function callsOfPod(world: World, key: string, atUs: number): WorkloadCall[] {
       const fails = isRecent && call.outcome !== 'ok';
       return {
         ...call,
-        from: workloadOf(world, pod),
+        from: topOwnerKeyOf(world, pod),
         service: calledService(world, metadata.namespace!, call),
         state: fails ? (call.isPartial ? 'partial' : 'failing') : isRecent ? 'ok' : 'idle',
         pods: [key],

@@ -1,6 +1,6 @@
 import { copiesOf, inspectionOf, type TrafficStreamInspection } from '../../protocol/index.ts';
 import { actionsOf } from './actions.ts';
-import { matches } from '../../read-cluster/selectors.ts';
+import { selects } from '../../read-cluster/selectors.ts';
 import { viewUs } from './playback.ts';
 import type { Store } from './store.ts';
 import type { World } from './world.ts';
@@ -53,10 +53,8 @@ export function streamsOf(world: World): readonly (TrafficStreamInspection & { p
   return streams
     .filter(({ requestsPerSecond }) => requestsPerSecond > 0)
     .map((stream) => {
-      const matchLabels = world.object(`services/${stream.service}`)?.object['spec']?.selector;
-      const isSelected = ({ namespace, labels }: Program): boolean =>
-        matchLabels !== undefined && stream.service.startsWith(`${namespace}/`) && matches({ matchLabels }, labels);
-      return { ...stream, program: programs.find(isSelected) };
+      const service = world.object(`services/${stream.service}`);
+      return { ...stream, program: programs.find((metadata) => selects(service, { metadata })) };
     });
 }
 

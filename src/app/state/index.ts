@@ -7,26 +7,11 @@ export { Store } from './store.ts';
 export type { StoreOptions } from './store-options.ts';
 export { REMEMBERED_BYTES } from './history.ts';
 export type { Notice } from './notices.ts';
-export {
-  type Condition,
-  conditionOf,
-  controllerOf,
-  isReady,
-  isRunning,
-  keyOf,
-  nodeNameOf,
-  pressuresOf,
-  requestsOf,
-  splitObjectKey,
-  type ObjectName,
-} from '../../read-cluster/objects.ts';
 export { isPast, viewUs, viewUsEvery, type GhostLane, type PlaybackState } from './playback.ts';
 export { voidsStorm } from './storm.ts';
 export { isWorthSkipping } from './skipping.ts';
 export { type SelectionState, type Target, type InspectorTab } from './selection.ts';
 export { RECENT, type Language, type Settings, type SettingsState, type Theme } from './settings.ts';
-export { matches, type Selector } from '../../read-cluster/selectors.ts';
-export { eventUidOf } from './event-uid.ts';
 export { detailsOf } from './details.ts';
 export { fieldChanges, type FieldChange } from './field-changes.ts';
 export { canComparePlatforms } from './comparable.ts';

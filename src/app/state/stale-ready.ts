@@ -1,5 +1,6 @@
-import { nodeNameOf, type ObjectRecord } from '../../protocol/index.ts';
+import type { ObjectRecord } from '../../protocol/index.ts';
 import { isReady } from '../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../read-cluster/pods.ts';
 import { store } from './page.ts';
 
 /**

@@ -1,5 +1,4 @@
 import {
-  type ActionRecord,
   type ActorRecord,
   emptyTables,
   isWorker,
@@ -7,30 +6,23 @@ import {
   type MachineRecord,
   type MutableTables,
   type ObjectRecord,
-  type Reading,
   type TableName,
   type TableRecord,
   type Tables,
   type WireChange,
 } from '../../protocol/index.ts';
+import { controllerOf } from '../../read-cluster/owners.ts';
+import { isOwnPod, isRunning, nodeNameOf } from '../../read-cluster/pods.ts';
+import type { ClusterReader, RecordOf } from '../../read-cluster/reader.ts';
 import { BucketIndex } from './bucket-index.ts';
 import { Cells, type Cell } from './cell.ts';
 import { History } from './history.ts';
 import { ChangeTimes } from './change-times.ts';
-import { controllerUid, isOwnPod, isReady, isRunning, nodeNameOf } from '../../read-cluster/objects.ts';
+import { isReady } from '../../read-cluster/objects.ts';
 import { outwardRecord } from './outward-record.ts';
 import { NamespaceFilter } from './namespace-filter.ts';
 
 const BOTH_ROLES = ['control-plane', 'worker'];
-
-interface RecordOf {
-  objects: ObjectRecord;
-  actors: ActorRecord;
-  machines: MachineRecord;
-  links: LinkRecord;
-  readings: Reading;
-  actions: ActionRecord;
-}
 
 const MANY: ReadonlySet<string> = new Set(['pods', 'nodes', 'leases', 'endpointslices', 'events', 'csinodes']);
 
@@ -55,7 +47,7 @@ const address = (table: TableName, key: string): string => `${table}:${key}`;
  * The cluster's state at one time, present or past. Subscribe to a record by key or to a list by bucket. A subscriber
  * is called only when that record or list changes. Treat records as immutable.
  */
-export class World {
+export class World implements ClusterReader {
   private readonly dirty = new Set<string>();
   private readonly history = new History(emptyTables(), (table, key, from, to) => this.onPut(table, key, from, to));
   /** While the world is concealed, the records that its readers get. */
@@ -81,7 +73,7 @@ export class World {
     isOwnPod(record) && isReady(record) ? '' : undefined,
   );
   /** Object keys by the uid of the owner that controls them. */
-  readonly byOwner = new BucketIndex<ObjectRecord>((record) => controllerUid(record));
+  readonly byOwner = new BucketIndex<ObjectRecord>((record) => controllerOf(record)?.uid);
   /** Object keys by resource, such as `deployments`. */
   readonly byResource = new BucketIndex<ObjectRecord>((record) => record.resource);
   /** What the views and the guide are limited to. The tables and the indexes ignore it. */
@@ -209,6 +201,11 @@ export class World {
 
   object(key: string): ObjectRecord | undefined {
     return this.get('objects', key);
+  }
+
+  /** The objects that an owner controls, ordered by key. */
+  childrenOf({ object }: ObjectRecord): ObjectRecord[] {
+    return this.byOwner.keys(object.metadata.uid ?? '').map((key) => this.object(key)!);
   }
 
   /** A record to watch: `useStore(world.cell('objects', 'pods/default/web'))`. */

@@ -1,4 +1,4 @@
-export type Tone = 'ok' | 'wait' | 'bad' | 'lost' | 'done';
+import type { Tone } from '../../read-cluster/pod-status.ts';
 
 /** Paths on a 10 × 10 grid. Each tone has its own shape, so that color is never the only indicator. */
 export const glyphShapes: Readonly<Record<Tone, string>> = {

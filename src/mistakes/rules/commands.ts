@@ -1,9 +1,10 @@
 // Commands and arguments that don't mean what they seem to.
+import { isTrue } from '../../read-cluster/objects.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Fix, Mistake, Side } from '../model.ts';
 import { present, remove, rename, replace, set } from '../sides.ts';
 import { BARE_IMAGE, isKnownToLack } from '../spec/tools.ts';
-import { creatorsOf, isTrue, type Program, programsIn } from '../workloads.ts';
+import { creatorsOf, type Program, programsIn } from '../workloads.ts';
 import { probeFailure } from './probes.ts';
 
 const SHELL = /^(\/(usr\/)?bin\/)?(ba|a|da|z)?sh$/;

@@ -1,5 +1,6 @@
 // Constraints that no node meets.
 import type { NodeSelectorTerm, Taint } from 'kubernetes-types/core/v1.d.ts';
+import { isReady } from '../../read-cluster/objects.ts';
 import { parseSchedulerMessage } from '../../read-cluster/scheduler-message.ts';
 import { selectorFromLabelSelector } from '../../simulation/apimachinery/labels.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
@@ -7,7 +8,7 @@ import type { Cluster } from '../cluster.ts';
 import type { Assumption, Mistake, Side } from '../model.ts';
 import { isSimilar } from '../names.ts';
 import { set, at, change, inPod, listText, nameOf, present, remove, rename } from '../sides.ts';
-import { isTrue, serversOf, type Workload, workloadsIn } from '../workloads.ts';
+import { serversOf, type Workload, workloadsIn } from '../workloads.ts';
 import { labelMismatch, workloadLike } from './selectors.ts';
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -173,7 +174,7 @@ function causeOf(cluster: Cluster, workload: Workload): Cause {
 }
 
 export function* placement(cluster: Cluster): Generator<Mistake> {
-  if (!workersIn(cluster).some((node) => isTrue(node, 'Ready'))) return;
+  if (!workersIn(cluster).some(isReady)) return;
   for (const workload of workloadsIn(cluster)) {
     const {
       spec: { nodeName },

@@ -1,4 +1,5 @@
 import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
+import { selectsLabels } from '../../read-cluster/selectors.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
 import { answers, openPortsOf, portsOf } from '../listening.ts';
@@ -18,7 +19,6 @@ import {
   rename,
   set,
 } from '../sides.ts';
-import { selectsLabels } from '../spec/selects.ts';
 import { failingClientsOf, serviceSymptom } from '../symptoms.ts';
 import { selectedBy, serversOf, type Workload, WORKLOAD_KINDS, workloadsIn } from '../workloads.ts';
 

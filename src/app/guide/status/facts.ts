@@ -1,6 +1,9 @@
-import { givenBefore, isWorker, livePresetOf, nodeNameOf, podCodes, shop } from '../../../protocol/index.ts';
+import { givenBefore, isWorker, livePresetOf, podCodes, shop } from '../../../protocol/index.ts';
 import type { ActionRecord, LivePresetId, MarkRecord, TallyRecord } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { hasPower } from '../../../read-cluster/nodes.ts';
+import { createdUs, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { BareStep } from '../../registry/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../registry/stand-ins/problems.ts';
 import { runsStandIn } from '../../../read-cluster/containers.ts';
@@ -10,7 +13,7 @@ import { readOutages } from '../../stage/failures/useOutage.ts';
 import { failingShare, RECENT_US, requestOutcomesOf } from '../../stage/traffic/request-outcomes.ts';
 import { shownTrips } from '../../stage/travel/travelers.ts';
 import { actionsOf, isJustImported } from '../../state/actions.ts';
-import { currentNamespace, isPast, isWorthSkipping, splitObjectKey, viewUs, type Store } from '../../state/index.ts';
+import { currentNamespace, isPast, isWorthSkipping, viewUs, type Store } from '../../state/index.ts';
 import { controllerTiming } from '../../state/timings.ts';
 import { mayBeChallenge } from './challenge.ts';
 import { forClass } from './class-facts.ts';
@@ -18,7 +21,7 @@ import { isDecision, isStepOf } from './news.ts';
 import { canAddShop } from './next/shop.ts';
 import { outageTotals } from './outage-totals.ts';
 import { retryFacts, type Attempt } from './zero/attempt.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 
 /** When a wait ends in virtual µs, its kind, and the key of the object that it is about. */
 export type Wait = readonly [number, string, string];
@@ -282,8 +285,7 @@ function upcomingOf({ playback, world }: Store, actions: readonly ActionRecord[]
   // An eviction timer runs on although its pod has ended, is being deleted, or is about to be because its node is gone.
   const isMoot = ([, kind, key]: Wait): boolean => {
     const pod = kind === 'eviction' && world.object(key);
-    const hasEnded = !!pod && /^(Succeeded|Failed)$/.test(pod.object['status']?.phase);
-    return !!pod && (hasEnded || !!pod.object.metadata.deletionTimestamp || !world.object(`nodes/${nodeNameOf(pod)}`));
+    return !!pod && (!isActive(pod) || !world.object(`nodes/${nodeNameOf(pod)}`));
   };
   return playback
     .getState()
@@ -315,7 +317,6 @@ function isPodStarting({ world }: Store, nowUs: number): boolean {
   return world.pendingPods.keys('').some((key) => {
     const pod = world.object(key)!;
     const isStarting = ['ContainerCreating', 'Pending'].includes(pod.pod?.status ?? '');
-    const hasPower = world.get('machines', nodeNameOf(pod))?.powered === true;
-    return isStarting && hasPower && nowUs - parseTime(pod.object.metadata.creationTimestamp) < POD_START_US;
+    return isStarting && hasPower(world, nodeNameOf(pod)) && nowUs - createdUs(pod) < POD_START_US;
   });
 }

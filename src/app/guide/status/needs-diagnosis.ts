@@ -1,9 +1,10 @@
 import { givenBefore, type ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
+import { isOwnPod } from '../../../read-cluster/pods.ts';
 import { isFailingCall, workloadCalls } from '../../state/calls.ts';
-import { troubledServices } from '../../state/endpoints.ts';
-import { isReady, type Store } from '../../state/index.ts';
-import { isOwnPod } from '../../../read-cluster/objects.ts';
+import { troubledServices } from '../../../read-cluster/endpoints.ts';
+import type { Store } from '../../state/index.ts';
+import { isReady } from '../../../read-cluster/objects.ts';
 import { hasQueues } from '../../state/traffic.ts';
 import type { StatusFacts } from './facts.ts';
 

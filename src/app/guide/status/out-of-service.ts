@@ -1,3 +1,4 @@
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { mayChange, store } from '../../state/index.ts';
 import type { Block } from '../document/model.ts';
 
@@ -7,6 +8,6 @@ import type { Block } from '../document/model.ts';
  */
 export function outOfServiceOffer(node: string): Extract<Block, { kind: 'command' }> | false {
   const line = `kubectl taint node ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`;
-  const isOff = store().world.get('machines', node)?.powered === false;
+  const isOff = isPoweredOff(store().world, node);
   return isOff && mayChange(`nodes/${node}`) && { kind: 'command', line, run: () => store().offerLine(line, true) };
 }

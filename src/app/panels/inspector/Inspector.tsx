@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate, useTexts } from '../../i18n/index.ts';
-import { store, splitObjectKey, useConcealed, type Target, type InspectorTab } from '../../state/index.ts';
+import { store, useConcealed, type Target, type InspectorTab } from '../../state/index.ts';
 import { Icon, IconButton, Tabs } from '../../ui/index.ts';
 import { EventList } from '../EventList.tsx';
 import { RequestsAbout } from '../RequestsAbout.tsx';

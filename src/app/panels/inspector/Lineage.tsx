@@ -1,8 +1,10 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { keyOf, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { podsOf } from '../../../read-cluster/workloads.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { store, splitObjectKey, type Target } from '../../state/index.ts';
-import { lineageOf, podsOf } from './owner-levels.ts';
+import { store, type Target } from '../../state/index.ts';
+import { lineageRows } from './owner-levels.ts';
 
 /**
  * Shows an object's ownership tree, such as Deployment, ReplicaSet and pods. The stage highlights the pods of the
@@ -13,9 +15,11 @@ export function Lineage({ target: { key } }: { readonly target: Target }) {
   const { world } = store();
   const pods = useStore(world.byResource.cell('pods'));
   const sets = useStore(world.byResource.cell('replicasets'));
-  const rows = useMemo(() => lineageOf(world, key), [world, key, pods, sets]); // eslint-disable-line react-hooks/exhaustive-deps -- the last two say when to look again
+  const rows = useMemo(() => lineageRows(world, key), [world, key, pods, sets]); // eslint-disable-line react-hooks/exhaustive-deps -- the last two say when to look again
   if (rows.length === 0) return null;
-  const isHighlighted = (pod: string): boolean => key.startsWith('pods/') || podsOf(world, key).includes(pod);
+  const record = world.object(key);
+  const own = record ? podsOf(world, record).map(keyOf) : [];
+  const isHighlighted = (pod: string): boolean => key.startsWith('pods/') || own.includes(pod);
   return (
     <ol className="lineage" aria-label={t('lineage.title')}>
       {rows.map(({ depth, keys }) => (

@@ -1,9 +1,11 @@
 import { useStore } from 'zustand';
 import { enforcesPolicies, type ReachSide } from '../../../protocol/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { useDetails } from '../../registry/components/inside/useDetails.ts';
 import { useInspection } from '../../registry/components/use-inspection.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { store, nodeNameOf, splitObjectKey, type Target } from '../../state/index.ts';
+import { store, type Target } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { Link } from './Link.tsx';
 

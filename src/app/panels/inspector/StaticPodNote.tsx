@@ -1,16 +1,14 @@
 import { useStore } from 'zustand';
+import { isStaticPod } from '../../../read-cluster/pods.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { controllerOf, store } from '../../state/index.ts';
+import { store } from '../../state/index.ts';
 import './static-pod-note.css';
 
 /** Explains what a static pod is, if the pod is one. */
 export function StaticPodNote({ podKey }: { readonly podKey: string }) {
   const { t } = useTexts('controlPlanes');
   const stage = useTexts('stage');
-  const isStatic = useStore(
-    store().world.cell('objects', podKey),
-    (record) => record && controllerOf(record)?.kind === 'Node',
-  );
+  const isStatic = useStore(store().world.cell('objects', podKey), (record) => record && isStaticPod(record));
   if (!isStatic) return null;
   const isComponent = /^pods\/kube-system\/(etcd|kube-(apiserver|scheduler|controller-manager))-/.test(podKey);
   return (

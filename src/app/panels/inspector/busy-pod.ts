@@ -1,8 +1,10 @@
-import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { isReady, keyOf } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { formatNumber } from '../../i18n/index.ts';
 import { describeLoad } from '../../registry/components/load-text.ts';
-import { isReady, keyOf, store, viewUs } from '../../state/index.ts';
+import { store, viewUs } from '../../state/index.ts';
 import { loadOf } from '../../state/traffic.ts';
 import { timeoutsAt } from './timeouts.ts';
 import type { Now, Translate } from './useNow.ts';

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
+import { podsOf } from '../../../read-cluster/workloads.ts';
 import { World } from '../../state/world.ts';
-import { lineageOf, podsOf } from './owner-levels.ts';
+import { lineageRows } from './owner-levels.ts';
 
 const made = (kind: string, name: string, owner?: readonly [kind: string, name: string]): WireChange => {
   const resource = `${kind.toLowerCase()}s`;
@@ -35,12 +37,12 @@ test('a Deployment, its ReplicaSet in use and its pods are one chain, whichever 
     { depth: 1, keys: ['replicasets/default/shop-new'] },
     { depth: 2, keys: ['pods/default/shop-new-a', 'pods/default/shop-new-b'] },
   ];
-  for (const key of chain.flatMap(({ keys }) => keys)) expect(lineageOf(world, key)).toEqual(chain);
-  expect(lineageOf(world, 'replicasets/default/shop-old')).toContainEqual({
+  for (const key of chain.flatMap(({ keys }) => keys)) expect(lineageRows(world, key)).toEqual(chain);
+  expect(lineageRows(world, 'replicasets/default/shop-old')).toContainEqual({
     depth: 1,
     keys: ['replicasets/default/shop-old'],
   });
-  expect(lineageOf(world, 'pods/default/alone')).toEqual([]);
+  expect(lineageRows(world, 'pods/default/alone')).toEqual([]);
 });
 
 test('during a rollout, each ReplicaSet has only its own pods', () => {
@@ -54,13 +56,13 @@ test('during a rollout, each ReplicaSet has only its own pods', () => {
     made('Pod', 'shop-2-a', ['ReplicaSet', 'shop-2']),
   ];
   world.append(changes, true);
-  expect(lineageOf(world, 'pods/default/shop-2-a')).toEqual([
+  expect(lineageRows(world, 'pods/default/shop-2-a')).toEqual([
     { depth: 0, keys: ['deployments/default/shop'] },
     { depth: 1, keys: ['replicasets/default/shop-1'] },
     { depth: 2, keys: ['pods/default/shop-1-a', 'pods/default/shop-1-b'] },
     { depth: 1, keys: ['replicasets/default/shop-2'] },
     { depth: 2, keys: ['pods/default/shop-2-a'] },
   ]);
-  expect(podsOf(world, 'replicasets/default/shop-2')).toEqual(['pods/default/shop-2-a']);
-  expect(podsOf(world, 'deployments/default/shop')).toHaveLength(3);
+  expect(podsOf(world, world.object('replicasets/default/shop-2')!).map(keyOf)).toEqual(['pods/default/shop-2-a']);
+  expect(podsOf(world, world.object('deployments/default/shop')!).map(keyOf)).toHaveLength(3);
 });

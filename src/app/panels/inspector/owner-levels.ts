@@ -1,4 +1,6 @@
-import { controllerOf, splitObjectKey, type World } from '../../state/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { ownersOf } from '../../../read-cluster/owners.ts';
+import type { World } from '../../state/index.ts';
 
 /** The resources whose children are shown. Other resources own only bookkeeping objects. */
 const OWNERS = new Set(['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'cronjobs', 'jobs']);
@@ -13,7 +15,7 @@ export interface LineageRow {
  * Returns an object's ownership tree from the top down, with each owner followed by what it controls. Empty if it has
  * no owner or children. Old ReplicaSets without pods are omitted, except for `key` itself.
  */
-export function lineageOf(world: World, key: string): readonly LineageRow[] {
+export function lineageRows(world: World, key: string): readonly LineageRow[] {
   const rowsFrom = (owner: string, depth: number): LineageRow[] => {
     const children = childrenOf(world, owner).filter((one) => one === key || isInUse(world, one));
     const pods = children.filter(isPod);
@@ -23,20 +25,10 @@ export function lineageOf(world: World, key: string): readonly LineageRow[] {
       ...children.filter(isOwner).flatMap((child) => rowsFrom(child, depth + 1)),
     ];
   };
-  const rows = rowsFrom(topOf(world, key), 0);
-  return rows.length > 1 ? rows : [];
-}
-
-/** The pods that an owner controls, directly or through other owners. */
-export const podsOf = (world: World, key: string): readonly string[] =>
-  childrenOf(world, key).flatMap((child) => (isPod(child) ? child : podsOf(world, child)));
-
-function topOf(world: World, key: string): string {
   const record = world.object(key);
-  const owner = record && controllerOf(record);
-  if (!owner) return key;
-  const above = `${owner.kind.toLowerCase()}s/${splitObjectKey(key).namespace}/${owner.name}`;
-  return world.object(above) ? topOf(world, above) : key;
+  const top = record && ownersOf(world, record).findLast(({ object }) => object);
+  const rows = rowsFrom(top?.key ?? key, 0);
+  return rows.length > 1 ? rows : [];
 }
 
 const isPod = (key: string): boolean => key.startsWith('pods/');

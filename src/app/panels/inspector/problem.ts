@@ -1,7 +1,8 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { type ContainerSigns, warningsByObject, whyNotReady } from '../../../read-cluster/not-ready.ts';
-import { conditionOf, eventUidOf, isReady, keyOf, type World } from '../../state/index.ts';
-import { podsOf } from './owner-levels.ts';
+import { conditionOf, eventUidOf, isReady, isTerminating, objectOf, objectsOf } from '../../../read-cluster/objects.ts';
+import { podsOf } from '../../../read-cluster/workloads.ts';
+import type { World } from '../../state/index.ts';
 
 const joined = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(': ');
 
@@ -11,7 +12,7 @@ const hasCrashed = ({ status, waiting, exit }: ContainerSigns): boolean =>
 function podProblem(world: World, pod: ObjectRecord): string | undefined {
   const { spec, status = {}, metadata } = pod.object;
   if (isReady(pod) || metadata.deletionTimestamp || status.phase === 'Succeeded') return undefined;
-  const events = world.byResource.keys('events').map((key) => world.object(key)!.object);
+  const events = objectsOf(world, 'events').map(objectOf);
   const warnings = warningsByObject(events).get(eventUidOf(pod));
   const { containers, troubled, message } = whyNotReady({ spec, status }, { warnings });
   if (status.message || !troubled) return message ?? conditionOf(pod, 'PodScheduled')?.message;
@@ -24,8 +25,7 @@ function podProblem(world: World, pod: ObjectRecord): string | undefined {
 export function problemOf(world: World, record: ObjectRecord): string | undefined {
   if (record.resource === 'pods') return podProblem(world, record);
   if (!/^(deployments|replicasets|statefulsets|daemonsets)$/.test(record.resource)) return undefined;
-  const pods = podsOf(world, keyOf(record)).flatMap((key) => world.object(key) ?? []);
-  const pod = pods.find((one) => !isReady(one) && !one.object.metadata.deletionTimestamp);
+  const pod = podsOf(world, record).find((one) => !isReady(one) && !isTerminating(one));
   const ofPod = pod && podProblem(world, pod);
   return conditionOf(record, 'ReplicaFailure')?.message ?? (ofPod && joined(pod.object.metadata.name, ofPod));
 }

@@ -4,31 +4,28 @@ import {
   enforcesPolicies,
   copiesOf,
   inspectionOf,
-  nodeNameOf,
   type MarkRecord,
   type ObjectRecord,
 } from '../../../protocol/index.ts';
-import { selectorFromSet } from '../../../simulation/apimachinery/labels.ts';
-import { useLanguage, useTexts, whyText } from '../../i18n/index.ts';
+import { isPoweredOff, pressuresOf } from '../../../read-cluster/nodes.ts';
 import {
-  store,
   conditionOf,
-  controllerOf,
   isReady,
-  isRunning,
+  isTerminating,
   keyOf,
-  matches,
-  pressuresOf,
-  type Selector,
+  objectsOf,
   splitObjectKey,
-  viewUs,
-  viewUsEvery,
-  type Target,
-} from '../../state/index.ts';
+} from '../../../read-cluster/objects.ts';
+import { controllerOf } from '../../../read-cluster/owners.ts';
+import { statusTone } from '../../../read-cluster/pod-status.ts';
+import { isRunning, nodeNameOf } from '../../../read-cluster/pods.ts';
+import { matches, type Selector, selectorOf, selects } from '../../../read-cluster/selectors.ts';
+import { useLanguage, useTexts, whyText } from '../../i18n/index.ts';
+import { store, viewUs, viewUsEvery, type Target } from '../../state/index.ts';
 import { loadKeyOf } from '../../state/traffic.ts';
-import { statusTone, type Tone } from '../../ui/index.ts';
+import type { Tone } from '../../ui/index.ts';
 import { breakageOf } from '../../stage/failures/node-failure.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { looksReady } from '../../state/stale-ready.ts';
 import { busyPod } from './busy-pod.ts';
 
@@ -48,21 +45,14 @@ const copies: Read = (record, t) => {
 /** The EndpointSlices decide where requests go, and they can lag behind the pods. */
 const endpoints: Read = (record, t) => {
   const { world } = store();
-  const { type, externalName, selector: labels } = record.object['spec'] ?? {};
+  const { type, externalName } = record.object['spec'] ?? {};
   if (type === 'ExternalName') return { text: t('explain.now.alias', { name: externalName }), tone: 'ok' };
   const listed = endpointsOf(world, keyOf(record)).filter(({ ready }) => ready);
   const [count, answer] = [listed.length, listed.filter(({ dead }) => !dead).length];
   if (answer < count) return { text: t('explain.now.deadEndpoints', { count, answer }), tone: 'bad' };
   if (count > 0) return { text: t('explain.now.answers', { count }), tone: 'ok' };
-  const selector = selectorFromSet(labels);
-  if (selector.empty) return { text: t('explain.now.noSelector'), tone: 'wait' };
-  const hasPod = world.byResource.keys('pods').some((key) => {
-    const pod = world.object(key)!;
-    const { namespace, labels: own, deletionTimestamp } = pod.object.metadata;
-    return (
-      namespace === record.object.metadata.namespace && !deletionTimestamp && isReady(pod) && selector.matches(own)
-    );
-  });
+  if (!selectorOf(record)) return { text: t('explain.now.noSelector'), tone: 'wait' };
+  const hasPod = objectsOf(world, 'pods').some((pod) => selects(record, pod) && !isTerminating(pod) && isReady(pod));
   return { text: t(hasPod ? 'explain.now.unlisted' : 'explain.now.nobody'), tone: 'wait' };
 };
 
@@ -136,11 +126,10 @@ const terminating: Read = (record, t) => {
 const reads: Readonly<Record<string, Read>> = {
   pods: (record, t) => {
     const node = record.object['spec']?.nodeName as string | undefined;
-    if (record.object.metadata.deletionTimestamp !== undefined) return terminating(record, t);
+    if (isTerminating(record)) return terminating(record, t);
     if (node === undefined)
       return { text: t(fitsNowhere(record) ? 'explain.now.fitsNowhere' : 'explain.now.unplaced'), tone: 'wait' };
-    if (store().world.get('machines', node)?.powered === false)
-      return { text: t('explain.now.lostPod', { node }), tone: 'lost' };
+    if (isPoweredOff(store().world, node)) return { text: t('explain.now.lostPod', { node }), tone: 'lost' };
     if (looksReady(record)) return { text: t('explain.now.unreadyNodePod', { node }), tone: 'lost' };
     const status = record.pod?.status ?? '';
     const tone = statusTone(status, isReady(record));

@@ -1,8 +1,10 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { isPoweredOff, nodeAddress } from '../../../read-cluster/nodes.ts';
+import { isReady, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { balancerAddress } from '../../state/balancer-address.ts';
-import { namespaceFlag, isReady, splitObjectKey, store } from '../../state/index.ts';
+import { balancerAddress } from '../../../read-cluster/endpoints.ts';
+import { namespaceFlag, store } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { forwardAndOpen, openInBrowser } from './browse.ts';
 import './tabs.css';
@@ -16,15 +18,13 @@ interface Service {
 }
 
 /** The address of a Ready node that has power, preferably a worker. */
-function nodeAddress(): string | undefined {
+function reachableAddress(): string | undefined {
   const { world } = store();
   const nodes = [...world.tables.objects].filter(
-    ([key, record]) =>
-      key.startsWith('nodes/') && isReady(record) && world.get('machines', splitObjectKey(key).name)?.powered !== false,
+    ([key, record]) => key.startsWith('nodes/') && isReady(record) && !isPoweredOff(world, splitObjectKey(key).name),
   );
   const [, node] = nodes.find(([key]) => !key.includes('control-plane')) ?? nodes[0] ?? [];
-  const addresses = node?.object['status']?.addresses as readonly { type: string; address: string }[] | undefined;
-  return addresses?.find(({ type }) => type === 'InternalIP')?.address;
+  return nodeAddress(node);
 }
 
 /** Opens a Service in the Browser tab the way a user outside the cluster would: by load balancer, node port or port-forward. */
@@ -36,7 +36,7 @@ export function OpenService({ objectKey }: { readonly objectKey: string }) {
   const first = spec?.ports?.find(({ protocol = 'TCP' }) => protocol === 'TCP');
   if (!first) return null;
   const balancer = balancerAddress(status);
-  const node = first.nodePort && nodeAddress();
+  const node = first.nodePort && reachableAddress();
   const address = balancer ? `${balancer}:${first.port}` : node && `${node}:${first.nodePort}`;
   // kubectl can't forward to a Service that selects no pods.
   if (!address && !spec?.selector) return null;

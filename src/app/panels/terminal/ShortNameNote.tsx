@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 import type { OutputRecord } from '../../../protocol/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { splitObjectKey, store } from '../../state/index.ts';
+import { store } from '../../state/index.ts';
 import '../versions/version-notes.css';
 
 /** The length of the random end of a generated name. */

@@ -1,8 +1,9 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { OutputRecord } from '../../../protocol/index.ts';
+import { isReady } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { isReady, store, type World } from '../../state/index.ts';
+import { store, type World } from '../../state/index.ts';
 import { looksReady } from '../../state/stale-ready.ts';
 import '../versions/version-notes.css';
 

@@ -1,13 +1,11 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
+import { selects } from '../../../read-cluster/selectors.ts';
+import type { PodLike } from '../../../read-cluster/workloads.ts';
 import type { useTexts } from '../../i18n/index.ts';
-import { matches, splitObjectKey, type Marks, type Selector, type World } from '../../state/index.ts';
+import type { Marks, World } from '../../state/index.ts';
 import type { IconName } from '../../ui/index.ts';
-
-type Pod = ObjectRecord['object'];
-
-/** A pod, or a workload's pod template in the workload's namespace. */
-export type PodLike = Pick<Pod, 'metadata'> & { readonly spec?: Pod['spec'] };
 
 /** A short note on a pod's card. */
 export interface PodMark {
@@ -59,10 +57,8 @@ export interface AttachmentKind {
 /** Something that has happened counts as a cause for this long, in virtual time. */
 export const RECENT_US = 20 * SECOND_US;
 
-export const nameOf = (key: string): string => splitObjectKey(key).name;
 export const keyIn = ({ metadata }: PodLike, resource: string, name = ''): string =>
   `${resource}/${metadata.namespace}/${name}`;
-export const podKey = ({ object }: ObjectRecord): string => keyIn(object, 'pods', object.metadata.name);
 /** The labels that controllers and admission add to pods. */
 const GENERATED_LABEL =
   /-hash$|^pod-template-generation$|controller-uid$|^(topology|statefulset|apps|batch)\.kubernetes\.io\//;
@@ -84,17 +80,9 @@ export const lastMark = (
   passes: (params: Readonly<Record<string, unknown>>) => boolean = () => true,
 ) =>
   marks
-    .about(podKey(pod))
+    .about(keyOf(pod))
     .findLast((mark) => mark.atUs <= nowUs && mark.method.startsWith(method) && passes(mark.params));
 
 /** The objects of a resource in a pod's namespace whose selector matches it. */
-export const selecting = (
-  world: World,
-  resource: string,
-  pod: PodLike,
-  selectorOf: (spec: Pod['spec']) => Selector | undefined,
-): string[] =>
-  world.byResource.keys(resource).filter((key) => {
-    const selector = key.startsWith(keyIn(pod, resource)) && selectorOf(world.object(key)!.object['spec']);
-    return selector ? matches(selector, pod.metadata.labels ?? {}) : false;
-  });
+export const selecting = (world: World, resource: string, pod: PodLike): string[] =>
+  world.byResource.keys(resource).filter((key) => selects(world.object(key), pod));

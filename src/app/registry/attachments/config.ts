@@ -1,7 +1,9 @@
 import type { Change, ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
-import { isRunning } from '../../state/index.ts';
-import { keyIn, lastMark, nameOf, type AttachmentKind, type Context, type PodLike } from './attachment.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
+import { isRunning } from '../../../read-cluster/pods.ts';
+import type { PodLike } from '../../../read-cluster/workloads.ts';
+import { keyIn, lastMark, type AttachmentKind, type Context } from './attachment.ts';
 
 interface Reference {
   readonly name?: string;
@@ -102,7 +104,7 @@ export const config: AttachmentKind = {
   find: (pod) => usesOf(pod).map(({ object }) => object),
   describe(key, context) {
     const { world, nowUs, t, sample, pods } = context;
-    const line = { kind: key.startsWith('secrets/') ? 'Secret' : 'ConfigMap', name: nameOf(key) };
+    const line = { kind: key.startsWith('secrets/') ? 'Secret' : 'ConfigMap', name: nameIn(key) };
     const record = world.object(key);
     const required = usesOf(sample).filter(({ object, optional }) => object === key && !optional);
     if (!record && required.length === 0) return { ...line, status: t('attached.notFound') };

@@ -1,14 +1,15 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { templateOf } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
-import type { AttachmentKind, Context, Description, PodLike } from './attachment.ts';
+import type { AttachmentKind, Context, Description } from './attachment.ts';
 import { config } from './config.ts';
 import { networkPolicy, podIp, service } from './network.ts';
 import { probe } from './probe.ts';
 import { disruptionBudget, gpu, nodeSelector, selector, toleration } from './scheduling.ts';
 import { volume } from './volume.ts';
 
-export { ownLabels, podKey, type Context, type Description, type PodMark } from './attachment.ts';
-export { GPU, gpusOf } from './scheduling.ts';
+export { ownLabels, type Context, type Description, type PodMark } from './attachment.ts';
+export { gpusOf } from './scheduling.ts';
 
 /** In the order in which their lines are shown. */
 const kinds: readonly AttachmentKind[] = [
@@ -34,8 +35,7 @@ export interface Attachment extends Description {
 /** Everything that a workload's pods use. Without pods, its template tells. */
 export function attachmentsOf(context: Omit<Context, 'sample'>): Attachment[] {
   const { world, workload, pods } = context;
-  const { metadata, spec } = (workload.object['spec']?.template ?? workload.object) as PodLike;
-  const template = { metadata: { ...metadata, namespace: workload.object.metadata.namespace ?? '' }, spec };
+  const template = templateOf(workload);
   return kinds.flatMap((kind) => {
     const users = new Map<string, ObjectRecord[]>(
       pods.length > 0 ? [] : kind.find(template, world).map((key) => [key, []]),

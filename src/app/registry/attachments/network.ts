@@ -1,5 +1,6 @@
 import { SECOND_US } from '../../../protocol/time.ts';
-import { keyIn, labelText, lastMark, nameOf, podKey, selecting, type AttachmentKind } from './attachment.ts';
+import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
+import { keyIn, labelText, lastMark, selecting, type AttachmentKind } from './attachment.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 
 const ipOf = ({ object }: ObjectRecord): string => String(object['status']?.podIP ?? '');
@@ -7,10 +8,10 @@ const ipMark = (pod: ObjectRecord, always = false) => (ipOf(pod) ? { text: ipOf(
 
 /** The Services that select a pod. While one is shown, its pods show their IPs. */
 export const service: AttachmentKind = {
-  find: (pod, world) => selecting(world, 'services', pod, (spec) => spec?.selector && { matchLabels: spec.selector }),
+  find: (pod, world) => selecting(world, 'services', pod),
   describe: (key, { world, t }) => ({
     kind: 'Service',
-    name: nameOf(key),
+    name: nameIn(key),
     status: t('attached.selects', { labels: labelText(world.object(key)!.object['spec']?.selector) }),
     markOf: (pod) => ipMark(pod),
   }),
@@ -22,7 +23,7 @@ export const podIp: AttachmentKind = {
   describe: (_, { pods, selected, t }) => ({
     kind: t('attached.podIp'),
     name: pods.map(ipOf).filter(Boolean).join(', '),
-    markOf: (pod) => ipMark(pod, podKey(pod) === selected),
+    markOf: (pod) => ipMark(pod, keyOf(pod) === selected),
   }),
 };
 
@@ -30,10 +31,10 @@ export const podIp: AttachmentKind = {
 const BLOCKED_US = 12 * SECOND_US;
 
 export const networkPolicy: AttachmentKind = {
-  find: (pod, world) => selecting(world, 'networkpolicies', pod, (spec) => spec?.podSelector ?? {}),
+  find: (pod, world) => selecting(world, 'networkpolicies', pod),
   describe(key, context) {
     const { world, nowUs, t, pods } = context;
-    const line = { kind: 'NetworkPolicy', name: nameOf(key) };
+    const line = { kind: 'NetworkPolicy', name: nameIn(key) };
     const dropOf = (pod: ObjectRecord) => {
       const mark = lastMark(context, pod, 'network-policy.', ({ policies }) =>
         String(policies).split(', ').includes(line.name),

@@ -1,21 +1,9 @@
+import type { ContainerStatus, Probe } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
-import { keyIn, lastMark, nameOf, RECENT_US, type AttachmentKind, type PodLike } from './attachment.ts';
-
-interface Probe {
-  readonly httpGet?: { readonly path?: string };
-  readonly tcpSocket?: { readonly port: number | string };
-  readonly grpc?: object;
-  readonly initialDelaySeconds?: number;
-  readonly periodSeconds?: number;
-}
-
-interface ContainerStatus {
-  readonly name: string;
-  readonly ready: boolean;
-  readonly started?: boolean;
-  readonly state?: { readonly running?: { readonly startedAt?: string } };
-}
+import { isTerminating, nameIn } from '../../../read-cluster/objects.ts';
+import type { PodLike } from '../../../read-cluster/workloads.ts';
+import { keyIn, lastMark, RECENT_US, type AttachmentKind } from './attachment.ts';
 
 const probesOf = (pod: PodLike, type: string): (Probe & { readonly container: string })[] =>
   ((pod.spec?.containers ?? []) as readonly (Partial<Record<string, Probe>> & { name: string })[]).flatMap((one) =>
@@ -40,9 +28,9 @@ export const probe: AttachmentKind = {
       .map((type) => keyIn(pod, 'probes', type)),
   describe(key, context) {
     const { t, nowUs, sample, pods } = context;
-    const type = nameOf(key);
+    const type = nameIn(key);
     const failing = pods.filter((pod) => {
-      if (pod.object.metadata.deletionTimestamp !== undefined) return false;
+      if (isTerminating(pod)) return false;
       if (type === 'readiness') return failsReadiness(pod, nowUs);
       const mark = lastMark(
         context,

@@ -1,19 +1,10 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { GPU } from '../../../read-cluster/nodes.ts';
+import { conditionOf, nameIn } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { parseSchedulerMessage, type SchedulerReason } from '../../../read-cluster/scheduler-message.ts';
-import { conditionOf, nodeNameOf } from '../../state/index.ts';
-import {
-  keyIn,
-  labelText,
-  ownLabels,
-  lastMark,
-  nameOf,
-  RECENT_US,
-  selecting,
-  type AttachmentKind,
-  type PodLike,
-} from './attachment.ts';
-
-export const GPU = 'nvidia.com/gpu';
+import type { PodLike } from '../../../read-cluster/workloads.ts';
+import { keyIn, labelText, ownLabels, lastMark, RECENT_US, selecting, type AttachmentKind } from './attachment.ts';
 
 type Container = { readonly resources?: { readonly limits?: Readonly<Record<string, string>> } };
 
@@ -87,10 +78,10 @@ export const selector: AttachmentKind = {
 const TOO_MANY_REQUESTS = 429;
 
 export const disruptionBudget: AttachmentKind = {
-  find: (pod, world) => selecting(world, 'poddisruptionbudgets', pod, (spec) => spec?.selector),
+  find: (pod, world) => selecting(world, 'poddisruptionbudgets', pod),
   describe(key, context) {
     const { world, nowUs, t, pods } = context;
-    const line = { kind: 'PDB', name: nameOf(key) };
+    const line = { kind: 'PDB', name: nameIn(key) };
     const allowed = Number(world.object(key)!.object['status']?.disruptionsAllowed ?? 0);
     const refused = pods.filter((pod) => {
       const mark = lastMark(context, pod, 'kube-apiserver.rejected', ({ code }) => code === TOO_MANY_REQUESTS);

@@ -1,7 +1,8 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
-import { isRunning, nodeNameOf } from '../../state/index.ts';
-import { keyIn, nameOf, RECENT_US, type AttachmentKind } from './attachment.ts';
+import { nameIn, objectOf, objectsOf } from '../../../read-cluster/objects.ts';
+import { isRunning, nodeNameOf } from '../../../read-cluster/pods.ts';
+import { keyIn, RECENT_US, type AttachmentKind } from './attachment.ts';
 
 type Volume = { readonly persistentVolumeClaim?: { readonly claimName: string } };
 
@@ -12,16 +13,15 @@ export const volume: AttachmentKind = {
       claim ? [keyIn(pod, 'persistentvolumeclaims', claim.claimName)] : [],
     ),
   describe(key, { world, nowUs, t, pods }) {
-    const line = { kind: 'PVC', name: nameOf(key) };
+    const line = { kind: 'PVC', name: nameIn(key) };
     const claim = world.object(key)?.object;
     const waiting = { icon: 'disk', text: t('attached.waiting'), short: '…', tone: 'wait' } as const;
     if (!claim) return { ...line, status: t('attached.notFound'), short: '✕', cause: 'bad', markOf: () => waiting };
     const phase = String(claim['status']?.phase ?? 'Pending');
     if (phase !== 'Bound')
       return { ...line, status: t('attached.noVolume', { phase }), short: phase, cause: 'wait', markOf: () => waiting };
-    const attachments = world.byResource
-      .keys('volumeattachments')
-      .map((one) => world.object(one)!.object)
+    const attachments = objectsOf(world, 'volumeattachments')
+      .map(objectOf)
       .filter((one) => one['spec']?.source?.persistentVolumeName === claim['spec']?.volumeName);
     // A local or network volume has no VolumeAttachment. It is where its pods run.
     const nodes =

@@ -1,6 +1,7 @@
 import { useCallback } from 'react';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { splitObjectKey, viewUs, type PlaybackState } from '../../state/index.ts';
+import { viewUs, type PlaybackState } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import type { ComponentDescriptor, NowProps } from './descriptor.ts';
 import { useAppStore } from './use-app-store.ts';

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { hasPower, isPoweredOff } from '../../../read-cluster/nodes.ts';
 import type { Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { useAppStore } from './use-app-store.ts';
@@ -24,17 +25,14 @@ const controlsIn = (world: World): readonly string[] =>
   world.machinesByRole
     .keys('control-plane')
     .filter(
-      (name) =>
-        world.object(`nodes/${name}`) &&
-        world.get('actors', `${name}/kube-apiserver`) &&
-        world.get('machines', name)?.powered === true,
+      (name) => world.object(`nodes/${name}`) && world.get('actors', `${name}/kube-apiserver`) && hasPower(world, name),
     );
 
 /** Whether an etcd member is down, which can keep machines from joining. */
 const isStuck = (world: World): boolean =>
   world.machinesByRole.keys('control-plane').some((name) => {
     const etcd = world.get('actors', `${name}/etcd`);
-    return etcd !== undefined && (etcd.state !== 'running' || world.get('machines', name)?.powered === false);
+    return etcd !== undefined && (etcd.state !== 'running' || isPoweredOff(world, name));
   });
 
 /** Whether more control planes can join, which requires a `controlPlaneEndpoint`. */

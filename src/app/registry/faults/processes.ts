@@ -1,4 +1,5 @@
 import type { ActorRecord, ContainerReading } from '../../../protocol/index.ts';
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { store } from '../../state/index.ts';
 import { statusesOf } from '../../../read-cluster/containers.ts';
 import type { FaultArguments, Faults, Subject } from './fault.ts';
@@ -7,7 +8,7 @@ import type { FaultArguments, Faults, Subject } from './fault.ts';
 const whenState =
   (...states: readonly ActorRecord['state'][]) =>
   ({ process }: Subject): readonly FaultArguments[] =>
-    process && states.includes(process.state) && store().world.get('machines', process.machine)?.powered !== false
+    process && states.includes(process.state) && !isPoweredOff(store().world, process.machine)
       ? [{ target: process.id }]
       : [];
 

@@ -1,3 +1,4 @@
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { store, type Target } from '../../state/index.ts';
 import { commandText, faultsFor, type FaultAction } from './index.ts';
 
@@ -24,8 +25,6 @@ export function openRepairs(): readonly FaultAction[] {
     .flatMap(targetsNamed)
     .flatMap((target) => faultsFor('repair', target))
     // Nothing else helps a machine that has no power.
-    .filter(
-      ({ fault, target }) => fault === 'power-on' || world.get('machines', target.split('/')[0]!)?.powered !== false,
-    );
+    .filter(({ fault, target }) => fault === 'power-on' || !isPoweredOff(world, target.split('/')[0]!));
   return [...new Map(repairs.map((repair) => [commandText(repair), repair])).values()];
 }

@@ -1,5 +1,6 @@
-import { splitObjectKey, store, type Target } from '../../state/index.ts';
-import { isOwnPod } from '../../../read-cluster/objects.ts';
+import { isOwnPod } from '../../../read-cluster/pods.ts';
+import { store, type Target } from '../../state/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { componentOf } from '../components/index.ts';
 import type { Subject } from './fault.ts';
 

@@ -1,5 +1,7 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { isReady, type World } from '../../state/index.ts';
+import { endpointsIn, slicesOf } from '../../../read-cluster/endpoints.ts';
+import { isReady, objectsOf } from '../../../read-cluster/objects.ts';
+import type { World } from '../../state/index.ts';
 
 /** Whether an Ingress path works and, if not, why. */
 export type RouteState = 'works' | 'noService' | 'noPort' | 'noPods' | 'taken';
@@ -35,7 +37,6 @@ interface Entry {
   readonly backend: Loose;
 }
 
-const SERVICE_NAME = 'kubernetes.io/service-name';
 const OLD_CLASS = 'kubernetes.io/ingress.class';
 
 const specOf = (record: ObjectRecord): Loose => record.object['spec'] ?? {};
@@ -60,10 +61,7 @@ function entriesOf(record: ObjectRecord): readonly Entry[] {
 function rivals(world: World, record: ObjectRecord): readonly ObjectRecord[] {
   const ageOf = ({ object: { metadata } }: ObjectRecord): string =>
     `${String(metadata.creationTimestamp)} ${metadata.namespace}/${metadata.name}`;
-  return world.byResource
-    .keys('ingresses')
-    .flatMap((key) => world.object(key) ?? [])
-    .filter((one) => classOf(one) === classOf(record) && ageOf(one) < ageOf(record));
+  return objectsOf(world, 'ingresses').filter((one) => classOf(one) === classOf(record) && ageOf(one) < ageOf(record));
 }
 
 /** Returns an Ingress's paths, each with its backend and state. */
@@ -88,21 +86,14 @@ export function routesOf(record: ObjectRecord, world: World): readonly Route[] {
 export function answering(world: World, key: string, wanted: Loose): number | 'noService' | 'noPort' {
   const service = world.object(key);
   if (!service) return 'noService';
-  const { metadata } = service.object;
   const ports = (specOf(service).ports ?? []) as readonly Loose[];
   const port = ports.find(({ name, port: number }) =>
     wanted.name === undefined ? number === wanted.number : name === wanted.name,
   );
   if (!port) return 'noPort';
-  const endpoints = world.byResource
-    .keys('endpointslices')
-    .flatMap((slice) => world.object(slice) ?? [])
-    .filter(
-      ({ object }) =>
-        object.metadata.namespace === metadata.namespace && object.metadata.labels?.[SERVICE_NAME] === metadata.name,
-    )
+  const endpoints = slicesOf(world, key)
     .filter(({ object }) => ((object['ports'] ?? []) as Loose[]).some(({ name }) => (name ?? '') === (port.name ?? '')))
-    .flatMap(({ object }) => (object['endpoints'] ?? []) as Loose[]);
+    .flatMap(endpointsIn);
   return endpoints.filter(({ conditions }) => conditions?.ready !== false).length;
 }
 
@@ -111,10 +102,9 @@ export type DragHandlers = keyof typeof controllers;
 
 /** Returns the Ingress or Gateway controller pods. */
 export const controllersOf = (world: World, carried: DragHandlers): readonly ObjectRecord[] =>
-  world.byResource
-    .keys('pods')
-    .flatMap((key) => world.object(key) ?? [])
-    .filter((pod) => ((specOf(pod).containers ?? []) as Loose[]).some(({ image }) => controllers[carried].test(image)));
+  objectsOf(world, 'pods').filter((pod) =>
+    ((specOf(pod).containers ?? []) as Loose[]).some(({ image }) => controllers[carried].test(image)),
+  );
 
 /**
  * Checks whether a controller serves the Ingress. For unknown controllers, an address in the status counts as proof.

@@ -1,7 +1,8 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import type { panels } from '../../i18n/en/panels.ts';
 import { messagesOf, translate } from '../../i18n/index.ts';
-import { splitObjectKey, type World } from '../../state/index.ts';
+import type { World } from '../../state/index.ts';
 import { gatewayVerdict, parentOf, routeVerdict, type ControllerVerdict } from './gateway.ts';
 import { classOf, listenerOf } from './ingress.ts';
 

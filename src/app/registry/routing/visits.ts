@@ -1,5 +1,8 @@
 import type { ObjectRecord, SimulationCommand } from '../../../protocol/index.ts';
-import { matches, type World } from '../../state/index.ts';
+import { portsOf } from '../../../read-cluster/endpoints.ts';
+import { objectsOf } from '../../../read-cluster/objects.ts';
+import { selectsLabels } from '../../../read-cluster/selectors.ts';
+import type { World } from '../../state/index.ts';
 import { type DragHandlers, controllersOf } from './ingress.ts';
 
 type TrafficCommand = Extract<SimulationCommand, { type: 'traffic' }>;
@@ -9,14 +12,8 @@ export const FIRST_RATE = 20;
 /** Returns the Service in front of the Ingress or Gateway controller pods. */
 export function doorOf(world: World, carried: DragHandlers): ObjectRecord | undefined {
   const labels = controllersOf(world, carried)[0]?.object.metadata.labels ?? {};
-  return world.byResource
-    .keys('services')
-    .flatMap((key) => world.object(key) ?? [])
-    .find(({ object: { spec = {} } }) => {
-      const selector = (spec.selector ?? {}) as Readonly<Record<string, string>>;
-      const isWeb = ((spec.ports ?? []) as readonly { port: number }[]).some(({ port }) => port === 80);
-      return isWeb && Object.keys(selector).length > 0 && matches({ matchLabels: selector }, labels);
-    });
+  const isWeb = (service: ObjectRecord): boolean => portsOf(service).some(({ port }) => port === 80);
+  return objectsOf(world, 'services').find((service) => isWeb(service) && selectsLabels(service, labels));
 }
 
 /**

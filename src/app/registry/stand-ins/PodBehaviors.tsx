@@ -1,13 +1,14 @@
+import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Behavior } from '../../../protocol/behavior.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { keyOf, splitObjectKey } from '../../../read-cluster/objects.ts';
-import { workloadOf } from '../../state/workload.ts';
 import { store } from '../../state/index.ts';
 import { BehaviorForm } from './BehaviorForm.tsx';
-import { type ContainerStatus, isStandIn, specOf } from '../../../read-cluster/containers.ts';
+import { isStandIn, specOf } from '../../../read-cluster/containers.ts';
 import { wantedForm } from './edit-behavior.ts';
 import { allowsStandIns } from './problems.ts';
 import './behavior.css';
@@ -22,7 +23,7 @@ export function PodBehaviors({ pod }: { readonly pod: ObjectRecord }) {
 export function WorkloadBehaviors({ objectKey }: { readonly objectKey: string }) {
   const { world, playback } = store();
   const key = useStore(world.ownPods.cell(''), (keys) =>
-    keys.find((one) => world.object(one) && workloadOf(world, world.object(one)!) === objectKey),
+    keys.find((one) => world.object(one) && topOwnerKeyOf(world, world.object(one)!) === objectKey),
   );
   const pod = useStore(world.cell('objects', key ?? ''));
   return useStore(playback, () => allowsStandIns(store())) && pod && <PodBehaviors pod={pod} />;
@@ -46,7 +47,7 @@ function ContainerBehavior({ pod, status }: { readonly pod: ObjectRecord; readon
   }, [isWanted]);
   const hasProgram = !isStandIn(status) && !isUnknown;
   if (hasProgram && !json) return null;
-  const { namespace, name } = splitObjectKey(workloadOf(world, pod));
+  const { namespace, name } = splitObjectKey(topOwnerKeyOf(world, pod));
   const settings = JSON.parse(json ?? '{}') as Behavior;
   const current = settings.workload
     ? settings

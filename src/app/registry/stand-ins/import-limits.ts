@@ -1,8 +1,9 @@
+import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import { parseTime } from '../../../protocol/time.ts';
 import { isJustImported } from '../../state/actions.ts';
 import { type ImportLimit, limitBehind, type Symptom } from '../../../read-cluster/import-limit.ts';
 import { type Store, viewUs } from '../../state/index.ts';
-import { type ContainerStatus, specOf } from '../../../read-cluster/containers.ts';
+import { specOf } from '../../../read-cluster/containers.ts';
 
 /** An init container that runs for longer than this is probably waiting for something. */
 const STUCK_US = 60_000_000;

@@ -1,8 +1,11 @@
-import { inspectionOf, nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
+import { inspectionOf, type ObjectRecord } from '../../../protocol/index.ts';
 import type { ImportLimit } from '../../../read-cluster/import-limit.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { isTerminating } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { viewUs, voidsStorm, type Store } from '../../state/index.ts';
-import { failsToPull, isStandIn, specOf, statusesOf, type ContainerStatus } from '../../../read-cluster/containers.ts';
+import { failsToPull, isStandIn, specOf, statusesOf } from '../../../read-cluster/containers.ts';
 import { importLimitOf } from './import-limits.ts';
 
 /** An image that may be failing only because Kubeglass doesn't have it, or lacks something that it needs. */
@@ -29,7 +32,7 @@ export function imageProblemsOf(store: Store, podKeys: readonly string[]): Image
   const isImported = store.session.file.commands.some(({ command }) => command.type === 'import');
   for (const key of podKeys) {
     const pod = store.world.object(key);
-    if (!pod || pod.object.metadata.deletionTimestamp) continue;
+    if (!pod || isTerminating(pod)) continue;
     for (const status of statusesOf(pod)) {
       if (isStandIn(status)) continue;
       const { image } = specOf(pod, status);

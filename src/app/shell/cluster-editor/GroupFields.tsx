@@ -1,11 +1,11 @@
 import type { NodeGroup } from '../../../protocol/index.ts';
+import { GPU } from '../../../read-cluster/nodes.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import { Field, type FieldProps, numberFrom } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
 import { labelsFrom, labelsText, taintsFrom, taintsText } from './written.ts';
 
-const GPU = 'nvidia.com/gpu';
 const shown = (value: unknown): string => (value === undefined || value === null ? '' : String(value));
 const placesOf = ({ zones, zone }: NodeGroup): string => (Array.isArray(zones) ? zones.join(', ') : shown(zone));
 

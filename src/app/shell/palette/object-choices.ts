@@ -1,3 +1,4 @@
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import { buildAction, offeredBuildActions } from '../rail/build-actions.ts';
 import { build } from '../rail/build-queue.ts';
@@ -11,7 +12,7 @@ import {
   runFault,
 } from '../../registry/faults/index.ts';
 import { menuItems } from '../../stage/interactions/menu-items.ts';
-import { store, splitObjectKey, usersIn } from '../../state/index.ts';
+import { store, usersIn } from '../../state/index.ts';
 import type { Choice } from './choice.ts';
 
 type Translate<Room extends 'palette' | 'rail' | 'stage'> = ReturnType<typeof useTexts<Room>>['t'];

@@ -1,10 +1,11 @@
 import type { SimulationCommand } from '../../../protocol/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { templateOwnerOf } from '../../../read-cluster/owners.ts';
 import { freeName } from '../../state/free-name.ts';
-import { currentNamespace, splitObjectKey, store, type Target, voidsStorm } from '../../state/index.ts';
+import { currentNamespace, store, type Target, voidsStorm } from '../../state/index.ts';
 import { addNodeStep } from '../../stage/interactions/changes/add-node.ts';
 import { autoscale, planAutoscale } from '../../stage/interactions/changes/autoscale.ts';
 import { loadSteps } from '../../stage/interactions/changes/load.ts';
-import { ownersOf } from '../../stage/pod-view.ts';
 import type { IconName } from '../../ui/index.ts';
 import {
   names,
@@ -286,8 +287,8 @@ function deploymentOf(at?: Target): string | undefined {
     at?.kind === 'object' && at.key.startsWith(`pods/${currentNamespace()}/`)
       ? store().world.object(at.key)
       : undefined;
-  const [, kind, name] = (record ? ownersOf(record)?.root : undefined)?.split('/') ?? [];
-  return kind === 'Deployment' ? name : undefined;
+  const owner = record && templateOwnerOf(store().world, record);
+  return owner?.kind === 'Deployment' ? owner.name : undefined;
 }
 
 const free = (resource: string, base: string): string => freeName(new Set(names(resource)), base);

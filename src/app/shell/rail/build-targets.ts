@@ -1,10 +1,13 @@
 // Chooses what an item of the Build panel applies to, so that the result works.
 import { type ContainerReading, type ObjectRecord } from '../../../protocol/index.ts';
-import { autoscalersOf, replicasOf } from '../../stage/interactions/changes/autoscale.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { templateOwnerOf } from '../../../read-cluster/owners.ts';
+import { matches, selectsLabels } from '../../../read-cluster/selectors.ts';
+import { autoscalersOf } from '../../../read-cluster/workloads.ts';
+import { replicasOf } from '../../stage/interactions/changes/autoscale.ts';
 import { rateTo } from '../../stage/interactions/changes/load.ts';
 import { ownKeys } from '../../stage/interactions/changes/targets.ts';
-import { ownersOf } from '../../stage/pod-view.ts';
-import { currentNamespace, matches, splitObjectKey, store, type Target } from '../../state/index.ts';
+import { currentNamespace, store, type Target } from '../../state/index.ts';
 
 /** Lists object names in the current namespace, where the Build panel creates objects. */
 export function names(resource: string): readonly string[] {
@@ -38,10 +41,9 @@ export function portOf(deployment: string): number {
 
 /** The Services that select a Deployment's pods. */
 export const servicesOf = (deployment: string): readonly string[] =>
-  names('services').filter((service) => {
-    const matchLabels = specOf('services', service).selector;
-    return matchLabels !== undefined && matches({ matchLabels }, labelsOf(deployment));
-  });
+  names('services').filter((service) =>
+    selectsLabels(store().world.object(`services/${currentNamespace()}/${service}`), labelsOf(deployment)),
+  );
 
 /** The usual ports of DNS, MySQL, PostgreSQL, RabbitMQ, Redis, Kafka, memcached and MongoDB, which don't speak HTTP. */
 const NOT_HTTP = new Set([53, 3306, 5432, 5672, 6379, 9092, 11_211, 27_017]);
@@ -77,13 +79,10 @@ export function servicesAt(key = ''): readonly string[] {
   const { world } = store();
   const { resource, namespace } = splitObjectKey(key);
   const labels = (resource === 'pods' ? world.object(key)?.object : specAt(key)?.template)?.metadata?.labels ?? {};
-  const selects = (service: string): boolean => {
-    const matchLabels = specAt(service).selector ?? {};
-    return Object.keys(matchLabels).length > 0 && matches({ matchLabels }, labels);
-  };
+  const isMeant = (service: string): boolean => service === key || selectsLabels(world.object(service), labels);
   return world.byResource
     .keys('services')
-    .filter((one) => splitObjectKey(one).namespace === namespace && hasAddress(one) && (one === key || selects(one)))
+    .filter((one) => splitObjectKey(one).namespace === namespace && hasAddress(one) && isMeant(one))
     .toSorted();
 }
 
@@ -98,10 +97,9 @@ export function serviceToLoad(at?: Target): string | undefined {
 
 /** Of the workloads without an autoscaler: the target or its owner, or else the Deployment that users need most. */
 export function workloadToAutoscale(at?: Target): string | undefined {
-  const isFree = (key: string): boolean => replicasOf(key) > 0 && autoscalersOf(key).length === 0;
+  const isFree = (key: string): boolean => replicasOf(key) > 0 && autoscalersOf(store().world, key).length === 0;
   const record = at && store().world.object(at.key);
-  const [namespace, kind, name] = (record && ownersOf(record))?.root.split('/') ?? [];
-  const target = kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : (at?.key ?? '');
+  const target = (record && templateOwnerOf(store().world, record))?.key ?? at?.key ?? '';
   if (/^(deployments|statefulsets)\//.test(target)) return isFree(target) ? target : undefined;
   const free = ownKeys('deployments').filter(isFree);
   const behind = (holds: (service: string) => boolean): string | undefined =>

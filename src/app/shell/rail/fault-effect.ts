@@ -1,6 +1,6 @@
 import { translate } from '../../i18n/index.ts';
 import type { FaultAction } from '../../registry/faults/index.ts';
-import { movable } from '../../stage/failures/node-failure.ts';
+import { movablePods } from '../../stage/failures/node-failure.ts';
 import { store } from '../../state/index.ts';
 import type { rail } from '../../i18n/en/rail.ts';
 
@@ -51,7 +51,7 @@ function machineOutcome({ fault, target }: FaultAction): Outcome | undefined {
   if (isAlsoWorker) return undefined;
   if (role !== 'worker') return fault === 'power-off' ? processOutcome(`${target}/kube-apiserver`) : undefined;
   if (fault === 'cut') return 'noHeartbeat';
-  return movable(world, target).length > 0 ? 'podsStop' : 'noPods';
+  return movablePods(world, target).length > 0 ? 'podsStop' : 'noPods';
 }
 
 function outcomeOf(action: FaultAction): Outcome | undefined {

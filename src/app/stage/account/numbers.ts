@@ -1,8 +1,9 @@
 // Which header gets the number of each step of "What happened".
 import { createContext, useMemo } from 'react';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { useLanguage } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { nodeNameOf, type World } from '../../state/index.ts';
+import type { World } from '../../state/index.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
 import { doneSteps, isBlocked, isRepeating, type ListedStep } from './steps.ts';

@@ -1,6 +1,7 @@
 import type { ActionRecord, Cargo, StepKind, WaitKind } from '../../../protocol/index.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { lastAction } from '../../state/actions.ts';
-import { nodeNameOf, type Store, type World } from '../../state/index.ts';
+import type { Store, World } from '../../state/index.ts';
 import { leadsIn } from '../components/useActor.ts';
 import { shownTrips, travelUs } from '../travel/travelers.ts';
 import { stepOf } from './names.ts';

@@ -6,7 +6,7 @@ import { openStore } from '../../../../tests/harness/component.ts';
 import { quietShop } from '../../../../tests/harness/quiet-shop.ts';
 import { EtcdInside } from '../../registry/components/inside/EtcdInside.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
-import { belongsTo } from '../pod-view.ts';
+import { isRelated } from '../pod-view.ts';
 import { AttachmentsContext, useAttachments } from './useAttachments.ts';
 
 function Attached() {
@@ -56,7 +56,7 @@ test('a missing Secret appears, and after a change each pod says which value it 
   expect(marks()).toContain(`${old} old value`);
   for (const [pod, state] of marks().map((mark) => mark.split(' '))) {
     expect(await kubectl(`exec ${pod} -- printenv WORD`)).toBe(state === 'old' ? 'sesame\n' : 'barley\n');
-    expect(belongsTo(store.world.object(`pods/default/${pod}`)!, 'secrets/default/key')).toBe(true);
+    expect(isRelated(store.world.object(`pods/default/${pod}`)!, 'secrets/default/key')).toBe(true);
   }
   expect(document.body.innerHTML).not.toMatch(/sesame|barley|c2VzYW1l|YmFybGV5/);
 });

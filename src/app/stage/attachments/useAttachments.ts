@@ -1,16 +1,12 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import { isReady, keyOf } from '../../../read-cluster/objects.ts';
+import { podsOf } from '../../../read-cluster/workloads.ts';
 import { useTexts } from '../../i18n/index.ts';
-import {
-  attachmentsOf,
-  podKey,
-  type Context,
-  type Description,
-  type PodMark,
-} from '../../registry/attachments/index.ts';
+import { attachmentsOf, type Context, type Description, type PodMark } from '../../registry/attachments/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { isReady, refersTo, viewUs, viewUsEvery, type World } from '../../state/index.ts';
+import { refersTo, viewUs, viewUsEvery, type World } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
 import { contains, type Workload } from '../desired-state/workloads.ts';
@@ -36,10 +32,8 @@ export const AttachmentsContext = createContext<Attachments>({ lines: {}, marks:
 const [MAX_WORKLOADS, MAX_PODS, MAX_LINES] = [30, 24, 12];
 
 /** A workload's pods, including those that are terminating. Those that aren't Ready come first. */
-function podsOf(world: World, { key, kind, sets }: Workload) {
-  const owned = (owner: string) => world.byOwner.keys(world.object(owner)?.object.metadata.uid ?? '');
-  const keys = kind === 'Pod' ? [key] : sets.flatMap((set) => owned(set.key));
-  const pods = keys.flatMap((one) => (one.startsWith('pods/') ? (world.object(one) ?? []) : []));
+function podsInRow(world: World, { sets }: Workload) {
+  const pods = sets.flatMap(({ key }) => world.object(key) ?? []).flatMap((set) => podsOf(world, set));
   return [...pods.filter((pod) => !isReady(pod)), ...pods.filter(isReady)];
 }
 
@@ -56,7 +50,7 @@ function relevantAttachments(
   for (const [index, one] of workloads.entries()) {
     const workload = world.object(one.key);
     if (!workload || (index >= MAX_WORKLOADS && !contains(one, selected))) continue;
-    const owned = podsOf(world, one);
+    const owned = podsInRow(world, one);
     const all = attachmentsOf({
       ...context,
       workload,
@@ -74,8 +68,8 @@ function relevantAttachments(
       const prominent = line.prominent || (line.key === selected && !open);
       for (const pod of pods) {
         const mark = markOf?.(pod);
-        const wins = line.key === selected || (mark?.always && podKey(pod) === selected && !marks[podKey(pod)]?.tone);
-        if (mark && (wins || ((prominent || mark.always) && !marks[podKey(pod)]))) marks[podKey(pod)] = mark;
+        const wins = line.key === selected || (mark?.always && keyOf(pod) === selected && !marks[keyOf(pod)]?.tone);
+        if (mark && (wins || ((prominent || mark.always) && !marks[keyOf(pod)]))) marks[keyOf(pod)] = mark;
       }
       if ((prominent || open) && (lines[one.key] ??= []).length < MAX_LINES)
         lines[one.key]!.push({ ...line, prominent, target: isField ? one.key : line.key });

@@ -1,11 +1,11 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
+import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../class-names.ts';
 import { MONO_WIDTH } from '../layout/names.ts';
 import { NAME_INSET } from '../layout/node-card.ts';
-import { nodeView } from '../node-view.ts';
 import { NodeHeader } from '../nodes/NodeHeader.tsx';
 import { useSelected } from './useActor.ts';
 
@@ -20,7 +20,7 @@ export const MachineCard = memo(function MachineCard({ data: { name, width, heig
     return () => store.requestDetails(`card ${name}`, []);
   }, [store, name]);
   const machine = useStore(store.world.cell('machines', name));
-  const view = nodeView(useStore(store.world.cell('objects', `nodes/${name}`)));
+  const view = nodeHealthOf(useStore(store.world.cell('objects', `nodes/${name}`)));
   const selected = useSelected(`nodes/${name}`);
   const off = machine?.powered === false;
   return (

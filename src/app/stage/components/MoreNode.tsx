@@ -1,7 +1,7 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, type SyntheticEvent } from 'react';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { splitObjectKey } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { explain } from '../interactions/actions.ts';
 

@@ -1,8 +1,9 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { splitObjectKey, viewUs, viewUsEvery } from '../../state/index.ts';
+import { viewUs, viewUsEvery } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';

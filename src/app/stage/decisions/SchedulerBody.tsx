@@ -1,8 +1,9 @@
 import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
+import { conditionOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { conditionOf, type Store } from '../../state/index.ts';
+import type { Store } from '../../state/index.ts';
 import { CARD_HEAD } from '../components/Card.tsx';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
 import { pendingHeightIn } from '../layout/layout.ts';

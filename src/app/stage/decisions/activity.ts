@@ -1,6 +1,8 @@
 import type { MarkRecord, MessageRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
-import { isReady, nodeNameOf, type Marks, type World } from '../../state/index.ts';
+import { isReady, isTerminating } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import type { Marks, World } from '../../state/index.ts';
 import { isFromEarlierStep, type HighlightState } from '../../state/highlight.ts';
 import { placeOf } from '../layout/route.ts';
 
@@ -79,7 +81,7 @@ const evicts = (node: ObjectRecord | undefined): boolean =>
 /** Whether what a decision says about the present or the future is still so. One about the past always is. */
 export function holds({ method, about, params, atUs }: MarkRecord, world: World, nowUs: number): boolean {
   const record = world.object(about);
-  const isThere = record !== undefined && record.object.metadata.deletionTimestamp === undefined;
+  const isThere = record !== undefined && !isTerminating(record);
   switch (method) {
     case 'kube-scheduler.failed':
       return isThere && !nodeNameOf(record);

@@ -1,5 +1,6 @@
 import type { AutoscalerReading } from '../../../protocol/index.ts';
-import { conditionOf, type World } from '../../state/index.ts';
+import { conditionOf } from '../../../read-cluster/objects.ts';
+import type { World } from '../../state/index.ts';
 
 /** What an autoscaler is doing. `holding` and `rising` mean that it wants fewer or more replicas, but not yet. */
 export type AutoscalerPhase = 'up' | 'down' | 'atMax' | 'holding' | 'rising' | 'steady';

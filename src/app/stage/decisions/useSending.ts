@@ -1,8 +1,11 @@
 // A component records a decision when its write has been answered. Until then, its card says what the traveler is for.
 import { leadOf, startOf, type MarkRecord, type ObjectRecord, type TripRecord } from '../../../protocol/index.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
+import { isActive } from '../../../read-cluster/pods.ts';
+import { podsOf } from '../../../read-cluster/workloads.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { controllerOf, type Marks, type Store, type World } from '../../state/index.ts';
+import type { Marks, Store, World } from '../../state/index.ts';
 import { useIsMarked } from '../account/marked.ts';
 import { nameOf } from '../account/names.ts';
 import { tripOf } from '../account/select-step.ts';
@@ -30,11 +33,7 @@ function comparisonOf({ key, cargo }: TripRecord, world: World, t: T): string | 
   const [owner] = 'pod' in cargo ? (cargo.pod.ownerReferences ?? []) : [];
   const set = owner?.kind === 'ReplicaSet' && world.object(`replicasets/${key.split('/')[1]}/${owner.name}`);
   if (!set) return undefined;
-  const others = world.byResource.keys('pods').filter((other) => {
-    const pod = world.object(other)!;
-    const isActive = !pod.object.metadata.deletionTimestamp && !/Failed|Succeeded/.test(pod.object['status']?.phase);
-    return other !== key && isActive && controllerOf(pod)?.uid === owner.uid;
-  });
+  const others = podsOf(world, set).filter((pod) => keyOf(pod) !== key && isActive(pod));
   const counts = { desired: set.object['spec'].replicas, actual: others.length };
   return withImage(t('controller.replicaset.created-pod.finding', counts), set);
 }

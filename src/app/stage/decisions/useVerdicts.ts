@@ -1,9 +1,11 @@
 import { createContext, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { startOf, type Amounts, type MarkRecord, type SchedulingDecision } from '../../../protocol/index.ts';
+import { isReady } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isJustImported } from '../../state/actions.ts';
-import { detailsOf, isReady, nodeNameOf, type Store } from '../../state/index.ts';
+import { detailsOf, type Store } from '../../state/index.ts';
 import { isTaught, useStageValue } from '../account/useShownAction.ts';
 import { shownTrips } from '../travel/travelers.ts';
 import { useDecision, useIsCurrent } from './useActivity.ts';

@@ -1,10 +1,10 @@
 import { useRef, useState, type FormEvent, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
+import { shortImage } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
 import { kubectl } from '../interactions/actions.ts';
-import { shortImage } from '../pod-view.ts';
 import { IMAGE_PATTERN, setImageCommand } from './commands.ts';
 import type { Workload } from './workloads.ts';
 

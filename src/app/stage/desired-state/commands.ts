@@ -1,4 +1,5 @@
-import { namespaceFlag, splitObjectKey } from '../../state/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { namespaceFlag } from '../../state/index.ts';
 import type { Workload } from './workloads.ts';
 
 const inNamespace = ({ namespace }: Workload): string => namespaceFlag(namespace);

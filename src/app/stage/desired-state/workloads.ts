@@ -1,7 +1,10 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
-import { controllerOf, keyOf, type World } from '../../state/index.ts';
-import { podView } from '../pod-view.ts';
+import { isTerminating, keyOf } from '../../../read-cluster/objects.ts';
+import { controllerOf } from '../../../read-cluster/owners.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { countsOf, podsOf, scaledBy } from '../../../read-cluster/workloads.ts';
+import type { World } from '../../state/index.ts';
 import { versionOf } from '../workload-colors.ts';
 
 /** `starting` also covers a pod that runs but isn't Ready. */
@@ -74,16 +77,9 @@ function positionOf(world: World, record: ObjectRecord): number {
   return positions.get(record)!;
 }
 
-const childrenOf = (world: World, { object }: ObjectRecord, resource: string): ObjectRecord[] =>
-  world.byOwner
-    .keys(object.metadata.uid ?? '')
-    .filter((key) => key.startsWith(`${resource}/`))
-    .map((key) => world.object(key)!)
-    .sort(byAge);
-
 /** The user's own workloads and bare pods, oldest first. A large cluster has only counts, and no `pods`. */
 export function workloadsOf(world: World): Workload[] {
-  const autoscalers = autoscalersOf(world);
+  const autoscalers = autoscalersByTarget(world);
   return RESOURCES.flatMap((resource) => world.byResource.keys(resource))
     .filter((key) => !SYSTEM.test(key) && world.filter.shows(key))
     .map((key) => world.object(key)!)
@@ -94,7 +90,7 @@ export function workloadsOf(world: World): Workload[] {
       const { namespace = '', name = '' } = metadata;
       const counts = countsOf(record);
       const sets = record.resource === 'deployments' ? replicaSetsOf(world, record) : [podSetOf(world, record)];
-      const autoscaler = autoscalers.get(`${namespace}/${kind}/${name}`);
+      const autoscaler = autoscalers.get(keyOf(record));
       const changing = counts.ready !== counts.desired || sets.length > 1;
       const container = containerOf(record);
       return {
@@ -112,21 +108,6 @@ export function workloadsOf(world: World): Workload[] {
     });
 }
 
-/** The numbers that `kubectl get` prints under READY, or for a Job under COMPLETIONS. */
-export function countsOf(record: ObjectRecord): { readonly desired: number; readonly ready: number } {
-  const { spec = {}, status = {} } = record.object as Partial<Record<string, Record<string, number | undefined>>>;
-  switch (record.resource) {
-    case 'daemonsets':
-      return { desired: status['desiredNumberScheduled'] ?? 0, ready: status['numberReady'] ?? 0 };
-    case 'jobs':
-      return { desired: spec['completions'] ?? 1, ready: status['succeeded'] ?? 0 };
-    case 'pods':
-      return { desired: 1, ready: ['ready', 'done'].includes(stateOf(record)) ? 1 : 0 };
-    default:
-      return { desired: spec['replicas'] ?? 1, ready: status['readyReplicas'] ?? 0 };
-  }
-}
-
 function containerOf({ resource, object }: ObjectRecord): Workload['container'] {
   const spec = resource === 'pods' ? object['spec'] : object['spec']?.template?.spec;
   const { name = '', image = '' } = (spec?.containers?.[0] ?? {}) as Partial<Workload['container']>;
@@ -135,18 +116,17 @@ function containerOf({ resource, object }: ObjectRecord): Workload['container'] 
 
 /** If no ReplicaSet has or wants pods, the newest one stands for the Deployment. */
 function replicaSetsOf(world: World, deployment: ObjectRecord): PodSet[] {
-  const all = childrenOf(world, deployment, 'replicasets').map((record) => podSetOf(world, record));
+  const sets = world.childrenOf(deployment).filter(({ resource }) => resource === 'replicasets');
+  const all = sets.sort(byAge).map((record) => podSetOf(world, record));
   const active = all.filter(({ desired, ready, pods }) => desired + ready + pods.length > 0);
   return active.length > 0 ? active : all.slice(-1);
 }
 
 function podSetOf(world: World, record: ObjectRecord): PodSet {
-  const owned = record.resource === 'pods' ? [record] : childrenOf(world, record, 'pods');
+  const owned = podsOf(world, record).sort(byAge);
   // A controller doesn't count a pod that is being deleted or has failed, and replaces it.
   const counted = owned.filter(
-    ({ object }) =>
-      object === record.object ||
-      (object.metadata.deletionTimestamp === undefined && object['status']?.phase !== 'Failed'),
+    (pod) => pod === record || (!isTerminating(pod) && pod.object.status?.phase !== 'Failed'),
   );
   return {
     key: keyOf(record),
@@ -164,20 +144,20 @@ export const slotOf = (pod: ObjectRecord): SlotPod => ({
 });
 
 function stateOf(pod: ObjectRecord): SlotState {
-  const { ready, phase, tone } = podView(pod);
+  const { ready, phase, tone } = podStatusOf(pod);
   if (ready) return 'ready';
   return phase === 'Succeeded' ? 'done' : tone === 'bad' ? 'failing' : 'starting';
 }
 
-/** By the `namespace/kind/name` of their targets. */
-function autoscalersOf(world: World): Map<string, Workload['autoscaler']> {
+/** The autoscalers, by the keys of the workloads that they scale. */
+function autoscalersByTarget(world: World): Map<string, Workload['autoscaler']> {
   return new Map(
     world.byResource.keys('horizontalpodautoscalers').map((key) => {
       const { object, cells } = world.object(key)!;
-      const { scaleTargetRef: target, minReplicas = 1, maxReplicas } = object['spec'] ?? {};
-      const { namespace, name = '' } = object.metadata;
+      const { minReplicas = 1, maxReplicas } = object['spec'] ?? {};
+      const { name = '' } = object.metadata;
       const autoscaler = { key, name, range: `${minReplicas}–${maxReplicas}`, targets: String(cells['Targets'] ?? '') };
-      return [`${namespace}/${target?.kind}/${target?.name}`, autoscaler];
+      return [scaledBy(world.object(key)!), autoscaler];
     }),
   );
 }

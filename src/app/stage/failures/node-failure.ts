@@ -1,7 +1,10 @@
+import type { Taint, Toleration } from 'kubernetes-types/core/v1.d.ts';
 import { copiesOf, type ObjectRecord, inspectionOf } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
-import { conditionOf, controllerOf, type World } from '../../state/index.ts';
-import type { Source } from '../../ui/useThrottled.ts';
+import { conditionOf, isTerminating } from '../../../read-cluster/objects.ts';
+import { ownersOf } from '../../../read-cluster/owners.ts';
+import { isNodeBound, isRunning, podsOn } from '../../../read-cluster/pods.ts';
+import type { ClusterReader } from '../../../read-cluster/reader.ts';
 
 /** The phases of recovery after a node stops sending heartbeats, in order. */
 export type RecoveryPhase = 'silent' | 'given-up' | 'toleration' | 'replacing' | 'back' | 'returning';
@@ -32,20 +35,8 @@ export interface NodeFailure {
 export const DEFAULT_TOLERATION_US = 300_000_000;
 const UNREACHABLE = /^node\.kubernetes\.io\/(unreachable|not-ready)$/;
 
-interface Taint {
-  readonly key: string;
-  readonly effect: string;
-  readonly timeAdded?: string;
-}
-
-interface Toleration {
-  readonly key?: string;
-  readonly effect?: string;
-  readonly tolerationSeconds?: number;
-}
-
 /** Why a machine is down, or `restarted` while it boots. Undefined if it is healthy. */
-export function breakageOf(world: World, node: string): Cause | undefined {
+export function breakageOf(world: ClusterReader, node: string): Cause | undefined {
   const machine = world.get('machines', node);
   const stateOf = (process: string): string | undefined => world.get('actors', `${node}/${process}`)?.state;
   if (machine?.powered === false) return 'off';
@@ -58,18 +49,11 @@ export function breakageOf(world: World, node: string): Cause | undefined {
   return isCut ? 'cut' : undefined;
 }
 
-const isIsolated = (world: World, node: string): boolean =>
+const isIsolated = (world: ClusterReader, node: string): boolean =>
   [...world.tables.links.values()].some(({ a, b, cut }) => cut && [a, b].includes(node) && [a, b].includes('*'));
 
-/** The records that `nodeFailureOf` reads for a healthy node. It stays healthy until they change or a link fails. */
-export const signsOf = (world: World, node: string): readonly Source<unknown>[] => [
-  world.cell('machines', node),
-  world.cell('actors', `${node}/kubelet`),
-  world.cell('objects', `nodes/${node}`),
-];
-
 /** A node's failure status. Undefined if the node is healthy or never joined the cluster. */
-export function nodeFailureOf(world: World, node: string, graceUs: number): NodeFailure | undefined {
+export function nodeFailureOf(world: ClusterReader, node: string, graceUs: number): NodeFailure | undefined {
   const record = world.object(`nodes/${node}`);
   if (!record || world.isConcealed) return undefined;
   const ready = conditionOf(record, 'Ready');
@@ -77,7 +61,7 @@ export function nodeFailureOf(world: World, node: string, graceUs: number): Node
   const cause = breakageOf(world, node) ?? (ready?.status === 'Unknown' ? 'restarted' : undefined);
   if (cause === undefined) return undefined;
   const believed = ready?.status === 'True' ? 'Ready' : ready?.status === 'False' ? 'NotReady' : 'Unknown';
-  const pods = movable(world, node);
+  const pods = movablePods(world, node);
   const heardUs = parseTime(world.object(`leases/kube-node-lease/${node}`)?.object['spec']?.renewTime);
   const shown = pods.filter(({ object }) => object.metadata.namespace === world.filter.namespace);
   const tolerationUs = Math.min(...(shown.length > 0 ? shown : pods).map(tolerationOf), Infinity);
@@ -87,8 +71,7 @@ export function nodeFailureOf(world: World, node: string, graceUs: number): Node
     ...(isIsolated(world, node) && { isolated: true }),
     graceUs,
     tolerationUs: Number.isFinite(tolerationUs) ? tolerationUs : DEFAULT_TOLERATION_US,
-    running: pods.filter(({ object }) => object['status']?.phase === 'Running' && !object.metadata.deletionTimestamp)
-      .length,
+    running: pods.filter((pod) => isRunning(pod) && !isTerminating(pod)).length,
     believed,
   } as const;
   // A controller manager counts from when it became the leader, however old the last heartbeat is.
@@ -116,13 +99,13 @@ export function nodeFailureOf(world: World, node: string, graceUs: number): Node
 type Stand = Pick<NodeFailure, 'recoveryPhase' | 'fromUs' | 'untilUs'>;
 
 function afterGivingUp(
-  world: World,
+  world: ClusterReader,
   node: ObjectRecord,
   pods: readonly ObjectRecord[],
   tolerationUs: number,
   givenUpUs: number,
 ): Stand {
-  const waiting = pods.filter(({ object }) => object.metadata.deletionTimestamp === undefined);
+  const waiting = pods.filter((pod) => !isTerminating(pod));
   const taints = (node.object['spec']?.taints ?? []) as readonly Taint[];
   const evicts = taints.find(({ key, effect }) => effect === 'NoExecute' && UNREACHABLE.test(key));
   if (waiting.length > 0 && !evicts) return { recoveryPhase: 'given-up', fromUs: givenUpUs };
@@ -140,21 +123,13 @@ function afterGivingUp(
 }
 
 /** The pods on a node that can be replaced elsewhere. DaemonSet pods and static pods are tied to their node. */
-export const movable = (world: World, node: string): readonly ObjectRecord[] =>
-  world.podsByNode
-    .keys(node)
-    .flatMap((key) => world.object(key) ?? [])
-    .filter((pod) => {
-      const owner = controllerOf(pod)?.kind;
-      return owner !== 'DaemonSet' && owner !== 'Node';
-    });
+export const movablePods = (world: ClusterReader, node: string): readonly ObjectRecord[] =>
+  podsOn(world, node).filter((pod) => !isNodeBound(pod));
 
 /** Whether the pod's ReplicaSet has its desired number of ready pods. True if it has no ReplicaSet. */
-function isReplaced(world: World, pod: ObjectRecord): boolean {
-  const owner = controllerOf(pod);
-  if (owner?.kind !== 'ReplicaSet') return true;
-  const set = world.object(`replicasets/${pod.object.metadata.namespace}/${owner.name}`);
-  const copies = set && copiesOf(set);
+function isReplaced(world: ClusterReader, pod: ObjectRecord): boolean {
+  const [owner] = ownersOf(world, pod);
+  const copies = owner?.kind === 'ReplicaSet' && owner.object ? copiesOf(owner.object) : undefined;
   return copies === undefined || copies.have >= copies.want;
 }
 

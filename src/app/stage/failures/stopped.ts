@@ -1,6 +1,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import { useStore } from 'zustand';
 import type { ActorRecord } from '../../../protocol/index.ts';
+import { hasPower } from '../../../read-cluster/nodes.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs, type Store } from '../../state/index.ts';
 
@@ -23,7 +24,7 @@ export function stoppedProcesses(store: Store): StoppedProcess[] {
     if (store.session.file.commands.some((one) => one.atUs === atUs && 'takeOver' in one.command)) continue;
     for (const actor of about.split(',').flatMap((name) => actorNamed(store, name) ?? [])) {
       const { id, component, machine, state, restart } = actor;
-      const isDown = state === 'stopped' && !restart && world.get('machines', machine)?.powered === true;
+      const isDown = state === 'stopped' && !restart && hasPower(world, machine);
       stopped.delete(id);
       if (method === 'stop' && isDown) stopped.set(id, { id, component, machine, sinceUs: atUs });
     }

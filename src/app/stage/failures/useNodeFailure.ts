@@ -1,9 +1,10 @@
+import { type World, viewUs, type Store, type PlaybackState } from '../../state/index.ts';
+import type { Source } from '../../ui/useThrottled.ts';
 import { useMemo } from 'react';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { viewUs, type Store, type PlaybackState, type World } from '../../state/index.ts';
 import { controllerTiming } from '../../state/timings.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { signsOf, nodeFailureOf, type NodeFailure } from './node-failure.ts';
+import { nodeFailureOf, type NodeFailure } from './node-failure.ts';
 import { isWatched } from './outage.ts';
 
 /** The refresh interval. Countdowns show whole seconds, so this is frequent enough. */
@@ -77,3 +78,10 @@ export function useFirstNodeFailure(): NodeFailure | undefined {
   const read = useMemo(() => keeping((state) => firstFailure(store, state)), [store]);
   return useThrottled(store.playback, read, LOOK_MS);
 }
+
+/** The records that `nodeFailureOf` reads for a healthy node. It stays healthy until they change or a link fails. */
+const signsOf = (world: World, node: string): readonly Source<unknown>[] => [
+  world.cell('machines', node),
+  world.cell('actors', `${node}/kubelet`),
+  world.cell('objects', `nodes/${node}`),
+];

@@ -1,7 +1,8 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { store, splitObjectKey } from '../../state/index.ts';
+import { store } from '../../state/index.ts';
 import { MenuAt } from '../../ui/index.ts';
 import { menuItems } from './menu-items.ts';
 import type { OpenMenu } from './useContextMenu.ts';

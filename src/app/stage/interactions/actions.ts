@@ -1,15 +1,9 @@
 import type { FaultType } from '../../../protocol/index.ts';
+import { hasPower } from '../../../read-cluster/nodes.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { faultsFor } from '../../registry/faults/index.ts';
 import type { ViewName } from '../../../protocol/views.ts';
-import {
-  dataViewOf,
-  namespaceFlag,
-  navigate,
-  splitObjectKey,
-  store,
-  type InspectorTab,
-  type Target,
-} from '../../state/index.ts';
+import { dataViewOf, namespaceFlag, navigate, store, type InspectorTab, type Target } from '../../state/index.ts';
 
 /** Runs a fault. Only an error gets a notice, because the stage shows the effect. */
 export function fault(
@@ -45,7 +39,7 @@ export function deleteObject(key: string, now = false): void {
   kubectl(words.filter(Boolean).join(' '));
 }
 
-export const isPowered = (machine: string): boolean => store().world.get('machines', machine)?.powered ?? false;
+export const isPowered = (machine: string): boolean => hasPower(store().world, machine);
 
 export function togglePower(machine: string): void {
   fault(isPowered(machine) ? 'power-off' : 'power-on', machine);

@@ -1,7 +1,9 @@
+import { isCordoned } from '../../../read-cluster/nodes.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate, type Translate } from '../../i18n/index.ts';
 import { faultMenuItems } from '../../registry/faults/index.ts';
 import { contributions } from '../../registry/feature/index.ts';
-import { mayChange, splitObjectKey, store, type Target } from '../../state/index.ts';
+import { mayChange, store, type Target } from '../../state/index.ts';
 import type { MenuItem } from '../../ui/index.ts';
 import {
   closerLookOf,
@@ -72,7 +74,7 @@ function kubectlItems(target: Target, t: Translate<'stage'>): readonly MenuItem[
   if (!record || !mayChange(key)) return [];
   const node = machineOf(target);
   if (node !== undefined) {
-    const verb = record.object['spec']?.unschedulable === true ? 'uncordon' : 'cordon';
+    const verb = isCordoned(record) ? 'uncordon' : 'cordon';
     return [
       { id: 'cordon', label: t(`menu.${verb}`), onSelect: () => kubectl(`kubectl ${verb} ${node}`) },
       {

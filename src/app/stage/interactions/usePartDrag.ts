@@ -1,5 +1,6 @@
 import { useCallback, useState } from 'react';
-import { splitObjectKey, type Target } from '../../state/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import type { Target } from '../../state/index.ts';
 import { processName } from '../failures/stopped.ts';
 import { isExternalEtcd } from '../layout/control-plane.ts';
 import { placeOf } from '../layout/route.ts';

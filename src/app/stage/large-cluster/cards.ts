@@ -1,8 +1,9 @@
 import { podCodes } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { viewUs, type Store } from '../../state/index.ts';
 import { daemonsOf } from '../layout/route.ts';
-import { podView, shortPodName, stripeOfFamily } from '../pod-view.ts';
+import { shortPodName, stripeOfFamily } from '../pod-view.ts';
 import { shorten } from '../short-names.ts';
 import { visitCells, type Camera, type Scene } from './camera.ts';
 import { isLostState, moodOf, toneOfCode, toneOfMood, type NodeMood } from './colours.ts';
@@ -179,7 +180,7 @@ export class Cards {
         context.fillStyle = css[lost ? 'lost' : toneOfCode[code]!]!;
         context.font = `600 ${10.5 * letters}px ${css['font-sans']}`;
         context.fillText(
-          record ? podView(record).status : codeWords[code]!,
+          record ? podStatusOf(record).status : codeWords[code]!,
           x + 13 + 10 * letters,
           y + 31 * letters,
           look.podWidth - 30,

@@ -1,11 +1,11 @@
 import { createContext } from 'react';
-import { conditionOf } from '../../../protocol/index.ts';
 import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
+import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
+import { conditionOf } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import type { World } from '../../state/index.ts';
 import { isCloudNeeded } from '../cloud/needed.ts';
 import type { Workload } from '../desired-state/workloads.ts';
-import { nodeView } from '../node-view.ts';
-import { podView } from '../pod-view.ts';
 
 /** The details that the Cluster view leaves out by default. Settings store these names. */
 export const layerNames = [
@@ -67,11 +67,11 @@ export function neededLayers(world: World, workloads: readonly Workload[]): Laye
   const waiting = recordsOf(world.pendingPods.keys(''));
   const shortages = [
     ...waiting.map((pod) => conditionOf(pod, 'PodScheduled')?.message),
-    ...recordsOf(world.byResource.keys('nodes')).flatMap((node) => nodeView(node).pressures),
+    ...recordsOf(world.byResource.keys('nodes')).flatMap((node) => nodeHealthOf(node).pressures),
   ].join();
   const nodesShortOf = (resource: string): number =>
     Number(new RegExp(`(\\d+) Insufficient ${resource}`).exec(shortages)?.[1] ?? 0);
-  const failsToPull = waiting.some((pod) => /ImagePull|ErrImage|InvalidImage/.test(podView(pod).status));
+  const failsToPull = waiting.some((pod) => /ImagePull|ErrImage|InvalidImage/.test(podStatusOf(pod).status));
   const hasTwoImages = ({ sets, container }: Workload): boolean =>
     sets.some(({ pods: [oldest], image }) => {
       const running: unknown = oldest && world.object(oldest.key)?.object['spec']?.containers?.[0]?.image;

@@ -1,14 +1,14 @@
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
 import { type Amounts, inspectionOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
+import { hasFinished, requestsOf } from '../../../read-cluster/pods.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { gpusOf } from '../../registry/attachments/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { requestsOf } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { VerdictsContext, type Verdicts } from '../decisions/useVerdicts.ts';
 import { LayersContext } from '../layers/layers.ts';
-import { nodeView } from '../node-view.ts';
 import { ColorsContext, cssColor, versionOf } from '../workload-colors.ts';
 
 /** The usage that metrics-server last measured on a node. Undefined without metrics-server. */
@@ -61,7 +61,7 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
   // A pod that its kubelet rejects stays on the node, but no longer requests anything.
   useStore(world.pendingPods.cell(''), (pending) => keys.filter((key) => pending.includes(key)).length);
   const record = useStore(world.cell('objects', `nodes/${node}`));
-  const { allocatable, gpus } = nodeView(record);
+  const { allocatable, gpus } = nodeHealthOf(record);
   const used = useUsed(node);
   const { lacksMemory } = useContext(LayersContext);
   // Without a Node, nothing says what is allocatable.
@@ -110,7 +110,7 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
 
 function gpuBar(pods: readonly { readonly color: string; readonly pod: ObjectRecord }[], total: number): BarProps {
   const users = pods
-    .filter(({ pod }) => !['Succeeded', 'Failed'].includes(pod.object['status']?.phase))
+    .filter(({ pod }) => !hasFinished(pod))
     .map(({ color, pod }) => ({ color, count: gpusOf(pod.object) }))
     .filter(({ count }) => count > 0);
   const taken = users.reduce((sum, { count }) => sum + count, 0);

@@ -1,11 +1,11 @@
 import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { explain } from '../interactions/actions.ts';
 import { InvolvedContext } from '../involved.ts';
-import { podView } from '../pod-view.ts';
 import { visibleSlots, type Grid, type Slots } from './slots.ts';
 
 const REFRESH_MS = 500;
@@ -21,7 +21,7 @@ export function useVisibleSlots(slots: Slots, grid: Grid): Slots {
   const read = useMemo(() => {
     const fails = (key: string): boolean => {
       const pod = world.object(key);
-      return pod !== undefined && podView(pod).tone === 'bad';
+      return pod !== undefined && podStatusOf(pod).tone === 'bad';
     };
     return (): string => (isFull ? [...slots.keys()].filter(fails).join() : '');
   }, [world, slots, isFull]);

@@ -2,8 +2,9 @@ import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
+import { ownersOf } from '../../../read-cluster/owners.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { controllerOf, viewUs } from '../../state/index.ts';
+import { viewUs } from '../../state/index.ts';
 import { isTaught, useStageValue } from '../account/useShownAction.ts';
 import { LayersContext } from '../layers/layers.ts';
 import type { Translate } from './PodFace.tsx';
@@ -28,8 +29,7 @@ export const NewBadge = (props: NewBadgeProps) => useStageValue(isTaught) && <Ba
 function Badge({ record, isReplacement, width, height, isBusy, t }: NewBadgeProps) {
   const { world, playback, highlight, marks } = useAppStore();
   const { namespace, name, creationTimestamp } = record.object.metadata;
-  const owner = controllerOf(record);
-  const parent = owner && world.object(`${owner.kind.toLowerCase()}s/${namespace}/${owner.name}`);
+  const parent = ownersOf(world, record)[0]?.object;
   const createdUs = parseTime(creationTimestamp);
   const isLater = createdUs - parseTime(parent?.object.metadata.creationTimestamp) > 5_000_000;
   const isNew = useStore(playback, (state) => isLater && viewUs(state) - createdUs < NEW_US);

@@ -1,6 +1,7 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { isNodeLost, type NodeHealth, nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { refersTo, useConcealed } from '../../state/index.ts';
 import { useIsMarked } from '../account/marked.ts';
@@ -14,7 +15,6 @@ import { LayersContext } from '../layers/layers.ts';
 import { styleOf, type Rect } from '../layout/geometry.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import { nodeContents } from '../layout/node-contents.ts';
-import { isLost, nodeView, type NodeView } from '../node-view.ts';
 import { DaemonBadge, Daemons } from './DaemonBadge.tsx';
 import { NodeFooter } from './NodeFooter.tsx';
 import { NodeHeader } from './NodeHeader.tsx';
@@ -40,7 +40,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const { name, label, width, height, isRow, isPlain } = data;
   const { world } = useAppStore();
   const machine = useStore(world.cell('machines', name));
-  const view = nodeView(useStore(world.cell('objects', `nodes/${name}`)));
+  const view = nodeHealthOf(useStore(world.cell('objects', `nodes/${name}`)));
   const selected = useSelected(`nodes/${name}`);
   const highlighted = useIsHighlighted(`nodes/${name}`);
   const isMarked = useIsMarked(`${name}/kubelet`);
@@ -48,7 +48,7 @@ export const NodeCard = memo(function NodeCard({ data }: NodeProps<WorkerNode>) 
   const failure = reported?.recoveryPhase === 'returning' ? undefined : reported;
   const hinted = useStore(usePullHint(), (hint) => hint === name) && !failure;
   const off = machine?.powered === false;
-  const lost = isLost(machine, view) || failure !== undefined;
+  const lost = isNodeLost(machine, view) || failure !== undefined;
   const hasLargeDaemons = data.hasLargeDaemons && !failure;
   const shape = { ...data, hasLargeDaemons };
   const { header, daemons } = nodeRegions(shape);
@@ -126,7 +126,7 @@ const STATUS_TAINT = /^node\.kubernetes\.io\/(unreachable|not-ready)$/;
 const MIN_WIDTH_FOR_STATUS_TAINT = 166;
 
 /** What keeps pods off a node: a cordon, resource pressure and taints. */
-const marksOf = ({ cordoned, pressures, taints }: NodeView, repeatsStatus: boolean): readonly Mark[] => [
+const marksOf = ({ cordoned, pressures, taints }: NodeHealth, repeatsStatus: boolean): readonly Mark[] => [
   ...[...(cordoned ? ['SchedulingDisabled'] : []), ...pressures].map((text) => ({ text, title: text })),
   ...taints
     .filter(({ key }) => repeatsStatus || !STATUS_TAINT.test(key))
@@ -137,7 +137,7 @@ const marksOf = ({ cordoned, pressures, taints }: NodeView, repeatsStatus: boole
     })),
 ];
 
-function useMarks(view: NodeView, width: number): readonly Mark[] {
+function useMarks(view: NodeHealth, width: number): readonly Mark[] {
   const isPlayed = usePlayedCards() !== undefined;
   const repeatsStatus = (useStageValue(isTaught) || isPlayed) && width >= MIN_WIDTH_FOR_STATUS_TAINT;
   return marksOf(useConcealed() && !isPlayed ? { ...view, taints: [] } : view, repeatsStatus);

@@ -1,28 +1,28 @@
 import { Power, Server } from 'lucide-react';
 import { useStore } from 'zustand';
 import { parseTime } from '../../../protocol/time.ts';
+import type { NodeHealth } from '../../../read-cluster/nodes.ts';
+import { conditionOf } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { conditionOf } from '../../state/index.ts';
 import { Glyph } from '../../ui/index.ts';
 import { NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
 import { classNames } from '../class-names.ts';
 import { useHasCloud } from '../cloud/useCloud.ts';
 import { useShownVersion, VERSION_TAG_WIDTH, VersionTag } from '../components/VersionTag.tsx';
 import { Countdown } from '../failures/Countdown.tsx';
-import { movable, type NodeFailure } from '../failures/node-failure.ts';
+import { movablePods, type NodeFailure } from '../failures/node-failure.ts';
 import type { Rect } from '../layout/layout.ts';
 import { MONO_WIDTH, textWidth } from '../layout/names.ts';
 import { NAME_INSET, nameInset } from '../layout/node-card.ts';
-import type { NodeView } from '../node-view.ts';
-import { podView } from '../pod-view.ts';
 import { LeaseRing } from './LeaseRing.tsx';
 
 interface NodeHeaderProps {
   readonly name: string;
   /** As much of the name as fits. */
   readonly label: string;
-  readonly view: NodeView;
+  readonly view: NodeHealth;
   readonly off: boolean;
   readonly failure?: NodeFailure | undefined;
   readonly rect: Rect;
@@ -38,12 +38,12 @@ const STACKED_HEIGHT = 34;
 const [COUNTDOWN_WIDTH, RING_WIDTH, SIGN_WIDTH, VM_WIDTH] = [42, 26, 16, 30];
 
 /** The wait for Kubernetes' next step. A NotReady node that still reports, as without its runtime, has its pods' eviction. */
-function useWait(name: string, view: NodeView, failure: NodeFailure | undefined) {
+function useWait(name: string, view: NodeHealth, failure: NodeFailure | undefined) {
   const { world, playback } = useAppStore();
   const evictedUs = useStore(playback, () =>
     view.status !== 'NotReady' || failure || world.isConcealed
       ? Infinity
-      : Math.min(...movable(world, name).map((pod) => podView(pod).evictedAtUs ?? Infinity)),
+      : Math.min(...movablePods(world, name).map((pod) => podStatusOf(pod).evictedAtUs ?? Infinity)),
   );
   if (failure?.untilUs !== undefined) return { fromUs: failure.fromUs, untilUs: failure.untilUs };
   if (evictedUs === Infinity) return undefined;

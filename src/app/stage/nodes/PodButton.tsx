@@ -1,12 +1,14 @@
 import { memo, useContext, useMemo, useState, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
+import { describePod, podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { isStaticPod } from '../../../read-cluster/pods.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
 import { refersTo, type Cell, type World } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useWorkloadStyle, versionOf } from '../workload-colors.ts';
 import { targetAttribute } from '../interactions/targets.ts';
-import { belongsTo, describePod, isStaticPod, podView } from '../pod-view.ts';
+import { isRelated } from '../pod-view.ts';
 import { NewBadge } from './NewBadge.tsx';
 import { PodFace, type Translate } from './PodFace.tsx';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -54,21 +56,21 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
   const isAbsent = note?.transit === 'arriving' || note?.transit === 'away';
   const part = useGuideClass(podKey);
   const marked = useStore(selection, ({ selected: target }) =>
-    target?.key === podKey ? 'is-selected' : target && record && belongsTo(record, target.key) ? 'is-kin' : '',
+    target?.key === podKey ? 'is-selected' : target && record && isRelated(record, target.key) ? 'is-kin' : '',
   );
   const linked = useStore(highlight, ({ hovered }) => record !== undefined && isLinked(record, podKey, hovered));
   // Among many pods, none is animated, because each would need a compositor layer. This is decided once per pod.
   const [still] = useState(() => isCrowded(world));
   const color = useWorkloadStyle(record ? versionOf(record) : '');
   const hover = useHover(podKey);
-  const tone = record && podView(record).tone;
+  const tone = record && podStatusOf(record).tone;
   const ref = useMotion<HTMLButtonElement, PodState>(
     still || size === 'dot' || !tone ? 'static' : gone ? 'gone' : isAbsent ? 'absent' : lost ? 'bad' : tone,
     motionFor,
   );
   const load = usePodLoad(world, podKey, lost === 'dead');
   if (!record) return null;
-  const view = podView(record);
+  const view = podStatusOf(record);
   const notes = (view.isStandIn ? `, ${t('pod.standIn')}` : '') + (load ? `, ${describeLoad(load)}` : '');
   const isTerminating = record.object.metadata.deletionTimestamp !== undefined;
   const hasBadges = !still && (size === 'large' || size === 'card');
@@ -148,7 +150,7 @@ function useGuideClass(podKey: string): string {
 
 /** Whether the pointer is on the pod, or on an object that it belongs to. */
 const isLinked = (record: ObjectRecord, podKey: string, hovered: string | null): boolean =>
-  hovered !== null && (hovered.startsWith('pods/') ? hovered === podKey : belongsTo(record, hovered));
+  hovered !== null && (hovered.startsWith('pods/') ? hovered === podKey : isRelated(record, hovered));
 
 type PodState = Tone | 'static' | 'absent' | 'gone';
 

@@ -3,6 +3,9 @@ import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { LoadReading, ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { isTerminating } from '../../../read-cluster/objects.ts';
+import { type PodStatus, podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { isStaticPod } from '../../../read-cluster/pods.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -13,7 +16,7 @@ import { DEFAULT_TOLERATION_US, tolerationOf } from '../failures/node-failure.ts
 import { LayersContext } from '../layers/layers.ts';
 import { clamp } from '../layout/geometry.ts';
 import { MONO_WIDTH, textWidth } from '../layout/names.ts';
-import { isStaticPod, nameParts, podView, workloadLabel, type PodView } from '../pod-view.ts';
+import { nameParts, workloadLabel } from '../pod-view.ts';
 import { NamesContext } from '../useNames.ts';
 import { cpuText, queueText } from './pod-load.ts';
 import { detailsOf, fitsIn, statusLines } from './pod-texts.ts';
@@ -71,7 +74,7 @@ export function PodFace(props: FaceProps) {
   const { labelOf, count } = useContext(NamesContext);
   const { selectors = [] } = useContext(SubjectContext) ?? {};
   const { world } = useAppStore();
-  const view = podView(record);
+  const view = podStatusOf(record);
   if (size === 'dot') return height >= 18 && view.tone === 'bad' ? <Sign tone={view.tone} /> : null;
   const [workload, { suffix }] = [workloadLabel(world, record), nameParts(record)];
   // An ordinal such as a StatefulSet's says too little by itself.
@@ -104,7 +107,7 @@ function Title({
   record,
   most = 12,
 }: Pick<LabeledProps, 'label' | 'width' | 'record'> & { readonly most?: number }) {
-  const Icon = record.object.metadata.deletionTimestamp ? Trash2 : podView(record).tone === 'bad' ? X : Box;
+  const Icon = isTerminating(record) ? Trash2 : podStatusOf(record).tone === 'bad' ? X : Box;
   const size = [17, 14].find((one) => one <= most && textWidth(label, { size: one }) + PADDING <= width) ?? 12;
   // Pods of one size all have the usual icon, or none does.
   const longest = (useContext(NamesContext).width * size) / 12;
@@ -119,7 +122,7 @@ function Title({
 
 function TileFace({ record, label, ownName, width, mark: given, t }: LabeledProps) {
   const { suffix } = nameParts(record);
-  const view = podView(record);
+  const view = podStatusOf(record);
   if (ownName && (view.tone === 'bad' || textWidth(label) + PADDING + suffixWidth(suffix) > width)) {
     const free = width - PADDING - textWidth(ownName);
     const [status] = view.tone === 'bad' ? statusLines(statusText(view, t), free - 8, 1).filter(fitsIn(free - 4)) : [];
@@ -151,7 +154,7 @@ function TileFace({ record, label, ownName, width, mark: given, t }: LabeledProp
 function useLines(props: LabeledProps, keepsSuffixLine: boolean) {
   const { record, labels, width, height, lost, mark, load, t } = props;
   const layers = useContext(LayersContext);
-  const view = podView(record);
+  const view = podStatusOf(record);
   const room = [4, 3, 2].find((lines) => podHeightFor(lines) + (load ? CPU_BAR_HEIGHT : 0) <= height) ?? 1;
   // The fill already says that a pod is Ready.
   const isWell = view.ready && view.status === 'Running' && !lost;
@@ -171,7 +174,7 @@ function useLines(props: LabeledProps, keepsSuffixLine: boolean) {
 /** The name and the lines under it. The suffix gets a line that is left, or stands beside the name, or replaces it. */
 function CardFace(props: LabeledProps) {
   const { podKey, record, ownName, width, height, lost, mark, t } = props;
-  const view = podView(record);
+  const view = podStatusOf(record);
   const { suffix } = nameParts(record);
   const bothWidth = textWidth(props.label) + PADDING + suffixWidth(suffix);
   const { room, status, read, hasMarkLine, details, spare } = useLines(props, suffix !== '' && bothWidth > width);
@@ -245,7 +248,7 @@ function Labels({ labels, width, t }: Pick<LabeledProps, 'labels' | 'width' | 't
 }
 
 /** The STATUS column of `kubectl get pods`. For a pod that runs but isn't Ready, that alone would mislead. */
-const statusText = ({ status, ready }: PodView, t: Translate): string =>
+const statusText = ({ status, ready }: PodStatus, t: Translate): string =>
   status === 'Running' && !ready ? t('pod.notReady') : status;
 
 function Counters({
@@ -267,7 +270,7 @@ function Counters({
 /** The time until a pod on a failed node is evicted. */
 function EvictionCountdown({ podKey, t }: { readonly podKey: string; readonly t: Translate }) {
   const { world, playback } = useAppStore();
-  const atUs = useStore(world.cell('objects', podKey), (record) => record && podView(record).evictedAtUs);
+  const atUs = useStore(world.cell('objects', podKey), (record) => record && podStatusOf(record).evictedAtUs);
   const seconds = useStore(playback, (state) =>
     atUs === undefined ? 0 : Math.max(0, Math.ceil((atUs - viewUs(state)) / SECOND_US)),
   );

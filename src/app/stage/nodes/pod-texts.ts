@@ -1,9 +1,9 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { ownLabels } from '../../registry/attachments/index.ts';
 import type { Layers } from '../layers/layers.ts';
 import { textWidth } from '../layout/names.ts';
-import { podView } from '../pod-view.ts';
 import { shorten } from '../short-names.ts';
 import { versionOf } from '../workload-colors.ts';
 
@@ -50,7 +50,7 @@ export function detailsOf(
   width: number,
   hasLabels: boolean,
 ): string[] {
-  const { image } = podView(record);
+  const { image } = podStatusOf(record);
   const ending = (text: string): string => shorten(text, fitsIn(width + OVERHANG), 0);
   const { requests, limits: most } = record.object['spec']?.containers?.[0]?.resources ?? {};
   return [

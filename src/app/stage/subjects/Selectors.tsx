@@ -1,15 +1,14 @@
 import { useContext, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
+import { countsOf } from '../../../read-cluster/workloads.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { requirementsOf } from '../../../read-cluster/selectors.ts';
+import { requirementsOf, selectorOf } from '../../../read-cluster/selectors.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
-import { countsOf } from '../desired-state/workloads.ts';
 import { bottomOf, clamp, rightOf, splitColumns, styleOf } from '../layout/geometry.ts';
 import { ColorsContext, cssHue, versionOf } from '../workload-colors.ts';
 import { countedSince, selectedPods } from './facts.ts';
 import { ObjectCard, PodLink, type LayerProps } from './parts.tsx';
 import { shortKey } from './read-labels.ts';
-import { selectorOf } from './subject.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 
 /** In pixels. A card that is narrower than `WHOLE_KEYS` shortens the keys of its labels. */

@@ -1,9 +1,12 @@
 // What the subject layers say about their objects.
 import type { ApiRequestReading, ObjectRecord } from '../../../protocol/index.ts';
+import { controllerOf } from '../../../read-cluster/owners.ts';
+import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
+import { selects } from '../../../read-cluster/selectors.ts';
 import type { World } from '../../state/index.ts';
-import { controllerUid, keyOf, nodeNameOf } from '../../../read-cluster/objects.ts';
+import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { slotOf, type SlotPod } from '../desired-state/workloads.ts';
-import { apiRequests, definitionOf, definitionsOf, refusedAtUs, selectsPod, type Moment } from './subject.ts';
+import { apiRequests, definitionOf, definitionsOf, refusedAtUs, type Moment } from './subject.ts';
 
 /** A request or a refusal is drawn for this long, in virtual time. */
 const RECENT_US = 15_000_000;
@@ -14,12 +17,9 @@ const RECENT_US = 15_000_000;
  */
 export function selectedPods(world: World, record: ObjectRecord): ObjectRecord[] {
   const { uid } = record.object.metadata;
-  return world.byResource
-    .keys('pods')
-    .map((key) => world.object(key)!)
-    .filter((pod) => selectsPod(record, pod) && pod.object.metadata.deletionTimestamp === undefined)
-    .filter((pod) => !/^(Succeeded|Failed)$/.test(pod.object['status']?.phase))
-    .filter((pod) => !record.resource.endsWith('sets') || (controllerUid(pod) ?? uid) === uid);
+  return objectsOf(world, 'pods')
+    .filter((pod) => selects(record, pod) && isActive(pod))
+    .filter((pod) => !record.resource.endsWith('sets') || (controllerOf(pod)?.uid ?? uid) === uid);
 }
 
 export interface BudgetFacts {

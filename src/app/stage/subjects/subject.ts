@@ -1,9 +1,11 @@
 // Chooses what the folded control plane draws at full size: selectors, a disruption budget or custom resources.
 import type { ApiRequestReading, ObjectRecord, WireChange } from '../../../protocol/index.ts';
 import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { controllerOf } from '../../../read-cluster/owners.ts';
 import { refersTo } from '../../state/highlight.ts';
-import { controllerOf, splitObjectKey, type World } from '../../state/index.ts';
-import { matches, type Selector } from '../../../read-cluster/selectors.ts';
+import type { World } from '../../state/index.ts';
+import { selectorOf, selects } from '../../../read-cluster/selectors.ts';
 import { isJustImported, lastAction } from '../../state/actions.ts';
 import type { Marks } from '../../state/marks.ts';
 
@@ -32,20 +34,6 @@ const ownKeys = (world: World, ...resources: string[]): string[] =>
   resources
     .flatMap((resource) => world.byResource.keys(resource))
     .filter((key) => !key.includes('/kube-system/') && world.filter.shows(key));
-
-/** A Service has only labels, and selects nothing without them. */
-export function selectorOf(record: ObjectRecord | undefined): Selector | undefined {
-  const selector = record?.object['spec']?.selector ?? undefined;
-  if (record?.resource !== 'services') return selector;
-  return Object.keys(selector ?? {}).length > 0 ? { matchLabels: selector } : undefined;
-}
-
-export function selectsPod(record: ObjectRecord | undefined, { object: { metadata } }: ObjectRecord): boolean {
-  const selector = selectorOf(record);
-  return (
-    !!selector && record!.object.metadata.namespace === metadata.namespace && matches(selector, metadata.labels ?? {})
-  );
-}
 
 /** The keys of the CustomResourceDefinitions. The Gateway API has its own cards. */
 export const definitionsOf = (world: World): string[] =>
@@ -116,7 +104,7 @@ function blockingBudgets({ world, marks, nowUs }: Moment, writes: readonly WireC
     ({ about }) => world.object(about) ?? (writes.findLast(({ key }) => key === about)?.after as ObjectRecord) ?? [],
   );
   const isEdited = (key: string): boolean => writes.length > 0 && writes.every((write) => write.key === key);
-  return budgets.filter((key) => isEdited(key) || pods.some((pod) => selectsPod(world.object(key), pod)));
+  return budgets.filter((key) => isEdited(key) || pods.some((pod) => selects(world.object(key), pod)));
 }
 
 /** The objects that a write has given a new selector, or for which it has made a pod match or stop matching. */
@@ -128,7 +116,7 @@ function changedSelections(write: WireChange, world: World): string[] {
   if (!before || !after) return [];
   return candidatesOf('selectors', world).filter((key) =>
     after.resource === 'pods'
-      ? selectsPod(world.object(key), before) !== selectsPod(world.object(key), after)
+      ? selects(world.object(key), before) !== selects(world.object(key), after)
       : key === write.key && JSON.stringify(selectorOf(before)) !== JSON.stringify(selectorOf(after)),
   );
 }

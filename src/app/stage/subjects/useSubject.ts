@@ -3,11 +3,11 @@ import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useConcealed, viewUs, type PlaybackState } from '../../state/index.ts';
-import type { Selector } from '../../../read-cluster/selectors.ts';
+import { type Selector, selectorOf } from '../../../read-cluster/selectors.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { momentOf } from '../desired-state/useWorkloads.ts';
 import type { Grid, Slots } from '../nodes/slots.ts';
-import { candidatesOf, namedSubject, neededSubject, selectorOf, subjectNames, type Subject } from './subject.ts';
+import { candidatesOf, namedSubject, neededSubject, subjectNames, type Subject } from './subject.ts';
 
 /** The layer has room for this many objects. */
 export const MAX_DRAWN = 2;

@@ -1,8 +1,8 @@
 import { useContext } from 'react';
 import { useStore } from 'zustand';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { splitObjectKey } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import { centerOf, type Point } from '../layout/geometry.ts';

@@ -1,9 +1,10 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { Split } from 'lucide-react';
 import { memo, useContext } from 'react';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useInspection } from '../../registry/components/use-inspection.ts';
-import { splitObjectKey, useConcealed } from '../../state/index.ts';
+import { useConcealed } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { CLOUD } from '../cloud/needed.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';

@@ -7,7 +7,7 @@ import { MINUTE_US } from '../../../protocol/time.ts';
 import { textWidth } from '../layout/names.ts';
 import { formatNumber, translate, useTexts } from '../../i18n/index.ts';
 import { marksOf, sumOf } from './request-outcomes.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { useConcealed, viewUs } from '../../state/index.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';

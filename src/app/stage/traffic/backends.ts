@@ -7,7 +7,7 @@ import { isHighlighted, useConcealed, type World } from '../../state/index.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
 import type { Layout, Point } from '../layout/layout.ts';
 import { versionOf } from '../workload-colors.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import type { Entry } from './entries.ts';
 import { useCalls } from './useCalls.ts';
 import { useTallies } from './useTallies.ts';

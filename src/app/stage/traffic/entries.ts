@@ -1,10 +1,9 @@
 import { useCallback, useMemo } from 'react';
 import type { ObjectRecord, TrafficStreamInspection } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { balancerAddress } from '../../state/balancer-address.ts';
 import type { World } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { balancerAddress, endpointsOf } from '../../../read-cluster/endpoints.ts';
 
 /** Sends the requests for a host and path to a Service. */
 export interface Rule {

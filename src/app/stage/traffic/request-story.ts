@@ -1,5 +1,6 @@
 import type { Change, ObjectRecord, RequestRecord, TallyRecord } from '../../../protocol/index.ts';
-import { nodeNameOf, type World } from '../../state/index.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import type { World } from '../../state/index.ts';
 
 /** The values for a sentence's placeholders. */
 export interface Blanks {

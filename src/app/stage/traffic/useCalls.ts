@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../state/calls.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs, type Store } from '../../state/index.ts';
 import { useConcealed } from '../../state/use-concealed.ts';
-import { workloadOf } from '../../state/workload.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { failingShare, RECENT_US } from './request-outcomes.ts';
 
 /** A call that the Cluster view draws, from each of `pods`. */
@@ -47,7 +47,7 @@ function currentCalls({ world, tallies }: Source, atUs: number): WorkloadCall[] 
 export function stageCalls({ world, tallies }: Source, atUs: number, selected = ''): StageCalls {
   const all = world.ownPods.count('') > MAX_PODS ? [] : currentCalls({ world, tallies }, atUs);
   const isSelectedPod = (key: string): boolean =>
-    key === selected || (!!world.object(key) && workloadOf(world, world.object(key)!) === selected);
+    key === selected || (!!world.object(key) && topOwnerKeyOf(world, world.object(key)!) === selected);
   const isSelected = ({ pods, service = '-' }: WorkloadCall): boolean =>
     selected !== '' &&
     (service === selected || [...pods, ...endpointsOf(world, service).map(({ pod }) => pod)].some(isSelectedPod));

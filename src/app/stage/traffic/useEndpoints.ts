@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { endpointsOf, isUnready } from '../../state/endpoints.ts';
+import { endpointsOf, isUnready } from '../../../read-cluster/endpoints.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
 
 /** How many endpoints a Service has, how many are ready or ought to be, and how many ready ones can't respond. */

@@ -1,4 +1,5 @@
 import type { ObjectRecord, TallyRecord, Topology } from '../../../protocol/index.ts';
+import { isTerminating } from '../../../read-cluster/objects.ts';
 import type { World } from '../../state/index.ts';
 import { versionOf } from '../workload-colors.ts';
 
@@ -24,7 +25,7 @@ export function versionsByIp(world: World, topology: Topology | null): VersionsB
     const ip: string | undefined = pod.object['status']?.podIP;
     const [before, version] = [known.versions.get(ip ?? '') ?? [], versionOf(pod)];
     // A pod that is being deleted may already have given its address away.
-    if (ip && !pod.object.metadata.deletionTimestamp && before.at(-1)?.version !== version)
+    if (ip && !isTerminating(pod) && before.at(-1)?.version !== version)
       known.versions.set(ip, [...before, { sinceUs, version }]);
   };
   if (isNew) for (const key of world.byResource.keys('pods')) add(world.object(key)!, 0);

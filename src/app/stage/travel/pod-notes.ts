@@ -2,6 +2,7 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { viewUs, type Store } from '../../state/index.ts';
 import { stepOf } from '../account/names.ts';
 import { shownAction, tracedAction, useStageValue } from '../account/useShownAction.ts';
@@ -9,7 +10,7 @@ import { isCrowded } from '../nodes/crowd.ts';
 import { shownTrips, travelUs } from './travelers.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { podsDeletedIn } from '../../state/earlier.ts';
-import { keyOf, nodeNameOf } from '../../../read-cluster/objects.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
 
 export interface PodNote {
   /**

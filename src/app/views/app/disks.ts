@@ -1,5 +1,7 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { splitObjectKey, type World } from '../../state/index.ts';
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import type { World } from '../../state/index.ts';
 import type { DiskFacts, PodFacts } from './model.ts';
 import { isOff, NO_NODE, placeOf, type Place } from './places.ts';
 
@@ -44,8 +46,6 @@ export function diskOf(world: World, places: readonly Place[], key: string, pods
     phase: spec ? String(status?.phase ?? 'Pending') : '',
     zone: zone ?? node,
     isStranded:
-      node === undefined
-        ? places.some((place) => place.id === home && isOff(place))
-        : world.get('machines', node)?.powered === false,
+      node === undefined ? places.some((place) => place.id === home && isOff(place)) : isPoweredOff(world, node),
   };
 }

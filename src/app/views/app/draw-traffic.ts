@@ -1,6 +1,6 @@
 import { Users as UsersIcon } from 'lucide-react';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { splitObjectKey } from '../../state/index.ts';
 import type { LineStyle, Point, Rect } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { labelsFor, type Context, type Painter } from './context.ts';

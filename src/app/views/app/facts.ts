@@ -1,9 +1,11 @@
 import { SECOND_US } from '../../../protocol/time.ts';
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { milliValue } from '../../../simulation/apimachinery/quantity.ts';
 import { sharedPrefix } from '../../stage/short-names.ts';
 import { entriesOf, routeOf, type Entry } from '../../stage/traffic/entries.ts';
 import { sumOf } from '../../stage/traffic/request-outcomes.ts';
-import { splitObjectKey, type World } from '../../state/index.ts';
+import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { knownCalls } from './calls/known-calls.ts';
 import { ranksOf } from './calls/ranks.ts';
@@ -104,7 +106,7 @@ function withOtherNodes(world: World, places: readonly Place[], rows: readonly R
   const used = new Set(rows.flatMap(({ pods }) => pods.map(({ place }) => place)));
   const others = [...used].filter((id) => id !== NO_NODE && !places.some((place) => place.id === id)).sort();
   const place = (id: string): Place => {
-    const off = Number(world.get('machines', id)?.powered === false);
+    const off = Number(isPoweredOff(world, id));
     return { id, kind: 'node', members: [id], nodes: 1, off, unnoticed: 0 };
   };
   return [...places, ...others.map(place)];

@@ -1,5 +1,5 @@
 import { isWorker, type MachineRecord, nodeBits } from '../../../protocol/index.ts';
-import { nodeView } from '../../stage/node-view.ts';
+import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
@@ -45,7 +45,7 @@ export function placesOf({ world, largeCluster }: Snapshot): Place[] {
   const seemsReady = ({ name }: MachineRecord): boolean =>
     largeCluster.exists
       ? largeCluster.nodeNow(largeCluster.indexOf(name) ?? 0).readiness === nodeBits.ready
-      : nodeView(world.object(`nodes/${name}`)).status === 'Ready';
+      : nodeHealthOf(world.object(`nodes/${name}`)).status === 'Ready';
   const place = (kind: Place['kind'], members: readonly string[]): Place => {
     const lost = off.filter(({ name, zone }) => members.includes(kind === 'node' ? name : zone));
     const nodes = members.reduce((sum, member) => sum + (kind === 'node' ? 1 : zones.get(member)!), 0);

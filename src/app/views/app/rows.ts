@@ -1,18 +1,17 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import type { PodLike } from '../../registry/attachments/attachment.ts';
+import { conditionOf, createdUs, isTrue, keyOf, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { controllerOf } from '../../../read-cluster/owners.ts';
+import { podStateOf, podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { hasFinished, isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
+import { autoscalersOf, countsOf, type PodLike, podsOf, templateOf } from '../../../read-cluster/workloads.ts';
 import { config } from '../../registry/attachments/config.ts';
 import { service } from '../../registry/attachments/network.ts';
 import { disruptionBudget } from '../../registry/attachments/scheduling.ts';
 import { volume } from '../../registry/attachments/volume.ts';
-import { podView } from '../../stage/pod-view.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
-import { conditionOf, controllerOf, nodeNameOf, splitObjectKey, type World } from '../../state/index.ts';
-import { podStateOf } from '../drawing/parts.ts';
+import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { createdUs } from '../drawing/records.ts';
-import { keyOf } from '../drawing/workloads.ts';
-import { countsOf } from '../../stage/desired-state/workloads.ts';
 import { crowdsOf, type Crowd } from './crowds.ts';
 import { claimsOfStatefulSet, diskOf } from './disks.ts';
 import type { Extra, Health, PodFacts, Row, ServiceFacts } from './model.ts';
@@ -27,18 +26,9 @@ export const isSystem = (namespace: string): boolean => /^kube-(system|public|no
 export const ownKeys = (world: World, resource: string): string[] =>
   world.byResource.keys(resource).filter((key) => !isSystem(splitObjectKey(key).namespace) && world.filter.shows(key));
 
-const isOver = ({ object }: ObjectRecord): boolean => /^(Succeeded|Failed)$/.test(String(object['status']?.phase));
-const isDeleted = ({ object }: ObjectRecord): boolean => object.metadata.deletionTimestamp !== undefined;
-
-/** The object itself and everything that it controls, directly or not. */
-const familyOf = (world: World, record: ObjectRecord): ObjectRecord[] => [
-  record,
-  ...world.byOwner.keys(record.object.metadata.uid ?? '-').flatMap((key) => familyOf(world, world.object(key)!)),
-];
-
 function podFacts(world: World, places: readonly Place[], record: ObjectRecord): PodFacts {
   const node = nodeNameOf(record);
-  const { name, status } = podView(record);
+  const { name, status } = podStatusOf(record);
   return {
     key: keyOf(record),
     name,
@@ -55,10 +45,10 @@ function podFacts(world: World, places: readonly Place[], record: ObjectRecord):
 const rowCountsOf = (record: ObjectRecord) =>
   record.resource === 'cronjobs' ? { desired: 0, ready: 0 } : countsOf(record);
 
-function causeOf(family: readonly ObjectRecord[]): Row['cause'] {
-  const failure = conditionOf(family[0]!, 'ReplicaFailure') as { readonly message?: string } | undefined;
+function causeOf(workload: ObjectRecord, pods: readonly ObjectRecord[]): Row['cause'] {
+  const failure = conditionOf(workload, 'ReplicaFailure');
   if (failure) return failure.message?.includes('exceeded quota') ? 'quota' : 'refused';
-  return family.some((one) => conditionOf(one, 'PodScheduled')?.status === 'False') ? 'unschedulable' : undefined;
+  return pods.some((one) => conditionOf(one, 'PodScheduled')?.status === 'False') ? 'unschedulable' : undefined;
 }
 
 function serviceOf(world: World, key: string, row?: Pick<Row, 'health'>): ServiceFacts {
@@ -72,7 +62,7 @@ function serviceOf(world: World, key: string, row?: Pick<Row, 'health'>): Servic
   return { key, name: splitObjectKey(key).name, type: clusterIP === 'None' ? 'Headless' : type, ...counts, tone };
 }
 
-function extrasOf(world: World, { object }: ObjectRecord, template: PodLike): Extra[] {
+function extrasOf(world: World, workload: string, template: PodLike): Extra[] {
   const named = (key: string) => ({ key, name: splitObjectKey(key).name });
   const budgets = disruptionBudget.find(template, world).map((key): Extra => {
     const spare = Number(world.object(key)!.object['status']?.disruptionsAllowed ?? 0);
@@ -80,11 +70,9 @@ function extrasOf(world: World, { object }: ObjectRecord, template: PodLike): Ex
     const bounds = minAvailable === undefined ? `maxUnavailable: ${maxUnavailable}` : `minAvailable: ${minAvailable}`;
     return { ...named(key), kind: 'PodDisruptionBudget', spare, bounds };
   });
-  const autoscalers = world.byResource.keys('horizontalpodautoscalers').flatMap((key): Extra[] => {
-    const { scaleTargetRef: target, minReplicas = 1, maxReplicas } = world.object(key)!.object['spec'] ?? {};
-    const isOwn = target?.kind === object.kind && target?.name === object.metadata.name;
-    if (!isOwn || splitObjectKey(key).namespace !== object.metadata.namespace) return [];
-    return [{ ...named(key), kind: 'HorizontalPodAutoscaler', bounds: `${minReplicas}–${maxReplicas}` }];
+  const autoscalers = autoscalersOf(world, workload).map((one): Extra => {
+    const { minReplicas = 1, maxReplicas } = one.object['spec'];
+    return { ...named(keyOf(one)), kind: 'HorizontalPodAutoscaler', bounds: `${minReplicas}–${maxReplicas}` };
   });
   const documents = [...new Set(config.find(template, world))].map((key): Extra => ({
     ...named(key),
@@ -92,13 +80,6 @@ function extrasOf(world: World, { object }: ObjectRecord, template: PodLike): Ex
     isMissing: !world.object(key),
   }));
   return [...budgets, ...autoscalers, ...documents];
-}
-
-function templateOf({ object }: ObjectRecord): PodLike {
-  const { metadata, spec } = (object['spec']?.jobTemplate?.spec?.template ??
-    object['spec']?.template ??
-    object) as PodLike;
-  return { metadata: { ...metadata, namespace: object.metadata.namespace ?? '' }, spec };
 }
 
 function crowdsByPlace({ largeCluster }: Snapshot, places: readonly Place[], { object }: ObjectRecord): Row['crowds'] {
@@ -113,13 +94,12 @@ function crowdsByPlace({ largeCluster }: Snapshot, places: readonly Place[], { o
 }
 
 /** How a workload is really doing, which Kubernetes may not know yet. */
-function conditionOfWorkload({ world, atUs, largeCluster }: Snapshot, family: ObjectRecord[], crowds: Crowd[]) {
-  const record = family[0]!;
+function conditionOfWorkload({ world, atUs, largeCluster }: Snapshot, record: ObjectRecord, crowds: Crowd[]) {
   const counts = rowCountsOf(record);
-  const pods = family.filter(({ resource }) => resource === 'pods');
-  const live = pods.filter((pod) => !isOver(pod) && !isDeleted(pod));
+  const pods = podsOf(world, record);
+  const live = pods.filter(isActive);
   const sum = (count: (crowd: Crowd) => number): number => crowds.reduce((total, crowd) => total + count(crowd), 0);
-  const isTask = /jobs$/.test(record.resource) || isOver(record);
+  const isTask = /jobs$/.test(record.resource) || hasFinished(record);
   const alive = largeCluster.exists
     ? sum(({ ok }) => ok)
     : live.filter((pod) => podStateOf(world, pod) === 'ok').length;
@@ -127,9 +107,9 @@ function conditionOfWorkload({ world, atUs, largeCluster }: Snapshot, family: Ob
   const hasLost = pods.some(isLost) || sum(({ dead }) => dead) > 0;
   const working = isTask || !hasLost ? counts.ready : Math.min(counts.ready, alive);
   const isStuck = (pod: ObjectRecord): boolean =>
-    podView(pod).tone === 'bad' || (!isTask && !podView(pod).ready && atUs - createdUs(pod) > STARTING_US);
-  const cause = causeOf(family);
-  const hasFailed = conditionOf(record, 'Failed')?.status === 'True' || record.object['status']?.phase === 'Failed';
+    podStatusOf(pod).tone === 'bad' || (!isTask && !podStatusOf(pod).ready && atUs - createdUs(pod) > STARTING_US);
+  const cause = causeOf(record, pods);
+  const hasFailed = isTrue(record, 'Failed') || record.object['status']?.phase === 'Failed';
   const hasProblem = cause !== undefined || hasFailed || live.some(isStuck) || (isTask && live.some(isLost));
   const isShort = working < counts.desired && (hasProblem || hasLost || largeCluster.exists);
   const health: Health =
@@ -148,21 +128,19 @@ function conditionOfWorkload({ world, atUs, largeCluster }: Snapshot, family: Ob
 function rowOf(snapshot: Snapshot, places: readonly Place[], key: string): Row {
   const { world, subjects, largeCluster } = snapshot;
   const record = world.object(key)!;
-  const family = familyOf(world, record);
   const template = templateOf(record);
-  const pods = family
-    .filter(({ resource }) => resource === 'pods' && (!largeCluster.exists || record.resource === 'pods'))
+  const pods = (largeCluster.exists && record.resource !== 'pods' ? [] : podsOf(world, record))
     .sort((a, b) => (record.resource === 'statefulsets' ? 0 : createdUs(a) - createdUs(b)))
     .map((pod) => podFacts(world, places, pod))
     .sort((a, b) => Number(a.ordinal ?? 0) - Number(b.ordinal ?? 0));
   const crowds = crowdsByPlace(snapshot, places, record);
-  const condition = conditionOfWorkload(snapshot, family, Object.values(crowds));
+  const condition = conditionOfWorkload(snapshot, record, Object.values(crowds));
   const claims = [...pods.flatMap((pod) => pod.claims), ...volume.find(template, world)];
   const disks = [...new Set([...claims, ...(largeCluster.exists ? [] : claimsOfStatefulSet(world, record))])].map(
     (claim) => diskOf(world, places, claim, pods),
   );
   const services = service.find(template, world).map((one) => serviceOf(world, one, condition));
-  const extras = extrasOf(world, record, template);
+  const extras = extrasOf(world, key, template);
   const isSubject = [{ key }, ...pods, ...disks, ...services, ...extras].some((one) => subjects.includes(one.key));
   const { namespace, name } = splitObjectKey(key);
   const { kind, spec } = record.object;

@@ -1,19 +1,21 @@
 import { useMemo, useState } from 'react';
+import { GPU } from '../../../read-cluster/nodes.ts';
+import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
+import { templateOwnerOf } from '../../../read-cluster/owners.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
-import { ownersOf, shortPodName } from '../../stage/pod-view.ts';
+import { shortPodName } from '../../stage/pod-view.ts';
 import { mayChange, navigate, store } from '../../state/index.ts';
 import { Button, Select, Slider } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
-import { candidateOf, candidatesOf, recordsOf } from './candidate.ts';
+import { candidateOf, candidatesOf } from './candidate.ts';
 import { readCapacity, type Capacity, type Choices, type Subject } from './facts.ts';
 import { largeClusterFigure } from './large-cluster.ts';
 import { capacityFigure } from './layout.ts';
 import { canResizeInPlace, inPlaceCommand, resizeCommand } from './resize.ts';
-import { allocatableOf, amountText, GPU, requestOf, resources, stepOf, type Resource } from './resources.ts';
+import { allocatableOf, amountText, requestOf, resources, stepOf, type Resource } from './resources.ts';
 import './capacity.css';
 
 const MAX_OPTIONS = 100;
@@ -38,7 +40,7 @@ export function CapacityView({ room }: ViewProps) {
     return facts.bins.length > 0 ? capacityFigure(world, facts) : undefined;
   }, [world, largeCluster, facts]);
   if (!figure) return <EmptyView text={t('noNodes')} />;
-  const hasGpus = resource === GPU || recordsOf(world, 'nodes').some((node) => allocatableOf(node, GPU) > 0);
+  const hasGpus = resource === GPU || objectsOf(world, 'nodes').some((node) => allocatableOf(node, GPU) > 0);
   const options = resources
     .filter((one) => one !== GPU || (hasGpus && !largeCluster.exists))
     .map((value) => ({ value, label: t(`resource.${value === GPU ? 'gpu' : value}`) }));
@@ -101,11 +103,11 @@ function Resize({ snapshot, facts: { resource, bins }, subject, onTry }: ResizeP
     onTry(undefined);
   };
   const apply = (): void => {
-    const [namespace, kind, name] = ownersOf(pod)?.root.split('/') ?? [];
+    const subject = templateOwnerOf(store().world, pod)?.key ?? keyOf(pod);
     store().session.advise({ type: 'rush', forUs: RESIZE_EFFECT_US });
     void store().actAndNotify(command!, command!.line);
     // Follow the replacement.
-    navigate({ subject: kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : keyOf(pod) });
+    navigate({ subject });
     onTry(undefined);
   };
   const select = <SubjectSelect label={t('pod')} value={keyOf(pod)} options={options} />;

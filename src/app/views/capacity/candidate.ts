@@ -1,15 +1,15 @@
-import { nodeNameOf, type ObjectRecord, type SchedulingDecision } from '../../../protocol/index.ts';
+import type { ObjectRecord, SchedulingDecision } from '../../../protocol/index.ts';
+import { GPU } from '../../../read-cluster/nodes.ts';
+import { hasFinished, isActive, isOwnPod, isStaticPod, nodeNameOf } from '../../../read-cluster/pods.ts';
 import { DryRun, staticListers, type DryRunCluster, type PodObject } from '../../../simulation/cluster/objects.ts';
-import { belongsTo } from '../../stage/pod-view.ts';
-import { controllerOf, type World } from '../../state/index.ts';
-import { isOwnPod } from '../../../read-cluster/objects.ts';
+import { isRelated } from '../../stage/pod-view.ts';
+import type { World } from '../../state/index.ts';
+import { keyOf, objectOf, objectsOf } from '../../../read-cluster/objects.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import {
   containerRequest,
   containersOf,
   desiredRequestOf,
-  GPU,
   hasPodLevelRequest,
   quantityText,
   type Resource,
@@ -18,21 +18,12 @@ import {
 /** How long the scheduler's choice for a new pod stays on the picture. */
 const RECENT_US = 20_000_000;
 
-export const recordsOf = (world: World, resource: string): ObjectRecord[] =>
-  world.byResource.keys(resource).map((key) => world.object(key)!);
-
-/** Whether the scheduler counts this pod's requests. */
-export const isActive = ({ object }: ObjectRecord): boolean => !/^(Succeeded|Failed)$/.test(object['status']?.phase);
-
 /** The user's pods that can be the view's subject: those without a node first, and then the newest. */
 export function candidatesOf(world: World): ObjectRecord[] {
   const rank = (pod: ObjectRecord): string => `${nodeNameOf(pod) ? 0 : 1}${pod.object.metadata.creationTimestamp}`;
-  return recordsOf(world, 'pods')
-    .filter(
-      (pod) =>
-        isOwnPod(pod) && world.filter.shows(keyOf(pod)) && isActive(pod) && !pod.object.metadata.deletionTimestamp,
-    )
-    .filter((pod) => controllerOf(pod)?.kind !== 'Node')
+  return objectsOf(world, 'pods')
+    .filter((pod) => isOwnPod(pod) && world.filter.shows(keyOf(pod)) && isActive(pod))
+    .filter((pod) => !isStaticPod(pod))
     .sort((a, b) => (rank(a) > rank(b) ? -1 : rank(a) < rank(b) ? 1 : 0));
 }
 
@@ -54,7 +45,7 @@ export function candidateOf({
 }: Snapshot): Candidate | undefined {
   const all = candidatesOf(world);
   const podOf = (key: string): ObjectRecord[] => {
-    const found = all.filter((pod) => (key.startsWith('pods/') ? keyOf(pod) === key : belongsTo(pod, key, world)));
+    const found = all.filter((pod) => (key.startsWith('pods/') ? keyOf(pod) === key : isRelated(pod, key, world)));
     return found.slice(0, 1);
   };
   const named = subjects.filter((key) => !offered.includes(key)).flatMap(podOf);
@@ -106,15 +97,15 @@ export function decide(
   resource: Resource,
   total: number | undefined,
 ): SchedulingDecision | undefined {
-  const inputs = [pod, resource, total, ...INPUTS.flatMap((input) => recordsOf(world, input))];
+  const inputs = [pod, resource, total, ...INPUTS.flatMap((input) => objectsOf(world, input))];
   const known = last.get(world);
   if (known?.inputs.length === inputs.length && inputs.every((input, at) => input === known.inputs[at]))
     return known.decision;
-  const objectsOf = (name: string) => recordsOf(world, name).map(({ object }) => object);
-  const others = recordsOf(world, 'pods').filter((other) => other !== pod && nodeNameOf(other) && isActive(other));
+  const list = (name: string) => objectsOf(world, name).map(objectOf);
+  const others = objectsOf(world, 'pods').filter((other) => other !== pod && nodeNameOf(other) && !hasFinished(other));
   const cluster = {
-    nodes: objectsOf('nodes') as DryRunCluster['nodes'],
-    listers: staticListers(objectsOf),
+    nodes: list('nodes') as DryRunCluster['nodes'],
+    listers: staticListers(list),
     config: topology?.kubeScheduler ?? {},
     nowUs: atUs,
   };

@@ -1,13 +1,13 @@
 // One pod in a node's bin.
 import { Ban, Magnet, MapPin, Trash2 } from 'lucide-react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName, workloadLabel } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
 import type { Font, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText, limitOf, requestOf } from './resources.ts';
 import { rulesOf } from './rules.ts';

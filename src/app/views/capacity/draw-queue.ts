@@ -1,13 +1,15 @@
 import { Ban, MapPin } from 'lucide-react';
-import { nodeNameOf } from '../../../protocol/index.ts';
+import { GPU } from '../../../read-cluster/nodes.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { podView, shortPodName, workloadLabel } from '../../stage/pod-view.ts';
+import { shortPodName, workloadLabel } from '../../stage/pod-view.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { LINE } from './draw-bin.ts';
 import { priorityFont, priorityOf, type Scene } from './draw-block.ts';
 import type { Subject } from './facts.ts';
-import { amountText, GPU } from './resources.ts';
+import { amountText } from './resources.ts';
 import { rulesOf } from './rules.ts';
 
 function headingOf({ pod, isLifted, isTrial }: Subject): string {
@@ -34,7 +36,7 @@ function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, 
     const font = priority ? priorityFont(box) : ({ size: 12 } as const);
     const line = sheet.text(fits ? size : amount, { x: x + 8, y: y + 21, maxWidth: width - 16, ...font });
     if (height >= 58 && !nodeNameOf(pod))
-      sheet.text(podView(pod).status, {
+      sheet.text(podStatusOf(pod).status, {
         x: x + 8,
         y: line.y + line.height,
         size: 12,

@@ -1,25 +1,13 @@
-import {
-  conditionOf,
-  nodeNameOf,
-  type ContainerReading,
-  type ObjectRecord,
-  type SchedulingDecision,
-} from '../../../protocol/index.ts';
+import type { ContainerReading, ObjectRecord, SchedulingDecision } from '../../../protocol/index.ts';
+import { GPU } from '../../../read-cluster/nodes.ts';
+import { conditionOf, keyOf, objectsOf } from '../../../read-cluster/objects.ts';
+import { hasFinished, nodeNameOf, podsOn } from '../../../read-cluster/pods.ts';
 import { parseSchedulerMessage } from '../../../read-cluster/scheduler-message.ts';
-import { matches, type Selector, type World } from '../../state/index.ts';
+import { matches, type Selector } from '../../../read-cluster/selectors.ts';
+import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
-import { candidateOf, candidatesOf, decide, isActive, recordsOf } from './candidate.ts';
-import {
-  allocatableOf,
-  GPU,
-  heldRequestOf,
-  limitOf,
-  requestOf,
-  resources,
-  usageOf,
-  type Resource,
-} from './resources.ts';
+import { candidateOf, candidatesOf, decide } from './candidate.ts';
+import { allocatableOf, heldRequestOf, limitOf, requestOf, resources, usageOf, type Resource } from './resources.ts';
 import { isPreempted, preemptorsOf, type Preemptor } from './preemptions.ts';
 import { translate } from '../../i18n/index.ts';
 
@@ -99,7 +87,7 @@ export function termsOf({ object }: ObjectRecord, kind: 'podAffinity' | 'podAnti
 /** Once the scheduler has chosen its victims, a new calculation could name others, so its real choice is shown. */
 function withRealPreemption(world: World, pod: ObjectRecord, decision: Subject['decision']): Subject['decision'] {
   const nominatedNode: string = pod.object['status']?.nominatedNodeName ?? '';
-  const hasBegun = nominatedNode || (decision?.nominatedNode && recordsOf(world, 'pods').some(isPreempted));
+  const hasBegun = nominatedNode || (decision?.nominatedNode && objectsOf(world, 'pods').some(isPreempted));
   return decision && hasBegun ? { ...decision, nominatedNode, victims: [] } : decision;
 }
 
@@ -128,10 +116,8 @@ function binOf(
   const { name = '', labels = {} } = node.object.metadata;
   const rank = (pod: ObjectRecord): string =>
     pod === subject?.pod ? 'z' : (pod.object.metadata.creationTimestamp ?? '');
-  const blocks = world.podsByNode
-    .keys(name)
-    .map((key) => world.object(key)!)
-    .filter((pod) => isActive(pod) && !(pod === subject?.pod && subject.isLifted))
+  const blocks = podsOn(world, name)
+    .filter((pod) => !hasFinished(pod) && !(pod === subject?.pod && subject.isLifted))
     .sort((a, b) => (rank(a) < rank(b) ? -1 : rank(a) > rank(b) ? 1 : 0))
     .map((pod) => ({
       pod,
@@ -174,7 +160,7 @@ function resourceFor(pod: ObjectRecord | undefined): Resource {
 
 /** A control plane node that only keeps the user's pods out is left out, as long as there are other nodes. */
 function shownNodes(world: World): ObjectRecord[] {
-  const all = recordsOf(world, 'nodes');
+  const all = objectsOf(world, 'nodes');
   const isReserved = ({ object: { metadata, spec } }: ObjectRecord): boolean =>
     JSON.stringify(spec?.taints ?? []).includes('node-role.kubernetes.io/control-plane') &&
     !world.podsByNode.keys(metadata.name ?? '').some((key) => !key.startsWith('pods/kube-'));

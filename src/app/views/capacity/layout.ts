@@ -1,3 +1,5 @@
+import { GPU } from '../../../read-cluster/nodes.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts, workloadLabel } from '../../stage/pod-view.ts';
 import { sharedPrefix, shortNames } from '../../stage/short-names.ts';
@@ -5,13 +7,12 @@ import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
 import { BADGE_HEIGHT, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { CHIP_ROW, drawBin, heightUnderFloor, LID_HEIGHT, LINE, traitsOf, unsizedOf, type Rows } from './draw-bin.ts';
 import type { Scene } from './draw-block.ts';
 import { drawQueue, drawQueueLine } from './draw-queue.ts';
 import { RESIZE_ROW, resizingOf } from './draw-resize.ts';
 import type { Bin, Capacity } from './facts.ts';
-import { amountText, GPU, tickStep } from './resources.ts';
+import { amountText, tickStep } from './resources.ts';
 import { scoreRows, verdictOf } from './verdict.ts';
 
 const QUEUE_WIDTH = 136;

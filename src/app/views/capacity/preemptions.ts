@@ -1,7 +1,7 @@
 // Who preempted whom, for as long as the victims are still on their nodes.
-import { conditionOf, type ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { conditionOf, keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, objectsOf } from '../drawing/workloads.ts';
 
 export interface Preemptor {
   readonly pod: ObjectRecord;

@@ -1,12 +1,12 @@
 import type { ObjectRecord, SimulationCommand } from '../../../protocol/index.ts';
-import { ownersOf } from '../../stage/pod-view.ts';
-import { namespaceFlag } from '../../state/index.ts';
+import { GPU } from '../../../read-cluster/nodes.ts';
+import { templateOwnerOf } from '../../../read-cluster/owners.ts';
+import { namespaceFlag, store } from '../../state/index.ts';
 import { firstRequest, resizedSpec } from './candidate.ts';
 import {
   type Container,
   containerRequest,
   containersOf,
-  GPU,
   hasPodLevelRequest,
   quantityText,
   type Resource,
@@ -20,13 +20,13 @@ type Kubectl = Extract<SimulationCommand, { readonly type: 'kubectl' }>;
  */
 export function resizeCommand(pod: ObjectRecord, resource: Resource, total: number): Kubectl | undefined {
   const { name, namespace = '', labels } = pod.object.metadata;
-  const owner = ownersOf(pod)?.root.split('/');
+  const owner = templateOwnerOf(store().world, pod);
   if (!owner) {
     const metadata = { name, namespace, labels };
     const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata, spec: resizedSpec(pod, resource, total) });
     return { type: 'kubectl', line: 'kubectl replace --force -f -', stdin };
   }
-  const [, kind = '', ownerName] = owner;
+  const { kind, name: ownerName } = owner;
   if (!/^(Deployment|StatefulSet|DaemonSet)$/.test(kind)) return undefined;
   if (hasPodLevelRequest(pod, resource)) {
     const resources = withRequest(pod.object['spec'], resource, total);

@@ -1,9 +1,9 @@
 import { inspectionOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { GPU } from '../../../read-cluster/nodes.ts';
 import { milliValue, value } from '../../../simulation/apimachinery/quantity.ts';
 import { type World } from '../../state/index.ts';
 import { cpuText, memoryText } from '../../ui/amounts.ts';
 
-export const GPU = 'nvidia.com/gpu';
 export const resources = ['cpu', 'memory', GPU] as const;
 /** Amounts are in millicores, bytes and devices. */
 export type Resource = (typeof resources)[number];

@@ -1,4 +1,4 @@
-import { nodeNameOf } from '../../../protocol/index.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { parseReason } from '../../../read-cluster/scheduler-message.ts';
 import { messagesOf, translate } from '../../i18n/index.ts';
 import type { Tone } from '../../ui/index.ts';

@@ -1,5 +1,6 @@
-import { copiesOf, type ObjectRecord, type TableRecord, type Tables } from '../../../protocol/index.ts';
-import { conditionOf } from '../../state/index.ts';
+import { memoized } from '../../../protocol/collections.ts';
+import { copiesOf, type ObjectRecord, type Tables } from '../../../protocol/index.ts';
+import { conditionOf } from '../../../read-cluster/objects.ts';
 
 export type FactName =
   | 'place'
@@ -38,14 +39,8 @@ const QUIET = new Set([
 ]);
 const ORDER = ['nodes', 'deployments', 'statefulsets', 'daemonsets', 'jobs', 'services', 'pods'];
 
-const known = new WeakMap<TableRecord, Facts>();
-
 /** The visible facts of an object. Resource versions, UIDs and timestamps are left out, since they always differ. */
-function factsOf(record: ObjectRecord): Facts {
-  let facts = known.get(record);
-  if (!facts) known.set(record, (facts = readFacts(record)));
-  return facts;
-}
+const factsOf = memoized(readFacts);
 
 function readFacts(record: ObjectRecord): Facts {
   const { spec } = record.object;

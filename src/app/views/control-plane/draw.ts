@@ -1,6 +1,6 @@
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { clamp } from '../../stage/layout/geometry.ts';
-import { podView } from '../../stage/pod-view.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
 import { drawBadge, drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
@@ -195,7 +195,7 @@ function drawStored(sheet: Sheet, { snapshot: { world }, request: { report } }: 
   if (!record) return;
   const [x, height] = [Math.max(1, disk.x - 220), Math.min(52, disk.height)];
   const box = { x, y: disk.y + (disk.height - height) / 2, width: Math.min(180, disk.x - x - 12), height };
-  const detail = report.resource === 'pods' ? podView(record).status : String(record.object['kind']);
+  const detail = report.resource === 'pods' ? podStatusOf(record).status : String(record.object['kind']);
   sheet.line(
     [disk.x, box.x + box.width].map((x) => ({ x, y: box.y + box.height / 2 })),
     { stroke: 'wire' },

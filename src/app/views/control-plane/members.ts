@@ -1,5 +1,6 @@
 import { inspectionOf, type ActorRecord, type EtcdInspection } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import type { World } from '../../state/index.ts';
 import { instancesOf } from './request.ts';
 
@@ -24,7 +25,7 @@ export interface Etcd {
 }
 
 export const conditionOf = (world: World, machine: string, actor: ActorRecord | undefined): Condition =>
-  world.get('machines', machine)?.powered === false ? 'off' : (actor?.state ?? 'stopped');
+  isPoweredOff(world, machine) ? 'off' : (actor?.state ?? 'stopped');
 
 export const isUp = ({ state }: Member): boolean => !['off', 'stopped', 'frozen'].includes(state);
 

@@ -1,7 +1,10 @@
-import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf } from '../../stage/layout/geometry.ts';
-import { podView, shortPodName } from '../../stage/pod-view.ts';
+import { shortPodName } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
 import { componentOf, machineOf } from '../../state/story-steps.ts';
 import { lineHeight } from '../drawing/measure.ts';
@@ -27,8 +30,7 @@ const TWO_LINES = 38;
 const STOPPED: Style = { fill: 'bad-soft', stroke: 'bad-fill', dashed: true };
 
 const isStopped = (world: World, id: string): boolean =>
-  !id.startsWith('users/') &&
-  (world.get('actors', id)?.state !== 'running' || world.get('machines', machineOf(id))?.powered === false);
+  !id.startsWith('users/') && (world.get('actors', id)?.state !== 'running' || isPoweredOff(world, machineOf(id)));
 
 /** Draws a component's card. A name that doesn't fit loses its `kube-`, and then breaks at a hyphen. */
 function drawComponent({ sheet, world, plan }: Scene, id: string, box: Rect, name = componentOf(id)): void {
@@ -75,7 +77,7 @@ function drawKubectl(scene: Scene): void {
 function drawRecord({ sheet, facts, plan: { shape } }: Scene, pod: ObjectRecord, box: Rect): void {
   const fields: Readonly<Record<string, (record: ObjectRecord) => string>> = {
     nodeName: (record) => nodeNameOf(record) || translate('creationView')('none'),
-    phase: (record) => podView(record).phase,
+    phase: (record) => podStatusOf(record).phase,
   };
   const [pitch, font] = [Math.min(22, box.height / 3), { size: shape === 'small' ? 12 : 13, mono: true }] as const;
   const title = `Pod ${shortPodName(pod.object.metadata.name!)}`;
@@ -146,7 +148,7 @@ function drawNode(scene: Scene, place: NodePlan): void {
   if (!pod || node !== name) return;
   const hasExited = world.get('actors', `${name}/kubelet`)?.state === 'stopped';
   if (hasExited && steps.at(-1)?.id === 'bound') drawClosedWatch(scene, place);
-  const { tone, phase, status } = podView(pod);
+  const { tone, phase, status } = podStatusOf(pod);
   if (!pod.object['status']?.startTime && !steps.some(({ id, share }) => id === 'told' && share === 1)) return;
   const isAhead = container !== undefined && phase === 'Pending' && tone !== 'bad';
   const detail = isAhead ? translate('creationView')(`container.${container}`) : status;

@@ -1,12 +1,12 @@
 // How far one pod's creation has come at the time being viewed, read from the recorded messages.
-import { nodeNameOf, type MessageRecord, type ObjectRecord } from '../../../protocol/index.ts';
+import type { MessageRecord, ObjectRecord } from '../../../protocol/index.ts';
+import { createdUs, isInKubeSystem, keyOf, shownOf } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { World } from '../../state/index.ts';
 import { podCreation } from '../../state/pod-creation.ts';
 import { stepsOf, type Step } from '../../state/story-steps.ts';
 import { recordingOf, type Version } from '../drawing/recording.ts';
-import { createdUs, isInKubeSystem } from '../drawing/records.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, shownOf } from '../drawing/workloads.ts';
 
 export type StepId = 'asked' | 'stored' | 'seen' | 'chosen' | 'bound' | 'told' | 'started' | 'reported' | 'kept';
 

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Controls, EmptyNamespace, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { CONFIG_EXAMPLE } from './commands.ts';
 import { ExampleButton, ObjectSelect } from './DataControls.tsx';
 import { workloadKeys } from './desired-facts.ts';

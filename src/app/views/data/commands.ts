@@ -1,6 +1,7 @@
 // The commands behind the buttons of the Storage and Configuration views.
-import { workloadOf } from '../../state/workload.ts';
-import { namespaceFlag, splitObjectKey, type World } from '../../state/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
+import { namespaceFlag, type World } from '../../state/index.ts';
 import { isOld, type ConfigFacts } from './config-facts.ts';
 import { entriesOf } from './draw-parts.ts';
 import { containersOf } from './pods.ts';
@@ -31,7 +32,7 @@ export function patchCommand({ key }: ConfigFacts, entry: string, value: string)
 export function restartCommand(world: World, { key, readers }: ConfigFacts): string | undefined {
   const workloads = readers
     .filter(({ holdings }) => holdings.some((holding) => isOld(holding) && holding.kind !== 'file'))
-    .map(({ record }) => splitObjectKey(workloadOf(world, record)))
+    .map(({ record }) => splitObjectKey(topOwnerKeyOf(world, record)))
     .filter(({ resource }) => /^(deployments|statefulsets|daemonsets)$/.test(resource))
     .map(({ resource, name }) => `${resource.slice(0, -1)}/${name}`);
   const flag = namespaceFlag(splitObjectKey(key).namespace);

@@ -1,8 +1,9 @@
 import type { ContainerContents, Excerpt, ObjectRecord } from '../../../protocol/index.ts';
+import { createdUs, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { config } from '../../registry/attachments/config.ts';
-import { isOwnConfig, splitObjectKey, type World } from '../../state/index.ts';
+import { isOwnConfig, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { createdUs, decode } from '../drawing/records.ts';
+import { decode } from '../drawing/records.ts';
 import { contentsOf, mountAt } from '../drawing/contents.ts';
 import { endingsOf, type Ending } from './past.ts';
 import { containersOf, pickSubject, userPods, volumesOf, type Container, type Reference, type Source } from './pods.ts';
@@ -226,9 +227,7 @@ export function configFacts(snapshot: Snapshot): ConfigFacts | undefined {
     .map((name) => ({ name, value: data.get(name), change: changes.get(name) }))
     .sort((a, b) => (b.change?.atUs ?? 0) - (a.change?.atUs ?? 0));
   const subject = { world, key, names: entries.map(({ name }) => name) };
-  const readers = world.byResource
-    .keys('pods')
-    .map((pod) => world.object(pod)!)
+  const readers = objectsOf(world, 'pods')
     .filter((pod) => usedBy(world, pod).includes(key))
     .sort((a, b) => createdUs(a) - createdUs(b))
     .map((pod) => readerOf(subject, entries, pod))

@@ -1,13 +1,20 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { isReady, type World } from '../../state/index.ts';
-import { createdUs, isInKubeSystem } from '../drawing/records.ts';
+import {
+  createdUs,
+  isInKubeSystem,
+  isReady,
+  isTerminating,
+  keyOf,
+  LAST_APPLIED,
+  objectsOf,
+  shownOf,
+} from '../../../read-cluster/objects.ts';
+import { lineageOf } from '../../../read-cluster/owners.ts';
+import { hasFinished } from '../../../read-cluster/pods.ts';
+import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, lineageOf, objectsOf, shownOf } from '../drawing/workloads.ts';
 import { earlierVersion } from '../../state/earlier.ts';
 import { recordingOf } from '../drawing/recording.ts';
-
-/** `kubectl apply` stores the file that it sent in this annotation. */
-export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** The fields that are compared. A file may leave `replicas` out. */
 export interface Declared {
@@ -73,8 +80,6 @@ export const workloadKeys = (world: World): string[] =>
     .filter((record) => !isInKubeSystem(record))
     .map(keyOf);
 
-const isTerminating = ({ object }: ObjectRecord): boolean => object.metadata.deletionTimestamp !== undefined;
-
 /** Whether a pod runs other images than the desired ones. */
 export const isOutdated = (pod: ObjectRecord, { images }: Declared): boolean =>
   String(imagesOf(pod.object['spec'])) !== String(images);
@@ -110,7 +115,7 @@ export function desiredFacts(snapshot: Snapshot, source?: SourceFile): DesiredFa
   const record = world.object(key)!;
   const [file, desired] = [fileOf(record), declaredIn(record.object['spec'])];
   const pods = objectsOf(world, 'pods')
-    .filter((pod) => lineageOf(world, pod).includes(key) && !/Failed|Succeeded/.test(pod.object['status']?.phase))
+    .filter((pod) => lineageOf(world, pod).includes(key) && !hasFinished(pod))
     .sort((a, b) => Number(isTerminating(a)) - Number(isTerminating(b)) || createdUs(a) - createdUs(b));
   const staying = pods.filter((pod) => !isTerminating(pod));
   const ready = staying.filter((pod) => isReady(pod) && !isOutdated(pod, desired)).length;

@@ -1,9 +1,11 @@
 import { Check, Clock, File, FileLock, SquareTerminal } from 'lucide-react';
+import { createdUs } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { clockText, translate } from '../../i18n/index.ts';
-import { nodeNameOf, type World } from '../../state/index.ts';
+import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Paint, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import { createdUs, objectTarget, oneLine } from '../drawing/records.ts';
+import { objectTarget, oneLine } from '../drawing/records.ts';
 import { isOld, type ConfigFacts, type Entry, type Holding, type Reader } from './config-facts.ts';
 import { drawHeadline, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
 

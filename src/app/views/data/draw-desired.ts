@@ -1,4 +1,6 @@
 import { Equal, EqualNot } from 'lucide-react';
+import { keyOf } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Paint, Point, Rect, Room } from '../drawing/model.ts';
@@ -10,8 +12,7 @@ import { desiredFacts, type Declared, type DesiredFacts, type SourceFile, isOutd
 import { manifestFigure } from './draw-manifest.ts';
 import { drawHeadline, SOFT } from './draw-parts.ts';
 import { manifestFacts } from './manifest-facts.ts';
-import { podView, shortPodName } from '../../stage/pod-view.ts';
-import { keyOf } from '../drawing/workloads.ts';
+import { shortPodName } from '../../stage/pod-view.ts';
 import { type ObjectRecord } from '../../../protocol/index.ts';
 
 const [TITLE_HEIGHT, NARROW_TITLE_HEIGHT, LID, GAP] = [42, 22, 20, 8];
@@ -53,7 +54,7 @@ const slotsAcross = (width: number): number => Math.floor((width - 2 * GAP + 4) 
 function headlineOf({ kind, name, file, drifted, desired, isReconciled, source, pods }: DesiredFacts): [string, Paint] {
   const t = translate('dataView');
   if (source?.isDeleted) return [t('desired.withoutFile', { name: source.name }), 'ink'];
-  const failing = pods.map(podView).find(({ tone }) => tone === 'bad');
+  const failing = pods.map(podStatusOf).find(({ tone }) => tone === 'bad');
   if (failing) return [t('desired.failing', { name: shortPodName(failing.name), status: failing.status }), 'bad'];
   if (drifted.length > 0) return [t('desired.drifted', { kind, name }), 'wait'];
   if (!isReconciled) return [t('desired.unreconciled', { kind, name, count: desired.replicas ?? 0 }), 'wait'];
@@ -145,7 +146,7 @@ function lookOf(pod: ObjectRecord, { gone, created, desired }: DesiredFacts): Po
     return { label: shortPodName(pod.object.metadata.name!), detail: note, note };
   };
   if (gone.includes(pod)) return { ...noted('deleted'), state: 'gone' };
-  if (podView(pod).tone !== 'ok') return {};
+  if (podStatusOf(pod).tone !== 'ok') return {};
   return isOutdated(pod, desired) ? noted('oldImage') : created.includes(keyOf(pod)) ? noted('created') : {};
 }
 

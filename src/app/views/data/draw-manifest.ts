@@ -1,6 +1,6 @@
-import { nodeNameOf } from '../../../protocol/index.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { podView } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
@@ -123,7 +123,7 @@ function drawManifest(sheet: Sheet, world: World, facts: ManifestFacts, isNarrow
   const column = (at: number): Rect => ({ x: 2 + at * (width + LINK), y: 0, width, height });
   drawDocuments(sheet, facts, column(0));
   for (const one of [pod, ...others])
-    sheet.say(`${one.object.metadata.name}: ${podView(one).status}, ${nodeNameOf(one) || t('manifest.noNode')}`);
+    sheet.say(`${one.object.metadata.name}: ${podStatusOf(one).status}, ${nodeNameOf(one) || t('manifest.noNode')}`);
   if (isNarrow)
     return drawTiles(sheet, world, [pod, ...others], { ...column(0), y: height + GAP, width: room.width - 4 });
   drawArrow(sheet, column(1), nodeNameOf(pod) !== '');

@@ -1,13 +1,14 @@
 // What the Storage, Configuration and Desired state views share.
 import { Box, File, Folder } from 'lucide-react';
 import type { FileListing, ObjectRecord } from '../../../protocol/index.ts';
+import { podStateOf, podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { podView, shortPodName } from '../../stage/pod-view.ts';
+import { shortPodName } from '../../stage/pod-view.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Paint, Rect } from '../drawing/model.ts';
-import { badgeWidth, drawBadge, drawPod, podStateOf } from '../drawing/parts.ts';
+import { badgeWidth, drawBadge, drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 
 const FILE_HEIGHT = 19;
@@ -31,7 +32,7 @@ export function drawOpenPod(
   { isGone = false, note = '', draw }: { readonly isGone?: boolean; readonly note?: string; readonly draw: () => void },
 ): void {
   const t = translate('dataView');
-  const view = podView(record);
+  const view = podStatusOf(record);
   const state = isGone ? 'gone' : podStateOf(world, record);
   const status = state === 'gone' ? t('deleted') : state === 'dead' ? translate('views')('noPower') : view.status;
   const tone: Tone = state === 'gone' ? 'done' : state === 'dead' ? 'bad' : view.tone;

@@ -1,3 +1,4 @@
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { clockText, translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
@@ -13,8 +14,6 @@ const DOCUMENT_HEIGHT = 76;
 /** The width that three nodes need, and so do the claim, the volume and the disk in a row. */
 const WIDE = 510;
 
-const isOff = (world: World, node: string): boolean => world.get('machines', node)?.powered === false;
-
 function headlineOf(world: World, { claim, volume, cables, pods }: StorageFacts): [string, Paint] {
   const t = translate('dataView');
   const nodesWhere = (...states: Cable['state'][]): string[] =>
@@ -26,7 +25,7 @@ function headlineOf(world: World, { claim, volume, cables, pods }: StorageFacts)
   if (volume?.isDeleted) return [t('storage.deleted'), 'bad'];
   if (!claim || claim.isDeleted) return [t('storage.unclaimed'), 'ink'];
   if (!volume?.record) return [t('storage.unbound', { name }), 'wait'];
-  if (holders.some((holder) => isOff(world, holder))) return [t('storage.stuck', { node }), 'bad'];
+  if (holders.some((holder) => isPoweredOff(world, holder))) return [t('storage.stuck', { node }), 'bad'];
   if (nodesWhere('detaching').length > 0) return [t('storage.detaching', { node: nodesWhere('detaching')[0] }), 'wait'];
   if (nodesWhere('attaching').length > 0) return [t('storage.attaching', { node: nodesWhere('attaching')[0] }), 'wait'];
   if (waiting && nodesWhere('attached').length > 0) return [t('storage.held', { node, to: waiting.node }), 'wait'];
@@ -135,7 +134,7 @@ function drawBackend(sheet: Sheet, facts: StorageFacts, y: number, height: numbe
 
 function cableStyle(world: World, { node, state }: Cable): LineStyle & { readonly stroke: Paint } {
   const isLive = state === 'attached' || state === 'mounted';
-  const paint = state === 'detached' ? 'ink-soft' : isOff(world, node) ? 'bad' : isLive ? 'accent' : 'wait';
+  const paint = state === 'detached' ? 'ink-soft' : isPoweredOff(world, node) ? 'bad' : isLive ? 'accent' : 'wait';
   return { stroke: paint, strokeWidth: state === 'detached' ? 1.5 : 4, dashed: !isLive };
 }
 

@@ -1,9 +1,10 @@
-import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
-import { controllerOf, type World } from '../../state/index.ts';
-import { createdUs, isInKubeSystem } from '../drawing/records.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { createdUs, isInKubeSystem, keyOf, LAST_APPLIED, objectsOf } from '../../../read-cluster/objects.ts';
+import { controllerOf, lineageOf } from '../../../read-cluster/owners.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, lineageOf, objectsOf } from '../drawing/workloads.ts';
-import { LAST_APPLIED, workloadKeys } from './desired-facts.ts';
+import { workloadKeys } from './desired-facts.ts';
 
 export interface YamlLine {
   /** With its indentation. */

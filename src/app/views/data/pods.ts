@@ -1,7 +1,8 @@
-import { workloadOf } from '../../state/workload.ts';
+import { keyOf, shownOf } from '../../../read-cluster/objects.ts';
+import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
+import { isOwnPod } from '../../../read-cluster/pods.ts';
 import { type ActorRecord, type Change, type ObjectRecord } from '../../../protocol/index.ts';
 import { type World } from '../../state/index.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { contentsIn, runtimeOf, runtimesOf, type Contents } from '../drawing/contents.ts';
 import type { Ending } from './past.ts';
 
@@ -28,10 +29,7 @@ export function lastContentsOf(world: World, ending: Ending): Contents {
   return lastContents.get(ending)!;
 }
 
-export const userPods = (world: World): ObjectRecord[] =>
-  world.byResource
-    .keys('pods')
-    .flatMap((key) => (key.startsWith('pods/kube-system/') || !world.filter.shows(key) ? [] : world.object(key)!));
+export const userPods = (world: World): ObjectRecord[] => shownOf(world, 'pods').filter(isOwnPod);
 
 /**
  * Picks a view's subject from `keys`: one that is named in `subjects`, or else one that a named pod or workload uses,
@@ -44,7 +42,7 @@ export function pickSubject(
   { usedBy, score }: { readonly usedBy: (pod: ObjectRecord) => readonly string[]; score: (key: string) => number },
 ): string | undefined {
   const isNamed = (pod: ObjectRecord): boolean =>
-    [keyOf(pod), workloadOf(world, pod)].some((key) => subjects.includes(key));
+    [keyOf(pod), topOwnerKeyOf(world, pod)].some((key) => subjects.includes(key));
   const named = keys.filter((key) => subjects.includes(key));
   const used = named.length > 0 || subjects.length === 0 ? [] : userPods(world).filter(isNamed).flatMap(usedBy);
   const pool = [named, keys.filter((key) => used.includes(key)), keys].find(({ length }) => length > 0) ?? [];

@@ -1,10 +1,11 @@
 import { inspectionOf, type FileListing, type ObjectRecord } from '../../../protocol/index.ts';
 import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
+import { createdUs, keyOf, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { volume as claims } from '../../registry/attachments/volume.ts';
-import { nodeNameOf, refersTo, splitObjectKey, type World } from '../../state/index.ts';
+import { refersTo, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { createdUs } from '../drawing/records.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { contentsOf, type Contents, mountAt } from '../drawing/contents.ts';
 import { endingsOf, type Ending } from './past.ts';
 import { lastContentsOf, pickSubject, userPods, volumesOf, type Container } from './pods.ts';
@@ -84,7 +85,7 @@ function subjectOf({ world, subjects, changed, shown = [] }: Snapshot, endings: 
   const scores = new Map(endings.flatMap(({ before, atUs }) => usedBy(before).map((key) => [key, atUs] as const)));
   for (const pod of userPods(world))
     for (const key of usedBy(pod))
-      if (!world.object(key) || world.get('machines', nodeNameOf(pod))?.powered === false) scores.set(key, Infinity);
+      if (!world.object(key) || isPoweredOff(world, nodeNameOf(pod))) scores.set(key, Infinity);
   const named = subjects.some((key) => key.startsWith(CLAIM))
     ? subjects
     : [...subjects, ...keys.filter((key) => subjects.includes(volumeKeyOf(world.object(key)) ?? ''))];
@@ -146,7 +147,7 @@ function podsOf({ world, atUs }: Snapshot, key: string, endings: readonly Ending
 function cablesOf({ world, atUs }: Snapshot, volume: string, mountedOn: readonly string[], endings: readonly Ending[]) {
   const isOwn = ({ resource, object }: ObjectRecord): boolean =>
     resource === 'volumeattachments' && object['spec']?.source?.persistentVolumeName === volume;
-  const attachments = world.byResource.keys('volumeattachments').map((key) => world.object(key)!);
+  const attachments = objectsOf(world, 'volumeattachments');
   const last = endings.findLast(({ before }) => isOwn(before));
   const cables: Cable[] = [
     ...attachments.filter(isOwn).map(({ object: { metadata, spec, status } }): Cable => {

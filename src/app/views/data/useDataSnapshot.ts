@@ -1,7 +1,8 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { dataViewOf, splitObjectKey } from '../../state/index.ts';
+import { dataViewOf } from '../../state/index.ts';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
 
 /** Like `useSnapshot`, but an object that the user chose is the only subject, even if it doesn't exist. */

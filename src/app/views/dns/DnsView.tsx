@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { workloadLabel } from '../../stage/pod-view.ts';
 import { Select } from '../../ui/index.ts';
@@ -9,7 +10,6 @@ import { useSnapshot } from '../drawing/snapshot.ts';
 import { SendForm } from '../network/SendForm.tsx';
 import { dnsFigure } from './draw.ts';
 import { areWithheld, dnsFacts } from './facts.ts';
-import { keyOf } from '../drawing/workloads.ts';
 
 const EXAMPLE = `apiVersion: v1
 kind: Pod

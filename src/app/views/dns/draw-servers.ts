@@ -1,12 +1,13 @@
 // CoreDNS: how many queries it gets, and the memory of each of its pods.
+import { keyOf } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { formatNumber, translate } from '../../i18n/index.ts';
-import { nameParts, podView } from '../../stage/pod-view.ts';
+import { nameParts } from '../../stage/pod-view.ts';
 import { memoryText } from '../../ui/amounts.ts';
 import { drawMeter } from '../drawing/meter.ts';
 import type { Rect } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import type { DnsFacts, DnsServer } from './facts.ts';
 
 const PAD = 10;
@@ -26,7 +27,7 @@ function memoryOf({ memoryBytes, limitBytes, exit }: DnsServer): string {
 function drawServer(sheet: Sheet, server: DnsServer, box: Rect): void {
   const t = translate('dnsView');
   const { pod, memoryBytes = 0, limitBytes, exit } = server;
-  const { name, status } = podView(pod);
+  const { name, status } = podStatusOf(pod);
   const count = pod.pod!.restarts;
   const restarts = count > 0 ? t('restarts', { count }) : '';
   const description = [status, memoryOf(server), restarts].filter(Boolean).join(', ');

@@ -1,11 +1,10 @@
 import type { ContainerReading, Lookup, LookupsReading, LookupTry, ObjectRecord } from '../../../protocol/index.ts';
+import { createdUs, isTerminating, keyOf, objectsOf } from '../../../read-cluster/objects.ts';
+import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
+import { podStateOf } from '../../../read-cluster/pod-status.ts';
 import type { World } from '../../state/index.ts';
-import { workloadOf } from '../../state/workload.ts';
 import { limitOf } from '../capacity/resources.ts';
-import { podStateOf } from '../drawing/parts.ts';
-import { createdUs } from '../drawing/records.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, objectsOf } from '../drawing/workloads.ts';
 import { specsOf } from '../pod/spec.ts';
 import { podsFor } from '../pod/subject.ts';
 
@@ -57,8 +56,8 @@ function lookupsIn({ world, atUs }: Snapshot): Asker[] {
   return objectsOf(world, 'pods').flatMap((pod) => {
     const reading = readingOf(world, pod);
     return (reading?.lookups ?? []).map((lookup) => {
-      const isCurrent = atUs - lookup.atUs < STALE_US && !pod.object.metadata.deletionTimestamp;
-      const id = [workloadOf(world, pod), lookup.host, lookup.ndots, lookup.isCommand].join(' ');
+      const isCurrent = atUs - lookup.atUs < STALE_US && !isTerminating(pod);
+      const id = [topOwnerKeyOf(world, pod), lookup.host, lookup.ndots, lookup.isCommand].join(' ');
       return { id, pods: [pod], lookup, perSecond: (isCurrent && lookup.perSecond) || 0 };
     });
   });

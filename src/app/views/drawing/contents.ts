@@ -1,5 +1,6 @@
 import { inspectionOf, type ActorRecord, type ContainerContents, type ObjectRecord } from '../../../protocol/index.ts';
-import { nodeNameOf, type World } from '../../state/index.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import type { World } from '../../state/index.ts';
 
 const RUNTIMES = ['containerd', 'crio', 'dockerd'] as const;
 

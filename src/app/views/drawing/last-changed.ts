@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { ownerKeyOf } from '../../../read-cluster/owners.ts';
 import type { Store } from '../../state/index.ts';
-import { ownerKeyOf } from './recording.ts';
 
 /** A large manifest has no single subject, so only its first objects count. */
 const MAX_KEYS = 20;

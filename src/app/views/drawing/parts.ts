@@ -1,26 +1,19 @@
 // The things that several views draw, so that each looks the same everywhere.
 import { Box, Check, Clock, PowerOff, Trash2, X, type LucideIcon } from 'lucide-react';
-import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { isPoweredOff, nodeHealthOf } from '../../../read-cluster/nodes.ts';
+import { isTerminating, keyOf } from '../../../read-cluster/objects.ts';
+import { describePod, podStateOf, podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { nodeView } from '../../stage/node-view.ts';
-import { describePod, nameParts, podView, workloadLabel } from '../../stage/pod-view.ts';
+import { nameParts, workloadLabel } from '../../stage/pod-view.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
-import { keyOf } from './workloads.ts';
 import type { PodItem, PodState, Point, Rect } from './model.ts';
 import type { Sheet } from './sheet.ts';
 
 export const BADGE_HEIGHT = 20;
 export const NODE_HEADER_HEIGHT = 26;
-
-export function podStateOf(world: World, record: ObjectRecord): PodState {
-  const node = nodeNameOf(record);
-  const { tone, phase } = podView(record);
-  if (phase === 'Succeeded' || phase === 'Failed') return tone;
-  if (world.get('machines', node)?.powered === false) return 'dead';
-  return nodeView(world.object(`nodes/${node}`)).status === 'Unknown' ? 'unreachable' : tone;
-}
 
 export interface PodOptions {
   /** The first line. Default: its workload's name. */
@@ -41,13 +34,13 @@ export interface PodOptions {
 
 /** Draws a pod with as much of its icon, label and detail as its box has room for. */
 export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: Rect, options: PodOptions = {}): void {
-  const view = podView(record);
+  const view = podStatusOf(record);
   const { suffix } = nameParts(record);
   const { state = podStateOf(world, record), isOpen = false, label = workloadLabel(world, record) } = options;
   const { detail = view.tone === 'ok' || view.status === 'Running' ? suffix : view.status } = options;
   const { x, y, width, height } = box;
   const face = (): void => {
-    const isDeleted = record.object.metadata.deletionTimestamp !== undefined;
+    const isDeleted = isTerminating(record);
     const icon = isDeleted ? Trash2 : state === 'bad' ? X : state === 'dead' ? PowerOff : Box;
     if (Math.min(width, height) < 18) return;
     if (width < 64) return sheet.icon(icon, { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
@@ -84,11 +77,11 @@ export function drawNodeHeader(
   { label = name, note }: { readonly label?: string; readonly note?: string } = {},
 ): void {
   const record = world.object(`nodes/${name}`);
-  const isOff = world.get('machines', name)?.powered === false;
+  const isOff = isPoweredOff(world, name);
   const status = isOff ? translate('views')('noPower') : (record?.node?.status ?? '');
   const box = { x, y, width, height: NODE_HEADER_HEIGHT };
   sheet.thing({ ...box, name, description: status, target: { kind: 'object', key: `nodes/${name}` } }, () => {
-    const { tone } = nodeView(record);
+    const { tone } = nodeHealthOf(record);
     sheet.shape('box', box, { fill: isOff ? 'no-power' : 'well', radius: 7 });
     if (isOff) sheet.icon(PowerOff, { x: x + 6, y: y + 6 }, 14, 'ink');
     else if (tone === 'ok') sheet.shape('pill', { x: x + 8, y: y + 8, width: 10, height: 10 }, { fill: 'ok-fill' });

@@ -9,7 +9,8 @@ import {
   type TableRecord,
   type WireChange,
 } from '../../../protocol/index.ts';
-import { controllerOf, type World } from '../../state/index.ts';
+import { ownerKeyOf } from '../../../read-cluster/owners.ts';
+import type { World } from '../../state/index.ts';
 
 /** A record from a time on. Null means that it was deleted. */
 export interface Version<T> {
@@ -24,14 +25,6 @@ export interface Life {
 }
 
 const OBJECTS = /^(pods|deployments|replicasets|statefulsets|daemonsets|jobs|cronjobs)\//;
-const OWNERS = /^(Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob)$/;
-
-/** The key of the workload that controls an object, if one does. */
-export function ownerKeyOf(record: ObjectRecord): string | undefined {
-  const owner = controllerOf(record);
-  if (!owner || !OWNERS.test(owner.kind)) return undefined;
-  return `${owner.kind.toLowerCase()}s/${record.object.metadata.namespace}/${owner.name}`;
-}
 
 /** What must differ for an actor's record to count as a new version. Undefined for the actors that aren't indexed. */
 function signatureOf(actor: ActorRecord): string | undefined {

@@ -1,12 +1,6 @@
 // Small readings of objects that several views need.
-import type { ObjectRecord } from '../../../protocol/index.ts';
-import { parseTime } from '../../../protocol/time.ts';
 
 export const objectTarget = (key: string) => ({ kind: 'object', key }) as const;
-
-export const createdUs = ({ object }: ObjectRecord): number => parseTime(object.metadata.creationTimestamp);
-
-export const isInKubeSystem = ({ object }: ObjectRecord): boolean => object.metadata.namespace === 'kube-system';
 
 /** A text as one line, cut to a length that is cheap to measure. */
 export const oneLine = (text: string): string =>

@@ -1,5 +1,6 @@
+import { memoized } from '../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { matches, type Selector } from '../../state/index.ts';
+import { matches, selectorOf } from '../../../read-cluster/selectors.ts';
 
 /** How two objects are related. */
 export type RelationKind = 'owner' | 'selector' | 'reference' | 'binding';
@@ -22,15 +23,8 @@ type Objects = ReadonlyMap<string, ObjectRecord>;
 /** An untyped part of an object, because this file reads fields from forty kinds. */
 type Loose = ObjectRecord['object'][string];
 
-const pointers = new WeakMap<ObjectRecord, readonly Pointer[]>();
-const selectors = new WeakMap<ObjectRecord, Selector | null>();
-
 /** The objects that a spec refers to by name, cached per version. Owners aren't included: they are found by UID. */
-function pointersOf(record: ObjectRecord): readonly Pointer[] {
-  let list = pointers.get(record);
-  if (!list) pointers.set(record, (list = findPointers(record)));
-  return list;
-}
+const pointersOf = memoized(findPointers);
 
 function findPointers({ resource, object }: ObjectRecord): Pointer[] {
   const { namespace = '' } = object.metadata;
@@ -125,26 +119,10 @@ function bindingPointers(object: Loose, namespace: string, refer: Refer): Pointe
   ];
 }
 
-/** An object's pod selector, or null. Controllers' selectors are left out, since owner references are more exact. */
-function selectorOf(record: ObjectRecord): Selector | null {
-  let selector = selectors.get(record);
-  if (selector === undefined) selectors.set(record, (selector = findSelector(record)));
-  return selector;
-}
-
-function findSelector({ resource, object }: ObjectRecord): Selector | null {
-  const spec = (object as Loose).spec ?? {};
-  switch (resource) {
-    case 'services':
-      return spec.selector && Object.keys(spec.selector).length > 0 ? { matchLabels: spec.selector } : null;
-    case 'poddisruptionbudgets':
-      return spec.selector ?? null;
-    case 'networkpolicies':
-      return spec.podSelector ?? null;
-    default:
-      return null;
-  }
-}
+/** An object's pod selector. Controllers' selectors are left out, since owner references are more exact. */
+const drawnSelectorOf = memoized((record: ObjectRecord) =>
+  /^(services|poddisruptionbudgets|networkpolicies)$/.test(record.resource) ? selectorOf(record) : undefined,
+);
 
 /**
  * All relations between the objects in `shown`, sorted by their endpoints. Each object's references are cached per
@@ -169,7 +147,7 @@ export function relationsAmong(shown: readonly string[], all: Objects): Relation
       if (owner !== undefined) relations.push({ kind: 'owner', from: owner, to: key });
     }
     for (const { kind, to } of pointersOf(record)) if (inView.has(to)) relations.push({ kind, from: key, to });
-    const selector = selectorOf(record);
+    const selector = drawnSelectorOf(record);
     if (!selector) continue;
     for (const pod of podsByNamespace.get(record.object.metadata.namespace ?? '') ?? [])
       if (matches(selector, all.get(pod)!.object.metadata.labels ?? {}))

@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { isSelectorError, parseSelector } from '../../../simulation/apimachinery/label-selector-parser.ts';
-import { splitObjectKey } from '../../state/index.ts';
 import { type Relation, relationsAmong, type RelationKind } from './relations.ts';
 
 /** The graph's filters. Empty `kinds` means all but the quiet ones, and empty `namespaces` all but the system ones. */

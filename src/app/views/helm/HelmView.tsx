@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { SelectOption } from '../../ui/index.ts';
 import { Controls, EmptyNamespace, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { helmFigure } from './draw.ts';
 import { subjectRelease } from './facts.ts';
 import { chartIn, releasesIn, type LocalChart, type Release } from './releases.ts';

@@ -1,6 +1,7 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { podView, workloadLabel } from '../../stage/pod-view.ts';
+import { workloadLabel } from '../../stage/pod-view.ts';
 import type { Rect } from '../drawing/model.ts';
 import { BADGE_HEIGHT, drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
@@ -16,7 +17,7 @@ const imageOf = ({ object }: ObjectRecord): string =>
 
 function drawReleasePod(sheet: Sheet, { world, removed }: HelmFacts, pod: ObjectRecord, box: Rect): void {
   const t = translate('helmView');
-  const [isGone, image, { tone, status }] = [removed.includes(pod), imageOf(pod), podView(pod)];
+  const [isGone, image, { tone, status }] = [removed.includes(pod), imageOf(pod), podStatusOf(pod)];
   const place = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 6 } as const;
   const draw = (): void => {
     const middle = box.y + box.height / 2;
@@ -39,7 +40,7 @@ export function drawPods(sheet: Sheet, facts: HelmFacts, area: Rect, showsAll: b
   const label = sheet.text(title, { x: area.x, y: area.y + (isRow ? area.height / 2 - 9 : 0), bold: true });
   sheet.say(title);
   for (const pod of [...pods, ...removed]) {
-    const { name, status } = podView(pod);
+    const { name, status } = podStatusOf(pod);
     sheet.say(`${name}: ${imageOf(pod)}, ${removed.includes(pod) ? t('removed') : status}`);
   }
   const [left, top] = isRow ? [label.width + 6, 0] : [0, 20];

@@ -1,9 +1,9 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { createdUs, keyOf, objectsOf } from '../../../read-cluster/objects.ts';
+import { lineageOf, workloadKeyOf } from '../../../read-cluster/owners.ts';
 import type { World } from '../../state/index.ts';
 import { recordingOf } from '../drawing/recording.ts';
-import { createdUs } from '../drawing/records.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, lineageOf, objectsOf } from '../drawing/workloads.ts';
 import { listAt, releasesIn, revisionIn, textAt, type LocalChart, type Release, type Revision } from './releases.ts';
 import { chainOf, type Chain } from './values.ts';
 
@@ -32,7 +32,7 @@ export function subjectRelease({ world, subjects }: Snapshot): Release | undefin
   const releases = releasesIn(world);
   const releaseOf = (key: string): Release | undefined => {
     const record = world.object(key);
-    const annotations = record && world.object(lineageOf(world, record).at(-1)!)?.object.metadata.annotations;
+    const annotations = record && world.object(workloadKeyOf(world, record))?.object.metadata.annotations;
     const [owner, space] = ['name', 'namespace'].map((field) => annotations?.[`meta.helm.sh/release-${field}`]);
     return releases.find(
       ({ name, namespace, secrets }) => secrets.map(keyOf).includes(key) || (name === owner && namespace === space),

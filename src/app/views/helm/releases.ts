@@ -1,11 +1,12 @@
 // Reads Helm's release Secrets, and charts that aren't installed yet.
+import { memoized } from '../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { inflate } from '../../../protocol/packed-text.ts';
+import { createdUs, shownOf } from '../../../read-cluster/objects.ts';
 import { splitDocuments, tryYaml } from '../../../yaml/index.ts';
 import { HOME } from '../../state/home.ts';
 import type { World } from '../../state/index.ts';
-import { createdUs, decode } from '../drawing/records.ts';
-import { shownOf } from '../drawing/workloads.ts';
+import { decode } from '../drawing/records.ts';
 
 /** Values by their dotted paths. A list counts as one value. */
 export type Values = ReadonlyMap<string, unknown>;
@@ -100,12 +101,7 @@ function readRevision({ object }: ObjectRecord): Revision | undefined {
   };
 }
 
-const revisions = new WeakMap<ObjectRecord, Revision | undefined>();
-
-export function revisionIn(secret: ObjectRecord): Revision | undefined {
-  if (!revisions.has(secret)) revisions.set(secret, readRevision(secret));
-  return revisions.get(secret);
-}
+export const revisionIn = memoized(readRevision);
 
 /** The releases that the namespace filter shows, the last changed first. */
 export function releasesIn(world: World): Release[] {

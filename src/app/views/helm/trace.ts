@@ -1,4 +1,5 @@
 // Follows a value to a template line and to what that line became. It compares texts and runs no template.
+import { memoized } from '../../../protocol/collections.ts';
 import { decode } from '../drawing/records.ts';
 import { fieldOf, textAt, valueIn, type Revision, type TextFile } from './releases.ts';
 
@@ -94,12 +95,7 @@ function trace(revision: Revision): Traces {
   return { uses, hidden: new Set(hidden.map(([path]) => path)) };
 }
 
-const known = new WeakMap<Revision, Traces>();
-
-export function tracesOf(revision: Revision): Traces {
-  if (!known.has(revision)) known.set(revision, trace(revision));
-  return known.get(revision)!;
-}
+export const tracesOf = memoized(trace);
 
 /** The line that best shows what a value does. */
 export const lineUsing = (revision: Revision, path: string): Use | undefined =>

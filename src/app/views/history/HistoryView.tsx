@@ -1,6 +1,7 @@
 import { UnfoldHorizontal } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { formatNumber, useTexts } from '../../i18n/index.ts';
 import { useSliderGesture } from '../../registry/components/use-slider-gesture.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
@@ -9,7 +10,6 @@ import { Button, Slider } from '../../ui/index.ts';
 import { Controls, EmptyNamespace, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { actionsOf } from './actions.ts';
 import { readHistory, type Load } from './facts.ts';
 import { historyFigure } from './layout.ts';

@@ -1,4 +1,5 @@
 import { Minus, Play, Plus, RefreshCw, Undo2, type LucideIcon } from 'lucide-react';
+import { REVISION } from '../../../read-cluster/workloads.ts';
 import { translate } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { runScale } from '../../stage/interactions/scale.ts';
@@ -41,7 +42,7 @@ export function actionsOf({ workload: { resource, object }, nowUs }: History): A
     );
   if (/^(deployments|statefulsets|daemonsets)$/.test(resource))
     actions.push(action(RefreshCw, 'restart', `rollout restart ${target}`));
-  if (Number(annotations?.['deployment.kubernetes.io/revision']) > 1 && resource === 'deployments')
+  if (Number(annotations?.[REVISION]) > 1 && resource === 'deployments')
     actions.unshift(action(Undo2, 'undo', `rollout undo ${target}`));
   return actions;
 }

@@ -1,4 +1,5 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
+import { isTerminating } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import type { Period, TimeChart } from '../drawing/time-chart.ts';
 import { rowsOf } from './draw-lifelines.ts';
@@ -17,9 +18,7 @@ export interface Fold {
 /** The deleted pods, if they would crowd out the others. A Job's pod that finished stays, for its result. */
 export function podsToFold(lifelines: readonly Lifeline[] | undefined): readonly Lifeline[] {
   const rows = rowsOf(lifelines);
-  const deleted = rows.filter((row) =>
-    row.every(({ isGone, result, pod }) => isGone && !result && pod.object.metadata.deletionTimestamp),
-  );
+  const deleted = rows.filter((row) => row.every(({ isGone, result, pod }) => isGone && !result && isTerminating(pod)));
   return deleted.length > Math.max(MOST_UNFOLDED, rows.length - deleted.length) ? deleted.flat() : [];
 }
 

@@ -1,5 +1,5 @@
+import { conditionOf } from '../../../read-cluster/objects.ts';
 import { clockText, formatNumber, translate } from '../../i18n/index.ts';
-import { conditionOf } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import type { Autoscaler, Calculation } from './facts.ts';

@@ -1,11 +1,10 @@
 import { Check, X, type LucideIcon } from 'lucide-react';
+import { conditionOf, isTrue, keyOf } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { podView } from '../../stage/pod-view.ts';
-import { conditionOf } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import { badgeWidth, drawBadge } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { arithmeticOf } from './draw-autoscaler.ts';
 import type { History } from './facts.ts';
 import { missingRequest } from './missing-request.ts';
@@ -27,13 +26,13 @@ const MIN_TITLE_WIDTH = 200;
 function statusOf({ workload, desired, ready }: History): readonly [string, Tone] {
   const t = translate('history');
   const { spec, status } = workload.object;
-  if (workload.resource === 'pods') return [podView(workload).status, podView(workload).tone];
+  if (workload.resource === 'pods') return [podStatusOf(workload).status, podStatusOf(workload).tone];
   if (workload.resource === 'cronjobs')
     return [spec.suspend ? 'Suspended' : t('active', { count: status?.active?.length ?? 0 }), 'done'];
   if (workload.resource === 'jobs') {
     const failed = conditionOf(workload, 'Failed');
     if (failed?.status === 'True') return [`Failed: ${failed.reason}`, 'bad'];
-    if (conditionOf(workload, 'Complete')?.status === 'True') return ['Complete', 'ok'];
+    if (isTrue(workload, 'Complete')) return ['Complete', 'ok'];
     return [spec.suspend ? 'Suspended' : 'Running', 'wait'];
   }
   const [count, total] = [ready.at(-1)?.value ?? 0, desired.at(-1)?.value ?? 0];

@@ -1,13 +1,15 @@
 import { X } from 'lucide-react';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { isTerminating } from '../../../read-cluster/objects.ts';
+import { ownerKeyOf } from '../../../read-cluster/owners.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { clockText, translate } from '../../i18n/index.ts';
-import { nameParts, podView } from '../../stage/pod-view.ts';
+import { nameParts } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Paint, Rect, Style } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { drawPod } from '../drawing/parts.ts';
-import { ownerKeyOf } from '../drawing/recording.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import type { History } from './facts.ts';
 import type { Lifeline, Span, Stage } from './lifelines.ts';
@@ -19,7 +21,7 @@ export function rowsOf(lifelines: readonly Lifeline[] = [], count = Infinity): L
   const byKey = new Map<string, Lifeline[]>();
   for (const one of lifelines) byKey.set(one.key, [...(byKey.get(one.key) ?? []), one]);
   const all = [...byKey.values()];
-  const rank = (row: Lifeline[]): number => (row.at(-1)!.isGone ? 0 : podView(row.at(-1)!.pod).ready ? 1 : 2);
+  const rank = (row: Lifeline[]): number => (row.at(-1)!.isGone ? 0 : podStatusOf(row.at(-1)!.pod).ready ? 1 : 2);
   const kept = new Set(
     all
       .toSorted((a, b) => rank(a) - rank(b))
@@ -62,7 +64,7 @@ function textsOf(
   }
   if (span.stage !== 'ready') return [wordOf(span)];
   if (/jobs$/.test(workload.resource)) return ['Running'];
-  const { name, tag } = podView(pod).image;
+  const { name, tag } = podStatusOf(pod).image;
   if (lifelines.every((one) => one.version === version)) return namesImage ? [name + tag, 'Ready'] : ['Ready'];
   const number = revisions.get(version);
   if (number === undefined) return [name + tag];
@@ -78,7 +80,7 @@ function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: 
   const hasRoom = lane.height >= 15;
   if (!result) {
     if (!isGone) return '';
-    const text = t(pod.object.metadata.deletionTimestamp ? 'deleted' : 'left');
+    const text = t(isTerminating(pod) ? 'deleted' : 'left');
     if (hasRoom && isLast) chart.label(text, { ...beside, x: chart.x(endUs) + 8, paint: 'ink-soft' });
     return text;
   }
@@ -204,12 +206,12 @@ export function drawRows(
     const place = { x: 0, y, width, height };
     const box = height < NAMED_ROW ? staggered(sheet, place, pitch, at) : place;
     const draw = (): void =>
-      drawBriefName(sheet, nameParts(pod).suffix || names[at]!, box, !!current && podView(current).tone === 'bad');
+      drawBriefName(sheet, nameParts(pod).suffix || names[at]!, box, !!current && podStatusOf(current).tone === 'bad');
     chart.claim(box);
     const options = { label: short.get(labels[at]!)!, detail: '', ...(!current && ({ state: 'gone' } as const)) };
     drawPod(sheet, world, current ?? pod, box, box === place ? options : { ...options, draw });
     const words = row.flatMap((one) => drawLifeline(chart, one, facts, { y, height }, one === row.at(-1)));
-    const { name, restarts } = podView(pod);
+    const { name, restarts } = podStatusOf(pod);
     const count = restarts > 0 ? t('restarts', { count: restarts }) : '';
     if (count && height >= 15) chart.label(count, { x: chart.right + 6, y: y + height / 2 - 8, paint: 'bad' });
     const description = [...words, count].filter(Boolean).join(', ');

@@ -8,13 +8,15 @@ import {
   type TrafficStreamInspection,
 } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
+import { ownerKeyOf } from '../../../read-cluster/owners.ts';
+import { autoscalersOf, revisionOf } from '../../../read-cluster/workloads.ts';
 import { sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { versionsByIp, type VersionsByIp } from '../../stage/traffic/version-shares.ts';
-import { ownerKeyOf, recordingOf, type Recording } from '../drawing/recording.ts';
+import { recordingOf, type Recording } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
 import { rangeAround, rangeOver, type Moment, type TimeRange } from '../drawing/time-range.ts';
-import { keyOf, objectsOf, scaledBy } from '../drawing/workloads.ts';
 import { lifelineOf, type Lifeline } from './lifelines.ts';
 import { serves, subjectOf } from './subject.ts';
 import { replicaSetsOf } from './replica-sets.ts';
@@ -90,7 +92,7 @@ const changesOnly = (samples: readonly Sample[]): Sample[] =>
   samples.filter(({ value }, at) => value !== samples[at - 1]?.value);
 
 function autoscalerOf({ world, atUs: nowUs }: Snapshot, recording: Recording, key: string): Autoscaler | undefined {
-  const record = objectsOf(world, 'horizontalpodautoscalers').find((one) => scaledBy(one) === key);
+  const record = autoscalersOf(world, key).at(0);
   if (!record) return undefined;
   const calculations = recording
     .versions<AutoscalerReading>('readings', `${keyOf(record)}/calculation`, nowUs)
@@ -203,7 +205,7 @@ function revisionsOf(recording: Recording, lifelines: readonly Lifeline[], nowUs
   return new Map(
     [...owners].flatMap(([version, owner]) => {
       const last = recording.versions<ObjectRecord>('objects', owner, nowUs).findLast(({ record }) => record)?.record;
-      const revision = last?.object.metadata.annotations?.['deployment.kubernetes.io/revision'];
+      const revision = last ? revisionOf(last) : undefined;
       return revision === undefined ? [] : [[version, revision]];
     }),
   );

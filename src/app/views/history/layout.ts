@@ -1,9 +1,9 @@
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { AXIS_HEIGHT, TimeChart, type Lane } from '../drawing/time-chart.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { drawFold, FOLD_HEIGHT, podsToFold, type Fold } from './deleted-pods.ts';
 import { drawMetric, drawWindows, metricTitle } from './draw-autoscaler.ts';
 import { drawCounts, drawLoad, drawSchedule } from './draw-charts.ts';

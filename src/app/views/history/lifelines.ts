@@ -1,7 +1,9 @@
 import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
-import { nodeNameOf, type MachineRecord, type ObjectRecord } from '../../../protocol/index.ts';
+import type { MachineRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
-import { podView } from '../../stage/pod-view.ts';
+import { isTerminating } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { hasFinished, nodeNameOf } from '../../../read-cluster/pods.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { Life, Recording } from '../drawing/recording.ts';
 import type { Period } from '../drawing/time-chart.ts';
@@ -39,26 +41,25 @@ export interface Lifeline {
 }
 
 function stageOf(pod: ObjectRecord): Stage {
-  if (pod.object.metadata.deletionTimestamp) return 'terminating';
-  const { tone } = podView(pod);
+  if (isTerminating(pod)) return 'terminating';
+  const { tone } = podStatusOf(pod);
   return tone === 'ok' ? 'ready' : tone === 'bad' ? 'failing' : 'starting';
 }
 
-const hasFinished = (pod: ObjectRecord): boolean =>
-  !pod.object.metadata.deletionTimestamp && /^(Succeeded|Failed)$/.test(podView(pod).phase);
+const hasEndedByItself = (pod: ObjectRecord): boolean => !isTerminating(pod) && hasFinished(pod);
 
 export function lifelineOf({ key, versions }: Life, recording: Recording, nowUs: number): Lifeline {
   const pod = versions.findLast(({ record }) => record)!.record!;
-  const end = versions.find(({ record }) => !record || hasFinished(record));
+  const end = versions.find(({ record }) => !record || hasEndedByItself(record));
   const endUs = end?.atUs ?? nowUs;
   const power = recording.versions<MachineRecord>('machines', nodeNameOf(pod), endUs);
   const times = [...versions, ...power].map(({ atUs }) => atUs).filter((us) => us >= versions[0]!.atUs);
   const spans: Span[] = [];
   for (const fromUs of times.sort((a, b) => a - b)) {
     const { record } = versions.findLast(({ atUs }) => atUs <= fromUs)!;
-    if (!record || hasFinished(record)) break;
+    if (!record || hasEndedByItself(record)) break;
     const isOff = nodeNameOf(record) !== '' && power.findLast(({ atUs }) => atUs <= fromUs)?.record?.powered === false;
-    const { restarts, ready, ...view } = podView(record);
+    const { restarts, ready, ...view } = podStatusOf(record);
     const own = stageOf(record);
     const status = own === 'terminating' ? 'Terminating' : view.status;
     const span = { stage: isOff ? 'noPower' : own, status, restarts, isReady: ready && own !== 'terminating' } as const;
@@ -74,7 +75,7 @@ export function lifelineOf({ key, versions }: Life, recording: Recording, nowUs:
 }
 
 function resultOf(pod: ObjectRecord): Result {
-  const { phase, status } = podView(pod);
+  const { phase, status } = podStatusOf(pod);
   const statuses: ContainerStatus[] = pod.object['status'].containerStatuses ?? [];
   const failed = statuses.map(({ state }) => state?.terminated).find((one) => one?.exitCode);
   return {

@@ -1,6 +1,6 @@
 // Why an HPA has nothing to chart: utilization is usage divided by a request that the pods don't have.
+import { conditionOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { conditionOf } from '../../state/index.ts';
 import type { Lane, TimeChart } from '../drawing/time-chart.ts';
 import type { Autoscaler } from './facts.ts';
 

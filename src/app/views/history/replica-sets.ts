@@ -1,17 +1,17 @@
 // A Deployment's ReplicaSets, for a step that names them.
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
+import { ownerKeyOf } from '../../../read-cluster/owners.ts';
+import { REVISION, revisionOf } from '../../../read-cluster/workloads.ts';
 import { translate } from '../../i18n/index.ts';
 import { suffixOf } from '../../stage/pod-view.ts';
-import { ownerKeyOf } from '../drawing/recording.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, objectsOf } from '../drawing/workloads.ts';
 
-const REVISION = 'deployment.kubernetes.io/revision';
 const [LEAST_WIDTH, MOST_WIDTH, HEIGHT, GAP] = [112, 220, 56, 6];
 const MAX_SQUARES = 5;
 
-const revisionOf = ({ object }: ObjectRecord): number => Number(object.metadata.annotations?.[REVISION] ?? 0);
+const numberOf = (set: ObjectRecord): number => Number(revisionOf(set) ?? 0);
 /** A rollback gives an old ReplicaSet the next number, and keeps its earlier ones in this annotation. */
 const earlierRevisions = ({ object }: ObjectRecord): string[] =>
   object.metadata.annotations?.[`${REVISION}-history`]?.split(',') ?? [];
@@ -22,14 +22,14 @@ export function replicaSetsOf({ world, shown = [] }: Snapshot, deployment: strin
   const hasPods = ({ object }: ObjectRecord): number => Math.sign(object['spec'].replicas);
   return objectsOf(world, 'replicasets')
     .filter((set) => ownerKeyOf(set) === deployment)
-    .sort((a, b) => hasPods(b) - hasPods(a) || revisionOf(b) - revisionOf(a));
+    .sort((a, b) => hasPods(b) - hasPods(a) || numberOf(b) - numberOf(a));
 }
 
 function drawSet(sheet: Sheet, set: ObjectRecord, x: number, y: number, width: number): void {
   const t = translate('history');
   const { metadata, spec, status } = set.object;
   const color = `workload:${metadata.namespace}/ReplicaSet/${metadata.name}` as const;
-  const [number, earlier] = [revisionOf(set), earlierRevisions(set).at(-1)];
+  const [number, earlier] = [numberOf(set), earlierRevisions(set).at(-1)];
   const revision = earlier ? t('renumbered', { number, earlier }) : t('revision', { number });
   const image: string = spec.template.spec.containers[0].image;
   const pods = t('fold.pods', { count: spec.replicas });
@@ -64,7 +64,7 @@ function drawSet(sheet: Sheet, set: ObjectRecord, x: number, y: number, width: n
 export function drawReplicaSets(sheet: Sheet, sets: readonly ObjectRecord[], y: number): number {
   if (sets.length === 0) return y;
   const room = sheet.room.width + GAP - 2;
-  const firstRevision = (set: ObjectRecord): number => Number(earlierRevisions(set)[0] ?? revisionOf(set));
+  const firstRevision = (set: ObjectRecord): number => Number(earlierRevisions(set)[0] ?? numberOf(set));
   const shown = sets
     .slice(0, Math.floor(room / (LEAST_WIDTH + GAP)))
     .sort((a, b) => firstRevision(a) - firstRevision(b));

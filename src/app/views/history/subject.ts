@@ -1,10 +1,12 @@
 import { type ObjectRecord } from '../../../protocol/index.ts';
-import { podView } from '../../stage/pod-view.ts';
+import { isInKubeSystem, keyOf, shownOf } from '../../../read-cluster/objects.ts';
+import { ownerKeyOf, workloadKeyOf } from '../../../read-cluster/owners.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { selects } from '../../../read-cluster/selectors.ts';
+import { scaledBy, templateOf } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
-import { ownerKeyOf, recordingOf } from '../drawing/recording.ts';
+import { recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, lineageOf, shownOf, scaledBy, selects } from '../drawing/workloads.ts';
-import { isInKubeSystem } from '../drawing/records.ts';
 import { streamsIn } from '../../state/traffic.ts';
 
 const RESOURCES = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'cronjobs', 'jobs', 'pods'];
@@ -17,19 +19,15 @@ export const workloadsOf = (world: World): ObjectRecord[] =>
     .filter((record) => !ownerKeyOf(record) && !(record.resource === 'pods' && isInKubeSystem(record)))
     .sort((a, b) => Number(isInKubeSystem(a)) - Number(isInKubeSystem(b)));
 
-function templateOf({ resource, object }: ObjectRecord) {
-  return resource === 'pods' ? object : (object['spec'].jobTemplate?.spec ?? object['spec']).template;
-}
-
 export const serves = (service: ObjectRecord, workload: ObjectRecord): boolean =>
-  selects(service, workload.object.metadata.namespace, templateOf(workload)?.metadata?.labels);
+  selects(service, templateOf(workload));
 
 function workloadFor(world: World, key: string): ObjectRecord | undefined {
   const record = world.object(key);
   if (!record || record.resource === 'jobs') return record;
   if (record.resource === 'horizontalpodautoscalers') return world.object(scaledBy(record));
   if (record.resource === 'services') return workloadsOf(world).find((workload) => serves(record, workload));
-  return RESOURCES.includes(record.resource) ? world.object(lineageOf(world, record).at(-1)!) : undefined;
+  return RESOURCES.includes(record.resource) ? world.object(workloadKeyOf(world, record)) : undefined;
 }
 
 /** The workload that the view is asked about, or that the user last changed, or else one in trouble or active. */
@@ -43,7 +41,7 @@ export function subjectOf({ world, subjects, changed, atUs }: Snapshot): ObjectR
   const used = streams.flatMap(({ service }) => world.object(`services/${service}`) ?? []);
   const rank = (workload: ObjectRecord): number => {
     const latest = recording.lives(keyOf(workload), atUs).map(({ versions }) => versions.at(-1)!);
-    const isTroubled = latest.some(({ record }) => record && podView(record).tone === 'bad');
+    const isTroubled = latest.some(({ record }) => record && podStatusOf(record).tone === 'bad');
     const leadUs = isTroubled
       ? atUs + USED_LEAD_US
       : used.some((service) => serves(service, workload))

@@ -1,8 +1,9 @@
 import { Popover } from 'radix-ui';
 import { useState, type SyntheticEvent } from 'react';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
-import { splitObjectKey, store, type World } from '../../state/index.ts';
+import { store, type World } from '../../state/index.ts';
 import { Button, Select } from '../../ui/index.ts';
 import { commandFor, failedOnTheWay, OUTSIDE, programFor, programs, type Program } from './send.ts';
 import { suggestionsFor, type Suggestion } from './services.ts';

@@ -2,13 +2,13 @@
 import type { ContainerPort, PodSpec, ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { NetworkPolicyPeer, NetworkPolicyPort } from 'kubernetes-types/networking/v1.d.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { objectsOf, shownOf } from '../../../read-cluster/objects.ts';
+import { selects } from '../../../read-cluster/selectors.ts';
 import { isInCidr } from '../../../simulation/apimachinery/cidr.ts';
 import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { endpointsOf, portsOf } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
-import { objectsOf, shownOf } from '../drawing/workloads.ts';
-import { portsOf, servicesOf } from './services.ts';
-import { selects } from './tables.ts';
+import { servicesOf } from './services.ts';
 
 export const DNS = 'services/kube-system/kube-dns';
 const SYSTEM = /^(kube-[\w-]+|ingress-nginx|nginx-gateway)$/;

@@ -1,5 +1,6 @@
 // A grid of who may connect to whom: a row for each client pod, and a column for each port behind a Service.
 import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
+import { nameIn, objectsOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
@@ -7,7 +8,6 @@ import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { objectsOf } from '../drawing/workloads.ts';
 import {
   allowedBy,
   blockedAt,
@@ -21,7 +21,6 @@ import {
 import { flow, tablePart } from './draw-service.ts';
 import type { Table } from './model.ts';
 import { MARGIN } from './place-path.ts';
-import { nameOf } from './requests.ts';
 import { policyTable, selectorText } from './tables.ts';
 
 /** The subject that asks for this picture. */
@@ -29,7 +28,7 @@ export const POLICIES = 'networkpolicy';
 const COLUMN = { least: 88, most: 160 };
 const GAP = 4;
 
-const labelOf = ({ service, port }: Destination): string => `${service === DNS ? 'DNS' : nameOf(service)}:${port}`;
+const labelOf = ({ service, port }: Destination): string => `${service === DNS ? 'DNS' : nameIn(service)}:${port}`;
 
 function drawCell(sheet: Sheet, { world, topology }: Snapshot, client: ObjectRecord, to: Destination, box: Rect): void {
   const t = translate('networkView');
@@ -43,7 +42,7 @@ function drawCell(sheet: Sheet, { world, topology }: Snapshot, client: ObjectRec
   const description = reason ? `${verdict} (${reason})` : verdict;
   sheet.say(`${name}: ${description}.`);
   if (policies) sheet.say(t('policy.allowedBy', { policies }));
-  const part = `network/${nameParts(client).workload}-to-${nameOf(to.service)}` as const;
+  const part = `network/${nameParts(client).workload}-to-${nameIn(to.service)}` as const;
   sheet.thing({ ...box, name, description: policies ? t('policy.allowedBy', { policies }) : description, part }, () => {
     const note = reason || (sheet.widthOf(policies, { size: 12 }) <= box.width - 4 ? policies : '');
     const hasReason = note !== '' && box.height >= 38;

@@ -1,8 +1,9 @@
 // A Service's endpoints as the API lists them, and the pods that they lead to.
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts, shortPodName } from '../../stage/pod-view.ts';
-import type { Endpoint } from '../../state/endpoints.ts';
+import type { Endpoint } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
@@ -13,7 +14,6 @@ import type { Row, Table } from './model.ts';
 import { Past } from './past.ts';
 import { MARGIN } from './place-path.ts';
 import type { Caption } from './pod-captions.ts';
-import { nameOf } from './requests.ts';
 
 const TABLE_WIDTH = 280;
 const POD = { width: 110, height: 40 };
@@ -39,7 +39,7 @@ export function sliceTable(
     .map((text): Row => ({ text, note: t('ways.removed'), isStruck: true }));
   const rows = endpoints.map(({ ip, pod, ready }): Row =>
     ready
-      ? { text: ip, note: shortPodName(nameOf(pod)), isMarked: before?.includes(ip) === false }
+      ? { text: ip, note: shortPodName(nameIn(pod)), isMarked: before?.includes(ip) === false }
       : { text: ip, note: t('ways.notReady'), tone: 'bad' },
   );
   if (rows.length === 0) rows.push({ text: t('rules.noEndpoints'), tone: 'bad' });
@@ -110,7 +110,7 @@ export function drawEndpointPods(
         lines.some(({ isMismatch }) => isMismatch) ? { ...LINK, stroke: 'bad', dashed: true } : LINK,
       );
     drawPod(sheet, world, pod, { x: x - POD.width / 2, y, ...POD }, { label: nameParts(pod).workload, detail: ip });
-    drawCaptions(sheet, nameOf(key), lines, { x, y: y + POD.height + 3 });
+    drawCaptions(sheet, nameIn(key), lines, { x, y: y + POD.height + 3 });
     bottom = Math.max(bottom, y + POD.height + lines.length * CAPTION_HEIGHT);
   }
   sheet.omit('pods', listed.length - kept.size);

@@ -1,15 +1,15 @@
 // kube-proxy's four modes side by side, each with the path of a packet for the same Service.
 import { Box, Check, Shuffle, X } from 'lucide-react';
 import { inspectionOf, proxyModes, type ProxyMode } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { MARGIN } from './place-path.ts';
-import { nameOf } from './requests.ts';
 import { stretch } from './stretch.ts';
 
 const [GAP, ROW, EXAMPLE_RULES, EXAMPLE_PODS] = [8, 20, 3, 4];
@@ -32,7 +32,7 @@ const modesIn = (world: World): Set<ProxyMode | undefined> =>
   new Set(
     world.byResource
       .keys('nodes')
-      .map((key) => inspectionOf(world.get('actors', `${nameOf(key)}/kube-proxy`), 'kube-proxy')?.mode),
+      .map((key) => inspectionOf(world.get('actors', `${nameIn(key)}/kube-proxy`), 'kube-proxy')?.mode),
   );
 
 function exampleOf(world: World, key: string): Example {
@@ -42,7 +42,7 @@ function exampleOf(world: World, key: string): Example {
   const address = addressOf(key);
   const addresses = [...others.slice(0, EXAMPLE_RULES - 1).map(addressOf), address];
   return {
-    name: nameOf(key),
+    name: nameIn(key),
     running: modesIn(world),
     address,
     addresses,

@@ -1,8 +1,9 @@
 // An Ingress or an HTTPRoute as a document, with an arrow from each rule to its Service and that Service's pods.
 import { Signpost } from 'lucide-react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
@@ -10,7 +11,6 @@ import { objectTarget } from '../drawing/records.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { drawTable, tableHeight, tableWidth } from './draw-table.ts';
 import { MARGIN } from './place-path.ts';
-import { nameOf } from './requests.ts';
 import { routingOf, type Backend, type Routing, type RuleSet } from './routers.ts';
 import { stretch } from './stretch.ts';
 
@@ -88,7 +88,7 @@ function drawBackend(
     sheet.line(ends, { stroke, strokeWidth, arrow: true, dashed: !works || !isServed || percent === 0 });
   if (percent !== undefined) sheet.text(`${percent}%`, { x: left + 4, y: level - 20, bold: true, ...SMALL });
   const box = { x, y, width: pill, height: PILL_HEIGHT };
-  const name = `Service ${nameOf(service)}`;
+  const name = `Service ${nameIn(service)}`;
   sheet.thing({ ...box, name, description: diagnosis, ...(exists && { target: objectTarget(service) }) }, () => {
     sheet.shape('pill', box, { fill: 'card', stroke: exists ? 'accent' : 'bad', strokeWidth: 2, dashed: true });
     const text = sheet.widthOf(`Service ${to}`, { bold: true }) <= pill - 20 ? `Service ${to}` : to;
@@ -124,12 +124,12 @@ function drawRuleSet(
     tops.push(tops.at(-1)! + heightOf(world, service, layout) + lines * LINE + layout.gap);
   }
   const box = { x: MARGIN, y: top, width: layout.document, height: tops.at(-1)! - top };
-  const name = `${kind} ${nameOf(key)}`;
+  const name = `${kind} ${nameIn(key)}`;
   sheet.thing({ ...box, name, description: status.text, target: objectTarget(key) }, () => {
     sheet.shape('document', box, { fill: 'card', stroke: 'done-fill' });
     sheet.icon(Signpost, { x: text.x, y: top + 6 }, 14);
     sheet.text(kind, { x: text.x + 18, y: top + 5, paint: 'ink-soft', ...SMALL });
-    sheet.text(nameOf(key), { ...text, y: top + 22, bold: true });
+    sheet.text(nameIn(key), { ...text, y: top + 22, bold: true });
     backends.forEach(({ from }, at) =>
       linesOf(from).forEach((line, row) => sheet.text(line, { ...text, y: tops[at]! + 7 + row * LINE, ...CODE })),
     );
@@ -175,7 +175,7 @@ function drawRoutes(
   if (!hasHead) sheet.omit('details', [!hasStatus, warning, listeners, ...routing.unrouted].filter(Boolean).length);
   if (hasStatus)
     state(
-      `${world.object(key)!.object.kind} ${nameOf(key)}: ${status.text}`,
+      `${world.object(key)!.object.kind} ${nameIn(key)}: ${status.text}`,
       status.isServed ? 'ink' : 'bad',
       isNarrow ? 13 : 15,
     );
@@ -190,7 +190,7 @@ function drawRoutes(
     y = drawRuleSet(sheet, world, ruleSet, layout, y) + GAP;
   }
   for (const service of hasHead ? routing.unrouted : []) {
-    const [to, diagnosis] = [nameOf(service), translate('networkView')('route.unrouted')];
+    const [to, diagnosis] = [nameIn(service), translate('networkView')('route.unrouted')];
     drawBackend(
       sheet,
       world,

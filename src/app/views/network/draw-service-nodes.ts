@@ -1,9 +1,12 @@
 // Each node's rules and pods for one Service.
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
+import { selects } from '../../../read-cluster/selectors.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
-import type { Endpoint } from '../../state/endpoints.ts';
+import type { Endpoint } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
@@ -16,8 +19,6 @@ import { drawTable, tableHeight, trimmed } from './draw-table.ts';
 import type { Table } from './model.ts';
 import { nodeRules, proxyWarning } from './node-rules.ts';
 import { MARGIN } from './place-path.ts';
-import { nameOf } from './requests.ts';
-import { selects } from './tables.ts';
 
 const [GAP, PADDING, POD_PITCH] = [8, 5, 50];
 const [MIN_STACKED_WIDTH, MIN_WIDTH, MAX_WIDTH] = [160, 280, 400];
@@ -44,7 +45,7 @@ export interface NodeDetail {
 export const widthOfNodes = (count: number): number => count * (MIN_WIDTH + GAP) - GAP + 2 * MARGIN;
 
 const problemOf = (world: World, node: string): string | undefined =>
-  world.get('machines', node)?.powered === false ? translate('views')('noPower') : proxyWarning(world, node);
+  isPoweredOff(world, node) ? translate('views')('noPower') : proxyWarning(world, node);
 
 export function nodesOf(
   snapshot: Snapshot,
@@ -63,7 +64,7 @@ export function nodesOf(
   const ready = endpoints.filter((one) => one.ready);
   return world.byResource
     .keys('nodes')
-    .map(nameOf)
+    .map(nameIn)
     .filter((node) => workers.length === 0 || workers.includes(node) || hasPods(node) || proxyWarning(world, node))
     .sort((a, b) => a.length - b.length || a.localeCompare(b))
     .map((node) => ({

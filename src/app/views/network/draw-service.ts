@@ -1,10 +1,11 @@
 // The ways in to a Service, the Service, and each node's rules and pods for it.
 import { Boxes } from 'lucide-react';
 import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
+import { nameIn, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { selects } from '../../../read-cluster/selectors.ts';
 import { translate } from '../../i18n/index.ts';
-import { endpointsOf, type Endpoint } from '../../state/endpoints.ts';
+import { type Endpoint, endpointsOf, portsOf } from '../../../read-cluster/endpoints.ts';
 import { entriesOf } from '../../stage/traffic/entries.ts';
-import { splitObjectKey } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
@@ -15,10 +16,9 @@ import { drawStation, stationSize, type Size } from './draw-station.ts';
 import { drawTable, tableHeight, tableWidth, trimmed } from './draw-table.ts';
 import type { Station, Table } from './model.ts';
 import { MARGIN } from './place-path.ts';
-import { nameOf } from './requests.ts';
-import { balancerOf, hasDns, portsOf } from './services.ts';
+import { balancerOf, hasDns } from './services.ts';
 import { stretch } from './stretch.ts';
-import { policyTable, selectorText, selects } from './tables.ts';
+import { policyTable, selectorText } from './tables.ts';
 import { captionsOf, type Caption } from './pod-captions.ts';
 
 const GAP = 12;
@@ -60,7 +60,7 @@ function waysIn(sheet: Sheet, { world }: Snapshot, key: string, limit: number): 
   const routes = entriesOf(world).flatMap((entry) => {
     const rules = entry.kind === 'LoadBalancer' ? [] : entry.rules.filter((rule) => rule.service === key);
     const rows = rules.map(({ host = '', path }) => ({ text: host + path, note: `→ ${name}` }));
-    const table: Table = { kind: 'routes', title: `${entry.kind} ${nameOf(entry.key)}`, rows, key: entry.key };
+    const table: Table = { kind: 'routes', title: `${entry.kind} ${nameIn(entry.key)}`, rows, key: entry.key };
     return rows.length > 0 ? [tablePart(sheet, trimmed(table, limit))] : [];
   });
   const station = (kind: Station['kind'], label: string, address: string): Part => {
@@ -128,7 +128,7 @@ function servicePart(
   endpoints: readonly Endpoint[] | undefined,
 ): Part {
   const t = translate('networkView');
-  const name = `Service ${nameOf(key)}`;
+  const name = `Service ${nameIn(key)}`;
   const { clusterIP, externalName } = service.object['spec'] ?? {};
   const [{ port, targetPort = port } = { port: 0 }] = portsOf(service);
   const ip = clusterIP === 'None' ? t('ways.headless') : String(clusterIP);
@@ -172,7 +172,7 @@ function drawHead(
   const hasWays = !isAboutRules(snapshot);
   if (around === 'all') {
     const topic = hasWays ? 'title' : hidesProxy(snapshot) ? 'rulesTitle' : 'proxyTitle';
-    const title = sheet.text(t(`ways.${topic}`, { name: nameOf(key) }), {
+    const title = sheet.text(t(`ways.${topic}`, { name: nameIn(key) }), {
       x: MARGIN,
       y: 4,
       size: 15,
@@ -248,10 +248,7 @@ function factsOf(snapshot: Snapshot, key: string): ServiceFacts {
   const { world, largeCluster, topology } = snapshot;
   const endpoints = largeCluster.exists ? undefined : endpointsOf(world, key);
   const pods = (endpoints ?? []).flatMap(({ pod }) => world.object(pod) ?? []);
-  const policies = world.byResource
-    .keys('networkpolicies')
-    .map((one) => world.object(one)!)
-    .filter((policy) => pods.some((pod) => selects(policy, pod)));
+  const policies = objectsOf(world, 'networkpolicies').filter((policy) => pods.some((pod) => selects(policy, pod)));
   const isEnforced = enforcesPolicies(topology);
   const nodes =
     endpoints && !isAboutEndpoints(snapshot) ? nodesOf(snapshot, key, endpoints, isEnforced ? policies : []) : [];

@@ -11,6 +11,8 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { isPoweredOff, nodeAddress } from '../../../read-cluster/nodes.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
@@ -18,10 +20,8 @@ import type { Tone } from '../../ui/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { drawTable, tableHeight } from './draw-table.ts';
 import type { Station } from './model.ts';
-import { nodeAddress } from './past.ts';
 
 export type Size = Pick<Rect, 'width' | 'height'>;
 
@@ -69,7 +69,7 @@ export function stationSize(
 /** Draws a node with its address, or with its status if it isn't Ready. */
 export function drawNodeFrame(sheet: Sheet, world: World, node: string, label: string, box: Rect): void {
   const record = world.object(`nodes/${node}`);
-  const isOff = world.get('machines', node)?.powered === false;
+  const isOff = isPoweredOff(world, node);
   const address = !isOff && record?.node?.status === 'Ready' ? nodeAddress(record) : undefined;
   sheet.shape('box', box, { fill: isOff ? 'no-power' : 'card', stroke: 'edge-strong', radius: 8 });
   drawNodeHeader(sheet, world, node, box, { label, ...(address ? { note: address } : {}) });

@@ -1,11 +1,11 @@
 // A workload that no Service selects: the place where its Service would be, and its pods.
+import { keyOf, nameIn, objectsOf } from '../../../read-cluster/objects.ts';
+import { lineageOf } from '../../../read-cluster/owners.ts';
 import { translate } from '../../i18n/index.ts';
 import type { Drawing, Figure, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, lineageOf, objectsOf } from '../drawing/workloads.ts';
 import { drawEndpointPods } from './draw-endpoints.ts';
-import { nameOf } from './requests.ts';
 import { serviceFor } from './services.ts';
 import { selectorText } from './tables.ts';
 import { captionsOf } from './pod-captions.ts';
@@ -22,7 +22,7 @@ export function unexposedFigure({ world }: Snapshot, key: string): Figure {
   const pods = objectsOf(world, 'pods')
     .filter((pod) => lineageOf(world, pod).includes(key))
     .map((pod) => ({ pod: keyOf(pod), ip: String(pod.object['status']?.podIP ?? ''), ready: false }));
-  const title = t('unexposed.title', { name: nameOf(key) });
+  const title = t('unexposed.title', { name: nameIn(key) });
   const labels = t('unexposed.labels', {
     labels: selectorText({ matchLabels: workload.object['spec'].template.metadata.labels }),
   });

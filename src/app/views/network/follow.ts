@@ -1,7 +1,8 @@
 // Decides which request the view shows. It changes only when there is news, so that the picture holds still.
 import type { FollowedRequest } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
-import { splitObjectKey, type World } from '../../state/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { isAboutEndpoints } from './draw-endpoints.ts';
 import { isAboutRules } from './draw-proxy.ts';

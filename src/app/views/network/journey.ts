@@ -7,12 +7,13 @@ import {
   type PacketHop,
   type PacketRefusal,
 } from '../../../protocol/index.ts';
+import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import { selects } from '../../../read-cluster/selectors.ts';
 import { formatSpan, formatVirtual, translate } from '../../i18n/index.ts';
 import { nameParts, shortPodName } from '../../stage/pod-view.ts';
-import { nodeNameOf } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import type { Journey, Peer, Station, Step, Table } from './model.ts';
 import { Past } from './past.ts';
 import {
@@ -21,7 +22,6 @@ import {
   ipOf,
   isResolved,
   mainOf,
-  nameOf,
   onwardOf,
   outcomeOf,
   portOf,
@@ -29,7 +29,7 @@ import {
   senderOf,
   titleOf,
 } from './requests.ts';
-import { endpointRows, namesTable, policyTable, routesTable, rulesTable, selects } from './tables.ts';
+import { endpointRows, namesTable, policyTable, routesTable, rulesTable } from './tables.ts';
 
 const SERVICE_NETWORK = /^10\.(9[6-9]|10\d|11[01])\./;
 const POD_NETWORK = /^10\.(24[4-9]|25[0-5])\./;
@@ -61,7 +61,7 @@ class JourneyBuilder {
     const { hops } = mainOf(request);
     const [first] = hops;
     const kind = by === 'users' ? 'users' : by.startsWith('pods/') ? 'pod' : 'terminal';
-    const node = by.startsWith('nodes/') ? nameOf(by) : kind === 'pod' ? first?.machine : undefined;
+    const node = by.startsWith('nodes/') ? nameIn(by) : kind === 'pod' ? first?.machine : undefined;
     const pod = kind === 'pod' ? this.past.object(by) : undefined;
     // A load balancer or a node port says enough about where a request comes from.
     const isObvious = !node && hops.some(({ machine, rules }) => machine === 'cloud' || rules?.isNodePort);
@@ -142,7 +142,7 @@ class JourneyBuilder {
     const { t, past } = this;
     const { machine: node, rules, asked } = hop;
     if (!rules) return SERVICE_NETWORK.test(ipOf(asked)) ? this.matchNothing(hop) : true;
-    const service = nameOf(rules.service);
+    const service = nameIn(rules.service);
     const address = `:${portOf(asked)}`;
     if (rules.isNodePort)
       this.step(
@@ -188,7 +188,7 @@ class JourneyBuilder {
     const ip = ipOf(address);
     const pod = past.podAt(ip, Number(portOf(address)));
     if (pod)
-      return this.add({ kind: 'pod', label: shortPodName(nameOf(keyOf(pod))), address, node: nodeNameOf(pod), pod });
+      return this.add({ kind: 'pod', label: shortPodName(nameIn(keyOf(pod))), address, node: nodeNameOf(pod), pod });
     const machine = past.nodeAt(ip);
     if (machine) return this.add({ kind: 'port', label: t('port'), address: `:${portOf(address)}`, node: machine });
     if (!PRIVATE_NETWORK.test(ip)) return this.add({ kind: 'internet', label: t('internet'), address });
@@ -223,7 +223,7 @@ class JourneyBuilder {
     if (!verdict) return;
     own.fence = { ...own.fence, [direction]: blocked ? 'blocked' : 'allowed' };
     const destination = targetOf(packet);
-    const values = { policies: verdict.policies.join(', '), pod: shortPodName(nameOf(verdict.pod)), who: client.label };
+    const values = { policies: verdict.policies.join(', '), pod: shortPodName(nameIn(verdict.pod)), who: client.label };
     const side = direction === 'ingress' ? 'In' : 'Out';
     const key = side === 'Out' && portOf(destination) === DNS_PORT ? 'Dns' : side;
     if (blocked) this.stop(own, this.t(`step.blocked${key}`, values), destination, 'bad', tables[0]);
@@ -274,7 +274,7 @@ class JourneyBuilder {
     const values = {
       who: server.label,
       rule: rule ? rule.host + rule.path : '',
-      service: nameOf(rule?.service ?? ''),
+      service: nameIn(rule?.service ?? ''),
       path,
       kind: route?.kind ?? '',
       status: status ?? 0,

@@ -6,14 +6,15 @@ import {
   type KubeProxyInspection,
   type MachineRecord,
 } from '../../../protocol/index.ts';
+import { isPoweredOff } from '../../../read-cluster/nodes.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import type { Endpoint } from '../../state/endpoints.ts';
+import type { Endpoint } from '../../../read-cluster/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { hidesProxy, hidesRules } from './draw-proxy.ts';
 import type { Row, Table } from './model.ts';
-import { nameOf } from './requests.ts';
 import { rulesTable } from './tables.ts';
 
 const lastRules = new WeakMap<ActorRecord, KubeProxyInspection | undefined>();
@@ -26,7 +27,7 @@ function synced(record: unknown): KubeProxyInspection | undefined {
 /** What kube-proxy last wrote to a node's kernel. The rules stay there until the machine loses power. */
 function rulesOn({ world, atUs }: Snapshot, node: string): KubeProxyInspection | undefined {
   const actor = world.get('actors', `${node}/kube-proxy`);
-  if (!actor || world.get('machines', node)?.powered === false) return undefined;
+  if (!actor || isPoweredOff(world, node)) return undefined;
   if (synced(actor)) return synced(actor);
   if (!lastRules.has(actor)) {
     const last = (world.between(-1, atUs) as readonly Change[]).findLast(({ table, key, before, after }) =>
@@ -42,7 +43,7 @@ function rulesOn({ world, atUs }: Snapshot, node: string): KubeProxyInspection |
 /** Says that a running node's kube-proxy isn't updating the rules. */
 export function proxyWarning(world: World, node: string): string | undefined {
   const state = world.get('actors', `${node}/kube-proxy`)?.state ?? 'running';
-  const isOff = world.get('machines', node)?.powered === false;
+  const isOff = isPoweredOff(world, node);
   return state === 'running' || isOff ? undefined : translate('networkView')(`rules.${state}`);
 }
 
@@ -77,7 +78,7 @@ export function nodeRules(snapshot: Snapshot, node: string, service: string, rea
   rows.push(...missing.map(({ ip }): Row => ({ text: ip, note: t('rules.missing'), tone: 'bad' })));
   return rulesTable(node, rules.mode, {
     ...about,
-    heading: `${nameOf(service)} ${own.clusterIP}`,
+    heading: `${nameIn(service)} ${own.clusterIP}`,
     rows,
     omitted,
     warning,

@@ -1,17 +1,10 @@
 import type { Change, MachineRecord, ObjectRecord } from '../../../protocol/index.ts';
-import { isRunning, type World } from '../../state/index.ts';
+import { endpointsIn, serviceOfSlice } from '../../../read-cluster/endpoints.ts';
+import { nodeAddress } from '../../../read-cluster/nodes.ts';
+import { isRunning } from '../../../read-cluster/pods.ts';
+import type { World } from '../../state/index.ts';
 
 const RESOURCES = ['pods', 'services', 'endpointslices', 'networkpolicies', 'nodes'];
-
-interface SliceEndpoint {
-  readonly addresses: readonly string[];
-  readonly conditions?: { readonly ready?: boolean; readonly serving?: boolean };
-}
-
-export function nodeAddress(node: ObjectRecord | undefined): string | undefined {
-  const addresses = (node?.object['status']?.addresses ?? []) as readonly { type: string; address: string }[];
-  return addresses.find(({ type }) => type === 'InternalIP')?.address;
-}
 
 /** The part of the cluster that explains a request, as it was when the request was sent. */
 export class Past {
@@ -59,13 +52,10 @@ export class Past {
 
   /** The addresses that may get requests for `namespace/name`. Undefined if its EndpointSlices aren't known. */
   endpoints(service: string): readonly string[] | undefined {
-    const slices = this.all('endpointslices').filter(
-      ({ object: { metadata } }) =>
-        `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}` === service,
-    );
+    const slices = this.all('endpointslices').filter((slice) => serviceOfSlice(slice) === service);
     if (slices.length === 0) return undefined;
     return slices
-      .flatMap(({ object }) => (object['endpoints'] ?? []) as readonly SliceEndpoint[])
+      .flatMap(endpointsIn)
       .filter(({ conditions }) => conditions?.ready !== false || conditions.serving)
       .map(({ addresses }) => addresses[0]!);
   }

@@ -1,10 +1,10 @@
 // What a Service has to agree with in each of its pods: the labels that it selects, and the port that it forwards to.
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
+import { portsOf } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
-import { keyOf } from '../drawing/workloads.ts';
-import { portsOf } from './services.ts';
 
 export interface Caption {
   readonly text: string;

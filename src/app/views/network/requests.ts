@@ -1,13 +1,12 @@
 // What a traced request says about itself, without the cluster around it.
 import type { FollowedPacket, FollowedRequest, PacketHop } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../stage/pod-view.ts';
 import type { Tone } from '../../ui/index.ts';
 
 export const ipOf = (address: string): string => address.split(':')[0]!;
 export const portOf = (address: string): string => address.split(':')[1] ?? '';
-/** The last part of a key or of `namespace/name`. */
-export const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 /** `A web.default.svc.cluster.local.` → `web.default.svc.cluster.local` */
 export const questionOf = ({ path }: FollowedPacket): string => path.replace(/^\S+ /, '').replace(/\.$/, '');
 
@@ -34,7 +33,7 @@ export function askedName({ names }: FollowedRequest): string {
 }
 
 export function senderOf({ by }: FollowedRequest): string {
-  return by === 'users' || by === 'terminal' ? translate('networkView')(by) : shortPodName(nameOf(by));
+  return by === 'users' || by === 'terminal' ? translate('networkView')(by) : shortPodName(nameIn(by));
 }
 
 /** `GET shop.example/cart`, `TCP db:5432` or `DNS lookup of shop`. */

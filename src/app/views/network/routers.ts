@@ -1,12 +1,12 @@
 // Where the rules of an Ingress, a Gateway or an HTTPRoute lead, and what users get there.
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { listenersOf, parentOf, routesOf as attachedRoutes, rulesOf } from '../../registry/routing/gateway.ts';
 import { missingSecrets, routesOf } from '../../registry/routing/ingress.ts';
 import { routerStatus, type RouterStatus } from '../../registry/routing/status.ts';
 import type { World } from '../../state/index.ts';
 import type { Row, Table } from './model.ts';
-import { nameOf } from './requests.ts';
 
 export interface Backend {
   /** What its rule matches. Empty for the later backends of one rule. */
@@ -79,7 +79,7 @@ function listenerTable(world: World, key: string): Table | undefined {
       : { text, note: t('route.attached', { count }) },
   );
   const explanation = listeners.flatMap(({ verdict }) => (verdict.state === 'no' ? verdict.message : [])).join(' ');
-  return { kind: 'routes', title: `Gateway ${nameOf(key)}`, rows, explanation, key };
+  return { kind: 'routes', title: `Gateway ${nameIn(key)}`, rows, explanation, key };
 }
 
 /** `key` must name a router that exists. A Gateway's routes that are in trouble come first. */

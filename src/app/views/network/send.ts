@@ -1,6 +1,7 @@
 import type { CommandResult } from '../../../protocol/index.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { entriesOf } from '../../stage/traffic/entries.ts';
-import { namespaceFlag, splitObjectKey, type World } from '../../state/index.ts';
+import { namespaceFlag, type World } from '../../state/index.ts';
 import { outsideAddress } from './services.ts';
 
 export const programs = ['curl', 'wget', 'nslookup'] as const;

@@ -1,23 +1,14 @@
 // Which Service the view is about, and the addresses that lead to Services.
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { endpointsOf } from '../../state/endpoints.ts';
+import { nodeAddress } from '../../../read-cluster/nodes.ts';
+import { isReady, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { selects, selectsLabels } from '../../../read-cluster/selectors.ts';
+import { balancerAddress, endpointsOf, portsOf } from '../../../read-cluster/endpoints.ts';
 import { entriesOf } from '../../stage/traffic/entries.ts';
-import { balancerAddress } from '../../state/balancer-address.ts';
-import { isReady, matches, splitObjectKey, type World } from '../../state/index.ts';
+import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { nodeAddress } from './past.ts';
-import { selects } from './tables.ts';
 
 const SYSTEM = /^services\/(kube-system|ingress-nginx|nginx-gateway)\/|^services\/default\/kubernetes$/;
-
-interface ServicePort {
-  readonly port: number;
-  readonly nodePort?: number;
-  readonly targetPort?: number | string;
-}
-
-export const portsOf = (service: ObjectRecord | undefined): readonly ServicePort[] =>
-  (service?.object['spec']?.ports ?? []) as readonly ServicePort[];
 
 export const balancerOf = (service: ObjectRecord | undefined): string | undefined =>
   balancerAddress(service?.object['status']);
@@ -47,7 +38,7 @@ export function serviceFor(world: World, key: string): string | undefined {
   return servicesOf(world).find((service) => {
     const { spec, metadata } = world.object(service)!.object;
     if (metadata.namespace !== object.metadata.namespace || !spec?.selector) return false;
-    if (resource !== 'networkpolicies') return labels && matches({ matchLabels: spec.selector }, labels);
+    if (resource !== 'networkpolicies') return labels && selectsLabels(world.object(service), labels);
     return endpointsOf(world, service).some(({ pod }) => world.object(pod) && selects(record, world.object(pod)!));
   });
 }

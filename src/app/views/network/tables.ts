@@ -1,13 +1,14 @@
 // Turns recorded rules, lookups and policies into tables.
 import type { FollowedPacket, ObjectRecord, ProxyRoute, ServiceRules } from '../../../protocol/index.ts';
+import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import type { Selector } from '../../../read-cluster/selectors.ts';
 import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
 import { translate } from '../../i18n/index.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
-import { matches, nodeNameOf, type Selector } from '../../state/index.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import type { Row, Table } from './model.ts';
 import type { Past } from './past.ts';
-import { ipOf, isResolved, nameOf, portOf, questionOf } from './requests.ts';
+import { ipOf, isResolved, portOf, questionOf } from './requests.ts';
 
 export function rulesTable(node: string, mode: ServiceRules['mode'] | undefined, rest: Partial<Table>): Table {
   const t = translate('networkView');
@@ -51,11 +52,11 @@ export function routesTable({ kind, rules, matched, count }: ProxyRoute, path: s
   const key = rules[matched]?.object ?? (objects.length === 1 ? objects[0] : undefined);
   const rows: Row[] = rules.map((rule, at) => ({
     text: rule.host + rule.path,
-    note: `→ ${nameOf(rule.service) || t('route.redirect')}`,
+    note: `→ ${nameIn(rule.service) || t('route.redirect')}`,
     isMarked: at === matched,
   }));
   if (matched < 0) rows.push({ text: t('route.none', { path }), tone: 'bad', isMarked: true });
-  const title = `${kind === 'Gateway' && key ? 'HTTPRoute' : kind} ${nameOf(key ?? '')}`.trim();
+  const title = `${kind === 'Gateway' && key ? 'HTTPRoute' : kind} ${nameIn(key ?? '')}`.trim();
   return { kind: 'routes', title, rows, omitted: count - rules.length, key: key || undefined };
 }
 
@@ -96,6 +97,3 @@ export function policyTable(policy: ObjectRecord, isEnforced: boolean): Table {
   const warning = isEnforced ? undefined : t('policy.unenforced');
   return { kind: 'policy', title: `NetworkPolicy ${metadata.name}`, rows, warning, key: keyOf(policy) };
 }
-
-export const selects = ({ object: policy }: ObjectRecord, { object: { metadata } }: ObjectRecord): boolean =>
-  policy.metadata.namespace === metadata.namespace && matches(policy['spec']?.podSelector ?? {}, metadata.labels ?? {});

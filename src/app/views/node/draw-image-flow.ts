@@ -1,8 +1,8 @@
 // Where images are: on the user's computer, in the registry, and on each node under its runtime.
 import { Laptop, Layers, Warehouse, type LucideIcon } from 'lucide-react';
 import { inspectionOf, type ActorRecord } from '../../../protocol/index.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { podView } from '../../stage/pod-view.ts';
 import type { Figure, Level, Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
@@ -116,7 +116,7 @@ function drawNode(scene: Scene, own: readonly string[], area: Omit<Rect, 'height
   pods.slice(0, detail.pods).forEach((pod, at) => {
     const place = { x: inner.x + (at % columns) * step, y: podsY + Math.floor(at / columns) * 42 };
     drawPod(sheet, snapshot.world, pod, { ...place, width: step - 4, height: 38 });
-    sheet.say(`${pod.object.metadata.name}: ${podView(pod).status}`);
+    sheet.say(`${pod.object.metadata.name}: ${podStatusOf(pod).status}`);
   });
 }
 
@@ -124,7 +124,7 @@ function drawNode(scene: Scene, own: readonly string[], area: Omit<Rect, 'height
 function drawPull(scene: Scene, pushed: readonly string[], from: Point, to: Point): void {
   const { sheet, machine } = scene;
   const flows = pullOf(scene) !== undefined;
-  const hasFailed = !flows && podsOn(scene).some((pod) => /ImagePull/.test(podView(pod).status));
+  const hasFailed = !flows && podsOn(scene).some((pod) => /ImagePull/.test(podStatusOf(pod).status));
   if (!flows && !hasFailed && !imagesOn(scene).some((image) => pushed.includes(image))) return;
   const [y, paint] = [from.y + 7, hasFailed ? 'bad' : 'accent'] as const;
   const label = translate('nodeView')(hasFailed ? 'flow.failed' : 'flow.pull');

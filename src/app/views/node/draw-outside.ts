@@ -2,9 +2,9 @@
 import { Copy, Heart, HeartCrack, X } from 'lucide-react';
 import { inspectionOf, type ObjectRecord, type PullInspection } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
+import { shortImage } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { nodeView } from '../../stage/node-view.ts';
-import { shortImage } from '../../stage/pod-view.ts';
 import { controllerTiming } from '../../state/timings.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';
@@ -97,7 +97,7 @@ export function drawApiServer(scene: Scene, area: Omit<Rect, 'height'>): number 
     .keys('control-plane')
     .flatMap((name) => world.get('actors', `${name}/kube-apiserver`) ?? []);
   const server = servers.find(({ state }) => state === 'running');
-  const { tone, pressures } = nodeView(machine.node);
+  const { tone, pressures } = nodeHealthOf(machine.node);
   const conditions = server && machine.node ? [machine.node.node!.status.split(',')[0]!, ...pressures] : [];
   const heartbeat = conditions.length > 0 ? heartbeatOf(scene) : undefined;
   const mirrors = server

@@ -1,6 +1,7 @@
 import { Box, Container, SquareDashed } from 'lucide-react';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { podView, shortPodName } from '../../stage/pod-view.ts';
+import { shortPodName } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import type { Paint, Point, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
@@ -26,7 +27,7 @@ function statusOf(machine: Machine, { record, containers, pull }: LocalPod): str
   const t = translate('nodeView');
   if (!machine.isPowered) return translate('views')('noPower');
   if (pull) return t('pod.pulling', { percent: Math.floor((100 * pull.bytes) / Math.max(1, pull.totalBytes)) });
-  const view = record && podView(record);
+  const view = record && podStatusOf(record);
   const isAlive = containers.some(isUp);
   if (record?.object['status']?.reason === 'Evicted' && view!.status !== 'Evicted') return `Evicted (${view!.status})`;
   if (view?.status === 'Running' && !view.ready && isAlive) return `Running (${t('pod.unready')})`;
@@ -89,7 +90,7 @@ export function drawLocalPod(scene: Scene, pod: LocalPod, box: Rect, label: stri
   };
   sheet.say(`${pod.name}: ${describe(pod, status)}`);
   if (pod.record) {
-    const isStale = machine.isPowered && !isAlive && podView(pod.record).tone === 'ok';
+    const isStale = machine.isPowered && !isAlive && podStatusOf(pod.record).tone === 'ok';
     return drawPod(sheet, snapshot.world, pod.record, box, { draw: face, ...(isStale && { state: 'wait' }) });
   }
   sheet.thing({ ...box, name: pod.name, description: describe(pod, status) }, () => {

@@ -1,14 +1,14 @@
 import { X } from 'lucide-react';
 import { usesKubeadm } from '../../../protocol/index.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { clamp } from '../../stage/layout/geometry.ts';
-import { podView } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { closeUpFigure } from './close-up.ts';
 import {
   CONFIG_HEIGHT,
@@ -238,7 +238,11 @@ export function nodeFigure(snapshot: Snapshot, name: string, isAboutCri = false)
   const closeUp = closeUpFigure(snapshot, machine, manifests);
   if (closeUp) return closeUp;
   const rankOf = (pod: LocalPod | undefined): number =>
-    pod?.record && snapshot.subjects.includes(keyOf(pod.record)) ? 0 : pod?.record && podView(pod.record).ready ? 2 : 1;
+    pod?.record && snapshot.subjects.includes(keyOf(pod.record))
+      ? 0
+      : pod?.record && podStatusOf(pod.record).ready
+        ? 2
+        : 1;
   const ranks = [
     ...manifests.map((one) => [one, rankOf(one.pod)] as const),
     ...others.map((one) => [one, rankOf(one)] as const),

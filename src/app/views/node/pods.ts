@@ -1,5 +1,5 @@
 import type { ContainerInspection, ObjectRecord, PullInspection } from '../../../protocol/index.ts';
-import { podView } from '../../stage/pod-view.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { imageName, isRunning, type Machine } from './machine.ts';
 
@@ -76,11 +76,13 @@ export function readPods(snapshot: Snapshot, machine: Machine): { manifests: Man
     }))
     .filter(({ exists, pod }) => exists || pod?.ip !== undefined);
   // A ReplicaSet can leave dozens of evicted pods behind, which mustn't hide those that still run.
-  const surplus = new Set(pods.filter(({ record }) => record && podView(record).phase === 'Failed').slice(MAX_FAILED));
+  const surplus = new Set(
+    pods.filter(({ record }) => record && podStatusOf(record).phase === 'Failed').slice(MAX_FAILED),
+  );
   const rank = (pod: LocalPod): number => {
     if (snapshot.subjects.includes(`pods/${pod.id}`)) return 0;
     if (surplus.has(pod)) return 4;
-    if (!pod.record || podView(pod.record).tone === 'bad') return 1;
+    if (!pod.record || podStatusOf(pod.record).tone === 'bad') return 1;
     return pod.id.startsWith('kube-') ? 3 : 2;
   };
   const isShown = ({ id }: LocalPod): boolean => snapshot.world.filter.shows(`pods/${id}`);

@@ -1,5 +1,6 @@
-import { isWorker, type MarkRecord, nodeNameOf } from '../../../protocol/index.ts';
-import { isLost, nodeView } from '../../stage/node-view.ts';
+import { isWorker, type MarkRecord } from '../../../protocol/index.ts';
+import { isNodeLost, nodeHealthOf } from '../../../read-cluster/nodes.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
@@ -19,8 +20,8 @@ export function machineNamed(world: World, name: string | undefined): string | u
 
 /** On a tie, a bare cluster starts with its control plane, and any other with a worker. */
 function urgencyOf({ world, topology }: Snapshot, name: string): number {
-  const view = nodeView(world.object(`nodes/${name}`));
-  if (isLost(world.get('machines', name), view) || view.pressures.length > 0) return Infinity;
+  const view = nodeHealthOf(world.object(`nodes/${name}`));
+  if (isNodeLost(world.get('machines', name), view) || view.pressures.length > 0) return Infinity;
   const isIdle = !topology?.bare && !isWorker(world.get('machines', name));
   return isIdle ? -1 : world.podsByNode.keys(name).length;
 }

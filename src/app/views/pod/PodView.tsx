@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { keyOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { fault, kubectl } from '../../stage/interactions/actions.ts';
@@ -9,10 +10,9 @@ import { Button } from '../../ui/index.ts';
 import { Controls, EmptyNamespace, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { readPod, type PodFacts } from './facts.ts';
 import { podFigure } from './layout.ts';
-import { podsOf } from './subject.ts';
+import { shownPods } from './subject.ts';
 
 const MAX_OPTIONS = 200;
 
@@ -42,7 +42,7 @@ export function PodView({ room }: ViewProps) {
     );
   const key = keyOf(facts.pod);
   if (key !== kept) setKept(key);
-  const options = [...new Set([...podsOf(snapshot.world).slice(0, MAX_OPTIONS), facts.pod])].map((pod) => {
+  const options = [...new Set([...shownPods(snapshot.world).slice(0, MAX_OPTIONS), facts.pod])].map((pod) => {
     const { name = '', namespace } = pod.object.metadata;
     return { value: keyOf(pod), label: `${namespace === 'default' ? '' : `${namespace}/`}${shortPodName(name)}` };
   });

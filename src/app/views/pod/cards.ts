@@ -1,15 +1,15 @@
 // What the cards of a pod's containers and volumes say.
 import { FileText, RotateCw, Variable, type LucideIcon } from 'lucide-react';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { podStatusOf, statusTone } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { statusTone, type Tone } from '../../ui/index.ts';
+import type { Tone } from '../../ui/index.ts';
 import type { Paint } from '../drawing/model.ts';
 import { secondsText } from '../drawing/time-chart.ts';
 import type { ContainerFacts, ProbeFacts } from './containers.ts';
 import type { Entry, VolumeFacts } from './data.ts';
 import type { PodFacts } from './facts.ts';
 import { handlerText, mebibytes, statusOf } from './spec.ts';
-import { podView } from '../../stage/pod-view.ts';
 
 export interface Row {
   readonly text: string;
@@ -75,7 +75,7 @@ function outlookOf({ pod, nowUs, containers }: PodFacts, { spec, phase, kills, p
   if (fatal && phase && phase.state !== 'noPower')
     return [{ text: t('failuresLeft', { count: Math.max(1, fatal.threshold - failuresOf(fatal)) }), paint: 'bad' }];
   if (phase?.state === 'hanging' && !spec.livenessProbe) return [{ text: t('noLiveness'), paint: 'bad' }];
-  const lastError = podView(pod).phase === 'Failed' && last?.exit?.code ? last.lastLogLine : undefined;
+  const lastError = podStatusOf(pod).phase === 'Failed' && last?.exit?.code ? last.lastLogLine : undefined;
   const message = statusOf(pod, spec.name)?.state?.waiting?.message ?? lastError;
   if (message && !phase) return [{ text: message.length > 140 ? `${message.slice(0, 140)}…` : message, paint: 'bad' }];
   const before = containers.slice(

@@ -1,18 +1,12 @@
 import type { Probe } from 'kubernetes-types/core/v1.d.ts';
-import {
-  nodeNameOf,
-  type ContainerReading,
-  type MachineRecord,
-  type ObjectRecord,
-  type ProbeReading,
-  type Reading,
-} from '../../../protocol/index.ts';
+import type { ContainerReading, MachineRecord, ObjectRecord, ProbeReading, Reading } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { value as quantityValue } from '../../../simulation/apimachinery/quantity.ts';
 import { recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import type { ContainerSpec } from './spec.ts';
 import { isStandIn, statusesOf } from '../../../read-cluster/containers.ts';
 import { callsReadingOf } from '../../state/calls.ts';

@@ -1,12 +1,12 @@
 // What a pod's containers are given: variables and volumes.
 import type { Volume } from 'kubernetes-types/core/v1.d.ts';
 import { type Excerpt, type ObjectRecord } from '../../../protocol/index.ts';
+import { hasFinished } from '../../../read-cluster/pods.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 import { decode, oneLine } from '../drawing/records.ts';
 import { contentsOf, mountAt } from '../drawing/contents.ts';
 import { specsOf, type ContainerSpec } from './spec.ts';
-import { podView } from '../../stage/pod-view.ts';
 
 /** A variable or a file. */
 export interface Entry {
@@ -52,7 +52,7 @@ export function variablesOf(
   { name, env = [], envFrom = [] }: ContainerSpec,
 ): Entry[] {
   // A finished pod has no process to read them from, so only the values in its spec are known.
-  if (['Succeeded', 'Failed'].includes(podView(pod).phase))
+  if (hasFinished(pod))
     return env.map((one) => ({
       name: one.name,
       value: one.valueFrom?.secretKeyRef ? HIDDEN : oneLine(one.value ?? ''),

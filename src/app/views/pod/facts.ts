@@ -1,11 +1,10 @@
 import { inspectionOf, type ActorRecord, type ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
-import { isReady } from '../../state/index.ts';
+import { isReady, isTerminating, keyOf } from '../../../read-cluster/objects.ts';
 import { recordingOf, type Version } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
 import { rangeAround, rangeOver, type TimeRange } from '../drawing/time-range.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { containerOf, type ContainerFacts } from './containers.ts';
 import { variablesOf, volumesOf, type Entry, type VolumeFacts } from './data.ts';
 import { specsOf } from './spec.ts';
@@ -45,9 +44,7 @@ const MAX_SCRAPES = 80;
 
 function readinessOf(versions: readonly Version<ObjectRecord>[], endUs: number): PodFacts['readiness'] {
   const states = versions
-    .flatMap(({ atUs, record }) =>
-      record ? [{ atUs, isReady: isReady(record) && !record.object.metadata.deletionTimestamp }] : [],
-    )
+    .flatMap(({ atUs, record }) => (record ? [{ atUs, isReady: isReady(record) && !isTerminating(record) }] : []))
     .filter((one, at, all) => one.isReady !== all[at - 1]?.isReady);
   return states.map((one, at) => ({ isReady: one.isReady, fromUs: one.atUs, toUs: states[at + 1]?.atUs ?? endUs }));
 }

@@ -1,12 +1,13 @@
-import { nodeNameOf } from '../../../protocol/index.ts';
+import { conditionOf, keyOf } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { podView, shortPodName } from '../../stage/pod-view.ts';
+import { shortPodName } from '../../stage/pod-view.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
-import { conditionOf, type World } from '../../state/index.ts';
+import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
 import { badgeWidth, drawBadge, drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { drawInside, type InsideDetail } from './draw-inside.ts';
 import { drawTimeline, type TimelineDetail } from './draw-timeline.ts';
 import type { PodFacts } from './facts.ts';
@@ -18,7 +19,7 @@ const HEADER = 34;
 function drawHeader(sheet: Sheet, world: World, { pod, isGone }: PodFacts, y: number): number {
   const t = translate('podView');
   const width = sheet.room.width - 2 * INSET;
-  const view = podView(pod);
+  const view = podStatusOf(pod);
   const [status, tone] = isGone ? ([t('deleted'), 'done'] as const) : [view.status, view.tone];
   const text = status === 'Running' && !view.ready ? `Running, ${t('notReady').toLowerCase()}` : status;
   const badge = Math.min(width / 2, badgeWidth(sheet, text, tone));

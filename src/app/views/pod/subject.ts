@@ -1,18 +1,20 @@
 import type { ContainerReading, ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
-import { podView } from '../../stage/pod-view.ts';
+import { isInKubeSystem, isTerminating, keyOf, shownOf } from '../../../read-cluster/objects.ts';
+import { lineageOf } from '../../../read-cluster/owners.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { selects } from '../../../read-cluster/selectors.ts';
+import { revisionOf, scaledBy } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
 import { recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, lineageOf, shownOf, scaledBy, selects } from '../drawing/workloads.ts';
-import { isInKubeSystem } from '../drawing/records.ts';
 import { specsOf } from './spec.ts';
 
 /** How long the view stays on a pod that has been deleted. */
 const LINGER_US = 60 * SECOND_US;
 
 /** All pods, with the user's first. */
-export const podsOf = (world: World): ObjectRecord[] =>
+export const shownPods = (world: World): ObjectRecord[] =>
   shownOf(world, 'pods').sort((a, b) => Number(isInKubeSystem(a)) - Number(isInKubeSystem(b)));
 
 /** The pods that an object is, owns, scales, selects or is read by. */
@@ -21,9 +23,9 @@ export function podsFor(world: World, key: string): ObjectRecord[] {
   if (!record || record.resource === 'pods') return record ? [record] : [];
   const owner = record.resource === 'horizontalpodautoscalers' ? scaledBy(record) : key;
   const { name, namespace } = record.object.metadata;
-  return podsOf(world).filter((pod) => {
+  return shownPods(world).filter((pod) => {
     const { metadata, spec } = pod.object;
-    if (record.resource === 'services') return selects(record, metadata.namespace, metadata.labels);
+    if (record.resource === 'services') return selects(record, pod);
     if (!/^(configmaps|secrets|persistentvolumeclaims)$/.test(record.resource))
       return lineageOf(world, pod).includes(owner);
     const references = [spec.volumes, specsOf(pod).map(({ env, envFrom }) => [env, envFrom])];
@@ -33,9 +35,7 @@ export function podsFor(world: World, key: string): ObjectRecord[] {
 
 /** Whether a pod's Deployment has moved on to another ReplicaSet. */
 function isOutdated(world: World, pod: ObjectRecord): boolean {
-  const revisionOf = (key: string) =>
-    world.object(key)?.object.metadata.annotations?.['deployment.kubernetes.io/revision'];
-  return new Set(lineageOf(world, pod).flatMap((key) => revisionOf(key) ?? [])).size > 1;
+  return new Set(lineageOf(world, pod).flatMap((key) => revisionOf(world.object(key) ?? pod) ?? [])).size > 1;
 }
 
 function isTroubled(world: World, pod: ObjectRecord): boolean {
@@ -43,7 +43,7 @@ function isTroubled(world: World, pod: ObjectRecord): boolean {
     const reading = world.get('readings', `${keyOf(pod)}/${name}`) as ContainerReading | undefined;
     return reading?.hangs && !reading.exit;
   });
-  return hangs || podView(pod).tone === 'bad';
+  return hangs || podStatusOf(pod).tone === 'bad';
 }
 
 /**
@@ -57,10 +57,9 @@ export function subjectOf({ world, subjects, changed, atUs }: Snapshot, kept = '
   const last = versions.at(-1);
   if (last && (last.record || atUs - last.atUs < LINGER_US)) return last.record ?? versions.at(-2)?.record ?? undefined;
   for (const key of changed) if (asked.length === 0) asked = podsFor(world, key);
-  const pods = asked.length > 0 ? asked : podsOf(world).filter((pod) => !isInKubeSystem(pod));
+  const pods = asked.length > 0 ? asked : shownPods(world).filter((pod) => !isInKubeSystem(pod));
   const rank = (pod: ObjectRecord): string =>
-    [!isOutdated(world, pod), isTroubled(world, pod), !pod.object.metadata.deletionTimestamp, keyOf(pod) === kept]
-      .map(Number)
-      .join('') + pod.object.metadata.creationTimestamp;
+    [!isOutdated(world, pod), isTroubled(world, pod), !isTerminating(pod), keyOf(pod) === kept].map(Number).join('') +
+    pod.object.metadata.creationTimestamp;
   return pods.map((pod) => ({ pod, rank: rank(pod) })).sort((a, b) => b.rank.localeCompare(a.rank))[0]?.pod;
 }

@@ -1,6 +1,6 @@
 // A row for each pod of a workload: its kubelet, the queue that the kubelet's probe joins, and the pod.
-import { nodeNameOf } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { formatSpan, translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';

@@ -1,15 +1,15 @@
 import type { Probe } from 'kubernetes-types/core/v1.d.ts';
 import type { ContainerReading, LoadReading, ObjectRecord, ProbeReading } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { createdUs, isInKubeSystem, keyOf } from '../../../read-cluster/objects.ts';
+import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
+import { podStateOf } from '../../../read-cluster/pod-status.ts';
+import { hasFinished } from '../../../read-cluster/pods.ts';
 import { loadOf } from '../../state/traffic.ts';
-import { workloadOf } from '../../state/workload.ts';
-import { podStateOf } from '../drawing/parts.ts';
 import { recordingOf } from '../drawing/recording.ts';
-import { createdUs, isInKubeSystem } from '../drawing/records.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf } from '../drawing/workloads.ts';
 import { specsOf, statusOf, type ContainerSpec } from '../pod/spec.ts';
-import { podsFor, podsOf } from '../pod/subject.ts';
+import { podsFor, shownPods } from '../pod/subject.ts';
 
 export interface QueuedProbe {
   readonly type: 'liveness' | 'readiness';
@@ -84,7 +84,7 @@ function laneOf(snapshot: Snapshot, pod: ObjectRecord): Lane {
 /** The workload that the view is asked about, or else one with a queue, or else a busy one. Undefined without pods. */
 export function queueFacts(snapshot: Snapshot): QueueFacts | undefined {
   const { world, subjects, changed } = snapshot;
-  const pods = podsOf(world).filter(({ object }) => !/^(Succeeded|Failed)$/.test(object['status']?.phase));
+  const pods = shownPods(world).filter((pod) => !hasFinished(pod));
   const own = pods.filter((pod) => !isInKubeSystem(pod));
   const firstOf = (keys: readonly string[]) =>
     keys.flatMap((key) => podsFor(world, key)).find((pod) => pods.includes(pod));
@@ -95,10 +95,10 @@ export function queueFacts(snapshot: Snapshot): QueueFacts | undefined {
     firstOf(changed) ??
     own[0];
   if (!first) return undefined;
-  const workload = workloadOf(world, first);
+  const workload = topOwnerKeyOf(world, first);
   const lanes = pods
-    .filter((pod) => workloadOf(world, pod) === workload)
+    .filter((pod) => topOwnerKeyOf(world, pod) === workload)
     .sort((a, b) => createdUs(a) - createdUs(b) || keyOf(a).localeCompare(keyOf(b)))
     .map((pod) => laneOf(snapshot, pod));
-  return { workload, workloads: [...new Set(own.map((pod) => workloadOf(world, pod)))], lanes };
+  return { workload, workloads: [...new Set(own.map((pod) => topOwnerKeyOf(world, pod)))], lanes };
 }

@@ -1,15 +1,15 @@
 import { nodeBits } from '../../../protocol/index.ts';
+import type { NodeHealth } from '../../../read-cluster/nodes.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, type LargeCluster } from '../../state/index.ts';
 import { StatusDot } from '../../ui/index.ts';
 import { explain } from '../../stage/interactions/actions.ts';
 import { moodOf, toneOfMood } from '../../stage/large-cluster/colours.ts';
-import type { NodeView } from '../../stage/node-view.ts';
 
 /** The maximum number of nodes that are listed per zone. */
 const MOST_NODES = 40;
 
-const beliefs: Readonly<Record<number, NodeView['status']>> = {
+const beliefs: Readonly<Record<number, NodeHealth['status']>> = {
   [nodeBits.joining]: 'joining',
   [nodeBits.ready]: 'Ready',
   [nodeBits.notReady]: 'NotReady',

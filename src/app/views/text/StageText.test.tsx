@@ -2,8 +2,9 @@ import { render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { givenBefore, shop, type FaultType } from '../../../protocol/index.ts';
+import { conditionOf } from '../../../read-cluster/objects.ts';
 import type { Language } from '../../i18n/index.ts';
-import { conditionOf, type World } from '../../state/index.ts';
+import type { World } from '../../state/index.ts';
 import { StageText } from './StageText.tsx';
 
 /** Runs a fault in the demo cluster, and shows the text view once the condition is true. */

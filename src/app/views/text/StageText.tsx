@@ -1,12 +1,13 @@
 import { useEffect, useReducer } from 'react';
 import { useStore } from 'zustand';
+import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
 import type { Cause } from '../../stage/failures/node-failure.ts';
 import { outagesOf, type Outage } from '../../stage/failures/outage.ts';
 import { explain } from '../../stage/interactions/actions.ts';
-import { nodeView } from '../../stage/node-view.ts';
-import { podView } from '../../stage/pod-view.ts';
-import { listedPods, navigate, splitObjectKey, store, viewUs, type Target } from '../../state/index.ts';
+import { listedPods, navigate, store, viewUs, type Target } from '../../state/index.ts';
 import { useIsLoading } from '../../state/use-loading.ts';
 import { Button, StatusDot } from '../../ui/index.ts';
 import { TEXT_REFRESH_MS } from '../drawing/snapshot.ts';
@@ -87,7 +88,7 @@ function Machine({ name, level: Heading, outages }: MachineProps) {
   const { t } = useTexts('textView');
   const { world } = store();
   const node = world.object(`nodes/${name}`);
-  const view = nodeView(node);
+  const view = nodeHealthOf(node);
   const cause = causeOf(world, name);
   const status = [
     cause === undefined && node && view.status,
@@ -134,7 +135,7 @@ function Pods({ title, keys, cause }: PodsProps) {
       {keys.slice(0, MAX_PODS).map((key) => {
         const record = store().world.object(key);
         if (!record) return null;
-        const { name, tone, status, restarts, isStandIn } = podView(record);
+        const { name, tone, status, restarts, isStandIn } = podStatusOf(record);
         const { namespace } = splitObjectKey(key);
         const actual = podState(t, cause, record);
         return (

@@ -1,9 +1,10 @@
 import type { ActorRecord, ObjectRecord } from '../../../protocol/index.ts';
+import { isPoweredOff, nodeHealthOf } from '../../../read-cluster/nodes.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { hasFinished } from '../../../read-cluster/pods.ts';
 import type { Translate } from '../../i18n/index.ts';
 import { nodeFailureOf, type Cause } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
-import { nodeView } from '../../stage/node-view.ts';
-import { podView } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
 
 // Each function returns undefined while the API's status matches the actual state.
@@ -12,19 +13,19 @@ type T = Translate<'textView'>;
 
 /** Why a node's status in the API may be out of date. The grace period only affects countdowns, which aren't shown. */
 export const causeOf = (world: World, node: string): Cause | undefined =>
-  world.get('machines', node)?.powered === false ? 'off' : nodeFailureOf(world, node, 0)?.cause;
+  isPoweredOff(world, node) ? 'off' : nodeFailureOf(world, node, 0)?.cause;
 
 export function nodeState(t: T, cause: Cause | undefined, node: ObjectRecord | undefined): string | undefined {
   if (cause === undefined) return undefined;
   const actual = t(`node.${cause}`);
   return node
-    ? t('comparison', { actual, believed: t(`nodeBelief.${nodeView(node).status}`) })
+    ? t('comparison', { actual, believed: t(`nodeBelief.${nodeHealthOf(node).status}`) })
     : t('actualOnly', { actual });
 }
 
 export function podState(t: T, cause: Cause | undefined, pod: ObjectRecord): string | undefined {
-  const { phase, status, ready } = podView(pod);
-  if (cause === undefined || phase === 'Succeeded' || phase === 'Failed') return undefined;
+  const { status, ready } = podStatusOf(pod);
+  if (cause === undefined || hasFinished(pod)) return undefined;
   const believed = t(ready ? 'podBelief.ready' : 'podBelief.notReady', { status });
   return t('comparison', { actual: t(`pod.${cause}`), believed });
 }

@@ -1,7 +1,7 @@
 import { IMPLIED_VERSION, type ObjectRecord, usesKubeadm } from '../../../protocol/index.ts';
-import { nodeView } from '../../stage/node-view.ts';
+import { isCordoned, nodeHealthOf } from '../../../read-cluster/nodes.ts';
+import { isOwnPod } from '../../../read-cluster/pods.ts';
 import type { World } from '../../state/index.ts';
-import { isOwnPod } from '../../../read-cluster/objects.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 /** In the order in which kubeadm upgrades them. */
@@ -54,7 +54,7 @@ function versionOf(snapshot: Snapshot, machine: string, component: string): Vers
   const common =
     usesKubeadm(topology) || component === 'etcd'
       ? undefined
-      : nodeView(world.object(world.byResource.keys('nodes')[0] ?? '')).kubeletVersion || initialMinor(snapshot);
+      : nodeHealthOf(world.object(world.byResource.keys('nodes')[0] ?? '')).kubeletVersion || initialMinor(snapshot);
   const now = actor?.version ?? common;
   if (!now || actor?.starts === 0) return undefined;
   if (!actor) return component === 'kubelet' ? { now } : undefined;
@@ -80,7 +80,7 @@ function nodeOf(snapshot: Snapshot, name: string, serverMinors: readonly number[
     kubeadm: packages && changed(packages.kubeadm, kubelet?.before ?? kubelet?.now),
     repository: repository ? changed(`v${repository}`, initialMinor(snapshot)) : undefined,
     skew: Math.min(0, ...gaps) || Math.max(0, ...gaps),
-    isCordoned: world.object(`nodes/${name}`)?.object['spec']?.unschedulable === true,
+    isCordoned: isCordoned(world.object(`nodes/${name}`)),
     pods: ownPodsOn(world, name),
   };
 }

@@ -1,8 +1,8 @@
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { splitObjectKey } from '../../state/index.ts';
 import { ExampleButton } from '../data/DataControls.tsx';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';

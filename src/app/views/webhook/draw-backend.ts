@@ -1,10 +1,11 @@
 // The right side of the picture: the call, the webhook's Service or URL, and its pods.
-import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { isPoweredOff, nodeHealthOf } from '../../../read-cluster/nodes.ts';
+import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf } from '../../stage/layout/geometry.ts';
-import { nodeView } from '../../stage/node-view.ts';
-import { podView } from '../../stage/pod-view.ts';
-import { splitObjectKey } from '../../state/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/records.ts';
@@ -96,8 +97,8 @@ function drawService(scene: Scene, box: Rect): void {
 }
 
 function drawPodOnNode({ sheet, world, isTall }: Scene, pod: ObjectRecord, box: Rect): void {
-  const [node, { name, status }] = [nodeNameOf(pod), podView(pod)];
-  const power = world.get('machines', node)?.powered === false ? translate('views')('noPower') : '';
+  const [node, { name, status }] = [nodeNameOf(pod), podStatusOf(pod)];
+  const power = isPoweredOff(world, node) ? translate('views')('noPower') : '';
   sheet.say(`${name}: ${[status, node, power].filter(Boolean).join(', ')}`);
   if (!node) return drawPod(sheet, world, pod, box);
   if (!isTall) return drawPod(sheet, world, pod, box, { detail: status === 'Running' ? node : status, note: node });
@@ -113,7 +114,7 @@ function drawEmptySlot(scene: Scene, box: Rect): void {
   const name = facts.missingPods > 0 ? t('missing', { count: facts.missingPods }) : t('noPod');
   const ready = world.machinesByRole
     .keys('worker')
-    .filter((node) => nodeView(world.object(`nodes/${node}`)).tone === 'ok');
+    .filter((node) => nodeHealthOf(world.object(`nodes/${node}`)).tone === 'ok');
   const description = t('nodes', { count: ready.length });
   sheet.thing({ ...box, name, description, part: 'webhook/missing-pod' }, () => {
     sheet.shape('box', box, { stroke: 'bad-fill', dashed: true });

@@ -1,10 +1,11 @@
 import { PowerOff } from 'lucide-react';
-import { nodeNameOf, type WebhookRequest } from '../../../protocol/index.ts';
+import type { WebhookRequest } from '../../../protocol/index.ts';
+import { podStateOf } from '../../../read-cluster/pod-status.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf, equal, rightOf, splitColumns } from '../../stage/layout/geometry.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { Rect } from '../drawing/model.ts';
-import { podStateOf } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/records.ts';
 import type { Sender } from './facts.ts';
 import { arrowOf, drawOutcome, NOTE, OUTCOME, type Outcome, type Scene } from './scene.ts';

@@ -1,6 +1,6 @@
+import { isActive } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf, equal, rightOf, splitColumns, splitRows } from '../../stage/layout/geometry.ts';
-import { isLost } from '../../../read-cluster/objects.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
@@ -42,7 +42,7 @@ function drawScene(scene: Scene, count: number, isBrief: boolean): Drawing {
   const senders = facts.senders
     .slice(0, count)
     .sort((a, b) => Number(a.isOwn) - Number(b.isOwn) || a.id.localeCompare(b.id));
-  const all = room.height < LOW ? facts.pods.filter((pod) => !isLost(pod)) : facts.pods;
+  const all = room.height < LOW ? facts.pods.filter(isActive) : facts.pods;
   const pods = all.slice(0, Math.max(facts.missingPods > 0 ? 0 : 1, count - 1));
   sheet.omit('workloads', facts.senders.length - senders.length);
   sheet.omit('pods', all.length - pods.length);

@@ -1,10 +1,11 @@
 import { inspectionOf, type ObjectRecord, type WebhookRequest } from '../../../protocol/index.ts';
-import { isReady, splitObjectKey, type Selector, type World } from '../../state/index.ts';
-import { isLost } from '../../../read-cluster/objects.ts';
-import { ownerKeyOf } from '../drawing/recording.ts';
-import { isInKubeSystem } from '../drawing/records.ts';
+import { ownerKeyOf } from '../../../read-cluster/owners.ts';
+import { isActive } from '../../../read-cluster/pods.ts';
+import { type Selector, selects } from '../../../read-cluster/selectors.ts';
+import { podsOf, templateOf } from '../../../read-cluster/workloads.ts';
+import type { World } from '../../state/index.ts';
+import { isInKubeSystem, isReady, keyOf, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { keyOf, objectsOf, selects } from '../drawing/workloads.ts';
 
 interface Rule extends Partial<Record<'apiGroups' | 'apiVersions' | 'operations' | 'resources', readonly string[]>> {
   readonly scope?: string;
@@ -106,12 +107,9 @@ const matchesNewPods = ({ rules = [] }: WebhookSpec): boolean =>
 const wantedBy = ({ resource, object }: ObjectRecord): number | undefined =>
   POD_OWNERS.includes(resource) ? (object['spec'].replicas ?? object['status']?.desiredNumberScheduled) : undefined;
 
-const childrenOf = (world: World, { object }: ObjectRecord): ObjectRecord[] =>
-  world.byOwner.keys(object.metadata.uid!).map((key) => world.object(key)!);
-
 function nameOf(world: World, workload: ObjectRecord): string {
   const owner = workload.resource === 'replicasets' ? world.object(ownerKeyOf(workload) ?? '') : undefined;
-  const isOnly = owner && childrenOf(world, owner).every((one) => one === workload || !wantedBy(one));
+  const isOnly = owner && world.childrenOf(owner).every((one) => one === workload || !wantedBy(one));
   const { namespace = '', name = '' } = (isOnly ? owner : workload).object.metadata;
   return world.filter.labelOf(namespace, name);
 }
@@ -120,10 +118,9 @@ function senderOf(world: World, id: string, service: ObjectRecord | undefined, r
   const workload = world.object(id);
   if (!workload)
     return { id, name: id.split(':').at(-1)!, workload, pods: [], wanted: undefined, isOwn: false, request };
-  const { metadata, spec } = workload.object;
   const wanted = wantedBy(workload);
-  const isOwn = Boolean(service && wanted && selects(service, metadata.namespace, spec.template?.metadata?.labels));
-  const pods = childrenOf(world, workload).filter((one) => one.resource === 'pods' && !isLost(one));
+  const isOwn = Boolean(wanted && selects(service, templateOf(workload)));
+  const pods = podsOf(world, workload).filter(isActive);
   return { id, name: nameOf(world, workload), workload, pods, wanted, isOwn, request };
 }
 
@@ -162,7 +159,7 @@ export function webhookFacts(snapshot: Snapshot, chosen?: string): WebhookFacts 
   const lacking = all.filter(({ isOwn, pods, wanted = 0 }) => isOwn && pods.length < wanted);
   const endpoints = service && endpointsOf(world, service);
   const pods = objectsOf(world, 'pods')
-    .filter(({ object: { metadata } }) => service && selects(service, metadata.namespace, metadata.labels))
+    .filter((pod) => selects(service, pod))
     .sort((a, b) => Number(isReady(b)) - Number(isReady(a)));
   return {
     webhook,
@@ -172,6 +169,6 @@ export function webhookFacts(snapshot: Snapshot, chosen?: string): WebhookFacts 
     missingPods: lacking.reduce((sum, one) => sum + one.wanted! - one.pods.length, 0),
     endpoints,
     isDeadlocked:
-      endpoints === 0 && pods.every(isLost) && lacking.some(({ request }) => request?.refusals && request.call),
+      endpoints === 0 && !pods.some(isActive) && lacking.some(({ request }) => request?.refusals && request.call),
   };
 }

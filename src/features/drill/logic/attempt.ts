@@ -1,3 +1,4 @@
+import { isNodeBound } from '../../../read-cluster/pods.ts';
 import type { DataLoss, FailureOutcome, Finding, PendingPods } from './types.ts';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import { controllerOf, HeadlessCluster, isPodActive, objectKey, type PodObject } from '../../../session/index.ts';
@@ -9,7 +10,7 @@ import type { Eviction } from './orders.ts';
 import { Settler } from './settle.ts';
 import { newlyStuck, stuckPods, withoutPods } from './stuck-pods.ts';
 import { WorkloadCounter, type WorkloadHistory } from './working-pods.ts';
-import { isNodeBound, workloadOf } from './workloads.ts';
+import { workloadOf } from './workloads.ts';
 
 /** What is done to which nodes. For a drain, the last command is the one that has to finish. */
 export interface Disruption {

@@ -1,4 +1,5 @@
 import type { Node, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { isNodeBound } from '../../../read-cluster/pods.ts';
 import { parseSchedulerMessage } from '../../../read-cluster/scheduler-message.ts';
 import {
   DryRun,
@@ -9,7 +10,6 @@ import {
   resourcesOf,
   staticListers,
 } from '../../../session/index.ts';
-import { isNodeBound } from './workloads.ts';
 
 /** Whether a scheduler's message says that at least one node lacks resources. */
 export const lacksCapacity = (message: string): boolean =>

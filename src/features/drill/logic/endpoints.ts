@@ -1,4 +1,5 @@
 import type { Endpoint } from 'kubernetes-types/discovery/v1.d.ts';
+import { serviceOfSlice } from '../../../read-cluster/endpoints.ts';
 import { type HeadlessCluster, type KubeObject, objectKey } from '../../../session/index.ts';
 import { distinct } from './collections.ts';
 import { workloadOf } from './workloads.ts';
@@ -19,9 +20,6 @@ export interface EndpointHistory {
   withoutUs: number;
   countedUs: number;
 }
-
-const serviceOf = ({ metadata }: KubeObject): string =>
-  `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`;
 
 /** The Services that had one of each workload's pods as an endpoint. */
 export function servicesByWorkload(
@@ -86,7 +84,7 @@ export class EndpointCounter {
 
   /** Returns the slice's Service. */
   private store(key: string, slice: KubeObject | undefined): string {
-    const service = slice ? serviceOf(slice) : (this.owners.get(key) ?? '');
+    const service = slice ? serviceOfSlice(slice) : (this.owners.get(key) ?? '');
     const slices = this.slices.get(service) ?? new Map<string, readonly Endpoint[]>();
     this.owners.set(key, service);
     this.slices.set(service, slices.set(key, slice?.endpoints ?? []));

@@ -1,4 +1,5 @@
 import type { NodeSelectorTerm } from 'kubernetes-types/core/v1.d.ts';
+import { isNodeBound } from '../../../read-cluster/pods.ts';
 import type { Cause, Failure, Finding, Fix } from './types.ts';
 import {
   type HeadlessCluster,
@@ -15,7 +16,7 @@ import { nodesFor, spreadFix, zoneOf } from './spread-fix.ts';
 import type { StuckPods } from './stuck-pods.ts';
 import { obstacleOf } from './obstacles.ts';
 import type { WorkloadHistory } from './working-pods.ts';
-import { claimsOf, idOf, isNodeBound, workloadOf } from './workloads.ts';
+import { claimsOf, idOf, workloadOf } from './workloads.ts';
 
 /** What one run of a failure showed. */
 interface Evidence {

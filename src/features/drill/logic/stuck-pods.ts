@@ -1,3 +1,4 @@
+import { isNodeBound } from '../../../read-cluster/pods.ts';
 import type { PendingPods } from './types.ts';
 import { warningsByObject, whyNotReady } from '../../../read-cluster/not-ready.ts';
 import {
@@ -12,7 +13,7 @@ import {
 } from '../../../session/index.ts';
 import { creationFailureOf } from './settle.ts';
 import { groupBy } from './collections.ts';
-import { idOf, isNodeBound, workloadOf } from './workloads.ts';
+import { idOf, workloadOf } from './workloads.ts';
 
 /** The pods of one workload that aren't Ready. `pods` lacks those that the ReplicaSet couldn't create. */
 export interface StuckPods extends PendingPods {

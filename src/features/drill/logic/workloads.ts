@@ -1,15 +1,11 @@
-import { controllerOf, type HeadlessCluster, type KubeObject } from '../../../session/index.ts';
+import { ownersOf } from '../../../read-cluster/owners.ts';
+import type { HeadlessCluster, KubeObject } from '../../../session/index.ts';
 import { IMPORTED_CLUSTER } from '../../import/logic/types.ts';
 
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
-/** The kinds that replace an evicted pod on another node, and their resources. */
-const REPLICATED: Readonly<Record<string, string>> = {
-  Deployment: 'deployments',
-  ReplicaSet: 'replicasets',
-  StatefulSet: 'statefulsets',
-  ReplicationController: 'replicationcontrollers',
-};
+/** The kinds that replace an evicted pod on another node. */
+const REPLICATED = /^(Deployment|ReplicaSet|StatefulSet|ReplicationController)$/;
 
 /** The top-level controller of a pod, or the pod itself if it has none. */
 export interface Workload {
@@ -26,12 +22,12 @@ export const idOf = ({ kind, metadata }: KubeObject): string => `${metadata.name
 
 export function workloadOf(cluster: HeadlessCluster, child: KubeObject): Workload {
   const { namespace } = child.metadata;
-  const owner = controllerOf(child);
+  const [owner, above] = ownersOf(cluster, child);
   if (!owner) return { id: idOf(child), kind: child.kind, isCustom: false };
   const { kind, name, apiVersion } = owner;
   const isCustom = apiVersion.includes('.');
-  const object = !isCustom && REPLICATED[kind] ? cluster.object(`${REPLICATED[kind]}/${namespace}/${name}`) : undefined;
-  if (object && controllerOf(object)?.kind === 'Deployment') return workloadOf(cluster, object);
+  const object = !isCustom && REPLICATED.test(kind) ? owner.object : undefined;
+  if (object && above?.kind === 'Deployment') return workloadOf(cluster, object);
   return { id: `${namespace}/${kind}/${name}`, kind, isCustom, ...(object && { object }) };
 }
 
@@ -41,12 +37,6 @@ const ADD_ONS =
 /** Whether an import added the workload in order to run an app. It says nothing about the user's own cluster. */
 export const isImportAddOn = ({ topology }: HeadlessCluster, id: string): boolean =>
   topology.name === IMPORTED_CLUSTER && topology.dns === 'control-plane' && ADD_ONS.test(id);
-
-/** DaemonSet pods and static pods belong to their node, so nothing replaces them elsewhere. */
-export function isNodeBound(pod: KubeObject): boolean {
-  const kind = controllerOf(pod)?.kind;
-  return kind === 'DaemonSet' || kind === 'Node';
-}
 
 /** The PersistentVolumeClaims that a pod uses, except those that are deleted with it. */
 export const claimsOf = (cluster: HeadlessCluster, { metadata, spec }: KubeObject): KubeObject[] =>

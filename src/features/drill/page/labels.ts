@@ -1,3 +1,4 @@
+import { nameIn } from '../../../read-cluster/objects.ts';
 import type { Say } from '../logic/english.ts';
 import { type Namer, objectText } from '../logic/sentences.ts';
 import type { Cause, DrillPlan, FailureOutcome, PendingPods } from '../logic/types.ts';
@@ -21,12 +22,10 @@ export const LESSONS: Readonly<Record<Cause, string>> = {
 /** The report's sentences in the page's language. */
 export const say: Say = (key, values) => withParticles((translate('drillReport') as unknown as Say)(key, values));
 
-const nameOf = (id: string): string => id.slice(id.lastIndexOf('/') + 1);
-
 /** Adds the kind and the namespace only if several workloads have the name. */
 export function namerOf({ workloads }: DrillPlan): Namer {
-  const names = Object.keys(workloads).map(nameOf);
-  return (id) => (names.indexOf(nameOf(id)) === names.lastIndexOf(nameOf(id)) ? nameOf(id) : objectText(id));
+  const names = Object.keys(workloads).map(nameIn);
+  return (id) => (names.indexOf(nameIn(id)) === names.lastIndexOf(nameIn(id)) ? nameIn(id) : objectText(id));
 }
 
 /** Summarizes the scheduler's message, which lists every node and is in English. */

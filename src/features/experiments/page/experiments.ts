@@ -1,8 +1,10 @@
 // Each experiment gives one real command and judges only what then happens. The stopped components choose the reason.
 import { shortPodName } from '../../../app/stage/pod-view.ts';
-import { controllerOf, isReady, keyOf, nodeNameOf } from '../../../app/state/index.ts';
 import { controllerTiming } from '../../../app/state/timings.ts';
 import type { CommandResult, ObjectRecord, SimulationCommand } from '../../../protocol/index.ts';
+import { isReady, keyOf } from '../../../read-cluster/objects.ts';
+import { controllerOf } from '../../../read-cluster/owners.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { experiments as texts } from '../text/en.ts';
 import type { Scene } from './scene.ts';
 

@@ -1,7 +1,12 @@
 import { outagesOf } from '../../../app/stage/failures/outage.ts';
 import type { StoppedProcess } from '../../../app/stage/failures/stopped.ts';
-import { controllerOf, isReady, matches, nodeNameOf, type Store } from '../../../app/state/index.ts';
+import type { Store } from '../../../app/state/index.ts';
 import type { ObjectRecord, TallyRecord } from '../../../protocol/index.ts';
+import { hasPower } from '../../../read-cluster/nodes.ts';
+import { isReady, isTerminating } from '../../../read-cluster/objects.ts';
+import { controllerOf } from '../../../read-cluster/owners.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import { selects } from '../../../read-cluster/selectors.ts';
 import { pulledParts } from './pulled.ts';
 
 const RECENT_US = 12_000_000;
@@ -59,19 +64,14 @@ export class Scene {
       .keys('')
       .toSorted()
       .map((key) => world.object(key)!)
-      .filter((pod) => controllerOf(pod)?.kind === 'ReplicaSet' && !pod.object.metadata.deletionTimestamp)
-      .filter((pod) => world.get('machines', nodeNameOf(pod))?.powered)
+      .filter((pod) => controllerOf(pod)?.kind === 'ReplicaSet' && !isTerminating(pod))
+      .filter((pod) => hasPower(world, nodeNameOf(pod)))
       .filter(({ object }) => object['status']?.containerStatuses?.[0]?.state?.running)
       .sort((a, b) => rank(b) - rank(a))[0];
   }
 
-  private serves({ object: { metadata } }: ObjectRecord): boolean {
-    return this.recentRequests.some(({ service }) => {
-      const matchLabels = this.store.world.object(`services/${service}`)?.object['spec']?.selector;
-      return (
-        matchLabels && service.startsWith(`${metadata.namespace}/`) && matches({ matchLabels }, metadata.labels ?? {})
-      );
-    });
+  private serves(pod: ObjectRecord): boolean {
+    return this.recentRequests.some(({ service }) => selects(this.store.world.object(`services/${service}`), pod));
   }
 
   /** A Ready worker with none of its daemons stopped. */
@@ -83,7 +83,7 @@ export class Scene {
       .toSorted()
       .findLast((name) => {
         const node = world.object(`nodes/${name}`);
-        return node && isReady(node) && world.get('machines', name)?.powered && !broken.includes(name);
+        return node && isReady(node) && hasPower(world, name) && !broken.includes(name);
       });
   }
 }

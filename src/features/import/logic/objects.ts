@@ -1,4 +1,5 @@
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { selectsLabels } from '../../../read-cluster/selectors.ts';
 import type { Limitation, LimitationCode, ObjectName, Rejection } from './types.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { builtInKind, isKind, keyOf, nameOf, POD_OWNERS } from '../../../simulation/cluster/commands/import-objects.ts';
@@ -71,3 +72,8 @@ export class Inventory {
 
 const inventoryKey = (object: KubeObject): string =>
   `${builtInKind(object) ? '' : `${object.apiVersion}/`}${keyOf(nameOf(object))}`;
+
+/** Whether a Service selects a pod, or a workload's pods. A CronJob's pods don't count as servers. */
+export const selectsManifest = (service: KubeObject, workload: KubeObject): boolean =>
+  service.metadata.namespace === workload.metadata.namespace &&
+  selectsLabels(service, (workload.spec.template ?? workload).metadata?.labels);

@@ -1,4 +1,6 @@
 import type { NodeSpec } from '../../../protocol/topology.ts';
+import { isReady, isTrue } from '../../../read-cluster/objects.ts';
+import { hasFinished } from '../../../read-cluster/pods.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { isKind, POD_OWNERS } from '../../../simulation/cluster/commands/import-objects.ts';
 import { WAS_RUNNING } from '../../../simulation/cluster/policies/imported-pods.ts';
@@ -7,17 +9,12 @@ import type { Inventory } from './objects.ts';
 /** A readiness gate that nothing sets. It keeps a pod from becoming Ready, but not the pod that replaces it. */
 export const NOT_READY_GATE = 'kubeglass.dev/was-not-ready';
 
-const hasCondition = ({ status }: KubeObject, type: string): boolean =>
-  (status?.conditions ?? []).some(
-    (one: { type: string; status: string }) => one.type === type && one.status === 'True',
-  );
-
 function isNotRunning(object: KubeObject): boolean {
   const { annotations = {}, deletionTimestamp } = object.metadata;
   const hook = annotations['helm.sh/hook'];
   if (deletionTimestamp || (hook !== undefined && !/install|upgrade/.test(hook))) return true;
-  if (isKind(object, 'Job')) return hasCondition(object, 'Complete') || hasCondition(object, 'Failed');
-  return isKind(object, 'Pod') && ['Succeeded', 'Failed'].includes(object.status?.phase);
+  if (isKind(object, 'Job')) return isTrue(object, 'Complete') || isTrue(object, 'Failed');
+  return isKind(object, 'Pod') && hasFinished(object);
 }
 
 /** Whether the object is only history, or a controller of the copy makes its own. */
@@ -73,7 +70,7 @@ function keepState(pod: KubeObject, { labels = {} }: NodeSpec, inventory: Invent
   Object.assign(pod.metadata, { annotations: { ...pod.metadata.annotations, [WAS_RUNNING]: 'true' } });
   // A node may lose a label while a pod keeps running, but its kubelet would refuse to start the pod now.
   if (Object.entries(spec.nodeSelector ?? {}).some(([key, value]) => labels[key] !== value)) delete spec.nodeSelector;
-  if (!status || hasCondition(pod, 'Ready')) return;
+  if (!status || isReady(pod)) return;
   spec.readinessGates = [{ conditionType: NOT_READY_GATE }];
   inventory.limit('pod-not-ready', pod);
 }

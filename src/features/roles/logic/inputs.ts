@@ -1,6 +1,7 @@
 // What the three components know, which is only API objects.
 import type { Taint } from 'kubernetes-types/core/v1.d.ts';
-import { nodeNameOf, type ObjectRecord, type Tables } from '../../../protocol/index.ts';
+import type { ObjectRecord, Tables } from '../../../protocol/index.ts';
+import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
 
 export interface NodeInput {
   readonly name: string;
@@ -23,9 +24,6 @@ export interface Inputs {
   readonly sets: readonly SetInput[];
   readonly unscheduled: readonly ObjectRecord[];
 }
-
-export const isActive = ({ object }: ObjectRecord): boolean =>
-  !object.metadata.deletionTimestamp && !['Succeeded', 'Failed'].includes(object.status?.phase);
 
 const orderOf = ({ resource, object: { metadata } }: ObjectRecord): string =>
   `${resource === 'nodes' ? '' : metadata.creationTimestamp} ${metadata.name}`;

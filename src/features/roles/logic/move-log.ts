@@ -1,4 +1,6 @@
-import { conditionOf, nodeNameOf, type Change, type ObjectRecord, type WireChange } from '../../../protocol/index.ts';
+import type { Change, ObjectRecord, WireChange } from '../../../protocol/index.ts';
+import { conditionOf, isTerminating } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 
 export interface LoggedMove {
   readonly atUs: number;
@@ -17,8 +19,7 @@ function kindOf(before: ObjectRecord | null, after: ObjectRecord | null): Logged
   }
   if (resource !== 'pods' || before?.object.metadata.deletionTimestamp) return undefined;
   if (!before) return 'created';
-  if (!after || after.object.metadata.deletionTimestamp)
-    return conditionOf(before, 'DisruptionTarget') ? 'evicted' : 'deleted';
+  if (!after || isTerminating(after)) return conditionOf(before, 'DisruptionTarget') ? 'evicted' : 'deleted';
   return nodeNameOf(before) === nodeNameOf(after) ? undefined : 'bound';
 }
 

@@ -1,6 +1,8 @@
 // The writes that each component makes, with the same paths, bodies and user. Events aren't recorded.
 import type { PodCondition } from 'kubernetes-types/core/v1.d.ts';
-import { isReady, nodeNameOf, type ObjectRecord, type SimulationCommand } from '../../../protocol/index.ts';
+import type { ObjectRecord, SimulationCommand } from '../../../protocol/index.ts';
+import { isReady } from '../../../read-cluster/objects.ts';
+import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
 import { formatTime } from '../../../simulation/apimachinery/time.ts';
 import {
   NOT_READY_TAINT,
@@ -10,7 +12,7 @@ import {
 import { silentConditions } from '../../../simulation/components/kube-controller-manager/nodelifecycle/health.ts';
 import { podFromTemplate } from '../../../simulation/components/kube-controller-manager/pod-control.ts';
 import { stayOf } from '../../../simulation/components/kube-controller-manager/tainteviction/toleration.ts';
-import { isActive, type NodeInput, type SetInput } from './inputs.ts';
+import type { NodeInput, SetInput } from './inputs.ts';
 import type { Role } from './roles.ts';
 
 export interface Request {

@@ -1,4 +1,5 @@
-import { isReady, type ObjectRecord, type WireChange } from '../../../protocol/index.ts';
+import type { ObjectRecord, WireChange } from '../../../protocol/index.ts';
+import { isReady } from '../../../read-cluster/objects.ts';
 import { loggedMoves } from './move-log.ts';
 
 export interface RunEvent {

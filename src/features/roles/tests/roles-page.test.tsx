@@ -5,7 +5,7 @@ import { webLesson } from '../../../../tests/harness/lessons.ts';
 import { showEarlier } from '../../../../tests/harness/app/offers.ts';
 import { packText } from '../../../protocol/packed-text.ts';
 import { store } from '../../../app/state/index.ts';
-import { nodeNameOf } from '../../../protocol/index.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { inputsOf } from '../logic/inputs.ts';
 import { switchRoles } from '../page/played.ts';
 

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { builtInLesson } from '../../../../tests/harness/lessons.ts';
-import { isReady, nodeNameOf, parseSessionFile, type SimulationCommand } from '../../../protocol/index.ts';
+import { parseSessionFile, type SimulationCommand } from '../../../protocol/index.ts';
+import { isReady } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import '../../../session/preload.ts';
 import { LessonCluster } from '../../lesson/logic/lesson-cluster.ts';
 import { inputsOf } from '../logic/inputs.ts';

@@ -1,7 +1,10 @@
 import { parseTime } from '../../../protocol/time.ts';
+import { isReady } from '../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import { matches } from '../../../read-cluster/selectors.ts';
 import type { ShopState, StormRecord } from '../logic/debrief.ts';
 import type { Change, ObjectRecord, TrafficMinute } from '../../../protocol/index.ts';
-import { isReady, matches, nodeNameOf, type Store, type World } from '../../../app/state/index.ts';
+import type { Store, World } from '../../../app/state/index.ts';
 
 /** Whether a pod or pod template has the labels that the shop's Service selects. */
 function isOfShop(world: World, { metadata }: Pick<ObjectRecord['object'], 'metadata'>): boolean {

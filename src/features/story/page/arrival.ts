@@ -1,5 +1,6 @@
 import type { MarkRecord, SpanRecord } from '../../../protocol/index.ts';
 import { isMessage, reasonIn, type StepSpec, type Facts, type Step } from '../../../app/state/story-steps.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 
 const MANAGER = 'cloud-controller-manager';
 
@@ -16,13 +17,11 @@ export const arrival: readonly StepSpec[] = [
   { id: 'routed', is: { method: 'CreateRoute', from: MANAGER, to: 'cloud' }, needs: 'named', details: 'request' },
 ];
 
-const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
-
 /** The first pod that was scheduled to the node. */
 const firstPod = (node: string, spans: readonly SpanRecord[]): MarkRecord | undefined =>
   spans.find(
     (span): span is MarkRecord =>
-      span.kind === 'why' && /^kube-scheduler\.bound/.test(span.method) && span.params['node'] === nameOf(node),
+      span.kind === 'why' && /^kube-scheduler\.bound/.test(span.method) && span.params['node'] === nameIn(node),
   );
 
 /** Keeps the spans about the node and the pod that waited for it. */
@@ -42,13 +41,13 @@ export function arrivalFacts(node: string, spans: readonly SpanRecord[], steps: 
   const { type, zone } = reasonIn(spans, 'cloud-controller-manager.node-initialized')?.params ?? {};
   const tries = spans.filter((span) => isMessage(span) && span.method === 'GetInstance' && span.fate === 'lost').length;
   return {
-    node: nameOf(node),
+    node: nameIn(node),
     outUs: refused && asked && asked.sentUs - refused.sentUs,
     tries: tries > 1 ? tries : undefined,
     type: type as string | undefined,
     zone: zone as string | undefined,
     cidr: reasonIn(spans, 'cloud-controller-manager.route-created')?.params['cidr'] as string | undefined,
-    pod: chosen && nameOf(chosen.about),
+    pod: chosen && nameIn(chosen.about),
     podKey: chosen?.about,
     totalUs: joined && routed && routed.receivedUs - joined.sentUs,
     meanwhile: refused && 'waits',

@@ -1,6 +1,7 @@
 import type { FollowedRequest, Question, SchedulingDecision as Decision, SpanRecord } from '../../../protocol/index.ts';
-import { conditionOf, detailsOf, type Store, type StoryRef } from '../../../app/state/index.ts';
+import { detailsOf, type Store, type StoryRef } from '../../../app/state/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { conditionOf } from '../../../read-cluster/objects.ts';
 import { firstChoice, takeover } from './leader.ts';
 import { mainOf, placesOf, ruleFor, type RequestPath } from './request.ts';
 import { isMessage } from '../../../app/state/story-steps.ts';

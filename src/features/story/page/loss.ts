@@ -1,6 +1,7 @@
 import type { MarkRecord, SpanRecord } from '../../../protocol/index.ts';
 import { isMessage, reasonIn, type StepSpec, type Facts, type Step } from '../../../app/state/story-steps.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 
 const CONTROLLER = { from: 'kube-controller-manager' };
 
@@ -32,12 +33,11 @@ export const loss: readonly StepSpec[] = [
   },
 ];
 
-const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 const isWhy = (span: SpanRecord, method: string): span is MarkRecord => span.kind === 'why' && span.method === method;
 
 /** Keeps the spans about the node, the first pod that it lost, and that pod's replacement. */
 export function aboutLoss(node: string, spans: readonly SpanRecord[]): readonly SpanRecord[] {
-  const name = nameOf(node);
+  const name = nameIn(node);
   const ofNode = (method: string) =>
     spans.find((span): span is MarkRecord => isWhy(span, method) && span.params['node'] === name);
   const evicted = ofNode('tainteviction.evicted');
@@ -66,14 +66,14 @@ export function lossFacts(node: string, spans: readonly SpanRecord[], steps: rea
   const bound = reasonIn(spans, 'kube-scheduler.bound', 'kube-scheduler.bound-only');
   const [alive, reborn] = ['alive', 'reborn'].map((id) => steps.find(({ spec }) => spec.id === id)?.message);
   return {
-    node: nameOf(node),
+    node: nameIn(node),
     graceUs: seconds('nodelifecycle.unknown'),
     tolerationUs: seconds('tainteviction.scheduled'),
-    pod: lost && nameOf(lost),
+    pod: lost && nameIn(lost),
     podKey: lost,
     asker: 'kube-controller-manager',
     newPods: seconds('tainteviction.scheduled') === undefined ? undefined : 'toleration',
-    heir: bound && nameOf(bound.about),
+    heir: bound && nameIn(bound.about),
     heirNode: bound?.params['node'] as string | undefined,
     totalUs: alive && reborn && reborn.receivedUs - alive.sentUs,
   };

@@ -1,5 +1,6 @@
 import type { FollowedPacket, FollowedRequest, MessageRecord, PacketHop } from '../../../protocol/index.ts';
 import { componentOf, type StepSpec, type Facts, type Step } from '../../../app/state/story-steps.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 
 /** A request, with what the page knows about the hops on its path. */
 export interface RequestPath {
@@ -22,7 +23,6 @@ const isUsers = ({ machine }: PacketHop): boolean => machine === 'users';
 const isCloud = ({ machine }: PacketHop): boolean => machine === 'cloud';
 const ipOf = (address: string): string => address.slice(0, address.lastIndexOf(':'));
 const portOf = (address: string): string => address.slice(address.lastIndexOf(':') + 1);
-const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
 /** `A web.default.svc.cluster.local.` → `web.default.svc.cluster.local` */
 const questionOf = ({ path }: FollowedPacket): string => path.replace(/^\S+ /, '').replace(/\.$/, '');
 /** Shortens an in-cluster DNS name to its Service name: `web.default.svc.cluster.local` → `web`. */
@@ -185,10 +185,10 @@ export function requestFacts({ request, rule, service, hasPort, podAt }: Request
   const isElsewhere = entry !== undefined && last !== undefined && last.machine !== entry.machine;
   const target = last && (last.chosen ?? last.asked);
   const podKey = target && podAt(ipOf(target));
-  const pod = podKey && nameOf(podKey);
+  const pod = podKey && nameIn(podKey);
   const [clientKey, client] = clientOf(request);
   return {
-    service: service && nameOf(service),
+    service: service && nameIn(service),
     serviceKey: service && `services/${service}`,
     client,
     clientKey,
@@ -219,7 +219,7 @@ export function requestFacts({ request, rule, service, hasPort, podAt }: Request
 
 /** Returns the client's key and name. Both are undefined for end users. */
 function clientOf({ by }: FollowedRequest): readonly [key: string | undefined, name: string | undefined] {
-  return by.includes('/') ? [by, nameOf(by)] : [undefined, undefined];
+  return by.includes('/') ? [by, nameIn(by)] : [undefined, undefined];
 }
 
 /** Which names were looked up: the one that was found, and those that weren't. */
@@ -241,5 +241,5 @@ function refusalFacts({ hops }: FollowedPacket): Facts {
   const refusal = hops.find(({ stopped }) => stopped)?.stopped;
   if (!refusal) return {};
   const { direction, pod, policies } = refusal;
-  return { kept: nameOf(pod), keptKey: `pods/${pod}`, [direction]: 'yes', policies: policies.join(', ') };
+  return { kept: nameIn(pod), keptKey: `pods/${pod}`, [direction]: 'yes', policies: policies.join(', ') };
 }

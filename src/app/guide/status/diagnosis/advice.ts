@@ -1,7 +1,8 @@
 // Advice that depends on more than a problem's cause.
 import type { ActionRecord } from '../../../../protocol/index.ts';
-import { splitObjectKey, type World } from '../../../state/index.ts';
-import { objectsOf } from '../../../views/drawing/workloads.ts';
+import { isCordoned } from '../../../../read-cluster/nodes.ts';
+import { objectsOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
+import type { World } from '../../../state/index.ts';
 import type { Problem } from './diagnose.ts';
 import type { RequestSigns, Stop } from './request-signs.ts';
 
@@ -17,6 +18,6 @@ export function isDeletedService({ host = '', callers }: Stop, actions: readonly
 export function advisedCommand({ cause, signs }: Problem, world: World): string | undefined {
   if (cause.id === 'dnsDown' && (signs as RequestSigns).stop.service === undefined)
     return 'kubectl apply -f examples/dns.yaml';
-  const node = cause.id === 'cordon' && objectsOf(world, 'nodes').find(({ object }) => object['spec']?.unschedulable);
+  const node = cause.id === 'cordon' && objectsOf(world, 'nodes').find(isCordoned);
   return node ? `kubectl uncordon ${node.object.metadata.name}` : undefined;
 }

@@ -2,9 +2,8 @@
 // left. The text of a row is under its ID in `text/en.ts`.
 import { SECOND_US } from '../../../../protocol/time.ts';
 import type { ViewName } from '../../../../protocol/views.ts';
+import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
 import type { Component } from '../../../stage/failures/outage.ts';
-import { nodeNameOf } from '../../../state/index.ts';
-import { isLost } from '../../../../read-cluster/objects.ts';
 import type { NodeSigns } from './node-signs.ts';
 import type { PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';
@@ -236,7 +235,7 @@ export const requestCauses: readonly Cause<RequestSigns>[] = [
   row(
     'podStopped',
     ['history', 'deployment', SELECTED],
-    ({ stop, target }) => stop.rule === 'chosen' && (!target || isLost(target)),
+    ({ stop, target }) => stop.rule === 'chosen' && (!target || !isActive(target)),
     QUIET,
   ),
   row(

@@ -1,10 +1,10 @@
 // Explains a failure that reached its sender through calls between workloads.
+import { topOwnerKeyOf } from '../../../../read-cluster/owners.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
-import { endpointsOf } from '../../../state/endpoints.ts';
+import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
 import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/calls.ts';
 import { keyOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
-import { workloadOf } from '../../../state/workload.ts';
 import type { World } from '../../../state/world.ts';
 import type { Problem } from './diagnose.ts';
 import type { RequestSigns } from './request-signs.ts';
@@ -61,7 +61,7 @@ function culpritOf(
 
 /** Whether a workload has callers, and all of them only open a connection. */
 function isOnlyGuessedAt(world: World, calls: readonly WorkloadCall[], workload: string): boolean {
-  const isOwn = (pod: string): boolean => !!world.object(pod) && workloadOf(world, world.object(pod)!) === workload;
+  const isOwn = (pod: string): boolean => !!world.object(pod) && topOwnerKeyOf(world, world.object(pod)!) === workload;
   const incoming = calls.filter(({ service = '' }) => endpointsOf(world, service).some(({ pod }) => isOwn(pod)));
   return incoming.length > 0 && incoming.every(({ guessedFrom }) => guessedFrom !== undefined);
 }
@@ -80,7 +80,7 @@ export function chainOf(problem: Problem, world: World, atUs: number, language: 
     ({ service, host, ip }) =>
       service === `services/${stop.service}` || ip === stop.ip || host.split('.')[0] === stop.host?.split('.')[0],
   );
-  const callee = target ? workloadOf(world, target) : workloads[0] && keyOf(workloads[0]);
+  const callee = target ? topOwnerKeyOf(world, target) : workloads[0] && keyOf(workloads[0]);
   const to = stop.host ?? (callee ? nameIn(callee) : String(signs.values['name'] ?? call?.host ?? stop.ip));
   const names = [...callers.map(nameIn), to];
   const reason = reasonOf(problem);

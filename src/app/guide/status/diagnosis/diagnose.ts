@@ -1,8 +1,8 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { isOwnPod, nodeNameOf } from '../../../../read-cluster/pods.ts';
 import type { Outage } from '../../../stage/failures/outage.ts';
-import { eventUidOf, nodeNameOf, type Store } from '../../../state/index.ts';
-import { isOwnPod } from '../../../../read-cluster/objects.ts';
-import { keyOf, objectsOf } from '../../../views/drawing/workloads.ts';
+import type { Store } from '../../../state/index.ts';
+import { eventUidOf, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import type { StatusFacts } from '../facts.ts';
 import { certificateSigns } from './certificate-signs.ts';
 import {

@@ -1,12 +1,12 @@
 import type { Mistake } from '../../../../mistakes/model.ts';
 import { withoutLines, wordsOf as mistakeWords } from '../../../../mistakes/words.ts';
 import type { ViewName } from '../../../../protocol/views.ts';
+import { nameIn, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { parseSchedulerMessage } from '../../../../read-cluster/scheduler-message.ts';
 import { fillIn, translate, whyText, type Language } from '../../../i18n/index.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
-import { namespaceFlag, splitObjectKey, type Store } from '../../../state/index.ts';
-import { nameOf } from '../../../views/network/requests.ts';
+import { namespaceFlag, type Store } from '../../../state/index.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import { sentencesIn } from '../model.ts';
@@ -186,7 +186,7 @@ function wordsOf(problem: Problem, context: Context): Words {
     ...(isPending ? schedulingText(problem, context) : []),
     mistake ? `${mistake.cause} ${withoutLines(mistake)}` : textOf(language, `cause.${cause.id}.text`, values),
     phase !== undefined && cause.id !== 'returning' && textOf(language, `${extent ? 'phases' : 'phase'}.${phase}`),
-    !!stale && textOf(language, 'servedByStaleRules', { name: nameOf(stale) }),
+    !!stale && textOf(language, 'servedByStaleRules', { name: nameIn(stale) }),
     cause.id.endsWith('Pressure') && evicted !== 0 && textOf(language, 'evicted', { count: evicted }),
   );
   const title = problem.requests
@@ -199,10 +199,10 @@ function wordsOf(problem: Problem, context: Context): Words {
 function symptomOf(requests: NonNullable<Problem['requests']>, language: Language): string {
   if ('by' in requests) {
     const from = requests.by.startsWith('pods/') ? 'pod' : 'you';
-    return textOf(language, `sent.${from}`, { pod: shortPodName(nameOf(requests.by)) });
+    return textOf(language, `sent.${from}`, { pod: shortPodName(nameIn(requests.by)) });
   }
   const share = requests.share > 0 ? requestOutcomesOf(requests.share) : 'few';
-  return textOf(language, `failing.${share}`, { name: nameOf(requests.service) });
+  return textOf(language, `failing.${share}`, { name: nameIn(requests.service) });
 }
 
 function subjectOf({ cause, signs }: Problem): string | undefined {

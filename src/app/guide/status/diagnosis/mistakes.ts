@@ -13,6 +13,7 @@ import type { Say } from '../../../../mistakes/words.ts';
 import { memoized } from '../../../../protocol/collections.ts';
 import type { ContainerReading, Reading } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
+import { objectOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
 import { failingShare } from '../../../stage/traffic/request-outcomes.ts';
 import type { Store } from '../../../state/index.ts';
@@ -41,7 +42,7 @@ function streamsAt({ world, tallies }: Store, nowUs: number): Stream[] {
 function readCluster(store: Store, nowUs: number, files?: ClusterSource['files']): Cluster {
   const { world } = store;
   return new Cluster({
-    list: (kind) => world.byResource.keys(resourceOf(kind)).map((key) => world.object(key)!.object),
+    list: (kind) => objectsOf(world, resourceOf(kind)).map(objectOf),
     nowUs,
     readings: world.tables.readings as ReadonlyMap<string, Reading>,
     history: (key) =>

@@ -1,10 +1,9 @@
 import { type ActorState, isWorker } from '../../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../../protocol/time.ts';
-import { movable, nodeFailureOf, type NodeFailure } from '../../../stage/failures/node-failure.ts';
-import { conditionOf, isReady, pressuresOf } from '../../../state/index.ts';
-import { createdUs } from '../../../views/drawing/records.ts';
-import { objectsOf } from '../../../views/drawing/workloads.ts';
-import { isLost } from '../../../../read-cluster/objects.ts';
+import { pressuresOf } from '../../../../read-cluster/nodes.ts';
+import { isActive } from '../../../../read-cluster/pods.ts';
+import { movablePods, nodeFailureOf, type NodeFailure } from '../../../stage/failures/node-failure.ts';
+import { conditionOf, createdUs, isReady, objectsOf } from '../../../../read-cluster/objects.ts';
 import { isProxyDown } from './request-signs.ts';
 import type { Moment, Signs } from './signs.ts';
 
@@ -35,8 +34,8 @@ function nodeSigns({ world, marks, atUs }: Moment, node: string): NodeSigns | un
   const pressures = pressuresOf(record);
   const isNotReady = !isReady(record) && atUs - createdUs(record) > STARTING_US;
   if (!failure && runtime === 'running' && !hasNoProxy && pressures.length === 0 && !isNotReady) return undefined;
-  const pods = movable(world, node);
-  const remaining = pods.filter((pod) => !isLost(pod)).length;
+  const pods = movablePods(world, node);
+  const remaining = pods.filter(isActive).length;
   const faults = [node, ...world.actorsByMachine.keys(node)].flatMap(
     (about) => marks.about(about).findLast((mark) => mark.kind === 'fault' && mark.atUs <= atUs)?.atUs ?? [],
   );

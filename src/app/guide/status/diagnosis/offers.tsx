@@ -1,5 +1,6 @@
 import { usesKubeadm, type ActionRecord, type Change, type ObjectRecord } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
+import { splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
 import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
 import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
@@ -12,7 +13,7 @@ import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';
 import { regainNode } from '../next/try-next.ts';
 import type { Explanation } from './explain.ts';
-import { mayChange, namespaceFlag, navigate, splitObjectKey, store, toView } from '../../../state/index.ts';
+import { mayChange, namespaceFlag, navigate, store, toView } from '../../../state/index.ts';
 import './diagnosis.css';
 
 /** Opens the problem's view, or changes the open view's subject. A view without a subject chooses one in trouble. */

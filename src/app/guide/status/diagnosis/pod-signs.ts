@@ -1,14 +1,15 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import type { ContainerReading, ObjectRecord } from '../../../../protocol/index.ts';
 import { whyNotReady, type ContainerSigns, type Warning } from '../../../../read-cluster/not-ready.ts';
+import { conditionOf, createdUs, isReady, keyOf, objectsOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { workloadKeyOf } from '../../../../read-cluster/owners.ts';
+import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { parseSchedulerMessage } from '../../../../read-cluster/scheduler-message.ts';
 import { parseTime, SECOND_US } from '../../../../protocol/time.ts';
 import { specOf } from '../../../../read-cluster/containers.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
-import { conditionOf, isReady, nodeNameOf, splitObjectKey, type World } from '../../../state/index.ts';
+import type { World } from '../../../state/index.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
-import { createdUs } from '../../../views/drawing/records.ts';
-import { keyOf, lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
 import { obstaclesIn, withNodeHealth, type Obstacle } from '../obstacles.ts';
 import { cpuShortageOf, type CpuShortage } from './cpu-signs.ts';
 import { namesOf, type Moment, type Signs } from './signs.ts';
@@ -109,7 +110,7 @@ export function podSigns(
   const changedUs = parseTime(conditionOf(pod, 'Ready')?.lastTransitionTime) || createdUs(pod);
   const startedUs = parseTime(status?.state?.running?.startedAt) || 0;
   const killedBy = killingProbe({ marks, atUs }, key, troubled);
-  const root = lineageOf(world, pod).at(-1)!;
+  const root = workloadKeyOf(world, pod);
   const probe = container.livenessProbe ? 'liveness' : container.readinessProbe ? 'readiness' : undefined;
   const faultUs = hangs ? marks.about(`${metadata.namespace}/${metadata.name}/${status!.name}`).at(-1)?.atUs : 0;
   // Timestamps are whole seconds, which can't tell which of two pods is newer.

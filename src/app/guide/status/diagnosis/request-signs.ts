@@ -6,20 +6,21 @@ import type {
   TallyRecord,
 } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
+import { isPoweredOff } from '../../../../read-cluster/nodes.ts';
+import { topOwnerKeyOf } from '../../../../read-cluster/owners.ts';
+import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
+import { selects } from '../../../../read-cluster/selectors.ts';
 import { selectorFromSet } from '../../../../simulation/apimachinery/labels.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
-import { endpointsOf } from '../../../state/endpoints.ts';
-import { nodeNameOf, splitObjectKey, type World } from '../../../state/index.ts';
+import { endpointsOf, portsOf } from '../../../../read-cluster/endpoints.ts';
+import type { World } from '../../../state/index.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
-import { keyOf, objectsOf, selects } from '../../../views/drawing/workloads.ts';
-import { askedName, ipOf, isResolved, mainOf, nameOf, onwardOf, portOf } from '../../../views/network/requests.ts';
-import { portsOf } from '../../../views/network/services.ts';
+import { askedName, ipOf, isResolved, mainOf, onwardOf, portOf } from '../../../views/network/requests.ts';
 import { lastAction } from '../../../state/actions.ts';
-import { isLost } from '../../../../read-cluster/objects.ts';
+import { keyOf, nameIn, objectsOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { readingOf } from './pod-signs.ts';
 import type { Moment, Signs } from './signs.ts';
 import { calledService } from '../../../state/calls.ts';
-import { workloadOf } from '../../../state/workload.ts';
 
 /** Where a request stopped. If a proxy or an app made another request to answer it, this is about that one. */
 export interface Stop {
@@ -58,7 +59,7 @@ export function hasFailed(request: FollowedRequest): boolean {
 /** Adds a pod's workload to the start of a stop's callers. */
 export function calledBy(world: World, key: string, stop: Stop): Stop {
   const pod = world.object(key);
-  return pod ? { ...stop, callers: [workloadOf(world, pod), ...(stop.callers ?? [])] } : stop;
+  return pod ? { ...stop, callers: [topOwnerKeyOf(world, pod), ...(stop.callers ?? [])] } : stop;
 }
 
 /** The `namespace/name` of the Service that a host names, if DNS lacks it only because it has no ready endpoint. */
@@ -144,21 +145,19 @@ export function isProxyDown(world: World, node: string): boolean {
   return isCut(world, (a, b) => [node, proxy].includes(a) && /kube-apiserver$|^\*$/.test(b));
 }
 
-const isOff = (world: World, machine: string): boolean => world.get('machines', machine)?.powered === false;
-
 function deadEntriesOf(world: World, { service, rule, entered, ip }: Stop): string[] {
   const addressed = objectsOf(world, 'nodes')
     .filter(({ object }) => object['status']?.addresses?.some(({ address }: { address: string }) => address === ip))
     .map(({ object }) => object.metadata.name!);
   const possible = world.get('machines', entered) ? [entered] : world.machinesByRole.keys('worker');
   const nodes = addressed.length === 0 && service && rule === undefined ? possible : addressed;
-  return nodes.filter((node) => isOff(world, node));
+  return nodes.filter((node) => isPoweredOff(world, node));
 }
 
 /** Adds a stop for each of the Service's other endpoints without power, which the samples would find only by chance. */
 export function withDeadEndpoints(world: World, stop: Stop): Stop[] {
   const dead = objectsOf(world, 'pods').flatMap((pod) =>
-    isOff(world, nodeNameOf(pod)) ? (pod.object['status']?.podIP ?? []) : [],
+    isPoweredOff(world, nodeNameOf(pod)) ? (pod.object['status']?.podIP ?? []) : [],
   );
   if (stop.rule !== 'chosen' || !dead.includes(stop.ip)) return [stop];
   const others = endpointsOf(world, `services/${stop.service}`).filter(({ ip, ready }) => ready && dead.includes(ip));
@@ -191,10 +190,10 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
   const key = `services/${stop.service}`;
   const { namespace, name } = splitObjectKey(key);
   const service = world.object(key);
-  const pods = objectsOf(world, 'pods').filter((pod) => !isLost(pod) || pod.object['status']?.phase === 'Running');
+  const pods = objectsOf(world, 'pods').filter((pod) => isActive(pod) || pod.object['status']?.phase === 'Running');
   const isSelected = ({ object }: ObjectRecord, labels = object.metadata.labels): boolean =>
-    service !== undefined && selects(service, object.metadata.namespace, labels);
-  const selected = pods.filter((pod) => isSelected(pod) && !isLost(pod));
+    selects(service, { metadata: { ...object.metadata, labels } });
+  const selected = pods.filter((pod) => isSelected(pod) && isActive(pod));
   const ready = endpointsOf(world, key).filter((endpoint) => endpoint.ready);
   const target = pods.find(
     ({ object }) => stop.ip && object['status']?.podIP === stop.ip && !object['spec'].hostNetwork,
@@ -220,7 +219,7 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
     stop,
     service,
     selected,
-    hasLostPods: objectsOf(world, 'pods').some((pod) => isSelected(pod) && isLost(pod)),
+    hasLostPods: objectsOf(world, 'pods').some((pod) => isSelected(pod) && !isActive(pod)),
     workloads: ['deployments', 'statefulsets']
       .flatMap((resource) => objectsOf(world, resource))
       .filter((workload) => isSelected(workload, workload.object['spec'].template.metadata?.labels)),
@@ -230,7 +229,7 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
       stop.rule !== undefined && stop.entered !== '' && !isListed && (isApiDown || isProxyDown(world, stop.entered)),
     isWrongPort: isUp && !listening.includes(targetPortOf(wanted, sample) ?? -1),
     deadEntries: deadEntriesOf(world, stop),
-    isTargetOff: isOff(world, node),
+    isTargetOff: isPoweredOff(world, node),
     isTargetRebooted: readings.length > 0 && readings.every((one) => one.startedAtUs < lastOffUs(world, node, atUs)),
     isTargetCut: isCut(world, (a, b) => [node, stop.entered].includes(a) && ['*', node, stop.entered].includes(b)),
     isTargetHung: target !== undefined && readings.some(({ hangs, exit }) => hangs && !exit),
@@ -246,7 +245,7 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
       selector: selectorFromSet(service?.object['spec'].selector).toString(),
       node: stop.entered,
       targetNode: node,
-      pod: shortPodName(fenced ? nameOf(fenced) : (sample?.object.metadata.name ?? stop.ip ?? '')),
+      pod: shortPodName(fenced ? nameIn(fenced) : (sample?.object.metadata.name ?? stop.ip ?? '')),
       starting: readings.find(({ isStarting, exit }) => isStarting && !exit)?.container,
       cpuLimit: sample?.object['spec'].containers[0].resources?.limits?.cpu,
       target: sample?.object.metadata.name,

@@ -1,7 +1,9 @@
+import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { conditionOf, isReady, namespaceFlag, nodeNameOf, type World } from '../../../state/index.ts';
-import { lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
-import { isLost } from '../../../../read-cluster/objects.ts';
+import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
+import { podsOf, revisionNumberOf, revisionsOf } from '../../../../read-cluster/workloads.ts';
+import { namespaceFlag, type World } from '../../../state/index.ts';
+import { conditionOf, isReady } from '../../../../read-cluster/objects.ts';
 import type { Problem } from './diagnose.ts';
 import { namesOf } from './signs.ts';
 
@@ -14,25 +16,10 @@ export interface StuckRollout {
   readonly undo: string;
 }
 
-const numberOf = ({ object }: ObjectRecord): number =>
-  Number(object['revision'] ?? object.metadata.annotations?.['deployment.kubernetes.io/revision']);
-
-/** A workload's ReplicaSets or ControllerRevisions, newest first. */
-const revisionsOf = (world: World, workload: ObjectRecord): ObjectRecord[] =>
-  world.byOwner
-    .keys(workload.object.metadata.uid!)
-    .filter((key) => /^(replicasets|controllerrevisions)\//.test(key))
-    .map((key) => world.object(key)!)
-    .sort((a, b) => numberOf(b) - numberOf(a));
-
-function belongsTo(revision: ObjectRecord, pod: ObjectRecord): boolean {
+function isOfRevision(revision: ObjectRecord, pod: ObjectRecord): boolean {
   const { labels = {} } = pod.object.metadata;
   const hash = labels['pod-template-hash'] ?? labels['controller-revision-hash'];
   return hash !== undefined && revision.object.metadata.name!.endsWith(hash);
-}
-
-interface Container {
-  readonly resources?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
 /** The requests and limits of a revision's containers, in a form that can be compared. */
@@ -65,19 +52,19 @@ export function stuckRolloutOf(world: World, problem: Problem): StuckRollout | u
   const workload = world.object(group);
   if (isQuiet || !workload || !isRollingOut(workload)) return undefined;
   const [latest, ...earlier] = revisionsOf(world, workload);
-  const isHeldUp = (one?: ObjectRecord) => one === workload || (one && belongsTo(latest!, one) && !isReady(one));
+  const isHeldUp = (one?: ObjectRecord) => one === workload || (one && isOfRevision(latest!, one) && !isReady(one));
   if (!latest || !keys.some((key) => isHeldUp(world.object(key)))) return undefined;
-  const pods = objectsOf(world, 'pods').filter((pod) => lineageOf(world, pod).at(-1) === group && !isLost(pod));
-  const old = pods.filter((pod) => !belongsTo(latest, pod));
+  const pods = podsOf(world, workload).filter(isActive);
+  const old = pods.filter((pod) => !isOfRevision(latest, pod));
   const oldPods = old.filter(isReady);
-  const target = earlier.find((revision) => old.length === 0 || oldPods.some((pod) => belongsTo(revision, pod)));
+  const target = earlier.find((revision) => old.length === 0 || oldPods.some((pod) => isOfRevision(revision, pod)));
   if (!target) return undefined;
   // New pods of the same size as the old ones take their places, so the rollout goes on, and undoing it makes no room.
-  const hasRoom = pods.some((pod) => belongsTo(latest, pod) && nodeNameOf(pod) !== '');
+  const hasRoom = pods.some((pod) => isOfRevision(latest, pod) && nodeNameOf(pod) !== '');
   if (cause.id === 'resources' && hasRoom && sizeOf(target) === sizeOf(latest)) return undefined;
   const { resource } = workload;
   const { name, namespace } = namesOf(workload);
-  const to = target === earlier[0] ? '' : ` --to-revision=${numberOf(target)}`;
+  const to = target === earlier[0] ? '' : ` --to-revision=${revisionNumberOf(target)}`;
   return {
     resource,
     oldPods,
@@ -91,5 +78,5 @@ export function outdatedPodFix(world: World, { signs: { group, key }, isQuiet }:
   if (isQuiet || workload?.resource !== 'statefulsets' || pod?.resource !== 'pods' || isReady(pod)) return undefined;
   const [latest] = revisionsOf(world, workload);
   const { name, namespace } = namesOf(pod);
-  return latest && !belongsTo(latest, pod) ? `kubectl delete pod ${name}${namespaceFlag(namespace)}` : undefined;
+  return latest && !isOfRevision(latest, pod) ? `kubectl delete pod ${name}${namespaceFlag(namespace)}` : undefined;
 }

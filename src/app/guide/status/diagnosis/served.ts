@@ -1,7 +1,7 @@
 // Finds the requests that succeed in spite of a problem.
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
-import { endpointsOf } from '../../../state/endpoints.ts';
+import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
 import type { Store } from '../../../state/index.ts';
 import { isProxyDown } from './request-signs.ts';
 

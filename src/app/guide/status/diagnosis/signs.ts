@@ -1,5 +1,6 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { warningsByObject, type Warning } from '../../../../read-cluster/not-ready.ts';
+import { objectOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import type { Store, World } from '../../../state/index.ts';
 
 /** The cluster at the time being viewed. */
@@ -22,7 +23,7 @@ export interface Signs {
 
 /** The Warning events by the UID of the object that they are about, newest first. */
 export const warningsOf = (world: World): ReadonlyMap<string, readonly Warning[]> =>
-  warningsByObject(world.byResource.keys('events').map((key) => world.object(key)!.object));
+  warningsByObject(objectsOf(world, 'events').map(objectOf));
 
 /** The values that name an object in a command. */
 export const namesOf = ({ object: { metadata } }: ObjectRecord) => ({

@@ -1,8 +1,10 @@
 import type { Warning } from '../../../../read-cluster/not-ready.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { conditionOf, splitObjectKey, type World } from '../../../state/index.ts';
-import { lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
-import { isLost } from '../../../../read-cluster/objects.ts';
+import { workloadKeyOf } from '../../../../read-cluster/owners.ts';
+import { isActive } from '../../../../read-cluster/pods.ts';
+import { podsOf } from '../../../../read-cluster/workloads.ts';
+import type { World } from '../../../state/index.ts';
+import { conditionOf, objectsOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { namesOf, type Signs } from './signs.ts';
 
 function desiredOf({ resource, object: { spec, status } }: ObjectRecord): number {
@@ -21,9 +23,8 @@ export function workloadSigns(world: World, warnings: ReadonlyMap<string, readon
       const detail =
         record.resource === 'replicasets' ? conditionOf(record, 'ReplicaFailure')?.message : refusals[0]?.message;
       if (!detail) return [];
-      const pods = world.byOwner.keys(uid).filter((key) => key.startsWith('pods/') && !isLost(world.object(key)!));
-      if (pods.length >= desiredOf(record)) return [];
-      const key = lineageOf(world, record).at(-1)!;
+      if (podsOf(world, record).filter(isActive).length >= desiredOf(record)) return [];
+      const key = workloadKeyOf(world, record);
       const values = { ...namesOf(record), kind: record.resource.slice(0, -1), app: splitObjectKey(key).name };
       return { key, group: key, sinceUs: refusals.at(-1)?.atUs ?? 0, detail, values };
     });

@@ -1,4 +1,5 @@
 // Everything that the footer can offer, in one table.
+import { hasPower } from '../../../../read-cluster/nodes.ts';
 import { translate } from '../../../i18n/index.ts';
 import { runFault } from '../../../registry/faults/index.ts';
 import { arrange } from '../../../registry/feature/arrange.ts';
@@ -77,7 +78,7 @@ const attempt: Offer = (situation) => {
   const drain = actions.findLast(({ kind, atUs }) => /^(drain|cordon)$/.test(kind) && atUs >= (retry?.atUs ?? 0) - 1);
   const node = drain?.subjects[0]!.slice('nodes/'.length) ?? DEMO_NODE;
   const isReady = retry && !retry.fault && !retry.flaw && actions.every(({ result }) => result);
-  return isReady && !isRewinding() && store().world.get('machines', node)?.powered && powerOff(node, situation);
+  return isReady && !isRewinding() && hasPower(store().world, node) && powerOff(node, situation);
 };
 
 const needsAnotherTry = ({ topic, action, facts: { retry } }: Situation): boolean =>

@@ -1,13 +1,17 @@
 import { givenBefore } from '../../../../protocol/index.ts';
 import type { LoadReading, ObjectRecord, TallyRecord, TrafficStreamInspection } from '../../../../protocol/index.ts';
 import { parseTime } from '../../../../protocol/time.ts';
-import { endpointsOf } from '../../../state/endpoints.ts';
+import { isPoweredOff } from '../../../../read-cluster/nodes.ts';
+import { conditionOf, isReady, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
+import { workloadKeyOf } from '../../../../read-cluster/owners.ts';
+import { nodeNameOf } from '../../../../read-cluster/pods.ts';
+import { autoscalersOf } from '../../../../read-cluster/workloads.ts';
+import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
 import { entriesOf, rulesFor } from '../../../stage/traffic/entries.ts';
 import { LATELY_US, responseTimesOf, type ResponseTimes } from '../../../stage/traffic/response-times.ts';
-import { conditionOf, isReady, nodeNameOf, type Store, type World } from '../../../state/index.ts';
+import type { Store, World } from '../../../state/index.ts';
 import { latestStream, loadKeyOf, loadOf, rateChanges, streamsIn } from '../../../state/traffic.ts';
 import { recordingOf } from '../../../views/drawing/recording.ts';
-import { keyOf, lineageOf, objectsOf, scaledBy } from '../../../views/drawing/workloads.ts';
 
 /** How the workload that serves the users copes with their requests. */
 export interface LoadFacts extends ResponseTimes {
@@ -36,17 +40,15 @@ const TREND_US = 5_000_000;
 /** The first whole second at a new rate ends within this time. */
 const MEASURING_US = 2_000_000;
 
-const rootOf = (world: World, pod: ObjectRecord): string => lineageOf(world, pod).at(-1)!;
-
 /** The workload behind the stream's Service, unless only another one has a queue. */
-function workloadOf(world: World, stream: TrafficStreamInspection): ObjectRecord | undefined {
+function servingWorkload(world: World, stream: TrafficStreamInspection): ObjectRecord | undefined {
   const service = rulesFor(entriesOf(world), stream)[0]?.service ?? `services/${stream.service}`;
   const served = endpointsOf(world, service).map(({ pod }) => pod);
   const queued = [...served, ...world.ownPods.keys('').filter(world.filter.shows)].find(
     (pod) => loadOf(world, pod)?.waiting,
   );
   const pod = world.object(queued ?? served[0] ?? '');
-  return pod && world.object(rootOf(world, pod));
+  return pod && world.object(workloadKeyOf(world, pod));
 }
 
 const hasJustJoined = (pod: ObjectRecord, nowUs: number): boolean =>
@@ -79,17 +81,16 @@ function gesturesOf(store: Store, stream: TrafficStreamInspection, nowUs: number
 export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
   const { world, tallies } = store;
   const stream = latestStream(store, streamsIn(world));
-  const workload = stream && workloadOf(world, stream);
+  const workload = stream && servingWorkload(world, stream);
   if (!workload) return undefined;
   const [key, rate] = [keyOf(workload), stream.requestsPerSecond];
-  const isDead = (pod: ObjectRecord): boolean =>
-    isReady(pod) && world.get('machines', nodeNameOf(pod))?.powered === false;
+  const isDead = (pod: ObjectRecord): boolean => isReady(pod) && isPoweredOff(world, nodeNameOf(pod));
   const pods = objectsOf(world, 'pods').filter(
     (pod) =>
       !isDead(pod) &&
-      !pod.object.metadata.deletionTimestamp &&
+      !isTerminating(pod) &&
       pod.object['status']?.phase !== 'Failed' &&
-      rootOf(world, pod) === key,
+      workloadKeyOf(world, pod) === key,
   );
   const until = (toUs: number): TallyRecord[] =>
     tallies.between(toUs - LATELY_US, toUs).filter(({ service }) => service === stream.service);
@@ -117,7 +118,7 @@ export function readLoad(store: Store, nowUs: number): LoadFacts | undefined {
     rate,
     workload,
     isEvident: key.endsWith(`/${stream.service}`),
-    autoscaler: objectsOf(world, 'horizontalpodautoscalers').find((one) => scaledBy(one) === key),
+    autoscaler: autoscalersOf(world, key).at(0),
     pods,
     loads: pods.flatMap((pod) => loadOf(world, keyOf(pod)) ?? []),
     waiting,

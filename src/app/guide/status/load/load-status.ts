@@ -1,9 +1,10 @@
 // Follows a change of load: the overload, the scaling and the recovery.
+import { conditionOf, keyOf } from '../../../../read-cluster/objects.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
 import { calculationOf, phaseOf } from '../../../stage/decisions/autoscaling.ts';
 import { kubectl } from '../../../stage/interactions/actions.ts';
 import { autoscale } from '../../../stage/interactions/changes/autoscale.ts';
-import { conditionOf, keyOf, namespaceFlag, store } from '../../../state/index.ts';
+import { namespaceFlag, store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
 import type { Explanation } from '../diagnosis/explain.ts';
 import { courses } from '../challenge.ts';

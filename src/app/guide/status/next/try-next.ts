@@ -1,5 +1,9 @@
 // Chooses the one thing that the guide offers next: the first that is possible now and that this visitor hasn't done.
 import { livePresetIds, livePresets, type ActionRecord } from '../../../../protocol/index.ts';
+import { hasPower, isCordoned } from '../../../../read-cluster/nodes.ts';
+import { isReady, isTerminating } from '../../../../read-cluster/objects.ts';
+import { controllerOf } from '../../../../read-cluster/owners.ts';
+import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
 import { runFault } from '../../../registry/faults/index.ts';
 import { arrange } from '../../../registry/feature/arrange.ts';
@@ -8,7 +12,7 @@ import { menuActions } from '../../../registry/feature/index.ts';
 import { stepOf } from '../../../stage/account/names.ts';
 import { deleteObject, kubectl } from '../../../stage/interactions/actions.ts';
 import { ownsCluster } from '../../../stage/interactions/changes/steps.ts';
-import { controllerOf, isReady, nodeNameOf, store } from '../../../state/index.ts';
+import { store } from '../../../state/index.ts';
 import { startShop } from '../../../state/start-shop.ts';
 import { markTried } from '../../../state/tried.ts';
 import { compact, type Action } from '../../document/model.ts';
@@ -41,7 +45,7 @@ export function regainNode(language: Language): Omit<MenuAction, 'id'> | undefin
       label: translate('status', language)('powerOn', { node: off }),
       run: () => runFault({ fault: 'power-on', target: off }),
     };
-  const node = nodes.find((one) => world.object(`nodes/${one}`)!.object['spec']?.unschedulable);
+  const node = nodes.find((one) => isCordoned(world.object(`nodes/${one}`)));
   return node ? { label: t('uncordon', { node }), run: () => kubectl(`kubectl uncordon ${node}`) } : undefined;
 }
 
@@ -54,7 +58,7 @@ function clusterOffers({ users }: StatusFacts, language: Language): MenuAction[]
     .filter(world.filter.shows)
     .map((key) => ({ key, pod: world.object(key)! }))
     .filter(({ pod }) => controllerOf(pod)?.kind === 'ReplicaSet' && isReady(pod))
-    .filter(({ pod }) => !pod.object.metadata.deletionTimestamp && world.get('machines', nodeNameOf(pod))?.powered);
+    .filter(({ pod }) => !isTerminating(pod) && hasPower(world, nodeNameOf(pod)));
   const ofShop = replaceable.filter(({ key }) => key.startsWith('pods/default/shop-'));
   const first = ofShop[0] ?? replaceable[0];
   const { name, image = '' } = (ofShop[0] && world.object(SHOP)?.object['spec'].template.spec.containers[0]) ?? {};

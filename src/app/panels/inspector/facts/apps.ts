@@ -1,4 +1,5 @@
 import { copiesOf, type ObjectRecord } from '../../../../protocol/index.ts';
+import { revisionOf } from '../../../../read-cluster/workloads.ts';
 import { conditionsSection, type Fact, facts, type FactContext, type Section } from './fact.ts';
 
 export function deploymentFacts({ object }: ObjectRecord, context: FactContext): readonly Section[] {
@@ -12,7 +13,7 @@ export function deploymentFacts({ object }: ObjectRecord, context: FactContext):
           ['Strategy', spec.strategy?.type],
           ['Max surge', rolling?.maxSurge],
           ['Max unavailable', rolling?.maxUnavailable],
-          ['Revision', object.metadata.annotations?.['deployment.kubernetes.io/revision']],
+          ['Revision', revisionOf(object)],
           ['Observed generation', status.observedGeneration],
         ),
         ...owned(object.metadata.uid, context),

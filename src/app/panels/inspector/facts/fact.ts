@@ -1,3 +1,4 @@
+import type { Condition } from '../../../../read-cluster/objects.ts';
 import type { fields } from '../../../i18n/en/fields.ts';
 import type { panels } from '../../../i18n/en/panels.ts';
 import type { World } from '../../../state/index.ts';
@@ -28,13 +29,6 @@ export interface Section {
 export interface FactContext {
   readonly world: World;
   readonly nowUs: number;
-}
-
-export interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason?: string;
-  readonly message?: string;
 }
 
 /** True is healthy for most conditions, but unhealthy for those that report a problem. */

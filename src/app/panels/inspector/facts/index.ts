@@ -1,5 +1,5 @@
 import { cellText, type ObjectRecord } from '../../../../protocol/index.ts';
-import { controllerOf } from '../../../state/index.ts';
+import { controllerOf } from '../../../../read-cluster/owners.ts';
 import { deploymentFacts, replicaSetFacts } from './apps.ts';
 import { type FactContext, facts, type Section, conditionsSection } from './fact.ts';
 import { nodeFacts } from './node.ts';

@@ -1,5 +1,6 @@
 import { podCodes } from '../../../../protocol/index.ts';
-import { splitObjectKey, type LargeCluster } from '../../../state/index.ts';
+import { splitObjectKey } from '../../../../read-cluster/objects.ts';
+import type { LargeCluster } from '../../../state/index.ts';
 import { facts, type Section, type Tone } from './fact.ts';
 
 const words: Readonly<Record<number, readonly [string, Tone]>> = {

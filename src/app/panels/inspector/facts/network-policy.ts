@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import type { Selector } from '../../../../read-cluster/selectors.ts';
 import { selectorFromLabelSelector } from '../../../../simulation/apimachinery/labels.ts';
-import type { Selector } from '../../../state/index.ts';
 import { type Fact, type FieldName, facts, type Section } from './fact.ts';
 
 interface Peer {

@@ -1,3 +1,4 @@
+import type { Taint } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { parseTime } from '../../../../protocol/time.ts';
 import { formatVirtual } from '../../../i18n/index.ts';
@@ -39,13 +40,6 @@ export function nodeFacts({ object }: ObjectRecord, { world }: FactContext): rea
 /** Formats a Kubernetes timestamp like the page's clock. */
 const clockTime = (text: unknown): string | undefined =>
   Number.isNaN(parseTime(text)) ? undefined : formatVirtual(parseTime(text));
-
-interface Taint {
-  readonly key: string;
-  readonly value?: string;
-  readonly effect: string;
-  readonly timeAdded?: string;
-}
 
 function taints(list: readonly Taint[] | undefined): Section[] {
   if (!list?.length) return [];

@@ -1,16 +1,6 @@
+import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { conditionsSection, type Fact, facts, type FactContext, type Section, type Tone } from './fact.ts';
-
-interface ContainerStatus {
-  readonly name: string;
-  readonly ready: boolean;
-  readonly restartCount: number;
-  readonly state?: {
-    readonly waiting?: { reason?: string; message?: string };
-    readonly running?: object;
-    readonly terminated?: { reason?: string; exitCode: number };
-  };
-}
 
 const PHASE_TONE: Readonly<Record<string, Tone>> = {
   Running: 'ok',

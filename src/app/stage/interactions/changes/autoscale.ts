@@ -1,6 +1,9 @@
+import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { cpuTargetFlag } from '../../../../protocol/autoscale-flag.ts';
+import { splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { autoscalersOf } from '../../../../read-cluster/workloads.ts';
 import { freeName } from '../../../state/free-name.ts';
-import { namespaceFlag, splitObjectKey, store } from '../../../state/index.ts';
+import { namespaceFlag, store } from '../../../state/index.ts';
 import { kubectlStep, notify, ownsCluster, runSteps } from './steps.ts';
 import { referenceOf } from './targets.ts';
 
@@ -13,25 +16,11 @@ interface Amounts {
   readonly cpu?: string;
 }
 
-interface Container {
-  readonly name: string;
-  readonly resources?: { readonly requests?: Amounts; readonly limits?: Amounts };
-}
-
 /** The objects of a resource in the same namespace as `key`. */
 const keysBeside = (key: string, resource: string): readonly string[] =>
   store()
     .world.byResource.keys(resource)
     .filter((one) => splitObjectKey(one).namespace === splitObjectKey(key).namespace);
-
-/** The keys of the HorizontalPodAutoscalers that scale a workload. */
-export function autoscalersOf(key: string): readonly string[] {
-  const { resource, name } = splitObjectKey(key);
-  return keysBeside(key, 'horizontalpodautoscalers').filter((one) => {
-    const target = store().world.object(one)?.object['spec'].scaleTargetRef;
-    return target?.name === name && `${target.kind.toLowerCase()}s` === resource;
-  });
-}
 
 export const replicasOf = (key: string): number => store().world.object(key)?.object['spec'].replicas ?? 0;
 
@@ -85,7 +74,7 @@ const pending = new Set<string>();
  * Resolves to whether it was created. It reads lazy text, so load it with `lazyAction`.
  */
 export async function autoscale(key: string): Promise<boolean> {
-  if (autoscalersOf(key).length > 0 || pending.has(key)) return false;
+  if (autoscalersOf(store().world, key).length > 0 || pending.has(key)) return false;
   const { name } = splitObjectKey(key);
   const { line, before, ...numbers } = planAutoscale(key);
   pending.add(key);
@@ -108,7 +97,7 @@ function offerRequests(key: string): void {
 }
 
 export function stopAutoscaling(key: string): Promise<boolean> {
-  const names = autoscalersOf(key).map((one) => splitObjectKey(one).name);
+  const names = autoscalersOf(store().world, key).map(({ object }) => object.metadata.name);
   return runSteps([
     kubectlStep(`kubectl delete hpa ${names.join(' ')}${namespaceFlag(splitObjectKey(key).namespace)}`),
   ]);
@@ -116,7 +105,7 @@ export function stopAutoscaling(key: string): Promise<boolean> {
 
 /** After the user has scaled a workload by hand, says what its autoscaler does about that. */
 export function warnIfAutoscaled(key: string, replicas: number): void {
-  if (autoscalersOf(key).length === 0 || store().world.isConcealed) return;
+  if (autoscalersOf(store().world, key).length === 0 || store().world.isConcealed) return;
   const params = { name: splitObjectKey(key).name };
   const action = { label: 'stopAutoscaling', run: (): void => void stopAutoscaling(key) } as const;
   if (replicas === 0) notify('suspended', params);

@@ -1,7 +1,9 @@
+import { splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { autoscalersOf, revisionsOf } from '../../../../read-cluster/workloads.ts';
 import { formatNumber, type Translate } from '../../../i18n/index.ts';
-import { controllerOf, mayChange, splitObjectKey, store, voidsStorm } from '../../../state/index.ts';
+import { mayChange, store, voidsStorm } from '../../../state/index.ts';
 import { kubectl } from '../actions.ts';
-import { autoscale, autoscalersOf, planAutoscale, replicasOf, stopAutoscaling } from './autoscale.ts';
+import { autoscale, planAutoscale, replicasOf, stopAutoscaling } from './autoscale.ts';
 import { canChangeLoad, loadSteps, rateTo, streamsOf, USERS, type LoadChange } from './load.ts';
 import { openRelease } from './release.ts';
 import { canDrain, canRemoveNode, removeNode } from './remove-node.ts';
@@ -40,7 +42,7 @@ function itemsOf(key: string, t: Translate<'actions'>): readonly Unlabeled[] {
 }
 
 function autoscaleItem(key: string, t: Translate<'actions'>): Unlabeled {
-  if (autoscalersOf(key).length > 0)
+  if (autoscalersOf(store().world, key).length > 0)
     return {
       id: 'stopAutoscaling',
       description: t('about.stopAutoscaling'),
@@ -54,10 +56,9 @@ function autoscaleItem(key: string, t: Translate<'actions'>): Unlabeled {
 
 function rolloutItems(key: string, t: Translate<'actions'>): readonly Unlabeled[] {
   const { world } = store();
-  const { resource, object } = world.object(key)!;
-  const revisions = world.byResource
-    .keys(resource === 'deployments' ? 'replicasets' : 'controllerrevisions')
-    .filter((one) => controllerOf(world.object(one)!)?.uid === object.metadata.uid);
+  const workload = world.object(key)!;
+  const { object } = workload;
+  const revisions = revisionsOf(world, workload);
   const paused = object['spec'].paused === true ? t('why.paused') : undefined;
   const item = (id: 'restart' | 'rollBack', verb: string, obstacle: string | undefined): Unlabeled => ({
     id,

@@ -1,4 +1,5 @@
-import { isReady, store, wordsOf } from '../../../state/index.ts';
+import { isReady } from '../../../../read-cluster/objects.ts';
+import { store, wordsOf } from '../../../state/index.ts';
 import { isPowered } from '../actions.ts';
 import { kubectlStep, notify, ownsCluster, runSteps } from './steps.ts';
 

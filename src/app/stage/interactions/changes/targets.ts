@@ -1,4 +1,5 @@
-import { currentNamespace, namespaceFlag, splitObjectKey, store } from '../../../state/index.ts';
+import { splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { currentNamespace, namespaceFlag, store } from '../../../state/index.ts';
 
 /** The namespaces of Kubernetes itself and of its add-ons. */
 const SYSTEM = /^(kube-.*|.*-system|ingress-nginx|nginx-gateway|local-path-storage|tigera-operator)$/;

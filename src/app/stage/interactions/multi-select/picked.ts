@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
-import { mayChange, namespaceFlag, splitObjectKey } from '../../../state/index.ts';
+import { splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { mayChange, namespaceFlag } from '../../../state/index.ts';
 
 /**
  * The keys of the selected nodes and pods, in the order of selection. `frame` is the selection rectangle while it is

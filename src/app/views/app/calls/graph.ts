@@ -1,8 +1,8 @@
-import { percentOf } from '../../../state/traffic.ts';
-import { podView } from '../../../stage/pod-view.ts';
+import { splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { podStatusOf } from '../../../../read-cluster/pod-status.ts';
+import { percentOf, loadOf } from '../../../state/traffic.ts';
 import type { WorkloadCall } from '../../../state/calls.ts';
-import { splitObjectKey, type World } from '../../../state/index.ts';
-import { loadOf } from '../../../state/traffic.ts';
+import type { World } from '../../../state/index.ts';
 import type { Snapshot } from '../../drawing/snapshot.ts';
 import { ADD_ON, type AppFacts, type Row } from '../model.ts';
 import { causesOf } from './causes.ts';
@@ -19,7 +19,7 @@ function cardOfRow(world: World, row: Row): Card {
     .flatMap(({ key, state }) => (state === 'dead' ? [] : (loadOf(world, key) ?? [])))
     .filter((one) => one.waiting > 0 || percentOf(one) >= BUSY)
     .sort((a, b) => b.waiting - a.waiting || percentOf(b) - percentOf(a));
-  const isStandIn = row.pods.some(({ key }) => podView(world.object(key)!).isStandIn);
+  const isStandIn = row.pods.some(({ key }) => podStatusOf(world.object(key)!).isStandIn);
   return { type: 'row', key: row.key, name: world.filter.labelOf(row.namespace, row.name), row, isStandIn, load };
 }
 

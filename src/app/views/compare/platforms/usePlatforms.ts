@@ -1,3 +1,7 @@
+import { isPoweredOff } from '../../../../read-cluster/nodes.ts';
+import { nameIn } from '../../../../read-cluster/objects.ts';
+import { templateOwnerOf } from '../../../../read-cluster/owners.ts';
+import type { ClusterReader } from '../../../../read-cluster/reader.ts';
 import {
   comparedFailure,
   programsOf,
@@ -6,7 +10,6 @@ import {
   type Incomparable,
 } from '../../../state/comparable.ts';
 import { store, viewUs, type World } from '../../../state/index.ts';
-import { appOf } from '../../../stage/pod-view.ts';
 import { MARK_US, marksOf, sumOf } from '../../../stage/traffic/request-outcomes.ts';
 import { useThrottled } from '../../../ui/index.ts';
 import {
@@ -108,13 +111,19 @@ function kubernetesAt(world: World, lossUs: number | undefined, nowUs: number, c
   return {
     boxes: world.machinesByRole.keys('worker').map((name) => ({
       name,
-      dark: world.get('machines', name)?.powered === false,
+      dark: isPoweredOff(world, name),
       holds: world.podsByNode
         .keys(name)
         .filter((key) => own.has(key))
-        .map((key) => appOf(world.object(key)!) ?? key.slice(key.lastIndexOf('/') + 1)),
+        .map((key) => appName(world, key)),
     })),
     marks: marksOf(tallies, nowUs, count),
     lost: lossUs === undefined ? 0 : sumOf(store().tallies.between(lossUs, nowUs))[1],
   };
+}
+
+/** The name of a pod's workload if the pod's name starts with that, and otherwise the pod's own name. */
+function appName(world: ClusterReader, pod: string): string {
+  const owner = templateOwnerOf(world, world.object(pod)!);
+  return owner && nameIn(pod).startsWith(`${owner.name}-`) ? owner.name : nameIn(pod);
 }

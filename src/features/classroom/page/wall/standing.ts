@@ -1,6 +1,6 @@
 import type { RosterEntry, StudentAction } from '../../../../protocol/index.ts';
 import type { Explanation } from '../../../../app/guide/status/diagnosis/explain.ts';
-import type { PodView } from '../../../../app/stage/pod-view.ts';
+import type { PodStatus } from '../../../../read-cluster/pod-status.ts';
 
 export interface Trouble {
   /** Short enough for a tile, such as `ImagePullBackOff`. It names no object. */
@@ -12,7 +12,7 @@ export interface Trouble {
 
 /** What a student has in their namespace. */
 export interface Work {
-  readonly pods: readonly PodView[];
+  readonly pods: readonly PodStatus[];
   readonly troubles: readonly Trouble[];
   /** Whether a pod has yet to be created or to become Ready. */
   readonly isWaiting: boolean;

@@ -13,11 +13,11 @@ import { type Signs, warningsOf } from '../../../../app/guide/status/diagnosis/s
 import { workloadSigns } from '../../../../app/guide/status/diagnosis/workload-signs.ts';
 import { readFacts } from '../../../../app/guide/status/facts.ts';
 import { type Language, translate } from '../../../../app/i18n/index.ts';
-import { podView } from '../../../../app/stage/pod-view.ts';
-import { eventUidOf, nodeNameOf, type Store } from '../../../../app/state/index.ts';
-import { isLost } from '../../../../read-cluster/objects.ts';
-import { objectsOf } from '../../../../app/views/drawing/workloads.ts';
+import type { Store } from '../../../../app/state/index.ts';
+import { eventUidOf, isTerminating, objectsOf } from '../../../../read-cluster/objects.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
+import { podStatusOf } from '../../../../read-cluster/pod-status.ts';
+import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
 import type { Trouble, Work } from './standing.ts';
 
 /** A pod that shows no error counts as starting for this long. */
@@ -54,14 +54,14 @@ const causeOf = <S extends Signs>(causes: readonly Cause<S>[], signs: S) =>
   causes.find(({ matches }) => matches(signs));
 
 const failedNodeOf = ({ failedNodes }: Survey, pod: ObjectRecord) =>
-  isLost(pod) ? undefined : failedNodes.find(({ key }) => key === `nodes/${nodeNameOf(pod)}`);
+  isActive(pod) ? failedNodes.find(({ key }) => key === `nodes/${nodeNameOf(pod)}`) : undefined;
 
 /** The pod's STATUS, unless that says too little or changes with every restart. */
 function labelOf({ t }: Survey, { id }: Cause, { pod }: PodSigns): string {
   if (id === 'crashLoop' || id === 'completes') return 'CrashLoopBackOff';
   if (id === 'oomKilled') return 'OOMKilled';
   if (id === 'liveness' || id === 'readiness' || id === 'hung') return t(`trouble.${id}`);
-  const { status } = podView(pod);
+  const { status } = podStatusOf(pod);
   return status === 'Running' ? t('trouble.notReady') : status;
 }
 
@@ -70,9 +70,9 @@ function podFinding(found: Survey, pod: ObjectRecord, hasWorkingPod: boolean): F
   if (node) return { label: found.t('trouble.node'), cause: causeOf(nodeCauses, node)!, signs: node };
   const signs = podSigns(found.moment, pod, found.warnings.get(eventUidOf(pod)) ?? [], []);
   const cause = signs && causeOf(podCauses, signs);
-  if (!cause || (pod.object.metadata.deletionTimestamp && cause.id !== 'finalizer')) return undefined;
+  if (!cause || (isTerminating(pod) && cause.id !== 'finalizer')) return undefined;
   // A failed pod stays in the list, also after a later attempt has worked.
-  const isLasting = isLost(pod) ? !hasWorkingPod : !signs.isReady && signs.waitedUs > STARTING_US;
+  const isLasting = isActive(pod) ? !signs.isReady && signs.waitedUs > STARTING_US : !hasWorkingPod;
   return cause.isQuiet?.(signs) && !isLasting ? undefined : { label: labelOf(found, cause, signs), cause, signs };
 }
 
@@ -113,7 +113,7 @@ const ownFirst = (a: Trouble, b: Trouble): number => Number(!!a.isOfNode) - Numb
 
 function workIn(found: Survey, namespace: string, objects: readonly ObjectRecord[]): Work {
   const records = objects.filter(({ resource }) => resource === 'pods');
-  const hasWorkingPod = records.map(podView).some(({ ready, phase }) => ready || phase === 'Succeeded');
+  const hasWorkingPod = records.map(podStatusOf).some(({ ready, phase }) => ready || phase === 'Succeeded');
   const findings = [
     ...records.flatMap((pod) => podFinding(found, pod, hasWorkingPod) ?? []),
     ...found.refusals
@@ -124,12 +124,12 @@ function workIn(found: Survey, namespace: string, objects: readonly ObjectRecord
     .filter(({ sides }) => sides[0]?.object?.namespace === namespace)
     .filter((one) => !findings.some(({ cause, signs }) => isBehind(one, { cause: cause.id, keys: [signs.group] })));
   return {
-    pods: records.map((pod) => (failedNodeOf(found, pod) ? { ...podView(pod), tone: 'lost' } : podView(pod))),
+    pods: records.map((pod) => (failedNodeOf(found, pod) ? { ...podStatusOf(pod), tone: 'lost' } : podStatusOf(pod))),
     troubles: [...grouped(found, findings), ...others.flatMap((one) => mistakeTrouble(found, one) ?? [])].sort(
       ownFirst,
     ),
     isWaiting:
-      records.some((pod) => !isLost(pod) && !podView(pod).ready) ||
+      records.some((pod) => isActive(pod) && !podStatusOf(pod).ready) ||
       objects.some(({ object: { spec, status } }) => spec?.replicas > (status?.readyReplicas ?? 0)),
   };
 }

@@ -1,7 +1,6 @@
 import type { PodSpec, ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
-import { type Inventory, podSpecOf } from '../objects.ts';
-import { selects } from '../../../../mistakes/spec/selects.ts';
+import { type Inventory, podSpecOf, selectsManifest } from '../objects.ts';
 
 export interface Workload {
   /** `namespace/name`. */
@@ -22,6 +21,6 @@ export function workloadsOf(inventory: Inventory): Workload[] {
   return inventory.objects.flatMap((object) => {
     const spec = podSpecOf(object);
     if (!spec?.containers) return [];
-    return { id: idOf(object), object, spec, services: services.filter((one) => selects(one, object)) };
+    return { id: idOf(object), object, spec, services: services.filter((one) => selectsManifest(one, object)) };
   });
 }

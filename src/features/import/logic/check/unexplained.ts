@@ -9,11 +9,11 @@ import {
   selectedBy,
   lacksFiles,
   creatorsOf,
-  isTrue,
   refusalOf,
   type Workload,
   workloadsIn,
 } from '../../../../mistakes/workloads.ts';
+import { isReady, isTrue } from '../../../../read-cluster/objects.ts';
 import { findCondition } from '../../../../simulation/apimachinery/conditions.ts';
 import { containersOf } from '../objects.ts';
 import type { AppOutcome } from '../types.ts';
@@ -38,7 +38,7 @@ function failureOf(cluster: Cluster, workload: Workload): Omit<Failure, 'sides'>
   if (!trouble || (object.kind === 'CronJob' && !exit && !trouble.message)) return undefined;
   const probe = cluster.warningsOf(trouble.pod).find(({ message }) => /^(Liveness|Startup)/.test(message));
   // A client that restarts until its server is up has recovered.
-  if (isTrue(trouble.pod, 'Ready')) return probe && { symptom: 'restarts', detail: probe.message };
+  if (isReady(trouble.pod)) return probe && { symptom: 'restarts', detail: probe.message };
   return {
     symptom: trouble.symptom,
     detail: detail?.replace(/ preemption:.*/, ''),

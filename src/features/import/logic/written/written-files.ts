@@ -19,9 +19,8 @@ import type { Release } from '../../../../simulation/versions/index.ts';
 import { setScope } from '../admit.ts';
 import { gatewayObjects } from '../app/controllers.ts';
 import { standInReason } from '../app/images.ts';
-import { selects } from '../../../../mistakes/spec/selects.ts';
 import { idOf } from '../app/workloads.ts';
-import { type Inventory, podSpecOf } from '../objects.ts';
+import { type Inventory, podSpecOf, selectsManifest } from '../objects.ts';
 import { decodeAll, type Found, readObjects } from '../read.ts';
 import { placedContainers } from '../../../../mistakes/spec/references.ts';
 import { CLUSTER_TYPES } from '../secrets.ts';
@@ -251,8 +250,8 @@ export class WrittenFiles {
       .filter(({ spec }) => spec)
       .map((one) => ({ ...one, metadata: { namespace: 'default', ...one.metadata } }));
     const isOrphan = (service: KubeObject): boolean =>
-      lost.some((one) => selects(service, one)) &&
-      !inventory.objects.some((one) => podSpecOf(one) && selects(service, one));
+      lost.some((one) => selectsManifest(service, one)) &&
+      !inventory.objects.some((one) => podSpecOf(one) && selectsManifest(service, one));
     return {
       mistakes: this.mistakes,
       rejected: [...this.intended.values()].filter((name) => !this.applied.has(keyOf(name))),

@@ -1,9 +1,10 @@
 // Links the editor's lines to the cluster's objects, in both directions.
 import { createStore } from 'zustand/vanilla';
-import { splitObjectKey, store, type World } from '../../../../app/state/index.ts';
-import { lineageOf } from '../../../../app/views/drawing/workloads.ts';
+import { store, type World } from '../../../../app/state/index.ts';
 import { resourceOf } from '../../../../mistakes/cluster.ts';
 import type { Side } from '../../../../mistakes/model.ts';
+import { splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { lineageOf } from '../../../../read-cluster/owners.ts';
 import { locationOf } from '../../logic/check/places.ts';
 import type { ImportFile, ObjectName } from '../../logic/types.ts';
 import { findEntry, type Lines, type OutlineEntry } from '../../logic/written/outline.ts';

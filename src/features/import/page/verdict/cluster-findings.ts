@@ -4,13 +4,15 @@ import { isBehind } from '../../../../app/guide/status/diagnosis/mistakes.ts';
 import { warningsOf } from '../../../../app/guide/status/diagnosis/signs.ts';
 import { outOfServiceOffer } from '../../../../app/guide/status/out-of-service.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
-import { controllerOf, isReady, nodeNameOf, store } from '../../../../app/state/index.ts';
-import { keyOf, lineageOf, objectsOf } from '../../../../app/views/drawing/workloads.ts';
+import { store } from '../../../../app/state/index.ts';
 import { SYSTEM_NAMESPACE } from '../../../../mistakes/cluster.ts';
 import { findMistakes } from '../../../../mistakes/index.ts';
 import { byEvidence, objectsIn } from '../../../../mistakes/model.ts';
 import { selectedBy, WORKLOAD_KINDS } from '../../../../mistakes/workloads.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { isReady, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
+import { controllerOf, lineageOf, workloadKeyOf } from '../../../../read-cluster/owners.ts';
+import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { isSameObject } from '../../logic/written/outline.ts';
 import type { Run } from '../editor/last-run.ts';
 import { entryOf } from '../editor/link.ts';
@@ -75,7 +77,7 @@ function unreplacedFindings({ run, language }: Evidence): Finding[] {
   return ownObjects('pods', run).flatMap((pod) => {
     const values = { pods: pod.object.metadata.name!, name: nodeNameOf(pod), count: 1 };
     const node = world.object(`nodes/${values.name}`);
-    if (!isStateful(pod) || !pod.object.metadata.deletionTimestamp || !node || isReady(node)) return [];
+    if (!isStateful(pod) || !isTerminating(pod) || !node || isReady(node)) return [];
     return {
       offers: compact(outOfServiceOffer(values.name)),
       tone: 'bad',
@@ -90,7 +92,7 @@ function unreplacedFindings({ run, language }: Evidence): Finding[] {
 function restartFindings({ run, diagnosis }: Evidence, t: Texts): Finding[] {
   const { world } = store();
   const restarted = ownObjects('pods', run).filter((pod) => pod.pod!.restarts > 0 && isReady(pod));
-  return [...new Map(restarted.map((pod) => [lineageOf(world, pod).at(-1)!, pod]))]
+  return [...new Map(restarted.map((pod) => [workloadKeyOf(world, pod), pod]))]
     .filter(([workload]) => !diagnosis?.problems.some(({ keys }) => keys.includes(workload)))
     .map(
       ([
@@ -119,8 +121,7 @@ function overallFinding(
 ): Finding | false {
   const { world } = store();
   const all = ownObjects('pods', run).filter(
-    (pod) =>
-      (!pod.object.metadata.deletionTimestamp || isStateful(pod)) && !lineageOf(world, pod)[1]?.startsWith('jobs/'),
+    (pod) => (!isTerminating(pod) || isStateful(pod)) && !lineageOf(world, pod)[1]?.startsWith('jobs/'),
   );
   const pods = all.filter(({ object }) => object.status?.phase !== 'Succeeded');
   const counts = { count: pods.length, ready: pods.filter(isReady).length };

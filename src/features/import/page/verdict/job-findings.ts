@@ -2,10 +2,11 @@ import { compact } from '../../../../app/guide/document/model.ts';
 import { type Language, type Translate, translate } from '../../../../app/i18n/index.ts';
 import { statusesOf } from '../../../../read-cluster/containers.ts';
 import { kubectl } from '../../../../app/stage/interactions/actions.ts';
-import { conditionOf, namespaceFlag, type Store, type World } from '../../../../app/state/index.ts';
-import { ownerKeyOf, recordingOf } from '../../../../app/views/drawing/recording.ts';
-import { keyOf, objectsOf } from '../../../../app/views/drawing/workloads.ts';
+import { namespaceFlag, type Store, type World } from '../../../../app/state/index.ts';
+import { recordingOf } from '../../../../app/views/drawing/recording.ts';
 import type { ContainerReading, ObjectRecord } from '../../../../protocol/index.ts';
+import { conditionOf, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
+import { ownerKeyOf } from '../../../../read-cluster/owners.ts';
 import { importedObjects } from './applied.ts';
 import type { Finding } from './finding.ts';
 
@@ -21,7 +22,7 @@ function lastExitOf(world: World, job: string, hasFailed: boolean, atUs: number)
     for (const { record } of versions.toReversed())
       for (const { name, state, lastState } of (record ? statusesOf(record) : []).toReversed() as ContainerStatus[]) {
         const exit = state?.terminated ?? lastState?.terminated;
-        if (!exit || (exit.exitCode !== 0) !== hasFailed || record!.object.metadata.deletionTimestamp) continue;
+        if (!exit || (exit.exitCode !== 0) !== hasFailed || isTerminating(record!)) continue;
         const ended = recording
           .versions<ContainerReading>('readings', `${key}/${name}`, atUs)
           .findLast((one) => one.record?.exit?.code === exit.exitCode);

@@ -3,9 +3,12 @@ import { compact } from '../../../../app/guide/document/model.ts';
 import type { KnownProblem } from '../../../../app/guide/status/diagnosis/diagnoser.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
 import { shortPodName } from '../../../../app/stage/pod-view.ts';
-import { isReady, nodeNameOf, splitObjectKey, store } from '../../../../app/state/index.ts';
+import { store } from '../../../../app/state/index.ts';
 import type { Side } from '../../../../mistakes/model.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { hasPower } from '../../../../read-cluster/nodes.ts';
+import { isReady, splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import type { Run } from '../editor/last-run.ts';
 import { entryOf } from '../editor/link.ts';
 import { runWithStandIns } from './mistake-findings.ts';
@@ -49,8 +52,7 @@ function isControllerDown({ files }: Run): boolean {
   const pods = world.byResource
     .keys('pods')
     .filter((key) => key.startsWith('pods/ingress-nginx/') && !entryOf(world, key, files));
-  const answers = (pod: ObjectRecord): boolean =>
-    isReady(pod) && world.get('machines', nodeNameOf(pod))?.powered === true;
+  const answers = (pod: ObjectRecord): boolean => isReady(pod) && hasPower(world, nodeNameOf(pod));
   return pods.length > 0 && !pods.some((key) => answers(world.object(key)!));
 }
 

@@ -1,4 +1,6 @@
-import { isReady, nodeNameOf, type ObjectRecord, type Tables } from '../../../../protocol/index.ts';
+import type { ObjectRecord, Tables } from '../../../../protocol/index.ts';
+import { isReady, isTerminating } from '../../../../read-cluster/objects.ts';
+import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { isSelectorError, parseSelector } from '../../../../simulation/apimachinery/label-selector-parser.ts';
 import type { Query } from '../schema.ts';
 
@@ -83,7 +85,7 @@ export function selectObjects(tables: Tables, query: Query): ObjectRecord[] {
     (record) =>
       selector.matches(record.object.metadata.labels ?? {}) &&
       (node === undefined || matchesName(node, nodeNameOf(record))) &&
-      (ready === undefined || ready === (isReady(record) && !record.object.metadata.deletionTimestamp)) &&
+      (ready === undefined || ready === (isReady(record) && !isTerminating(record))) &&
       (status === undefined || status.split('|').includes(statusOf(record))),
   );
 }
