@@ -1,12 +1,13 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
+import { LanguageButton } from './LanguageButton.tsx';
 import type { PageActions } from './palette/choice.ts';
 import { store, useLocked, type Theme } from '../state/index.ts';
 import { ColumnToggle } from './column/ColumnToggle.tsx';
 import { openRail, toggleColumn } from './column/panes.ts';
 import { Logo } from './Logo.tsx';
 import { Rail } from './rail/Rail.tsx';
-import { Button, Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
+import { Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
 import { isSingleFile, SINGLE_FILE } from '../ui/single-file.ts';
 import { systemTheme } from '../theme.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
@@ -54,26 +55,6 @@ export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
         <MoreMenu actions={actions} />
       </div>
     </Bar>
-  );
-}
-
-export function LanguageButton() {
-  const { t } = useTexts('shell');
-  const language = useStore(store().settings, (settings) => settings.language);
-  const change = (): void =>
-    store()
-      .settings.getState()
-      .change({ language: language === 'ko' ? 'en' : 'ko' });
-  return (
-    <Button
-      look="quiet"
-      className="top-bar__language"
-      aria-label={t('language')}
-      title={t('language')}
-      onClick={change}
-    >
-      <span lang={language === 'ko' ? 'en' : 'ko'} data-text={t('languageOther')} />
-    </Button>
   );
 }
 

@@ -1,11 +1,8 @@
 import { store } from '../state/index.ts';
 import { isPressedIn, useKeyBindings } from '../ui/index.ts';
+import { TAKES_SPACE } from '../ui/takes-letters.ts';
 import type { PageActions } from './palette/choice.ts';
 import { stepClock } from '../state/close-look.ts';
-
-/** Space activates or moves these. */
-export const TAKES_SPACE =
-  'button, a, summary, [role="button"], [role="tab"], [role="slider"], [role="separator"], [data-target]';
 
 const isReady = (): boolean => store().playback.getState().ready;
 

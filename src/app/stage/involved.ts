@@ -3,10 +3,10 @@ import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../protocol/index.ts';
 import { resourceOfKind } from '../../protocol/stage-subjects.ts';
 import { nodeNameOf } from '../../read-cluster/pods.ts';
+import { isRelated } from '../registry/attachments/related.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { refersTo, type PlaybackState, type World } from '../state/index.ts';
 import { useThrottled } from '../ui/index.ts';
-import { isRelated } from './pod-view.ts';
 
 /** Limits on what is examined, so that the cost doesn't grow with the cluster. */
 const [MAX_OBJECTS, MAX_NODES] = [60, 12];

@@ -3,7 +3,8 @@ import { useStore } from 'zustand';
 import { splitObjectKey } from '../../read-cluster/objects.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import type { World } from '../state/index.ts';
-import { fitsIn, textWidth } from './layout/names.ts';
+import { fitsIn } from './layout/names.ts';
+import { textWidth } from './layout/text-width.ts';
 import { workloadLabel } from './pod-view.ts';
 import { type Fits, sharedPrefix, shorten, shortNames } from './short-names.ts';
 

@@ -36,3 +36,7 @@ export function takesKey(event: KeyboardEvent): boolean {
   if (isIn(target, '.guide input[type="radio"]')) return !isPaging && !/^[a-z.`/?]$/i.test(key);
   return takesLetters(target) || (key.startsWith('Arrow') && isIn(target, ARROW_CONTROLS));
 }
+
+/** The elements that Space activates or moves. */
+export const TAKES_SPACE =
+  'button, a, summary, [role="button"], [role="tab"], [role="slider"], [role="separator"], [data-target]';

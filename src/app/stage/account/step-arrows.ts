@@ -2,7 +2,8 @@
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { bottomOf, type Point } from '../layout/geometry.ts';
 import type { Routes } from '../layout/route.ts';
-import { isServer, Lane } from '../travel/paths.ts';
+import { Lane } from '../travel/paths.ts';
+import { isServer } from '../travel/travelers.ts';
 
 export interface Arrow {
   readonly points: readonly Point[];

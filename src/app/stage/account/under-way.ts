@@ -2,7 +2,7 @@ import type { ActionRecord, Cargo, StepKind, WaitKind } from '../../../protocol/
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { lastAction } from '../../state/actions.ts';
 import type { Store, World } from '../../state/index.ts';
-import { leadsIn } from '../components/useActor.ts';
+import { leadsIn } from '../failures/outage.ts';
 import { shownTrips, travelUs } from '../travel/travelers.ts';
 import { stepOf } from './names.ts';
 import { isBlocked, isOmitted, listedSteps, listsWait, MAX_STEPS } from './steps.ts';

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { quietShop } from '../../../../tests/harness/quiet-shop.ts';
+import { isRelated } from '../../registry/attachments/related.ts';
 import { EtcdInside } from '../../registry/components/inside/EtcdInside.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
-import { isRelated } from '../pod-view.ts';
 import { AttachmentsContext, useAttachments } from './useAttachments.ts';
 
 function Attached() {

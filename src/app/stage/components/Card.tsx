@@ -6,8 +6,8 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useIsMarked } from '../account/marked.ts';
 import { LEAST_NUMBER_WIDTH, NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
 import { classNames } from '../class-names.ts';
-import { textWidth } from '../layout/names.ts';
 import { placeOf } from '../layout/route.ts';
+import { textWidth } from '../layout/text-width.ts';
 import { type ShownState, useSelected } from './useActor.ts';
 
 export interface CardProps {

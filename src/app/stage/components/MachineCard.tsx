@@ -4,8 +4,8 @@ import { useStore } from 'zustand';
 import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../class-names.ts';
-import { MONO_WIDTH } from '../layout/names.ts';
 import { NAME_INSET } from '../layout/node-card.ts';
+import { MONO_WIDTH } from '../layout/text-width.ts';
 import { NodeHeader } from '../nodes/NodeHeader.tsx';
 import { useSelected } from './useActor.ts';
 

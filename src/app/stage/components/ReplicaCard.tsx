@@ -10,12 +10,13 @@ import { ROLE_HEIGHT } from '../decisions/body.tsx';
 import { LeaseStatus, type LeaseProblem } from '../failures/AffectedStatus.tsx';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useHasLostLease } from '../failures/lost-lease.ts';
+import { leadsIn } from '../failures/outage.ts';
 import { useApiOutage, useOutage } from '../failures/useOutage.ts';
-import { textWidth } from '../layout/names.ts';
 import { placeOf } from '../layout/route.ts';
+import { textWidth } from '../layout/text-width.ts';
 import { Card, CARD_HEAD, ROOMY } from './Card.tsx';
 import { Work, type ComponentCardProps } from './ComponentCard.tsx';
-import { leadsIn, useActorState } from './useActor.ts';
+import { useActorState } from './useActor.ts';
 import { useActorVersion, VERSION_TAG_WIDTH, VersionTag } from './VersionTag.tsx';
 
 /** The widths of a card's padding, the leader's tag and a countdown, in pixels. */

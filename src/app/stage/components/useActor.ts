@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { ActorRecord, ActorState } from '../../../protocol/index.ts';
+import type { ActorState } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isHighlighted } from '../../state/index.ts';
 
@@ -11,12 +11,6 @@ export function useActorState(id: string): ShownState {
   const isConcealed = useStore(concealment.isOn);
   const missing = useStore(topology, (cluster) => (isConcealed ? 'running' : cluster?.bare ? 'absent' : 'stopped'));
   return useStore(world.cell('actors', id), (record) => record?.state ?? missing);
-}
-
-/** Whether an instance is running and holds the leader Lease. Undefined if the component has no leader election. */
-export function leadsIn(record: ActorRecord | undefined): boolean | undefined {
-  const { inspection, state } = record ?? {};
-  return inspection && 'leader' in inspection ? inspection.leader === true && state === 'running' : undefined;
 }
 
 /** Whether the guide's step names an object, or the pointer is on its name. */

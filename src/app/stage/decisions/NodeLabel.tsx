@@ -4,7 +4,7 @@ import { parseReason } from '../../../read-cluster/scheduler-message.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../class-names.ts';
-import type { Rect } from '../layout/layout.ts';
+import type { Rect } from '../layout/geometry.ts';
 import { NODE_ROW, nodeRegions, type CardShape } from '../layout/node-card.ts';
 import { useKubeletText } from './useKubeletText.ts';
 import { VerdictsContext } from './useVerdicts.ts';

@@ -8,7 +8,7 @@ import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import { targetAttribute } from '../interactions/targets.ts';
 import { LayersContext } from '../layers/layers.ts';
-import { textWidth } from '../layout/names.ts';
+import { textWidth } from '../layout/text-width.ts';
 import { useHover } from '../useHover.ts';
 import { NamesContext } from '../useNames.ts';
 import { colorFor, workloadStyle } from '../workload-colors.ts';

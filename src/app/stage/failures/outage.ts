@@ -1,4 +1,4 @@
-import { inspectionOf, type ActorRecord } from '../../../protocol/index.ts';
+import { type ActorRecord, inspectionOf } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import type { ClusterReader } from '../../../read-cluster/reader.ts';
@@ -240,3 +240,9 @@ function unserved(
 /** The start and end of a wait, or an empty object if it is over. */
 const during = (fromUs: number, untilUs: number, nowUs: number): Pick<Outage, 'fromUs' | 'untilUs'> =>
   nowUs < untilUs ? { fromUs, untilUs } : {};
+
+/** Whether an instance is running and holds the leader Lease. Undefined if the component has no leader election. */
+export function leadsIn(record: ActorRecord | undefined): boolean | undefined {
+  const { inspection, state } = record ?? {};
+  return inspection && 'leader' in inspection ? inspection.leader === true && state === 'running' : undefined;
+}

@@ -1,12 +1,14 @@
-import { podCodes } from '../../../protocol/index.ts';
+import { type PodFamily, podCodes } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { viewUs, type Store } from '../../state/index.ts';
+import { isLostState, moodOf, type NodeMood, toneOfMood } from '../../state/large-cluster/node-mood.ts';
 import { daemonsOf } from '../layout/route.ts';
-import { shortPodName, stripeOfFamily } from '../pod-view.ts';
+import { shortPodName } from '../pod-view.ts';
 import { shorten } from '../short-names.ts';
+import { HUES } from '../workload-colors.ts';
 import { visitCells, type Camera, type Scene } from './camera.ts';
-import { isLostState, moodOf, toneOfCode, toneOfMood, type NodeMood } from './colours.ts';
+import { toneOfCode } from './colours.ts';
 import { lettersOn, type CellLook } from './levels.ts';
 
 /** The sizes, in screen pixels, from which a pod shows its name and its status text. */
@@ -208,4 +210,14 @@ function bar(
   context.fillStyle = css['ink-soft']!;
   context.font = `10px ${css['font-sans']}`;
   context.fillText(name, x, y + 6);
+}
+
+/** The color index of a pod in a large cluster, where only its family is known. */
+const stripeOfFamily = (family: PodFamily | undefined): number | undefined =>
+  family === undefined || family.root === '' ? undefined : hash(family.root) % HUES;
+
+function hash(text: string): number {
+  let value = 0x811c9dc5;
+  for (let index = 0; index < text.length; index++) value = Math.imul(value ^ text.charCodeAt(index), 0x01000193);
+  return (value ^ (value >>> 15)) >>> 0;
 }

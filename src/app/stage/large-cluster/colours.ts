@@ -1,4 +1,5 @@
-import { nodeBits, podCodes } from '../../../protocol/index.ts';
+import { podCodes } from '../../../protocol/index.ts';
+import type { NodeMood } from '../../state/large-cluster/node-mood.ts';
 import type { Tone } from '../../ui/index.ts';
 
 /** The tone of each `PodCode`. */
@@ -8,10 +9,6 @@ export const toneOfCode: readonly Tone[] = Object.entries(podCodes).reduce<Tone[
       Tone | undefined) ?? 'wait';
   return tones;
 }, []);
-
-/** Whether a node is powered off or its status is Unknown. */
-export const isLostState = (state: number): boolean =>
-  (state & nodeBits.off) !== 0 || (state & nodeBits.readiness) === nodeBits.unknown;
 
 type Rgb = readonly [number, number, number];
 const tones: readonly Tone[] = ['ok', 'wait', 'bad', 'lost', 'done'];
@@ -31,25 +28,6 @@ export interface Colours {
   /** The background of a healthy node, from zoomed out to zoomed in. */
   readonly blends: Uint32Array;
   readonly bad: number;
-}
-
-/** The node states that are distinguished when zoomed out. */
-export type NodeMood = 'well' | 'joining' | 'cordoned' | 'notReady' | 'lost';
-
-export const toneOfMood: Readonly<Record<NodeMood, Tone>> = {
-  well: 'ok',
-  joining: 'wait',
-  cordoned: 'wait',
-  notReady: 'bad',
-  lost: 'lost',
-};
-
-export function moodOf(state: number): NodeMood {
-  const readiness = state & nodeBits.readiness;
-  if (isLostState(state)) return 'lost';
-  if (readiness === nodeBits.joining) return 'joining';
-  if (readiness === nodeBits.notReady) return 'notReady';
-  return (state & nodeBits.cordoned) !== 0 ? 'cordoned' : 'well';
 }
 
 const names = [

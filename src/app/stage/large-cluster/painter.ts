@@ -1,6 +1,6 @@
 import { pageState, type Store } from '../../state/index.ts';
+import type { Rect } from '../layout/geometry.ts';
 import { ZONE_TITLE } from '../layout/node-grid.ts';
-import type { Rect } from '../layout/layout.ts';
 import { presentedTextSize } from '../layout/viewport.ts';
 import type { Camera } from './camera.ts';
 import { Cards, type MoodWords } from './cards.ts';

@@ -1,6 +1,7 @@
 import { KINDS } from '../../../protocol/index.ts';
+import { isLostState, moodOf, type NodeMood } from '../../state/large-cluster/node-mood.ts';
 import { visitCells, type Camera, type Scene } from './camera.ts';
-import { BLENDS, isLostState, moodOf, SHADES, type NodeMood } from './colours.ts';
+import { BLENDS, SHADES } from './colours.ts';
 import { cornerOf, type Corner } from './corners.ts';
 import type { CellLook } from './levels.ts';
 import type { PodSprites } from './pod-sprites.ts';

@@ -1,7 +1,7 @@
 import { nodeBits, SEATS } from '../../../protocol/index.ts';
 import type { LargeCluster } from '../../state/index.ts';
+import type { Point, Rect } from '../layout/geometry.ts';
 import { cellAt, rectOf, type Cell, type NodeGrid } from '../layout/node-grid.ts';
-import type { Point, Rect } from '../layout/layout.ts';
 import { lookOf, placesFor, type CellLook } from './levels.ts';
 import type { Spot } from './view.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bottomOf, rightOf } from './geometry.ts';
-import { layoutStage, type LayoutInput, type Size } from './layout.ts';
+import { bottomOf, rightOf, type Size } from './geometry.ts';
+import { layoutStage, type LayoutInput } from './layout.ts';
 import { nodeRegions } from './node-card.ts';
 import { viewportOf } from './viewport.ts';
 

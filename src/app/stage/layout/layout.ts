@@ -29,8 +29,6 @@ import {
 } from './workers.ts';
 import { layoutPlayed, playedQueue, type PlayedCards } from './played.ts';
 
-export type { Point, Rect, Size } from './geometry.ts';
-
 /**
  * `auto` folds the control plane if the nodes are cramped, and `if-needed` only if they don't fit at all. `aside` is like
  * `auto`, but always folds it on a phone.

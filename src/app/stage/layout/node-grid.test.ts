@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { Size } from './geometry.ts';
 import { cellAt, neighbour, rectOf, type Cell, type NodeGrid } from './node-grid.ts';
-import { layoutStage, type Size } from './layout.ts';
+import { layoutStage } from './layout.ts';
 
 const workers = (count: number, zones: number) =>
   Array.from({ length: count }, (_, index) => ({ name: `node-${index + 1}`, zone: `zone-${index % zones}` }));

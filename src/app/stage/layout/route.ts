@@ -2,9 +2,9 @@ import type { MachineRecord } from '../../../protocol/index.ts';
 import { isExternalEtcd, isEtcd, type ApiServer } from './control-plane.ts';
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from './geometry.ts';
 import type { Layout } from './layout.ts';
-import { MONO_WIDTH } from './names.ts';
 import { nameInset, nodeRegions, pathInNode, portOf } from './node-card.ts';
 import type { GridZone } from './node-grid.ts';
+import { MONO_WIDTH } from './text-width.ts';
 
 /** The path of a message: its points, and the distance from the start to each. */
 export interface Route {

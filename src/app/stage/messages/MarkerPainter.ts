@@ -1,6 +1,7 @@
 import type { LinkRate, MessageRecord, SpanRecord } from '../../../protocol/index.ts';
 import { viewUs, type Store, type Scene } from '../../state/index.ts';
-import type { Layout, Point } from '../layout/layout.ts';
+import type { Point } from '../layout/geometry.ts';
+import type { Layout } from '../layout/layout.ts';
 import { pointAlong, startOfRoute, type Route, type Routes } from '../layout/route.ts';
 import { AMONG_NODES } from '../large-cluster/levels.ts';
 import { isCrowded } from '../nodes/crowd.ts';

@@ -13,9 +13,9 @@ import { useHasCloud } from '../cloud/useCloud.ts';
 import { useShownVersion, VERSION_TAG_WIDTH, VersionTag } from '../components/VersionTag.tsx';
 import { Countdown } from '../failures/Countdown.tsx';
 import { movablePods, type NodeFailure } from '../failures/node-failure.ts';
-import type { Rect } from '../layout/layout.ts';
-import { MONO_WIDTH, textWidth } from '../layout/names.ts';
+import type { Rect } from '../layout/geometry.ts';
 import { NAME_INSET, nameInset } from '../layout/node-card.ts';
+import { MONO_WIDTH, textWidth } from '../layout/text-width.ts';
 import { LeaseRing } from './LeaseRing.tsx';
 
 interface NodeHeaderProps {

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
-import type { Size } from '../layout/layout.ts';
+import type { Size } from '../layout/geometry.ts';
 import { PodField } from './PodField.tsx';
 
 const TITLE_WIDTH = 104;

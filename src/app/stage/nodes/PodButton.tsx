@@ -4,11 +4,11 @@ import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts'
 import { describePod, podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { isStaticPod } from '../../../read-cluster/pods.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
+import { isRelated } from '../../registry/attachments/related.ts';
 import { refersTo, type Cell, type World } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useWorkloadStyle, versionOf } from '../workload-colors.ts';
 import { targetAttribute } from '../interactions/targets.ts';
-import { isRelated } from '../pod-view.ts';
 import { NewBadge } from './NewBadge.tsx';
 import { PodFace, type Translate } from './PodFace.tsx';
 import { useAppStore } from '../../registry/components/use-app-store.ts';

@@ -15,7 +15,7 @@ import { PodMarkBadge } from '../attachments/PodMarkBadge.tsx';
 import { DEFAULT_TOLERATION_US, tolerationOf } from '../failures/node-failure.ts';
 import { LayersContext } from '../layers/layers.ts';
 import { clamp } from '../layout/geometry.ts';
-import { MONO_WIDTH, textWidth } from '../layout/names.ts';
+import { MONO_WIDTH, textWidth } from '../layout/text-width.ts';
 import { nameParts, workloadLabel } from '../pod-view.ts';
 import { NamesContext } from '../useNames.ts';
 import { cpuText, queueText } from './pod-load.ts';

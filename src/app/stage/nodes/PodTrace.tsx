@@ -1,6 +1,6 @@
 import { useContext } from 'react';
 import { nameOf } from '../account/names.ts';
-import { textWidth } from '../layout/names.ts';
+import { textWidth } from '../layout/text-width.ts';
 import { useMotion, type Motion } from '../motion.ts';
 import { shortPodName, briefNameOf } from '../pod-view.ts';
 import type { PodButtonProps } from './PodButton.tsx';

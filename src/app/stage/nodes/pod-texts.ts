@@ -3,7 +3,7 @@ import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { ownLabels } from '../../registry/attachments/index.ts';
 import type { Layers } from '../layers/layers.ts';
-import { textWidth } from '../layout/names.ts';
+import { textWidth } from '../layout/text-width.ts';
 import { shorten } from '../short-names.ts';
 import { versionOf } from '../workload-colors.ts';
 

@@ -8,7 +8,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { LayersContext } from '../layers/layers.ts';
-import { textWidth } from '../layout/names.ts';
+import { textWidth } from '../layout/text-width.ts';
 import { BESIDE_SERVICE_NAME } from '../layout/traffic.ts';
 import { useHover } from '../useHover.ts';
 import { useEndpoints } from './useEndpoints.ts';

@@ -2,6 +2,7 @@ import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
 import { BAR_US, sumOf, type Mark } from './request-outcomes.ts';
 import { countOf, sumText } from './response-times.ts';
+import './strip.css';
 import { lazy } from '../../ui/lazy.tsx';
 
 const RequestCard = lazy(() => import('./RequestCard.tsx').then((module) => module.RequestCard));

@@ -3,8 +3,6 @@ import { serverNameWidth } from '../layout/control-plane.ts';
 import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect, type Size } from '../layout/geometry.ts';
 import { placeOf, type Routes } from '../layout/route.ts';
 
-export const isServer = (actor: string): boolean => actor.endsWith('/kube-apiserver');
-
 /** The API server's lane and its clients, as one server's travelers see them. */
 export class Lane {
   readonly rect: Rect;

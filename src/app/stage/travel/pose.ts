@@ -2,7 +2,8 @@
 import { DELIVERY, legAt, type MessageRecord, type TripRecord } from '../../../protocol/index.ts';
 import type { Point } from '../layout/geometry.ts';
 import { pointAlong, routeThrough, startOfRoute } from '../layout/route.ts';
-import { isServer, type Lane } from './paths.ts';
+import type { Lane } from './paths.ts';
+import { isServer } from './travelers.ts';
 
 export interface Pose {
   readonly at: Point;

@@ -126,3 +126,5 @@ export function usesLane(store: Store): boolean {
   const isUnderWay = action && !action.result && action.params['fault'] === undefined && store.motion.drawn.trips;
   return isUnderWay || store.highlight.getState().selectedStep !== undefined || travelersOf(store).length > 0;
 }
+
+export const isServer = (actor: string): boolean => actor.endsWith('/kube-apiserver');

@@ -1,13 +1,13 @@
 // The numbered arrows.
 import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf, rightOf } from '../../stage/layout/geometry.ts';
+import { isServer } from '../../stage/travel/travelers.ts';
 import { componentOf } from '../../state/story-steps.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { CreationFacts, CreationStep } from './facts.ts';
 import type { Plan, Shape } from './plan.ts';
-import { isServer } from '../../stage/travel/paths.ts';
 
 interface Arrow {
   readonly from: Point;

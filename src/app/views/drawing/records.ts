@@ -1,5 +1,3 @@
-// Small readings of objects that several views need.
-
 export const objectTarget = (key: string) => ({ kind: 'object', key }) as const;
 
 /** A text as one line, cut to a length that is cheap to measure. */

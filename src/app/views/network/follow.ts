@@ -2,11 +2,12 @@
 import type { FollowedRequest } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { hopsOf, ipOf, mainOf } from '../../../read-cluster/traced-requests.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { isAboutEndpoints } from './draw-endpoints.ts';
 import { isAboutRules } from './draw-proxy.ts';
-import { hopsOf, ipOf, mainOf, outcomeOf, titleOf } from './requests.ts';
+import { outcomeOf, titleOf } from './requests.ts';
 
 export interface Following {
   /** Undefined while the view shows an overview, such as the ways in to a Service. */

@@ -10,12 +10,6 @@ import {
 import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
-import { formatSpan, formatVirtual, translate } from '../../i18n/index.ts';
-import { nameParts, shortPodName } from '../../stage/pod-view.ts';
-import type { Tone } from '../../ui/index.ts';
-import type { Snapshot } from '../drawing/snapshot.ts';
-import type { Journey, Peer, Station, Step, Table } from './model.ts';
-import { Past } from './past.ts';
 import {
   askedName,
   hopsOf,
@@ -23,12 +17,16 @@ import {
   isResolved,
   mainOf,
   onwardOf,
-  outcomeOf,
   portOf,
   questionOf,
-  senderOf,
-  titleOf,
-} from './requests.ts';
+} from '../../../read-cluster/traced-requests.ts';
+import { formatSpan, formatVirtual, translate } from '../../i18n/index.ts';
+import { nameParts, shortPodName } from '../../stage/pod-view.ts';
+import type { Tone } from '../../ui/index.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import type { Journey, Peer, Station, Step, Table } from './model.ts';
+import { Past } from './past.ts';
+import { outcomeOf, senderOf, titleOf } from './requests.ts';
 import { endpointRows, namesTable, policyTable, routesTable, rulesTable } from './tables.ts';
 
 const SERVICE_NETWORK = /^10\.(9[6-9]|10\d|11[01])\./;

@@ -3,12 +3,12 @@ import type { FollowedPacket, ObjectRecord, ProxyRoute, ServiceRules } from '../
 import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { Selector } from '../../../read-cluster/selectors.ts';
+import { ipOf, isResolved, portOf, questionOf } from '../../../read-cluster/traced-requests.ts';
 import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
 import { translate } from '../../i18n/index.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { Row, Table } from './model.ts';
 import type { Past } from './past.ts';
-import { ipOf, isResolved, portOf, questionOf } from './requests.ts';
 
 export function rulesTable(node: string, mode: ServiceRules['mode'] | undefined, rest: Partial<Table>): Table {
   const t = translate('networkView');

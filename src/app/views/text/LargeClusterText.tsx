@@ -2,9 +2,9 @@ import { nodeBits } from '../../../protocol/index.ts';
 import type { NodeHealth } from '../../../read-cluster/nodes.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, type LargeCluster } from '../../state/index.ts';
+import { moodOf, toneOfMood } from '../../state/large-cluster/node-mood.ts';
 import { StatusDot } from '../../ui/index.ts';
 import { explain } from '../../stage/interactions/actions.ts';
-import { moodOf, toneOfMood } from '../../stage/large-cluster/colours.ts';
 
 /** The maximum number of nodes that are listed per zone. */
 const MOST_NODES = 40;

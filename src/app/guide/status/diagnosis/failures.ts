@@ -1,9 +1,9 @@
 // Collects the failed requests that the diagnosis explains.
 import type { FollowedRequest, RequestRecord, TallyRecord } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
+import { mainOf } from '../../../../read-cluster/traced-requests.ts';
 import { failingShare, RECENT_US } from '../../../stage/traffic/request-outcomes.ts';
 import { detailsOf, type Store } from '../../../state/index.ts';
-import { mainOf } from '../../../views/network/requests.ts';
 import type { StatusFacts } from '../facts.ts';
 import { workloadCalls } from '../../../state/calls.ts';
 import { calledBy, hasFailed, stopOfTally, stopOfTrace, withDeadEndpoints, type Stop } from './request-signs.ts';

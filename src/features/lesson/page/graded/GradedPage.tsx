@@ -1,12 +1,12 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { LanguageButton } from '../../../../app/shell/LanguageButton.tsx';
 import { store } from '../../../../app/state/index.ts';
 import { canSaveWork } from '../../../../app/state/stored-work.ts';
 import { contributions } from '../../../../app/registry/feature/index.ts';
 import { Notices } from '../../../../app/shell/Notices.tsx';
 import { OpenDialog } from '../../../../app/shell/OpenDialog.tsx';
-import { LanguageButton } from '../../../../app/shell/TopBar.tsx';
 import { usePageActions } from '../../../../app/shell/usePageActions.ts';
 import { useScreen } from '../../../../app/shell/useScreen.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';

@@ -1,7 +1,7 @@
+import { LanguageButton } from '../../../../../app/shell/LanguageButton.tsx';
 import type { ShopEntry, ShopsView } from '../../../../../protocol/class-shops.ts';
 import type { Student } from '../../../../../protocol/index.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
-import { LanguageButton } from '../../../../../app/shell/TopBar.tsx';
 import { MAX_SHOPS } from '../../../logic/shops/rounds.ts';
 import { Countdown, Happening, Loading, Reason, RoundLabel, Status } from '../parts.tsx';
 import { Placement, PodLegend } from '../Placement.tsx';
