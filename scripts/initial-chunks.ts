@@ -24,6 +24,6 @@ export const initialChunks: Rolldown.CodeSplittingGroup[] = [
     name: (id, graph) => (isLoadedBy('index.html', id, graph) ? 'page' : null),
     tags: ['$initial'],
     priority: 1,
-    test: /src\/(app\/(?!i18n\/)[a-z]+|features\/[a-z]+\/page)\//,
+    test: /src\/(app\/(?!i18n\/)[a-z-]+|features\/[a-z]+\/page)\//,
   },
 ];

@@ -32,7 +32,7 @@ import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import { loadTypefaces } from './app/ui/typefaces.ts';
 import { applyTheme } from './app/theme.ts';
-import { contributions, registerFeatures } from './app/registry/feature/index.ts';
+import { contributions, registerFeatures } from './app/feature-api/index.ts';
 import { openAddress } from './app/shell/links/open-address.ts';
 import { admitsSession, sessionOf } from './app/shell/links/sessions.ts';
 import { onFailedDownload } from './app/ui/lazy.tsx';

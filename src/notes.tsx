@@ -6,7 +6,7 @@ import { createRoot } from 'react-dom/client';
 import { changeLanguage, translate } from './app/i18n/index.ts';
 import { applyTheme } from './app/theme.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
-import type { NotesWindow } from './app/registry/feature/notes-window.ts';
+import type { NotesWindow } from './app/feature-api/notes-window.ts';
 
 Object.assign(globalThis, { __webpack_nonce__: styleNonce });
 

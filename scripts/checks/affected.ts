@@ -20,7 +20,7 @@ const CONTROLLER = /^src\/simulation\/components\/(kube-controller-manager\/[^/]
 
 /** These list every controller, plugin or view. Code that imports a list says little about one of its entries. */
 const LISTS = [
-  'src/app/views/frame/registry.ts',
+  'src/app/views/registry.ts',
   'src/simulation/components/kube-controller-manager/controllers.ts',
   'src/simulation/components/kube-scheduler/plugins/registry.ts',
 ];

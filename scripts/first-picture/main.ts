@@ -6,7 +6,7 @@ import { setImmediate as nextTask, setTimeout as sleep } from 'node:timers/promi
 import { pathToFileURL } from 'node:url';
 import { shell as en } from '../../src/app/i18n/en/shell.ts';
 import { shell as ko } from '../../src/app/i18n/ko/shell.ts';
-import type { Size } from '../../src/app/stage/layout/geometry.ts';
+import type { Size } from '../../src/app/kit/look/geometry.ts';
 import { styleNonce } from '../../src/app/ui/style-nonce.ts';
 import type { Axis, Sample } from './fluid.ts';
 import { Markup } from './markup.ts';

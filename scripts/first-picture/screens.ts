@@ -1,4 +1,4 @@
-import type { Size } from '../../src/app/stage/layout/geometry.ts';
+import type { Size } from '../../src/app/kit/look/geometry.ts';
 import { breakpoints } from '../../src/app/ui/breakpoints.ts';
 
 /** The first and last size, and the distance between samples. */

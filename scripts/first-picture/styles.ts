@@ -7,8 +7,8 @@ import {
   TOP_MARGIN,
   viewportOf,
   type Viewport,
-} from '../../src/app/stage/layout/viewport.ts';
-import type { Size } from '../../src/app/stage/layout/geometry.ts';
+} from '../../src/app/kit/look/viewport.ts';
+import type { Size } from '../../src/app/kit/look/geometry.ts';
 import { screens, type Screen } from './screens.ts';
 
 /** How the demo shop divides a stage. */

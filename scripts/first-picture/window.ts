@@ -1,6 +1,6 @@
 // Gives the built page enough of a browser to render once. The build can't rely on a real one being installed.
 import { JSDOM } from 'jsdom';
-import type { Size } from '../../src/app/stage/layout/geometry.ts';
+import type { Size } from '../../src/app/kit/look/geometry.ts';
 
 const sizes = { window: { width: 0, height: 0 }, stage: { width: 0, height: 0 } };
 const resizeListeners = new Set<() => void>();

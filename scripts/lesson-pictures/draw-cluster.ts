@@ -1,10 +1,10 @@
 // The page's Cluster view is made of React components. This draws its layout as a still `Drawing`.
 import { Users } from 'lucide-react';
 import { translate } from '../../src/app/i18n/index.ts';
-import { componentsAt } from '../../src/app/registry/components/index.ts';
+import { componentsAt } from '../../src/app/kit/components/index.ts';
 import { workloadsOf } from '../../src/app/stage/desired-state/workloads.ts';
 import { parseCardId } from '../../src/app/stage/layout/control-plane.ts';
-import { bottomOf, centerOf, rightOf } from '../../src/app/stage/layout/geometry.ts';
+import { bottomOf, centerOf, rightOf } from '../../src/app/kit/look/geometry.ts';
 import { layoutStage, type Layout } from '../../src/app/stage/layout/layout.ts';
 import { endpointsOf } from '../../src/read-cluster/endpoints.ts';
 import { refersTo } from '../../src/app/state/highlight.ts';

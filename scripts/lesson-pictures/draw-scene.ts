@@ -1,4 +1,4 @@
-import { isRouter } from '../../src/app/registry/routing/status.ts';
+import { isRouter } from '../../src/app/kit/routing/status.ts';
 import { appFigure } from '../../src/app/views/app/figure.ts';
 import { appFacts } from '../../src/app/views/app/facts.ts';
 import { appViewTexts } from '../../src/app/views/app/text/index.ts';

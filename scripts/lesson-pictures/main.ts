@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/texts.ts';
-import { colorsOf } from '../../src/app/stage/workload-colors.ts';
+import { colorsOf } from '../../src/app/kit/look/workload-colors.ts';
 import { readCourse, type CourseLesson } from '../lesson-pages/course.ts';
 import { pictureName } from '../lesson-pages/pictures.ts';
 import { drawScene, viewTexts } from './draw-scene.ts';

@@ -1,7 +1,7 @@
 // Renders a `Drawing` as an SVG file. Boxes, text and pods are HTML in the page, so they have their SVG form here.
 import type { ReactNode, SVGProps } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import type { Colors } from '../../src/app/stage/workload-colors.ts';
+import type { Colors } from '../../src/app/kit/look/workload-colors.ts';
 import { sizeOf } from '../../src/app/views/drawing/measure.ts';
 import type { Drawing, Font, Item, PodItem, ShapeItem, Style } from '../../src/app/views/drawing/model.ts';
 import { cssPaint, line, outline, RADIUS, svgStyle } from '../../src/app/views/drawing/paths.tsx';

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
-import { runFault } from './registry/faults/index.ts';
+import { runFault } from './kit/faults/index.ts';
 import { isStill, store } from './state/index.ts';
 
 /** The buttons that the first screen asks the user to click. */

@@ -1,4 +1,4 @@
-import type { Feature } from '../app/registry/feature/feature.ts';
+import type { Feature } from '../app/feature-api/feature.ts';
 import { classroomFeature } from './classroom/feature.ts';
 import { drillFeature } from './drill/feature.ts';
 import { experimentsFeature } from './experiments/feature.ts';

@@ -97,6 +97,6 @@ test('FIDELITY.md lists the current Support declarations (to update it, run node
 
 test('MODULES.md lists every module of the page', () => {
   const page = read('docs/MODULES.md');
-  const modules = importTable.flatMap(({ room }) => /^app\/([a-z0-9]+)/.exec(room)?.[1] ?? []);
+  const modules = importTable.flatMap(({ room }) => /^app\/([a-z0-9-]+)/.exec(room)?.[1] ?? []);
   expect(modules.filter((name) => !page.includes(`\`${name}\``) && !page.includes(`\`${name}/*\``))).toEqual([]);
 });

@@ -23,11 +23,9 @@ const editor = ['codemirror', '@codemirror', '@lezer', '@replit/codemirror-vim']
 const charts = ['d3-scale', 'd3-shape', '@tanstack/react-virtual'];
 const terminal = ['@xterm', 'xterm-readline', 'dompurify'];
 const onNode = ['features/*/logic', 'hosts/node', 'session/**', 'simulation/cluster', 'protocol', 'yaml'];
-const view = [
-  'app/registry/feature',
-  'app/registry/faults',
-  'app/registry/routing',
-  'app/registry/stand-ins',
+const base = [
+  'app/feature-api',
+  'app/state/hooks',
   'app/state/session',
   'app/state',
   'app/ui',
@@ -37,6 +35,17 @@ const view = [
   // Quantities and selectors mean the same on the page as in the simulation.
   'simulation/apimachinery',
 ];
+
+/** What the stage, the views, the guide and the panels build on. */
+const view = [...base, 'app/kit/**'];
+const drawnView = [...view, 'app/views/drawing', 'yaml'];
+/** The views that reuse parts of other views. */
+const borrowedViews = {
+  creation: ['data', 'node'],
+  webhook: ['data'],
+  dns: ['data', 'pod', 'capacity', 'network'],
+  queue: ['data', 'pod', 'capacity', 'network'],
+};
 
 /** The first room that a file's folder matches is its room: the particular stands before the general. */
 export const importTable: readonly Room[] = [
@@ -140,7 +149,7 @@ export const importTable: readonly Room[] = [
   { room: 'features/*/server', mayImport: onNode, packages: ['node:', 'hono', '@hono/node-server', 'zod'] },
   // The descriptors, and their registry.
   { room: 'features/*', mayImport: ['features/*/page', 'features/*/text', 'app/**'], packages: ['react', 'zustand'] },
-  { room: 'features', mayImport: ['features/*'], typesOnly: ['app/registry/feature'], packages: [] },
+  { room: 'features', mayImport: ['features/*'], typesOnly: ['app/feature-api'], packages: [] },
   {
     room: 'hosts/worker',
     mayImport: ['session/**', 'simulation/cluster', 'protocol'],
@@ -155,14 +164,15 @@ export const importTable: readonly Room[] = [
   { room: 'app/i18n', mayImport: ['protocol/korean', 'protocol/time.ts'], packages: ['i18next', 'react'] },
   { room: 'app/ui', mayImport: ['app/i18n'], typesOnly: ['read-cluster'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
+  { room: 'app/state/hooks', mayImport: ['app/state', 'protocol'], packages: ['react', 'zustand'] },
   {
     room: 'app/state',
-    mayImport: ['app/state/session', 'protocol', 'read-cluster', 'simulation/apimachinery'],
+    mayImport: ['app/state/hooks', 'app/state/session', 'protocol', 'read-cluster', 'simulation/apimachinery'],
     packages: ['zustand'],
   },
   // The `Feature` type describes what a feature adds to every part of the page.
   {
-    room: 'app/registry/feature',
+    room: 'app/feature-api',
     mayImport: ['app/i18n'],
     typesOnly: [
       'app',
@@ -176,11 +186,7 @@ export const importTable: readonly Room[] = [
     ],
     packages: ['react'],
   },
-  { room: 'app/registry/components', mayImport: view, packages: ui },
-  { room: 'app/registry/stand-ins', mayImport: view, packages: ui },
-  { room: 'app/registry/routing', mayImport: view, packages: [] },
-  { room: 'app/registry/attachments', mayImport: view, packages: types },
-  { room: 'app/registry/faults', mayImport: [...view, 'app/registry/components'], packages: [] },
+  { room: 'app/kit/*', mayImport: view, packages: [...ui, '@xyflow'] },
   {
     room: 'app/export',
     mayImport: [...view, 'yaml'],
@@ -188,60 +194,25 @@ export const importTable: readonly Room[] = [
   },
   { room: 'app/search', mayImport: [], packages: ['minisearch'] },
   { room: 'app/guide/glossary', mayImport: ['app/search', 'app/ui', 'app/i18n'], packages: ui },
-  { room: 'app/stage/failures', mayImport: [...view, 'app/registry/components'], packages: ui },
-  {
-    room: 'app/stage',
-    mayImport: [...view, 'app/registry/components', 'app/registry/attachments', 'app/stage/failures'],
-    packages: [...ui, '@xyflow'],
-  },
-  {
-    room: 'app/views/explore',
-    mayImport: [...view, 'app/registry/components'],
-    packages: [...ui, '@xyflow', '@dagrejs/dagre'],
-  },
-  {
-    room: 'app/views/drawing',
-    mayImport: [...view, 'app/registry/components', 'app/stage'],
-    packages: [...ui, ...charts],
-  },
-  ...['app', 'data', 'capacity', 'network', 'history', 'control-plane', 'node', 'pod', 'versions'].map((name) => ({
+  { room: 'app/stage', mayImport: view, packages: [...ui, '@xyflow'] },
+  { room: 'app/views/drawing', mayImport: view, packages: [...ui, ...charts] },
+  { room: 'app/views/explore', mayImport: view, packages: [...ui, '@xyflow', '@dagrejs/dagre'] },
+  { room: 'app/views/app', mayImport: drawnView, packages: [...ui, '@dagrejs/dagre'] },
+  // The Capacity view runs the scheduler's plugins on the objects that the page has.
+  { room: 'app/views/capacity', mayImport: [...drawnView, 'simulation/cluster'], packages: ui },
+  ...Object.entries(borrowedViews).map(([name, others]) => ({
     room: `app/views/${name}`,
-    // The Capacity view runs the scheduler's plugins on the objects that the page has.
-    mayImport: [...view, 'app/registry/**', 'app/stage/**', 'app/views/drawing', 'yaml'].concat(
-      name === 'capacity' ? ['simulation/cluster'] : [],
-    ),
-    packages: [...ui, ...charts, ...(name === 'app' ? ['@dagrejs/dagre'] : [])],
-  })),
-  ...['dns', 'queue'].map((name) => ({
-    room: `app/views/${name}`,
-    mayImport: [
-      ...view,
-      'app/stage',
-      ...['drawing', 'data', 'pod', 'capacity', 'network'].map((one) => `app/views/${one}`),
-    ],
-    packages: [...ui],
-  })),
-  {
-    room: 'app/views/helm',
-    mayImport: [...view, 'app/registry/components', 'app/stage', 'app/views/drawing', 'yaml'],
+    mayImport: [...drawnView, ...others.map((other) => `app/views/${other}`)],
     packages: ui,
-  },
-  {
-    room: 'app/shell/rail',
-    mayImport: [...view, 'app/registry/components', 'app/stage/**', 'app/guide/**', 'app'],
-    packages: ui,
-  },
+  })),
+  { room: 'app/views/text', mayImport: [...drawnView, 'app/views'], packages: ui },
+  { room: 'app/views/*', mayImport: drawnView, packages: [...ui, ...charts] },
+  { room: 'app/views', mayImport: [...view, 'app/views/**'], packages: ui },
+  { room: 'app/view-frame', mayImport: [...view, 'app/stage', 'app/views', 'app/views/drawing'], packages: ui },
+  { room: 'app/shell/rail', mayImport: [...view, 'app/guide/**', 'app'], packages: ui },
   {
     room: 'app/shell/palette',
-    mayImport: [
-      ...view,
-      'app/registry/components',
-      'app/stage',
-      'app/shell/rail',
-      'app/shell/cluster-editor',
-      'app/guide/glossary',
-      'app/search',
-    ],
+    mayImport: [...view, 'app/shell/rail', 'app/shell/cluster-editor', 'app/guide/glossary', 'app/search'],
     packages: [...ui, 'cmdk'],
   },
   { room: 'app/shell/cluster-editor', mayImport: [...view, 'app/panels', 'yaml'], packages: [...ui, ...editor] },
@@ -249,9 +220,7 @@ export const importTable: readonly Room[] = [
     room: 'app/panels/*',
     mayImport: [
       ...view,
-      'app/registry/components',
       'app/guide/glossary',
-      'app/stage/failures',
       'app/panels',
       'app/panels/terminal',
       'app/export',
@@ -269,17 +238,10 @@ export const importTable: readonly Room[] = [
   },
   {
     room: 'app/guide/status',
-    mayImport: [
-      ...view,
-      'app/guide/document',
-      'app/registry/**',
-      'app/stage/**',
-      'app/views/drawing',
-      'app/views/network',
-      'mistakes',
-    ],
+    mayImport: [...view, 'app/guide/document', 'mistakes'],
     packages: [...ui],
   },
+  { room: 'app/guide', mayImport: [...view, 'app/guide/**'], packages: ui },
   {
     room: 'app',
     mayImport: ['app/**', 'embed', 'protocol', 'read-cluster'],

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { textWidth } from '../../src/app/stage/layout/text-width.ts';
+import { textWidth } from '../../src/app/kit/look/text-width.ts';
 import { Kubeglass, type View } from './page.ts';
 import { isReady } from './steps.ts';
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { actionName } from '../../src/app/stage/account/names.ts';
+import { actionName } from '../../src/app/kit/steps/names.ts';
 import { stepsOf } from '../../src/app/guide/status/account/waits.ts';
 import { wordsOfAction } from '../../src/app/guide/status/choose.ts';
-import { faultTools, possibleFaults } from '../../src/app/registry/faults/index.ts';
+import { faultTools, possibleFaults } from '../../src/app/kit/faults/index.ts';
 import { minikubeCluster, workers, type Topology } from '../../src/protocol/topology.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 import { statusOf } from '../harness/status.ts';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { failingShare, RECENT_US, requestOutcomesOf } from '../../src/app/stage/traffic/request-outcomes.ts';
+import { failingShare, RECENT_US, requestOutcomesOf } from '../../src/app/kit/traffic/request-outcomes.ts';
 import { workers } from '../../src/protocol/topology.ts';
 import { startCluster, type TestCluster } from '../harness/random-cluster.ts';
 

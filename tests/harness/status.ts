@@ -9,7 +9,7 @@ import { loadStatusTexts } from '../../src/app/guide/status/load/text/index.ts';
 import type { Footer } from '../../src/app/guide/status/model.ts';
 import { needsDiagnosis } from '../../src/app/guide/status/needs-diagnosis.ts';
 import { changeLanguage, type Language } from '../../src/app/i18n/index.ts';
-import { contributedCode } from '../../src/app/registry/feature/index.ts';
+import { contributedCode } from '../../src/app/feature-api/index.ts';
 import { createAppStore, type Store } from '../../src/app/state/index.ts';
 import { givenBefore, shop, type SessionFile } from '../../src/protocol/index.ts';
 import { openCluster } from './cluster-tab.ts';

@@ -4,9 +4,9 @@ import { changeChoices } from '../../src/app/shell/palette/change-choices.ts';
 import { createFinder } from '../../src/app/shell/palette/find.ts';
 import { buildChoices } from '../../src/app/shell/palette/object-choices.ts';
 import { buildAction } from '../../src/app/shell/rail/build-actions.ts';
-import { changeItems, type ChangeItem } from '../../src/app/stage/interactions/changes/items.ts';
-import { streamsOf, USERS } from '../../src/app/stage/interactions/changes/load.ts';
-import { runScale } from '../../src/app/stage/interactions/scale.ts';
+import { changeItems, type ChangeItem } from '../../src/app/kit/changes/items.ts';
+import { streamsOf, USERS } from '../../src/app/kit/changes/load.ts';
+import { runScale } from '../../src/app/kit/changes/scale.ts';
 import { workers } from '../../src/protocol/topology.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

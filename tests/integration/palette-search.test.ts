@@ -5,7 +5,7 @@ import { loadTexts, type Language } from '../../src/app/i18n/index.ts';
 import type { Choice } from '../../src/app/shell/palette/choice.ts';
 import { createFinder } from '../../src/app/shell/palette/find.ts';
 import { learningChoices, withFeatureChoices, withTranslations } from '../../src/app/shell/palette/learning-choices.ts';
-import { contributedCode } from '../../src/app/registry/feature/index.ts';
+import { contributedCode } from '../../src/app/feature-api/index.ts';
 import { createAppStore } from '../../src/app/state/index.ts';
 import '../harness/features.ts';
 import { openTab } from '../harness/tab.ts';

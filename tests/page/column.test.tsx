@@ -1,6 +1,6 @@
 import { act, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { runFault } from '../../src/app/registry/faults/index.ts';
+import { runFault } from '../../src/app/kit/faults/index.ts';
 import { openRail } from '../../src/app/shell/column/panes.ts';
 import { store } from '../../src/app/state/index.ts';
 import { openApp, phone } from '../harness/app.tsx';

@@ -8,7 +8,7 @@ import { actionChoices } from '../../src/app/shell/palette/actions.ts';
 import type { PageActions } from '../../src/app/shell/palette/choice.ts';
 import { comparedFailure } from '../../src/app/state/comparable.ts';
 import { canComparePlatforms } from '../../src/app/state/index.ts';
-import { PlatformComparison } from '../../src/app/views/compare/platforms/PlatformComparison.tsx';
+import { PlatformComparison } from '../../src/app/views/platforms/PlatformComparison.tsx';
 
 const S = 1_000_000;
 const ignore = (): void => {};

@@ -1,5 +1,5 @@
 // While the stage shows a step's moment, only that step is marked, and the guide keeps the present.
-import { listedSteps } from '../../src/app/stage/account/steps.ts';
+import { listedSteps } from '../../src/app/kit/steps/steps.ts';
 import { isPast, store } from '../../src/app/state/index.ts';
 import { agree } from './finding.ts';
 import { statusElement, type Screen } from './screen.ts';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
-import { controllerTiming } from '../../src/app/state/timings.ts';
+import { controllerTiming } from '../../src/read-cluster/timings.ts';
 import { fit } from '../../src/app/views/drawing/fit.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { imageFlowFigure } from '../../src/app/views/node/draw-image-flow.ts';

@@ -1,5 +1,5 @@
-import { contributions, useOpenSources } from '../registry/feature/index.ts';
-import { Slot } from '../registry/feature/Slot.tsx';
+import { contributions, useOpenSources } from '../feature-api/index.ts';
+import { Slot } from '../feature-api/Slot.tsx';
 import { ObjectNamesContext } from './document/ObjectNames.tsx';
 import { Status, type StatusProps } from './status/Status.tsx';
 

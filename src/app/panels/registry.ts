@@ -1,7 +1,7 @@
 import type { ComponentType } from 'react';
 import type { shell as texts } from '../i18n/en/shell.ts';
 import { lazy } from '../ui/lazy.tsx';
-import { slotCode } from '../registry/feature/Slot.tsx';
+import { slotCode } from '../feature-api/Slot.tsx';
 
 /** A panel: its title, and its code, which loads when it's first opened. */
 export interface Panel {

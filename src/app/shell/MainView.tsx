@@ -5,21 +5,21 @@ import { PullHintContext } from '../stage/nodes/PullHint.tsx';
 import { navigate, pageState, store, useConcealed } from '../state/index.ts';
 import { Button, ErrorBoundary } from '../ui/index.ts';
 import { lazy } from '../ui/lazy.tsx';
-import { Stage } from '../views/frame/Stage.tsx';
+import { Stage } from '../view-frame/Stage.tsx';
 import { HiddenInChallenge } from './HiddenInChallenge.tsx';
 import { Progress } from './Progress.tsx';
 import { StepBar } from './timeline/StepBar.tsx';
 import { ToPresent } from './timeline/Timeline.tsx';
 import { useFileDrop } from './useFileDrop.ts';
 import { useIsRewound } from './useIsRewound.ts';
-import { Slot } from '../registry/feature/Slot.tsx';
+import { Slot } from '../feature-api/Slot.tsx';
 
 const Explore = lazy(() => import('../views/explore/Explore.tsx').then((module) => module.Explore));
 const BranchComparison = lazy(() =>
-  import('../views/compare/BranchComparison.tsx').then((module) => module.BranchComparison),
+  import('../view-frame/branches/BranchComparison.tsx').then((module) => module.BranchComparison),
 );
 const PlatformComparison = lazy(() =>
-  import('../views/compare/platforms/PlatformComparison.tsx').then((module) => module.PlatformComparison),
+  import('../views/platforms/PlatformComparison.tsx').then((module) => module.PlatformComparison),
 );
 const StageText = lazy(() => import('../views/text/StageText.tsx').then((module) => module.StageText));
 

@@ -2,8 +2,8 @@ import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import { ErrorDetails, NamespaceOffer, useErrorSummary } from '../panels/ErrorSummary.tsx';
 import { previewOf } from '../panels/kubectl-errors.ts';
-import { outagesOf } from '../stage/failures/outage.ts';
-import { processName } from '../stage/failures/stopped.ts';
+import { outagesOf } from '../../read-cluster/outage.ts';
+import { processName } from '../kit/failures/stopped.ts';
 import { store, viewUs, type Notice } from '../state/index.ts';
 
 interface NoticeTextProps {

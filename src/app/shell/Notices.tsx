@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 're
 import { useStore } from 'zustand';
 import { exportFile } from '../export/exports.ts';
 import { clockText, formatSpan, useTexts } from '../i18n/index.ts';
-import { describeFault } from '../registry/faults/index.ts';
+import { describeFault } from '../kit/faults/index.ts';
 import { store, usersIn, type Notice } from '../state/index.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { copyText } from '../ui/copy-text.ts';

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { exportFile } from '../export/exports.ts';
 import { terminalDialogTexts } from '../i18n/index.ts';
-import { contributedCode, findDialog } from '../registry/feature/index.ts';
-import { slotCode } from '../registry/feature/Slot.tsx';
+import { contributedCode, findDialog } from '../feature-api/index.ts';
+import { slotCode } from '../feature-api/Slot.tsx';
 import { navigate, pageState } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import type { PageActions } from './palette/choice.ts';

@@ -3,7 +3,7 @@ import { kubernetesVersions, onVersion } from '../../protocol/index.ts';
 import { useTexts } from '../i18n/index.ts';
 import type { PageActions } from './palette/choice.ts';
 import { freshSession } from '../state/session/index.ts';
-import { useKubernetesVersion } from '../stage/useKubernetesVersion.ts';
+import { useKubernetesVersion } from '../state/hooks/use-kubernetes-version.ts';
 import { store } from '../state/index.ts';
 import { randomSeed } from '../state/start-shop.ts';
 import { useClusterName } from './cluster-editor/cluster-name.ts';

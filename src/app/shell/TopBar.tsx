@@ -11,7 +11,7 @@ import { Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
 import { isSingleFile, SINGLE_FILE } from '../ui/single-file.ts';
 import { systemTheme } from '../theme.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
-import { menuActions } from '../registry/feature/index.ts';
+import { menuActions } from '../feature-api/index.ts';
 import { withFeatureItems } from './menu-items.ts';
 import './top-bar.css';
 

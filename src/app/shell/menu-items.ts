@@ -1,5 +1,5 @@
-import { arrange } from '../registry/feature/arrange.ts';
-import { menuActions } from '../registry/feature/index.ts';
+import { arrange } from '../feature-api/arrange.ts';
+import { menuActions } from '../feature-api/index.ts';
 import type { MenuItem } from '../ui/index.ts';
 
 /** Adds the features' actions to one of the top bar's menus. */

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { useOpenSources } from '../registry/feature/index.ts';
+import { useOpenSources } from '../feature-api/index.ts';
 import { isPast, store } from '../state/index.ts';
 
 /** Whether the user has gone back in time. Stories and slides move through the past by themselves. */

@@ -7,7 +7,7 @@ import { useTexts } from '../i18n/index.ts';
 import { store, useConcealed, useLocked, voidsStorm } from '../state/index.ts';
 import { AMONG_NODES, mostZoom } from './large-cluster/levels.ts';
 import type { LargeClusterOnStage } from './large-cluster/useLargeCluster.ts';
-import { classNames } from './class-names.ts';
+import { classNames } from '../ui/class-names.ts';
 import { MAX_FITTED_NODES } from './layout/layout.ts';
 import type { Routes } from './layout/route.ts';
 import {
@@ -18,17 +18,17 @@ import {
   REPLICATED,
   viewportOf,
   type Viewport,
-} from './layout/viewport.ts';
-import { useStoppedIds } from './failures/stopped.ts';
+} from '../kit/look/viewport.ts';
+import { useStoppedIds } from '../kit/failures/stopped.ts';
 import { graphOf, nodeTypes } from './graph.ts';
 import { InteractionsContext } from './interactions/interactions-context.ts';
 import { NodesGhost } from './interactions/NodesGhost.tsx';
 import { PartGhost } from './interactions/PartGhost.tsx';
-import { pointerHandlers } from './interactions/pointer-handlers.ts';
+import { pointerHandlers } from '../kit/gestures/pointer-handlers.ts';
 import { Tray, type TrayOffer } from './interactions/Tray.tsx';
-import { useContextMenu } from './interactions/useContextMenu.ts';
+import { useContextMenu } from '../kit/gestures/useContextMenu.ts';
 import { useGrab } from './interactions/useGrab.ts';
-import { useKeys } from './interactions/useKeys.ts';
+import { useKeys } from '../kit/gestures/useKeys.ts';
 import { useNodeDrag } from './interactions/useNodeDrag.ts';
 import { useDraggedNodes, type DraggedNodes } from './interactions/useDraggedNodes.ts';
 import { usePartDrag, type DraggedPart } from './interactions/usePartDrag.ts';
@@ -36,15 +36,15 @@ import { isAboutResources, LayersContext } from './layers/layers.ts';
 import { useLayers } from './layers/useLayers.ts';
 import { MessageLayer } from './messages/MessageLayer.tsx';
 import { WorkloadLegend } from './nodes/WorkloadLegend.tsx';
-import { useStageValue } from './account/useShownAction.ts';
-import { usesLane } from './travel/travelers.ts';
+import { useStageValue } from '../kit/steps/useShownAction.ts';
+import { usesLane } from '../kit/steps/travelers.ts';
 import { useDrawn } from './travel/useDrawn.ts';
 import { useHighlighted } from './useHighlighted.ts';
 import { useFit } from './useFit.ts';
 import { FoldContext, useFold } from './useFold.ts';
 import { NamesContext, useNames } from './useNames.ts';
 import { useLayout } from './useLayout.ts';
-import { useStageSize } from './useStageSize.ts';
+import { useStageSize } from '../kit/look/useStageSize.ts';
 import { useUnmeasuredNodes } from './useUnmeasuredNodes.ts';
 import { StageContexts } from './StageContexts.tsx';
 import { InvolvedContext, useInvolved } from './involved.ts';
@@ -71,7 +71,7 @@ const MultiSelectBar = lazy(
     ),
   { skipsText: true },
 );
-const StageMenu = lazy(() => import('./interactions/StageMenu.tsx').then((module) => module.StageMenu));
+const StageMenu = lazy(() => import('../kit/gestures/StageMenu.tsx').then((module) => module.StageMenu));
 const LargeClusterOverlay = lazy(() =>
   import('./large-cluster/LargeClusterOverlay.tsx').then((module) => module.LargeClusterOverlay),
 );

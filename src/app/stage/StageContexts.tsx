@@ -1,16 +1,16 @@
 import { NumbersContext, useNumbers } from './account/numbers.ts';
 import { useMemo, useState, type ReactNode } from 'react';
-import { useAppStore } from '../registry/components/use-app-store.ts';
+import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { actingIn, MarkedContext } from './account/marked.ts';
-import { useStageValue } from './account/useShownAction.ts';
+import { useStageValue } from '../kit/steps/useShownAction.ts';
 import { AttachmentsContext, useAttachments } from './attachments/useAttachments.ts';
 import { deciderIn } from './decisions/useActivity.ts';
 import { useVerdicts, VerdictsContext } from './decisions/useVerdicts.ts';
 import type { Layout } from './layout/layout.ts';
 import { createPodPorts, TrafficContext, useBackends } from './traffic/backends.ts';
-import { useEntries } from './traffic/entries.ts';
+import { useEntries } from '../kit/traffic/entries.ts';
 import { PodNotesContext, usePodNotes } from './travel/pod-notes.ts';
-import { ColorsContext, useAssignedColors } from './workload-colors.ts';
+import { ColorsContext, useAssignedColors } from '../kit/look/workload-colors.ts';
 import { SharedGridContext, useSharedGrid } from './nodes/shared-grid.ts';
 
 /** Computes once what several cards need, such as the workloads' colors, the pods' size and who is marked. */

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { resourceOfKind } from '../../protocol/stage-subjects.ts';
-import { useAppStore } from '../registry/components/use-app-store.ts';
+import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { useConcealed } from '../state/index.ts';
 
 const RUNNING = /^(pods|services|users)$/;

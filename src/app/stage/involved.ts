@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../protocol/index.ts';
 import { resourceOfKind } from '../../protocol/stage-subjects.ts';
 import { nodeNameOf } from '../../read-cluster/pods.ts';
-import { isRelated } from '../registry/attachments/related.ts';
-import { useAppStore } from '../registry/components/use-app-store.ts';
+import { isRelated } from '../kit/attachments/related.ts';
+import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { refersTo, type PlaybackState, type World } from '../state/index.ts';
 import { useThrottled } from '../ui/index.ts';
 

@@ -1,6 +1,6 @@
 import { spring, supportsLinearEasing } from 'framer-motion';
 import { useLayoutEffect, useRef, type RefObject } from 'react';
-import { useAppStore } from '../registry/components/use-app-store.ts';
+import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { isPast, isStill } from '../state/index.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { components, componentsAt, type ComponentDescriptor } from '../registry/components/index.ts';
+import { components, componentsAt, type ComponentDescriptor } from '../kit/components/index.ts';
 import { graphOf } from './graph.ts';
 import { layoutStage } from './layout/layout.ts';
 import { Routes } from './layout/route.ts';

@@ -1,11 +1,11 @@
 import { useReactFlow, type OnMove, type ReactFlowProps, type Viewport as FlowViewport } from '@xyflow/react';
 import { useCallback, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../registry/components/use-app-store.ts';
+import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { isStill, type World } from '../state/index.ts';
-import { bottomOf, clamp, type Rect } from './layout/geometry.ts';
+import { bottomOf, clamp, type Rect } from '../kit/look/geometry.ts';
 import type { Layout } from './layout/layout.ts';
-import { TOP_MARGIN, type Viewport } from './layout/viewport.ts';
+import { TOP_MARGIN, type Viewport } from '../kit/look/viewport.ts';
 import { InvolvedContext } from './involved.ts';
 import { nodeOf } from './useSubjectNodes.ts';
 

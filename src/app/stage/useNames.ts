@@ -1,12 +1,12 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { splitObjectKey } from '../../read-cluster/objects.ts';
-import { useAppStore } from '../registry/components/use-app-store.ts';
+import { useAppStore } from '../state/hooks/use-app-store.ts';
 import type { World } from '../state/index.ts';
 import { fitsIn } from './layout/names.ts';
-import { textWidth } from './layout/text-width.ts';
-import { workloadLabel } from './pod-view.ts';
-import { type Fits, sharedPrefix, shorten, shortNames } from './short-names.ts';
+import { textWidth } from '../kit/look/text-width.ts';
+import { workloadLabel } from '../kit/names/pod-names.ts';
+import { type Fits, sharedPrefix, shorten, shortNames } from '../kit/names/short-names.ts';
 
 /** How the Cluster view shortens the names of workloads. */
 export interface Names {

@@ -1,5 +1,5 @@
 export { hasLesson, type Activity } from './activity.ts';
-export { useCurrentActivity } from './use-activity.ts';
+export { useCurrentActivity } from './hooks/use-activity.ts';
 export type { Cell } from './cell.ts';
 export type { LargeCluster, NodeNow } from './large-cluster/large-cluster.ts';
 export { currentKubernetesVersion } from './kubernetes-version.ts';
@@ -26,8 +26,8 @@ export { SCRIPTED, toView } from './navigation.ts';
 export { store, navigate, isStill, mayChange, createAppStore, currentNamespace, namespaceFlag } from './page.ts';
 export { pageState, raisePane, setPage, type DialogName, type PageState, type Pane } from './page-state.ts';
 export { listedPods } from './outward-record.ts';
-export { useConcealed } from './use-concealed.ts';
-export { useLocked, useMayChange } from './use-locked.ts';
+export { useConcealed } from './hooks/use-concealed.ts';
+export { useLocked, useMayChange } from './hooks/use-locked.ts';
 export { keep, kept } from './local-storage.ts';
 export { isHighlighted, refersTo } from './highlight.ts';
 export { dataViewOf, isOwnConfig } from './stage-view.ts';

@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { Feature } from '../../app/registry/feature/feature.ts';
+import type { Feature } from '../../app/feature-api/feature.ts';
 import { store, useLocked } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { classroomTexts, pollTexts, shopTexts, teachTexts } from './text/index.ts';
 import { classroomState } from './page/state.ts';
-import { contributedCode } from '../../app/registry/feature/index.ts';
+import { contributedCode } from '../../app/feature-api/index.ts';
 
 declare module '../../app/state/page-state.ts' {
   interface DialogNames {

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { isImported } from '../../app/guide/status/imported.ts';
 import { messagesOf, translate } from '../../app/i18n/index.ts';
-import type { Feature } from '../../app/registry/feature/feature.ts';
+import type { Feature } from '../../app/feature-api/feature.ts';
 import { store } from '../../app/state/index.ts';
 import { lazy, lazyModule } from '../../app/ui/lazy.tsx';
 import { drillPanel, lastDrill, openDrill } from './page/open.ts';

@@ -1,5 +1,5 @@
 import { messagesOf } from '../../app/i18n/index.ts';
-import type { Feature } from '../../app/registry/feature/feature.ts';
+import type { Feature } from '../../app/feature-api/feature.ts';
 import { lazy } from '../../app/ui/lazy.tsx';
 import { isClosed, question, useIsAsking } from './page/pulled.ts';
 import { texts } from './text/index.ts';

@@ -1,5 +1,5 @@
 import { translate } from '../../app/i18n/index.ts';
-import type { Feature } from '../../app/registry/feature/feature.ts';
+import type { Feature } from '../../app/feature-api/feature.ts';
 import { useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { withGradedText } from '../lesson/page/startup.ts';

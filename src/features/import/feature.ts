@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { diagnosisTexts } from '../../app/guide/status/diagnosis/text/index.ts';
 import { isImported } from '../../app/guide/status/imported.ts';
 import { translate } from '../../app/i18n/index.ts';
-import type { Feature } from '../../app/registry/feature/feature.ts';
+import type { Feature } from '../../app/feature-api/feature.ts';
 import { pageState, store } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { openEditor, yamlPanel } from './page/open.ts';

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { Feature } from '../../app/registry/feature/feature.ts';
+import type { Feature } from '../../app/feature-api/feature.ts';
 import { hasLesson, pageState, store, useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { OWN_LESSON } from '../../app/state/session/link-request.ts';

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { translate } from '../../app/i18n/index.ts';
-import type { Feature } from '../../app/registry/feature/feature.ts';
+import type { Feature } from '../../app/feature-api/feature.ts';
 import { store } from '../../app/state/index.ts';
 import { lazy, lazyModule } from '../../app/ui/lazy.tsx';
 import { enterLesson } from '../lesson/page/startup.ts';

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { shownWin } from '../../app/guide/status/zero/win.ts';
 import { translate } from '../../app/i18n/index.ts';
-import type { Feature } from '../../app/registry/feature/feature.ts';
+import type { Feature } from '../../app/feature-api/feature.ts';
 import { lazy, lazyModule } from '../../app/ui/lazy.tsx';
 import { openShareDialog } from './page/open.ts';
 import { texts } from './text/index.ts';

@@ -1,5 +1,5 @@
 import { translate } from '../../app/i18n/index.ts';
-import type { Feature } from '../../app/registry/feature/feature.ts';
+import type { Feature } from '../../app/feature-api/feature.ts';
 import { learnLink } from '../../app/shell/rail/learn-link.ts';
 import { useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction } from '../../app/ui/lazy.tsx';

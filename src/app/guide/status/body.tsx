@@ -1,6 +1,6 @@
 // Chooses what is below the sentences: the steps, or one notice or offer in their place.
 import { translate } from '../../i18n/index.ts';
-import { contributions } from '../../registry/feature/index.ts';
+import { contributions } from '../../feature-api/index.ts';
 import { isTerminalBusy, store } from '../../state/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { compact, paragraphs, type Block } from '../document/model.ts';
@@ -12,9 +12,7 @@ import { endingOf, stopActions } from './rewinds.ts';
 import { stepListOf, toldAction, type Situation } from './situation.ts';
 import { changesOf, winningDrain } from './zero/words.ts';
 
-const StandInOffer = lazy(() =>
-  import('../../registry/stand-ins/StandInOffer.tsx').then((module) => module.StandInOffer),
-);
+const StandInOffer = lazy(() => import('../../kit/stand-ins/StandInOffer.tsx').then((module) => module.StandInOffer));
 
 const command = (line: string): Block => ({ kind: 'command', line, run: () => store().offerLine(line, true) });
 

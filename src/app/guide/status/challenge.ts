@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { shop, type SessionFile } from '../../../protocol/index.ts';
-import type { Course } from '../../registry/feature/feature.ts';
-import { contributedCode, contributions } from '../../registry/feature/index.ts';
+import type { Course } from '../../feature-api/feature.ts';
+import { contributedCode, contributions } from '../../feature-api/index.ts';
 import { store } from '../../state/index.ts';
 
 /** The courses that have loaded. */

@@ -2,7 +2,7 @@
 import type { ActionRecord } from '../../../protocol/index.ts';
 import { formatVirtual, translate, type Language } from '../../i18n/index.ts';
 import { leadingAction } from '../../state/actions.ts';
-import { actionName, nameOf, stepOf, type Voice } from '../../stage/account/names.ts';
+import { actionName, nameOf, stepOf, type Voice } from '../../kit/steps/names.ts';
 import { resultSentences } from './account/results.ts';
 import { usersSentence, waitWords, type Words } from './account/waits.ts';
 import type { Diagnosis, KnownProblem } from './diagnosis/diagnoser.ts';

@@ -1,8 +1,8 @@
 // Puts a status's five parts together.
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { droppedPod } from '../../stage/interactions/dropped-pod.ts';
-import { shortPodName } from '../../stage/pod-view.ts';
+import { droppedPod } from '../../kit/gestures/dropped-pod.ts';
+import { shortPodName } from '../../kit/names/pod-names.ts';
 import { store } from '../../state/index.ts';
 import { compact } from '../document/model.ts';
 import { bodyOf } from './body.tsx';

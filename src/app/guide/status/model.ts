@@ -1,4 +1,4 @@
-import type { ListedStep } from '../../stage/account/steps.ts';
+import type { ListedStep } from '../../kit/steps/steps.ts';
 import type { Action, Block } from '../document/model.ts';
 
 /** At most two sentences. `firstSentences` makes them from any text. */

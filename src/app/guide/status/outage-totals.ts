@@ -1,5 +1,5 @@
 import type { ActionRecord } from '../../../protocol/index.ts';
-import { sumOf } from '../../stage/traffic/request-outcomes.ts';
+import { sumOf } from '../../kit/traffic/request-outcomes.ts';
 import type { Store } from '../../state/index.ts';
 
 /** Failures that are closer together than this belong to one outage. */

@@ -1,6 +1,6 @@
 // The user's way back to before a node's failure. It's stored, so that a reload doesn't end the challenge.
 import { createStore } from 'zustand/vanilla';
-import { droppedPod } from '../../stage/interactions/dropped-pod.ts';
+import { droppedPod } from '../../kit/gestures/dropped-pod.ts';
 import { keep, kept, navigate, store, type Store } from '../../state/index.ts';
 import { isLostRun, type LostRun } from './zero/traffic.ts';
 

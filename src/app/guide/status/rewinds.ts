@@ -1,9 +1,9 @@
 // The ways back to before a node's failure.
 import type { ActionRecord } from '../../../protocol/index.ts';
 import { clockText, translate, type Language } from '../../i18n/index.ts';
-import { runFault } from '../../registry/faults/index.ts';
-import type { Ending } from '../../registry/feature/feature.ts';
-import { nameOf, stepOf } from '../../stage/account/names.ts';
+import { runFault } from '../../kit/faults/index.ts';
+import type { Ending } from '../../feature-api/feature.ts';
+import { nameOf, stepOf } from '../../kit/steps/names.ts';
 import { store } from '../../state/index.ts';
 import type { Action } from '../document/model.ts';
 import { failedIn } from './account/results.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Language } from '../../i18n/index.ts';
-import { contributedCode } from '../../registry/feature/index.ts';
+import { contributedCode } from '../../feature-api/index.ts';
 import { store } from '../../state/index.ts';
 import { lazyModule } from '../../ui/lazy.tsx';
 import type { Diagnosis, Diagnoser } from './diagnosis/diagnoser.ts';

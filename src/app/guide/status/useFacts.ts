@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { legAt } from '../../../protocol/index.ts';
-import { useBareStep } from '../../registry/components/use-bare-step.ts';
-import { useStageValue } from '../../stage/account/useShownAction.ts';
-import { shownTrips, travelUs } from '../../stage/travel/travelers.ts';
+import { useBareStep } from '../../kit/components/use-bare-step.ts';
+import { useStageValue } from '../../kit/steps/useShownAction.ts';
+import { shownTrips, travelUs } from '../../kit/steps/travelers.ts';
 import { isPast, store, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { useCourses } from './challenge.ts';

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import type { SimulationCommand } from '../../../protocol/index.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
-import { componentOf } from '../../registry/components/index.ts';
+import { componentOf } from '../../kit/components/index.ts';
 import { Glossed } from '../../guide/glossary/Glossed.tsx';
 import { messagesOf, useLanguage, useTexts } from '../../i18n/index.ts';
 import { namespaceFlag, store, useMayChange, voidsStorm, type Target } from '../../state/index.ts';

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
-import { componentOf } from '../../registry/components/index.ts';
-import { Holdings } from '../../registry/components/inside/Holdings.tsx';
-import { isRecord } from '../../registry/components/inside/inside-values.ts';
+import { componentOf } from '../../kit/components/index.ts';
+import { Holdings } from '../../kit/components/inside/Holdings.tsx';
+import { isRecord } from '../../kit/components/inside/inside-values.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 

@@ -13,7 +13,7 @@ import { StageKey } from './StageKey.tsx';
 import { Why } from './Why.tsx';
 import './inspector.css';
 import { lazy } from '../../ui/lazy.tsx';
-import { Slot } from '../../registry/feature/Slot.tsx';
+import { Slot } from '../../feature-api/Slot.tsx';
 import { OpenItsViews } from './OpenItsViews.tsx';
 
 /** Loaded lazily, because the editor is large and the inspector loads with the page. */

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { ViewName } from '../../../protocol/views.ts';
-import { OpenView } from '../../registry/components/OpenView.tsx';
+import { OpenView } from '../../kit/components/OpenView.tsx';
 import { dataViewOf, store, type Target } from '../../state/index.ts';
 import { loadKeyOf } from '../../state/traffic.ts';
 

@@ -6,8 +6,8 @@ import { Gone, useIsGone } from './Gone.tsx';
 import { Reach } from './Reach.tsx';
 import { actorFacts } from './facts/actor.ts';
 import { Breakable } from '../../ui/Breakable.tsx';
-import { InsideSummary } from '../../registry/components/inside/Holdings.tsx';
-import { traffic } from '../../registry/components/outside.ts';
+import { InsideSummary } from '../../kit/components/inside/Holdings.tsx';
+import { traffic } from '../../kit/components/outside.ts';
 import type { Fact, Section } from './facts/fact.ts';
 import { largeClusterFacts } from './facts/large-cluster.ts';
 import { objectFacts } from './facts/index.ts';
@@ -17,9 +17,9 @@ import { lazy } from '../../ui/lazy.tsx';
 const RouterActions = lazy(() => import('./RouterActions.tsx').then((module) => module.RouterActions));
 /** Loaded lazily, because most pods send no requests. */
 const PodRequests = lazy(() => import('./requests/PodRequests.tsx').then((module) => module.PodRequests));
-const PodStandIns = lazy(() => import('../../registry/stand-ins/PodStandIns.tsx').then((module) => module.PodStandIns));
+const PodStandIns = lazy(() => import('../../kit/stand-ins/PodStandIns.tsx').then((module) => module.PodStandIns));
 const WorkloadBehaviors = lazy(() =>
-  import('../../registry/stand-ins/PodBehaviors.tsx').then((module) => module.WorkloadBehaviors),
+  import('../../kit/stand-ins/PodBehaviors.tsx').then((module) => module.WorkloadBehaviors),
 );
 const StaticPodNote = lazy(() => import('./StaticPodNote.tsx').then((module) => module.StaticPodNote));
 const ObjectNotes = lazy(() => import('./ObjectNotes.tsx').then((module) => module.ObjectNotes));

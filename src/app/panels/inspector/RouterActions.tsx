@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useSliderGesture } from '../../registry/components/use-slider-gesture.ts';
-import { rulesOf, shiftLine, visitsBy, type Share } from '../../registry/routing/gateway.ts';
-import { routerStatus } from '../../registry/routing/status.ts';
-import { visitsTo } from '../../registry/routing/visits.ts';
+import { useSliderGesture } from '../../state/hooks/use-slider-gesture.ts';
+import { rulesOf, shiftLine, visitsBy, type Share } from '../../kit/routing/gateway.ts';
+import { routerStatus } from '../../kit/routing/status.ts';
+import { visitsTo } from '../../kit/routing/visits.ts';
 import { mayChange, store, useLocked, voidsStorm } from '../../state/index.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import './routes.css';

@@ -1,8 +1,8 @@
 import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import { wordsOf } from '../../registry/components/index.ts';
-import { messageKinds, MessageShape } from '../../registry/components/message-symbols.tsx';
-import { useIntroduced } from '../../registry/components/use-introduced.ts';
+import { wordsOf } from '../../kit/components/index.ts';
+import { messageKinds, MessageShape } from '../../kit/components/message-symbols.tsx';
+import { useIntroduced } from '../../kit/components/use-introduced.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Glyph, Icon, IconButton, type Tone } from '../../ui/index.ts';

@@ -3,7 +3,7 @@ import { SECOND_US } from '../../../protocol/time.ts';
 import { isReady, keyOf } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { formatNumber } from '../../i18n/index.ts';
-import { describeLoad } from '../../registry/components/load-text.ts';
+import { describeLoad } from '../../kit/components/load-text.ts';
 import { store, viewUs } from '../../state/index.ts';
 import { loadOf } from '../../state/traffic.ts';
 import { timeoutsAt } from './timeouts.ts';

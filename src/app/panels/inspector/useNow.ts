@@ -24,7 +24,7 @@ import { useLanguage, useTexts, whyText } from '../../i18n/index.ts';
 import { store, viewUs, viewUsEvery, type Target } from '../../state/index.ts';
 import { loadKeyOf } from '../../state/traffic.ts';
 import type { Tone } from '../../ui/index.ts';
-import { breakageOf } from '../../stage/failures/node-failure.ts';
+import { breakageOf } from '../../../read-cluster/node-failure.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { looksReady } from '../../state/stale-ready.ts';
 import { busyPod } from './busy-pod.ts';

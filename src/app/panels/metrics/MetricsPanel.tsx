@@ -2,7 +2,7 @@ import { type CSSProperties, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { MINUTE_US } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { OpenView } from '../../registry/components/OpenView.tsx';
+import { OpenView } from '../../kit/components/OpenView.tsx';
 import { store } from '../../state/index.ts';
 import { Select } from '../../ui/index.ts';
 import type { Samples } from './samples.ts';

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { requestsOf } from '../../../read-cluster/pods.ts';
 import { formatSpan, useTexts } from '../../i18n/index.ts';
-import { OpenView } from '../../registry/components/OpenView.tsx';
+import { OpenView } from '../../kit/components/OpenView.tsx';
 import { store } from '../../state/index.ts';
 import { cpuText, memoryText } from '../../ui/amounts.ts';
 import { type Bounds, boundsOf } from './amounts.ts';

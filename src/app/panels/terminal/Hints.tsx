@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useBareStep } from '../../registry/components/use-bare-step.ts';
+import { useBareStep } from '../../kit/components/use-bare-step.ts';
 import { isPast, store } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { PlayButton } from '../PlayButton.tsx';

@@ -1,7 +1,7 @@
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { editBehavior } from '../../registry/stand-ins/edit-behavior.ts';
-import { allowsStandIns } from '../../registry/stand-ins/problems.ts';
+import { editBehavior } from '../../kit/stand-ins/edit-behavior.ts';
+import { allowsStandIns } from '../../kit/stand-ins/problems.ts';
 import { store } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 

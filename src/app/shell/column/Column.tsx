@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { Guide } from '../../guide/Guide.tsx';
 import { useTexts } from '../../i18n/index.ts';
 import { Inspector } from '../../panels/registry.ts';
-import { classNames } from '../../stage/class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { hasLesson, pageState, setPage, store, useCurrentActivity, type Pane } from '../../state/index.ts';
 import { Button, ErrorBoundary, useKeyBindings } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
@@ -17,7 +17,7 @@ import { SizeButtons } from './SizeButtons.tsx';
 import './column.css';
 import './drawer.css';
 
-const ActionsMenu = lazy(() => import('../../stage/interactions/ActionsMenu.tsx').then((module) => module.ActionsMenu));
+const ActionsMenu = lazy(() => import('../../kit/gestures/ActionsMenu.tsx').then((module) => module.ActionsMenu));
 
 const MIN_WIDTH = 280;
 const MIN_STAGE_WIDTH = 340;

@@ -15,7 +15,7 @@ import { sentCommand } from '../../state/act-and-notify.ts';
 import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
 import type { Screen } from '../useScreen.ts';
 import { visiblePanes, type PaneFacts } from './visible-panes.ts';
-import { contributions, useOpenSources } from '../../registry/feature/index.ts';
+import { contributions, useOpenSources } from '../../feature-api/index.ts';
 
 const changeSettings = (changes: Partial<Settings>): void => store().settings.getState().change(changes);
 

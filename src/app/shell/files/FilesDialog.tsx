@@ -5,7 +5,7 @@ import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
 import { copyToHome } from './drop-target.ts';
 import { LIMITS, type Report, useCopy } from './useCopy.ts';
-import { Slot } from '../../registry/feature/Slot.tsx';
+import { Slot } from '../../feature-api/Slot.tsx';
 import './files.css';
 
 const close = (): void => navigate({ dialog: null });

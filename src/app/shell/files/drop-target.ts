@@ -1,6 +1,6 @@
 import { hasLesson, navigate, pageState, store } from '../../state/index.ts';
 import { type FileSource, isFolder, sourcesOf } from '../../ui/dropped-files.ts';
-import { contributions } from '../../registry/feature/index.ts';
+import { contributions } from '../../feature-api/index.ts';
 
 /** Opens the dialog that copies files to the terminal's home directory, and starts the copy. */
 export const copyToHome = (droppedFiles: readonly FileSource[]): void => navigate({ dialog: 'files', droppedFiles });

@@ -2,7 +2,7 @@ import { store } from '../../state/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { contentOf, readScenarioText } from '../../../protocol/scenario-text.ts';
 import { applyManifest } from './apply-manifest.ts';
-import { contributions } from '../../registry/feature/index.ts';
+import { contributions } from '../../feature-api/index.ts';
 import { lazyAction } from '../../ui/lazy.tsx';
 
 const openBackup = lazyAction(() => import('../sessions/backup-actions.ts').then((module) => module.openBackup));

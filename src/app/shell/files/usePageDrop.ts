@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { findDialog } from '../../registry/feature/index.ts';
+import { findDialog } from '../../feature-api/index.ts';
 import { pageState } from '../../state/index.ts';
 import { takeHomeDrop } from './drop-target.ts';
 import { claimFiles } from '../../panels/claim-files.ts';

@@ -1,4 +1,4 @@
-import { contributions } from '../../registry/feature/index.ts';
+import { contributions } from '../../feature-api/index.ts';
 import { BrowserHistory } from './browser-history.ts';
 import { pageParts } from './parts.ts';
 

@@ -1,6 +1,6 @@
 import { givenBefore, type Topology } from '../../../protocol/index.ts';
 import { startChallenge } from '../../guide/status/retry.ts';
-import { watchFrom } from '../../stage/failures/watch-from.ts';
+import { watchFrom } from '../../kit/failures/watch-from.ts';
 import { store, type PlaybackState } from '../../state/index.ts';
 import type { Asked } from '../../state/session/link-request.ts';
 import { isLoaded } from '../../state/waiting.ts';

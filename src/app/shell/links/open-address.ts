@@ -1,6 +1,6 @@
 // Decides what the page opens: what its URL names, or else what was open last.
 import { restoreRetry } from '../../guide/status/retry.ts';
-import { contributions } from '../../registry/feature/index.ts';
+import { contributions } from '../../feature-api/index.ts';
 import { store } from '../../state/index.ts';
 import { askedBy } from '../../state/session/link-request.ts';
 import { closePane } from '../column/panes.ts';

@@ -1,6 +1,6 @@
 import type { SessionFile, Topology } from '../../../protocol/index.ts';
-import type { LinkRoute } from '../../registry/feature/feature.ts';
-import { contributions } from '../../registry/feature/index.ts';
+import type { LinkRoute } from '../../feature-api/feature.ts';
+import { contributions } from '../../feature-api/index.ts';
 import type { Asked } from '../../state/session/link-request.ts';
 import { lazyAction } from '../../ui/lazy.tsx';
 

@@ -6,7 +6,7 @@ import { loadTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import type { PageActions } from './choice.ts';
 import { Palette } from './Palette.tsx';
-import { contributedCode } from '../../registry/feature/index.ts';
+import { contributedCode } from '../../feature-api/index.ts';
 
 const actions = { panels: [] } as unknown as PageActions;
 

@@ -1,6 +1,6 @@
 import type { Translate } from '../../i18n/index.ts';
-import { changeItems } from '../../stage/interactions/changes/items.ts';
-import { ownKeys, qualifiedName } from '../../stage/interactions/changes/targets.ts';
+import { changeItems } from '../../kit/changes/items.ts';
+import { ownKeys, qualifiedName } from '../../kit/changes/targets.ts';
 import { store } from '../../state/index.ts';
 import type { Choice } from './choice.ts';
 

@@ -3,8 +3,8 @@ import { translate, type Language } from '../../i18n/index.ts';
 import { menuGroups, type MenuPresetId } from '../cluster-editor/presets.ts';
 import { startPreset } from '../cluster-editor/start-preset.ts';
 import type { Choice } from './choice.ts';
-import { arrange } from '../../registry/feature/arrange.ts';
-import { contributions } from '../../registry/feature/index.ts';
+import { arrange } from '../../feature-api/arrange.ts';
+import { contributions } from '../../feature-api/index.ts';
 
 const presetKeywords: Partial<Record<MenuPresetId, readonly string[]>> = {
   bare: ['kubeadm'],

@@ -2,16 +2,9 @@ import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import { buildAction, offeredBuildActions } from '../rail/build-actions.ts';
 import { build } from '../rail/build-queue.ts';
-import { explain } from '../../stage/interactions/actions.ts';
-import {
-  actionLabel,
-  commandText,
-  faultTools,
-  possibleFaults,
-  repairLabel,
-  runFault,
-} from '../../registry/faults/index.ts';
-import { menuItems } from '../../stage/interactions/menu-items.ts';
+import { explain } from '../../kit/gestures/actions.ts';
+import { actionLabel, commandText, faultTools, possibleFaults, repairLabel, runFault } from '../../kit/faults/index.ts';
+import { menuItems } from '../../kit/gestures/menu-items.ts';
 import { store, usersIn } from '../../state/index.ts';
 import type { Choice } from './choice.ts';
 

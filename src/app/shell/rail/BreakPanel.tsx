@@ -9,7 +9,7 @@ import {
   repairLabel,
   runFault,
   type FaultTool,
-} from '../../registry/faults/index.ts';
+} from '../../kit/faults/index.ts';
 import { store, useConcealed, useLocked } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { focusGuide } from '../column/panes.ts';
@@ -19,7 +19,7 @@ import { effectOf } from './fault-effect.ts';
 import type { RailPanelProps } from './Rail.tsx';
 import { targetGroups, type ListedTarget } from './target-groups.ts';
 import { targetsAt, useDragOnto, type Judgement } from './useDragOnto.ts';
-import { Slot } from '../../registry/feature/Slot.tsx';
+import { Slot } from '../../feature-api/Slot.tsx';
 
 /** Lists faults. The user drags one onto a target, or selects it and then picks a target with the keyboard. */
 export function BreakPanel(props: RailPanelProps) {

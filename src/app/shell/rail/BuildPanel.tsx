@@ -9,7 +9,7 @@ import { iconOf, buildAction, offeredBuildActions, type BuildActionId } from './
 import { build } from './build-queue.ts';
 import type { RailPanelProps } from './Rail.tsx';
 import { targetsAt, useDragOnto, type Judgement } from './useDragOnto.ts';
-import { Slot } from '../../registry/feature/Slot.tsx';
+import { Slot } from '../../feature-api/Slot.tsx';
 
 /** Lists what can be added to the cluster, by dragging onto the stage or by clicking. */
 export function BuildPanel({ sheet }: RailPanelProps) {

@@ -1,7 +1,7 @@
 import { useLanguage } from '../../i18n/index.ts';
-import { arrange } from '../../registry/feature/arrange.ts';
-import { menuActions } from '../../registry/feature/index.ts';
-import { Slot } from '../../registry/feature/Slot.tsx';
+import { arrange } from '../../feature-api/arrange.ts';
+import { menuActions } from '../../feature-api/index.ts';
+import { Slot } from '../../feature-api/Slot.tsx';
 import { Button } from '../../ui/index.ts';
 
 /** The features' sections, below a row of links to them, since a long section pushes the others out of view. */

@@ -5,8 +5,8 @@ import { useTexts } from '../../i18n/index.ts';
 import { navigate, pageState, store, type Settings } from '../../state/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
-import { contributions } from '../../registry/feature/index.ts';
-import { slotCode } from '../../registry/feature/Slot.tsx';
+import { contributions } from '../../feature-api/index.ts';
+import { slotCode } from '../../feature-api/Slot.tsx';
 import { useMayTeach } from '../teach/useMayTeach.ts';
 import './rail.css';
 

@@ -3,9 +3,9 @@ import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { templateOwnerOf } from '../../../read-cluster/owners.ts';
 import { freeName } from '../../state/free-name.ts';
 import { currentNamespace, store, type Target, voidsStorm } from '../../state/index.ts';
-import { addNodeStep } from '../../stage/interactions/changes/add-node.ts';
-import { autoscale, planAutoscale } from '../../stage/interactions/changes/autoscale.ts';
-import { loadSteps } from '../../stage/interactions/changes/load.ts';
+import { addNodeStep } from '../../kit/changes/add-node.ts';
+import { autoscale, planAutoscale } from '../../kit/changes/autoscale.ts';
+import { loadSteps } from '../../kit/changes/load.ts';
 import type { IconName } from '../../ui/index.ts';
 import {
   names,

@@ -1,4 +1,4 @@
-import { notify } from '../../stage/interactions/changes/steps.ts';
+import { notify } from '../../kit/changes/steps.ts';
 import { store, type Store, type Target } from '../../state/index.ts';
 import { nextFrame } from '../../state/next-frame.ts';
 import { buildAction, runBuildAction, type BuildActionId } from './build-actions.ts';

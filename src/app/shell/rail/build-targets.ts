@@ -4,9 +4,9 @@ import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { templateOwnerOf } from '../../../read-cluster/owners.ts';
 import { matches, selectsLabels } from '../../../read-cluster/selectors.ts';
 import { autoscalersOf } from '../../../read-cluster/workloads.ts';
-import { replicasOf } from '../../stage/interactions/changes/autoscale.ts';
-import { rateTo } from '../../stage/interactions/changes/load.ts';
-import { ownKeys } from '../../stage/interactions/changes/targets.ts';
+import { replicasOf } from '../../kit/changes/autoscale.ts';
+import { rateTo } from '../../kit/changes/load.ts';
+import { ownKeys } from '../../kit/changes/targets.ts';
 import { currentNamespace, store, type Target } from '../../state/index.ts';
 
 /** Lists object names in the current namespace, where the Build panel creates objects. */

@@ -1,6 +1,6 @@
 import { translate } from '../../i18n/index.ts';
-import type { FaultAction } from '../../registry/faults/index.ts';
-import { movablePods } from '../../stage/failures/node-failure.ts';
+import type { FaultAction } from '../../kit/faults/index.ts';
+import { movablePods } from '../../../read-cluster/node-failure.ts';
 import { store } from '../../state/index.ts';
 import type { rail } from '../../i18n/en/rail.ts';
 

@@ -1,4 +1,4 @@
-import type { MenuAction } from '../../registry/feature/feature.ts';
+import type { MenuAction } from '../../feature-api/feature.ts';
 import { isStill } from '../../state/index.ts';
 
 /** Scrolls the Learn panel to the element with this ID, and focuses it. */

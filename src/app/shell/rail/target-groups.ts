@@ -1,7 +1,7 @@
 import { groupBy } from '../../../protocol/collections.ts';
 import { translate } from '../../i18n/index.ts';
-import { componentOf, components } from '../../registry/components/index.ts';
-import { possibleFaults, type FaultAction, type FaultTool } from '../../registry/faults/index.ts';
+import { componentOf, components } from '../../kit/components/index.ts';
+import { possibleFaults, type FaultAction, type FaultTool } from '../../kit/faults/index.ts';
 import { store } from '../../state/index.ts';
 
 /** A target by its plain name, under a heading. Lower ranks are listed first. */

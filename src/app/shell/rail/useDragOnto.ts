@@ -1,7 +1,7 @@
 import { useCallback, useRef, useState, type PointerEvent as ReactPointerEvent } from 'react';
 import type { Target } from '../../state/index.ts';
-import { startDrag, type Spot } from '../../stage/interactions/drag.ts';
-import { targetAt } from '../../stage/interactions/targets.ts';
+import { startDrag, type Spot } from '../../kit/gestures/drag.ts';
+import { targetAt } from '../../kit/gestures/targets.ts';
 
 /** Describes what dropping at a position would do. `act` performs it. */
 export interface Judgement {

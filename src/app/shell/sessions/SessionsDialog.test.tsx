@@ -2,7 +2,7 @@ import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { shop, type SessionFile } from '../../../protocol/index.ts';
-import { contributions } from '../../registry/feature/index.ts';
+import { contributions } from '../../feature-api/index.ts';
 import { memorySessions } from '../../state/session/index.ts';
 import { SessionsDialog } from './SessionsDialog.tsx';
 import { builtInLesson } from '../../../../tests/harness/lessons.ts';

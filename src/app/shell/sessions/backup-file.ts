@@ -1,7 +1,7 @@
 /** One file with all the work in this browser. docs/FORMATS.md describes it. */
 import * as z from 'zod/mini';
 import { mergeEdits } from '../../panels/terminal/unsaved-edits.ts';
-import { contributions } from '../../registry/feature/index.ts';
+import { contributions } from '../../feature-api/index.ts';
 import { newEarlierKey } from '../../state/draft.ts';
 import { keep, kept } from '../../state/local-storage.ts';
 import type { SavedSessions } from '../../state/session/index.ts';

@@ -6,8 +6,8 @@ import { isDone } from '../../state/branches.ts';
 import type { SavedSession } from '../../state/session/index.ts';
 import { mayWrite, store, wordsOf } from '../../state/index.ts';
 import { useClusterName } from '../cluster-editor/cluster-name.ts';
-import { futureName } from '../timeline/future-name.ts';
-import { contributions } from '../../registry/feature/index.ts';
+import { futureName } from '../../kit/names/branch-name.ts';
+import { contributions } from '../../feature-api/index.ts';
 
 /** What tells a saved session apart from others on the same kind of cluster. */
 export interface Summary {

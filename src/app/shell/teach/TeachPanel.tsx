@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { Slot } from '../../registry/feature/Slot.tsx';
+import { Slot } from '../../feature-api/Slot.tsx';
 import { useMayTeach } from './useMayTeach.ts';
 
 /** What the features offer a teacher. */

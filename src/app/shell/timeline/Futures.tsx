@@ -4,7 +4,7 @@ import { clockText, formatSpan, useLanguage, useTexts } from '../../i18n/index.t
 import { store, type GhostLane } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
-import { futureName } from './future-name.ts';
+import { futureName } from '../../kit/names/branch-name.ts';
 import './moments.css';
 
 interface FuturesProps {

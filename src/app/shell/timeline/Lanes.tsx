@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { messageColours } from '../../registry/components/message-symbols.tsx';
+import { messageColours } from '../../kit/components/message-symbols.tsx';
 import { store, viewUs } from '../../state/index.ts';
 import { ticksOf } from './axis.ts';
 import { Density, LANES } from './density.ts';

@@ -1,8 +1,8 @@
 import { useCallback } from 'react';
 import type { Bookmark } from '../../../protocol/index.ts';
 import { translate, useLanguage, whyText } from '../../i18n/index.ts';
-import { describeFault } from '../../registry/faults/index.ts';
-import { describeStandIn } from '../../registry/stand-ins/describe.ts';
+import { describeFault } from '../../kit/faults/index.ts';
+import { describeStandIn } from '../../kit/stand-ins/describe.ts';
 
 /** The text of a bookmark: the fault, the command, or the reason that a component gave. */
 export function useBookmarkText(): (bookmark: Bookmark) => string {

@@ -1,17 +1,17 @@
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { Store } from '../../state/index.ts';
 import { pathOf } from '../components/WiresNode.tsx';
-import { bottomOf, clamp, type Point } from '../layout/geometry.ts';
+import { bottomOf, clamp, type Point } from '../../kit/look/geometry.ts';
 import type { Routes } from '../layout/route.ts';
-import { textWidth } from '../layout/text-width.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
 import { labelOf } from '../messages/message-label.ts';
 import { Lane } from '../travel/paths.ts';
 import { poseAt } from '../travel/pose.ts';
-import { travelersOf, travelUs } from '../travel/travelers.ts';
+import { travelersOf, travelUs } from '../../kit/steps/travelers.ts';
 import { arrowsOf } from './step-arrows.ts';
-import { useStageValue } from './useShownAction.ts';
+import { useStageValue } from '../../kit/steps/useShownAction.ts';
 
 interface StepMessagesProps {
   readonly messages: readonly MessageRecord[];

@@ -1,8 +1,8 @@
 import { useStore as useFlow } from '@xyflow/react';
 import { useContext, type SyntheticEvent } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { classNames } from '../class-names.ts';
-import { clamp } from '../layout/geometry.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { clamp } from '../../kit/look/geometry.ts';
 import { NumbersContext, type StepNumber } from './numbers.ts';
 import './step-numbers.css';
 

@@ -2,10 +2,10 @@
 import { createContext, useContext } from 'react';
 import { leadOf } from '../../../protocol/index.ts';
 import type { Store } from '../../state/index.ts';
-import { shownTrips } from '../travel/travelers.ts';
-import { idOf, listsWait } from './steps.ts';
-import { waiterOf } from './under-way.ts';
-import { shownAction } from './useShownAction.ts';
+import { shownTrips } from '../../kit/steps/travelers.ts';
+import { idOf, listsWait } from '../../kit/steps/steps.ts';
+import { waiterOf } from '../../kit/steps/under-way.ts';
+import { shownAction } from '../../kit/steps/useShownAction.ts';
 
 /** The ID of the actor that is acting or waiting. */
 export const MarkedContext = createContext<string | undefined>(undefined);

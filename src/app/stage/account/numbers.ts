@@ -2,14 +2,14 @@
 import { createContext, useMemo } from 'react';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { useLanguage } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { World } from '../../state/index.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
-import { doneSteps, isBlocked, isRepeating, type ListedStep } from './steps.ts';
-import { nextActorOf } from './under-way.ts';
-import { shownAction, useStageValue } from './useShownAction.ts';
-import { useStepSelection } from './useStepSelection.ts';
+import { doneSteps, isBlocked, isRepeating, type ListedStep } from '../../kit/steps/steps.ts';
+import { nextActorOf } from '../../kit/steps/under-way.ts';
+import { shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';
+import { useStepSelection } from '../../kit/steps/useStepSelection.ts';
 
 export interface StepNumber {
   readonly number: number;

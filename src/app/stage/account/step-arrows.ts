@@ -1,9 +1,9 @@
 // Turns a step's messages into arrows: one for the watch event that its actor got, and one for what it wrote.
 import type { MessageRecord } from '../../../protocol/index.ts';
-import { bottomOf, type Point } from '../layout/geometry.ts';
+import { bottomOf, type Point } from '../../kit/look/geometry.ts';
 import type { Routes } from '../layout/route.ts';
 import { Lane } from '../travel/paths.ts';
-import { isServer } from '../travel/travelers.ts';
+import { isServer } from '../../kit/steps/travelers.ts';
 
 export interface Arrow {
   readonly points: readonly Point[];

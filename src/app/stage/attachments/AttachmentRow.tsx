@@ -1,7 +1,7 @@
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
-import { targetAttribute } from '../interactions/targets.ts';
-import { useHover } from '../useHover.ts';
+import { targetAttribute } from '../../kit/gestures/targets.ts';
+import { useHover } from '../../kit/gestures/useHover.ts';
 import type { AttachmentLine } from './useAttachments.ts';
 import './attachments.css';
 

@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n/index.ts';
-import { useInspection } from '../../registry/components/use-inspection.ts';
+import { useInspection } from '../../kit/components/use-inspection.ts';
 import './attachments.css';
 
 const MAX_RESOURCES = 4;

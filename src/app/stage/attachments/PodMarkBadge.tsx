@@ -1,6 +1,6 @@
-import type { PodMark } from '../../registry/attachments/index.ts';
+import type { PodMark } from '../../kit/attachments/index.ts';
 import { Icon } from '../../ui/index.ts';
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import './attachments.css';
 
 /** A note on a pod's card, such as the disk that it has. A small card has room for the icon only. */

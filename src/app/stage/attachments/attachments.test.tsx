@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { quietShop } from '../../../../tests/harness/quiet-shop.ts';
-import { isRelated } from '../../registry/attachments/related.ts';
-import { EtcdInside } from '../../registry/components/inside/EtcdInside.tsx';
+import { isRelated } from '../../kit/attachments/related.ts';
+import { EtcdInside } from '../../kit/components/inside/EtcdInside.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
 import { AttachmentsContext, useAttachments } from './useAttachments.ts';
 

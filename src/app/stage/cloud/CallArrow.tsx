@@ -1,13 +1,13 @@
 import { useStore } from 'zustand';
 import type { CloudCallInspection, CloudInspection } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { useInspection } from '../../registry/components/use-inspection.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useInspection } from '../../kit/components/use-inspection.ts';
 import { viewUs } from '../../state/index.ts';
-import { isTaught, useStageValue } from '../account/useShownAction.ts';
-import { classNames } from '../class-names.ts';
+import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { pathOf } from '../components/WiresNode.tsx';
-import type { Point } from '../layout/geometry.ts';
+import type { Point } from '../../kit/look/geometry.ts';
 import { placeOf } from '../layout/route.ts';
 import { CLOUD } from './needed.ts';
 

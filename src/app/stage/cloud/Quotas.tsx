@@ -1,9 +1,9 @@
 import { Server, ServerOff } from 'lucide-react';
 import type { CloudInspection } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { classNames } from '../class-names.ts';
-import { targetAttribute } from '../interactions/targets.ts';
-import { styleOf, type Rect } from '../layout/geometry.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { targetAttribute } from '../../kit/gestures/targets.ts';
+import { styleOf, type Rect } from '../../kit/look/geometry.ts';
 import { isBlocked } from './CallArrow.tsx';
 import { CLOUD } from './needed.ts';
 

@@ -1,5 +1,5 @@
 import type { CloudInspection } from '../../../protocol/index.ts';
-import { bottomOf, centerOf, type Rect } from '../layout/geometry.ts';
+import { bottomOf, centerOf, type Rect } from '../../kit/look/geometry.ts';
 
 type Cards = Readonly<Record<'nodes' | 'services' | 'entries', ReadonlyMap<string, Rect>>>;
 

@@ -1,6 +1,6 @@
 import { useContext } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useConcealed } from '../../state/index.ts';
 import { LayersContext } from '../layers/layers.ts';
 import { CLOUD } from './needed.ts';

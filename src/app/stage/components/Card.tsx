@@ -2,12 +2,12 @@ import { Cloud, Cog, Compass, Database, RefreshCw, Scaling, type LucideIcon } fr
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useIsMarked } from '../account/marked.ts';
 import { LEAST_NUMBER_WIDTH, NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { placeOf } from '../layout/route.ts';
-import { textWidth } from '../layout/text-width.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
 import { type ShownState, useSelected } from './useActor.ts';
 
 export interface CardProps {

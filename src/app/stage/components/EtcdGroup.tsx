@@ -1,14 +1,14 @@
 import { Database } from 'lucide-react';
 import { useCallback } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { phraseWidth } from '../decisions/body.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
-import { quorumOf } from '../failures/outage.ts';
-import { LOOK_MS } from '../failures/useNodeFailure.ts';
+import { quorumOf } from '../../../read-cluster/outage.ts';
+import { LOOK_MS } from '../../kit/failures/useNodeFailure.ts';
 import { SUMMARY_LINE, type EtcdGroup as Group } from '../layout/etcd-group.ts';
-import { styleOf, type Rect } from '../layout/geometry.ts';
+import { styleOf, type Rect } from '../../kit/look/geometry.ts';
 import { Card, CARD_HEAD } from './Card.tsx';
 
 /** The frame of a replicated etcd: where it runs, its quorum, and the desired state that every member stores. */

@@ -1,10 +1,10 @@
 import { Terminal } from 'lucide-react';
 import { useLanguage } from '../../i18n/index.ts';
-import { wordsOf } from '../../registry/components/index.ts';
-import { kubectl } from '../../registry/components/kubectl.tsx';
+import { wordsOf } from '../../kit/components/index.ts';
+import { kubectl } from '../../kit/components/kubectl.tsx';
 import { useIsMarked } from '../account/marked.ts';
 import { StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { useSelected } from './useActor.ts';
 
 export const KUBECTL = 'users/kubectl';

@@ -1,14 +1,14 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { ActionLayer } from '../account/ActionLayer.tsx';
 import { NodeLabel } from '../decisions/NodeLabel.tsx';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
-import { bottomOf } from '../layout/geometry.ts';
+import { bottomOf } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { isNameless, SharedGridContext } from '../nodes/shared-grid.ts';
 import { WorkloadLegend } from '../nodes/WorkloadLegend.tsx';

@@ -2,10 +2,10 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { classNames } from '../class-names.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { NAME_INSET } from '../layout/node-card.ts';
-import { MONO_WIDTH } from '../layout/text-width.ts';
+import { MONO_WIDTH } from '../../kit/look/text-width.ts';
 import { NodeHeader } from '../nodes/NodeHeader.tsx';
 import { useSelected } from './useActor.ts';
 

@@ -2,8 +2,8 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { memo, type SyntheticEvent } from 'react';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { classNames } from '../class-names.ts';
-import { explain } from '../interactions/actions.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { explain } from '../../kit/gestures/actions.ts';
 
 /** An object's name, with its namespace unless that is `default`. */
 export function displayName(key: string): string {

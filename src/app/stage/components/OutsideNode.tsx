@@ -1,8 +1,8 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
-import { componentOf, wordsOf } from '../../registry/components/index.ts';
-import { classNames } from '../class-names.ts';
+import { componentOf, wordsOf } from '../../kit/components/index.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { useActorState, useSelected } from './useActor.ts';
 
 type OutsideNodeType = Node<{ readonly name: string; readonly height: number }>;

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { LATEST_VERSION } from '../../../protocol/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { classNames } from '../class-names.ts';
-import { useKubernetesVersion } from '../useKubernetesVersion.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { useKubernetesVersion } from '../../state/hooks/use-kubernetes-version.ts';
 
 /** The room that a tag takes with its gap, in pixels. */
 export const VERSION_TAG_WIDTH = 38;

@@ -3,13 +3,13 @@ import { Power } from 'lucide-react';
 import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useConcealed, useLocked, voidsStorm } from '../../state/index.ts';
-import { classNames } from '../class-names.ts';
-import { strikeAll } from '../interactions/actions.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { strikeAll } from '../../kit/gestures/actions.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import type { Zone } from '../layout/workers.ts';
-import { replicasIn } from '../zone-replicas.ts';
+import { replicasIn } from '../../../read-cluster/zone-replicas.ts';
 import './zone.css';
 
 /** A frame of this width has room for the button's text on the right of its last node's wire. */

@@ -1,7 +1,7 @@
 import { useTexts } from '../../i18n/index.ts';
-import { classNames } from '../class-names.ts';
-import type { Size } from '../layout/geometry.ts';
-import { amountsOf, phaseOf } from './autoscaling.ts';
+import { classNames } from '../../ui/class-names.ts';
+import type { Size } from '../../kit/look/geometry.ts';
+import { amountsOf, phaseOf } from '../../kit/steps/autoscaling.ts';
 import { phraseWidth } from './body.tsx';
 import type { Autoscaling } from './useAutoscaling.ts';
 import './autoscaler.css';

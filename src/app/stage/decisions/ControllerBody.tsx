@@ -1,19 +1,19 @@
 import { useStore } from 'zustand';
 import type { MarkRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { fillIn, messagesOf, useLanguage, useTexts, type Language } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { World } from '../../state/index.ts';
 import { imageText } from '../desired-state/ImageField.tsx';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
 import { Heartbeats, TRACE_LINE } from '../heartbeats/Heartbeats.tsx';
-import { shortPodName } from '../pod-view.ts';
+import { shortPodName } from '../../kit/names/pod-names.ts';
 import { phraseWidth, Role, ROLE_HEIGHT, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useAutoscaling } from './useAutoscaling.ts';
 import { useSending, withImage } from './useSending.ts';
 import { lazy } from '../../ui/lazy.tsx';
-import { isTaught, useStageValue } from '../account/useShownAction.ts';
+import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
 
 const AutoscalerDecision = lazy(() => import('./AutoscalerDecision.tsx').then((module) => module.AutoscalerDecision));
 

@@ -1,8 +1,8 @@
 import { useContext } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { useMotion, type Motion } from '../motion.ts';
-import type { Size } from '../layout/geometry.ts';
+import type { Size } from '../../kit/look/geometry.ts';
 import { NamesContext } from '../useNames.ts';
 import { phraseWidth } from './body.tsx';
 import './decisions.css';

@@ -2,12 +2,12 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { viewUs, viewUsEvery } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
-import { shortPodName } from '../pod-view.ts';
+import { shortPodName } from '../../kit/names/pod-names.ts';
 import { lastWrite } from './last-write.ts';
 
 /** A long path is cut down to the field's own name. */

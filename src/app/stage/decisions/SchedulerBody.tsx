@@ -2,18 +2,18 @@ import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { Store } from '../../state/index.ts';
 import { CARD_HEAD } from '../components/Card.tsx';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
 import { pendingHeightIn } from '../layout/layout.ts';
-import { briefNameOf, shortPodName } from '../pod-view.ts';
+import { briefNameOf, shortPodName } from '../../kit/names/pod-names.ts';
 import { phraseWidth, Role, useHidesRoles, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useSending } from './useSending.ts';
 import { useIsMarked } from '../account/marked.ts';
-import { isTaught, shownAction, useStageValue } from '../account/useShownAction.ts';
+import { isTaught, shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';
 
 /** How far the role may reach into the card's padding, in pixels. */
 const ROLE_OVERHANG = 5;

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import type { Size } from '../layout/geometry.ts';
-import { textWidth } from '../layout/text-width.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import type { Size } from '../../kit/look/geometry.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
 
 /** The part of a component's card under its name. */
 export interface BodyProps extends Size {

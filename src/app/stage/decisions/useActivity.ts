@@ -1,17 +1,17 @@
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import { startOf, type MarkRecord } from '../../../protocol/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { isJustImported } from '../../state/actions.ts';
 import { currentNamespace, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { isOthers } from '../../state/classmates.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { currentAction, isTaught, shownAction, useStageValue } from '../account/useShownAction.ts';
+import { currentAction, isTaught, shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
 import { keepsDecisionsOf } from '../../state/highlight.ts';
 import { useIsMarked } from '../account/marked.ts';
-import { waiterOf } from '../account/under-way.ts';
-import { shownTrips } from '../travel/travelers.ts';
+import { waiterOf } from '../../kit/steps/under-way.ts';
+import { shownTrips } from '../../kit/steps/travelers.ts';
 import { useDaemonSize } from '../useHidden.ts';
 
 const REFRESH_MS = 120;

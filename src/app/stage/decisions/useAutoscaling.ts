@@ -1,11 +1,11 @@
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import type { AutoscalerReading, MarkRecord } from '../../../protocol/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useThrottled } from '../../ui/index.ts';
 import type { Workload } from '../desired-state/workloads.ts';
-import { useGravest } from '../failures/useOutage.ts';
-import { calculationOf, phaseOf } from './autoscaling.ts';
+import { useGravest } from '../../kit/failures/useOutage.ts';
+import { calculationOf, phaseOf } from '../../kit/steps/autoscaling.ts';
 
 const REFRESH_MS = 120;
 

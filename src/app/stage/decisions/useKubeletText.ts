@@ -1,12 +1,12 @@
 import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { failsReadiness } from '../../registry/attachments/probe.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { failsReadiness } from '../../kit/attachments/probe.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { viewUs, type Store } from '../../state/index.ts';
 import { useIsMarked } from '../account/marked.ts';
-import { isTaught, shownAction, useStageValue } from '../account/useShownAction.ts';
-import { shownTrips } from '../travel/travelers.ts';
+import { isTaught, shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';
+import { shownTrips } from '../../kit/steps/travelers.ts';
 import { useDecision } from './useActivity.ts';
 
 type Step =

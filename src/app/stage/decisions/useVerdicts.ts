@@ -3,11 +3,11 @@ import { useStore } from 'zustand';
 import { startOf, type Amounts, type MarkRecord, type SchedulingDecision } from '../../../protocol/index.ts';
 import { isReady } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { isJustImported } from '../../state/actions.ts';
 import { detailsOf, type Store } from '../../state/index.ts';
-import { isTaught, useStageValue } from '../account/useShownAction.ts';
-import { shownTrips } from '../travel/travelers.ts';
+import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
+import { shownTrips } from '../../kit/steps/travelers.ts';
 import { useDecision, useIsCurrent } from './useActivity.ts';
 import { verdictsOf, type Verdict } from './verdicts.ts';
 

@@ -1,14 +1,14 @@
 import { memo, useContext, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { refersTo } from '../../state/index.ts';
 import { AttachmentsContext, type Attachments } from '../attachments/useAttachments.ts';
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { LayersContext } from '../layers/layers.ts';
-import type { Size } from '../layout/geometry.ts';
+import type { Size } from '../../kit/look/geometry.ts';
 import { MoreWorkloads } from '../MoreWorkloads.tsx';
-import { textWidth } from '../layout/text-width.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
 import { arrange, plainLines, type Arrangement } from './arrange.ts';
 import { useOutOfSight } from './useOutOfSight.ts';
 import { useWorkloads } from './useWorkloads.ts';

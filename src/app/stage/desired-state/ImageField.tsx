@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { shortImage } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
-import { kubectl } from '../interactions/actions.ts';
+import { kubectl } from '../../kit/gestures/actions.ts';
 import { IMAGE_PATTERN, setImageCommand } from './commands.ts';
 import type { Workload } from './workloads.ts';
 

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { Icon } from '../../ui/index.ts';
-import { runScale } from '../interactions/scale.ts';
-import { openMenuFrom } from '../interactions/useContextMenu.ts';
+import { runScale } from '../../kit/changes/scale.ts';
+import { openMenuFrom } from '../../kit/gestures/useContextMenu.ts';
 import { scaleCommand } from './commands.ts';
 import type { Workload } from './workloads.ts';
 import { useEarlier } from '../useEarlier.ts';

@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { classNames } from '../class-names.ts';
-import { targetAttribute } from '../interactions/targets.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { targetAttribute } from '../../kit/gestures/targets.ts';
 import { useMotion, type Motion } from '../motion.ts';
 import { assignSlots, type Slots as Assignment } from '../nodes/slots.ts';
-import { useHover } from '../useHover.ts';
-import { useWorkloadStyle } from '../workload-colors.ts';
+import { useHover } from '../../kit/gestures/useHover.ts';
+import { useWorkloadStyle } from '../../kit/look/workload-colors.ts';
 import type { PodSet, SlotPod, SlotState } from './workloads.ts';
 
 /** The distance from one slot to the next, in pixels. With less room than `least`, a bar replaces them. */

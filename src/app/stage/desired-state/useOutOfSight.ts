@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
-import { clamp } from '../layout/geometry.ts';
+import { clamp } from '../../kit/look/geometry.ts';
 
 /** An item is in sight if this many pixels of its top are. */
 const READABLE = 15;

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { PlaybackState } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { redrawMs } from '../nodes/crowd.ts';
+import { redrawMs } from '../../kit/look/crowd.ts';
 import { workloadsOf, type Workload } from './workloads.ts';
 
 /** Changes whenever the objects that are shown may have changed. */

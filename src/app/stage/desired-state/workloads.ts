@@ -5,7 +5,7 @@ import { controllerOf } from '../../../read-cluster/owners.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { countsOf, podsOf, scaledBy } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
-import { versionOf } from '../workload-colors.ts';
+import { versionOf } from '../../kit/look/workload-colors.ts';
 
 /** `starting` also covers a pod that runs but isn't Ready. */
 export type SlotState = 'ready' | 'starting' | 'failing' | 'done';

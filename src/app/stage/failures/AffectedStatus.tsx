@@ -1,8 +1,8 @@
 // What a component says while another one's failure keeps it from working. It isn't drawn as failed itself.
 import { useTexts } from '../../i18n/index.ts';
-import type { Outage } from './outage.ts';
-import { useHasLostLease } from './lost-lease.ts';
-import { useApiOutage, useOutage } from './useOutage.ts';
+import type { Outage } from '../../../read-cluster/outage.ts';
+import { useHasLostLease } from '../../kit/failures/lost-lease.ts';
+import { useApiOutage, useOutage } from '../../kit/failures/useOutage.ts';
 import './affected.css';
 
 /** `lostLease`: it exited and will restart. `noLease`: it's running again, but the API server can't give it the Lease. */

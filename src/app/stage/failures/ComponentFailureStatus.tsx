@@ -1,6 +1,6 @@
 import { useTexts } from '../../i18n/index.ts';
 import { Countdown } from './Countdown.tsx';
-import type { Outage } from './outage.ts';
+import type { Outage } from '../../../read-cluster/outage.ts';
 
 /** The actual state of a failed component, and the state that the rest of the cluster believes it is in. */
 export function ComponentFailureStatus({ outage, isBrief }: { readonly outage: Outage; readonly isBrief?: boolean }) {

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { SECOND_US } from '../../../protocol/time.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { viewUs } from '../../state/index.ts';
 

@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n/index.ts';
-import type { NodeFailure } from './node-failure.ts';
+import type { NodeFailure } from '../../../read-cluster/node-failure.ts';
 
 interface NodeFailureStatusProps {
   readonly failure: NodeFailure;

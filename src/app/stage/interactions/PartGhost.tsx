@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { clamp } from '../layout/geometry.ts';
+import { clamp } from '../../kit/look/geometry.ts';
 import type { DraggedPart } from './usePartDrag.ts';
 
 /** Half of the hint's greatest width, and its least distance from a finger, in CSS pixels. */

@@ -5,14 +5,14 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
 import { Button, Icon, Menu } from '../../ui/index.ts';
-import { classNames } from '../class-names.ts';
-import { processName, useStoppedIds } from '../failures/stopped.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { processName, useStoppedIds } from '../../kit/failures/stopped.ts';
 import type { HeldNode } from '../layout/held-node.ts';
 import { compareNames } from '../layout/names.ts';
-import { MONO_WIDTH } from '../layout/text-width.ts';
-import { fault } from './actions.ts';
-import { startDrag, type Spot } from './drag.ts';
-import { targetAttribute } from './targets.ts';
+import { MONO_WIDTH } from '../../kit/look/text-width.ts';
+import { fault } from '../../kit/gestures/actions.ts';
+import { startDrag, type Spot } from '../../kit/gestures/drag.ts';
+import { targetAttribute } from '../../kit/gestures/targets.ts';
 import { isNameless, SharedGridContext } from '../nodes/shared-grid.ts';
 
 /** What the open tray says about the thing that is being dragged. */

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react';
-import { strikeAll } from './actions.ts';
-import { startDrag, type DragStart, type Spot } from './drag.ts';
+import { strikeAll } from '../../kit/gestures/actions.ts';
+import { startDrag, type DragStart, type Spot } from '../../kit/gestures/drag.ts';
 
 /** The nodes being dragged. `over` is true over the tray, where dropping them powers them off. */
 export interface DraggedNodes {

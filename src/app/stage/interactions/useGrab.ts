@@ -1,8 +1,8 @@
 import { useState, type PointerEvent } from 'react';
 import { mayChange, refersTo, store, type Target } from '../../state/index.ts';
 import { usePullHint } from '../nodes/PullHint.tsx';
-import { machineOf, processSwitch } from './actions.ts';
-import { isOwnButton, targetAt } from './targets.ts';
+import { machineOf, processSwitch } from '../../kit/gestures/actions.ts';
+import { isOwnButton, targetAt } from '../../kit/gestures/targets.ts';
 import type { TakeNodes } from './useDraggedNodes.ts';
 import type { TakePart } from './usePartDrag.ts';
 

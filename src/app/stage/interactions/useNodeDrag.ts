@@ -1,11 +1,11 @@
 import { useReactFlow, useStoreApi, type Node, type XYPosition } from '@xyflow/react';
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { store, voidsStorm } from '../../state/index.ts';
-import type { Rect } from '../layout/geometry.ts';
+import type { Rect } from '../../kit/look/geometry.ts';
 import { inSight, withHeldNode, type HeldNode } from '../layout/held-node.ts';
 import { Routes } from '../layout/route.ts';
-import { fault, isPowered } from './actions.ts';
-import { startDrag, type Spot } from './drag.ts';
+import { fault, isPowered } from '../../kit/gestures/actions.ts';
+import { startDrag, type Spot } from '../../kit/gestures/drag.ts';
 import type { TrayOffer } from './Tray.tsx';
 import { isOver, type TakeNodes } from './useDraggedNodes.ts';
 

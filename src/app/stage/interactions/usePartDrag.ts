@@ -1,14 +1,14 @@
 import { useCallback, useState } from 'react';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import type { Target } from '../../state/index.ts';
-import { processName } from '../failures/stopped.ts';
+import { processName } from '../../kit/failures/stopped.ts';
 import { isExternalEtcd } from '../layout/control-plane.ts';
 import { placeOf } from '../layout/route.ts';
-import { deleteObject, fault, processSwitch } from './actions.ts';
-import { startDrag, type DragStart, type Spot } from './drag.ts';
-import { droppedPod } from './dropped-pod.ts';
+import { deleteObject, fault, processSwitch } from '../../kit/gestures/actions.ts';
+import { startDrag, type DragStart, type Spot } from '../../kit/gestures/drag.ts';
+import { droppedPod } from '../../kit/gestures/dropped-pod.ts';
 import { played } from '../played-cards.ts';
-import { targetAt } from './targets.ts';
+import { targetAt } from '../../kit/gestures/targets.ts';
 
 /**
  * What releasing a part would do. `stay` (a process), `stayOn` (a machine) and `keep` (a pod) do nothing. `move` and

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef } from 'react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { viewUs, type Store } from '../../state/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useTheme } from '../useTheme.ts';
 import { LargeClusterPainter, type PaintedWords } from './painter.ts';
 import type { Ground } from './scene.ts';

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
-import { kubectl, strikeAll } from '../interactions/actions.ts';
+import { kubectl, strikeAll } from '../../kit/gestures/actions.ts';
 import type { LargeClusterViewStore } from './view.ts';
 
 /** Actions for the selected nodes, as an alternative to dragging them. */

@@ -2,7 +2,7 @@ import type { Node } from '@xyflow/react';
 import type { PointerEvent } from 'react';
 import type { Target } from '../../state/index.ts';
 import { neighbour } from '../layout/node-grid.ts';
-import { wrapperAttributes } from '../interactions/targets.ts';
+import { wrapperAttributes } from '../../kit/gestures/targets.ts';
 import type { Ground } from './scene.ts';
 import type { LargeClusterView, LargeClusterViewStore } from './view.ts';
 

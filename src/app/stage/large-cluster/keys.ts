@@ -1,6 +1,6 @@
 import { keyOf } from '../../ui/index.ts';
 import type { KeyboardEvent } from 'react';
-import { strikeAll } from '../interactions/actions.ts';
+import { strikeAll } from '../../kit/gestures/actions.ts';
 import type { Ground } from './scene.ts';
 import type { LargeClusterViewStore } from './view.ts';
 

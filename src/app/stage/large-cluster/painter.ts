@@ -1,7 +1,7 @@
 import { pageState, type Store } from '../../state/index.ts';
-import type { Rect } from '../layout/geometry.ts';
+import type { Rect } from '../../kit/look/geometry.ts';
 import { ZONE_TITLE } from '../layout/node-grid.ts';
-import { presentedTextSize } from '../layout/viewport.ts';
+import { presentedTextSize } from '../../kit/look/viewport.ts';
 import type { Camera } from './camera.ts';
 import { Cards, type MoodWords } from './cards.ts';
 import { readColours, type Colours } from './colours.ts';

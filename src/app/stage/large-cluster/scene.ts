@@ -1,6 +1,6 @@
 import { nodeBits, SEATS } from '../../../protocol/index.ts';
 import type { LargeCluster } from '../../state/index.ts';
-import type { Point, Rect } from '../layout/geometry.ts';
+import type { Point, Rect } from '../../kit/look/geometry.ts';
 import { cellAt, rectOf, type Cell, type NodeGrid } from '../layout/node-grid.ts';
 import { lookOf, placesFor, type CellLook } from './levels.ts';
 import type { Spot } from './view.ts';

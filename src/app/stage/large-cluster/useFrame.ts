@@ -1,6 +1,6 @@
 import { useReactFlow } from '@xyflow/react';
 import { useCallback, type PointerEvent as ReactPointerEvent } from 'react';
-import { startDrag } from '../interactions/drag.ts';
+import { startDrag } from '../../kit/gestures/drag.ts';
 import type { Ground } from './scene.ts';
 import type { LargeClusterViewStore } from './view.ts';
 

@@ -11,9 +11,9 @@ import {
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { NodeGrid } from '../layout/node-grid.ts';
-import { targetAt } from '../interactions/targets.ts';
+import { targetAt } from '../../kit/gestures/targets.ts';
 import type { TakeNodes } from '../interactions/useDraggedNodes.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { attended, cellNodes, zoneNodes } from './graph-nodes.ts';
 import { moveInGrid } from './keys.ts';
 import { Ground } from './scene.ts';

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { Rect } from '../layout/geometry.ts';
+import type { Rect } from '../../kit/look/geometry.ts';
 
 /** A node in the grid, and optionally the slot of a pod on it. */
 export interface Spot {

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useConcealed, type PlaybackState } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { momentOf } from '../desired-state/useWorkloads.ts';
 import { workloadsOf } from '../desired-state/workloads.ts';
-import { isCrowded } from '../nodes/crowd.ts';
+import { isCrowded } from '../../kit/look/crowd.ts';
 import { layerNames, namedLayers, neededLayers, type Layers } from './layers.ts';
 import { usePlayedCards } from '../played-cards.ts';
 

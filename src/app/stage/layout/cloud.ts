@@ -1,5 +1,5 @@
 import type { ControlPlane } from './control-plane.ts';
-import { bottomOf, centerOf, rightOf, type Point, type Rect, type Size } from './geometry.ts';
+import { bottomOf, centerOf, rightOf, type Point, type Rect, type Size } from '../../kit/look/geometry.ts';
 import type { Traffic } from './traffic.ts';
 
 /** The components that call the cloud's API. */

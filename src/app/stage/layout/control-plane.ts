@@ -9,7 +9,7 @@ import {
   splitRows,
   type Point,
   type Rect,
-} from './geometry.ts';
+} from '../../kit/look/geometry.ts';
 import { USUAL_SPACING, type Spacing } from './spacing.ts';
 
 /**

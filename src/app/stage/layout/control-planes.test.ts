@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { bottomOf, centerOf, rightOf, type Rect } from './geometry.ts';
+import { bottomOf, centerOf, rightOf, type Rect } from '../../kit/look/geometry.ts';
 import { layoutStage, type LayoutInput } from './layout.ts';
 import { Routes } from './route.ts';
-import { REPLICATED, viewportOf } from './viewport.ts';
+import { REPLICATED, viewportOf } from '../../kit/look/viewport.ts';
 
 const MACHINES = ['control-plane', 'control-plane-2', 'control-plane-3'];
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, at) => `${prefix}${at + 1}`);

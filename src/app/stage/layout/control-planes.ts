@@ -12,7 +12,16 @@ import {
   type ControlPlaneInput,
 } from './control-plane.ts';
 import { etcdBandHeight, etcdGroupWidth, layoutEtcdGroup } from './etcd-group.ts';
-import { bottomOf, centerOf, clamp, equal, rightOf, splitColumns, type Point, type Rect } from './geometry.ts';
+import {
+  bottomOf,
+  centerOf,
+  clamp,
+  equal,
+  rightOf,
+  splitColumns,
+  type Point,
+  type Rect,
+} from '../../kit/look/geometry.ts';
 
 /** Wide enough for `control-plane-3`. */
 const MIN_COLUMN = 114;

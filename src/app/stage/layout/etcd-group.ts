@@ -1,4 +1,4 @@
-import { bottomOf, equal, rightOf, splitColumns, type Rect } from './geometry.ts';
+import { bottomOf, equal, rightOf, splitColumns, type Rect } from '../../kit/look/geometry.ts';
 
 /** The frame around what belongs to a replicated etcd. */
 export interface EtcdGroup {

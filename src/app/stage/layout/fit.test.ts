@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bottomOf, rightOf, type Size } from './geometry.ts';
+import { bottomOf, rightOf, type Size } from '../../kit/look/geometry.ts';
 import { layoutStage, type LayoutInput } from './layout.ts';
 import { nodeRegions } from './node-card.ts';
-import { viewportOf } from './viewport.ts';
+import { viewportOf } from '../../kit/look/viewport.ts';
 
 const numbered = (prefix: string, count: number): string[] =>
   Array.from({ length: count }, (_, at) => `${prefix}${at + 1}`);

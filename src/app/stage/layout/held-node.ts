@@ -1,4 +1,4 @@
-import { bottomOf, clamp, rightOf, type Point, type Rect } from './geometry.ts';
+import { bottomOf, clamp, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import type { Layout } from './layout.ts';
 
 /** A machine's card while the user drags it. */

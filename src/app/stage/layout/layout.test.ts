@@ -4,15 +4,15 @@ import { graphOf } from '../graph.ts';
 import { exitOf, podLine } from '../nodes/pod-line.ts';
 import { gridFor, hasBranches, placeAt, visibleSlots } from '../nodes/slots.ts';
 import { entryLine, usersLine } from '../traffic/traffic-lines.ts';
-import { MONO_WIDTH, textWidth } from './text-width.ts';
+import { MONO_WIDTH, textWidth } from '../../kit/look/text-width.ts';
 import { layoutTraffic, BESIDE_SERVICE_NAME } from './traffic.ts';
 import { namesOf } from '../useNames.ts';
-import { bottomOf, type Point, type Rect, rightOf } from './geometry.ts';
+import { bottomOf, type Point, type Rect, rightOf } from '../../kit/look/geometry.ts';
 import { layoutStage, type Layout, type LayoutInput } from './layout.ts';
 import { NAME_INSET, nameInset, nodeRegions } from './node-card.ts';
 import { nodeContents } from './node-contents.ts';
 import { pointAlong, Routes } from './route.ts';
-import { presentedTextSize, viewportOf } from './viewport.ts';
+import { presentedTextSize, viewportOf } from '../../kit/look/viewport.ts';
 
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, at) => `${prefix}${at + 1}`);
 const workers = (count: number, zones = 3, prefix = '') =>

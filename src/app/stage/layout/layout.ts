@@ -9,7 +9,7 @@ import {
   type ControlPlaneInput,
 } from './control-plane.ts';
 import { cardIdOf, layoutControlPlanes } from './control-planes.ts';
-import { bottomOf, clamp, rightOf, type Rect, type Size } from './geometry.ts';
+import { bottomOf, clamp, rightOf, type Rect, type Size } from '../../kit/look/geometry.ts';
 import type { HeldNode } from './held-node.ts';
 import { compareNames } from './names.ts';
 import { NODE_ROW, WITH_DAEMONS_HEIGHT, WITH_FOOTER_HEIGHT } from './node-card.ts';

@@ -1,5 +1,5 @@
-import { shortNames, type Fits } from '../short-names.ts';
-import { textWidth } from './text-width.ts';
+import { shortNames, type Fits } from '../../kit/names/short-names.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
 
 /** Compares names as people number them: node-2 before node-10. */
 export function compareNames(a: string, b: string): number {

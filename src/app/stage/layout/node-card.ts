@@ -1,4 +1,4 @@
-import { bottomOf, rightOf, type Point, type Rect, type Size } from './geometry.ts';
+import { bottomOf, rightOf, type Point, type Rect, type Size } from '../../kit/look/geometry.ts';
 
 export interface CardShape extends Size {
   /** Whether the name is on the left and the pods are beside it, as on a phone. */

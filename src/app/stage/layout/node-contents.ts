@@ -1,4 +1,4 @@
-import { bottomOf, centerOf, rightOf, splitColumns, type Rect } from './geometry.ts';
+import { bottomOf, centerOf, rightOf, splitColumns, type Rect } from '../../kit/look/geometry.ts';
 import { nodeRegions, STATUS_HEIGHT, type CardShape } from './node-card.ts';
 
 /** What a node has to show now, apart from its pods. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Size } from './geometry.ts';
+import type { Size } from '../../kit/look/geometry.ts';
 import { cellAt, neighbour, rectOf, type Cell, type NodeGrid } from './node-grid.ts';
 import { layoutStage } from './layout.ts';
 

@@ -1,4 +1,4 @@
-import type { Point, Rect } from './geometry.ts';
+import type { Point, Rect } from '../../kit/look/geometry.ts';
 
 /** A zone in the node grid. Its nodes are arranged in rows of `columns`. */
 export interface GridZone extends Rect {

@@ -1,7 +1,7 @@
-import { clamp, type Rect } from './geometry.ts';
+import { clamp, type Rect } from '../../kit/look/geometry.ts';
 import { nodeLabels } from './names.ts';
 import { NAME_INSET, NODE_ROW, type CardShape } from './node-card.ts';
-import { MONO_WIDTH } from './text-width.ts';
+import { MONO_WIDTH } from '../../kit/look/text-width.ts';
 import { framesOf, groupsOf, ZONE, type Worker, type WorkerLevel, type Workers, type Zone } from './workers.ts';
 
 /** The space on both sides of the rows. Wires to the API server run on the left, and lines to Services on the right. */

@@ -8,7 +8,7 @@ import {
   type ControlPlane,
   type ControlPlaneInput,
 } from './control-plane.ts';
-import { bottomOf, clamp, rightOf, splitColumns, type Rect } from './geometry.ts';
+import { bottomOf, clamp, rightOf, splitColumns, type Rect } from '../../kit/look/geometry.ts';
 
 /** How many nodes and ReplicaSets each played card lists. */
 export type PlayedCards = Readonly<Partial<Record<CardId, { readonly nodes: number; readonly sets: number }>>>;

@@ -1,10 +1,10 @@
 import type { MachineRecord } from '../../../protocol/index.ts';
 import { isExternalEtcd, isEtcd, type ApiServer } from './control-plane.ts';
-import { bottomOf, centerOf, rightOf, type Point, type Rect } from './geometry.ts';
+import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import type { Layout } from './layout.ts';
 import { nameInset, nodeRegions, pathInNode, portOf } from './node-card.ts';
 import type { GridZone } from './node-grid.ts';
-import { MONO_WIDTH } from './text-width.ts';
+import { MONO_WIDTH } from '../../kit/look/text-width.ts';
 
 /** The path of a message: its points, and the distance from the start to each. */
 export interface Route {

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SHOP_STAGE } from '../../../../tests/harness/shop-layout.ts';
 import { gridFor, placeAt, podHeightFor } from '../nodes/slots.ts';
-import { bottomOf, type Size } from './geometry.ts';
+import { bottomOf, type Size } from '../../kit/look/geometry.ts';
 import { layoutStage, type Layout, type LayoutInput } from './layout.ts';
 import { nodeRegions } from './node-card.ts';
 import { nodeContents } from './node-contents.ts';
 import { FULL_CARD } from './spacing.ts';
-import { viewportOf } from './viewport.ts';
+import { viewportOf } from '../../kit/look/viewport.ts';
 
 const workers = (count: number): LayoutInput['workers'] =>
   Array.from({ length: count }, (_, at) => ({ name: `node-${at + 1}`, zone: `zone-${at % 3}` }));

@@ -1,5 +1,5 @@
 // The space around the API server, in which objects travel between the components.
-import { clamp, type Rect } from './geometry.ts';
+import { clamp, type Rect } from '../../kit/look/geometry.ts';
 
 /** Heights in stage pixels, from top to bottom. */
 export interface Spacing {

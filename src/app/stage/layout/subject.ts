@@ -1,6 +1,6 @@
 import type { SubjectName } from '../subjects/subject.ts';
 import type { ControlPlane } from './control-plane.ts';
-import { bottomOf } from './geometry.ts';
+import { bottomOf } from '../../kit/look/geometry.ts';
 
 /** In pixels, on a usual stage and on a compact one. */
 const HEIGHTS: Readonly<Record<SubjectName, readonly [number, number]>> = {

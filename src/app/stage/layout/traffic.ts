@@ -1,5 +1,5 @@
 import { insideCloud, NO_CLOUD, type CloudSpace } from './cloud.ts';
-import { bottomOf, equal, splitColumns, type More, type Rect } from './geometry.ts';
+import { bottomOf, equal, splitColumns, type More, type Rect } from '../../kit/look/geometry.ts';
 import { serviceLabels } from './names.ts';
 
 export interface TrafficInput {

@@ -1,5 +1,5 @@
 import { wireFrom, wireX, type ControlPlane } from './control-plane.ts';
-import { bottomOf, centerOf, rightOf, type Point, type Rect } from './geometry.ts';
+import { bottomOf, centerOf, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import type { NodeGrid } from './node-grid.ts';
 import type { Traffic, TrafficInput } from './traffic.ts';
 import type { Workers } from './workers.ts';

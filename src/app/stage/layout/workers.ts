@@ -1,11 +1,11 @@
 import { MAX_DETAILED_NODES } from '../../../protocol/index.ts';
-import { shortNames } from '../short-names.ts';
-import { bottomOf, clamp, equal, rightOf, splitColumns, type More, type Rect } from './geometry.ts';
+import { shortNames } from '../../kit/names/short-names.ts';
+import { bottomOf, clamp, equal, rightOf, splitColumns, type More, type Rect } from '../../kit/look/geometry.ts';
 import { compareNames, fitsIn, nodeLabels } from './names.ts';
 import { NAME_INSET, WIDE_NODE, type CardShape } from './node-card.ts';
 import { moved, nodeGrid, type NodeGrid } from './node-grid.ts';
 import { MAX_NODE_HEIGHT } from './spacing.ts';
-import { MONO_WIDTH, textWidth } from './text-width.ts';
+import { MONO_WIDTH, textWidth } from '../../kit/look/text-width.ts';
 
 export interface Worker {
   readonly name: string;

@@ -1,11 +1,11 @@
 import type { LinkRate, MessageRecord, SpanRecord } from '../../../protocol/index.ts';
 import { viewUs, type Store, type Scene } from '../../state/index.ts';
-import type { Point } from '../layout/geometry.ts';
+import type { Point } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { pointAlong, startOfRoute, type Route, type Routes } from '../layout/route.ts';
 import { AMONG_NODES } from '../large-cluster/levels.ts';
-import { isCrowded } from '../nodes/crowd.ts';
-import { messagesOf, shownTrips } from '../travel/travelers.ts';
+import { isCrowded } from '../../kit/look/crowd.ts';
+import { messagesOf, shownTrips } from '../../kit/steps/travelers.ts';
 import { importanceOf } from './message-label.ts';
 import { Glow } from './glow.ts';
 import { Sketch, type Palette, type Viewport } from './sketch.ts';

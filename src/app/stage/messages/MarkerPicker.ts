@@ -2,7 +2,7 @@ import { bindKeys } from '../../ui/index.ts';
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { isPast, seenUs, viewUs, type Store } from '../../state/index.ts';
 import { requestFocus } from '../../ui/pending-focus.ts';
-import type { Point } from '../layout/geometry.ts';
+import type { Point } from '../../kit/look/geometry.ts';
 import type { DrawnMarker, MarkerPainter } from './MarkerPainter.ts';
 
 /** A message that the user caught. */

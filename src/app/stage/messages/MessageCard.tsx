@@ -2,7 +2,7 @@ import { useEffect, useRef, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import type { MarkRecord, SpanRecord } from '../../../protocol/index.ts';
 import { formatSpan, useLanguage, useTexts, whyText } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { FieldChange } from '../../state/index.ts';
 import { rewindsToDrop } from '../../state/playback.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';

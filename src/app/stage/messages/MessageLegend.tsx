@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import type { MessageKind } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { viewUs } from '../../state/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { messageKinds, MessageShape } from '../../registry/components/message-symbols.tsx';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { messageKinds, MessageShape } from '../../kit/components/message-symbols.tsx';
 
 const COUNT_EVERY_MS = 500;
 const WINDOW_US = 1_000_000;

@@ -1,5 +1,5 @@
 import type { MessageKind } from '../../../protocol/index.ts';
-import type { Point } from '../layout/geometry.ts';
+import type { Point } from '../../kit/look/geometry.ts';
 import { drawLine } from './line.ts';
 import { isSamePicture, Mark, type Picture } from './sketch.ts';
 import { Sprites, type Canvas, type Pen } from './sprites.ts';

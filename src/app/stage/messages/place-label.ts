@@ -1,6 +1,6 @@
 import { translate } from '../../i18n/index.ts';
 import { headingLeft, WORKERS_WIDTH } from '../components/LabelsNode.tsx';
-import { centerOf, clamp, rightOf } from '../layout/geometry.ts';
+import { centerOf, clamp, rightOf } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { DrawnMarker } from './MarkerPainter.ts';
 import { labelOf } from './message-label.ts';

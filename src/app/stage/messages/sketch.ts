@@ -1,5 +1,5 @@
 import type { MessageKind } from '../../../protocol/index.ts';
-import type { Point, Rect } from '../layout/geometry.ts';
+import type { Point, Rect } from '../../kit/look/geometry.ts';
 
 export interface Viewport {
   readonly x: number;

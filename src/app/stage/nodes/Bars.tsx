@@ -4,12 +4,12 @@ import { type Amounts, inspectionOf, type ObjectRecord } from '../../../protocol
 import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { hasFinished, requestsOf } from '../../../read-cluster/pods.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { gpusOf } from '../../registry/attachments/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { classNames } from '../class-names.ts';
+import { gpusOf } from '../../kit/attachments/index.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { VerdictsContext, type Verdicts } from '../decisions/useVerdicts.ts';
 import { LayersContext } from '../layers/layers.ts';
-import { ColorsContext, cssColor, versionOf } from '../workload-colors.ts';
+import { ColorsContext, cssColor, versionOf } from '../../kit/look/workload-colors.ts';
 
 /** The usage that metrics-server last measured on a node. Undefined without metrics-server. */
 function useUsed(node: string): Amounts | undefined {

@@ -1,17 +1,17 @@
 import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
-import { componentOf, wordsOf } from '../../registry/components/index.ts';
-import { targetAttribute } from '../interactions/targets.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { componentOf, wordsOf } from '../../kit/components/index.ts';
+import { targetAttribute } from '../../kit/gestures/targets.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useIsMarked } from '../account/marked.ts';
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { useKubeletText } from '../decisions/useKubeletText.ts';
 import { useActorState, useIsHighlighted } from '../components/useActor.ts';
 import { useHidesRoles } from '../decisions/body.tsx';
-import { stoppedProcesses } from '../failures/stopped.ts';
+import { stoppedProcesses } from '../../kit/failures/stopped.ts';
 import { useHidden } from '../useHidden.ts';
-import { styleOf, type Rect } from '../layout/geometry.ts';
+import { styleOf, type Rect } from '../../kit/look/geometry.ts';
 import { LARGE_DAEMONS } from '../layout/node-card.ts';
 
 export interface DaemonBadgeProps {

@@ -2,9 +2,9 @@ import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { explain } from '../interactions/actions.ts';
+import { explain } from '../../kit/gestures/actions.ts';
 import { InvolvedContext } from '../involved.ts';
 import { visibleSlots, type Grid, type Slots } from './slots.ts';
 

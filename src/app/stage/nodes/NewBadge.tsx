@@ -3,9 +3,9 @@ import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
 import { ownersOf } from '../../../read-cluster/owners.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { viewUs } from '../../state/index.ts';
-import { isTaught, useStageValue } from '../account/useShownAction.ts';
+import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { LayersContext } from '../layers/layers.ts';
 import type { Translate } from './PodFace.tsx';
 

@@ -1,6 +1,6 @@
-import type { NodeFailure } from '../failures/node-failure.ts';
+import type { NodeFailure } from '../../../read-cluster/node-failure.ts';
 import { NodeFailureStatus } from '../failures/NodeFailureStatus.tsx';
-import { styleOf } from '../layout/geometry.ts';
+import { styleOf } from '../../kit/look/geometry.ts';
 import { STATUS_HEIGHT } from '../layout/node-card.ts';
 import type { NodeContents } from '../layout/node-contents.ts';
 import { Bars } from './Bars.tsx';

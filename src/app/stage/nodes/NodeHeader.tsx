@@ -5,17 +5,17 @@ import type { NodeHealth } from '../../../read-cluster/nodes.ts';
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { Glyph } from '../../ui/index.ts';
 import { NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { useHasCloud } from '../cloud/useCloud.ts';
 import { useShownVersion, VERSION_TAG_WIDTH, VersionTag } from '../components/VersionTag.tsx';
 import { Countdown } from '../failures/Countdown.tsx';
-import { movablePods, type NodeFailure } from '../failures/node-failure.ts';
-import type { Rect } from '../layout/geometry.ts';
+import { movablePods, type NodeFailure } from '../../../read-cluster/node-failure.ts';
+import type { Rect } from '../../kit/look/geometry.ts';
 import { NAME_INSET, nameInset } from '../layout/node-card.ts';
-import { MONO_WIDTH, textWidth } from '../layout/text-width.ts';
+import { MONO_WIDTH, textWidth } from '../../kit/look/text-width.ts';
 import { LeaseRing } from './LeaseRing.tsx';
 
 interface NodeHeaderProps {

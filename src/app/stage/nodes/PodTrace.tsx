@@ -1,8 +1,8 @@
 import { useContext } from 'react';
-import { nameOf } from '../account/names.ts';
-import { textWidth } from '../layout/text-width.ts';
+import { nameOf } from '../../kit/steps/names.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
 import { useMotion, type Motion } from '../motion.ts';
-import { shortPodName, briefNameOf } from '../pod-view.ts';
+import { shortPodName, briefNameOf } from '../../kit/names/pod-names.ts';
 import type { PodButtonProps } from './PodButton.tsx';
 import type { Translate } from './PodFace.tsx';
 import { podHeightFor } from './slots.ts';

@@ -1,7 +1,7 @@
 import { createContext, useContext, type MouseEvent } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useTexts } from '../../i18n/index.ts';
-import { fault } from '../interactions/actions.ts';
+import { fault } from '../../kit/gestures/actions.ts';
 
 const noHint = createStore<string>()(() => '');
 

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useLanguage, whyText } from '../../i18n/index.ts';
 import { viewUs, type PlaybackState } from '../../state/index.ts';
 

@@ -2,13 +2,13 @@ import { useContext, useRef, type CSSProperties } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
 import type { Workload } from '../desired-state/workloads.ts';
-import { targetAttribute } from '../interactions/targets.ts';
+import { targetAttribute } from '../../kit/gestures/targets.ts';
 import { MoreWorkloads } from '../MoreWorkloads.tsx';
-import { textWidth } from '../layout/text-width.ts';
-import { useHover } from '../useHover.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
+import { useHover } from '../../kit/gestures/useHover.ts';
 import { NamesContext } from '../useNames.ts';
-import { useStageSize } from '../useStageSize.ts';
-import { ColorsContext, workloadStyle } from '../workload-colors.ts';
+import { useStageSize } from '../../kit/look/useStageSize.ts';
+import { ColorsContext, workloadStyle } from '../../kit/look/workload-colors.ts';
 import { isNameless, SharedGridContext } from './shared-grid.ts';
 import './workload-legend.css';
 

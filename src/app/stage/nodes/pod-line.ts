@@ -1,5 +1,5 @@
 // The wires inside a node. A trunk runs down between two columns of pods, with a branch to each endpoint's socket.
-import type { Point } from '../layout/geometry.ts';
+import type { Point } from '../../kit/look/geometry.ts';
 import { nodeRegions, type CardShape } from '../layout/node-card.ts';
 import { hasBranches, placeAt, type Grid } from './slots.ts';
 

@@ -1,11 +1,11 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { ownLabels } from '../../registry/attachments/index.ts';
+import { ownLabels } from '../../kit/attachments/index.ts';
 import type { Layers } from '../layers/layers.ts';
-import { textWidth } from '../layout/text-width.ts';
-import { shorten } from '../short-names.ts';
-import { versionOf } from '../workload-colors.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
+import { shorten } from '../../kit/names/short-names.ts';
+import { versionOf } from '../../kit/look/workload-colors.ts';
 
 /** A pod's lines are set tightly, and aren't bold. */
 export const fitsIn =

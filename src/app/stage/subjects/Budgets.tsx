@@ -1,6 +1,6 @@
 import { useTexts } from '../../i18n/index.ts';
-import { classNames } from '../class-names.ts';
-import { clamp, equal, splitColumns, styleOf } from '../layout/geometry.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { clamp, equal, splitColumns, styleOf } from '../../kit/look/geometry.ts';
 import { budgetFacts } from './facts.ts';
 import { ObjectCard, PodLink, PodSlots, type LayerProps } from './parts.tsx';
 

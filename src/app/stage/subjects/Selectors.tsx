@@ -4,12 +4,12 @@ import { countsOf } from '../../../read-cluster/workloads.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { requirementsOf, selectorOf } from '../../../read-cluster/selectors.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
-import { bottomOf, clamp, rightOf, splitColumns, styleOf } from '../layout/geometry.ts';
-import { ColorsContext, cssHue, versionOf } from '../workload-colors.ts';
+import { bottomOf, clamp, rightOf, splitColumns, styleOf } from '../../kit/look/geometry.ts';
+import { ColorsContext, cssHue, versionOf } from '../../kit/look/workload-colors.ts';
 import { countedSince, selectedPods } from './facts.ts';
 import { ObjectCard, PodLink, type LayerProps } from './parts.tsx';
 import { shortKey } from './read-labels.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 
 /** In pixels. A card that is narrower than `WHOLE_KEYS` shortens the keys of its labels. */
 const [WIDEST, WHOLE_KEYS] = [540, 420];

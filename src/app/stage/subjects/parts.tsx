@@ -1,15 +1,15 @@
 // What the subject layers draw with.
 import type { CSSProperties, ReactNode } from 'react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { useSelected } from '../components/useActor.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import { Slot } from '../desired-state/Slots.tsx';
 import type { SlotPod } from '../desired-state/workloads.ts';
-import { targetAttribute } from '../interactions/targets.ts';
-import type { Point, Rect } from '../layout/geometry.ts';
+import { targetAttribute } from '../../kit/gestures/targets.ts';
+import type { Point, Rect } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
-import { useHover } from '../useHover.ts';
+import { useHover } from '../../kit/gestures/useHover.ts';
 import type { PodReach } from './pod-reach.ts';
 import type { Moment } from './subject.ts';
 

@@ -1,7 +1,7 @@
-import { clamp, type Point, type Rect } from '../layout/geometry.ts';
+import { clamp, type Point, type Rect } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nameInset, nodeRegions } from '../layout/node-card.ts';
-import { MONO_WIDTH } from '../layout/text-width.ts';
+import { MONO_WIDTH } from '../../kit/look/text-width.ts';
 import { placeAt } from '../nodes/slots.ts';
 import type { PodPlaces } from './useSubject.ts';
 

@@ -1,7 +1,7 @@
 import { createContext, useContext, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useConcealed, viewUs, type PlaybackState } from '../../state/index.ts';
 import { type Selector, selectorOf } from '../../../read-cluster/selectors.ts';
 import { useThrottled } from '../../ui/index.ts';

@@ -1,9 +1,9 @@
 import { useContext, useEffect, useMemo } from 'react';
-import { classNames } from '../class-names.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import { podLine, type LineExit, type PodLine } from '../nodes/pod-line.ts';
 import { hasBranches, type Grid, type Slots } from '../nodes/slots.ts';
-import { ColorsContext, workloadStyle } from '../workload-colors.ts';
+import { ColorsContext, workloadStyle } from '../../kit/look/workload-colors.ts';
 import { portKeyOf, TrafficContext } from './backends.ts';
 
 interface EndpointWiresProps {

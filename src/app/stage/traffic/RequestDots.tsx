@@ -1,8 +1,8 @@
 import { useContext, useEffect, useRef } from 'react';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { isStill } from '../../state/index.ts';
 import { routeThrough } from '../layout/route.ts';
-import { ColorsContext, cssHue } from '../workload-colors.ts';
+import { ColorsContext, cssHue } from '../../kit/look/workload-colors.ts';
 import type { RequestPath } from './request-paths.ts';
 
 /** One dot starts this often, in real time, however many requests there are. */

@@ -1,6 +1,6 @@
 import type { Store } from '../../state/index.ts';
-import { currentAction } from '../account/useShownAction.ts';
-import { BAR_US, type Mark } from './request-outcomes.ts';
+import { currentAction } from '../../kit/steps/useShownAction.ts';
+import { BAR_US, type Mark } from '../../kit/traffic/request-outcomes.ts';
 
 /** The most seconds that a bar stands for. */
 const MAX_SECONDS = 16;

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { shop, workers } from '../../../protocol/index.ts';
-import { bottomOf } from '../layout/geometry.ts';
+import { bottomOf } from '../../kit/look/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
-import { entriesOf, routeOf, rulesFor } from './entries.ts';
+import { entriesOf, routeOf, rulesFor } from '../../kit/traffic/entries.ts';
 import { legsOf } from './request-paths.ts';
 
 const CONTROLLER = 'ingress-nginx/ingress-nginx-controller';

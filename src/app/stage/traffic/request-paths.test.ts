@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TallyRecord, TargetTally } from '../../../protocol/index.ts';
-import { bottomOf } from '../layout/geometry.ts';
+import { bottomOf } from '../../kit/look/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { portKeyOf, type Backend } from './backends.ts';
 import { endpointPaths, requestPaths } from './request-paths.ts';

@@ -1,9 +1,9 @@
 import type { TallyRecord, TargetTally, TrafficStreamInspection } from '../../../protocol/index.ts';
-import { bottomOf, clamp, rightOf, type Point } from '../layout/geometry.ts';
+import { bottomOf, clamp, rightOf, type Point } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import { portKeyOf, type Backend } from './backends.ts';
-import { rulesFor, type Entry } from './entries.ts';
+import { rulesFor, type Entry } from '../../kit/traffic/entries.ts';
 import { entryLine, INSET, usersLine } from './traffic-lines.ts';
 
 /** The path from a Service to one of its backends. */

@@ -1,5 +1,5 @@
 // The lines between the users, the entries and the Services. None crosses a card that its requests don't pass through.
-import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
+import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import { BYPASS_WIDTH, type Traffic } from '../layout/traffic.ts';
 
 /** The least distance between a line's end and a corner of its card. */

@@ -2,11 +2,11 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../state/calls.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { viewUs, type Store } from '../../state/index.ts';
-import { useConcealed } from '../../state/use-concealed.ts';
+import { useConcealed } from '../../state/hooks/use-concealed.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
-import { failingShare, RECENT_US } from './request-outcomes.ts';
+import { failingShare, RECENT_US } from '../../kit/traffic/request-outcomes.ts';
 
 /** A call that the Cluster view draws, from each of `pods`. */
 export type DrawnCall = Pick<WorkloadCall, 'from' | 'service' | 'host' | 'pods'> & { readonly fails: boolean };

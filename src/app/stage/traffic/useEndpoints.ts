@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { endpointsOf, isUnready } from '../../../read-cluster/endpoints.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
 

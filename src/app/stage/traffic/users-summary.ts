@@ -1,7 +1,7 @@
 import type { TallyRecord } from '../../../protocol/index.ts';
 import { formatSpan, translate } from '../../i18n/index.ts';
-import { failingShare, RECENT_US, requestOutcomesOf } from './request-outcomes.ts';
-import { countOf, LATELY_US, responseTimesOf } from './response-times.ts';
+import { failingShare, RECENT_US, requestOutcomesOf } from '../../kit/traffic/request-outcomes.ts';
+import { countOf, LATELY_US, responseTimesOf } from '../../kit/traffic/response-times.ts';
 
 /** How the users' requests are doing. */
 export interface UsersSummary {

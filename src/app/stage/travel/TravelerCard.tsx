@@ -1,12 +1,12 @@
 import { m, useIsPresent } from 'framer-motion';
 import { Box, Trash2 } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { nameOf } from '../account/names.ts';
-import { classNames } from '../class-names.ts';
-import { colorFor, cssHue } from '../workload-colors.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { nameOf } from '../../kit/steps/names.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { colorFor, cssHue } from '../../kit/look/workload-colors.ts';
 import type { Face } from './face.ts';
-import type { Traveler } from './travelers.ts';
+import type { Traveler } from '../../kit/steps/travelers.ts';
 
 const ENTER = { type: 'spring', visualDuration: 0.2, bounce: 0.35 } as const;
 const EXIT = { type: 'spring', visualDuration: 0.12, bounce: 0 } as const;

@@ -2,17 +2,17 @@ import { AnimatePresence, domAnimation, LazyMotion, m, useIsPresent } from 'fram
 import { useMemo } from 'react';
 import { legAt } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { Store } from '../../state/index.ts';
-import { useStageValue } from '../account/useShownAction.ts';
+import { useStageValue } from '../../kit/steps/useShownAction.ts';
 import { pathOf } from '../components/WiresNode.tsx';
-import { bottomOf, type Point, type Rect } from '../layout/geometry.ts';
+import { bottomOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import { pointAlong, routeThrough, type Routes } from '../layout/route.ts';
 import { faceOf, roomIn } from './face.ts';
 import { Lane } from './paths.ts';
 import { breakOf } from './pose.ts';
 import { TravelerCard } from './TravelerCard.tsx';
-import { travelersOf, travelUs, type Traveler } from './travelers.ts';
+import { travelersOf, travelUs, type Traveler } from '../../kit/steps/travelers.ts';
 import { usePose } from './usePose.ts';
 
 /** Changes when a traveler comes or goes, looks different, or learns more of its way. */

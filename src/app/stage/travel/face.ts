@@ -1,14 +1,14 @@
 // What is written on a traveler, and how large it is.
 import type { Cargo, ObjectRecord } from '../../../protocol/index.ts';
 import type { Translate } from '../../i18n/index.ts';
-import { nameOf } from '../account/names.ts';
-import { bottomOf, type Size } from '../layout/geometry.ts';
+import { nameOf } from '../../kit/steps/names.ts';
+import { bottomOf, type Size } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
-import { textWidth } from '../layout/text-width.ts';
-import { nameParts } from '../pod-view.ts';
-import { versionOf } from '../workload-colors.ts';
-import type { Traveler } from './travelers.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
+import { nameParts } from '../../kit/names/pod-names.ts';
+import { versionOf } from '../../kit/look/workload-colors.ts';
+import type { Traveler } from '../../kit/steps/travelers.ts';
 
 export interface Face extends Size {
   /** `outline` is a pod, and `record` any other object or a pod's status. */

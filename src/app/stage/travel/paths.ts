@@ -1,6 +1,6 @@
 // Where things travel: along the wires, and through the middle of the API server. Everything is in stage pixels.
 import { serverNameWidth } from '../layout/control-plane.ts';
-import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect, type Size } from '../layout/geometry.ts';
+import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect, type Size } from '../../kit/look/geometry.ts';
 import { placeOf, type Routes } from '../layout/route.ts';
 
 /** The API server's lane and its clients, as one server's travelers see them. */

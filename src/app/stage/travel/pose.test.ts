@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { SHOP_STAGE } from '../../../../tests/harness/shop-layout.ts';
 import type { MessageRecord, TripRecord } from '../../../protocol/index.ts';
 import { serverNameWidth } from '../layout/control-plane.ts';
-import { bottomOf, rightOf, type Point, type Rect } from '../layout/geometry.ts';
+import { bottomOf, rightOf, type Point, type Rect } from '../../kit/look/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
 import { Routes } from '../layout/route.ts';
-import { viewportOf } from '../layout/viewport.ts';
+import { viewportOf } from '../../kit/look/viewport.ts';
 import { Lane } from './paths.ts';
 import { poseAt } from './pose.ts';
 

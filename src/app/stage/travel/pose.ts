@@ -1,9 +1,9 @@
 // A traveler's position and trail as a function of virtual time.
 import { DELIVERY, legAt, type MessageRecord, type TripRecord } from '../../../protocol/index.ts';
-import type { Point } from '../layout/geometry.ts';
+import type { Point } from '../../kit/look/geometry.ts';
 import { pointAlong, routeThrough, startOfRoute } from '../layout/route.ts';
 import type { Lane } from './paths.ts';
-import { isServer } from './travelers.ts';
+import { isServer } from '../../kit/steps/travelers.ts';
 
 export interface Pose {
   readonly at: Point;

@@ -2,12 +2,12 @@ import { useReactFlow } from '@xyflow/react';
 import { useIsPresent, useMotionValue } from 'framer-motion';
 import { useLayoutEffect, useRef } from 'react';
 import { carriesPod, legAt } from '../../../protocol/index.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { pathOf } from '../components/WiresNode.tsx';
-import type { Point } from '../layout/geometry.ts';
+import type { Point } from '../../kit/look/geometry.ts';
 import type { Lane } from './paths.ts';
 import { poseAt, type Journey } from './pose.ts';
-import { travelUs, type Traveler } from './travelers.ts';
+import { travelUs, type Traveler } from '../../kit/steps/travelers.ts';
 
 const SETTLE_MS = 100;
 

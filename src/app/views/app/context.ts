@@ -1,5 +1,5 @@
 import type { Translate } from '../../i18n/index.ts';
-import { shortNames } from '../../stage/short-names.ts';
+import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Font } from '../drawing/model.ts';

@@ -1,6 +1,6 @@
 import { Ellipsis, Minus, Plus, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
-import { openMenuFrom } from '../../stage/interactions/useContextMenu.ts';
+import { openMenuFrom } from '../../kit/gestures/useContextMenu.ts';
 import type { Point, Rect, Thing } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { mayChange } from '../../state/index.ts';

@@ -1,7 +1,7 @@
 import { Power } from 'lucide-react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { formatSpan, translate } from '../../i18n/index.ts';
-import { sharedPrefix, shortNames } from '../../stage/short-names.ts';
+import { sharedPrefix, shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';

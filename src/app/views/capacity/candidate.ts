@@ -2,7 +2,7 @@ import type { ObjectRecord, SchedulingDecision } from '../../../protocol/index.t
 import { GPU } from '../../../read-cluster/nodes.ts';
 import { hasFinished, isActive, isOwnPod, isStaticPod, nodeNameOf } from '../../../read-cluster/pods.ts';
 import { DryRun, staticListers, type DryRunCluster, type PodObject } from '../../../simulation/cluster/objects.ts';
-import { isRelated } from '../../registry/attachments/related.ts';
+import { isRelated } from '../../kit/attachments/related.ts';
 import type { World } from '../../state/index.ts';
 import { keyOf, objectOf, objectsOf } from '../../../read-cluster/objects.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';

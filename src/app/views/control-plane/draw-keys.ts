@@ -1,7 +1,7 @@
 import { Trash2 } from 'lucide-react';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortNames } from '../../stage/short-names.ts';
+import { shortNames } from '../../kit/names/short-names.ts';
 import type { Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { isUp, type Etcd } from './members.ts';

@@ -1,7 +1,7 @@
 import { Check, Crown, Hourglass, Pause, PowerOff, Users, X, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
-import { hasLostLease } from '../../stage/failures/lost-lease.ts';
-import { shortNames } from '../../stage/short-names.ts';
+import { hasLostLease } from '../../kit/failures/lost-lease.ts';
+import { shortNames } from '../../kit/names/short-names.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';

@@ -1,6 +1,6 @@
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { clamp } from '../../stage/layout/geometry.ts';
+import { clamp } from '../../kit/look/geometry.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
 import { drawBadge, drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';

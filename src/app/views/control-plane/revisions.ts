@@ -1,5 +1,5 @@
 import type { ObjectRecord, WireChange } from '../../../protocol/index.ts';
-import { etcdKeyOf } from '../../state/etcd-key.ts';
+import { etcdKeyOf } from '../../../read-cluster/etcd-key.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 

@@ -1,7 +1,7 @@
 // The numbered arrows.
 import { translate } from '../../i18n/index.ts';
-import { bottomOf, centerOf, rightOf } from '../../stage/layout/geometry.ts';
-import { isServer } from '../../stage/travel/travelers.ts';
+import { bottomOf, centerOf, rightOf } from '../../kit/look/geometry.ts';
+import { isServer } from '../../kit/steps/travelers.ts';
 import { componentOf } from '../../state/story-steps.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Point, Rect } from '../drawing/model.ts';

@@ -1,5 +1,5 @@
 // Where the components are: the API server's clients above its bar, and up to two nodes under it.
-import { bottomOf, clamp, splitColumns } from '../../stage/layout/geometry.ts';
+import { bottomOf, clamp, splitColumns } from '../../kit/look/geometry.ts';
 import type { Rect, Room } from '../drawing/model.ts';
 import { NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 

@@ -1,6 +1,6 @@
 import { useMemo, useState, type FormEvent } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { kubectl } from '../../stage/interactions/actions.ts';
+import { kubectl } from '../../kit/gestures/actions.ts';
 import { Button, Select } from '../../ui/index.ts';
 import { Controls, EmptyNamespace, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';

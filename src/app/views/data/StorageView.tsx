@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { kubectl } from '../../stage/interactions/actions.ts';
+import { kubectl } from '../../kit/gestures/actions.ts';
 import { mayChange, navigate } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { Controls, EmptyNamespace, EmptyView, type ViewProps } from '../drawing/Controls.tsx';

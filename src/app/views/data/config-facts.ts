@@ -1,6 +1,6 @@
 import type { ContainerContents, Excerpt, ObjectRecord } from '../../../protocol/index.ts';
 import { createdUs, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
-import { config } from '../../registry/attachments/config.ts';
+import { config } from '../../kit/attachments/config.ts';
 import { isOwnConfig, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { decode } from '../drawing/records.ts';

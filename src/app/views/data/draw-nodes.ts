@@ -1,7 +1,7 @@
 // The upper half of the Storage view: nodes in their zones, with the pods that use the claim.
 import { createdUs } from '../../../read-cluster/objects.ts';
 import { clockText, translate } from '../../i18n/index.ts';
-import { shortNames } from '../../stage/short-names.ts';
+import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';

@@ -3,7 +3,7 @@ import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { createdUs, keyOf, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
-import { volume as claims } from '../../registry/attachments/volume.ts';
+import { volume as claims } from '../../kit/attachments/volume.ts';
 import { refersTo, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { contentsOf, type Contents, mountAt } from '../drawing/contents.ts';

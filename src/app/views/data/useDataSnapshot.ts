@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { dataViewOf } from '../../state/index.ts';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
 

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { workloadLabel } from '../../stage/pod-view.ts';
+import { workloadLabel } from '../../kit/names/pod-names.ts';
 import { Select } from '../../ui/index.ts';
 import { ExampleButton } from '../data/DataControls.tsx';
 import { Controls, EmptyNamespace, EmptyView, type ViewProps } from '../drawing/Controls.tsx';

@@ -1,10 +1,10 @@
 import { useContext, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { classNames } from '../../stage/class-names.ts';
-import { targetAttribute } from '../../stage/interactions/targets.ts';
-import { useHover } from '../../stage/useHover.ts';
-import { ColorsContext, cssColor, useWorkloadStyle, type Colors } from '../../stage/workload-colors.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { classNames } from '../../ui/class-names.ts';
+import { targetAttribute } from '../../kit/gestures/targets.ts';
+import { useHover } from '../../kit/gestures/useHover.ts';
+import { ColorsContext, cssColor, useWorkloadStyle, type Colors } from '../../kit/look/workload-colors.ts';
 import { sizeOf } from './measure.ts';
 import type { Item, PodItem, Point, Rect, ShapeItem, TextItem, ThingItem } from './model.ts';
 import { cssPaint, line, outline, RADIUS, STROKE_WIDTH } from './paths.tsx';

@@ -1,7 +1,7 @@
 import { useContext, useLayoutEffect, useState, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { classNames } from '../../stage/class-names.ts';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { classNames } from '../../ui/class-names.ts';
 import { Items } from './Items.tsx';
 import type { Drawing } from './model.ts';
 import { AsTextContext } from './snapshot.ts';

@@ -1,5 +1,5 @@
 // Chooses the detail and the scale of every drawn view. A view has no breakpoints of its own.
-import { naturalScale } from '../../stage/layout/viewport.ts';
+import { naturalScale } from '../../kit/look/viewport.ts';
 import type { Drawing, Figure, Item, Level, Room } from './model.ts';
 
 /** The height that is kept free under a drawing for its "N more" button. */

@@ -1,4 +1,4 @@
-import { textWidth } from '../../stage/layout/text-width.ts';
+import { textWidth } from '../../kit/look/text-width.ts';
 import type { Font, Measure } from './model.ts';
 
 const DEFAULT_SIZE = 13;

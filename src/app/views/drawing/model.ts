@@ -1,7 +1,7 @@
 // A view offers a `Figure`, `fit` turns it into a `Drawing`, which is plain data, and `Picture` renders that.
 // Coordinates are CSS pixels at zoom 1, from the view's top left corner.
 import type { LucideIcon } from 'lucide-react';
-import type { Point, Rect } from '../../stage/layout/geometry.ts';
+import type { Point, Rect } from '../../kit/look/geometry.ts';
 import type { Target } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import { type StagePart } from '../../../protocol/stage-subjects.ts';

@@ -1,6 +1,6 @@
 // The parts of a drawing that are SVG both in the page and in the lessons' link previews.
 import type { CSSProperties, ReactNode } from 'react';
-import { cssColor, cssHue, cssTint, type Colors } from '../../stage/workload-colors.ts';
+import { cssColor, cssHue, cssTint, type Colors } from '../../kit/look/workload-colors.ts';
 import type { LineItem, Paint, ShapeItem, Style } from './model.ts';
 import { arrowPath, linePath, outlinePaths } from './outlines.ts';
 

@@ -1,5 +1,5 @@
 import type { LucideIcon } from 'lucide-react';
-import { shorten } from '../../stage/short-names.ts';
+import { shorten } from '../../kit/names/short-names.ts';
 import { lineHeight } from './measure.ts';
 import type {
   Drawing,

@@ -2,9 +2,9 @@ import { type Edge, MarkerType, type NodeChange, ReactFlow, ReactFlowProvider, u
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { OpenView } from '../../registry/components/OpenView.tsx';
+import { OpenView } from '../../kit/components/OpenView.tsx';
 import { navigate, store } from '../../state/index.ts';
-import { useIsLoading } from '../../state/use-loading.ts';
+import { useIsLoading } from '../../state/hooks/use-loading.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { BOX } from './box-size.ts';
 import { Filters } from './Filters.tsx';
@@ -14,7 +14,7 @@ import { useArrangement, type Position } from './useArrangement.ts';
 import { useExploreGraph } from './useExploreGraph.ts';
 import type { Box, ExploreGraph, Filters as Values } from './view.ts';
 import './explore.css';
-import { NamespaceSelect } from '../../registry/components/NamespaceSelect.tsx';
+import { NamespaceSelect } from '../../kit/components/NamespaceSelect.tsx';
 
 const nodeTypes = { object: ObjectNode };
 const own: Values = {

@@ -1,8 +1,8 @@
 import { Minus, Play, Plus, RefreshCw, Undo2, type LucideIcon } from 'lucide-react';
 import { REVISION } from '../../../read-cluster/workloads.ts';
 import { translate } from '../../i18n/index.ts';
-import { kubectl } from '../../stage/interactions/actions.ts';
-import { runScale } from '../../stage/interactions/scale.ts';
+import { kubectl } from '../../kit/gestures/actions.ts';
+import { runScale } from '../../kit/changes/scale.ts';
 import { mayChange, namespaceFlag } from '../../state/index.ts';
 import type { Action } from './draw-header.ts';
 import type { History } from './facts.ts';

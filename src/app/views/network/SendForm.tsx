@@ -2,7 +2,7 @@ import { Popover } from 'radix-ui';
 import { useState, type SyntheticEvent } from 'react';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { kubectl } from '../../stage/interactions/actions.ts';
+import { kubectl } from '../../kit/gestures/actions.ts';
 import { store, type World } from '../../state/index.ts';
 import { Button, Select } from '../../ui/index.ts';
 import { commandFor, failedOnTheWay, OUTSIDE, programFor, programs, type Program } from './send.ts';

@@ -4,7 +4,7 @@ import { inspectionOf, proxyModes, type ProxyMode } from '../../../protocol/inde
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
-import { versionOf } from '../../stage/workload-colors.ts';
+import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';

@@ -5,7 +5,7 @@ import { nameIn, objectsOf, splitObjectKey } from '../../../read-cluster/objects
 import { selects } from '../../../read-cluster/selectors.ts';
 import { translate } from '../../i18n/index.ts';
 import { type Endpoint, endpointsOf, portsOf } from '../../../read-cluster/endpoints.ts';
-import { entriesOf } from '../../stage/traffic/entries.ts';
+import { entriesOf } from '../../kit/traffic/entries.ts';
 import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';

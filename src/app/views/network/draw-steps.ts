@@ -1,7 +1,7 @@
 // The words around a request's path: its title, its numbered steps, and the summary that replaces the path in a small room.
 import { Box, ChevronLeft, ChevronRight, DoorOpen, ListTree, Split } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
-import { versionOf } from '../../stage/workload-colors.ts';
+import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Point } from '../drawing/model.ts';
 import { badgeWidth, drawBadge } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';

@@ -10,7 +10,7 @@ import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import type { Endpoint } from '../../../read-cluster/endpoints.ts';
-import { versionOf } from '../../stage/workload-colors.ts';
+import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { hidesProxy, hidesRules } from './draw-proxy.ts';

@@ -2,9 +2,9 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { listenersOf, parentOf, routesOf as attachedRoutes, rulesOf } from '../../registry/routing/gateway.ts';
-import { missingSecrets, routesOf } from '../../registry/routing/ingress.ts';
-import { routerStatus, type RouterStatus } from '../../registry/routing/status.ts';
+import { listenersOf, parentOf, routesOf as attachedRoutes, rulesOf } from '../../kit/routing/gateway.ts';
+import { missingSecrets, routesOf } from '../../kit/routing/ingress.ts';
+import { routerStatus, type RouterStatus } from '../../kit/routing/status.ts';
 import type { World } from '../../state/index.ts';
 import type { Row, Table } from './model.ts';
 

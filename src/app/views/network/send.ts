@@ -1,6 +1,6 @@
 import type { CommandResult } from '../../../protocol/index.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
-import { entriesOf } from '../../stage/traffic/entries.ts';
+import { entriesOf } from '../../kit/traffic/entries.ts';
 import { namespaceFlag, type World } from '../../state/index.ts';
 import { outsideAddress } from './services.ts';
 

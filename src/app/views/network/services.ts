@@ -4,7 +4,7 @@ import { nodeAddress } from '../../../read-cluster/nodes.ts';
 import { isReady, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { selects, selectsLabels } from '../../../read-cluster/selectors.ts';
 import { balancerAddress, endpointsOf, portsOf } from '../../../read-cluster/endpoints.ts';
-import { entriesOf } from '../../stage/traffic/entries.ts';
+import { entriesOf } from '../../kit/traffic/entries.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 

@@ -6,7 +6,7 @@ import type { Selector } from '../../../read-cluster/selectors.ts';
 import { ipOf, isResolved, portOf, questionOf } from '../../../read-cluster/traced-requests.ts';
 import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
 import { translate } from '../../i18n/index.ts';
-import { versionOf } from '../../stage/workload-colors.ts';
+import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Row, Table } from './model.ts';
 import type { Past } from './past.ts';
 

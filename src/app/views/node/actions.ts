@@ -1,5 +1,5 @@
 import { translate } from '../../i18n/index.ts';
-import { fault } from '../../stage/interactions/actions.ts';
+import { fault } from '../../kit/gestures/actions.ts';
 import { store } from '../../state/index.ts';
 import type { MenuItem } from '../../ui/index.ts';
 import type { Machine } from './machine.ts';

@@ -1,7 +1,7 @@
 import { Cog, FileText, FileX, Plug, Unplug } from 'lucide-react';
 import type { HostRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { clamp } from '../../stage/layout/geometry.ts';
+import { clamp } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';

@@ -2,7 +2,7 @@ import { FileText, FileX, Layers } from 'lucide-react';
 import type { ResourceUse } from '../../../protocol/index.ts';
 import { shortImage } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortNames } from '../../stage/short-names.ts';
+import { shortNames } from '../../kit/names/short-names.ts';
 import type { Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Scene } from './draw-pods.ts';

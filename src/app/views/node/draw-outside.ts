@@ -5,7 +5,7 @@ import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { shortImage } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { controllerTiming } from '../../state/timings.ts';
+import { controllerTiming } from '../../../read-cluster/timings.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';
 import type { Scene } from './draw-pods.ts';

@@ -1,6 +1,6 @@
 import { Container, Copy, FileText, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
-import { clamp } from '../../stage/layout/geometry.ts';
+import { clamp } from '../../kit/look/geometry.ts';
 import type { Outline, Style, Thing } from '../drawing/model.ts';
 import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';

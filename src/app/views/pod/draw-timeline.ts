@@ -1,7 +1,7 @@
 import { SECOND_US } from '../../../protocol/time.ts';
 import { clockText, translate } from '../../i18n/index.ts';
-import { shortNames } from '../../stage/short-names.ts';
-import { versionOf } from '../../stage/workload-colors.ts';
+import { shortNames } from '../../kit/names/short-names.ts';
+import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { AXIS_HEIGHT, secondsText, TimeChart, type Lane, type Sample } from '../drawing/time-chart.ts';

@@ -3,7 +3,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { ControlsContext } from '../drawing/Controls.tsx';
 import { createMeasure } from '../drawing/measure.ts';
 import { AsTextContext } from '../drawing/snapshot.ts';
-import { drawnViews } from '../frame/registry.ts';
+import { drawnViews } from '../registry.ts';
 
 /** A large stage, on which a view has little to summarize. */
 const SIZE = { width: 1_400, height: 900 };

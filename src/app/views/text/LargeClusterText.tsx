@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { store, type LargeCluster } from '../../state/index.ts';
 import { moodOf, toneOfMood } from '../../state/large-cluster/node-mood.ts';
 import { StatusDot } from '../../ui/index.ts';
-import { explain } from '../../stage/interactions/actions.ts';
+import { explain } from '../../kit/gestures/actions.ts';
 
 /** The maximum number of nodes that are listed per zone. */
 const MOST_NODES = 40;

@@ -4,19 +4,19 @@ import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
-import type { Cause } from '../../stage/failures/node-failure.ts';
-import { outagesOf, type Outage } from '../../stage/failures/outage.ts';
-import { explain } from '../../stage/interactions/actions.ts';
+import type { Cause } from '../../../read-cluster/node-failure.ts';
+import { outagesOf, type Outage } from '../../../read-cluster/outage.ts';
+import { explain } from '../../kit/gestures/actions.ts';
 import { listedPods, navigate, store, viewUs, type Target } from '../../state/index.ts';
-import { useIsLoading } from '../../state/use-loading.ts';
+import { useIsLoading } from '../../state/hooks/use-loading.ts';
 import { Button, StatusDot } from '../../ui/index.ts';
 import { TEXT_REFRESH_MS } from '../drawing/snapshot.ts';
-import { ViewSelect } from '../frame/ViewSelect.tsx';
+import { ViewSelect } from '../ViewSelect.tsx';
 import { causeOf, componentState, nodeState, podState } from './actual-state.ts';
 import { DrawnViewText } from './DrawnViewText.tsx';
 import { LargeClusterText } from './LargeClusterText.tsx';
 import './text.css';
-import { NamespaceSelect } from '../../registry/components/NamespaceSelect.tsx';
+import { NamespaceSelect } from '../../kit/components/NamespaceSelect.tsx';
 
 const MAX_PODS = 100;
 

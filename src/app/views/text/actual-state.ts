@@ -3,8 +3,8 @@ import { isPoweredOff, nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { hasFinished } from '../../../read-cluster/pods.ts';
 import type { Translate } from '../../i18n/index.ts';
-import { nodeFailureOf, type Cause } from '../../stage/failures/node-failure.ts';
-import type { Outage } from '../../stage/failures/outage.ts';
+import { nodeFailureOf, type Cause } from '../../../read-cluster/node-failure.ts';
+import type { Outage } from '../../../read-cluster/outage.ts';
 import type { World } from '../../state/index.ts';
 
 // Each function returns undefined while the API's status matches the actual state.

@@ -1,7 +1,7 @@
 import { Ban } from 'lucide-react';
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortNames } from '../../stage/short-names.ts';
+import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';

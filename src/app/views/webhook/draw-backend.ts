@@ -5,7 +5,7 @@ import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { bottomOf, centerOf } from '../../stage/layout/geometry.ts';
+import { bottomOf, centerOf } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/records.ts';

@@ -1,6 +1,6 @@
 import { isActive } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { bottomOf, centerOf, equal, rightOf, splitColumns, splitRows } from '../../stage/layout/geometry.ts';
+import { bottomOf, centerOf, equal, rightOf, splitColumns, splitRows } from '../../kit/look/geometry.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';

@@ -1,5 +1,5 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import type { WorkDescription } from '../../../app/registry/feature/feature.ts';
+import type { WorkDescription } from '../../../app/feature-api/feature.ts';
 import { freshSession, type OwnBookmark } from '../../../protocol/index.ts';
 import { parseSessionFile } from '../../../protocol/session-file.ts';
 

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { LastOpen } from '../../../app/registry/feature/feature.ts';
+import type { LastOpen } from '../../../app/feature-api/feature.ts';
 import { keep, kept } from '../../../app/state/index.ts';
 
 /** Whether the guide shows the drill. `requests` counts how often the user has asked for it since the page loaded. */

@@ -2,7 +2,7 @@ import { harmedIn } from '../logic/problems.ts';
 import type { FailureOutcome } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { isStill, navigate, store } from '../../../app/state/index.ts';
-import { watchFrom } from '../../../app/stage/failures/watch-from.ts';
+import { watchFrom } from '../../../app/kit/failures/watch-from.ts';
 import { enterActivity, leaveActivity } from '../../../app/state/activity-switch.ts';
 import { whenLoaded } from '../../../app/state/waiting.ts';
 

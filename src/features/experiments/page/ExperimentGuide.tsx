@@ -10,7 +10,7 @@ import { outageWords } from '../../../app/guide/status/outage-words.ts';
 import { useFacts } from '../../../app/guide/status/useFacts.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
 import { showGuide } from '../../../app/shell/column/panes.ts';
-import { processName } from '../../../app/stage/failures/stopped.ts';
+import { processName } from '../../../app/kit/failures/stopped.ts';
 import { store, type Store } from '../../../app/state/index.ts';
 import { componentOf, roles } from '../../roles/logic/roles.ts';
 import { switchRoles } from '../../roles/page/played.ts';

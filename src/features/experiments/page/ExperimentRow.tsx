@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { compact } from '../../../app/guide/document/model.ts';
 import { Text } from '../../../app/guide/document/Text.tsx';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { processName } from '../../../app/stage/failures/stopped.ts';
+import { processName } from '../../../app/kit/failures/stopped.ts';
 import { store } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';

@@ -1,6 +1,6 @@
 // Each experiment gives one real command and judges only what then happens. The stopped components choose the reason.
-import { shortPodName } from '../../../app/stage/pod-view.ts';
-import { controllerTiming } from '../../../app/state/timings.ts';
+import { shortPodName } from '../../../app/kit/names/pod-names.ts';
+import { controllerTiming } from '../../../read-cluster/timings.ts';
 import type { CommandResult, ObjectRecord, SimulationCommand } from '../../../protocol/index.ts';
 import { isReady, keyOf } from '../../../read-cluster/objects.ts';
 import { controllerOf } from '../../../read-cluster/owners.ts';

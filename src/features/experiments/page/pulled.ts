@@ -1,5 +1,5 @@
 import { createStore, useStore } from 'zustand';
-import { stoppedProcesses, type StoppedProcess } from '../../../app/stage/failures/stopped.ts';
+import { stoppedProcesses, type StoppedProcess } from '../../../app/kit/failures/stopped.ts';
 import { store, type Store } from '../../../app/state/index.ts';
 
 const COMPONENTS = /^(etcd|kube-(apiserver|scheduler|controller-manager|proxy)|kubelet|containerd|crio|dockerd)$/;

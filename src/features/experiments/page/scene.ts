@@ -1,5 +1,5 @@
-import { outagesOf } from '../../../app/stage/failures/outage.ts';
-import type { StoppedProcess } from '../../../app/stage/failures/stopped.ts';
+import { outagesOf } from '../../../read-cluster/outage.ts';
+import type { StoppedProcess } from '../../../app/kit/failures/stopped.ts';
 import type { Store } from '../../../app/state/index.ts';
 import type { ObjectRecord, TallyRecord } from '../../../protocol/index.ts';
 import { hasPower } from '../../../read-cluster/nodes.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nodeFailureOf } from '../../../app/stage/failures/node-failure.ts';
+import { nodeFailureOf } from '../../../read-cluster/node-failure.ts';
 import { wordsOf } from '../../../app/state/index.ts';
 import { shop } from '../../../protocol/shop.ts';
 import { Runner } from '../page/runner.ts';

@@ -1,5 +1,5 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import type { WorkDescription } from '../../../app/registry/feature/feature.ts';
+import type { WorkDescription } from '../../../app/feature-api/feature.ts';
 import { store } from '../../../app/state/index.ts';
 import { readFiles } from '../../lesson/page/editor/index.ts';
 import { homeworkAt } from './kept-homework.ts';

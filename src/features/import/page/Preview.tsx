@@ -16,9 +16,9 @@ import { Refusal } from './Refusal.tsx';
 import { Summary } from './Summary.tsx';
 import { runTrial, type TrialRunner, trialRunner } from './trial-runner.ts';
 import { type Trial, useTrial } from './useTrial.ts';
-import { contributions } from '../../../app/registry/feature/index.ts';
+import { contributions } from '../../../app/feature-api/index.ts';
 
-declare module '../../../app/registry/feature/feature.ts' {
+declare module '../../../app/feature-api/feature.ts' {
   interface Feature {
     /** A second button that imports, by default with only stand-ins. `run` is called when the cluster starts loading. */
     readonly afterImport?: {

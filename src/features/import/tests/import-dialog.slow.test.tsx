@@ -7,7 +7,7 @@ import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
 import { ManualWorker } from '../../../../tests/harness/manual-worker.ts';
 import { freshSession, workers as equalNodes } from '../../../protocol/index.ts';
 import type { ImportReply, ImportRequest, ImportResult, ImportSummary } from '../logic/types.ts';
-import { contributions } from '../../../app/registry/feature/index.ts';
+import { contributions } from '../../../app/feature-api/index.ts';
 import { navigate, pageState } from '../../../app/state/index.ts';
 import { useFileDrop } from '../../../app/shell/useFileDrop.ts';
 import { usePageDrop } from '../../../app/shell/files/usePageDrop.ts';

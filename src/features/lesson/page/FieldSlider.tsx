@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import type { Slider as SliderField } from '../logic/schema.ts';
 import { rolloutCommand, sliderCommand, sliderValue } from '../logic/slider.ts';
 import { CommandLine } from '../../../app/guide/document/CommandLine.tsx';
-import { useSliderGesture } from '../../../app/registry/components/use-slider-gesture.ts';
+import { useSliderGesture } from '../../../app/state/hooks/use-slider-gesture.ts';
 import { store } from '../../../app/state/index.ts';
 import { Slider } from '../../../app/ui/Slider.tsx';
 import { viewOf } from './cluster-view.ts';

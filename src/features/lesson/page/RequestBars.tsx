@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { Marks } from '../../../app/stage/traffic/Strip.tsx';
+import { Marks } from '../../../app/kit/traffic/Strip.tsx';
 import { watchSize } from '../../../app/ui/watch-size.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import type { RequestCounts } from '../logic/request-counts.ts';

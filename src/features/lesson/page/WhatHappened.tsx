@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { Steps } from '../../../app/guide/status/account/Steps.tsx';
 import { useLanguage } from '../../../app/i18n/index.ts';
-import { doneSteps } from '../../../app/stage/account/steps.ts';
-import { currentAction, useStageValue } from '../../../app/stage/account/useShownAction.ts';
+import { doneSteps } from '../../../app/kit/steps/steps.ts';
+import { currentAction, useStageValue } from '../../../app/kit/steps/useShownAction.ts';
 
 /** The key to the numbers that `show: [steps]` puts on the stage. */
 export function WhatHappened() {

@@ -1,6 +1,6 @@
 import type { Block } from '../../../app/guide/document/model.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import { actionLabel } from '../../../app/registry/faults/index.ts';
+import { actionLabel } from '../../../app/kit/faults/index.ts';
 import { store } from '../../../app/state/index.ts';
 import type { Action } from '../logic/schema.ts';
 import { performVisibly } from './perform.ts';

@@ -10,7 +10,7 @@ import type { OwnLesson } from './course/own-lessons.ts';
 import type { LessonFiles } from './editor/drafts.ts';
 import type { AttemptController } from './graded/attempt-controller.ts';
 
-declare module '../../../app/registry/feature/feature.ts' {
+declare module '../../../app/feature-api/feature.ts' {
   interface SlotProps {
     /** Below the checklist of a task, which started at `sinceUs`. */
     readonly lessonTask: { readonly sinceUs: number };

@@ -4,7 +4,7 @@ import { isScored, isTask, type Step, type TextBlock } from '../logic/lesson.ts'
 import { effectUsIn } from '../logic/pacing.ts';
 import { fill, fillAll } from '../logic/values.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import { Slot } from '../../../app/registry/feature/Slot.tsx';
+import { Slot } from '../../../app/feature-api/Slot.tsx';
 import { canComparePlatforms, navigate, pageState, store } from '../../../app/state/index.ts';
 import { compact, type Action, type Block, type Question } from '../../../app/guide/document/model.ts';
 import { brokenClusterAction } from './broken-cluster.ts';

@@ -1,6 +1,6 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { paragraphs, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
-import { actionLabel } from '../../../app/registry/faults/index.ts';
+import { actionLabel } from '../../../app/kit/faults/index.ts';
 import { store } from '../../../app/state/index.ts';
 import type { Action } from '../logic/schema.ts';
 import { describeAction } from '../logic/actions.ts';

@@ -1,5 +1,5 @@
 // This runs on every visit, so it loads the lessons only if one was open.
-import type { LastOpen } from '../../../app/registry/feature/feature.ts';
+import type { LastOpen } from '../../../app/feature-api/feature.ts';
 import { keep, kept, store } from '../../../app/state/index.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { resumeAttempt } from './graded/entry.ts';

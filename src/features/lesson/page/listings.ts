@@ -1,8 +1,8 @@
 // The lessons in the command palette, in the status and in the list of saved sessions.
 import type { SessionFile } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import type { Course, SessionDescription } from '../../../app/registry/feature/feature.ts';
-import type { Placed } from '../../../app/registry/feature/arrange.ts';
+import type { Course, SessionDescription } from '../../../app/feature-api/feature.ts';
+import type { Placed } from '../../../app/feature-api/arrange.ts';
 import { action, type Choice } from '../../../app/shell/palette/choice.ts';
 import { showLesson } from './activity.ts';
 import { catalog, findEntry } from './course/catalog.ts';

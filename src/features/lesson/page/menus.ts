@@ -1,6 +1,6 @@
 import { givenBefore } from '../../../protocol/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
-import type { MenuAction, Menus } from '../../../app/registry/feature/feature.ts';
+import type { MenuAction, Menus } from '../../../app/feature-api/feature.ts';
 import { learnLink } from '../../../app/shell/rail/learn-link.ts';
 import { store } from '../../../app/state/index.ts';
 import { workKeys } from '../../../app/state/stored-work.ts';

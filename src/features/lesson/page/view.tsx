@@ -1,6 +1,6 @@
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { useTexts } from '../../../app/i18n/index.ts';
-import type { GuideSourceProps } from '../../../app/registry/feature/feature.ts';
+import type { GuideSourceProps } from '../../../app/feature-api/feature.ts';
 import { lazy } from '../../../app/ui/lazy.tsx';
 
 function Fallback({ hidden }: GuideSourceProps) {

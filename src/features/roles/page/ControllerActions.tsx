@@ -1,7 +1,7 @@
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Trace } from '../../../app/stage/heartbeats/Heartbeats.tsx';
 import { beatsOf, lastBeatUs, tracePath } from '../../../app/stage/heartbeats/trace.ts';
-import type { Size } from '../../../app/stage/layout/geometry.ts';
+import type { Size } from '../../../app/kit/look/geometry.ts';
 import { PLAYED } from '../../../app/stage/layout/played.ts';
 import { store } from '../../../app/state/index.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';

@@ -4,7 +4,7 @@ import { firstSentences, type StatusDocument } from '../../../app/guide/status/m
 import { StatusView } from '../../../app/guide/status/StatusView.tsx';
 import { formatElapsed } from '../../../app/guide/document/elapsed.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { actionLabel } from '../../../app/registry/faults/index.ts';
+import { actionLabel } from '../../../app/kit/faults/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { useSnapshot } from '../../../app/views/drawing/snapshot.ts';
 import { failedIn } from '../../lesson/logic/index.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
-import type { SlotProps } from '../../../app/registry/feature/feature.ts';
+import type { SlotProps } from '../../../app/feature-api/feature.ts';
 import { Card } from '../../../app/stage/components/Card.tsx';
 import { hasQueueRow } from '../../../app/stage/layout/played.ts';
 import { pageState, store, viewUs } from '../../../app/state/index.ts';

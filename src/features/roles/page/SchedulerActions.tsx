@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
-import type { Size } from '../../../app/stage/layout/geometry.ts';
+import type { Size } from '../../../app/kit/look/geometry.ts';
 import { hasQueueRow, PLAYED } from '../../../app/stage/layout/played.ts';
 import { played } from '../../../app/stage/played-cards.ts';
 import { store } from '../../../app/state/index.ts';

@@ -1,6 +1,6 @@
 import type { ComponentProps } from 'react';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { ViewSelect } from '../../../app/views/frame/ViewSelect.tsx';
+import { ViewSelect } from '../../../app/views/ViewSelect.tsx';
 
 /** The choice of a view, with a visible label. */
 export function ViewOption(props: ComponentProps<typeof ViewSelect>) {

@@ -1,5 +1,5 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import type { Placed } from '../../../app/registry/feature/arrange.ts';
+import type { Placed } from '../../../app/feature-api/arrange.ts';
 import { action, type Choice } from '../../../app/shell/palette/choice.ts';
 import { openShareDialog } from './open.ts';
 

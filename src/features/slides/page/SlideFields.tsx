@@ -9,7 +9,7 @@ import { useTexts } from '../../../app/i18n/index.ts';
 import { navigate, SCRIPTED, store } from '../../../app/state/index.ts';
 import { Check } from '../../../app/ui/Check.tsx';
 import { Icon, IconButton, Select } from '../../../app/ui/index.ts';
-import { ViewSelect } from '../../../app/views/frame/ViewSelect.tsx';
+import { ViewSelect } from '../../../app/views/ViewSelect.tsx';
 import { currentView } from './current-view.ts';
 import { changeSlide, retakeSlide, setReveal, type SlideChanges } from './edit.ts';
 

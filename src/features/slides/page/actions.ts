@@ -1,5 +1,5 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import type { MenuAction } from '../../../app/registry/feature/feature.ts';
+import type { MenuAction } from '../../../app/feature-api/feature.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
 import { navigate, store } from '../../../app/state/index.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';

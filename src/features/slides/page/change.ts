@@ -3,7 +3,7 @@ import { isNews } from '../../../app/state/marks.ts';
 import type { Store } from '../../../app/state/store.ts';
 import { sceneOf } from '../../lesson/page/index.ts';
 import { elapsedAt, timeAt, timingWithFlights, type Keyframe } from '../logic/timing.ts';
-import { shownTrips } from '../../../app/stage/travel/travelers.ts';
+import { shownTrips } from '../../../app/kit/steps/travelers.ts';
 
 /** A room follows a traveler at this share of its usual speed. */
 const TRIP_HASTE = 0.7;

@@ -4,7 +4,7 @@ import type { LoadedLesson } from '../../lesson/page/course/load.ts';
 import { slidesOfLesson } from '../page/of-lesson.ts';
 import { loadTexts } from '../../../app/i18n/index.ts';
 import { insertSlides } from '../page/edit.ts';
-import { outagesOf } from '../../../app/stage/failures/outage.ts';
+import { outagesOf } from '../../../read-cluster/outage.ts';
 import { viewUs } from '../../../app/state/index.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
 import { clusterOf } from '../logic/read.ts';

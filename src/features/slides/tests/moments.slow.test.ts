@@ -6,7 +6,7 @@ import { openTab, type Tab } from '../../../../tests/harness/tab.ts';
 import { retakeSlide } from '../page/edit.ts';
 import { playerOf } from '../page/deck-player.ts';
 import { canWatchAgain, hasLeftSlide, isPlaying } from '../page/present/controls.ts';
-import { shownTrips } from '../../../app/stage/travel/travelers.ts';
+import { shownTrips } from '../../../app/kit/steps/travelers.ts';
 
 const S = 1_000_000;
 const lecture: SessionFile = {

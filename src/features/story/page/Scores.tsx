@@ -1,5 +1,5 @@
-import { DecisionMatrix } from '../../../app/registry/components/inside/DecisionMatrix.tsx';
-import { useDetails } from '../../../app/registry/components/inside/useDetails.ts';
+import { DecisionMatrix } from '../../../app/kit/components/inside/DecisionMatrix.tsx';
+import { useDetails } from '../../../app/kit/components/inside/useDetails.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button } from '../../../app/ui/index.ts';

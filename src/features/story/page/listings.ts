@@ -1,7 +1,7 @@
 // The stories in the command palette and in the list of saved sessions.
 import type { SessionFile } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import type { SessionDescription } from '../../../app/registry/feature/feature.ts';
+import type { SessionDescription } from '../../../app/feature-api/feature.ts';
 import type { Choice } from '../../../app/shell/palette/choice.ts';
 import { navigate } from '../../../app/state/index.ts';
 import { readyStories, type ReadyStory } from './ready.ts';

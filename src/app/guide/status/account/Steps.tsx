@@ -1,9 +1,9 @@
 import { useEffect, useId, useRef } from 'react';
 import { useTexts } from '../../../i18n/index.ts';
-import { isRepeating } from '../../../stage/account/steps.ts';
-import { nextActorOf } from '../../../stage/account/under-way.ts';
-import { useStageValue } from '../../../stage/account/useShownAction.ts';
-import { useStepSelection } from '../../../stage/account/useStepSelection.ts';
+import { isRepeating } from '../../../kit/steps/steps.ts';
+import { nextActorOf } from '../../../kit/steps/under-way.ts';
+import { useStageValue } from '../../../kit/steps/useShownAction.ts';
+import { useStepSelection } from '../../../kit/steps/useStepSelection.ts';
 import { afterResize } from '../../../ui/watch-size.ts';
 import { Text } from '../../document/Text.tsx';
 import type { StepList } from '../model.ts';

@@ -2,8 +2,8 @@
 import type { ActionRecord, ActionResult, StepKind, StormFault } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { formatNumber, translate } from '../../../i18n/index.ts';
-import { faultTargetName } from '../../../registry/faults/index.ts';
-import { describeStandIn } from '../../../registry/stand-ins/describe.ts';
+import { faultTargetName } from '../../../kit/faults/index.ts';
+import { describeStandIn } from '../../../kit/stand-ins/describe.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import {
@@ -18,8 +18,8 @@ import {
   subjectOf,
   timeInWords,
   type Voice,
-} from '../../../stage/account/names.ts';
-import { stepTimes } from '../../../stage/account/steps.ts';
+} from '../../../kit/steps/names.ts';
+import { stepTimes } from '../../../kit/steps/steps.ts';
 
 /** The first sentence is the headline. */
 type Sentences = readonly (string | false | undefined)[];

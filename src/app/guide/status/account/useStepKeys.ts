@@ -1,5 +1,5 @@
 import { useEffect, type RefObject } from 'react';
-import { selectStep, showsMoments } from '../../../stage/account/select-step.ts';
+import { selectStep, showsMoments } from '../../../kit/steps/select-step.ts';
 import { store } from '../../../state/index.ts';
 import { useKeyBindings } from '../../../ui/index.ts';
 import type { StepList } from '../model.ts';

@@ -14,15 +14,8 @@ import {
   stepOf,
   subjectOf,
   type Voice,
-} from '../../../stage/account/names.ts';
-import {
-  doneSteps,
-  isBlocked,
-  isOfOneNode,
-  listsWait,
-  shortTime,
-  type ListedStep,
-} from '../../../stage/account/steps.ts';
+} from '../../../kit/steps/names.ts';
+import { doneSteps, isBlocked, isOfOneNode, listsWait, shortTime, type ListedStep } from '../../../kit/steps/steps.ts';
 
 export interface Words {
   readonly title: string;

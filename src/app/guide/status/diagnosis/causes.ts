@@ -3,7 +3,7 @@
 import { SECOND_US } from '../../../../protocol/time.ts';
 import type { ViewName } from '../../../../protocol/views.ts';
 import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
-import type { Component } from '../../../stage/failures/outage.ts';
+import type { Component } from '../../../../read-cluster/outage.ts';
 import type { NodeSigns } from './node-signs.ts';
 import type { PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';

@@ -2,7 +2,7 @@
 import { topOwnerKeyOf } from '../../../../read-cluster/owners.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
 import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
-import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
+import { requestOutcomesOf } from '../../../kit/traffic/request-outcomes.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/calls.ts';
 import { keyOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import type { World } from '../../../state/world.ts';

@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { isOwnPod, nodeNameOf } from '../../../../read-cluster/pods.ts';
-import type { Outage } from '../../../stage/failures/outage.ts';
+import type { Outage } from '../../../../read-cluster/outage.ts';
 import type { Store } from '../../../state/index.ts';
 import { eventUidOf, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import type { StatusFacts } from '../facts.ts';

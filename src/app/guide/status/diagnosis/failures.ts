@@ -2,7 +2,7 @@
 import type { FollowedRequest, RequestRecord, TallyRecord } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { mainOf } from '../../../../read-cluster/traced-requests.ts';
-import { failingShare, RECENT_US } from '../../../stage/traffic/request-outcomes.ts';
+import { failingShare, RECENT_US } from '../../../kit/traffic/request-outcomes.ts';
 import { detailsOf, type Store } from '../../../state/index.ts';
 import type { StatusFacts } from '../facts.ts';
 import { workloadCalls } from '../../../state/calls.ts';

@@ -15,10 +15,10 @@ import type { ContainerReading, Reading } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { objectOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
-import { failingShare } from '../../../stage/traffic/request-outcomes.ts';
+import { failingShare } from '../../../kit/traffic/request-outcomes.ts';
 import type { Store } from '../../../state/index.ts';
 import { streamsIn } from '../../../state/traffic.ts';
-import { recordingOf } from '../../../views/drawing/recording.ts';
+import { recordingOf } from '../../../state/recording.ts';
 
 /** A rule's keys are checked by its ID's type, and its variants by the tests. */
 export const sayIn =

@@ -2,7 +2,7 @@ import { type ActorState, isWorker } from '../../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../../protocol/time.ts';
 import { pressuresOf } from '../../../../read-cluster/nodes.ts';
 import { isActive } from '../../../../read-cluster/pods.ts';
-import { movablePods, nodeFailureOf, type NodeFailure } from '../../../stage/failures/node-failure.ts';
+import { movablePods, nodeFailureOf, type NodeFailure } from '../../../../read-cluster/node-failure.ts';
 import { conditionOf, createdUs, isReady, objectsOf } from '../../../../read-cluster/objects.ts';
 import { isProxyDown } from './request-signs.ts';
 import type { Moment, Signs } from './signs.ts';

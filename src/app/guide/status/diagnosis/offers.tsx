@@ -2,11 +2,11 @@ import { usesKubeadm, type ActionRecord, type Change, type ObjectRecord } from '
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { translate, useTexts, type Language } from '../../../i18n/index.ts';
-import { editBehavior } from '../../../registry/stand-ins/edit-behavior.ts';
-import { allowsStandIns } from '../../../registry/stand-ins/problems.ts';
-import { kubectl } from '../../../stage/interactions/actions.ts';
-import { addNodeStep } from '../../../stage/interactions/changes/add-node.ts';
-import { ownsCluster, runSteps } from '../../../stage/interactions/changes/steps.ts';
+import { editBehavior } from '../../../kit/stand-ins/edit-behavior.ts';
+import { allowsStandIns } from '../../../kit/stand-ins/problems.ts';
+import { kubectl } from '../../../kit/gestures/actions.ts';
+import { addNodeStep } from '../../../kit/changes/add-node.ts';
+import { ownsCluster, runSteps } from '../../../kit/changes/steps.ts';
 import { actionsOf } from '../../../state/actions.ts';
 import { compact, type Action, type Block } from '../../document/model.ts';
 import { courses } from '../challenge.ts';

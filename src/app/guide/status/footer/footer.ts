@@ -1,6 +1,6 @@
 import type { ActionRecord } from '../../../../protocol/index.ts';
 import { translate } from '../../../i18n/index.ts';
-import { menuActions } from '../../../registry/feature/index.ts';
+import { menuActions } from '../../../feature-api/index.ts';
 import { compact, type Action } from '../../document/model.ts';
 import { concerns, isRepairing, nameForViewer, wordsOfAction } from '../choose.ts';
 import type { Footer, MenuGroup, StatusDocument } from '../model.ts';

@@ -1,11 +1,11 @@
 // Everything that the footer can offer, in one table.
 import { hasPower } from '../../../../read-cluster/nodes.ts';
 import { translate } from '../../../i18n/index.ts';
-import { runFault } from '../../../registry/faults/index.ts';
-import { arrange } from '../../../registry/feature/arrange.ts';
-import type { MenuAction } from '../../../registry/feature/feature.ts';
-import { menuActions } from '../../../registry/feature/index.ts';
-import { watchFrom } from '../../../stage/failures/watch-from.ts';
+import { runFault } from '../../../kit/faults/index.ts';
+import { arrange } from '../../../feature-api/arrange.ts';
+import type { MenuAction } from '../../../feature-api/feature.ts';
+import { menuActions } from '../../../feature-api/index.ts';
+import { watchFrom } from '../../../kit/failures/watch-from.ts';
 import { chooseNamespace } from '../../../state/choose-namespace.ts';
 import { canComparePlatforms, navigate, store } from '../../../state/index.ts';
 import { compact, type Action } from '../../document/model.ts';

@@ -1,8 +1,8 @@
 import { translate, type Language } from '../../../i18n/index.ts';
-import { faultTargetName, repairLabel, runFault, type FaultAction } from '../../../registry/faults/index.ts';
-import { openRepairs } from '../../../registry/faults/repairs.ts';
-import { processName } from '../../../stage/failures/stopped.ts';
-import { strikeAll } from '../../../stage/interactions/actions.ts';
+import { faultTargetName, repairLabel, runFault, type FaultAction } from '../../../kit/faults/index.ts';
+import { openRepairs } from '../../../kit/faults/repairs.ts';
+import { processName } from '../../../kit/failures/stopped.ts';
+import { strikeAll } from '../../../kit/gestures/actions.ts';
 import type { Action } from '../../document/model.ts';
 
 /** Machines come back together, as one action, and so do processes. */

@@ -7,11 +7,11 @@ import { workloadKeyOf } from '../../../../read-cluster/owners.ts';
 import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { autoscalersOf } from '../../../../read-cluster/workloads.ts';
 import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
-import { entriesOf, rulesFor } from '../../../stage/traffic/entries.ts';
-import { LATELY_US, responseTimesOf, type ResponseTimes } from '../../../stage/traffic/response-times.ts';
+import { entriesOf, rulesFor } from '../../../kit/traffic/entries.ts';
+import { LATELY_US, responseTimesOf, type ResponseTimes } from '../../../kit/traffic/response-times.ts';
 import type { Store, World } from '../../../state/index.ts';
 import { latestStream, loadKeyOf, loadOf, rateChanges, streamsIn } from '../../../state/traffic.ts';
-import { recordingOf } from '../../../views/drawing/recording.ts';
+import { recordingOf } from '../../../state/recording.ts';
 
 /** How the workload that serves the users copes with their requests. */
 export interface LoadFacts extends ResponseTimes {

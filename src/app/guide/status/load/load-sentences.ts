@@ -1,7 +1,7 @@
 import type { AutoscalerReading } from '../../../../protocol/index.ts';
 import { conditionOf, isReady, keyOf } from '../../../../read-cluster/objects.ts';
 import { formatDuration, formatNumber, formatSpan, translate, type Language } from '../../../i18n/index.ts';
-import { amountsOf, calculationOf, phaseOf } from '../../../stage/decisions/autoscaling.ts';
+import { amountsOf, calculationOf, phaseOf } from '../../../kit/steps/autoscaling.ts';
 import { percentOf } from '../../../state/traffic.ts';
 import type { World } from '../../../state/index.ts';
 import { looksReady } from '../../../state/stale-ready.ts';

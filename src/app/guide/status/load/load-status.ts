@@ -1,9 +1,9 @@
 // Follows a change of load: the overload, the scaling and the recovery.
 import { conditionOf, keyOf } from '../../../../read-cluster/objects.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
-import { calculationOf, phaseOf } from '../../../stage/decisions/autoscaling.ts';
-import { kubectl } from '../../../stage/interactions/actions.ts';
-import { autoscale } from '../../../stage/interactions/changes/autoscale.ts';
+import { calculationOf, phaseOf } from '../../../kit/steps/autoscaling.ts';
+import { kubectl } from '../../../kit/gestures/actions.ts';
+import { autoscale } from '../../../kit/changes/autoscale.ts';
 import { namespaceFlag, store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
 import type { Explanation } from '../diagnosis/explain.ts';

@@ -1,8 +1,8 @@
 // What each live preset asks the user to try: an invitation, and perhaps a second step.
 import { inspectionOf, shopTraffic, type ActionRecord, type LivePresetId } from '../../../../protocol/index.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
-import { nodesIn, stepOf } from '../../../stage/account/names.ts';
-import { kubectl, strikeAll } from '../../../stage/interactions/actions.ts';
+import { nodesIn, stepOf } from '../../../kit/steps/names.ts';
+import { kubectl, strikeAll } from '../../../kit/gestures/actions.ts';
 import { store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
 import { sendToShop } from './shop.ts';

@@ -1,6 +1,6 @@
 // Commands about the demo shop, in any cluster.
 import { addedShop, shopTraffic, usesKubeadm } from '../../../../protocol/index.ts';
-import { kubectlStep, runSteps, type Step } from '../../../stage/interactions/changes/steps.ts';
+import { kubectlStep, runSteps, type Step } from '../../../kit/changes/steps.ts';
 import { isPast, store, type Store } from '../../../state/index.ts';
 
 export const SHOP = 'deployments/default/shop';

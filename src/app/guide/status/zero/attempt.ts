@@ -1,7 +1,7 @@
 // Judges a run of "Get it to zero": powering off a node without failing a request.
 import { isWorker, type ActionRecord } from '../../../../protocol/index.ts';
-import { nameOf } from '../../../stage/account/names.ts';
-import { sumOf } from '../../../stage/traffic/request-outcomes.ts';
+import { nameOf } from '../../../kit/steps/names.ts';
+import { sumOf } from '../../../kit/traffic/request-outcomes.ts';
 import type { Store } from '../../../state/index.ts';
 import { retryIn, type Retry } from '../retry.ts';
 

@@ -1,7 +1,7 @@
 // The users' requests around a node's loss of power, as the card of a win compares them.
 import type { ActionRecord } from '../../../../protocol/index.ts';
-import { stepOf } from '../../../stage/account/names.ts';
-import { BAR_US, marksOf, type Mark } from '../../../stage/traffic/request-outcomes.ts';
+import { stepOf } from '../../../kit/steps/names.ts';
+import { BAR_US, marksOf, type Mark } from '../../../kit/traffic/request-outcomes.ts';
 import type { Store } from '../../../state/index.ts';
 
 /** A chart's bars before and after the fault. With a second each, they outlast the node's grace period. */

@@ -1,7 +1,7 @@
 // What the guide says in "Get it to zero".
 import type { ActionRecord } from '../../../../protocol/index.ts';
 import { formatNumber, translate, type Language } from '../../../i18n/index.ts';
-import { actionName, nameOf, stepOf } from '../../../stage/account/names.ts';
+import { actionName, nameOf, stepOf } from '../../../kit/steps/names.ts';
 import { compact } from '../../document/model.ts';
 import type { Words } from '../account/waits.ts';
 import type { Attempt, Flaw } from './attempt.ts';

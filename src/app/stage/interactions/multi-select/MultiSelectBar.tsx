@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../../i18n/index.ts';
 import { store, voidsStorm } from '../../../state/index.ts';
 import { Button, Icon } from '../../../ui/index.ts';
-import { isPowered, kubectl, strikeAll } from '../actions.ts';
-import { deletionLines, letGo, picked } from './picked.ts';
+import { isPowered, kubectl, strikeAll } from '../../../kit/gestures/actions.ts';
+import { deletionLines, letGo, picked } from '../../../kit/gestures/picked.ts';
 import { usePicking } from './usePicking.ts';
 import './multi-select.css';
 

@@ -1,7 +1,7 @@
 import { useEffect, type RefObject } from 'react';
-import { startDrag } from '../drag.ts';
-import { isOwnButton, targetAt } from '../targets.ts';
-import { isPickable, letGo, picked, togglePicked } from './picked.ts';
+import { startDrag } from '../../../kit/gestures/drag.ts';
+import { isOwnButton, targetAt } from '../../../kit/gestures/targets.ts';
+import { isPickable, letGo, picked, togglePicked } from '../../../kit/gestures/picked.ts';
 
 /**
  * Shift+click, Shift+Enter and Shift+Space toggle an item, and Shift+drag draws a selection rectangle. A large cluster

@@ -1,5 +1,5 @@
 import { Box, PowerOff, Trash2, X } from 'lucide-react';
-import { describeLoad } from '../../../registry/components/load-text.ts';
+import { describeLoad } from '../../../kit/components/load-text.ts';
 import { percentOf } from '../../../state/traffic.ts';
 import { loadOf } from '../../../state/traffic.ts';
 import type { Rect } from '../../drawing/model.ts';

@@ -1,8 +1,8 @@
 import { CircleHelp, Globe, Users } from 'lucide-react';
 import { translate } from '../../../i18n/index.ts';
-import { describeLoad } from '../../../registry/components/load-text.ts';
+import { describeLoad } from '../../../kit/components/load-text.ts';
 import { percentOf } from '../../../state/traffic.ts';
-import { shortNames } from '../../../stage/short-names.ts';
+import { shortNames } from '../../../kit/names/short-names.ts';
 import type { Rect } from '../../drawing/model.ts';
 import { objectTarget } from '../../drawing/records.ts';
 import { BUTTON, describeRow, drawButtons } from '../draw-row.ts';

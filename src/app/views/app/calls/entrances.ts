@@ -1,7 +1,7 @@
 import { type TrafficStreamInspection } from '../../../../protocol/index.ts';
 import { splitObjectKey } from '../../../../read-cluster/objects.ts';
-import { entriesOf, routeOf } from '../../../stage/traffic/entries.ts';
-import { countOf, LATELY_US, responseTimesOf } from '../../../stage/traffic/response-times.ts';
+import { entriesOf, routeOf } from '../../../kit/traffic/entries.ts';
+import { countOf, LATELY_US, responseTimesOf } from '../../../kit/traffic/response-times.ts';
 import type { Snapshot } from '../../drawing/snapshot.ts';
 import { USERS, type Edge, type Result } from './model.ts';
 import { streamsIn } from '../../../state/traffic.ts';

@@ -1,5 +1,5 @@
 import { translate } from '../../../i18n/index.ts';
-import { sharedPrefix } from '../../../stage/short-names.ts';
+import { sharedPrefix } from '../../../kit/names/short-names.ts';
 import type { World } from '../../../state/index.ts';
 import type { Figure, Level } from '../../drawing/model.ts';
 import { Sheet } from '../../drawing/sheet.ts';

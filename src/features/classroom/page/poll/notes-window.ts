@@ -1,4 +1,4 @@
-import type { NotesWindow } from '../../../../app/registry/feature/notes-window.ts';
+import type { NotesWindow } from '../../../../app/feature-api/notes-window.ts';
 import { pollTexts } from '../../text/index.ts';
 import { Ballot } from './Ballot.tsx';
 import { asksClass } from './question-link.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { isImported } from '../../../../app/guide/status/imported.ts';
 import { diagnosisCode } from '../../../../app/guide/status/useDiagnosis.ts';
-import { useOpenSources } from '../../../../app/registry/feature/index.ts';
+import { useOpenSources } from '../../../../app/feature-api/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { isLoaded } from '../../../../app/state/waiting.ts';
 import { sourcesOf } from '../../../../app/ui/dropped-files.ts';

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { clusterAt, importedFiles } from '../../../../app/guide/status/diagnosis/mistakes.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { useOpenSources } from '../../../../app/registry/feature/index.ts';
+import { useOpenSources } from '../../../../app/feature-api/index.ts';
 import { showGuide } from '../../../../app/shell/column/panes.ts';
 import { pageState, type PlaybackState, store, type Target, viewUs } from '../../../../app/state/index.ts';
 import { Button, Glyph, useThrottled } from '../../../../app/ui/index.ts';

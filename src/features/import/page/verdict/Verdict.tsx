@@ -4,7 +4,7 @@ import { BlockView } from '../../../../app/guide/document/Blocks.tsx';
 import { useHeadline } from '../../../../app/guide/document/headline.ts';
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { formatVirtual, useTexts } from '../../../../app/i18n/index.ts';
-import { contributions } from '../../../../app/registry/feature/index.ts';
+import { contributions } from '../../../../app/feature-api/index.ts';
 import { focusGuide, showGuide } from '../../../../app/shell/column/panes.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button, Glyph, Icon, IconButton } from '../../../../app/ui/index.ts';

@@ -1,9 +1,9 @@
 import { compact } from '../../../../app/guide/document/model.ts';
 import { type Language, type Translate, translate } from '../../../../app/i18n/index.ts';
 import { statusesOf } from '../../../../read-cluster/containers.ts';
-import { kubectl } from '../../../../app/stage/interactions/actions.ts';
+import { kubectl } from '../../../../app/kit/gestures/actions.ts';
 import { namespaceFlag, type Store, type World } from '../../../../app/state/index.ts';
-import { recordingOf } from '../../../../app/views/drawing/recording.ts';
+import { recordingOf } from '../../../../app/state/recording.ts';
 import type { ContainerReading, ObjectRecord } from '../../../../protocol/index.ts';
 import { conditionOf, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { ownerKeyOf } from '../../../../read-cluster/owners.ts';

@@ -2,7 +2,7 @@
 import { compact } from '../../../../app/guide/document/model.ts';
 import type { KnownProblem } from '../../../../app/guide/status/diagnosis/diagnoser.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
-import { shortPodName } from '../../../../app/stage/pod-view.ts';
+import { shortPodName } from '../../../../app/kit/names/pod-names.ts';
 import { store } from '../../../../app/state/index.ts';
 import type { Side } from '../../../../mistakes/model.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';

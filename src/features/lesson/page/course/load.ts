@@ -3,7 +3,7 @@ import type { Lesson, LessonText } from '../../logic/lesson.ts';
 import { store, type Language } from '../../../../app/state/index.ts';
 import { findEntry, koreanPathOf } from './catalog.ts';
 import { findOwnLesson, type OwnLesson } from './own-lessons.ts';
-import { contributions } from '../../../../app/registry/feature/index.ts';
+import { contributions } from '../../../../app/feature-api/index.ts';
 import { lazyModule } from '../../../../app/ui/lazy.tsx';
 import type { Assignment } from '../contributions.ts';
 

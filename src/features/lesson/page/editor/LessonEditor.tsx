@@ -17,7 +17,7 @@ import { cursor, jumpTo, Source } from './Source.tsx';
 import { templateOf } from './template.ts';
 import { usePlay } from './usePlay.ts';
 import { splitImages } from '../../logic/format/images.ts';
-import { contributions } from '../../../../app/registry/feature/index.ts';
+import { contributions } from '../../../../app/feature-api/index.ts';
 import './lesson-editor.css';
 
 /** How long typing must pause before the lesson is played. */

@@ -4,7 +4,7 @@ import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { LanguageButton } from '../../../../app/shell/LanguageButton.tsx';
 import { store } from '../../../../app/state/index.ts';
 import { canSaveWork } from '../../../../app/state/stored-work.ts';
-import { contributions } from '../../../../app/registry/feature/index.ts';
+import { contributions } from '../../../../app/feature-api/index.ts';
 import { Notices } from '../../../../app/shell/Notices.tsx';
 import { OpenDialog } from '../../../../app/shell/OpenDialog.tsx';
 import { usePageActions } from '../../../../app/shell/usePageActions.ts';

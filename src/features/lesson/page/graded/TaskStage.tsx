@@ -4,7 +4,7 @@ import { useTexts } from '../../../../app/i18n/index.ts';
 import { Inspector } from '../../../../app/panels/registry.ts';
 import { store } from '../../../../app/state/index.ts';
 import { ErrorBoundary } from '../../../../app/ui/index.ts';
-import { Stage } from '../../../../app/views/frame/Stage.tsx';
+import { Stage } from '../../../../app/view-frame/Stage.tsx';
 
 const deselect = (): void => store().selection.getState().select(null);
 

@@ -1,5 +1,5 @@
 import { translate, type Language } from '../../../../app/i18n/index.ts';
-import type { WorkDescription } from '../../../../app/registry/feature/feature.ts';
+import type { WorkDescription } from '../../../../app/feature-api/feature.ts';
 import { readFiles } from '../editor/reading.ts';
 import { exams } from '../exams/exams.ts';
 import { attemptAt } from './stored-attempt.ts';

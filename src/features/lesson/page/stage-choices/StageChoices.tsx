@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { styleOf } from '../../../../app/stage/layout/geometry.ts';
+import { styleOf } from '../../../../app/kit/look/geometry.ts';
 import { letterOf, verdictOf, type Question, type QuestionFormProps } from '../../../../app/guide/document/model.ts';
 import { GlossaryContext, Text } from '../../../../app/guide/document/Text.tsx';
 import { placeLetter, placeNote, stemOf } from './places.ts';

@@ -6,7 +6,7 @@ import {
   type Point,
   type Rect,
   type Size,
-} from '../../../../app/stage/layout/geometry.ts';
+} from '../../../../app/kit/look/geometry.ts';
 
 /** In CSS pixels. */
 const [GAP, MARGIN] = [10, 4];

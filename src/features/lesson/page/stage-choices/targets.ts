@@ -1,6 +1,6 @@
 // Finds what stands for each choice in whichever view is open. Boxes are in CSS pixels from the stage's corner.
-import { targetAt } from '../../../../app/stage/interactions/targets.ts';
-import type { Point, Rect } from '../../../../app/stage/layout/geometry.ts';
+import { targetAt } from '../../../../app/kit/gestures/targets.ts';
+import type { Point, Rect } from '../../../../app/kit/look/geometry.ts';
 import { refersTo } from '../../../../app/state/index.ts';
 import type { Choice } from '../../../../app/guide/document/model.ts';
 import { type Surroundings } from './places.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { isOwnButton } from '../../../../app/stage/interactions/targets.ts';
+import { isOwnButton } from '../../../../app/kit/gestures/targets.ts';
 import { everyFrame } from '../../../../app/ui/frames.ts';
 import type { Choice } from '../../../../app/guide/document/model.ts';
 import { findTargets, SELECTABLE, targetHit, type ChoiceTarget } from './targets.ts';

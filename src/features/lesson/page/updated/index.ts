@@ -1,6 +1,6 @@
 // Continues a lesson that has changed since the learner left it.
 import { translate } from '../../../../app/i18n/index.ts';
-import { contributions } from '../../../../app/registry/feature/index.ts';
+import { contributions } from '../../../../app/feature-api/index.ts';
 import type { Store } from '../../../../app/state/index.ts';
 import type { LoadedLesson } from '../course/load.ts';
 import { placeOf } from '../place.ts';

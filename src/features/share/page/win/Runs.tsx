@@ -2,8 +2,8 @@ import { useStore } from 'zustand';
 import { BARS_AFTER, BARS_BEFORE, barsAround, type Bar } from '../../../../app/guide/status/zero/traffic.ts';
 import type { Win } from '../../../../app/guide/status/zero/win.ts';
 import { formatDuration, formatNumber, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { BAR_US } from '../../../../app/stage/traffic/request-outcomes.ts';
-import { failingShareAround, Marks } from '../../../../app/stage/traffic/Strip.tsx';
+import { BAR_US } from '../../../../app/kit/traffic/request-outcomes.ts';
+import { failingShareAround, Marks } from '../../../../app/kit/traffic/Strip.tsx';
 import { store } from '../../../../app/state/index.ts';
 
 /** A chart's size in its own units. The style sheet stretches it. */

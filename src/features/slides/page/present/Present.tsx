@@ -2,7 +2,7 @@ import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useSta
 import { useStore } from 'zustand';
 import { LectureButton } from '../LectureButton.tsx';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { presentedTextSize } from '../../../../app/stage/layout/viewport.ts';
+import { presentedTextSize } from '../../../../app/kit/look/viewport.ts';
 import { navigate, pageState, store, useCurrentActivity, type Pane } from '../../../../app/state/index.ts';
 import {
   useKeyBindings,
@@ -20,7 +20,7 @@ import { useStillness } from './useStillness.ts';
 import { ColumnToggle } from '../../../../app/shell/column/ColumnToggle.tsx';
 import { closePane } from '../../../../app/shell/column/panes.ts';
 import { Clock } from '../../../../app/shell/timeline/TimeControls.tsx';
-import { findDialog } from '../../../../app/registry/feature/index.ts';
+import { findDialog } from '../../../../app/feature-api/index.ts';
 import { openNotes } from '../notes.ts';
 import { SlidePlace } from './SlidePlace.tsx';
 import { PlaybackButtons } from './PlaybackButtons.tsx';

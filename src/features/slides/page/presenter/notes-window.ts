@@ -1,5 +1,5 @@
 import { createElement } from 'react';
-import type { NotesWindow } from '../../../../app/registry/feature/notes-window.ts';
+import type { NotesWindow } from '../../../../app/feature-api/notes-window.ts';
 import { texts } from '../../text/index.ts';
 import { Notes } from './Notes.tsx';
 

@@ -1,8 +1,0 @@
-import { createContext, useContext } from 'react';
-import { store, type Store } from '../../state/index.ts';
-
-/** The store that a stage reads. Two stages that compare branches each have their own. Defaults to the page's store. */
-export const AppStoreContext = createContext<Store | null>(null);
-
-/** The store of the enclosing stage. */
-export const useAppStore = (): Store => useContext(AppStoreContext) ?? store();

@@ -1,0 +1,6 @@
+import { useStore } from 'zustand';
+import type { Activity } from '../activity.ts';
+import { store } from '../page.ts';
+
+/** What the user is doing. */
+export const useCurrentActivity = (): Activity => useStore(store().activity.state);
