@@ -1,8 +1,8 @@
 // The built page runs this before it paints anything, as a separate classic script (see vite.config.ts). It chooses the
 // first picture's language and theme, or hides it. It also starts the worker, which can start only while the main
 // thread is idle, and it isn't once the page's code has loaded. Keep its imports tiny.
-import { kept, storedKeys } from './app/state/local-storage.ts';
-import { preferredLanguage } from './app/state/preferred-language.ts';
+import { kept, storedKeys } from './app/state/storage/local-storage.ts';
+import { preferredLanguage } from './app/state/storage/preferred-language.ts';
 import { systemTheme } from './app/theme.ts';
 import { loadTypefaces } from './app/ui/typefaces.ts';
 import type { WorkerName } from './protocol/index.ts';

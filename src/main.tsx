@@ -25,9 +25,9 @@ import {
   workerPort,
   type Connect,
 } from './app/state/session/index.ts';
-import { warnAboutEviction } from './app/state/eviction.ts';
+import { warnAboutEviction } from './app/state/storage/eviction.ts';
 import { createAppStore, keep, kept } from './app/state/index.ts';
-import { createServerFeed, withServerFeed } from './app/state/server-feed.ts';
+import { createServerFeed, withServerFeed } from './app/state/activities/server-feed.ts';
 import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import { loadTypefaces } from './app/ui/typefaces.ts';

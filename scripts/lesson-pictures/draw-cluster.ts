@@ -7,7 +7,7 @@ import { parseCardId } from '../../src/app/stage/layout/control-plane.ts';
 import { bottomOf, centerOf, rightOf } from '../../src/app/kit/look/geometry.ts';
 import { layoutStage, type Layout } from '../../src/app/stage/layout/layout.ts';
 import { endpointsOf } from '../../src/read-cluster/endpoints.ts';
-import { refersTo } from '../../src/app/state/highlight.ts';
+import { refersTo } from '../../src/app/state/navigation/highlight.ts';
 
 import type { Drawing, Rect, Room, Style } from '../../src/app/views/drawing/model.ts';
 import { drawBadge, drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../../src/app/views/drawing/parts.ts';

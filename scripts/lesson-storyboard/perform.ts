@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { TERMINAL } from '../../src/app/state/transcripts.ts';
+import { TERMINAL } from '../../src/app/state/commands/transcripts.ts';
 import { commandOf, describeAction } from '../../src/features/lesson/logic/actions.ts';
 import type { Action } from '../../src/features/lesson/logic/schema.ts';
 import { durationUs } from '../../src/features/lesson/logic/values.ts';

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { changeLanguage } from './i18n/index.ts';
 import { Shell } from './shell/Shell.tsx';
-import { watchNamespaceFilter } from './state/choose-namespace.ts';
+import { watchNamespaceFilter } from './state/world/choose-namespace.ts';
 import { navigate, store } from './state/index.ts';
 import { applyTheme } from './theme.ts';
 import { AboveDialogsContext } from './ui/above-dialogs.ts';

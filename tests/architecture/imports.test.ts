@@ -118,7 +118,7 @@ describe('the table itself', () => {
       'app/panels/manifest/manifest.tsx',
       'app/panels/events may not import app/panels/manifest',
     ],
-    ['app/state/world.ts', 'app/stage/stage.tsx', 'app/state may not import app/stage'],
+    ['app/state/world/world.ts', 'app/stage/stage.tsx', 'app/state may not import app/stage'],
     ['hosts/node/serve.ts', 'hosts/worker/worker.ts', 'hosts/node may not import hosts/worker'],
     ['app/shell/Shell.tsx', 'features/quiz/page/open.ts', 'app may not import features/quiz/page'],
     ['app/App.tsx', 'features/registry.ts', 'app may not import features'],
@@ -154,7 +154,7 @@ describe('the table itself', () => {
   test('packages are listed room by room', () => {
     expect(packageObjection(kubelet, 'kubernetes-types/core/v1.d.ts')).toBeUndefined();
     expect(packageObjection(kubelet, 'react')).toBe('simulation/components/kubelet may not use react');
-    expect(packageObjection('app/state/world.ts', 'react')).toBe('app/state may not use react');
+    expect(packageObjection('app/state/world/world.ts', 'react')).toBe('app/state may not use react');
     expect(packageObjection('hosts/node/serve.ts', 'node:http')).toBeUndefined();
     expect(packageObjection('hosts/worker/worker.ts', 'node:http')).toBe('hosts/worker may not use node:http');
   });

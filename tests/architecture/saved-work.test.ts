@@ -22,7 +22,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'Web Storage': {
     use: 'StoredWork for work, or keep and kept, with a key from storage-keys.ts',
     pattern: /\b(local|session)Storage\b/,
-    onlyIn: ['app/state/local-storage.ts', 'app/state/session/session-storage.ts'],
+    onlyIn: ['app/state/storage/local-storage.ts', 'app/state/session/session-storage.ts'],
   },
   'IndexedDB, cookies, caches and files': {
     use: 'SavedSessions or StoredWork',
@@ -37,7 +37,7 @@ const rules: Readonly<Record<string, Rule>> = {
   'writing any key': {
     use: 'StoredWork or keep',
     pattern: /\bwriteItem\b/,
-    onlyIn: ['app/state/local-storage.ts', 'app/state/stored-work.ts'],
+    onlyIn: ['app/state/storage/local-storage.ts', 'app/state/storage/stored-work.ts'],
   },
   'writing work without the guard': {
     use: 'StoredWork',
@@ -46,8 +46,8 @@ const rules: Readonly<Record<string, Rule>> = {
     onlyIn: [
       'app/shell/sessions/backup-file.ts',
       'app/shell/sessions/other-versions.ts',
-      'app/state/draft.ts',
-      'app/state/stored-work.ts',
+      'app/state/storage/draft.ts',
+      'app/state/storage/stored-work.ts',
     ],
   },
   downloads: {

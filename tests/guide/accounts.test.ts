@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { actionsOf } from '../../src/app/state/actions.ts';
+import { actionsOf } from '../../src/app/state/queries/actions.ts';
 import type { FaultType, SessionFile, SimulationCommand } from '../../src/protocol/index.ts';
 import { minikubeCluster, workers } from '../../src/protocol/topology.ts';
 import { quietShop } from '../harness/quiet-shop.ts';

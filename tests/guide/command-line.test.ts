@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { actionsOf } from '../../src/app/state/actions.ts';
+import { actionsOf } from '../../src/app/state/queries/actions.ts';
 import { SETUP_TERMINAL } from '../../src/protocol/index.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { skipAction } from '../../src/app/guide/status/account/on-stage.ts';
-import { lastAction } from '../../src/app/state/actions.ts';
+import { lastAction } from '../../src/app/state/queries/actions.ts';
 import { workers } from '../../src/protocol/index.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 import { statusOf } from '../harness/status.ts';

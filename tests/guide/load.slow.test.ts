@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { usersSummary } from '../../src/app/stage/traffic/users-summary.ts';
-import { loadOf } from '../../src/app/state/traffic.ts';
+import { loadOf } from '../../src/app/state/queries/traffic.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 
 async function openWith(rate: number) {

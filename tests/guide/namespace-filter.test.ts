@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, expect, test } from 'vitest';
 import { workloadsOf } from '../../src/app/stage/desired-state/workloads.ts';
-import { chooseNamespace, watchNamespaceFilter } from '../../src/app/state/choose-namespace.ts';
+import { chooseNamespace, watchNamespaceFilter } from '../../src/app/state/world/choose-namespace.ts';
 import { appFacts } from '../../src/app/views/app/facts.ts';
 import { readCapacity } from '../../src/app/views/capacity/facts.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';

@@ -4,7 +4,7 @@ import { usersSentence } from '../../src/app/guide/status/account/waits.ts';
 import { skipAction } from '../../src/app/guide/status/account/on-stage.ts';
 import { messagesOf } from '../../src/app/i18n/index.ts';
 import { faultsFor } from '../../src/app/kit/faults/index.ts';
-import { lastAction } from '../../src/app/state/actions.ts';
+import { lastAction } from '../../src/app/state/queries/actions.ts';
 import type { FaultType } from '../../src/protocol/index.ts';
 import { openShop, statusOf } from '../harness/status.ts';
 

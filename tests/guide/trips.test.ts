@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { actionsOf } from '../../src/app/state/actions.ts';
+import { actionsOf } from '../../src/app/state/queries/actions.ts';
 import type { FaultType, SimulationCommand, TripRecord } from '../../src/protocol/index.ts';
 import { quietShop } from '../harness/quiet-shop.ts';
 import { openShop } from '../harness/status.ts';

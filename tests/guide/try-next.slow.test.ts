@@ -4,7 +4,7 @@ import { triedIn, tryNext } from '../../src/app/guide/status/next/try-next.ts';
 import { presetOf } from '../../src/app/shell/cluster-editor/presets.ts';
 import { restartOn } from '../../src/app/shell/cluster-editor/start-preset.ts';
 import { createAppStore } from '../../src/app/state/index.ts';
-import { markTried } from '../../src/app/state/tried.ts';
+import { markTried } from '../../src/app/state/storage/tried.ts';
 import {
   defaultTopology,
   freshSession,

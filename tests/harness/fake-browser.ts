@@ -3,7 +3,7 @@ import { onTestFinished, vi } from 'vitest';
 import { browserSessions, type BrowserPage } from '../../src/app/state/session/session-storage.ts';
 import { Interrupted } from '../../src/app/state/session/index.ts';
 import { createAppStore, type Store, type StoreOptions } from '../../src/app/state/index.ts';
-import { unsavedWork } from '../../src/app/state/stored-work.ts';
+import { unsavedWork } from '../../src/app/state/storage/stored-work.ts';
 import { shop, givenBefore } from '../../src/protocol/index.ts';
 import { FakeHost } from './fake-host.ts';
 

@@ -1,7 +1,12 @@
 import { describe, expect, test, vi } from 'vitest';
-import { leaveActivity, markCluster, returnToCluster, stayInCluster } from '../../src/app/state/activity-switch.ts';
+import {
+  leaveActivity,
+  markCluster,
+  returnToCluster,
+  stayInCluster,
+} from '../../src/app/state/activities/activity-switch.ts';
 import type { Activity, Store } from '../../src/app/state/index.ts';
-import { isLoaded, when, whenLoaded } from '../../src/app/state/waiting.ts';
+import { isLoaded, when, whenLoaded } from '../../src/app/state/time/waiting.ts';
 import { ownSession, showFailure } from '../../src/features/drill/page/visit.ts';
 import { openReplay } from '../../src/features/homework/page/replay.ts';
 import { startHomework } from '../../src/features/homework/page/work.ts';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { leaveActivity, stayInCluster } from '../../src/app/state/activity-switch.ts';
+import { leaveActivity, stayInCluster } from '../../src/app/state/activities/activity-switch.ts';
 import { readProgress, SavedProgress } from '../../src/features/lesson/page/progress.ts';
 import { Session } from '../../src/app/state/session/index.ts';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
-import { Draft } from '../../src/app/state/draft.ts';
+import { Draft } from '../../src/app/state/storage/draft.ts';
 import { readyStories } from '../../src/features/story/page/ready.ts';
 import { freshSession } from '../../src/protocol/index.ts';
 import { FakeBrowser, FakePage, fakeStorage, turns } from '../harness/fake-browser.ts';

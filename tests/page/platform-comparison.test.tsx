@@ -6,7 +6,7 @@ import { Status } from '../../src/app/guide/status/Status.tsx';
 import { translate } from '../../src/app/i18n/index.ts';
 import { actionChoices } from '../../src/app/shell/palette/actions.ts';
 import type { PageActions } from '../../src/app/shell/palette/choice.ts';
-import { comparedFailure } from '../../src/app/state/comparable.ts';
+import { comparedFailure } from '../../src/app/state/queries/comparable.ts';
 import { canComparePlatforms } from '../../src/app/state/index.ts';
 import { PlatformComparison } from '../../src/app/views/platforms/PlatformComparison.tsx';
 

@@ -8,13 +8,13 @@ import { scenarioDraft } from '../../src/app/shell/cluster-editor/useScenario.ts
 import { openDropped } from '../../src/app/shell/files/open-dropped.ts';
 import { createBackup, readBackup, restoreBackup, type Backup } from '../../src/app/shell/sessions/backup-file.ts';
 import { otherVersions, switchTo } from '../../src/app/shell/sessions/other-versions.ts';
-import type { Draft } from '../../src/app/state/draft.ts';
+import type { Draft } from '../../src/app/state/storage/draft.ts';
 import { navigate, store } from '../../src/app/state/index.ts';
-import { createServerFeed } from '../../src/app/state/server-feed.ts';
+import { createServerFeed } from '../../src/app/state/activities/server-feed.ts';
 import { memorySessions } from '../../src/app/state/session/index.ts';
-import { createSettings } from '../../src/app/state/settings.ts';
-import type { WORK_KEYS } from '../../src/app/state/storage-keys.ts';
-import { unsavedWork } from '../../src/app/state/stored-work.ts';
+import { createSettings } from '../../src/app/state/storage/settings.ts';
+import type { WORK_KEYS } from '../../src/app/state/storage/storage-keys.ts';
+import { unsavedWork } from '../../src/app/state/storage/stored-work.ts';
 import { keepServedWork } from '../../src/features/classroom/page/served-work.ts';
 import { homeworkKey } from '../../src/features/homework/page/kept-homework.ts';
 import { chooseOriginal } from '../../src/features/homework/page/original.ts';

@@ -1,5 +1,5 @@
 // Compares what the guide, the stage and the inspector say with the cluster's objects.
-import { actionsOf } from '../../src/app/state/actions.ts';
+import { actionsOf } from '../../src/app/state/queries/actions.ts';
 import { pageState, store } from '../../src/app/state/index.ts';
 import { statusOf } from '../harness/status.ts';
 import { objectAt } from './cluster.ts';

@@ -1,5 +1,5 @@
 import { store } from '../../src/app/state/index.ts';
-import { loadOf } from '../../src/app/state/traffic.ts';
+import { loadOf } from '../../src/app/state/queries/traffic.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import {
   conditionOf,

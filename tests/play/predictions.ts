@@ -1,6 +1,6 @@
 // A countdown in the guide is a claim about the future, which is checked when its time has come.
 import { readFacts } from '../../src/app/guide/status/facts.ts';
-import { lastAction } from '../../src/app/state/actions.ts';
+import { lastAction } from '../../src/app/state/queries/actions.ts';
 import { store } from '../../src/app/state/index.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import { isReady, objectAt } from './cluster.ts';

@@ -1,5 +1,5 @@
 // The page has two quantities of failed requests: the share that fails now, and the number since the listed action.
-import { actionsOf } from '../../src/app/state/actions.ts';
+import { actionsOf } from '../../src/app/state/queries/actions.ts';
 import { store, viewUs } from '../../src/app/state/index.ts';
 import type { ActionRecord, TallyRecord } from '../../src/protocol/index.ts';
 import { agree, Finding } from './finding.ts';

@@ -1,7 +1,7 @@
 // One visit to the page: it takes steps, and remembers what the page said, to compare later moments with.
 import { waitFor } from '@testing-library/react';
 import { expect } from 'vitest';
-import { actionsOf } from '../../src/app/state/actions.ts';
+import { actionsOf } from '../../src/app/state/queries/actions.ts';
 import { isPast, isTerminalBusy, store, viewUs } from '../../src/app/state/index.ts';
 import type { App } from '../harness/app.tsx';
 import { statusOf } from '../harness/status.ts';

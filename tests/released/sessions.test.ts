@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SessionRepository, type SessionDatabase } from '../../src/app/state/session/saved-sessions.ts';
 import { decodeShareLink } from '../../src/app/state/session/share-link.ts';
-import { createSettings } from '../../src/app/state/settings.ts';
+import { createSettings } from '../../src/app/state/storage/settings.ts';
 import { scenarioFrom } from '../../src/hosts/node/scenario.ts';
 import { type Checked, freshSession, parseSessionFile, type SessionFile } from '../../src/protocol/index.ts';
 import { openRun } from '../harness/session-run.ts';

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import type { SessionFile, SlideCluster } from '../../protocol/index.ts';
 import { isAnswerHidden } from '../../protocol/slide-audience.ts';
-import { withClusters, withSharedClusters } from '../state/slide-clusters.ts';
+import { withClusters, withSharedClusters } from '../state/activities/slide-clusters.ts';
 import { writtenInstant } from '../state/session/link-request.ts';
 import { Interrupted } from '../state/session/index.ts';
 import { store, isPast } from '../state/index.ts';
-import { viewFields } from '../state/stage-view.ts';
+import { viewFields } from '../state/navigation/stage-view.ts';
 import { pageAddress, withView } from '../ui/page-address.ts';
 import { ImportedValues } from './imported-values.ts';
 import { secretsIn } from './private-data.ts';

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { type Language, useLanguage, useTexts } from '../i18n/index.ts';
-import type { Draft, EarlierDraft } from '../state/draft.ts';
+import type { Draft, EarlierDraft } from '../state/storage/draft.ts';
 import { Select } from '../ui/index.ts';
 
 const TITLE_LENGTH = 28;

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { openStore } from '../../../tests/harness/component.ts';
 import { configMaps } from '../../../tests/harness/config-maps.ts';
 import type { Language } from '../i18n/index.ts';
-import { notifySessionEvent } from '../state/session-notices.ts';
+import { notifySessionEvent } from '../state/notices/session-notices.ts';
 import { Notices } from './Notices.tsx';
 
 test('a refused command is shown as an alert until it is closed', async () => {

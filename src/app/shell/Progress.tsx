@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { ProgressBar } from '../guide/status/ProgressBar.tsx';
 import { useTexts } from '../i18n/index.ts';
 import { pageState, store } from '../state/index.ts';
-import { startShop } from '../state/start-shop.ts';
+import { startShop } from '../state/activities/start-shop.ts';
 import { Button } from '../ui/Button.tsx';
 
 /** Tells of a long operation over the stage. While a cluster loads, a visible guide has the bar and the way out. */

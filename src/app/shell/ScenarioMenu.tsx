@@ -5,7 +5,7 @@ import type { PageActions } from './palette/choice.ts';
 import { freshSession } from '../state/session/index.ts';
 import { useKubernetesVersion } from '../state/hooks/use-kubernetes-version.ts';
 import { store } from '../state/index.ts';
-import { randomSeed } from '../state/start-shop.ts';
+import { randomSeed } from '../state/activities/start-shop.ts';
 import { useClusterName } from './cluster-editor/cluster-name.ts';
 import { menuGroups } from './cluster-editor/presets.ts';
 import { restartOn, startPreset } from './cluster-editor/start-preset.ts';

@@ -1,8 +1,8 @@
 import { shop, shopOf } from '../../protocol/index.ts';
-import { leaveActivity } from '../state/activity-switch.ts';
+import { leaveActivity } from '../state/activities/activity-switch.ts';
 import { hasLesson, navigate, store } from '../state/index.ts';
 import { hasWork } from '../state/session/user-work.ts';
-import { startShop } from '../state/start-shop.ts';
+import { startShop } from '../state/activities/start-shop.ts';
 import { closePane, showGuide } from './column/panes.ts';
 
 /**

@@ -2,7 +2,7 @@ import { store } from '../state/index.ts';
 import { isPressedIn, useKeyBindings } from '../ui/index.ts';
 import { TAKES_SPACE } from '../ui/takes-letters.ts';
 import type { PageActions } from './palette/choice.ts';
-import { stepClock } from '../state/close-look.ts';
+import { stepClock } from '../state/time/close-look.ts';
 
 const isReady = (): boolean => store().playback.getState().ready;
 

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { resourceOfKind } from '../../protocol/stage-subjects.ts';
 import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { lastAction } from '../state/actions.ts';
+import { lastAction } from '../state/queries/actions.ts';
 import type { World } from '../state/index.ts';
 import { useHasCloud, useIsCloudSubject } from './cloud/useCloud.ts';
 import { useHasOutage } from '../kit/failures/useOutage.ts';

@@ -19,7 +19,7 @@ import { troubledServices } from '../../read-cluster/endpoints.ts';
 import { rulesFor, useEntries } from '../kit/traffic/entries.ts';
 import { useSubjectNodes } from './useSubjectNodes.ts';
 import { usePlayedCards } from './played-cards.ts';
-import { streamsIn } from '../state/traffic.ts';
+import { streamsIn } from '../state/queries/traffic.ts';
 import { useDaemonSize, useHidden } from './useHidden.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */

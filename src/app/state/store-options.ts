@@ -1,9 +1,9 @@
 import type { SessionFile } from '../../protocol/index.ts';
 import type { PageSurroundings } from './session/index.ts';
-import type { SlidePlayer } from './deck.ts';
-import type { ServerFeed } from './server-feed.ts';
+import type { SlidePlayer } from './activities/deck.ts';
+import type { ServerFeed } from './activities/server-feed.ts';
 import type { Store } from './store.ts';
-import type { Settings, KeyValueStorage } from './settings.ts';
+import type { Settings, KeyValueStorage } from './storage/settings.ts';
 
 /** The store's dependencies and options. */
 export interface StoreOptions extends PageSurroundings {

@@ -11,7 +11,7 @@ import {
 } from '../../protocol/index.ts';
 import { freshSession, memorySessions, type HostListener, type SavedSessions } from './session/index.ts';
 import { Store } from './store.ts';
-import { deleteSlide } from './delete-slide.ts';
+import { deleteSlide } from './activities/delete-slide.ts';
 
 /** A passive host. The test sends its messages. */
 class FakeHost {

@@ -20,36 +20,36 @@ import {
   type Reset,
   type SessionNotice,
 } from './session/index.ts';
-import { actAndNotify, lastApply } from './act-and-notify.ts';
-import { Activities } from './activity.ts';
+import { actAndNotify, lastApply } from './commands/act-and-notify.ts';
+import { Activities } from './activities/activity.ts';
 import { cellOf } from './cell.ts';
-import { Concealment } from './concealment.ts';
-import { Deck } from './deck.ts';
+import { Concealment } from './world/concealment.ts';
+import { Deck } from './activities/deck.ts';
 import { LargeCluster } from './large-cluster/large-cluster.ts';
 import type { StoreOptions } from './store-options.ts';
-import { createLesson } from './lesson.ts';
-import { Branches } from './branches.ts';
-import { createHighlight } from './highlight.ts';
-import { DetailRequests } from './detail-requests.ts';
-import { Marks, MAX_BOOKMARKS } from './marks.ts';
-import { StageMotion } from './motion.ts';
-import { Navigation } from './navigation.ts';
-import { createNotices, type Notice } from './notices.ts';
-import { createPlayback, rewindsToDrop } from './playback.ts';
-import { Replay } from './replay.ts';
-import { announceRestore } from './restore.ts';
-import { createSelection, type SelectionStore } from './selection.ts';
-import { notifySessionEvent } from './session-notices.ts';
-import { createSettings } from './settings.ts';
-import { isEmptyTab } from './inspector-tabs.ts';
-import { Skipper } from './skipping.ts';
-import { StepView } from './step-view.ts';
-import { Tallies } from './tallies.ts';
-import { createTranscript, takeOutput, truncateOutput } from './transcripts.ts';
-import { StoryPlayer } from './story-player.ts';
-import { createTrail } from './trail.ts';
-import { Trips } from './trips.ts';
-import { World } from './world.ts';
+import { createLesson } from './activities/lesson.ts';
+import { Branches } from './time/branches.ts';
+import { createHighlight } from './navigation/highlight.ts';
+import { DetailRequests } from './world/detail-requests.ts';
+import { Marks, MAX_BOOKMARKS } from './world/marks.ts';
+import { StageMotion } from './time/motion.ts';
+import { Navigation } from './navigation/navigation.ts';
+import { createNotices, type Notice } from './notices/notices.ts';
+import { createPlayback, rewindsToDrop } from './time/playback.ts';
+import { Replay } from './time/replay.ts';
+import { announceRestore } from './notices/restore.ts';
+import { createSelection, type SelectionStore } from './navigation/selection.ts';
+import { notifySessionEvent } from './notices/session-notices.ts';
+import { createSettings } from './storage/settings.ts';
+import { isEmptyTab } from './navigation/inspector-tabs.ts';
+import { Skipper } from './time/skipping.ts';
+import { StepView } from './time/step-view.ts';
+import { Tallies } from './world/tallies.ts';
+import { createTranscript, takeOutput, truncateOutput } from './commands/transcripts.ts';
+import { StoryPlayer } from './activities/story-player.ts';
+import { createTrail } from './navigation/trail.ts';
+import { Trips } from './world/trips.ts';
+import { World } from './world/world.ts';
 
 /** Holds all page state and is the only user of the session. Components read its fields and call its methods. */
 export class Store {

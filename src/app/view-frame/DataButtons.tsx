@@ -5,7 +5,7 @@ import { useTexts } from '../i18n/index.ts';
 import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { isOwnConfig, type World } from '../state/index.ts';
 import { Button } from '../ui/index.ts';
-import { isHelmRevision } from '../state/stage-view.ts';
+import { isHelmRevision } from '../state/navigation/stage-view.ts';
 
 const ICONS = { storage: Database, config: FileCog, versions: Tags, helm: Package, webhook: Webhook };
 

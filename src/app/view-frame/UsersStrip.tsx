@@ -5,7 +5,7 @@ import { targetAttribute } from '../kit/gestures/targets.ts';
 import { useLoadControl } from '../stage/traffic/LoadSlider.tsx';
 import { UsersBar } from '../stage/traffic/UsersNode.tsx';
 import { hasLesson } from '../state/index.ts';
-import { streamsIn } from '../state/traffic.ts';
+import { streamsIn } from '../state/queries/traffic.ts';
 
 const [BAR_HEIGHT, MARGIN] = [32, 6];
 /** The height of the strip at zoom 1. */

@@ -7,7 +7,7 @@ import { classroomTexts, pollTexts, shopTexts, teachTexts } from './text/index.t
 import { classroomState } from './page/state.ts';
 import { contributedCode } from '../../app/feature-api/index.ts';
 
-declare module '../../app/state/page-state.ts' {
+declare module '../../app/state/navigation/page-state.ts' {
   interface DialogNames {
     /** `Classroom` shows these, because they depend on the role. */
     class: true;

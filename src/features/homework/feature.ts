@@ -6,7 +6,7 @@ import { withGradedText } from '../lesson/page/startup.ts';
 import { editorTexts } from '../lesson/text/index.ts';
 import { homeworkTexts, texts } from './text/index.ts';
 
-declare module '../../app/state/page-state.ts' {
+declare module '../../app/state/navigation/page-state.ts' {
   interface DialogNames {
     homework: true;
   }

@@ -10,7 +10,7 @@ import { openImport } from './page/open-import.ts';
 import { untestedBlocks } from './page/status-blocks.tsx';
 import { importTexts, texts } from './text/index.ts';
 
-declare module '../../app/state/page-state.ts' {
+declare module '../../app/state/navigation/page-state.ts' {
   interface DialogNames {
     import: true;
   }

@@ -13,7 +13,7 @@ import { useLessonStartup } from './page/useLessonStartup.ts';
 import { OpenLesson } from './page/view.tsx';
 import { curriculumTexts, editorTexts, texts } from './text/index.ts';
 
-declare module '../../app/state/page-state.ts' {
+declare module '../../app/state/navigation/page-state.ts' {
   interface DialogNames {
     lessonEditor: true;
     curriculum: true;

@@ -6,7 +6,7 @@ import { lazy, lazyModule } from '../../app/ui/lazy.tsx';
 import { openShareDialog } from './page/open.ts';
 import { texts } from './text/index.ts';
 
-declare module '../../app/state/page-state.ts' {
+declare module '../../app/state/navigation/page-state.ts' {
   interface DialogNames {
     share: true;
   }

@@ -9,7 +9,7 @@ import { useSlidesStartup } from './page/useSlidesStartup.ts';
 import { handoutTexts, texts } from './text/index.ts';
 import { loadSlidePlayer } from './page/load-player.ts';
 
-declare module '../../app/state/page-state.ts' {
+declare module '../../app/state/navigation/page-state.ts' {
   interface DialogNames {
     handout: true;
     slideOverview: true;

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
-import { markTried } from '../../state/tried.ts';
+import { markTried } from '../../state/storage/tried.ts';
 import { useHurry, useListedAction } from './account/on-stage.ts';
 import { chooseStatus, type Picked } from './choose.ts';
 import { composeStatus } from './compose.ts';

@@ -1,7 +1,7 @@
 // Decides what the status says. The page, the storm, clips and tests all ask `chooseStatus`.
 import type { ActionRecord } from '../../../protocol/index.ts';
 import { formatVirtual, translate, type Language } from '../../i18n/index.ts';
-import { leadingAction } from '../../state/actions.ts';
+import { leadingAction } from '../../state/queries/actions.ts';
 import { actionName, nameOf, stepOf, type Voice } from '../../kit/steps/names.ts';
 import { resultSentences } from './account/results.ts';
 import { usersSentence, waitWords, type Words } from './account/waits.ts';

@@ -1,5 +1,5 @@
 import type { ActionRecord } from '../../../protocol/index.ts';
-import { isOthers } from '../../state/classmates.ts';
+import { isOthers } from '../../state/queries/classmates.ts';
 import type { StatusFacts } from './facts.ts';
 
 /** Whether it's a fault or a change of load, which everyone sees, or was done in the viewer's own part of the cluster. */

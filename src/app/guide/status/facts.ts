@@ -12,7 +12,7 @@ import type { Outage } from '../../../read-cluster/outage.ts';
 import { readOutages } from '../../kit/failures/useOutage.ts';
 import { failingShare, RECENT_US, requestOutcomesOf } from '../../kit/traffic/request-outcomes.ts';
 import { shownTrips } from '../../kit/steps/travelers.ts';
-import { actionsOf, isJustImported } from '../../state/actions.ts';
+import { actionsOf, isJustImported } from '../../state/queries/actions.ts';
 import { currentNamespace, isPast, isWorthSkipping, viewUs, type Store } from '../../state/index.ts';
 import { controllerTiming } from '../../../read-cluster/timings.ts';
 import { mayBeChallenge } from './challenge.ts';

@@ -1,11 +1,11 @@
 import { givenBefore, type ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
 import { isOwnPod } from '../../../read-cluster/pods.ts';
-import { isFailingCall, workloadCalls } from '../../state/calls.ts';
+import { isFailingCall, workloadCalls } from '../../state/queries/calls.ts';
 import { troubledServices } from '../../../read-cluster/endpoints.ts';
 import type { Store } from '../../state/index.ts';
 import { isReady } from '../../../read-cluster/objects.ts';
-import { hasQueues } from '../../state/traffic.ts';
+import { hasQueues } from '../../state/queries/traffic.ts';
 import type { StatusFacts } from './facts.ts';
 
 /** A pod that isn't Ready after this long may be stuck. */

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { clockText, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { hasWork } from '../../state/session/user-work.ts';
-import { startShop } from '../../state/start-shop.ts';
+import { startShop } from '../../state/activities/start-shop.ts';
 import { firstSentences, type StatusDocument } from './model.ts';
 import { ProgressBar } from './ProgressBar.tsx';
 

@@ -1,4 +1,4 @@
-import { freeName } from '../../state/free-name.ts';
+import { freeName } from '../../state/commands/free-name.ts';
 import { store } from '../../state/index.ts';
 import type { Step } from './steps.ts';
 

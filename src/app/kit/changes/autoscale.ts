@@ -2,7 +2,7 @@ import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { cpuTargetFlag } from '../../../protocol/autoscale-flag.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { autoscalersOf } from '../../../read-cluster/workloads.ts';
-import { freeName } from '../../state/free-name.ts';
+import { freeName } from '../../state/commands/free-name.ts';
 import { namespaceFlag, store } from '../../state/index.ts';
 import { kubectlStep, notify, ownsCluster, runSteps } from './steps.ts';
 import { referenceOf } from './targets.ts';

@@ -2,7 +2,7 @@ import { type TrafficStreamInspection } from '../../../protocol/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
 import { ownsCluster, type Step } from './steps.ts';
 import { qualifiedName } from './targets.ts';
-import { streamsIn } from '../../state/traffic.ts';
+import { streamsIn } from '../../state/queries/traffic.ts';
 
 export const USERS = 'users/traffic';
 /** The requests per second of new traffic. */

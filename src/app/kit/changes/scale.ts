@@ -1,6 +1,6 @@
 import type { CommandResult } from '../../../protocol/index.ts';
 import { store, type Store } from '../../state/index.ts';
-import { nextFrame } from '../../state/next-frame.ts';
+import { nextFrame } from '../../state/time/next-frame.ts';
 import { lazyAction } from '../../ui/lazy.tsx';
 
 const warnIfAutoscaled = lazyAction(() => import('./autoscale.ts').then((module) => module.warnIfAutoscaled));

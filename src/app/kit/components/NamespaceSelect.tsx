@@ -1,6 +1,6 @@
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { chooseNamespace } from '../../state/choose-namespace.ts';
+import { chooseNamespace } from '../../state/world/choose-namespace.ts';
 import { Select } from '../../ui/index.ts';
 import { useNamespaceOptions } from './use-namespace-options.ts';
 

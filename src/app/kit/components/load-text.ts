@@ -1,6 +1,6 @@
 import type { LoadReading } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { percentOf } from '../../state/traffic.ts';
+import { percentOf } from '../../state/queries/traffic.ts';
 
 /** A pod's CPU use and its queue, in words. */
 export function describeLoad(load: LoadReading): string {

@@ -1,7 +1,7 @@
 import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../i18n/index.ts';
 import { describeFault, faultTargetName } from '../faults/index.ts';
-import { commonLength, isDone } from '../../state/branches.ts';
+import { commonLength, isDone } from '../../state/time/branches.ts';
 import { mayWrite, wordsOf } from '../../state/index.ts';
 
 /** One thing that was done. Of several in a row with the same `subject`, only the last one counts. */

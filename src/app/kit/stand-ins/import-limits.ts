@@ -1,6 +1,6 @@
 import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import { parseTime } from '../../../protocol/time.ts';
-import { isJustImported } from '../../state/actions.ts';
+import { isJustImported } from '../../state/queries/actions.ts';
 import { type ImportLimit, limitBehind, type Symptom } from '../../../read-cluster/import-limit.ts';
 import { type Store, viewUs } from '../../state/index.ts';
 import { specOf } from '../../../read-cluster/containers.ts';

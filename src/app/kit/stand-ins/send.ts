@@ -1,5 +1,5 @@
 import type { StandInCommand } from '../../../protocol/commands.ts';
-import { wordsOf } from '../../state/command-words.ts';
+import { wordsOf } from '../../state/commands/command-words.ts';
 import { store } from '../../state/index.ts';
 
 /** Runs the command. `button` is about to disappear, so the focus moves to the panel around it. */

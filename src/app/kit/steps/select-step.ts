@@ -1,7 +1,7 @@
 // Selects a step of "What happened". In free play, that shows its moment. Elsewhere it only highlights the step.
 import type { ActionRecord, ActionStep, TripRecord } from '../../../protocol/index.ts';
 import type { Store } from '../../state/index.ts';
-import type { StepMoment } from '../../state/step-view.ts';
+import type { StepMoment } from '../../state/time/step-view.ts';
 import { idOf, listedSteps } from './steps.ts';
 import { isTaught } from './useShownAction.ts';
 

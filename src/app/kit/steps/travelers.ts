@@ -9,7 +9,7 @@ import {
   type TripRecord,
 } from '../../../protocol/index.ts';
 import { showsRemains, shownAction } from './useShownAction.ts';
-import { lastAction } from '../../state/actions.ts';
+import { lastAction } from '../../state/queries/actions.ts';
 import { isPast, viewUs, type Store } from '../../state/index.ts';
 
 /** Something that is drawn on its way, or where it has stopped. */

@@ -1,6 +1,6 @@
 import type { ActionRecord, Cargo, StepKind, WaitKind } from '../../../protocol/index.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
-import { lastAction } from '../../state/actions.ts';
+import { lastAction } from '../../state/queries/actions.ts';
 import type { Store, World } from '../../state/index.ts';
 import { leadsIn } from '../../../read-cluster/outage.ts';
 import { shownTrips, travelUs } from './travelers.ts';

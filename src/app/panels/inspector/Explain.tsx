@@ -6,7 +6,7 @@ import { Glossed } from '../../guide/glossary/Glossed.tsx';
 import { messagesOf, useLanguage, useTexts } from '../../i18n/index.ts';
 import { namespaceFlag, store, useMayChange, voidsStorm, type Target } from '../../state/index.ts';
 import { Button, useThrottled } from '../../ui/index.ts';
-import { looksReady } from '../../state/stale-ready.ts';
+import { looksReady } from '../../state/queries/stale-ready.ts';
 import { problemOf } from './problem.ts';
 import { useNow } from './useNow.ts';
 

@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import type { ViewName } from '../../../protocol/views.ts';
 import { OpenView } from '../../kit/components/OpenView.tsx';
 import { dataViewOf, store, type Target } from '../../state/index.ts';
-import { loadKeyOf } from '../../state/traffic.ts';
+import { loadKeyOf } from '../../state/queries/traffic.ts';
 
 /** The view that draws each kind of key. The first match wins. */
 const VIEWS: readonly (readonly [RegExp, ViewName])[] = [

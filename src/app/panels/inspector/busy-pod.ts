@@ -5,7 +5,7 @@ import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { formatNumber } from '../../i18n/index.ts';
 import { describeLoad } from '../../kit/components/load-text.ts';
 import { store, viewUs } from '../../state/index.ts';
-import { loadOf } from '../../state/traffic.ts';
+import { loadOf } from '../../state/queries/traffic.ts';
 import { timeoutsAt } from './timeouts.ts';
 import type { Now, Translate } from './useNow.ts';
 

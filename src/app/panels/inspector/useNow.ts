@@ -22,11 +22,11 @@ import { isRunning, nodeNameOf } from '../../../read-cluster/pods.ts';
 import { matches, type Selector, selectorOf, selects } from '../../../read-cluster/selectors.ts';
 import { useLanguage, useTexts, whyText } from '../../i18n/index.ts';
 import { store, viewUs, viewUsEvery, type Target } from '../../state/index.ts';
-import { loadKeyOf } from '../../state/traffic.ts';
+import { loadKeyOf } from '../../state/queries/traffic.ts';
 import type { Tone } from '../../ui/index.ts';
 import { breakageOf } from '../../../read-cluster/node-failure.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
-import { looksReady } from '../../state/stale-ready.ts';
+import { looksReady } from '../../state/queries/stale-ready.ts';
 import { busyPod } from './busy-pod.ts';
 
 export interface Now {

@@ -3,7 +3,7 @@ import { useLanguage, useTexts } from '../../i18n/index.ts';
 import type { panels } from '../../i18n/en/panels.ts';
 import { store } from '../../state/index.ts';
 import { Select } from '../../ui/index.ts';
-import { HOME } from '../../state/home.ts';
+import { HOME } from '../../state/commands/home.ts';
 import { examples } from './examples.ts';
 import { inLanguage } from './in-language.ts';
 

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { Draft } from '../../state/draft.ts';
+import { Draft } from '../../state/storage/draft.ts';
 import { store } from '../../state/index.ts';
 import { examples } from './examples.ts';
 

@@ -4,7 +4,7 @@ import type { OutputRecord } from '../../../protocol/index.ts';
 import { isReady } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, type World } from '../../state/index.ts';
-import { looksReady } from '../../state/stale-ready.ts';
+import { looksReady } from '../../state/queries/stale-ready.ts';
 import '../versions/version-notes.css';
 
 /** The pods that the latest command listed as Running with all containers ready. */

@@ -1,6 +1,6 @@
 import { Readline } from 'xterm-readline';
 import { History } from 'xterm-readline/lib/history.js';
-import { keep, kept } from '../../state/local-storage.ts';
+import { keep, kept } from '../../state/storage/local-storage.ts';
 
 /** The library's own key, which is why it has no prefix. */
 const KEY = 'history';

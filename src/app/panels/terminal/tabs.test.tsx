@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { loadTexts } from '../../i18n/index.ts';
-import { createTranscript, takeOutput } from '../../state/transcripts.ts';
+import { createTranscript, takeOutput } from '../../state/commands/transcripts.ts';
 import { forwardedAddress } from './ForwardOffer.tsx';
 import { addressesIn } from './address-links.ts';
 import { OpenService } from './OpenService.tsx';

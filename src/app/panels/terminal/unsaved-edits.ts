@@ -2,8 +2,8 @@
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../i18n/index.ts';
 import { keep, kept, store } from '../../state/index.ts';
-import { StorageWarning } from '../../state/storage-warning.ts';
-import { StoredWork, workText } from '../../state/stored-work.ts';
+import { StorageWarning } from '../../state/storage/storage-warning.ts';
+import { StoredWork, workText } from '../../state/storage/stored-work.ts';
 
 const KEY = 'kubeglass.editors';
 /** An editor that is never closed leaves its text behind, so only the latest ones are kept. */

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
-import { HOME } from '../../state/home.ts';
+import { HOME } from '../../state/commands/home.ts';
 
 const NONE: readonly string[] = [];
 const SENDS_MANIFEST = /\b(kubectl|k)\b.*\b(apply|create|replace)\b.* (-f|--filename)/;

@@ -2,7 +2,7 @@ import { Compartment } from '@codemirror/state';
 import { type EditorView, ViewPlugin } from '@codemirror/view';
 import { useEffect, useRef, useState } from 'react';
 import { translate } from '../../i18n/index.ts';
-import { keep, kept } from '../../state/local-storage.ts';
+import { keep, kept } from '../../state/storage/local-storage.ts';
 import { type ViCommand, viKeys, type ViMode } from './vi.ts';
 import { lineWrapping } from '../line-wrapping.ts';
 

@@ -7,9 +7,9 @@ import {
   shopOf,
 } from '../../../protocol/index.ts';
 import { navigate, pageState, store } from '../../state/index.ts';
-import { noteVisit } from '../../state/cluster-visit.ts';
+import { noteVisit } from '../../state/navigation/cluster-visit.ts';
 import { freshSession } from '../../state/session/index.ts';
-import { randomSeed, startShop } from '../../state/start-shop.ts';
+import { randomSeed, startShop } from '../../state/activities/start-shop.ts';
 import { presetOf, type MenuPresetId } from './presets.ts';
 
 const isLive = (id: MenuPresetId): id is LivePresetId => id in livePresets;

@@ -11,7 +11,7 @@ import {
   type Pane,
   type Settings,
 } from '../../state/index.ts';
-import { sentCommand } from '../../state/act-and-notify.ts';
+import { sentCommand } from '../../state/commands/act-and-notify.ts';
 import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
 import type { Screen } from '../useScreen.ts';
 import { visiblePanes, type PaneFacts } from './visible-panes.ts';

@@ -1,4 +1,4 @@
-import { currentVisit, moveToVisit, recallVisit } from '../../state/cluster-visit.ts';
+import { currentVisit, moveToVisit, recallVisit } from '../../state/navigation/cluster-visit.ts';
 import {
   hasLesson,
   navigate,
@@ -9,13 +9,13 @@ import {
   type Settings,
   type Target,
 } from '../../state/index.ts';
-import { whenLoaded } from '../../state/waiting.ts';
+import { whenLoaded } from '../../state/time/waiting.ts';
 import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
 import { closeOverlays, openDialogs, openMenus } from '../../ui/overlays.ts';
 import { closePane, openPanel, openRail } from '../column/panes.ts';
 import { DETOUR } from './browser-history.ts';
 import type { PlacePart } from './place.ts';
-import { chooseNamespace } from '../../state/choose-namespace.ts';
+import { chooseNamespace } from '../../state/world/choose-namespace.ts';
 
 const flag = (isOpen: boolean): '' | undefined => (isOpen ? '' : undefined);
 
@@ -142,7 +142,7 @@ const nestedActivity: PlacePart = {
   isOverlay: true,
   sources: () => [store().activity.state],
   read: () => store().activity.entry?.outer && store().activity.current.kind,
-  show: async (kind) => kind ?? (await import('../../state/activity-switch.ts')).leaveActivity(store()),
+  show: async (kind) => kind ?? (await import('../../state/activities/activity-switch.ts')).leaveActivity(store()),
 };
 
 const namespace: PlacePart = {

@@ -1,5 +1,5 @@
 import { isViewName } from '../../../protocol/views.ts';
-import type { Destination } from '../../state/navigation.ts';
+import type { Destination } from '../../state/navigation/navigation.ts';
 
 /** Something that can be open beside the view, and that the browser's Back and Forward buttons close and open. */
 export interface PlacePart {

@@ -3,7 +3,7 @@ import { startChallenge } from '../../guide/status/retry.ts';
 import { watchFrom } from '../../kit/failures/watch-from.ts';
 import { store, type PlaybackState } from '../../state/index.ts';
 import type { Asked } from '../../state/session/link-request.ts';
-import { isLoaded } from '../../state/waiting.ts';
+import { isLoaded } from '../../state/time/waiting.ts';
 
 /** Shows the link's time once its session has loaded. `before` is the cluster that was open until then. */
 export function showTime({ opens, at }: Asked, before: Topology | null): void {

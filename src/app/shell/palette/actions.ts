@@ -2,7 +2,7 @@ import type { ClockCommand } from '../../../protocol/index.ts';
 import { viewNames, type ViewName } from '../../../protocol/views.ts';
 import { translate, type useTexts } from '../../i18n/index.ts';
 import { canComparePlatforms, navigate, store, type Settings } from '../../state/index.ts';
-import { stepClock } from '../../state/close-look.ts';
+import { stepClock } from '../../state/time/close-look.ts';
 import { action, type Choice, type PageActions } from './choice.ts';
 
 type Translate = ReturnType<typeof useTexts<'palette'>>['t'];

@@ -1,7 +1,7 @@
 import type { SimulationCommand } from '../../../protocol/index.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { templateOwnerOf } from '../../../read-cluster/owners.ts';
-import { freeName } from '../../state/free-name.ts';
+import { freeName } from '../../state/commands/free-name.ts';
 import { currentNamespace, store, type Target, voidsStorm } from '../../state/index.ts';
 import { addNodeStep } from '../../kit/changes/add-node.ts';
 import { autoscale, planAutoscale } from '../../kit/changes/autoscale.ts';

@@ -1,6 +1,6 @@
 import { notify } from '../../kit/changes/steps.ts';
 import { store, type Store, type Target } from '../../state/index.ts';
-import { nextFrame } from '../../state/next-frame.ts';
+import { nextFrame } from '../../state/time/next-frame.ts';
 import { buildAction, runBuildAction, type BuildActionId } from './build-actions.ts';
 
 /** Pods that take longer to start are probably stuck. */

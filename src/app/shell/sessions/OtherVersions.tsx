@@ -5,7 +5,7 @@ import { describeEdits } from '../../panels/terminal/unsaved-edits.ts';
 import type { WorkDescription } from '../../feature-api/feature.ts';
 import { contributions } from '../../feature-api/index.ts';
 import type { Language } from '../../state/index.ts';
-import { unsavedWork, workText } from '../../state/stored-work.ts';
+import { unsavedWork, workText } from '../../state/storage/stored-work.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { saveAndReload } from './backup-actions.ts';

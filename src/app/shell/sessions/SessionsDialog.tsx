@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import type { SavedSession } from '../../state/session/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
-import { canSaveWork } from '../../state/stored-work.ts';
+import { canSaveWork } from '../../state/storage/stored-work.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { closePane } from '../column/panes.ts';
 import { BackupSection } from './BackupSection.tsx';

@@ -2,11 +2,11 @@
 import * as z from 'zod/mini';
 import { mergeEdits } from '../../panels/terminal/unsaved-edits.ts';
 import { contributions } from '../../feature-api/index.ts';
-import { newEarlierKey } from '../../state/draft.ts';
-import { keep, kept } from '../../state/local-storage.ts';
+import { newEarlierKey } from '../../state/storage/draft.ts';
+import { keep, kept } from '../../state/storage/local-storage.ts';
 import type { SavedSessions } from '../../state/session/index.ts';
-import { isDraftKey, isWorkKey, type WorkKey } from '../../state/storage-keys.ts';
-import { workKeys, workText, writeWork } from '../../state/stored-work.ts';
+import { isDraftKey, isWorkKey, type WorkKey } from '../../state/storage/storage-keys.ts';
+import { workKeys, workText, writeWork } from '../../state/storage/stored-work.ts';
 import { keyInUse, otherVersionKey } from './other-versions.ts';
 
 const VERSION = 1;

@@ -1,6 +1,6 @@
 /** When a backup and this browser have different versions of some work, one is in use and the other waits here. */
-import { OTHER_VERSION, isWorkKey, type WorkKey } from '../../state/storage-keys.ts';
-import { workKeys, workText, writeWork } from '../../state/stored-work.ts';
+import { OTHER_VERSION, isWorkKey, type WorkKey } from '../../state/storage/storage-keys.ts';
+import { workKeys, workText, writeWork } from '../../state/storage/stored-work.ts';
 
 export interface OtherVersion {
   /** Its own storage key. */

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { givenBefore, type SessionFile } from '../../../protocol/index.ts';
 import { parseSessionFile } from '../../../protocol/session-file.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
-import { isDone } from '../../state/branches.ts';
+import { isDone } from '../../state/time/branches.ts';
 import type { SavedSession } from '../../state/session/index.ts';
 import { mayWrite, store, wordsOf } from '../../state/index.ts';
 import { useClusterName } from '../cluster-editor/cluster-name.ts';

@@ -8,7 +8,7 @@ import { FutureList } from './Futures.tsx';
 import { withoutRetries } from './retries.ts';
 import { useBookmarkText } from './useBookmarkText.ts';
 import { useHiddenAfter } from './useHiddenAfter.ts';
-import { deleteSlide } from '../../state/delete-slide.ts';
+import { deleteSlide } from '../../state/activities/delete-slide.ts';
 import './moments.css';
 
 /** The maximum number of automatic bookmarks shown. The newest are kept. */

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { clockText, formatNumber, formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, useLocked, viewUs } from '../../state/index.ts';
 import { Icon, IconButton, Select, useThrottled } from '../../ui/index.ts';
-import { stepClock, useCloseLook } from '../../state/close-look.ts';
+import { stepClock, useCloseLook } from '../../state/time/close-look.ts';
 import { paceMeter } from './pace-meter.ts';
 import { useExamining } from './useExamining.ts';
 import './timeline.css';

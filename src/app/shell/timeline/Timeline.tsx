@@ -3,11 +3,11 @@ import { useStore } from 'zustand';
 import type { Bookmark } from '../../../protocol/index.ts';
 import { clockText, formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, navigate, pageState, viewUs, viewUsEvery, type PlaybackState } from '../../state/index.ts';
-import { withClusters } from '../../state/slide-clusters.ts';
+import { withClusters } from '../../state/activities/slide-clusters.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import { Forgotten } from './Forgotten.tsx';
 import { stepOf } from './axis.ts';
-import { closeLook } from '../../state/close-look.ts';
+import { closeLook } from '../../state/time/close-look.ts';
 import { scrubFromMarker, scrubUntilRelease } from './scrub.ts';
 import { withoutDragSteps, withoutRetries } from './retries.ts';
 import { TimeTools } from './TimeTools.tsx';
@@ -26,7 +26,7 @@ const Moments = lazy(() => import('./Moments.tsx').then((module) => module.Momen
 
 const Futures = lazy(() => import('./Futures.tsx').then((module) => module.Futures));
 
-declare module '../../state/page-state.ts' {
+declare module '../../state/navigation/page-state.ts' {
   interface DialogNames {
     moments: true;
     futures: true;

@@ -3,7 +3,7 @@ import { SECOND_US } from '../../../protocol/time.ts';
 import { isReady, isTerminating } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { Marks, World } from '../../state/index.ts';
-import { isFromEarlierStep, type HighlightState } from '../../state/highlight.ts';
+import { isFromEarlierStep, type HighlightState } from '../../state/navigation/highlight.ts';
 import { placeOf } from '../layout/route.ts';
 
 /** A decision counts as current for this long, in virtual time. */

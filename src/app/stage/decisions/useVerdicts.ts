@@ -4,7 +4,7 @@ import { startOf, type Amounts, type MarkRecord, type SchedulingDecision } from 
 import { isReady } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { isJustImported } from '../../state/actions.ts';
+import { isJustImported } from '../../state/queries/actions.ts';
 import { detailsOf, type Store } from '../../state/index.ts';
 import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { shownTrips } from '../../kit/steps/travelers.ts';

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useNamespaceOptions } from '../../kit/components/use-namespace-options.ts';
-import { chooseNamespace } from '../../state/choose-namespace.ts';
+import { chooseNamespace } from '../../state/world/choose-namespace.ts';
 import { Button, Menu, type MenuItem } from '../../ui/index.ts';
 import { layerNames } from './layers.ts';
 import { subjectNames } from '../subjects/subject.ts';

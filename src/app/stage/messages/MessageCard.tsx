@@ -4,7 +4,7 @@ import type { MarkRecord, SpanRecord } from '../../../protocol/index.ts';
 import { formatSpan, useLanguage, useTexts, whyText } from '../../i18n/index.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { FieldChange } from '../../state/index.ts';
-import { rewindsToDrop } from '../../state/playback.ts';
+import { rewindsToDrop } from '../../state/time/playback.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
 import { useLocked } from '../../state/index.ts';

@@ -18,7 +18,7 @@ import { InvolvedContext } from '../involved.ts';
 import { useHover } from '../../kit/gestures/useHover.ts';
 import { isCrowded } from '../../kit/look/crowd.ts';
 import { describeLoad } from '../../kit/components/load-text.ts';
-import { looksReady } from '../../state/stale-ready.ts';
+import { looksReady } from '../../state/queries/stale-ready.ts';
 import { usePodLoad } from './pod-load.ts';
 import { PodLoad } from './PodLoad.tsx';
 import { replacedText } from './PodTrace.tsx';

@@ -1,7 +1,7 @@
 import type { LoadReading } from '../../../protocol/index.ts';
 import { formatNumber } from '../../i18n/index.ts';
 import { classNames } from '../../ui/class-names.ts';
-import { percentOf } from '../../state/traffic.ts';
+import { percentOf } from '../../state/queries/traffic.ts';
 import { hasPileRoom } from './pod-load.ts';
 import type { Translate } from './PodFace.tsx';
 import './pod-load.css';

@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import type { LoadReading } from '../../../protocol/index.ts';
 import { formatNumber, translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
-import { loadKeyOf, percentOf } from '../../state/traffic.ts';
+import { loadKeyOf, percentOf } from '../../state/queries/traffic.ts';
 import { phraseWidth } from '../decisions/body.tsx';
 
 /** Undefined for a pod that is idle or has no power, and in a challenge, where finding the cause is the task. */

@@ -3,11 +3,11 @@ import type { ApiRequestReading, ObjectRecord, WireChange } from '../../../proto
 import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { controllerOf } from '../../../read-cluster/owners.ts';
-import { refersTo } from '../../state/highlight.ts';
+import { refersTo } from '../../state/navigation/highlight.ts';
 import type { World } from '../../state/index.ts';
 import { selectorOf, selects } from '../../../read-cluster/selectors.ts';
-import { isJustImported, lastAction } from '../../state/actions.ts';
-import type { Marks } from '../../state/marks.ts';
+import { isJustImported, lastAction } from '../../state/queries/actions.ts';
+import type { Marks } from '../../state/world/marks.ts';
 
 /** Only one of these layers is drawn at a time. Settings store these names. */
 export const subjectNames = ['selectors', 'budget', 'operator'] as const;

@@ -5,7 +5,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useSliderGesture } from '../../state/hooks/use-slider-gesture.ts';
 import { hasLesson, useConcealed } from '../../state/index.ts';
-import { latestStream, rateCommand } from '../../state/traffic.ts';
+import { latestStream, rateCommand } from '../../state/queries/traffic.ts';
 import { Slider } from '../../ui/index.ts';
 import { rangeFor, snapRate } from './load-range.ts';
 import './load-slider.css';

@@ -12,7 +12,7 @@ import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import type { Entry } from '../../kit/traffic/entries.ts';
 import { useCalls } from './useCalls.ts';
 import { useTallies } from './useTallies.ts';
-import { streamsIn } from '../../state/traffic.ts';
+import { streamsIn } from '../../state/queries/traffic.ts';
 
 /** A pod that a Service sends requests to. */
 export interface Backend {

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { streamsIn } from '../../state/traffic.ts';
+import { streamsIn } from '../../state/queries/traffic.ts';
 
 /** The users' streams that the namespace filter shows, with their latest counts. */
 export function useStreams(): readonly TrafficStreamInspection[] {

@@ -9,7 +9,7 @@ import { shownAction, tracedAction, useStageValue } from '../../kit/steps/useSho
 import { isCrowded } from '../../kit/look/crowd.ts';
 import { shownTrips, travelUs } from '../../kit/steps/travelers.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { podsDeletedIn } from '../../state/earlier.ts';
+import { podsDeletedIn } from '../../state/queries/earlier.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 
 export interface PodNote {

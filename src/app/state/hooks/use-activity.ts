@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { Activity } from '../activity.ts';
+import type { Activity } from '../activities/activity.ts';
 import { store } from '../page.ts';
 
 /** What the user is doing. */

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { store } from '../index.ts';
-import { SliderGesture, type SliderAction } from '../slider-gesture.ts';
+import { SliderGesture, type SliderAction } from '../commands/slider-gesture.ts';
 
 /** For a slider that changes the cluster as it moves. `dragged` is undefined between gestures. */
 export function useSliderGesture(action: SliderAction) {

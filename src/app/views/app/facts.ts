@@ -21,7 +21,7 @@ import {
 } from './model.ts';
 import { NO_NODE, placesOf, type Place } from './places.ts';
 import { isSystem, ownKeys, rowsOf } from './rows.ts';
-import { streamsIn } from '../../state/traffic.ts';
+import { streamsIn } from '../../state/queries/traffic.ts';
 
 const named = (key: string) => ({ key, name: splitObjectKey(key).name });
 

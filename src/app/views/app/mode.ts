@@ -1,5 +1,5 @@
-import { hasLesson, type Activity } from '../../state/activity.ts';
-import { workloadCalls } from '../../state/calls.ts';
+import { hasLesson, type Activity } from '../../state/activities/activity.ts';
+import { workloadCalls } from '../../state/queries/calls.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { AppFacts } from './model.ts';
 import { shownUsers } from './permissions.ts';

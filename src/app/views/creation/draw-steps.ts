@@ -2,7 +2,7 @@
 import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf, rightOf } from '../../kit/look/geometry.ts';
 import { isServer } from '../../kit/steps/travelers.ts';
-import { componentOf } from '../../state/story-steps.ts';
+import { componentOf } from '../../state/activities/story-steps.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';

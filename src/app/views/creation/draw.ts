@@ -6,7 +6,7 @@ import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf } from '../../kit/look/geometry.ts';
 import { shortPodName } from '../../kit/names/pod-names.ts';
 import type { World } from '../../state/index.ts';
-import { componentOf, machineOf } from '../../state/story-steps.ts';
+import { componentOf, machineOf } from '../../state/activities/story-steps.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Figure, Level, Rect, Style } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';

@@ -3,9 +3,9 @@ import type { MessageRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { createdUs, isInKubeSystem, keyOf, shownOf } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { World } from '../../state/index.ts';
-import { podCreation } from '../../state/pod-creation.ts';
-import { stepsOf, type Step } from '../../state/story-steps.ts';
-import { recordingOf, type Version } from '../../state/recording.ts';
+import { podCreation } from '../../state/activities/pod-creation.ts';
+import { stepsOf, type Step } from '../../state/activities/story-steps.ts';
+import { recordingOf, type Version } from '../../state/queries/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 export type StepId = 'asked' | 'stored' | 'seen' | 'chosen' | 'bound' | 'told' | 'started' | 'reported' | 'kept';

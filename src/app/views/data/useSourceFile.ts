@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { SourceFile } from './desired-facts.ts';
-import { HOME } from '../../state/home.ts';
+import { HOME } from '../../state/commands/home.ts';
 
 interface Sighting {
   readonly atUs: number;

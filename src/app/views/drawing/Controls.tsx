@@ -4,7 +4,7 @@ import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { Button, Select, type SelectOption } from '../../ui/index.ts';
 import type { Room } from './model.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { chooseNamespace } from '../../state/choose-namespace.ts';
+import { chooseNamespace } from '../../state/world/choose-namespace.ts';
 
 export interface ViewProps {
   readonly room: Room;

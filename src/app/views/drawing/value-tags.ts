@@ -1,5 +1,5 @@
 // Labels the objects of a mistake with the values that disagree, wherever a drawing has room beside them.
-import type { ValueTag } from '../../state/highlight.ts';
+import type { ValueTag } from '../../state/navigation/highlight.ts';
 import type { Drawing, Item, Point, Rect, Room } from './model.ts';
 import { Sheet } from './sheet.ts';
 

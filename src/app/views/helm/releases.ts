@@ -4,7 +4,7 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { inflate } from '../../../protocol/packed-text.ts';
 import { createdUs, shownOf } from '../../../read-cluster/objects.ts';
 import { splitDocuments, tryYaml } from '../../../yaml/index.ts';
-import { HOME } from '../../state/home.ts';
+import { HOME } from '../../state/commands/home.ts';
 import type { World } from '../../state/index.ts';
 import { decode } from '../drawing/records.ts';
 

@@ -5,9 +5,9 @@ import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { scaledBy, templateOf } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
-import { recordingOf } from '../../state/recording.ts';
+import { recordingOf } from '../../state/queries/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { streamsIn } from '../../state/traffic.ts';
+import { streamsIn } from '../../state/queries/traffic.ts';
 
 const RESOURCES = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'cronjobs', 'jobs', 'pods'];
 /** Of workloads that last changed within this time of each other, the one with users is shown. */

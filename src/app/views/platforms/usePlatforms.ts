@@ -8,7 +8,7 @@ import {
   streamsOf,
   type ComparedFailure,
   type Incomparable,
-} from '../../state/comparable.ts';
+} from '../../state/queries/comparable.ts';
 import { store, viewUs, type World } from '../../state/index.ts';
 import { MARK_US, marksOf, sumOf } from '../../kit/traffic/request-outcomes.ts';
 import { useThrottled } from '../../ui/index.ts';

@@ -6,7 +6,7 @@ import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { revisionOf, scaledBy } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
-import { recordingOf } from '../../state/recording.ts';
+import { recordingOf } from '../../state/queries/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { specsOf } from './spec.ts';
 

@@ -4,7 +4,7 @@ import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { formatSpan, translate } from '../../i18n/index.ts';
 import { nameParts } from '../../kit/names/pod-names.ts';
 import type { World } from '../../state/index.ts';
-import { percentOf } from '../../state/traffic.ts';
+import { percentOf } from '../../state/queries/traffic.ts';
 import { drawMeter } from '../drawing/meter.ts';
 import type { Drawing, Figure, Rect, Room } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';

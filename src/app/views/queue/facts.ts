@@ -5,8 +5,8 @@ import { createdUs, isInKubeSystem, keyOf } from '../../../read-cluster/objects.
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { podStateOf } from '../../../read-cluster/pod-status.ts';
 import { hasFinished } from '../../../read-cluster/pods.ts';
-import { loadOf } from '../../state/traffic.ts';
-import { recordingOf } from '../../state/recording.ts';
+import { loadOf } from '../../state/queries/traffic.ts';
+import { recordingOf } from '../../state/queries/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { specsOf, statusOf, type ContainerSpec } from '../pod/spec.ts';
 import { podsFor, shownPods } from '../pod/subject.ts';

@@ -1,5 +1,5 @@
 import { formatSpan, translate } from '../../i18n/index.ts';
-import { percentOf } from '../../state/traffic.ts';
+import { percentOf } from '../../state/queries/traffic.ts';
 import type { Lane } from './facts.ts';
 
 interface Verdict {

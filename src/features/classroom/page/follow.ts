@@ -1,6 +1,6 @@
 import { showGuide } from '../../../app/shell/column/panes.ts';
 import { hasLesson, type Store } from '../../../app/state/index.ts';
-import type { ServerFeed } from '../../../app/state/server-feed.ts';
+import type { ServerFeed } from '../../../app/state/activities/server-feed.ts';
 import { pollsOf } from '../logic/polls.ts';
 import { classroomState, showSharedForNow } from './state.ts';
 

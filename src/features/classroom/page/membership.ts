@@ -1,9 +1,9 @@
 import type { LessonProgress } from '../../../protocol/index.ts';
 import type { Store } from '../../../app/state/index.ts';
-import type { ServerFeed } from '../../../app/state/server-feed.ts';
+import type { ServerFeed } from '../../../app/state/activities/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
 import type { HostPort } from '../../../app/state/session/index.ts';
-import { canFilter, chooseNamespace } from '../../../app/state/choose-namespace.ts';
+import { canFilter, chooseNamespace } from '../../../app/state/world/choose-namespace.ts';
 import { classroomState } from './state.ts';
 
 const RECONNECT_MS = 2_000;

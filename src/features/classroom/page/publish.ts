@@ -3,7 +3,7 @@ import { isShareable } from '../logic/shareable.ts';
 import { cutAt, MESSAGE_US } from '../../../protocol/slide-audience.ts';
 import { pageState, type Store } from '../../../app/state/index.ts';
 import { markLent, textOf } from './served-deck.ts';
-import type { ServerFeed } from '../../../app/state/server-feed.ts';
+import type { ServerFeed } from '../../../app/state/activities/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
 import { pollIdOf, pollsOf } from '../logic/polls.ts';
 import { PresentedPolls } from './poll/presented-polls.ts';

@@ -1,5 +1,5 @@
 import type { OwnBookmark } from '../../../protocol/index.ts';
-import { keep, kept } from '../../../app/state/local-storage.ts';
+import { keep, kept } from '../../../app/state/storage/local-storage.ts';
 import { checksumOf } from '../logic/checksum.ts';
 
 const LENT_KEY = 'kubeglass.lent-slides';

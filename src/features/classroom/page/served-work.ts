@@ -2,14 +2,14 @@
 import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import { hasWork } from '../../../app/state/session/user-work.ts';
-import { backUp } from '../../../app/state/backup.ts';
+import { backUp } from '../../../app/state/storage/backup.ts';
 import { isLent, markLent, textOf } from './served-deck.ts';
-import type { ServerFeed } from '../../../app/state/server-feed.ts';
+import type { ServerFeed } from '../../../app/state/activities/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
 import { SLIDES_KEY, slidesIn } from './stored-slides.ts';
 import type { Store } from '../../../app/state/store.ts';
-import { StorageWarning } from '../../../app/state/storage-warning.ts';
-import { StoredWork } from '../../../app/state/stored-work.ts';
+import { StorageWarning } from '../../../app/state/storage/storage-warning.ts';
+import { StoredWork } from '../../../app/state/storage/stored-work.ts';
 
 type Slides = readonly OwnBookmark[];
 

@@ -1,6 +1,6 @@
 import type { Store } from '../../../app/state/index.ts';
 import { keepServedWork } from './served-work.ts';
-import type { ServerFeed } from '../../../app/state/server-feed.ts';
+import type { ServerFeed } from '../../../app/state/activities/server-feed.ts';
 import { askServer } from './server-request.ts';
 import { followSlides } from './follow.ts';
 import { applyRole, reportProgress, showOwnNamespace, stayPresent } from './membership.ts';

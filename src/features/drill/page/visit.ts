@@ -3,10 +3,10 @@ import type { FailureOutcome } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { isStill, navigate, store } from '../../../app/state/index.ts';
 import { watchFrom } from '../../../app/kit/failures/watch-from.ts';
-import { enterActivity, leaveActivity } from '../../../app/state/activity-switch.ts';
-import { whenLoaded } from '../../../app/state/waiting.ts';
+import { enterActivity, leaveActivity } from '../../../app/state/activities/activity-switch.ts';
+import { whenLoaded } from '../../../app/state/time/waiting.ts';
 
-declare module '../../../app/state/activity.ts' {
+declare module '../../../app/state/activities/activity.ts' {
   interface ActivityKinds {
     /** The stage shows a failure from the report. It has a session of its own, so the user's cluster isn't changed. */
     drill: { readonly outcome: FailureOutcome; readonly workload: string | undefined };

@@ -1,5 +1,5 @@
 // Results can be had again by running the experiments, so they are the tab's state and not part of a backup.
-import { keep, kept } from '../../../app/state/local-storage.ts';
+import { keep, kept } from '../../../app/state/storage/local-storage.ts';
 import type { ExperimentId, Result } from './experiments.ts';
 
 export interface Results {

@@ -1,6 +1,6 @@
 import { useId, useState, type FormEvent } from 'react';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { canSaveWork } from '../../../app/state/stored-work.ts';
+import { canSaveWork } from '../../../app/state/storage/stored-work.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/index.ts';
 import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';

@@ -9,7 +9,7 @@ import { openHomework } from './open.ts';
 import { remarksOf, stepTitle } from './remarks.ts';
 import type { Replayed } from './replay.ts';
 import { Remarks } from './Results.tsx';
-import { leaveActivity } from '../../../app/state/activity-switch.ts';
+import { leaveActivity } from '../../../app/state/activities/activity-switch.ts';
 import './bar.css';
 
 function momentsOf({ lesson, entry: { handIn, grade } }: Replayed, language: Language): Moment[] {

@@ -4,7 +4,7 @@ import { startedWork } from './kept-homework.ts';
 import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';
 import { translate, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
-import { canSaveWork } from '../../../app/state/stored-work.ts';
+import { canSaveWork } from '../../../app/state/storage/stored-work.ts';
 import { Button } from '../../../app/ui/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/index.ts';
 import { Frame } from './Frame.tsx';

@@ -1,6 +1,6 @@
 import type { Work } from '../logic/hand-in.ts';
 import { containingText, continuesLog, hasAnswersOf, type Lesson } from '../../lesson/logic/index.ts';
-import { StoredWork, workKeys, workText } from '../../../app/state/stored-work.ts';
+import { StoredWork, workKeys, workText } from '../../../app/state/storage/stored-work.ts';
 import type { OwnLesson } from '../../lesson/page/index.ts';
 
 /** A lesson that a student has started as homework. The browser keeps it after they leave the lesson. */

@@ -3,8 +3,8 @@ import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
-import { StorageWarning } from '../../../app/state/storage-warning.ts';
-import { StoredWork } from '../../../app/state/stored-work.ts';
+import { StorageWarning } from '../../../app/state/storage/storage-warning.ts';
+import { StoredWork } from '../../../app/state/storage/stored-work.ts';
 import { drafts, type FileProblem, type LessonFiles, readFiles } from '../../lesson/page/editor/index.ts';
 import { choiceOf } from '../logic/exam-homework.ts';
 

@@ -8,7 +8,7 @@ import type { SessionFile } from '../../../protocol/index.ts';
 import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
 import type { Entry } from './grader.ts';
-import { enterActivity } from '../../../app/state/activity-switch.ts';
+import { enterActivity } from '../../../app/state/activities/activity-switch.ts';
 
 export interface Replayed {
   readonly lesson: LoadedLesson;
@@ -16,7 +16,7 @@ export interface Replayed {
   readonly session: SessionFile;
 }
 
-declare module '../../../app/state/activity.ts' {
+declare module '../../../app/state/activities/activity.ts' {
   interface ActivityKinds {
     /** A teacher watches the replay of a student's hand-in. */
     'hand-in': { readonly lesson: string; readonly replayed: Replayed };

@@ -5,12 +5,12 @@ import { findHomework, homeworkKey, storedHomework, type Homework } from './kept
 import { activePlayer, type LoadedLesson, type Player } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { navigate, store, type Notice } from '../../../app/state/index.ts';
-import { commonPastUs } from '../../../app/state/branches.ts';
+import { commonPastUs } from '../../../app/state/time/branches.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/index.ts';
-import { StorageWarning } from '../../../app/state/storage-warning.ts';
-import { canSaveWork, type StoredWork } from '../../../app/state/stored-work.ts';
-import { enterActivity } from '../../../app/state/activity-switch.ts';
+import { StorageWarning } from '../../../app/state/storage/storage-warning.ts';
+import { canSaveWork, type StoredWork } from '../../../app/state/storage/stored-work.ts';
+import { enterActivity } from '../../../app/state/activities/activity-switch.ts';
 
 /** Time spent is counted, and the clock's position saved, this often. */
 const TICK_MS = 2_000;

@@ -5,7 +5,7 @@ import { navigate, store } from '../../../app/state/index.ts';
 import { type FileSource, isFolder } from '../../../app/ui/dropped-files.ts';
 import { FileButton } from '../../../app/ui/FileButton.tsx';
 import { Button } from '../../../app/ui/index.ts';
-import { whenLoaded } from '../../../app/state/waiting.ts';
+import { whenLoaded } from '../../../app/state/time/waiting.ts';
 import { copyToHome } from '../../../app/shell/files/drop-target.ts';
 import { type Choices, DEFAULT_CHOICES, optionsOf } from './choices.ts';
 import { lastImport } from './last-import.ts';

@@ -9,7 +9,7 @@ import { ImportedValues } from '../../../app/export/imported-values.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { importedSession } from '../tests/imported-session.ts';
 import { useVerdicts } from '../../../app/stage/decisions/useVerdicts.ts';
-import { isJustImported } from '../../../app/state/actions.ts';
+import { isJustImported } from '../../../app/state/queries/actions.ts';
 import { readFacts } from '../../../app/guide/status/facts.ts';
 import { importTexts } from '../text/index.ts';
 import { UntestedNote } from './UntestedNote.tsx';

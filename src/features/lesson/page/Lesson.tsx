@@ -27,7 +27,7 @@ import { ReviewOffer } from './review/ReviewOffer.tsx';
 import { sceneOf } from './scene.ts';
 import { checklists } from './task-tests/load.ts';
 import { usePublishedStep } from './usePublishedStep.ts';
-import { leaveActivity, stayInCluster } from '../../../app/state/activity-switch.ts';
+import { leaveActivity, stayInCluster } from '../../../app/state/activities/activity-switch.ts';
 import { contributions } from '../../../app/feature-api/index.ts';
 import type { GuideSourceProps } from '../../../app/feature-api/feature.ts';
 import { enterLesson } from './activity.ts';

@@ -1,8 +1,8 @@
 import { navigate, SCRIPTED, store, type Activity } from '../../../app/state/index.ts';
-import { markTried } from '../../../app/state/tried.ts';
+import { markTried } from '../../../app/state/storage/tried.ts';
 import { CAPSTONE } from '../logic/first-lessons.ts';
 
-declare module '../../../app/state/activity.ts' {
+declare module '../../../app/state/activities/activity.ts' {
   interface ActivityKinds {
     /** The lesson's player starts the cluster, and ends the activity when another cluster replaces it. */
     lesson: {

@@ -3,7 +3,7 @@ import { translate } from '../../../app/i18n/index.ts';
 import type { MenuAction, Menus } from '../../../app/feature-api/feature.ts';
 import { learnLink } from '../../../app/shell/rail/learn-link.ts';
 import { store } from '../../../app/state/index.ts';
-import { workKeys } from '../../../app/state/stored-work.ts';
+import { workKeys } from '../../../app/state/storage/stored-work.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { CAPSTONE, FIRST_LESSON, FIRST_OUTAGE, TOUR } from '../logic/first-lessons.ts';
 import { enterLesson, showLesson } from './activity.ts';

@@ -1,8 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Values } from '../logic/values.ts';
 import { keep, store } from '../../../app/state/index.ts';
-import { StorageWarning } from '../../../app/state/storage-warning.ts';
-import { StoredWork } from '../../../app/state/stored-work.ts';
+import { StorageWarning } from '../../../app/state/storage/storage-warning.ts';
+import { StoredWork } from '../../../app/state/storage/stored-work.ts';
 
 /** How many of a lesson's questions were answered correctly. */
 export interface Finish {

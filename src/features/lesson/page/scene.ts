@@ -1,6 +1,6 @@
 import type { MessageRecord } from '../../../protocol/index.ts';
 import type { Marks, Scene } from '../../../app/state/index.ts';
-import { machineOf } from '../../../app/state/story-steps.ts';
+import { machineOf } from '../../../app/state/activities/story-steps.ts';
 
 /** A write ends when it is committed, and any other message when it arrives. */
 export function sceneOf(message: MessageRecord, marks: Marks): Scene {

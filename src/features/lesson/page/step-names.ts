@@ -1,4 +1,4 @@
-import type { HighlightState } from '../../../app/state/highlight.ts';
+import type { HighlightState } from '../../../app/state/navigation/highlight.ts';
 import type { Step } from '../logic/lesson.ts';
 import { fillAll, type Values } from '../logic/values.ts';
 

@@ -1,5 +1,5 @@
 // How an unfinished lesson is stored, and how two copies of it compare.
-import { workKeys, workText } from '../../../app/state/stored-work.ts';
+import { workKeys, workText } from '../../../app/state/storage/stored-work.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import { containingText, continuesLog, hasAnswersOf } from '../logic/contained-work.ts';
 import { progressKeyOf, type OwnLesson } from './course/own-lessons.ts';

@@ -1,9 +1,9 @@
 // Where the learner stopped in each unfinished lesson, with the commands that bring its cluster back.
 import { kept, type Store } from '../../../app/state/index.ts';
 import { foundSaved } from '../../../app/state/session/found.ts';
-import { StorageWarning } from '../../../app/state/storage-warning.ts';
-import { StoredWork } from '../../../app/state/stored-work.ts';
-import { startSession, whenLoaded } from '../../../app/state/waiting.ts';
+import { StorageWarning } from '../../../app/state/storage/storage-warning.ts';
+import { StoredWork } from '../../../app/state/storage/stored-work.ts';
+import { startSession, whenLoaded } from '../../../app/state/time/waiting.ts';
 import { lazyModule } from '../../../app/ui/lazy.tsx';
 import { TOUR } from '../logic/first-lessons.ts';
 import type { LoadedLesson } from './course/load.ts';

@@ -5,7 +5,7 @@ import { isTask } from '../logic/lesson.ts';
 import { applyCommands } from '../logic/manifest/draft.ts';
 import { manifestSolution } from '../logic/manifest/solution.ts';
 import { fillAll } from '../logic/values.ts';
-import { HOME } from '../../../app/state/home.ts';
+import { HOME } from '../../../app/state/commands/home.ts';
 
 function solveInEditor(learner: Learner): void {
   const { cluster, step, playthrough } = learner;

@@ -18,7 +18,7 @@ import {
 import { openLessonFile, useLinkedSteps } from './embed-lessons.ts';
 import { ViewOption } from './ViewOption.tsx';
 import { store } from '../../../app/state/index.ts';
-import { viewFields } from '../../../app/state/stage-view.ts';
+import { viewFields } from '../../../app/state/navigation/stage-view.ts';
 import { pageAddress } from '../../../app/ui/page-address.ts';
 import { type Included, useShareLink } from '../../../app/export/share-address.ts';
 

@@ -15,7 +15,7 @@ import { ReadySlides } from './ReadySlides.tsx';
 import { SlideFields } from './SlideFields.tsx';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { present } from './actions.ts';
-import { deleteSlide } from '../../../app/state/delete-slide.ts';
+import { deleteSlide } from '../../../app/state/activities/delete-slide.ts';
 import './deck.css';
 
 const saveDeck = lazyAction(() => import('./deck-file.ts').then((module) => module.saveDeck));

@@ -2,7 +2,7 @@ import type { MessageRecord, OwnBookmark } from '../../../protocol/index.ts';
 import type { Store } from '../../../app/state/store.ts';
 import { type StepId, type CreationFacts, creationFacts } from '../../../app/views/creation/facts.ts';
 import { snapshotOf } from '../../../app/views/drawing/snapshot.ts';
-import { withClusters } from '../../../app/state/slide-clusters.ts';
+import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { endOf } from '../../../protocol/slide-audience.ts';
 import { canRunOn, replayUpTo, runOn } from './deck-clusters.ts';
 

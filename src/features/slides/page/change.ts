@@ -1,5 +1,5 @@
 import { TripClock, type MessageRecord } from '../../../protocol/index.ts';
-import { isNews } from '../../../app/state/marks.ts';
+import { isNews } from '../../../app/state/world/marks.ts';
 import type { Store } from '../../../app/state/store.ts';
 import { sceneOf } from '../../lesson/page/index.ts';
 import { elapsedAt, timeAt, timingWithFlights, type Keyframe } from '../logic/timing.ts';

@@ -1,8 +1,8 @@
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import type { Store } from '../../../app/state/index.ts';
-import { withClusters } from '../../../app/state/slide-clusters.ts';
-import { when } from '../../../app/state/waiting.ts';
+import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
+import { when } from '../../../app/state/time/waiting.ts';
 import { loadLesson, textIn } from '../../lesson/page/index.ts';
 import { isPlaceholder, pendingStepOf } from '../logic/placeholders.ts';
 import { tidySlide } from '../logic/read.ts';

@@ -1,7 +1,7 @@
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { formatVirtual, whyText, type Language } from '../../../app/i18n/index.ts';
 import { store, isNews, isPast, viewUs } from '../../../app/state/index.ts';
-import { viewFields } from '../../../app/state/stage-view.ts';
+import { viewFields } from '../../../app/state/navigation/stage-view.ts';
 
 /** Events older than this aren't used as slide names. */
 const NEWS_US = 20_000_000;

@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import { hiddenComponents, viewOfScene } from '../../../protocol/stage-subjects.ts';
 import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
 import { cutAt, endOf, isPrediction, MESSAGE_US } from '../../../protocol/slide-audience.ts';
-import { wordsOf } from '../../../app/state/command-words.ts';
+import { wordsOf } from '../../../app/state/commands/command-words.ts';
 import { Change, isMotionReduced } from './change.ts';
 import {
   keepBeforeCommand,
@@ -14,11 +14,11 @@ import {
   runOn,
   replayed,
 } from './deck-clusters.ts';
-import type { DeckState, SlidePlayer } from '../../../app/state/deck.ts';
-import { mayWrite } from '../../../app/state/marks.ts';
-import { withClusters } from '../../../app/state/slide-clusters.ts';
-import { isPast, viewUs, type PlaybackState } from '../../../app/state/playback.ts';
-import type { InspectorTab } from '../../../app/state/selection.ts';
+import type { DeckState, SlidePlayer } from '../../../app/state/activities/deck.ts';
+import { mayWrite } from '../../../app/state/world/marks.ts';
+import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
+import { isPast, viewUs, type PlaybackState } from '../../../app/state/time/playback.ts';
+import type { InspectorTab } from '../../../app/state/navigation/selection.ts';
 import type { Store } from '../../../app/state/store.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { isPlaceholder } from '../logic/placeholders.ts';

@@ -2,7 +2,7 @@ import { isPlaceholder } from '../logic/placeholders.ts';
 import { tidySlide } from '../logic/read.ts';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { contains, openCluster } from './deck-clusters.ts';
-import { withClusters } from '../../../app/state/slide-clusters.ts';
+import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
 import type { Store } from '../../../app/state/index.ts';
 
 /** A session file holds this many slides. */

@@ -3,14 +3,14 @@ import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
 import { keepsPanel, findEntry, type LoadedLesson, loadLesson, textIn } from '../../lesson/page/index.ts';
 import { startAndWait } from './deck-clusters.ts';
 import { translate } from '../../../app/i18n/index.ts';
-import { withClusters, withSharedClusters } from '../../../app/state/slide-clusters.ts';
+import { withClusters, withSharedClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { navigate, store, type Notice } from '../../../app/state/index.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
 import { playedStep, shownFigure } from './figure.ts';
 import { cutAt } from '../../../protocol/slide-audience.ts';
 import { slidesOfLesson, startOfDeck, type MadeSlides, type MakeOptions } from './of-lesson.ts';
-import { markCluster, returnToCluster } from '../../../app/state/activity-switch.ts';
+import { markCluster, returnToCluster } from '../../../app/state/activities/activity-switch.ts';
 import { isDeck, type Visit } from '../../lesson/logic/index.ts';
 
 /** Something that slides can be made of. */

@@ -2,7 +2,7 @@ import { SECOND_US } from '../../../protocol/time.ts';
 import { type Action, type ClusterView, commandOf, type Script, type ScriptTarget } from '../../lesson/logic/index.ts';
 import { viewOf } from '../../lesson/page/index.ts';
 import type { SlideCluster } from '../../../protocol/index.ts';
-import { when } from '../../../app/state/waiting.ts';
+import { when } from '../../../app/state/time/waiting.ts';
 import { Store, TERMINAL } from '../../../app/state/index.ts';
 import { memorySessions } from '../../../app/state/session/index.ts';
 

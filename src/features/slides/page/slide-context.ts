@@ -1,6 +1,6 @@
 import type { OwnBookmark } from '../../../protocol/index.ts';
-import type { HighlightState } from '../../../app/state/highlight.ts';
-import { withClusters } from '../../../app/state/slide-clusters.ts';
+import type { HighlightState } from '../../../app/state/navigation/highlight.ts';
+import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { hasSameStart } from './deck-clusters.ts';
 
 /** The moment that the deck showed before this slide's. Undefined if the slide goes back in time or to another cluster. */

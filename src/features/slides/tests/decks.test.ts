@@ -6,7 +6,7 @@ import { loadTexts } from '../../../app/i18n/index.ts';
 import { insertSlides } from '../page/edit.ts';
 import { outagesOf } from '../../../read-cluster/outage.ts';
 import { viewUs } from '../../../app/state/index.ts';
-import { withClusters } from '../../../app/state/slide-clusters.ts';
+import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { clusterOf } from '../logic/read.ts';
 import { deckFile } from '../logic/write.ts';
 import { readLesson } from '../../lesson/logic/read.ts';

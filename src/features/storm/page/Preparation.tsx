@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { linesBetween, millicoresOf, type Plan, planOf, precautions } from '../logic/plan.ts';
 import { costOf } from '../logic/score.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { freeName } from '../../../app/state/free-name.ts';
+import { freeName } from '../../../app/state/commands/free-name.ts';
 import { store } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button, Slider } from '../../../app/ui/index.ts';

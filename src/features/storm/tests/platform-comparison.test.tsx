@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { comparedFailure } from '../../../app/state/comparable.ts';
+import { comparedFailure } from '../../../app/state/queries/comparable.ts';
 import { PlatformComparison } from '../../../app/views/platforms/PlatformComparison.tsx';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import { stormOf } from '../logic/draw.ts';

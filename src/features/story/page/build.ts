@@ -15,9 +15,9 @@ import {
   type StepSpec,
   type Facts,
   type Step,
-} from '../../../app/state/story-steps.ts';
+} from '../../../app/state/activities/story-steps.ts';
 import { fillTemplate, type Template } from './template.ts';
-import { podCreation } from '../../../app/state/pod-creation.ts';
+import { podCreation } from '../../../app/state/activities/pod-creation.ts';
 
 /** The steps of a story that really happened, and the facts for their text. */
 export interface LoadedStory {

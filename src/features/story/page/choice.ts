@@ -1,6 +1,6 @@
 import type { SchedulingDecision as Decision, SpanRecord } from '../../../protocol/index.ts';
 import { podCreationFacts } from './pod-creation.ts';
-import { isMessage, type StepSpec, type Facts, type Step } from '../../../app/state/story-steps.ts';
+import { isMessage, type StepSpec, type Facts, type Step } from '../../../app/state/activities/story-steps.ts';
 
 /** The steps of a scheduling decision: filtering the nodes, scoring them, binding the pod and notifying the kubelet. */
 export const choice: readonly StepSpec[] = [

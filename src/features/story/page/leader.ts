@@ -7,7 +7,7 @@ import {
   type StepSpec,
   type Facts,
   type Step,
-} from '../../../app/state/story-steps.ts';
+} from '../../../app/state/activities/story-steps.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 
 /** The steps of a leader failover, from the old leader's last Lease renewal to the new leader's first action. */

@@ -4,7 +4,7 @@ import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { firstChoice, takeover } from './leader.ts';
 import { mainOf, placesOf, ruleFor, type RequestPath } from './request.ts';
-import { isMessage } from '../../../app/state/story-steps.ts';
+import { isMessage } from '../../../app/state/activities/story-steps.ts';
 import { buildStory, buildRequestStory, type LoadedStory } from './build.ts';
 
 /** The spans of a story, oldest first, and the scheduler's decision. */

@@ -1,5 +1,11 @@
 import type { MarkRecord, SpanRecord } from '../../../protocol/index.ts';
-import { isMessage, reasonIn, type StepSpec, type Facts, type Step } from '../../../app/state/story-steps.ts';
+import {
+  isMessage,
+  reasonIn,
+  type StepSpec,
+  type Facts,
+  type Step,
+} from '../../../app/state/activities/story-steps.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 

@@ -1,5 +1,12 @@
 import type { SpanRecord } from '../../../protocol/index.ts';
-import { componentOf, isMessage, machineOf, reasonIn, type Facts, type Step } from '../../../app/state/story-steps.ts';
+import {
+  componentOf,
+  isMessage,
+  machineOf,
+  reasonIn,
+  type Facts,
+  type Step,
+} from '../../../app/state/activities/story-steps.ts';
 
 /** The values for the story's text. */
 export function podCreationFacts(pod: string, spans: readonly SpanRecord[], steps: readonly Step[]): Facts {

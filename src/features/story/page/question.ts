@@ -1,6 +1,6 @@
 import { messagesOf, type Language } from '../../../app/i18n/index.ts';
 import type { LoadedStory } from './build.ts';
-import type { Facts } from '../../../app/state/story-steps.ts';
+import type { Facts } from '../../../app/state/activities/story-steps.ts';
 import { fillTemplate, type Template } from './template.ts';
 
 /** A prediction before a step. The correct choice comes from what really happened. */

@@ -1,5 +1,5 @@
 import type { FollowedPacket, FollowedRequest, MessageRecord, PacketHop } from '../../../protocol/index.ts';
-import { componentOf, type StepSpec, type Facts, type Step } from '../../../app/state/story-steps.ts';
+import { componentOf, type StepSpec, type Facts, type Step } from '../../../app/state/activities/story-steps.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 
 /** A request, with what the page knows about the hops on its path. */

@@ -1,5 +1,11 @@
 import type { MarkRecord, SpanRecord } from '../../../protocol/index.ts';
-import { isMessage, reasonIn, type StepSpec, type Facts, type Step } from '../../../app/state/story-steps.ts';
+import {
+  isMessage,
+  reasonIn,
+  type StepSpec,
+  type Facts,
+  type Step,
+} from '../../../app/state/activities/story-steps.ts';
 
 const CONTROLLER = { from: 'kube-controller-manager' };
 

@@ -1,9 +1,9 @@
 import { store, type PlaybackState } from '../../../app/state/index.ts';
 import type { ReadyStory } from './ready.ts';
-import { enterActivity, enterOpenCluster } from '../../../app/state/activity-switch.ts';
-import { noteVisit } from '../../../app/state/cluster-visit.ts';
+import { enterActivity, enterOpenCluster } from '../../../app/state/activities/activity-switch.ts';
+import { noteVisit } from '../../../app/state/navigation/cluster-visit.ts';
 
-declare module '../../../app/state/activity.ts' {
+declare module '../../../app/state/activities/activity.ts' {
   interface ActivityKinds {
     /** The open cluster was prepared for a story. A story about any other cluster doesn't change the activity. */
     story: { readonly id: string };

@@ -1,5 +1,5 @@
 import { fillIn, formatSpan, type Language } from '../../../app/i18n/index.ts';
-import type { Facts } from '../../../app/state/story-steps.ts';
+import type { Facts } from '../../../app/state/activities/story-steps.ts';
 
 /** A sentence, or alternatives from the most to the least specific. */
 export type Template = string | readonly string[];

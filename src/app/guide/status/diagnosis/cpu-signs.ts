@@ -1,7 +1,7 @@
 import type { ContainerReading, LoadReading, ProbeReading } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
-import { recordingOf } from '../../../state/recording.ts';
-import { loadKeyOf } from '../../../state/traffic.ts';
+import { recordingOf } from '../../../state/queries/recording.ts';
+import { loadKeyOf } from '../../../state/queries/traffic.ts';
 import type { Moment } from './signs.ts';
 
 /** Whether the pod at `ip` was busy while a request waited in it. */

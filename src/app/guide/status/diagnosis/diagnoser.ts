@@ -6,7 +6,7 @@ import { type Language, translate } from '../../../i18n/index.ts';
 import { currentNamespace, store } from '../../../state/index.ts';
 import type { Action, Block } from '../../document/model.ts';
 import { mayBeChallenge } from '../challenge.ts';
-import { isOthers } from '../../../state/classmates.ts';
+import { isOthers } from '../../../state/queries/classmates.ts';
 import type { StatusFacts } from '../facts.ts';
 import { isImported } from '../imported.ts';
 import { isOverloadEffect, loadStatus, type LoadStatus } from '../load/load-status.ts';

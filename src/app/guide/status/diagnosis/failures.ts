@@ -5,7 +5,7 @@ import { mainOf } from '../../../../read-cluster/traced-requests.ts';
 import { failingShare, RECENT_US } from '../../../kit/traffic/request-outcomes.ts';
 import { detailsOf, type Store } from '../../../state/index.ts';
 import type { StatusFacts } from '../facts.ts';
-import { workloadCalls } from '../../../state/calls.ts';
+import { workloadCalls } from '../../../state/queries/calls.ts';
 import { calledBy, hasFailed, stopOfTally, stopOfTrace, withDeadEndpoints, type Stop } from './request-signs.ts';
 import { wasBusy } from './cpu-signs.ts';
 

@@ -17,8 +17,8 @@ import { objectOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
 import { failingShare } from '../../../kit/traffic/request-outcomes.ts';
 import type { Store } from '../../../state/index.ts';
-import { streamsIn } from '../../../state/traffic.ts';
-import { recordingOf } from '../../../state/recording.ts';
+import { streamsIn } from '../../../state/queries/traffic.ts';
+import { recordingOf } from '../../../state/queries/recording.ts';
 
 /** A rule's keys are checked by its ID's type, and its variants by the tests. */
 export const sayIn =

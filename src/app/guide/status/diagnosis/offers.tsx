@@ -7,7 +7,7 @@ import { allowsStandIns } from '../../../kit/stand-ins/problems.ts';
 import { kubectl } from '../../../kit/gestures/actions.ts';
 import { addNodeStep } from '../../../kit/changes/add-node.ts';
 import { ownsCluster, runSteps } from '../../../kit/changes/steps.ts';
-import { actionsOf } from '../../../state/actions.ts';
+import { actionsOf } from '../../../state/queries/actions.ts';
 import { compact, type Action, type Block } from '../../document/model.ts';
 import { courses } from '../challenge.ts';
 import type { StatusFacts } from '../facts.ts';

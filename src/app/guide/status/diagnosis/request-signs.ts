@@ -15,12 +15,12 @@ import { selectorFromSet } from '../../../../simulation/apimachinery/labels.ts';
 import { shortPodName } from '../../../kit/names/pod-names.ts';
 import { endpointsOf, portsOf } from '../../../../read-cluster/endpoints.ts';
 import type { World } from '../../../state/index.ts';
-import { recordingOf } from '../../../state/recording.ts';
-import { lastAction } from '../../../state/actions.ts';
+import { recordingOf } from '../../../state/queries/recording.ts';
+import { lastAction } from '../../../state/queries/actions.ts';
 import { keyOf, nameIn, objectsOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { readingOf } from './pod-signs.ts';
 import type { Moment, Signs } from './signs.ts';
-import { calledService } from '../../../state/calls.ts';
+import { calledService } from '../../../state/queries/calls.ts';
 
 /** Where a request stopped. If a proxy or an app made another request to answer it, this is about that one. */
 export interface Stop {

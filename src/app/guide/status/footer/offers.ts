@@ -6,7 +6,7 @@ import { arrange } from '../../../feature-api/arrange.ts';
 import type { MenuAction } from '../../../feature-api/feature.ts';
 import { menuActions } from '../../../feature-api/index.ts';
 import { watchFrom } from '../../../kit/failures/watch-from.ts';
-import { chooseNamespace } from '../../../state/choose-namespace.ts';
+import { chooseNamespace } from '../../../state/world/choose-namespace.ts';
 import { canComparePlatforms, navigate, store } from '../../../state/index.ts';
 import { compact, type Action } from '../../document/model.ts';
 import { skipAction } from '../account/on-stage.ts';

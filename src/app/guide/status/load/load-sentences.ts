@@ -2,9 +2,9 @@ import type { AutoscalerReading } from '../../../../protocol/index.ts';
 import { conditionOf, isReady, keyOf } from '../../../../read-cluster/objects.ts';
 import { formatDuration, formatNumber, formatSpan, translate, type Language } from '../../../i18n/index.ts';
 import { amountsOf, calculationOf, phaseOf } from '../../../kit/steps/autoscaling.ts';
-import { percentOf } from '../../../state/traffic.ts';
+import { percentOf } from '../../../state/queries/traffic.ts';
 import type { World } from '../../../state/index.ts';
-import { looksReady } from '../../../state/stale-ready.ts';
+import { looksReady } from '../../../state/queries/stale-ready.ts';
 import { compact } from '../../document/model.ts';
 import type { LoadFacts } from './load-facts.ts';
 

@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import type { TrafficStreamInspection } from '../../../../protocol/index.ts';
 import { formatSpan, useTexts } from '../../../i18n/index.ts';
 import { store, useLocked, voidsStorm } from '../../../state/index.ts';
-import { rateCommand } from '../../../state/traffic.ts';
+import { rateCommand } from '../../../state/queries/traffic.ts';
 import { Button } from '../../../ui/index.ts';
 import type { InsideProps } from '../descriptor.ts';
 import { useInspection } from '../use-inspection.ts';

@@ -1,7 +1,7 @@
 import { Box, PowerOff, Trash2, X } from 'lucide-react';
 import { describeLoad } from '../../../kit/components/load-text.ts';
-import { percentOf } from '../../../state/traffic.ts';
-import { loadOf } from '../../../state/traffic.ts';
+import { percentOf } from '../../../state/queries/traffic.ts';
+import { loadOf } from '../../../state/queries/traffic.ts';
 import type { Rect } from '../../drawing/model.ts';
 import { drawPod } from '../../drawing/parts.ts';
 import type { Painter } from '../context.ts';

@@ -1,7 +1,7 @@
 import { CircleHelp, Globe, Users } from 'lucide-react';
 import { translate } from '../../../i18n/index.ts';
 import { describeLoad } from '../../../kit/components/load-text.ts';
-import { percentOf } from '../../../state/traffic.ts';
+import { percentOf } from '../../../state/queries/traffic.ts';
 import { shortNames } from '../../../kit/names/short-names.ts';
 import type { Rect } from '../../drawing/model.ts';
 import { objectTarget } from '../../drawing/records.ts';

@@ -4,7 +4,7 @@ import { entriesOf, routeOf } from '../../../kit/traffic/entries.ts';
 import { countOf, LATELY_US, responseTimesOf } from '../../../kit/traffic/response-times.ts';
 import type { Snapshot } from '../../drawing/snapshot.ts';
 import { USERS, type Edge, type Result } from './model.ts';
-import { streamsIn } from '../../../state/traffic.ts';
+import { streamsIn } from '../../../state/queries/traffic.ts';
 
 const OUTCOMES = { answered: 'ok', failed: 'status', refused: 'refused', lost: 'timeout' } as const;
 

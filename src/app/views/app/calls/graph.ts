@@ -1,7 +1,7 @@
 import { splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../../read-cluster/pod-status.ts';
-import { percentOf, loadOf } from '../../../state/traffic.ts';
-import type { WorkloadCall } from '../../../state/calls.ts';
+import { percentOf, loadOf } from '../../../state/queries/traffic.ts';
+import type { WorkloadCall } from '../../../state/queries/calls.ts';
 import type { World } from '../../../state/index.ts';
 import type { Snapshot } from '../../drawing/snapshot.ts';
 import { ADD_ON, type AppFacts, type Row } from '../model.ts';

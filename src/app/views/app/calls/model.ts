@@ -1,6 +1,6 @@
 // Who calls whom. Like `AppFacts`, it is plain data.
 import type { CallOutcome, LoadReading } from '../../../../protocol/index.ts';
-import type { WorkloadCall } from '../../../state/calls.ts';
+import type { WorkloadCall } from '../../../state/queries/calls.ts';
 import type { Named, Router, Row } from '../model.ts';
 
 export const USERS = 'users';

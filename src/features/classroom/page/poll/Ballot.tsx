@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { keep, kept } from '../../../../app/state/local-storage.ts';
+import { keep, kept } from '../../../../app/state/storage/local-storage.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { LETTERS, pollIn, type Question, questionIn } from './question-link.ts';
 import { randomId, sendAnswer } from './answer.ts';

@@ -1,5 +1,5 @@
 import type { Store } from '../../../../app/state/index.ts';
-import type { ServerFeed } from '../../../../app/state/server-feed.ts';
+import type { ServerFeed } from '../../../../app/state/activities/server-feed.ts';
 import type { ClassView } from '../../../../protocol/index.ts';
 import { classroomState } from '../state.ts';
 

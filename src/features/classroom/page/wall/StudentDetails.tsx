@@ -1,7 +1,7 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { canFilter, chooseNamespace } from '../../../../app/state/choose-namespace.ts';
+import { canFilter, chooseNamespace } from '../../../../app/state/world/choose-namespace.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button, Icon, IconButton } from '../../../../app/ui/index.ts';

@@ -5,9 +5,9 @@ import { type Translate, useLanguage, useTexts } from '../../../../app/i18n/inde
 import { draftLabel } from '../../../../app/panels/EarlierDrafts.tsx';
 import { applyManifest } from '../../../../app/shell/files/apply-manifest.ts';
 import { copyToHome } from '../../../../app/shell/files/drop-target.ts';
-import { type OpenCluster, returnToCluster } from '../../../../app/state/activity-switch.ts';
+import { type OpenCluster, returnToCluster } from '../../../../app/state/activities/activity-switch.ts';
 import { store } from '../../../../app/state/index.ts';
-import { whenLoaded } from '../../../../app/state/waiting.ts';
+import { whenLoaded } from '../../../../app/state/time/waiting.ts';
 import { Button, Icon, Menu, type MenuItem } from '../../../../app/ui/index.ts';
 import type { ImportFile } from '../../logic/types.ts';
 import type { StorableFile } from '../../logic/written/storable.ts';

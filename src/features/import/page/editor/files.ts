@@ -1,7 +1,7 @@
 // The editor's files. Their text stays in memory, and `draft` gets only a copy without Secret values.
 import { createStore } from 'zustand/vanilla';
 import { translate } from '../../../../app/i18n/index.ts';
-import { Draft } from '../../../../app/state/draft.ts';
+import { Draft } from '../../../../app/state/storage/draft.ts';
 import { keep, kept, store } from '../../../../app/state/index.ts';
 import type { FileSource } from '../../../../app/ui/dropped-files.ts';
 import { memoized } from '../../../../protocol/collections.ts';

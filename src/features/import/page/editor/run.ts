@@ -1,10 +1,10 @@
 // Starts a fresh cluster from the editor's files, and remembers what its import found.
 import { createStore } from 'zustand/vanilla';
 import { translate } from '../../../../app/i18n/index.ts';
-import { markCluster, type OpenCluster } from '../../../../app/state/activity-switch.ts';
+import { markCluster, type OpenCluster } from '../../../../app/state/activities/activity-switch.ts';
 import { navigate, store } from '../../../../app/state/index.ts';
-import { SCRIPTED } from '../../../../app/state/navigation.ts';
-import { startSession } from '../../../../app/state/waiting.ts';
+import { SCRIPTED } from '../../../../app/state/navigation/navigation.ts';
+import { startSession } from '../../../../app/state/time/waiting.ts';
 import { freshSession, type SessionFile } from '../../../../protocol/index.ts';
 import type { ImportFile, ImportOptions, ImportResult, ImportSummary } from '../../logic/types.ts';
 import { type Choices, DEFAULT_CHOICES, optionsOf } from '../choices.ts';

@@ -3,7 +3,7 @@ import { isImported } from '../../../../app/guide/status/imported.ts';
 import { diagnosisCode } from '../../../../app/guide/status/useDiagnosis.ts';
 import { useOpenSources } from '../../../../app/feature-api/index.ts';
 import { store } from '../../../../app/state/index.ts';
-import { isLoaded } from '../../../../app/state/waiting.ts';
+import { isLoaded } from '../../../../app/state/time/waiting.ts';
 import { sourcesOf } from '../../../../app/ui/dropped-files.ts';
 import { yamlPanel } from '../open.ts';
 import { isDump } from '../own-app.ts';

@@ -3,7 +3,7 @@ import { dump } from 'js-yaml';
 import { parse } from '../../../../app/export/imported-values.ts';
 import { compact } from '../../../../app/guide/document/model.ts';
 import type { Translate } from '../../../../app/i18n/index.ts';
-import { lastApply } from '../../../../app/state/act-and-notify.ts';
+import { lastApply } from '../../../../app/state/commands/act-and-notify.ts';
 import { store, type World } from '../../../../app/state/index.ts';
 import { shortLabel } from '../../../../mistakes/words.ts';
 import { memoized } from '../../../../protocol/collections.ts';

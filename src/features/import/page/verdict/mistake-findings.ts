@@ -1,7 +1,7 @@
 // The table's mistakes as findings, for as long as they're true of the running cluster.
 import { keysOf, sayIn } from '../../../../app/guide/status/diagnosis/mistakes.ts';
 import { type Language, translate } from '../../../../app/i18n/index.ts';
-import type { ValueTag } from '../../../../app/state/highlight.ts';
+import type { ValueTag } from '../../../../app/state/navigation/highlight.ts';
 import { store } from '../../../../app/state/index.ts';
 import { type Cluster, objectKeyOf } from '../../../../mistakes/cluster.ts';
 import type { Mistake } from '../../../../mistakes/model.ts';

@@ -6,10 +6,10 @@ import { needsDiagnosis } from '../../../../app/guide/status/needs-diagnosis.ts'
 import { useDiagnosis } from '../../../../app/guide/status/useDiagnosis.ts';
 import { useFacts } from '../../../../app/guide/status/useFacts.ts';
 import { type Language, translate, useLanguage } from '../../../../app/i18n/index.ts';
-import { lastApply } from '../../../../app/state/act-and-notify.ts';
-import type { ValueTag } from '../../../../app/state/highlight.ts';
+import { lastApply } from '../../../../app/state/commands/act-and-notify.ts';
+import type { ValueTag } from '../../../../app/state/navigation/highlight.ts';
 import { store } from '../../../../app/state/index.ts';
-import { isLoaded } from '../../../../app/state/waiting.ts';
+import { isLoaded } from '../../../../app/state/time/waiting.ts';
 import { LINE_MARKER } from '../../../../mistakes/words.ts';
 import { reviewApp } from '../../logic/app/review.ts';
 import { filesOf, rejectionsIn } from '../../logic/check/file-mistakes.ts';

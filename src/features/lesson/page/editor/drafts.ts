@@ -1,4 +1,4 @@
-import { Draft } from '../../../../app/state/draft.ts';
+import { Draft } from '../../../../app/state/storage/draft.ts';
 import { withoutUnusedImages } from './add-images.ts';
 import { store, type Notice } from '../../../../app/state/index.ts';
 

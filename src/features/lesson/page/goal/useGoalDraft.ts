@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { HOME } from '../../../../app/state/home.ts';
+import { HOME } from '../../../../app/state/commands/home.ts';
 import { keepEdit, unsavedEdit } from '../../../../app/panels/terminal/unsaved-edits.ts';
 import { isPast, store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
-import { when } from '../../../../app/state/waiting.ts';
+import { when } from '../../../../app/state/time/waiting.ts';
 import type { CommandResult, SimulationCommand } from '../../../../protocol/index.ts';
 import {
   applied,

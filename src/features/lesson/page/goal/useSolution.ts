@@ -5,7 +5,7 @@ import type { ManifestSolution, SolutionRequest } from '../../logic/manifest/sol
 import { fillAll } from '../../logic/values.ts';
 import type { Player } from '../player.ts';
 import { copyOf, runnerOptions } from '../task-tests/task-tests.ts';
-import { HOME } from '../../../../app/state/home.ts';
+import { HOME } from '../../../../app/state/commands/home.ts';
 
 /** The current goal's solution as YAML. Undefined while it isn't wanted or ready, and null if it has only commands. */
 export function useSolution(player: Player, isWanted: boolean): ManifestSolution | null | undefined {

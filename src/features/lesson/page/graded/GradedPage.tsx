@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { LanguageButton } from '../../../../app/shell/LanguageButton.tsx';
 import { store } from '../../../../app/state/index.ts';
-import { canSaveWork } from '../../../../app/state/stored-work.ts';
+import { canSaveWork } from '../../../../app/state/storage/stored-work.ts';
 import { contributions } from '../../../../app/feature-api/index.ts';
 import { Notices } from '../../../../app/shell/Notices.tsx';
 import { OpenDialog } from '../../../../app/shell/OpenDialog.tsx';

@@ -1,6 +1,6 @@
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { canSaveWork } from '../../../../app/state/stored-work.ts';
+import { canSaveWork } from '../../../../app/state/storage/stored-work.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { totalOf } from '../../logic/graded/attempt.ts';
 import { textIn } from '../course/load.ts';

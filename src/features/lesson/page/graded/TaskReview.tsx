@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { DocumentView } from '../../../../app/guide/document/DocumentView.tsx';
 import { compact, type Block, type GuideDocument } from '../../../../app/guide/document/model.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { leaveActivity } from '../../../../app/state/activity-switch.ts';
+import { leaveActivity } from '../../../../app/state/activities/activity-switch.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { entryOf, isSkipped } from '../../logic/graded/attempt.ts';

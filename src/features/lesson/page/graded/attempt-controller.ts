@@ -1,8 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { translate } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
-import { StorageWarning } from '../../../../app/state/storage-warning.ts';
-import type { StoredWork } from '../../../../app/state/stored-work.ts';
+import { StorageWarning } from '../../../../app/state/storage/storage-warning.ts';
+import type { StoredWork } from '../../../../app/state/storage/stored-work.ts';
 import { entryOf, isSkipped, type TaskScore, type TaskWork, scoreWithoutReplay } from '../../logic/graded/attempt.ts';
 import { type GradedTask, tasksOf } from '../../logic/graded/tasks.ts';
 import { lessonFor } from '../../logic/student.ts';

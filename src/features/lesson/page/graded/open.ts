@@ -2,7 +2,7 @@ import { translate } from '../../../../app/i18n/index.ts';
 import { partsOf } from '../../../../app/shell/links/link-name.ts';
 import { keep, navigate, pageState, store, type Notice } from '../../../../app/state/index.ts';
 import { beforeReplacing } from '../../../../app/state/session/index.ts';
-import { canSaveWork } from '../../../../app/state/stored-work.ts';
+import { canSaveWork } from '../../../../app/state/storage/stored-work.ts';
 import { tasksOf } from '../../logic/graded/tasks.ts';
 import { isExam, loadLesson, sourcesOf, type LoadedLesson } from '../course/load.ts';
 import { readFiles } from '../editor/reading.ts';

@@ -1,7 +1,7 @@
 import { formatSpan, translate } from '../../../../app/i18n/index.ts';
-import { enterOpenCluster } from '../../../../app/state/activity-switch.ts';
+import { enterOpenCluster } from '../../../../app/state/activities/activity-switch.ts';
 import { navigate, store } from '../../../../app/state/index.ts';
-import { startSession, whenLoaded } from '../../../../app/state/waiting.ts';
+import { startSession, whenLoaded } from '../../../../app/state/time/waiting.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { entryOf, sessionAfter, type ScoringRun, type TaskScore, type TaskStart } from '../../logic/graded/attempt.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
@@ -28,7 +28,7 @@ export interface Review extends ScoringRun {
   readonly score: TaskScore | undefined;
 }
 
-declare module '../../../../app/state/activity.ts' {
+declare module '../../../../app/state/activities/activity.ts' {
   interface ActivityKinds {
     /** The stage replays the work on a graded task. */
     'task-review': { readonly lesson: string; readonly review: Review };

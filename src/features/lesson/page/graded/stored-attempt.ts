@@ -1,4 +1,4 @@
-import { StoredWork, workKeys, workText } from '../../../../app/state/stored-work.ts';
+import { StoredWork, workKeys, workText } from '../../../../app/state/storage/stored-work.ts';
 import { entryOf, type TaskScore, type TaskWork } from '../../logic/graded/attempt.ts';
 import { containingText, continuesLog, hasAnswersOf } from '../../logic/contained-work.ts';
 import type { LessonFiles } from '../editor/drafts.ts';

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { store } from '../../../../app/state/index.ts';
-import { startSession, whenLoaded } from '../../../../app/state/waiting.ts';
+import { startSession, whenLoaded } from '../../../../app/state/time/waiting.ts';
 import { entryOf, sessionAfter, type TaskStart } from '../../logic/graded/attempt.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
 import type { Values } from '../../logic/values.ts';

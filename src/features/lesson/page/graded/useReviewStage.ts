@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { navigate, SCRIPTED, store, toView, viewUs } from '../../../../app/state/index.ts';
-import { CLUSTER_VIEW, keysNamed, type StageViewState } from '../../../../app/state/stage-view.ts';
+import { CLUSTER_VIEW, keysNamed, type StageViewState } from '../../../../app/state/navigation/stage-view.ts';
 import { destinationsOf } from '../../../../app/views/network/access.ts';
 import { viewOfStep } from '../../logic/lesson.ts';
 import type { TestResult } from '../../logic/task-tests/result.ts';

@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import type { Translate } from '../../../../app/i18n/index.ts';
 import { closePane, openRail } from '../../../../app/shell/column/panes.ts';
 import { store, useCurrentActivity } from '../../../../app/state/index.ts';
-import { unsavedWork } from '../../../../app/state/stored-work.ts';
+import { unsavedWork } from '../../../../app/state/storage/stored-work.ts';
 import { showLesson } from '../activity.ts';
 import { catalog, findEntry, type CatalogEntry } from '../course/catalog.ts';
 import { countFinished, entryToContinue, type CourseChapter } from '../course/chapters.ts';

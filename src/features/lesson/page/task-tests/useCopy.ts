@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { store, type Store } from '../../../../app/state/index.ts';
-import { isLoaded, when } from '../../../../app/state/waiting.ts';
+import { isLoaded, when } from '../../../../app/state/time/waiting.ts';
 import type { SessionFile } from '../../../../protocol/index.ts';
 import type { TestResult } from '../../logic/task-tests/result.ts';
 

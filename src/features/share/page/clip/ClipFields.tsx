@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState, type SyntheticEvent } from 'react';
 import { exportFile } from '../../../../app/export/exports.ts';
-import { lastAction } from '../../../../app/state/actions.ts';
+import { lastAction } from '../../../../app/state/queries/actions.ts';
 import { formatVirtual, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { pageState, store, viewUs, wordsOf, type StoryRef } from '../../../../app/state/index.ts';
 import type { ViewName } from '../../../../protocol/views.ts';

@@ -1,7 +1,7 @@
 // Brings a presenter back to their slide if the page was reloaded or closed during the presentation.
 import type { OwnBookmark } from '../../../../protocol/index.ts';
 import { keep, kept, navigate, store } from '../../../../app/state/index.ts';
-import { isLoaded, when } from '../../../../app/state/waiting.ts';
+import { isLoaded, when } from '../../../../app/state/time/waiting.ts';
 import { playerOf } from '../deck-player.ts';
 
 const KEY = 'kubeglass.presented-slide';

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { StoredWork } from '../../../../app/state/stored-work.ts';
+import { StoredWork } from '../../../../app/state/storage/stored-work.ts';
 
 const KEY = 'kubeglass.notes';
 

@@ -1,0 +1,37 @@
+import { createStore } from 'zustand/vanilla';
+import type { ClassMessage, ClassView, DeckView, HostMessage } from '../../../protocol/index.ts';
+import type { Connect } from '../session/index.ts';
+
+/** What `kubeglass serve` has told this page besides the cluster. */
+interface ServerFacts {
+  /** Undefined unless the server runs a class. */
+  readonly class?: ClassView;
+  readonly deck?: DeckView;
+  readonly readOnly?: boolean;
+  /** The page sets this while it doesn't draw the cluster, so that the server sends no frames. */
+  readonly skipsFrames?: boolean;
+  /** Counts the connections that the page has opened. */
+  readonly connection: number;
+}
+
+export const createServerFeed = () => createStore<ServerFacts>()(() => ({ connection: 0 }));
+export type ServerFeed = ReturnType<typeof createServerFeed>;
+
+/** Wraps a connection to the server so that its class and deck messages go to `feed` instead of the session. */
+export const withServerFeed =
+  (connect: Connect, feed: ServerFeed): Connect =>
+  (listener) => {
+    feed.setState(({ connection }) => ({ connection: connection + 1 }));
+    const port = connect({
+      ...listener,
+      message: (message: HostMessage | ClassMessage) => {
+        if (message.type === 'class' || message.type === 'deck') return feed.setState({ [message.type]: message.view });
+        if (message.type === 'reset') feed.setState({ readOnly: message.readOnly === true });
+        listener.message(message);
+      },
+    });
+    const tell = (): void => port.post({ type: 'frames', on: !feed.getState().skipsFrames });
+    if (feed.getState().skipsFrames) tell();
+    const stop = feed.subscribe((now, before) => now.skipsFrames !== before.skipsFrames && tell());
+    return { ...port, close: () => (stop(), port.close()) };
+  };

@@ -1,0 +1,13 @@
+import type { OwnBookmark, SlideCluster } from '../../../protocol/index.ts';
+
+/** Gives each slide the cluster that it inherits from an earlier one, so that slides can be rearranged. */
+export function withClusters(slides: readonly OwnBookmark[]): OwnBookmark[] {
+  let cluster: SlideCluster | undefined;
+  return slides.map((slide) => ((cluster = slide.cluster ?? cluster) ? { ...slide, cluster } : slide));
+}
+
+/** The reverse of `withClusters`: only the first of the consecutive slides of a cluster stores it. */
+export const withSharedClusters = (slides: readonly OwnBookmark[]): OwnBookmark[] =>
+  slides.map(({ cluster, ...slide }, index) =>
+    cluster && cluster !== slides[index - 1]?.cluster ? { ...slide, cluster } : slide,
+  );
