@@ -16,7 +16,7 @@ const chapters = [
   ['kube-apiserver', 'simulation/components/kube-apiserver/'],
   ['Validation, custom resources and CEL', 'simulation/kinds/', 'simulation/apimachinery/'],
   ['etcd', 'simulation/components/etcd/'],
-  ['kube-scheduler', 'simulation/components/kube-scheduler/', 'protocol/scheduler'],
+  ['kube-scheduler', 'simulation/components/kube-scheduler/', 'protocol/scenarios/scheduler'],
   ['kube-controller-manager', 'simulation/components/kube-controller-manager/'],
   ['API clients (client-go)', 'simulation/client-go/'],
   ['kubelet', 'simulation/components/kubelet/'],

@@ -1,5 +1,5 @@
 // The text of a worker that takes the simulation's place and tells a page of a fleet: for measuring how the page draws, whatever
-// the simulation costs. It speaks the protocol of src/protocol/frames.ts, and changes some pods in every frame.
+// the simulation costs. It speaks the protocol of src/protocol/host/frames.ts, and changes some pods in every frame.
 
 /** `nodes` in three zones with `podsPerNode` each; `changes`: pods that change in each frame. */
 export const fleetWorker = ({ nodes = 5_000, podsPerNode = 30, changes = 40 }) =>

@@ -92,7 +92,7 @@ async function open(address, { commands, atSeconds, view = 'cluster', theme = 'l
   const page = await (
     await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: theme, locale: language })
   ).newPage();
-  const { CURRENT_REVISION: revision } = await import('../src/protocol/revision.ts');
+  const { CURRENT_REVISION: revision } = await import('../src/protocol/sessions/revision.ts');
   const topology = topologyOf(
     3,
     { cpu: '4', memory: '8Gi' },

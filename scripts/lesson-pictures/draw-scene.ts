@@ -33,7 +33,7 @@ import { podFigure } from '../../src/app/views/pod/layout.ts';
 import { podTexts } from '../../src/app/views/pod/text/index.ts';
 import { versionsFigure } from '../../src/app/views/versions/draw.ts';
 import { versionsTexts } from '../../src/app/views/versions/text/index.ts';
-import type { ViewName } from '../../src/protocol/views.ts';
+import type { ViewName } from '../../src/protocol/teaching/views.ts';
 import { drawCluster } from './draw-cluster.ts';
 import type { Scene } from './scene.ts';
 import { creationTexts } from '../../src/app/views/creation/text/index.ts';

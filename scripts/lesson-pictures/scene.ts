@@ -9,7 +9,7 @@ import { Learner, SECOND_US } from '../../src/features/lesson/logic/check/learne
 import { isTask, viewOfStep, type Lesson } from '../../src/features/lesson/logic/lesson.ts';
 import { fillAll } from '../../src/features/lesson/logic/values.ts';
 import { Messages, type FollowedRequest } from '../../src/protocol/index.ts';
-import type { ViewName } from '../../src/protocol/views.ts';
+import type { ViewName } from '../../src/protocol/teaching/views.ts';
 import { HeadlessCluster } from '../../src/session/headless-cluster.ts';
 import { picturedStepOf } from './pictured-step.ts';
 

@@ -98,7 +98,7 @@ function when(
 /** Runs commands in the order they were given. */
 class Commands {
   private readonly store: Store;
-  private checks: typeof import('../protocol/commands.ts') | undefined;
+  private checks: typeof import('../protocol/commands/commands.ts') | undefined;
   private coming: Promise<void> | undefined;
   constructor(store: Store) {
     this.store = store;
@@ -109,7 +109,7 @@ class Commands {
 
   /** Loads the command validator, which isn't needed for the first render. */
   load(): Promise<void> {
-    this.coming ??= import('../protocol/commands.ts').then(
+    this.coming ??= import('../protocol/commands/commands.ts').then(
       (checks) => void (this.checks = checks),
       (error: unknown) => {
         // Let the next call retry.
@@ -129,7 +129,7 @@ class Commands {
 async function run(
   store: Store,
   command: ScriptCommand,
-  { parseCommand }: typeof import('../protocol/commands.ts'),
+  { parseCommand }: typeof import('../protocol/commands/commands.ts'),
 ): Promise<CommandResult | undefined> {
   if (command.type === 'seek') {
     if (!Number.isFinite(command.virtualTimeMs)) throw new TypeError('command.virtualTimeMs: must be a number');

@@ -1,8 +1,8 @@
 // The entry of `import … from 'kubeglass'`. It runs in Node.js and in browsers. api.ts documents it.
-import { differenceLines } from '../protocol/differences.ts';
+import { differenceLines } from '../protocol/sessions/differences.ts';
 import { parseCommand, parseFaultCommand, type SessionFile, unknownFields } from '../protocol/index.ts';
-import { packText } from '../protocol/packed-text.ts';
-import { MAX_US } from '../protocol/schema.ts';
+import { packText } from '../protocol/text/packed-text.ts';
+import { MAX_US } from '../protocol/validation/schema.ts';
 import { SECOND_US } from '../protocol/time.ts';
 import { HeadlessCluster } from '../session/index.ts';
 import '../session/preload.ts';

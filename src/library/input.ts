@@ -6,8 +6,8 @@ import {
   type Refusal,
   type SessionFile,
 } from '../protocol/index.ts';
-import { refusalText } from '../protocol/refusal-text.ts';
-import { contentOf, readScenarioText, wrongFileProblem } from '../protocol/scenario-text.ts';
+import { refusalText } from '../protocol/validation/refusal-text.ts';
+import { contentOf, readScenarioText, wrongFileProblem } from '../protocol/scenarios/scenario-text.ts';
 import { SECOND_US } from '../protocol/time.ts';
 import { parseGoDuration } from '../session/index.ts';
 import { positionAt } from '../yaml/index.ts';

@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, test } from 'vitest';
 import { type FaultCommand, type FaultType, shop } from '../protocol/index.ts';
-import { unpackText } from '../protocol/packed-text.ts';
+import { unpackText } from '../protocol/text/packed-text.ts';
 import type { Fault, FaultOptions } from './api.ts';
 import { createCluster } from './index.ts';
 

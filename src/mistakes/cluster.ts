@@ -1,5 +1,5 @@
 import { groupBy, memoized } from '../protocol/collections.ts';
-import type { ObjectName } from '../protocol/import.ts';
+import type { ObjectName } from '../protocol/commands/import.ts';
 import type { ContainerReading, Reading, TrafficStreamInspection } from '../protocol/index.ts';
 import { type Warning, warningsByObject } from '../read-cluster/not-ready.ts';
 import { LAST_APPLIED } from '../read-cluster/objects.ts';

@@ -1,5 +1,5 @@
 // A mistake is plain data without any Secret value, so it can be stored, sent from a worker and worded in any language.
-import type { ObjectName } from '../protocol/import.ts';
+import type { ObjectName } from '../protocol/commands/import.ts';
 import type { english } from './english/index.ts';
 import type { FieldPath } from './spec/references.ts';
 

@@ -1,5 +1,5 @@
 // Guesses which name was meant.
-import { editDistance } from '../protocol/nearest.ts';
+import { editDistance } from '../protocol/validation/nearest.ts';
 
 /** Shorter words, such as `db` and `mq`, are two edits apart by chance. */
 const MIN_MISSPELLED_LENGTH = 5;

@@ -1,5 +1,5 @@
 // Builds the sides of a mistake, and its fixes.
-import type { ObjectName } from '../protocol/import.ts';
+import type { ObjectName } from '../protocol/commands/import.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import type { Edit, Fix, Side } from './model.ts';
 import { type FieldPath, podSpecPath } from './spec/references.ts';

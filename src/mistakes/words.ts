@@ -1,5 +1,5 @@
 // Puts a mistake into words, in any language.
-import type { ObjectName } from '../protocol/import.ts';
+import type { ObjectName } from '../protocol/commands/import.ts';
 import type { Fix, Mistake, Values } from './model.ts';
 import { fieldName, present } from './sides.ts';
 

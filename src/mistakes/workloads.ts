@@ -2,7 +2,7 @@
 import type { Container, ContainerStatus, Pod, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { groupBy, memoized } from '../protocol/collections.ts';
 import { type NotReady, whyNotReady } from '../read-cluster/not-ready.ts';
-import { STAND_IN_DIGEST } from '../protocol/stand-in.ts';
+import { STAND_IN_DIGEST } from '../protocol/behaviors/stand-in.ts';
 import { isReady, isTrue } from '../read-cluster/objects.ts';
 import { selectsLabels } from '../read-cluster/selectors.ts';
 import { podsOf, revisionOf } from '../read-cluster/workloads.ts';

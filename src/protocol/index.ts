@@ -1,7 +1,7 @@
-export type * from './actions.ts';
+export type * from './records/actions.ts';
 export { bisect, indexAfter } from './bisect.ts';
-export { cellText, type Copies, copiesOf } from './cells.ts';
-export type { Checked, Refusal } from './schema.ts';
+export { cellText, type Copies, copiesOf } from './records/cells.ts';
+export type { Checked, Refusal } from './validation/schema.ts';
 export {
   type ApiCommand,
   type ClockCommand,
@@ -13,9 +13,9 @@ export {
   parseFaultCommand,
   type SimulationCommand,
   type TrafficCommand,
-} from './commands.ts';
-export * from './diff.ts';
-export { fullVersion, thisEngine } from './engine.ts';
+} from './commands/commands.ts';
+export * from './records/diff.ts';
+export { fullVersion, thisEngine } from './sessions/engine.ts';
 export {
   Excess,
   excess,
@@ -24,20 +24,20 @@ export {
   MAX_COMMAND_LENGTH,
   newestThatFit,
   type ExcessReason,
-} from './excess.ts';
-export * from './fleet.ts';
-export * from './frames.ts';
-export type * from './pacing.ts';
-export { freshSession } from './fresh-session.ts';
-export { CURRENT_REVISION } from './revision.ts';
-export { describeCommand, type Hang, HangPolicy, type HangReport } from './hang.ts';
+} from './sessions/excess.ts';
+export * from './records/fleet.ts';
+export * from './host/frames.ts';
+export type * from './host/pacing.ts';
+export { freshSession } from './sessions/fresh-session.ts';
+export { CURRENT_REVISION } from './sessions/revision.ts';
+export { describeCommand, type Hang, HangPolicy, type HangReport } from './host/hang.ts';
 export type * from './insides/index.ts';
-export { Messages } from './messages.ts';
-export { withoutExitCode, withoutOutcomes } from './outcomes.ts';
-export * from './records.ts';
-export { groupsOf } from './node-groups.ts';
-export type { NodeGroup } from './node-groups-file.ts';
-export { parseScenario, scenarioOf, type ScenarioOptions } from './scenario.ts';
+export { Messages } from './records/messages.ts';
+export { withoutExitCode, withoutOutcomes } from './sessions/outcomes.ts';
+export * from './records/records.ts';
+export { groupsOf } from './scenarios/node-groups.ts';
+export type { NodeGroup } from './scenarios/node-groups-file.ts';
+export { parseScenario, scenarioOf, type ScenarioOptions } from './scenarios/scenario.ts';
 export {
   type Arrival,
   type Engine,
@@ -46,22 +46,22 @@ export {
   type Naming,
   parseSessionFile,
   type SessionFile,
-} from './session-file.ts';
-export { MAX_CHOICES, MAX_NAME, MAX_NOTES } from './slide.ts';
-export type { OwnBookmark, SlideCluster } from './slide-file.ts';
-export * from './topology.ts';
-export { TRIP_SPEED, TripClock } from './trip-clock.ts';
-export * from './trips.ts';
-export { timingFields, type TimingField, type TimingName, type Timings } from './timings.ts';
-export { unknownFields } from './unknown-fields.ts';
-export { parseViewerMessage, type Question, type ViewerMessage } from './viewer-file.ts';
-export { isServiceIp } from './service-ip.ts';
-export { livePresetIds, livePresets, type LivePresetId } from './live-presets.ts';
-export { addedShop, shopTraffic } from './shop-setup.ts';
-export { givenBefore, idleShop, livePresetOf, plainShop, shop, shopOf } from './shop.ts';
-export { PREPARATION_US, restoresNodeOrLink, stormDayOf, voidsResult, type VoidingAction } from './storm.ts';
-export type { Storm, StormEvent, StormFault } from './topology-file.ts';
-export * from './class.ts';
+} from './sessions/session-file.ts';
+export { MAX_CHOICES, MAX_NAME, MAX_NOTES } from './teaching/slide.ts';
+export type { OwnBookmark, SlideCluster } from './teaching/slide-file.ts';
+export * from './scenarios/topology.ts';
+export { TRIP_SPEED, TripClock } from './records/trip-clock.ts';
+export * from './records/trips.ts';
+export { timingFields, type TimingField, type TimingName, type Timings } from './scenarios/timings.ts';
+export { unknownFields } from './validation/unknown-fields.ts';
+export { parseViewerMessage, type Question, type ViewerMessage } from './host/viewer-file.ts';
+export { isServiceIp } from './records/service-ip.ts';
+export { livePresetIds, livePresets, type LivePresetId } from './presets/live-presets.ts';
+export { addedShop, shopTraffic } from './presets/shop-setup.ts';
+export { givenBefore, idleShop, livePresetOf, plainShop, shop, shopOf } from './presets/shop.ts';
+export { PREPARATION_US, restoresNodeOrLink, stormDayOf, voidsResult, type VoidingAction } from './scenarios/storm.ts';
+export type { Storm, StormEvent, StormFault } from './scenarios/topology-file.ts';
+export * from './host/class.ts';
 export {
   IMPLIED_VERSION,
   type KubernetesVersion,

@@ -1,6 +1,6 @@
 import type { Container, ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../protocol/index.ts';
-import { STAND_IN_DIGEST } from '../protocol/stand-in.ts';
+import { STAND_IN_DIGEST } from '../protocol/behaviors/stand-in.ts';
 
 /** The statuses of a pod's init containers and containers. */
 export const statusesOf = ({ object: { status } }: ObjectRecord): readonly ContainerStatus[] => [

@@ -2,7 +2,7 @@ import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { Endpoint as SliceEndpoint } from 'kubernetes-types/discovery/v1.d.ts';
 import { groupBy } from '../protocol/collections.ts';
 import type { ObjectRecord } from '../protocol/index.ts';
-import { MAX_DETAILED_NODES } from '../protocol/fleet.ts';
+import { MAX_DETAILED_NODES } from '../protocol/records/fleet.ts';
 import { isPoweredOff } from './nodes.ts';
 import { objectOf } from './objects.ts';
 import type { AnyObject, ClusterReader } from './reader.ts';

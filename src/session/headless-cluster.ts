@@ -1,4 +1,4 @@
-import type { Divergence } from '../protocol/differences.ts';
+import type { Divergence } from '../protocol/sessions/differences.ts';
 import type { CommandResult, SessionFile, SimulationCommand, Topology } from '../protocol/index.ts';
 import type { KubeObject, NodeObject, PodObject } from '../simulation/cluster/objects.ts';
 import { Keys } from '../simulation/cluster/observe/keys.ts';

@@ -15,7 +15,7 @@ function complaintsOf(file: string): string[] {
       return packageObjection(file, specifier) ?? [];
     }
     // The version is defined once, in package.json.
-    if (file === 'protocol/engine.ts' && target === '../package.json') return [];
+    if (file === 'protocol/sessions/engine.ts' && target === '../package.json') return [];
     if (target.includes('/tests/')) return isTest(file) ? [] : `imports ${specifier}, which is test code`;
     if (target.startsWith('../')) return `imports ${specifier}, which is outside src/`;
     return /\.tsx?$/.test(target) ? (objection(file, target, typeOnly) ?? []) : [];
@@ -140,8 +140,8 @@ describe('the table itself', () => {
   });
 
   test('the protocol takes types from apimachinery, never code', () => {
-    expect(objection('protocol/records.ts', 'simulation/apimachinery/meta.ts', true)).toBeUndefined();
-    expect(objection('protocol/records.ts', 'simulation/apimachinery/meta.ts', false)).toMatch(/types only/);
+    expect(objection('protocol/records/records.ts', 'simulation/apimachinery/meta.ts', true)).toBeUndefined();
+    expect(objection('protocol/records/records.ts', 'simulation/apimachinery/meta.ts', false)).toMatch(/types only/);
   });
 
   test('a folder of simulation/cluster may not import even a type from above', () => {

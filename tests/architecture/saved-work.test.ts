@@ -77,7 +77,7 @@ const rules: Readonly<Record<string, Rule>> = {
       // It encodes only the page's own fonts.
       'app/export/svg/typefaces.ts',
       'app/state/session/share-link.ts',
-      'protocol/packed-text.ts',
+      'protocol/text/packed-text.ts',
     ],
   },
   links: {

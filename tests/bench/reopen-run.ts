@@ -1,7 +1,7 @@
 // Reopens ten hours of the demo shop in the worker's host, and prints the measurements as JSON.
 import { WorkerHost } from '../../src/hosts/worker/worker-host.ts';
 import type { Frame } from '../../src/protocol/index.ts';
-import { idleShop, shop } from '../../src/protocol/shop.ts';
+import { idleShop, shop } from '../../src/protocol/presets/shop.ts';
 import { cpuSeconds, heapMegabytes } from './cpu.ts';
 import '../../src/simulation/cluster/preload.ts';
 

@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { defaultTopology, workers, type LoggedCommand, type Topology } from '../../src/protocol/index.ts';
-import { CURRENT_REVISION } from '../../src/protocol/revision.ts';
+import { CURRENT_REVISION } from '../../src/protocol/sessions/revision.ts';
 import { nginxDeployment } from '../harness/manifests.ts';
 import { desktop, Kubeglass, phone, type View } from './page.ts';
 import {

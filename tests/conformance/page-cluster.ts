@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { Client } from '../../src/simulation/client-go/index.ts';
 import { type KubectlResult, type OutputStream, runKubectl } from '../../src/simulation/components/kubectl/index.ts';

@@ -4,7 +4,7 @@ import { actionName } from '../../src/app/kit/steps/names.ts';
 import { stepsOf } from '../../src/app/guide/status/account/waits.ts';
 import { wordsOfAction } from '../../src/app/guide/status/choose.ts';
 import { faultTools, possibleFaults } from '../../src/app/kit/faults/index.ts';
-import { minikubeCluster, workers, type Topology } from '../../src/protocol/topology.ts';
+import { minikubeCluster, workers, type Topology } from '../../src/protocol/scenarios/topology.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 import { statusOf } from '../harness/status.ts';
 

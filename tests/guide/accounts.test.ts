@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { actionsOf } from '../../src/app/state/queries/actions.ts';
 import type { FaultType, SessionFile, SimulationCommand } from '../../src/protocol/index.ts';
-import { minikubeCluster, workers } from '../../src/protocol/topology.ts';
+import { minikubeCluster, workers } from '../../src/protocol/scenarios/topology.ts';
 import { quietShop } from '../harness/quiet-shop.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 import { openShop, statusOf } from '../harness/status.ts';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { failingShare, RECENT_US, requestOutcomesOf } from '../../src/app/kit/traffic/request-outcomes.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { startCluster, type TestCluster } from '../harness/random-cluster.ts';
 
 async function startShop(requestsPerSecond: number): Promise<TestCluster> {

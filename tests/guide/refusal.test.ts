@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { activityAt } from '../../src/app/stage/decisions/activity.ts';
-import { freshSession } from '../../src/protocol/fresh-session.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { freshSession } from '../../src/protocol/sessions/fresh-session.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { openCluster } from '../harness/cluster-tab.ts';
 import { openTab } from '../harness/tab.ts';
 

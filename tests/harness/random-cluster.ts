@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { freshSession } from '../../src/protocol/fresh-session.ts';
-import { workers, type Topology } from '../../src/protocol/topology.ts';
+import { freshSession } from '../../src/protocol/sessions/fresh-session.ts';
+import { workers, type Topology } from '../../src/protocol/scenarios/topology.ts';
 import { openCluster, type ClusterTab } from './cluster-tab.ts';
 import { openTab, type Tab } from './tab.ts';
 import { createAppStore } from '../../src/app/state/index.ts';

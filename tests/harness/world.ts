@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
-import type { CommandResult, SimulationCommand } from '../../src/protocol/commands.ts';
-import { workers, type Topology } from '../../src/protocol/topology.ts';
+import type { CommandResult, SimulationCommand } from '../../src/protocol/commands/commands.ts';
+import { workers, type Topology } from '../../src/protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import { withDeterminismGuard } from './determinism-guard.ts';
 

@@ -1,4 +1,4 @@
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import type {
   ApiRequest,

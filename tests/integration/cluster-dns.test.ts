@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { isMessage } from '../../src/simulation/engine/index.ts';
 import { World } from '../harness/world.ts';
 

@@ -8,7 +8,7 @@ import { parseStartOrder } from '../../src/hosts/node/control/start.ts';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { createCluster } from '../../src/library/index.ts';
 import { defaultTopology, LATEST_VERSION, scenarioOf, shop } from '../../src/protocol/index.ts';
-import { readScenarioText } from '../../src/protocol/scenario-text.ts';
+import { readScenarioText } from '../../src/protocol/scenarios/scenario-text.ts';
 import { released } from '../released/artefacts.ts';
 
 const CHOICES = 'must be one of: 1.32, 1.33, 1.34, 1.35, 1.36, 1.37';

@@ -7,7 +7,7 @@ import { buildAction } from '../../src/app/shell/rail/build-actions.ts';
 import { changeItems, type ChangeItem } from '../../src/app/kit/changes/items.ts';
 import { streamsOf, USERS } from '../../src/app/kit/changes/load.ts';
 import { runScale } from '../../src/app/kit/changes/scale.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');

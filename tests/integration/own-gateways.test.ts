@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { CommandResult } from '../../src/protocol/commands.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import type { CommandResult } from '../../src/protocol/commands/commands.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 
 const SECOND = 1_000_000;

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { CommandResult } from '../../src/protocol/commands.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import type { CommandResult } from '../../src/protocol/commands/commands.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import type { HttpAnswer, ProgramMain } from '../../src/simulation/contracts/programs.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { families } from '../../src/simulation/userland/images/families.ts';

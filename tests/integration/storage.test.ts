@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import type { StorageInspection } from '../../src/protocol/insides/storage.ts';
 import { World } from '../harness/world.ts';

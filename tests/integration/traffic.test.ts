@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { CommandResult, TrafficCommand } from '../../src/protocol/commands.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import type { CommandResult, TrafficCommand } from '../../src/protocol/commands/commands.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import type { TrafficInspection, TallyRecord } from '../../src/protocol/insides/traffic.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { workers } from '../../src/protocol/index.ts';
-import { CURRENT_REVISION } from '../../src/protocol/revision.ts';
+import { CURRENT_REVISION } from '../../src/protocol/sessions/revision.ts';
 import { openApp, phone } from '../harness/app.tsx';
 import { find, press, region, shows } from '../harness/app/find.ts';
 import { card } from '../harness/app/select.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { navigate, store } from '../../src/app/state/index.ts';
 import { currentView } from '../../src/features/slides/page/current-view.ts';
 import { freshSession, MAX_DETAILED_NODES, workers } from '../../src/protocol/index.ts';
-import { viewNames, type ViewName } from '../../src/protocol/views.ts';
+import { viewNames, type ViewName } from '../../src/protocol/teaching/views.ts';
 import { openApp } from '../harness/app.tsx';
 import { click, find, press, region } from '../harness/app/find.ts';
 

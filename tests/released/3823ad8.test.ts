@@ -15,7 +15,7 @@ import { plugins } from '../harness/server-plugins.ts';
 import { catalog } from '../../src/features/lesson/page/course/catalog.ts';
 import { foulOf } from '../../src/features/storm/logic/rules.ts';
 import { CURRENT_REVISION, parseSessionFile, type SessionFile, stormDayOf } from '../../src/protocol/index.ts';
-import { readScenarioText } from '../../src/protocol/scenario-text.ts';
+import { readScenarioText } from '../../src/protocol/scenarios/scenario-text.ts';
 import '../harness/features.ts';
 import { openRun } from '../harness/session-run.ts';
 import { openTab, type TabOptions } from '../harness/tab.ts';

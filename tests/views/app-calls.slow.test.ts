@@ -9,7 +9,7 @@ import { appViewTexts } from '../../src/app/views/app/text/index.ts';
 import { drawAll, fit } from '../../src/app/views/drawing/fit.ts';
 import type { Drawing } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { defectsOf, fitEverywhere, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

@@ -6,7 +6,7 @@ import { appFacts } from '../../src/app/views/app/facts.ts';
 import { appViewTexts } from '../../src/app/views/app/text/index.ts';
 import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { fitEverywhere, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

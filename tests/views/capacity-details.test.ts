@@ -5,7 +5,7 @@ import { capacityFigure } from '../../src/app/views/capacity/layout.ts';
 import { capacityTexts } from '../../src/app/views/capacity/text/index.ts';
 import { verdictOf } from '../../src/app/views/capacity/verdict.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { fitEverywhere, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

@@ -5,7 +5,7 @@ import { keyHistories } from '../../src/app/views/control-plane/revisions.ts';
 import { controlPlaneTexts } from '../../src/app/views/control-plane/text/index.ts';
 import { drawAll } from '../../src/app/views/drawing/fit.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { workers, type Topology } from '../../src/protocol/topology.ts';
+import { workers, type Topology } from '../../src/protocol/scenarios/topology.ts';
 import { fitEverywhere, itemsOf, rooms } from '../harness/drawing.ts';
 import { startCluster, type TestCluster } from '../harness/random-cluster.ts';
 

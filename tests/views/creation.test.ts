@@ -4,7 +4,7 @@ import { creationFigure } from '../../src/app/views/creation/draw.ts';
 import { creationFacts } from '../../src/app/views/creation/facts.ts';
 import { creationTexts } from '../../src/app/views/creation/text/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { defectsOf, fitEverywhere, rooms, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

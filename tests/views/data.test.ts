@@ -11,7 +11,7 @@ import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { dataViewTexts } from '../../src/app/views/data/text/index.ts';
 import type { Drawing, Figure } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { itemsOf, rooms, textsOf } from '../harness/drawing.ts';
 import { fitAndOpen } from '../harness/fit-and-open.ts';
 import { startCluster } from '../harness/random-cluster.ts';

@@ -5,7 +5,7 @@ import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { helmFigure, type HelmOptions } from '../../src/app/views/helm/draw.ts';
 import { chartIn } from '../../src/app/views/helm/releases.ts';
 import { helmTexts } from '../../src/app/views/helm/text/index.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { defectsOf, fitEverywhere, rooms } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

@@ -6,7 +6,7 @@ import { arithmeticOf, decisionsOf } from '../../src/app/views/history/draw-auto
 import { type Calculation, readHistory } from '../../src/app/views/history/facts.ts';
 import { historyFigure } from '../../src/app/views/history/layout.ts';
 import { historyTexts } from '../../src/app/views/history/text/index.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { fitEverywhere, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

@@ -7,7 +7,7 @@ import { imageFlowFigure } from '../../src/app/views/node/draw-image-flow.ts';
 import { nodeFigure } from '../../src/app/views/node/draw.ts';
 import { chooseNode } from '../../src/app/views/node/subject.ts';
 import { nodeTexts } from '../../src/app/views/node/text/index.ts';
-import { workers, type Topology } from '../../src/protocol/topology.ts';
+import { workers, type Topology } from '../../src/protocol/scenarios/topology.ts';
 import { fitEverywhere, rooms } from '../harness/drawing.ts';
 import { startCluster, type TestCluster } from '../harness/random-cluster.ts';
 

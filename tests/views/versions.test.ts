@@ -3,7 +3,7 @@ import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { versionsFigure } from '../../src/app/views/versions/draw.ts';
 import { versionsTexts } from '../../src/app/views/versions/text/index.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { fitEverywhere, rooms } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

@@ -5,7 +5,7 @@ import { webhookFigure } from '../../src/app/views/webhook/draw.ts';
 import { EXAMPLE } from '../../src/app/views/webhook/example.ts';
 import { webhookFacts } from '../../src/app/views/webhook/facts.ts';
 import { webhookTexts } from '../../src/app/views/webhook/text/index.ts';
-import { workers } from '../../src/protocol/topology.ts';
+import { workers } from '../../src/protocol/scenarios/topology.ts';
 import { fitEverywhere } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

@@ -1,8 +1,8 @@
-import type { Behavior } from '../../protocol/behavior.ts';
+import type { Behavior } from '../../protocol/behaviors/behavior.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../protocol/index.ts';
 import { LAST_APPLIED } from '../../read-cluster/objects.ts';
 import { splitDocuments, toYaml, tryYaml } from '../../yaml/index.ts';
-import { callsOf } from '../../protocol/behavior-fields.ts';
+import { callsOf } from '../../protocol/behaviors/behavior-fields.ts';
 
 type Fields = Record<string, unknown>;
 type Log = { readonly commands: readonly LoggedCommand[] };

@@ -1,5 +1,5 @@
 import type { LoggedCommand, SimulationCommand } from '../../protocol/index.ts';
-import { mayContainSecret, mentionsSecret } from '../../protocol/secret-commands.ts';
+import { mayContainSecret, mentionsSecret } from '../../protocol/commands/secret-commands.ts';
 import { tryYaml } from '../../yaml/index.ts';
 import { store } from '../state/index.ts';
 import { ImportedValues, isFields, keyOf, logsOf, parse, type Logs } from './imported-values.ts';

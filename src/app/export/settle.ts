@@ -1,4 +1,4 @@
-import type { ViewName } from '../../protocol/views.ts';
+import type { ViewName } from '../../protocol/teaching/views.ts';
 import { store } from '../state/index.ts';
 import { nextFrame } from '../ui/frames.ts';
 import { stageElement } from './picture.ts';

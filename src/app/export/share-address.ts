@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { SessionFile, SlideCluster } from '../../protocol/index.ts';
-import { isAnswerHidden } from '../../protocol/slide-audience.ts';
+import { isAnswerHidden } from '../../protocol/teaching/slide-audience.ts';
 import { withClusters, withSharedClusters } from '../state/activities/slide-clusters.ts';
 import { writtenInstant } from '../state/session/link-request.ts';
 import { Interrupted } from '../state/session/index.ts';

@@ -1,4 +1,4 @@
-import type { ChangedExit, Difference, Divergence } from '../../protocol/differences.ts';
+import type { ChangedExit, Difference, Divergence } from '../../protocol/sessions/differences.ts';
 import { formatVirtual, translate } from '../i18n/index.ts';
 
 const MAX_NAMED = 3;

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { resourceOfKind } from '../../protocol/stage-subjects.ts';
+import { resourceOfKind } from '../../protocol/teaching/stage-names.ts';
 import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { useConcealed } from '../state/index.ts';
 

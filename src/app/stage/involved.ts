@@ -1,7 +1,7 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../protocol/index.ts';
-import { resourceOfKind } from '../../protocol/stage-subjects.ts';
+import { resourceOfKind } from '../../protocol/teaching/stage-names.ts';
 import { nodeNameOf } from '../../read-cluster/pods.ts';
 import { isRelated } from '../kit/attachments/related.ts';
 import { useAppStore } from '../state/hooks/use-app-store.ts';

@@ -1,7 +1,7 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { resourceOfKind } from '../../protocol/stage-subjects.ts';
+import { resourceOfKind } from '../../protocol/teaching/stage-names.ts';
 import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { lastAction } from '../state/queries/actions.ts';
 import type { World } from '../state/index.ts';

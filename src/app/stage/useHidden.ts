@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { hiddenComponents } from '../../protocol/stage-subjects.ts';
+import { hiddenComponents } from '../../protocol/teaching/stage-names.ts';
 import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { refersTo } from '../state/index.ts';
 

@@ -1,7 +1,7 @@
 import { Tabs } from 'radix-ui';
 import { useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { mainViews, type ViewName } from '../../protocol/views.ts';
+import { mainViews, type ViewName } from '../../protocol/teaching/views.ts';
 import { useTexts } from '../i18n/index.ts';
 import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { ClusterView } from '../stage/ClusterView.tsx';

@@ -1,4 +1,4 @@
-import { viewNames, type ViewName } from '../../protocol/views.ts';
+import { viewNames, type ViewName } from '../../protocol/teaching/views.ts';
 import { useTexts } from '../i18n/index.ts';
 import { Select } from '../ui/index.ts';
 

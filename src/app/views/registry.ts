@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import type { ViewName } from '../../protocol/views.ts';
+import type { ViewName } from '../../protocol/teaching/views.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { appViewTexts } from './app/text/index.ts';
 import { capacityTexts } from './capacity/text/index.ts';

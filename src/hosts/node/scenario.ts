@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { MAX_FILE_BYTES, type Refusal, type SessionFile } from '../../protocol/index.ts';
-import { encodingOf } from '../../protocol/encoding.ts';
-import { refusalText } from '../../protocol/refusal-text.ts';
-import { contentOf, readScenarioText, wrongFileProblem } from '../../protocol/scenario-text.ts';
+import { encodingOf } from '../../protocol/text/encoding.ts';
+import { refusalText } from '../../protocol/validation/refusal-text.ts';
+import { contentOf, readScenarioText, wrongFileProblem } from '../../protocol/scenarios/scenario-text.ts';
 import { positionAt } from '../../yaml/index.ts';
 
 /**

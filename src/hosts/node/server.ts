@@ -3,7 +3,7 @@ import { createServer as createTlsServer } from 'node:https';
 import type { Duplex } from 'node:stream';
 import { getRequestListener, type HttpBindings } from '@hono/node-server';
 import { Hono } from 'hono';
-import { differenceLines } from '../../protocol/differences.ts';
+import { differenceLines } from '../../protocol/sessions/differences.ts';
 import { SECOND_US } from '../../protocol/time.ts';
 import { forbidden, internalError, type Status } from '../../simulation/cluster/api.ts';
 import { bare, isLoopback, outsideAddress, outsideNames, urlOf } from './address.ts';

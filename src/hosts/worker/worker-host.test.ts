@@ -6,7 +6,7 @@ import {
   type SessionFile,
   type ViewerMessage,
 } from '../../protocol/index.ts';
-import { CURRENT_REVISION } from '../../protocol/revision.ts';
+import { CURRENT_REVISION } from '../../protocol/sessions/revision.ts';
 import { kubectlModule } from '../../simulation/cluster/kubectl/lazy.ts';
 import { schemaAnswersModule } from '../../simulation/cluster/queries/lazy.ts';
 import { terminalsModule } from '../../simulation/cluster/terminal/lazy.ts';

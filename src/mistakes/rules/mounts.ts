@@ -1,6 +1,6 @@
 // Files that aren't where a program looks for them, or that it may not write.
 import type { VolumeMount } from 'kubernetes-types/core/v1.d.ts';
-import { editDistance } from '../../protocol/nearest.ts';
+import { editDistance } from '../../protocol/validation/nearest.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Fix, Mistake, Side } from '../model.ts';

@@ -1,5 +1,5 @@
 // Names of objects that don't exist, and what they were meant to name.
-import type { ObjectName } from '../../protocol/import.ts';
+import type { ObjectName } from '../../protocol/commands/import.ts';
 import { controllerOf, type KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Fix, keyOfName, type Mistake } from '../model.ts';

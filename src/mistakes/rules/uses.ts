@@ -1,6 +1,6 @@
 // Every field that names another object.
 import { memoized } from '../../protocol/collections.ts';
-import type { ObjectName } from '../../protocol/import.ts';
+import type { ObjectName } from '../../protocol/commands/import.ts';
 import { findCondition } from '../../simulation/apimachinery/conditions.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';

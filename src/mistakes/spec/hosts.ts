@@ -1,4 +1,4 @@
-import { parseCallAddress } from '../../protocol/call-address.ts';
+import { parseCallAddress } from '../../protocol/behaviors/call-address.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Setting } from './settings.ts';
 import type { Objects } from './variables.ts';

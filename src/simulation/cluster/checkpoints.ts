@@ -1,5 +1,5 @@
-import type { Divergence } from '../../protocol/differences.ts';
-import type { Arrival } from '../../protocol/session-file.ts';
+import type { Divergence } from '../../protocol/sessions/differences.ts';
+import type { Arrival } from '../../protocol/sessions/session-file.ts';
 import type { Cluster } from './cluster.ts';
 import { divergenceFrom, summaryOf } from './summary.ts';
 

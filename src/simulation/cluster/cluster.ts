@@ -1,8 +1,8 @@
-import type { FaultType, SimulationCommand } from '../../protocol/commands.ts';
-import type { OutputRecord } from '../../protocol/records.ts';
-import { CURRENT_REVISION } from '../../protocol/revision.ts';
-import type { Naming } from '../../protocol/session-file.ts';
-import type { NodeSpec, Topology } from '../../protocol/topology.ts';
+import type { FaultType, SimulationCommand } from '../../protocol/commands/commands.ts';
+import type { OutputRecord } from '../../protocol/records/records.ts';
+import { CURRENT_REVISION } from '../../protocol/sessions/revision.ts';
+import type { Naming } from '../../protocol/sessions/session-file.ts';
+import type { NodeSpec, Topology } from '../../protocol/scenarios/topology.ts';
 import { canonicalJson } from '../apimachinery/equality.ts';
 import { fnv1a32 } from '../apimachinery/hash.ts';
 import type { KubeObject } from '../apimachinery/meta.ts';

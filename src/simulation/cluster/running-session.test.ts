@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { freshSession } from '../../protocol/fresh-session.ts';
-import { workers } from '../../protocol/topology.ts';
+import { freshSession } from '../../protocol/sessions/fresh-session.ts';
+import { workers } from '../../protocol/scenarios/topology.ts';
 import { RunningSession } from './running-session.ts';
 
 test('a replay tells how much is done, also while what ran before is put in its place', () => {

@@ -1,10 +1,10 @@
-import type { ApiCommand, CommandResult, SimulationCommand } from '../../protocol/commands.ts';
-import { type Divergence, firstChangedExit } from '../../protocol/differences.ts';
-import { CURRENT_REVISION } from '../../protocol/revision.ts';
-import type { Arrival, LoggedCommand, Naming, SessionFile } from '../../protocol/session-file.ts';
-import { SETTLED_US } from '../../protocol/fresh-session.ts';
-import { givenBefore } from '../../protocol/shop.ts';
-import { thisEngine } from '../../protocol/engine.ts';
+import type { ApiCommand, CommandResult, SimulationCommand } from '../../protocol/commands/commands.ts';
+import { type Divergence, firstChangedExit } from '../../protocol/sessions/differences.ts';
+import { CURRENT_REVISION } from '../../protocol/sessions/revision.ts';
+import type { Arrival, LoggedCommand, Naming, SessionFile } from '../../protocol/sessions/session-file.ts';
+import { SETTLED_US } from '../../protocol/sessions/fresh-session.ts';
+import { givenBefore } from '../../protocol/presets/shop.ts';
+import { thisEngine } from '../../protocol/sessions/engine.ts';
 import { SimulationCrash } from '../engine/index.ts';
 import type { ApiSink } from './commands/api-calls.ts';
 import { Checkpoints } from './checkpoints.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { differenceLines, MAX_SUMMARIZED } from '../../protocol/differences.ts';
+import { differenceLines, MAX_SUMMARIZED } from '../../protocol/sessions/differences.ts';
 import type { KubeObject } from '../apimachinery/meta.ts';
 import { divergenceFrom, summaryOf } from './summary.ts';
 

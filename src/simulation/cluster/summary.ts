@@ -1,4 +1,4 @@
-import { type Difference, type Divergence, MAX_SUMMARIZED, type Summary } from '../../protocol/differences.ts';
+import { type Difference, type Divergence, MAX_SUMMARIZED, type Summary } from '../../protocol/sessions/differences.ts';
 import type { KubeObject } from '../apimachinery/meta.ts';
 
 interface Condition {

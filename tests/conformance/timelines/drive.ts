@@ -1,4 +1,4 @@
-import type { Topology } from '../../../src/protocol/topology.ts';
+import type { Topology } from '../../../src/protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../../src/simulation/apimachinery/meta.ts';
 import { parseTime } from '../../../src/simulation/apimachinery/time.ts';
 import { Client, isFailure, resources } from '../../../src/simulation/client-go/index.ts';

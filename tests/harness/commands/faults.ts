@@ -1,4 +1,4 @@
-import { faultTypes, type FaultCommand, type FaultType } from '../../../src/protocol/commands.ts';
+import { faultTypes, type FaultCommand, type FaultType } from '../../../src/protocol/commands/commands.ts';
 import type { Command } from '../command.ts';
 import type { World } from '../world.ts';
 

@@ -8,7 +8,7 @@ import {
   type RuntimeName,
   type Topology,
   workers,
-} from '../../../src/protocol/topology.ts';
+} from '../../../src/protocol/scenarios/topology.ts';
 import { type Command, options } from '../command.ts';
 
 /**

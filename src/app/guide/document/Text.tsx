@@ -1,5 +1,5 @@
 import { createContext, useContext, type ReactNode } from 'react';
-import type { Inline, Span } from '../../../protocol/rich-text.ts';
+import type { Inline, Span } from '../../../protocol/text/rich-text.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import type { RichText } from './model.ts';
 import { ObjectName, withObjectNames } from './ObjectNames.tsx';

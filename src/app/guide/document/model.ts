@@ -1,5 +1,5 @@
 import type { ComponentType, ReactNode } from 'react';
-import type { Inline } from '../../../protocol/rich-text.ts';
+import type { Inline } from '../../../protocol/text/rich-text.ts';
 import type { IconName } from '../../ui/index.ts';
 
 // Every source except the status (lesson, story, slides, storm) describes what to show as a GuideDocument. All text in

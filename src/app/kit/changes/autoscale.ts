@@ -1,5 +1,5 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
-import { cpuTargetFlag } from '../../../protocol/autoscale-flag.ts';
+import { cpuTargetFlag } from '../../../protocol/commands/autoscale-flag.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { autoscalersOf } from '../../../read-cluster/workloads.ts';
 import { freeName } from '../../state/commands/free-name.ts';

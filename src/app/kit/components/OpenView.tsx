@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../protocol/views.ts';
+import type { ViewName } from '../../../protocol/teaching/views.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { navigate } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { faultTypes } from '../../../protocol/commands.ts';
+import { faultTypes } from '../../../protocol/commands/commands.ts';
 import { givenBefore, shop } from '../../../protocol/index.ts';
 import { loadTexts } from '../../i18n/index.ts';
 import type { Target } from '../../state/index.ts';

@@ -2,7 +2,7 @@ import type { FaultType } from '../../../protocol/index.ts';
 import { hasPower } from '../../../read-cluster/nodes.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { faultsFor } from '../faults/index.ts';
-import type { ViewName } from '../../../protocol/views.ts';
+import type { ViewName } from '../../../protocol/teaching/views.ts';
 import { dataViewOf, namespaceFlag, navigate, store, type InspectorTab, type Target } from '../../state/index.ts';
 
 /** Runs a fault. Only an error gets a notice, because the stage shows the effect. */

@@ -1,6 +1,6 @@
 import { type FormEvent, useState } from 'react';
-import type { Behavior, BehaviorCall } from '../../../protocol/behavior.ts';
-import { MAX_CALLS } from '../../../protocol/stand-in.ts';
+import type { Behavior, BehaviorCall } from '../../../protocol/behaviors/behavior.ts';
+import { MAX_CALLS } from '../../../protocol/behaviors/stand-in.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { wordsOf } from '../../state/commands/command-words.ts';
 import { store } from '../../state/index.ts';

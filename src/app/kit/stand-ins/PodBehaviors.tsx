@@ -1,7 +1,7 @@
 import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { Behavior } from '../../../protocol/behavior.ts';
+import type { Behavior } from '../../../protocol/behaviors/behavior.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { useTexts } from '../../i18n/index.ts';

@@ -1,7 +1,7 @@
 import { useId, useState, type FormEvent } from 'react';
 import { useStore } from 'zustand';
 import { inspectionOf } from '../../../protocol/index.ts';
-import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+import { MAX_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, viewUsEvery } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';

@@ -1,6 +1,6 @@
-import { behavior, type Behavior, type BehaviorCall } from '../../../protocol/behavior.ts';
-import { type Checked, take } from '../../../protocol/schema.ts';
-import { callsOf } from '../../../protocol/behavior-fields.ts';
+import { behavior, type Behavior, type BehaviorCall } from '../../../protocol/behaviors/behavior.ts';
+import { type Checked, take } from '../../../protocol/validation/schema.ts';
+import { callsOf } from '../../../protocol/behaviors/behavior-fields.ts';
 
 const asText = (text: string): string => text;
 

@@ -1,4 +1,4 @@
-import type { StandInCommand } from '../../../protocol/commands.ts';
+import type { StandInCommand } from '../../../protocol/commands/commands.ts';
 import { wordsOf } from '../../state/commands/command-words.ts';
 import { store } from '../../state/index.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES } from '../../../protocol/fetch.ts';
+import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES } from '../../../protocol/commands/fetch.ts';
 import { fetchText } from './fetch-text.ts';
 
 const URL = 'https://files.invalid/a.yaml';

@@ -1,5 +1,5 @@
-import type { FetchProblem } from '../../../protocol/commands.ts';
-import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES } from '../../../protocol/fetch.ts';
+import type { FetchProblem } from '../../../protocol/commands/commands.ts';
+import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES } from '../../../protocol/commands/fetch.ts';
 
 /** `status` is the HTTP status of a response that wasn't successful. */
 export type FetchResult = { readonly text: string } | { readonly problem: FetchProblem; readonly status?: number };

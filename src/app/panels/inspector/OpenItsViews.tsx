@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import type { ViewName } from '../../../protocol/views.ts';
+import type { ViewName } from '../../../protocol/teaching/views.ts';
 import { OpenView } from '../../kit/components/OpenView.tsx';
 import { dataViewOf, store, type Target } from '../../state/index.ts';
 import { loadKeyOf } from '../../state/queries/traffic.ts';

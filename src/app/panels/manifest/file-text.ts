@@ -1,4 +1,4 @@
-import { encodingOf } from '../../../protocol/encoding.ts';
+import { encodingOf } from '../../../protocol/text/encoding.ts';
 
 /** A file's decoded text, or the first line with an invalid byte (for example, from a legacy code page). */
 export type FileText = { readonly text: string } | { readonly line: number };

@@ -1,5 +1,5 @@
 import { useContext, useEffect, useRef, useState } from 'react';
-import type { EditorCommand } from '../../../protocol/commands.ts';
+import type { EditorCommand } from '../../../protocol/commands/commands.ts';
 import { Excess, type OutputRecord } from '../../../protocol/index.ts';
 import { translate, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';

@@ -1,6 +1,6 @@
 import { loadTexts, translate, type Translate } from '../../i18n/index.ts';
 import { currentKubernetesVersion, store } from '../../state/index.ts';
-import { newerFeatures } from '../../../protocol/newer-features.ts';
+import { newerFeatures } from '../../../protocol/validation/newer-features.ts';
 
 /** Longer manifests would block the page while they are parsed. */
 const MAX_LENGTH = 300_000;

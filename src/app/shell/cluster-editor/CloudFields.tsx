@@ -1,5 +1,5 @@
-import { autoscaledNodes } from '../../../protocol/topology.ts';
-import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
+import { autoscaledNodes } from '../../../protocol/scenarios/topology.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/records/fleet.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Check } from '../../ui/Check.tsx';
 import { Field, numberFrom } from '../../ui/Field.tsx';

@@ -1,5 +1,5 @@
 import { groupsOf, scenarioOf, type Topology } from '../../../protocol/index.ts';
-import { readScenarioText, type ScenarioReading } from '../../../protocol/scenario-text.ts';
+import { readScenarioText, type ScenarioReading } from '../../../protocol/scenarios/scenario-text.ts';
 import { editYaml, type Path } from './yaml-edit.ts';
 import { block } from './yaml-text.ts';
 

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import type { EditorProblem } from '../../panels/YamlEditor.tsx';
-import type { ScenarioReading } from '../../../protocol/scenario-text.ts';
+import type { ScenarioReading } from '../../../protocol/scenarios/scenario-text.ts';
 import { Draft } from '../../state/storage/draft.ts';
 import { store } from '../../state/index.ts';
 import { change, read, type Path } from './scenario-text.ts';

@@ -1,6 +1,6 @@
 import { store } from '../../state/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { contentOf, readScenarioText } from '../../../protocol/scenario-text.ts';
+import { contentOf, readScenarioText } from '../../../protocol/scenarios/scenario-text.ts';
 import { applyManifest } from './apply-manifest.ts';
 import { contributions } from '../../feature-api/index.ts';
 import { lazyAction } from '../../ui/lazy.tsx';

@@ -6,7 +6,7 @@ import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../
 import { pageState, store } from '../../state/index.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
 import { labFilesFirst } from './copy-order.ts';
-import { isLessonText } from '../../../protocol/lesson-text.ts';
+import { isLessonText } from '../../../protocol/teaching/lesson-text.ts';
 
 /** In the units that the dialog shows. A session's log has room for about four full copies. */
 export const LIMITS = { fileMb: 1, totalMb: 4, files: 5_000 } as const;

@@ -1,4 +1,4 @@
-import { isViewName } from '../../../protocol/views.ts';
+import { isViewName } from '../../../protocol/teaching/views.ts';
 import type { Destination } from '../../state/navigation/navigation.ts';
 
 /** Something that can be open beside the view, and that the browser's Back and Forward buttons close and open. */

@@ -1,5 +1,5 @@
-import { sourceUrlOf, TOO_MANY_REQUESTS } from '../../../protocol/fetch.ts';
-import { readScenarioText } from '../../../protocol/scenario-text.ts';
+import { sourceUrlOf, TOO_MANY_REQUESTS } from '../../../protocol/commands/fetch.ts';
+import { readScenarioText } from '../../../protocol/scenarios/scenario-text.ts';
 import { MAX_FILE_BYTES, type SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
 import { lazyModule } from '../../ui/lazy.tsx';

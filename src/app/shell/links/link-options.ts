@@ -1,4 +1,4 @@
-import { isViewName, viewNames } from '../../../protocol/views.ts';
+import { isViewName, viewNames } from '../../../protocol/teaching/views.ts';
 import type { Settings, Store } from '../../state/index.ts';
 import { withView } from '../../ui/page-address.ts';
 import { replaceAddress } from '../history/address.ts';

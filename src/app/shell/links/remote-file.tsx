@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { createRoot } from 'react-dom/client';
-import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES, TOO_MANY_REQUESTS } from '../../../protocol/fetch.ts';
+import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES, TOO_MANY_REQUESTS } from '../../../protocol/commands/fetch.ts';
 import { useTexts } from '../../i18n/index.ts';
 import type { FetchResult } from '../../panels/fetch/fetch-text.ts';
 import { FetchDialog } from '../../panels/fetch/FetchDialog.tsx';

@@ -1,5 +1,5 @@
 import type { ClockCommand } from '../../../protocol/index.ts';
-import { viewNames, type ViewName } from '../../../protocol/views.ts';
+import { viewNames, type ViewName } from '../../../protocol/teaching/views.ts';
 import { translate, type useTexts } from '../../i18n/index.ts';
 import { canComparePlatforms, navigate, store, type Settings } from '../../state/index.ts';
 import { stepClock } from '../../state/time/close-look.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { givenBefore, type SessionFile } from '../../../protocol/index.ts';
-import { parseSessionFile } from '../../../protocol/session-file.ts';
+import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { isDone } from '../../state/time/branches.ts';
 import type { SavedSession } from '../../state/session/index.ts';

@@ -1,5 +1,5 @@
 import { createContext } from 'react';
-import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
+import { resourceOfKind } from '../../../protocol/teaching/stage-names.ts';
 import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';

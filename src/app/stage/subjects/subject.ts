@@ -1,6 +1,6 @@
 // Chooses what the folded control plane draws at full size: selectors, a disruption budget or custom resources.
 import type { ApiRequestReading, ObjectRecord, WireChange } from '../../../protocol/index.ts';
-import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
+import { resourceOfKind } from '../../../protocol/teaching/stage-names.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { controllerOf } from '../../../read-cluster/owners.ts';
 import { refersTo } from '../../state/navigation/highlight.ts';

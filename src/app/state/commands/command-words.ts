@@ -1,4 +1,4 @@
-import { subjectsOf } from '../../../protocol/behavior-fields.ts';
+import { subjectsOf } from '../../../protocol/behaviors/behavior-fields.ts';
 import type { ApiCommand, SimulationCommand } from '../../../protocol/index.ts';
 
 const MOST = 120;

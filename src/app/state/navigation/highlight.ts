@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
+import { resourceOfKind } from '../../../protocol/teaching/stage-names.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import type { StepMoment } from '../time/step-view.ts';
 

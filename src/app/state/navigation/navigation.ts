@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { ViewName } from '../../../protocol/views.ts';
+import type { ViewName } from '../../../protocol/teaching/views.ts';
 import { pageState, type OpenParts } from './page-state.ts';
 import { CLUSTER_VIEW, type StageViewState } from './stage-view.ts';
 

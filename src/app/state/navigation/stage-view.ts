@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../protocol/views.ts';
+import type { ViewName } from '../../../protocol/teaching/views.ts';
 import { refersTo } from './highlight.ts';
 import type { World } from '../world/world.ts';
 

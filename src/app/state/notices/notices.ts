@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { Divergence } from '../../../protocol/differences.ts';
+import type { Divergence } from '../../../protocol/sessions/differences.ts';
 import type { CommandResult, SimulationCommand } from '../../../protocol/index.ts';
 
 /** A one-time notification. `key` is a key of the `notices` texts. `code` is a copyable command line or fault. */

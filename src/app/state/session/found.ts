@@ -12,7 +12,7 @@ export interface Found {
 }
 
 export async function foundSaved(raw: unknown): Promise<Found> {
-  const { parseSessionFile } = await import('../../../protocol/session-file.ts');
+  const { parseSessionFile } = await import('../../../protocol/sessions/session-file.ts');
   return { raw, checked: parseSessionFile(raw), about: 'saved-session-broken' };
 }
 

@@ -1,4 +1,4 @@
-import type { Divergence } from '../../../protocol/differences.ts';
+import type { Divergence } from '../../../protocol/sessions/differences.ts';
 import type {
   Engine,
   Frame,

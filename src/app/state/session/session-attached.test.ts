@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { defaultTopology, freshSession, type HostMessage, type ViewerMessage } from '../../../protocol/index.ts';
-import { CURRENT_REVISION } from '../../../protocol/revision.ts';
+import { CURRENT_REVISION } from '../../../protocol/sessions/revision.ts';
 import type { HostListener } from './host-port.ts';
 import { memorySessions } from './session-storage.ts';
 import type { SessionNotice } from './listener.ts';

@@ -6,7 +6,7 @@ import {
   type ViewerMessage,
   workers,
 } from '../../../protocol/index.ts';
-import { CURRENT_REVISION } from '../../../protocol/revision.ts';
+import { CURRENT_REVISION } from '../../../protocol/sessions/revision.ts';
 import { memorySessions } from './session-storage.ts';
 import type { HostListener } from './host-port.ts';
 import { Session } from './session.ts';

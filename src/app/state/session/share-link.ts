@@ -1,7 +1,7 @@
 import { deflateSync, strFromU8, strToU8 } from 'fflate';
 import type { Checked, SessionFile } from '../../../protocol/index.ts';
-import { fromBase64Url, inflate, packText, toBase64Url } from '../../../protocol/packed-text.ts';
-import { parseSessionFile } from '../../../protocol/session-file.ts';
+import { fromBase64Url, inflate, packText, toBase64Url } from '../../../protocol/text/packed-text.ts';
+import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 import { linkDictionary } from './link-dictionary.ts';
 
 const PREFIX = '#s=';

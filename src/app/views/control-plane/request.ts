@@ -5,7 +5,7 @@ import {
   type RequestReport,
   type RequestStage,
 } from '../../../protocol/index.ts';
-import { projectable } from '../../../protocol/projectable.ts';
+import { projectable } from '../../../protocol/commands/projectable.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';

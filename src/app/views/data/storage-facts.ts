@@ -1,5 +1,5 @@
 import { inspectionOf, type FileListing, type ObjectRecord } from '../../../protocol/index.ts';
-import { resourceOfKind } from '../../../protocol/stage-subjects.ts';
+import { resourceOfKind } from '../../../protocol/teaching/stage-names.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { createdUs, keyOf, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';

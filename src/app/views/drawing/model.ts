@@ -4,7 +4,7 @@ import type { LucideIcon } from 'lucide-react';
 import type { Point, Rect } from '../../kit/look/geometry.ts';
 import type { Target } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
-import { type StagePart } from '../../../protocol/stage-subjects.ts';
+import { type StagePart } from '../../../protocol/teaching/stage-names.ts';
 
 export type { Point, Rect };
 

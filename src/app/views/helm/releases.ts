@@ -1,7 +1,7 @@
 // Reads Helm's release Secrets, and charts that aren't installed yet.
 import { memoized } from '../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { inflate } from '../../../protocol/packed-text.ts';
+import { inflate } from '../../../protocol/text/packed-text.ts';
 import { createdUs, shownOf } from '../../../read-cluster/objects.ts';
 import { splitDocuments, tryYaml } from '../../../yaml/index.ts';
 import { HOME } from '../../state/commands/home.ts';

@@ -14,7 +14,7 @@ import type { History } from './facts.ts';
 import type { Lifeline } from './lifelines.ts';
 import { drawReplicaSets } from './replica-sets.ts';
 import { drawFraction, missingRequest } from './missing-request.ts';
-import { type StagePart } from '../../../protocol/stage-subjects.ts';
+import { type StagePart } from '../../../protocol/teaching/stage-names.ts';
 
 const GAP = 8;
 const TITLE = 18;

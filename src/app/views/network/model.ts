@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import type { StagePart } from '../../../protocol/stage-subjects.ts';
+import type { StagePart } from '../../../protocol/teaching/stage-names.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Outcome } from './requests.ts';
 

@@ -9,7 +9,7 @@ import { useFirstNodeFailure } from '../../kit/failures/useNodeFailure.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
 import type { ComparisonResult } from './comparison-result.ts';
 import { usePlatforms, type Box, type Platforms, type Standing } from './usePlatforms.ts';
-import { type StagePart } from '../../../protocol/stage-subjects.ts';
+import { type StagePart } from '../../../protocol/teaching/stage-names.ts';
 import './platforms.css';
 
 /** The number of two-second bars, and the chart's width before it is scaled to its card. */

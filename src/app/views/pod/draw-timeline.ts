@@ -9,7 +9,7 @@ import { phaseTones } from './cards.ts';
 import type { ContainerFacts, Phase, ProbeFacts } from './containers.ts';
 import type { PodFacts } from './facts.ts';
 import { mebibytes } from './spec.ts';
-import { type StagePart } from '../../../protocol/stage-subjects.ts';
+import { type StagePart } from '../../../protocol/teaching/stage-names.ts';
 
 /** The row under a container's bars that says why each run ended. */
 const NOTES = 18;

@@ -1,5 +1,5 @@
 import type { DeckView } from '../../../protocol/index.ts';
-import { audienceSlide, type SlideQuestion } from '../../../protocol/slide-audience.ts';
+import { audienceSlide, type SlideQuestion } from '../../../protocol/teaching/slide-audience.ts';
 import { checksumOf } from './checksum.ts';
 
 /** The ID of a question's poll. Every page of a class derives the same one. */

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { actionOf, type CodeBlock } from '../../lesson/logic/index.ts';
-import { audienceSlide, type SlideQuestion } from '../../../protocol/slide-audience.ts';
+import { audienceSlide, type SlideQuestion } from '../../../protocol/teaching/slide-audience.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { type Block, compact, type GuideDocument, letterOf } from '../../../app/guide/document/model.ts';
 import { useFit } from '../../../app/guide/document/useFit.ts';

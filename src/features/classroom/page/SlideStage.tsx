@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useState, type KeyboardEvent, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import type { OwnBookmark } from '../../../protocol/index.ts';
-import { viewOfScene } from '../../../protocol/stage-subjects.ts';
+import { viewOfScene } from '../../../protocol/teaching/stage-names.ts';
 import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
 import { AppStoreContext } from '../../../app/state/hooks/use-app-store.ts';
 import { navigate, SCRIPTED, store, viewUs, type Store } from '../../../app/state/index.ts';

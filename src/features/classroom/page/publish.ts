@@ -1,6 +1,6 @@
 import type { DeckPosition, OwnBookmark } from '../../../protocol/index.ts';
 import { isShareable } from '../logic/shareable.ts';
-import { cutAt, MESSAGE_US } from '../../../protocol/slide-audience.ts';
+import { cutAt, MESSAGE_US } from '../../../protocol/teaching/slide-audience.ts';
 import { pageState, type Store } from '../../../app/state/index.ts';
 import { markLent, textOf } from './served-deck.ts';
 import type { ServerFeed } from '../../../app/state/activities/server-feed.ts';

@@ -1,7 +1,7 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { WorkDescription } from '../../../app/feature-api/feature.ts';
 import { freshSession, type OwnBookmark } from '../../../protocol/index.ts';
-import { parseSessionFile } from '../../../protocol/session-file.ts';
+import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 
 /** The browser's copy, one per server address. It restores the slides of a server that was restarted without them. */
 export const SLIDES_KEY = 'kubeglass.served-slides';

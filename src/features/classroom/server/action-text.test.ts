@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectable } from '../../../protocol/projectable.ts';
+import { projectable } from '../../../protocol/commands/projectable.ts';
 import { actionText } from './action-text.ts';
 
 const typed = (input: string): string => actionText({ type: 'terminal', terminal: 'page', input: `${input}\n` });

@@ -1,6 +1,6 @@
-import { HIDDEN, projectable } from '../../../protocol/projectable.ts';
+import { HIDDEN, projectable } from '../../../protocol/commands/projectable.ts';
 import { describeCommand, type SimulationCommand } from '../../../protocol/index.ts';
-import { mayContainSecret } from '../../../protocol/secret-commands.ts';
+import { mayContainSecret } from '../../../protocol/commands/secret-commands.ts';
 
 /**
  * What the class view shows of a command. It may be on a projector, so it has no manifests and no secret values.

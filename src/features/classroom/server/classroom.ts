@@ -5,14 +5,14 @@ import {
   type LessonProgress,
   type SimulationCommand,
 } from '../../../protocol/index.ts';
-import type { ShopsView } from '../../../protocol/class-shops.ts';
+import type { ShopsView } from '../../../protocol/host/class-shops.ts';
 import { STUDENT_ROLE } from '../../../simulation/cluster/api.ts';
 import { equal } from '../../../hosts/node/auth/equal.ts';
 import type { ServerHost } from '../../../hosts/node/server-host.ts';
 import { clientOf } from './vote-limit.ts';
 import { Allowance } from './allowance.ts';
 import { actionText, isRefusal } from './action-text.ts';
-import { projectable } from '../../../protocol/projectable.ts';
+import { projectable } from '../../../protocol/commands/projectable.ts';
 import { Budget } from '../../../hosts/node/budget.ts';
 import { CLASS_MANIFEST, roleBindingManifest, studentManifest } from './manifests.ts';
 import { cleanName, idFor, isSameName } from './names.ts';

@@ -3,7 +3,7 @@ import { parseDeckChange } from './requests.ts';
 import type { DeckView, OwnBookmark } from '../../../protocol/index.ts';
 import { pollIdOf, pollsOf } from '../logic/polls.ts';
 import { isShareable } from '../logic/shareable.ts';
-import { audienceSlide, cutAt, endOf } from '../../../protocol/slide-audience.ts';
+import { audienceSlide, cutAt, endOf } from '../../../protocol/teaching/slide-audience.ts';
 import { problemText } from '../../../hosts/node/scenario.ts';
 import { type Env, senderOf } from './member.ts';
 import type { ClassState, ClassStore } from './state.ts';

@@ -1,6 +1,6 @@
 import { Hono, type Context } from 'hono';
 import { problemText } from '../../../hosts/node/scenario.ts';
-import type { PollChange, PollView } from '../../../protocol/class.ts';
+import type { PollChange, PollView } from '../../../protocol/host/class.ts';
 import { type Env, senderOf } from './member.ts';
 import { parsePollChange } from './requests.ts';
 import { ClassStore, type PollRecord } from './state.ts';

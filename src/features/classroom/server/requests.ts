@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import type { DeckPosition, LessonProgress, PollChange } from '../../../protocol/class.ts';
-import { type Checked, list, take, text, whole } from '../../../protocol/schema.ts';
-import { type OwnBookmark, ownBookmark } from '../../../protocol/slide-file.ts';
-import { MAX_CHOICES, MAX_NOTES } from '../../../protocol/slide.ts';
+import type { DeckPosition, LessonProgress, PollChange } from '../../../protocol/host/class.ts';
+import { type Checked, list, take, text, whole } from '../../../protocol/validation/schema.ts';
+import { type OwnBookmark, ownBookmark } from '../../../protocol/teaching/slide-file.ts';
+import { MAX_CHOICES, MAX_NOTES } from '../../../protocol/teaching/slide.ts';
 
 const MAX_SLIDES = 500;
 

@@ -1,6 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import type { DeckPosition, LessonProgress, OwnBookmark, Student, StudentAction } from '../../../protocol/index.ts';
-import type { PollChange } from '../../../protocol/class.ts';
+import type { PollChange } from '../../../protocol/host/class.ts';
 import { NO_SHOPS, type ShopsState } from './shops/record.ts';
 
 export interface StudentRecord extends Student {

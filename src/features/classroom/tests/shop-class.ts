@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { ShopSettings, ShopsView } from '../../../protocol/class-shops.ts';
+import type { ShopSettings, ShopsView } from '../../../protocol/host/class-shops.ts';
 import { linesFor } from '../logic/shops/controls.ts';
 import type { Person } from './served-class.ts';
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { RoundId, ShopSettings, ShopsView } from '../../../protocol/class-shops.ts';
+import type { RoundId, ShopSettings, ShopsView } from '../../../protocol/host/class-shops.ts';
 import { eventually, type Person, ServedClass } from './served-class.ts';
 import { playFailure, shopsOf, step, tap } from './shop-class.ts';
 

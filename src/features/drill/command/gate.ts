@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { encodingOf } from '../../../protocol/encoding.ts';
+import { encodingOf } from '../../../protocol/text/encoding.ts';
 import type { ImportProblem } from '../../import/logic/types.ts';
 import { groupBy } from '../logic/collections.ts';
 import { sayInEnglish as say } from '../logic/english.ts';

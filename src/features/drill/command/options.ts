@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+import { MAX_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 import { IMPORT_FLAGS, importOptionsOf } from '../../import/command/options.ts';
 import { DRILL_LIMITS, type Verdict } from '../logic/types.ts';
 import { readBaseline } from './gate.ts';

@@ -1,4 +1,4 @@
-import { sayerOf } from '../../../protocol/say.ts';
+import { sayerOf } from '../../../protocol/text/say.ts';
 
 /**
  * The report's sentences, with `code` and **bold** as in Markdown. They are here because the command prints them too.

@@ -1,7 +1,7 @@
 // The page, the terminal and Markdown all describe a drill with these functions.
 import { IMPLIED_VERSION, type SessionFile } from '../../../protocol/index.ts';
 import { parseSchedulerMessage } from '../../../read-cluster/scheduler-message.ts';
-import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 import { distinct, groupBy } from './collections.ts';
 import type { Say } from './english.ts';
 import { deadEndpointsIn, type Loss, lossesIn, lossIn, type Problem, workloadsWith } from './problems.ts';

@@ -1,6 +1,6 @@
 import { SECOND_US } from '../../../protocol/time.ts';
 import { DRILL_LIMITS } from './types.ts';
-import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
+import { STAND_IN_DIGEST } from '../../../protocol/behaviors/stand-in.ts';
 import {
   controllerOf,
   type HeadlessCluster,

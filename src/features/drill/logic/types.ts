@@ -1,5 +1,5 @@
-import type { SimulationCommand } from '../../../protocol/commands.ts';
-import type { LoggedCommand, SessionFile } from '../../../protocol/session-file.ts';
+import type { SimulationCommand } from '../../../protocol/commands/commands.ts';
+import type { LoggedCommand, SessionFile } from '../../../protocol/sessions/session-file.ts';
 
 /**
  * `capSeconds`: the longest virtual time that a failure runs if the cluster doesn't settle. `orders`: the most eviction

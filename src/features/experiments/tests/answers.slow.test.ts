@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { nodeFailureOf } from '../../../read-cluster/node-failure.ts';
 import { wordsOf } from '../../../app/state/index.ts';
-import { shop } from '../../../protocol/shop.ts';
+import { shop } from '../../../protocol/presets/shop.ts';
 import { Runner } from '../page/runner.ts';
 import { openLab } from './lab.ts';
 

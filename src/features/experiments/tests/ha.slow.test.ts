@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { presetOf } from '../../../app/shell/cluster-editor/presets.ts';
 import { inspectionOf } from '../../../protocol/index.ts';
-import { shop } from '../../../protocol/shop.ts';
+import { shop } from '../../../protocol/presets/shop.ts';
 import { openLab } from './lab.ts';
 
 const openHa = () => openLab({ ...shop, topology: presetOf('ha'), commands: [] });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { shop } from '../../../protocol/shop.ts';
+import { shop } from '../../../protocol/presets/shop.ts';
 import { situationOf } from '../page/pulled.ts';
 import { Runner } from '../page/runner.ts';
 import { savedResults } from '../page/saved-results.ts';

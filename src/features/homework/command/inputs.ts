@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { HAND_IN_PREFIX, MAX_HAND_IN_BYTES, readHandIns, type ReadHandIn } from '../logic/hand-in.ts';
-import { encodingOf } from '../../../protocol/encoding.ts';
+import { encodingOf } from '../../../protocol/text/encoding.ts';
 
 export interface Input {
   /** The file's path, with the link's number if it has several. */

@@ -1,4 +1,4 @@
-import { type ChangedExit, firstChangedExit } from '../../../protocol/differences.ts';
+import { type ChangedExit, firstChangedExit } from '../../../protocol/sessions/differences.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import {

@@ -3,7 +3,7 @@ import { gradeTasks } from './grade-tasks.ts';
 import { type HandIn, isFromOtherVersion, lessonOf, versionNote } from './hand-in.ts';
 import { firstViolation, ownCommands, passedSteps, type Violation } from './means.ts';
 import type { Grade, HandInProblem, Note, Row, Score } from './result.ts';
-import { firstChangedExit } from '../../../protocol/differences.ts';
+import { firstChangedExit } from '../../../protocol/sessions/differences.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import { Replay } from './replay.ts';
 

@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
-import { otherVersion, thisEngine } from '../../../protocol/engine.ts';
+import { otherVersion, thisEngine } from '../../../protocol/sessions/engine.ts';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
-import { packText, unpackText } from '../../../protocol/packed-text.ts';
-import { CURRENT_REVISION, LAST_UNRECORDED_REVISION } from '../../../protocol/revision.ts';
-import { instant, list, meets, take, text, whole, type Taken } from '../../../protocol/schema.ts';
-import { commandLog, revision as simulationRevision } from '../../../protocol/slide-file.ts';
+import { packText, unpackText } from '../../../protocol/text/packed-text.ts';
+import { CURRENT_REVISION, LAST_UNRECORDED_REVISION } from '../../../protocol/sessions/revision.ts';
+import { instant, list, meets, take, text, whole, type Taken } from '../../../protocol/validation/schema.ts';
+import { commandLog, revision as simulationRevision } from '../../../protocol/teaching/slide-file.ts';
 import { cleanName, type Lesson, lessonFor, MAX_NAME_LENGTH, type Visit } from '../../lesson/logic/index.ts';
 import type { HandInProblem, Note } from './result.ts';
 import { studentIdProblem } from './student-id.ts';

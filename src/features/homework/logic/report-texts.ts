@@ -1,4 +1,4 @@
-import type { ChangedExit } from '../../../protocol/differences.ts';
+import type { ChangedExit } from '../../../protocol/sessions/differences.ts';
 import type { LessonLanguage } from '../../lesson/logic/index.ts';
 import type { HandInProblem, Note } from './result.ts';
 

@@ -1,4 +1,4 @@
-import type { ChangedExit } from '../../../protocol/differences.ts';
+import type { ChangedExit } from '../../../protocol/sessions/differences.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import type { TaskScore, Values } from '../../lesson/logic/index.ts';
 

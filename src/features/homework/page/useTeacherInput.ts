@@ -9,7 +9,7 @@ import { sourcesOf, type FileSource } from '../../../app/ui/dropped-files.ts';
 import { homeworkView } from './open.ts';
 import { chooseOriginal, original } from './original.ts';
 import { grader } from './page-grader.ts';
-import { isLessonText } from '../../../protocol/lesson-text.ts';
+import { isLessonText } from '../../../protocol/teaching/lesson-text.ts';
 
 const LIMITS = { maxFileBytes: MAX_HAND_IN_BYTES, maxTotalBytes: 200_000_000, maxFiles: 2_000 };
 const HIDDEN = /(^|\/)(\.[^/]*|Thumbs\.db|desktop\.ini)$/;

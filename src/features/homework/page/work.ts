@@ -1,6 +1,6 @@
 import { revisionFor, type Work } from '../logic/hand-in.ts';
 import { continuesLog, hasAnswersOf, type Lesson, lessonFor } from '../../lesson/logic/index.ts';
-import { parseSessionFile } from '../../../protocol/session-file.ts';
+import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
 import { findHomework, homeworkKey, storedHomework, type Homework } from './kept-homework.ts';
 import { activePlayer, type LoadedLesson, type Player } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';

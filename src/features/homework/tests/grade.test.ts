@@ -8,7 +8,7 @@ import { lessonFor } from '../../lesson/logic/student.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import { CURRENT_REVISION } from '../../../protocol/index.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
-import { packText } from '../../../protocol/packed-text.ts';
+import { packText } from '../../../protocol/text/packed-text.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { graded, Student } from './student.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { lessonFrom } from '../../../../tests/harness/lessons.ts';
-import { thisEngine } from '../../../protocol/engine.ts';
+import { thisEngine } from '../../../protocol/sessions/engine.ts';
 import '../../../session/preload.ts';
 import { studentsCopy } from '../../lesson/logic/graded/students-copy.ts';
 import { TaskCluster } from '../../lesson/logic/graded/task-cluster.ts';

@@ -3,7 +3,7 @@ import { english } from '../../../mistakes/english/index.ts';
 import type { Fix, Mistake, Side } from '../../../mistakes/model.ts';
 import { present } from '../../../mistakes/sides.ts';
 import { labelOf, LINE_MARKER, wordsOf } from '../../../mistakes/words.ts';
-import { sayerOf } from '../../../protocol/say.ts';
+import { sayerOf } from '../../../protocol/text/say.ts';
 import { isNote } from '../logic/check/file-mistakes.ts';
 import { locationOf } from '../logic/check/places.ts';
 import { type FixResult, resultText } from '../logic/check/test-fix.ts';

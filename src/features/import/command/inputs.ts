@@ -2,7 +2,7 @@ import { createReadStream, existsSync, readdirSync, readFileSync, statSync } fro
 import { basename, dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
-import { encodingOf } from '../../../protocol/encoding.ts';
+import { encodingOf } from '../../../protocol/text/encoding.ts';
 import { IMPORT_LIMITS, type ImportFile } from '../logic/types.ts';
 
 const MAX_BYTES = IMPORT_LIMITS.characters;

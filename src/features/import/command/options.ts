@@ -1,7 +1,7 @@
 // The options that every command which imports files has.
 import { existsSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+import { MAX_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 import {
   type ClusterShape,
   DEFAULT_SHAPE,

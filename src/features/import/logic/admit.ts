@@ -1,4 +1,4 @@
-import { newerFeaturesOf, removeNewerFeature } from '../../../protocol/newer-features.ts';
+import { newerFeaturesOf, removeNewerFeature } from '../../../protocol/validation/newer-features.ts';
 import { parseApiVersion } from '../../../simulation/apimachinery/group.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { builtInKind, isKind, nameOf, noMatchMessage } from '../../../simulation/cluster/commands/import-objects.ts';

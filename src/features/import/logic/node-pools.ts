@@ -1,6 +1,6 @@
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { type ClusterShape, IMPORT_LIMITS } from './types.ts';
-import { type NodeSpec, workers } from '../../../protocol/topology.ts';
+import { type NodeSpec, workers } from '../../../protocol/scenarios/topology.ts';
 import { value } from '../../../simulation/apimachinery/quantity.ts';
 import { isQualifiedName, isValidLabelValue } from '../../../simulation/apimachinery/validation.ts';
 import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';

@@ -1,6 +1,6 @@
 import type { Node } from 'kubernetes-types/core/v1.d.ts';
-import { node as nodeSchema } from '../../../protocol/topology-file.ts';
-import type { NodeSpec, Topology } from '../../../protocol/topology.ts';
+import { node as nodeSchema } from '../../../protocol/scenarios/topology-file.ts';
+import type { NodeSpec, Topology } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { value } from '../../../simulation/apimachinery/quantity.ts';
 import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { sixNodes } from '../../../../tests/harness/dumps.ts';
 import { starterChart } from '../../../simulation/components/helm/built-in/starter.ts';
 import { IMPORT_LIMITS, type ImportFile, type ImportOptions, type ObjectName } from './types.ts';
-import { topology } from '../../../protocol/topology-file.ts';
+import { topology } from '../../../protocol/scenarios/topology-file.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { type ImportPlan, planImport } from './plan.ts';
 

@@ -1,6 +1,6 @@
-import type { SimulationCommand, StandInCommand } from '../../../protocol/commands.ts';
-import { MAX_COMMAND_LENGTH } from '../../../protocol/excess.ts';
-import { freshSession, SETTLED_US } from '../../../protocol/fresh-session.ts';
+import type { SimulationCommand, StandInCommand } from '../../../protocol/commands/commands.ts';
+import { MAX_COMMAND_LENGTH } from '../../../protocol/sessions/excess.ts';
+import { freshSession, SETTLED_US } from '../../../protocol/sessions/fresh-session.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import {
   type ClusterShape,
@@ -13,8 +13,8 @@ import {
   type ImportSummary,
   MAX_APP_PODS,
 } from './types.ts';
-import type { SessionFile } from '../../../protocol/session-file.ts';
-import { type NodeSpec, onVersion } from '../../../protocol/topology.ts';
+import type { SessionFile } from '../../../protocol/sessions/session-file.ts';
+import { type NodeSpec, onVersion } from '../../../protocol/scenarios/topology.ts';
 import { compareStrings } from '../../../simulation/apimachinery/equality.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
@@ -38,7 +38,7 @@ import { simulateStorage } from './storage.ts';
 import { versionFor } from './version.ts';
 import { secretHiderFor } from './written/hide-secrets.ts';
 import { WrittenFiles } from './written/written-files.ts';
-import { IS_LESSON, isLessonText } from '../../../protocol/lesson-text.ts';
+import { IS_LESSON, isLessonText } from '../../../protocol/teaching/lesson-text.ts';
 
 /** What an import will do. It holds no value of a Secret. */
 export interface ImportPlan {

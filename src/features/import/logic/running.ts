@@ -1,4 +1,4 @@
-import type { NodeSpec } from '../../../protocol/topology.ts';
+import type { NodeSpec } from '../../../protocol/scenarios/topology.ts';
 import { isReady, isTrue } from '../../../read-cluster/objects.ts';
 import { hasFinished } from '../../../read-cluster/pods.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';

@@ -1,5 +1,5 @@
 import type { PersistentVolumeClaimSpec } from 'kubernetes-types/core/v1.d.ts';
-import type { NodeSpec } from '../../../protocol/topology.ts';
+import type { NodeSpec } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
 import { keyOf } from '../../../simulation/cluster/commands/import-objects.ts';

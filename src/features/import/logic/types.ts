@@ -1,11 +1,11 @@
 import type { Fix, Mistake, Side } from '../../../mistakes/model.ts';
 import type { FieldPath } from '../../../mistakes/spec/references.ts';
-import type { ImportProblem, ObjectName } from '../../../protocol/import.ts';
+import type { ImportProblem, ObjectName } from '../../../protocol/commands/import.ts';
 import type { ImportLimit } from '../../../read-cluster/import-limit.ts';
 import type { KubernetesVersion } from '../../../protocol/index.ts';
-import type { SessionFile } from '../../../protocol/session-file.ts';
+import type { SessionFile } from '../../../protocol/sessions/session-file.ts';
 
-export { DEFAULT_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+export { DEFAULT_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 export type { FieldPath, ImportProblem, ObjectName };
 
 /** The largest input that an import accepts: all files together, in characters, and the nodes and pods in them. */

@@ -1,5 +1,5 @@
 import { IMPORT_LIMITS, type ImportSummary } from '../logic/types.ts';
-import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+import { MAX_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Check } from '../../../app/ui/Check.tsx';
 import { Field } from '../../../app/ui/Field.tsx';

@@ -1,6 +1,6 @@
 import { compareQuantities } from '../../../simulation/apimachinery/quantity.ts';
 import { type ClusterShape, DEFAULT_STARTUP_SECONDS, IMPORT_LIMITS, type ImportOptions } from '../logic/types.ts';
-import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+import { MAX_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 
 export const SHAPES = {
   single: { nodes: 1, zones: 1, cpu: '4', memory: '8Gi' },

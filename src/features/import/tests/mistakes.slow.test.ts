@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { english } from '../../../mistakes/english/index.ts';
 import { present } from '../../../mistakes/sides.ts';
 import { labelOf, wordsOf } from '../../../mistakes/words.ts';
-import { sayerOf } from '../../../protocol/say.ts';
+import { sayerOf } from '../../../protocol/text/say.ts';
 import '../../../session/preload.ts';
 import { withFix } from '../logic/check/places.ts';
 import { judgeFix } from '../logic/check/test-fix.ts';

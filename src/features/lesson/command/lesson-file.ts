@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { encodingOf } from '../../../protocol/encoding.ts';
+import { encodingOf } from '../../../protocol/text/encoding.ts';
 import { tooLarge } from '../logic/format/file.ts';
 import { MAX_FILE_BYTES } from '../logic/format/images.ts';
 import { problemMessage } from '../logic/format/problems.ts';

@@ -1,9 +1,9 @@
-import { viewOfScene } from '../../../protocol/stage-subjects.ts';
-import type { ViewName } from '../../../protocol/views.ts';
+import { viewOfScene } from '../../../protocol/teaching/stage-names.ts';
+import type { ViewName } from '../../../protocol/teaching/views.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { Images } from './format/images.ts';
 import type { Action, Condition, FrontMatter, Grading, StepBlock, TaskTest } from './schema.ts';
-import type { Inline, Span } from '../../../protocol/rich-text.ts';
+import type { Inline, Span } from '../../../protocol/text/rich-text.ts';
 
 export type LessonLanguage = 'en' | 'ko';
 

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { fault, faultTypes, traffic } from '../../../protocol/commands.ts';
-import { decimal, instant, meets, only, text, whole, type Taken } from '../../../protocol/schema.ts';
-import { stageView, story, target } from '../../../protocol/slide-file.ts';
-import { MAX_NAME, MAX_NOTES } from '../../../protocol/slide.ts';
+import { fault, faultTypes, traffic } from '../../../protocol/commands/commands.ts';
+import { decimal, instant, meets, only, text, whole, type Taken } from '../../../protocol/validation/schema.ts';
+import { stageView, story, target } from '../../../protocol/teaching/slide-file.ts';
+import { MAX_NAME, MAX_NOTES } from '../../../protocol/teaching/slide.ts';
 
 // The fields of a lesson file. docs/LESSON-FORMAT.md describes each one.
 

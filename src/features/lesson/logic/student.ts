@@ -1,4 +1,4 @@
-import { withoutOutcomes } from '../../../protocol/outcomes.ts';
+import { withoutOutcomes } from '../../../protocol/sessions/outcomes.ts';
 import { fnv1a32 } from '../../../simulation/apimachinery/hash.ts';
 import type { Lesson } from './lesson.ts';
 

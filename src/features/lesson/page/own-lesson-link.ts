@@ -1,5 +1,5 @@
 import { MAX_FILE_BYTES, MAX_IMAGE_BYTES } from '../logic/format/images.ts';
-import { FETCH_TIMEOUT_MS, sourceUrlOf } from '../../../protocol/fetch.ts';
+import { FETCH_TIMEOUT_MS, sourceUrlOf } from '../../../protocol/commands/fetch.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { withMissingImages } from './editor/add-images.ts';

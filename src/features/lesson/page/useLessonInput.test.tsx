@@ -8,7 +8,7 @@ import { loadLesson } from './course/load.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { navigate, pageState, store } from '../../../app/state/index.ts';
 import { originOfLink } from '../../../app/state/session/found.ts';
-import { packText } from '../../../protocol/packed-text.ts';
+import { packText } from '../../../protocol/text/packed-text.ts';
 import { sessionOf } from '../../../app/shell/links/sessions.ts';
 import { lessonAt } from './own-lesson-link.ts';
 import { useLessonInput } from './useLessonInput.ts';

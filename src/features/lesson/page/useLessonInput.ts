@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { dialogTakesFiles, leaveDropZone } from '../../../app/shell/files/usePageDrop.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { openLessonFiles } from './editor/pick.ts';
-import { isLessonText } from '../../../protocol/lesson-text.ts';
+import { isLessonText } from '../../../protocol/teaching/lesson-text.ts';
 
 const openLesson = lazyAction(() => import('./editor/open.ts').then((module) => module.openLesson));
 const offerLesson = lazyAction(() => import('./editor/open.ts').then((module) => module.offerLesson));

@@ -3,7 +3,7 @@ import { act, screen, waitFor, within } from '@testing-library/react';
 import { vi, expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { store } from '../../../app/state/index.ts';
-import { packText } from '../../../protocol/packed-text.ts';
+import { packText } from '../../../protocol/text/packed-text.ts';
 import { lesson, lessonShows, pressInLesson, says } from './lesson-page.ts';
 import { Interrupted } from '../../../app/state/session/index.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
 import { showEarlier } from '../../../../tests/harness/app/offers.ts';
-import { packText } from '../../../protocol/packed-text.ts';
+import { packText } from '../../../protocol/text/packed-text.ts';
 import { store } from '../../../app/state/index.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { inputsOf } from '../logic/inputs.ts';

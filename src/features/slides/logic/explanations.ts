@@ -1,5 +1,5 @@
 import type { OwnBookmark } from '../../../protocol/index.ts';
-import { explanationOf } from '../../../protocol/slide-audience.ts';
+import { explanationOf } from '../../../protocol/teaching/slide-audience.ts';
 
 /** A slide's fields for these explanations, of which there is one for each choice. */
 export const explanationFields = (all: readonly (string | undefined)[], right: number | undefined) => ({

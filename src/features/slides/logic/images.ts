@@ -1,5 +1,5 @@
 import { type Images, imageUrlOf, type TextBlock } from '../../lesson/logic/index.ts';
-import { isSlideImage } from '../../../protocol/slide-file.ts';
+import { isSlideImage } from '../../../protocol/teaching/slide-file.ts';
 
 /** Returns the images that a slide's blocks show. One that is written as a data URL gets a name in the blocks. */
 export function carryImages(

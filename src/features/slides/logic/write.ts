@@ -1,6 +1,6 @@
 import { CORE_SCHEMA, dump } from 'js-yaml';
 import type { OwnBookmark, SlideCluster } from '../../../protocol/index.ts';
-import { explanationOf } from '../../../protocol/slide-audience.ts';
+import { explanationOf } from '../../../protocol/teaching/slide-audience.ts';
 import { joinImages, type LessonLanguage, type Problem, sectionsOf, stepBlock } from '../../lesson/logic/index.ts';
 import { blocksOf, fenceFor, markdownOf } from './markdown.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { audienceSlide, isPrediction } from '../../../protocol/slide-audience.ts';
+import { audienceSlide, isPrediction } from '../../../protocol/teaching/slide-audience.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';

@@ -4,7 +4,7 @@ import { explanationFields, explanationsAfterEdit, explanationsOn } from '../log
 import { blocksOf } from '../logic/markdown.ts';
 import type { Problem } from '../../lesson/logic/index.ts';
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES, type OwnBookmark } from '../../../protocol/index.ts';
-import { isStageSubject, viewOfScene } from '../../../protocol/stage-subjects.ts';
+import { isStageSubject, viewOfScene } from '../../../protocol/teaching/stage-names.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { navigate, SCRIPTED, store } from '../../../app/state/index.ts';
 import { Check } from '../../../app/ui/Check.tsx';

@@ -1,7 +1,7 @@
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { inlineOf, plainText } from '../../lesson/logic/index.ts';
-import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
+import { isAnswerHidden } from '../../../protocol/teaching/slide-audience.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
 import { navigate, store } from '../../../app/state/index.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';

@@ -3,7 +3,7 @@ import type { Store } from '../../../app/state/store.ts';
 import { type StepId, type CreationFacts, creationFacts } from '../../../app/views/creation/facts.ts';
 import { snapshotOf } from '../../../app/views/drawing/snapshot.ts';
 import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
-import { endOf } from '../../../protocol/slide-audience.ts';
+import { endOf } from '../../../protocol/teaching/slide-audience.ts';
 import { canRunOn, replayUpTo, runOn } from './deck-clusters.ts';
 
 /** The page keeps decisions for longer than messages, so they tell which arrows a diagram must have. */

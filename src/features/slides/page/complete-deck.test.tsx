@@ -5,8 +5,8 @@ import { connectConcurrently, type Tab } from '../../../../tests/harness/tab.ts'
 import { deleteSlide } from '../../../app/state/activities/delete-slide.ts';
 import { withSharedClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { freshSession } from '../../../protocol/index.ts';
-import { parseSessionFile } from '../../../protocol/session-file.ts';
-import { isPrediction } from '../../../protocol/slide-audience.ts';
+import { parseSessionFile } from '../../../protocol/sessions/session-file.ts';
+import { isPrediction } from '../../../protocol/teaching/slide-audience.ts';
 import { loadLesson } from '../../lesson/page/course/load.ts';
 import { addOwnLesson } from '../../lesson/page/course/own-lessons.ts';
 import { isPlaceholder, placeholderSubject } from '../logic/placeholders.ts';

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
-import { hiddenComponents, viewOfScene } from '../../../protocol/stage-subjects.ts';
+import { hiddenComponents, viewOfScene } from '../../../protocol/teaching/stage-names.ts';
 import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
-import { cutAt, endOf, isPrediction, MESSAGE_US } from '../../../protocol/slide-audience.ts';
+import { cutAt, endOf, isPrediction, MESSAGE_US } from '../../../protocol/teaching/slide-audience.ts';
 import { wordsOf } from '../../../app/state/commands/command-words.ts';
 import { Change, isMotionReduced } from './change.ts';
 import {

@@ -24,7 +24,7 @@ import { blocksOf, markdownOf } from '../logic/markdown.ts';
 import { placeholderSubject } from '../logic/placeholders.ts';
 import { clusterOf, sharedFields, slidesInFile, tidySlide } from '../logic/read.ts';
 import type { OwnBookmark } from '../../../protocol/index.ts';
-import { cutAt } from '../../../protocol/slide-audience.ts';
+import { cutAt } from '../../../protocol/teaching/slide-audience.ts';
 import { FilledText, type LoadedLesson, sceneOf, textIn } from '../../lesson/page/index.ts';
 import { translate, withParticles, type Language } from '../../../app/i18n/index.ts';
 import type { Store } from '../../../app/state/index.ts';

@@ -8,7 +8,7 @@ import { navigate, store, type Notice } from '../../../app/state/index.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
 import { playedStep, shownFigure } from './figure.ts';
-import { cutAt } from '../../../protocol/slide-audience.ts';
+import { cutAt } from '../../../protocol/teaching/slide-audience.ts';
 import { slidesOfLesson, startOfDeck, type MadeSlides, type MakeOptions } from './of-lesson.ts';
 import { markCluster, returnToCluster } from '../../../app/state/activities/activity-switch.ts';
 import { isDeck, type Visit } from '../../lesson/logic/index.ts';

@@ -3,8 +3,8 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { Store } from '../../../app/state/index.ts';
-import type { PollChange, PollView } from '../../../protocol/class.ts';
-import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/slide-audience.ts';
+import type { PollChange, PollView } from '../../../protocol/host/class.ts';
+import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/teaching/slide-audience.ts';
 
 export interface Poll extends PollView {
   /** The number of students, in a class. */

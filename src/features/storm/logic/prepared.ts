@@ -5,7 +5,7 @@ import {
   type Topology,
   type WorkersOptions,
 } from '../../../protocol/index.ts';
-import { CURRENT_REVISION } from '../../../protocol/revision.ts';
+import { CURRENT_REVISION } from '../../../protocol/sessions/revision.ts';
 
 /** Every kubelet has started, so that new pods find all machines. */
 const UP_US = 7_000_000;

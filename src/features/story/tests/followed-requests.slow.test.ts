@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { memorySessions } from '../../../app/state/session/index.ts';
 import { Store } from '../../../app/state/store.ts';
-import { CURRENT_REVISION } from '../../../protocol/revision.ts';
+import { CURRENT_REVISION } from '../../../protocol/sessions/revision.ts';
 import { loadStory } from '../page/load.ts';
 import { textOf } from '../page/build.ts';
 import { WorkerHost } from '../../../hosts/worker/worker-host.ts';

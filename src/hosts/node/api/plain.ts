@@ -1,4 +1,4 @@
-/** Deeper than any Kubernetes object. Prevents stack overflows in recursive code, as in protocol/request-file.ts. */
+/** Deeper than any Kubernetes object. Prevents stack overflows in recursive code, as in protocol/commands/request-file.ts. */
 const MAX_DEPTH = 400;
 /** More values than a 3 MiB body can hold without YAML aliases. */
 const MAX_NODES = 2_000_000;

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { mayContainSecret } from '../../../protocol/secret-commands.ts';
+import { mayContainSecret } from '../../../protocol/commands/secret-commands.ts';
 import type { ApiRequest, NonResourceRequest } from '../../../simulation/cluster/api.ts';
 import type { RunningSession } from '../../../simulation/cluster/running-session.ts';
 

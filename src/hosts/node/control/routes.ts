@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { HttpBindings } from '@hono/node-server';
 import { type Context, Hono } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
-import { differenceLines } from '../../../protocol/differences.ts';
+import { differenceLines } from '../../../protocol/sessions/differences.ts';
 import { spansBetween, traceBetween } from '../../../simulation/cluster/trace/spans.ts';
 import { unknownFields } from '../../../protocol/index.ts';
 import { hasSecrets, isRestricted, SESSION_HAS_SECRETS } from '../auth/secret-access.ts';

@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { otherVersion, thisEngine } from '../../../protocol/engine.ts';
+import { otherVersion, thisEngine } from '../../../protocol/sessions/engine.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import type { Identity } from '../auth/certificates.ts';
 import type { ServeOptions } from '../options.ts';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { HangPolicy, isChange } from '../../../protocol/hang.ts';
-import { withoutExitCode } from '../../../protocol/outcomes.ts';
+import { HangPolicy, isChange } from '../../../protocol/host/hang.ts';
+import { withoutExitCode } from '../../../protocol/sessions/outcomes.ts';
 import type { ApiSink } from '../../../simulation/cluster/api.ts';
 import type { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import type { Speed } from '../options.ts';

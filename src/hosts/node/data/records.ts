@@ -1,6 +1,6 @@
 /** The records of a data directory's journal. docs/FORMATS.md describes the format. */
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
-import { withRevision } from '../../../protocol/revision.ts';
+import { withRevision } from '../../../protocol/sessions/revision.ts';
 import type { Speed } from '../options.ts';
 
 const FORMAT_VERSION = 1;

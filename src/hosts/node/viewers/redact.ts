@@ -10,8 +10,8 @@ import type {
   SpanRecord,
   WireChange,
 } from '../../../protocol/index.ts';
-import { projectable } from '../../../protocol/projectable.ts';
-import { inspectionOf } from '../../../protocol/records.ts';
+import { projectable } from '../../../protocol/commands/projectable.ts';
+import { inspectionOf } from '../../../protocol/records/records.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import type { Observation } from '../../../simulation/cluster/observe/observer.ts';
 import type { RunningSession } from '../../../simulation/cluster/running-session.ts';

@@ -1,11 +1,11 @@
-import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/records/fleet.ts';
 import {
   controlPlaneMachines,
   etcdMachines,
   type NodeSpec,
   type Topology,
   usesKubeadm,
-} from '../../../protocol/topology.ts';
+} from '../../../protocol/scenarios/topology.ts';
 import { milliValue } from '../../apimachinery/quantity.ts';
 import { etcdProgram } from '../../components/etcd/program.ts';
 import { sealOnce } from '../../components/kube-apiserver/program.ts';

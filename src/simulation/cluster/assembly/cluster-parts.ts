@@ -1,6 +1,6 @@
 // The parts of `Cluster` that other folders use. They take these interfaces, so none of them imports the class.
-import type { FaultType } from '../../../protocol/commands.ts';
-import type { NodeSpec, Topology } from '../../../protocol/topology.ts';
+import type { FaultType } from '../../../protocol/commands/commands.ts';
+import type { NodeSpec, Topology } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Actor, Engine } from '../../engine/index.ts';
 import type { Release } from '../../versions/index.ts';

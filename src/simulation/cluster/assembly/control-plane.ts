@@ -1,4 +1,9 @@
-import { controlPlaneMachines, controlPlaneOf, type NodeSpec, type Topology } from '../../../protocol/topology.ts';
+import {
+  controlPlaneMachines,
+  controlPlaneOf,
+  type NodeSpec,
+  type Topology,
+} from '../../../protocol/scenarios/topology.ts';
 import { milliValue } from '../../apimachinery/quantity.ts';
 import type { ElectionTimings } from '../../client-go/index.ts';
 import { type EtcdOptions, etcdProgram } from '../../components/etcd/program.ts';

@@ -1,4 +1,4 @@
-import { autoscaledNodes } from '../../../protocol/topology.ts';
+import { autoscaledNodes } from '../../../protocol/scenarios/topology.ts';
 import { NodeGroup } from '../../outside/cloud/node-group.ts';
 import { addWorker } from './add-worker.ts';
 import type { MachineControl } from './cluster-parts.ts';

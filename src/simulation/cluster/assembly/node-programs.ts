@@ -1,5 +1,10 @@
 import type { FindImageOverride } from '../../contracts/image-overrides.ts';
-import { enforcesPolicies, type NodeSpec, type RuntimeName, type Topology } from '../../../protocol/topology.ts';
+import {
+  enforcesPolicies,
+  type NodeSpec,
+  type RuntimeName,
+  type Topology,
+} from '../../../protocol/scenarios/topology.ts';
 import { cniProgram } from '../../components/cni/program.ts';
 import type { ContainerdOptions } from '../../components/containerd/options.ts';
 import { containerdProgram } from '../../components/containerd/program.ts';

@@ -1,5 +1,5 @@
-import { type Timings, timingFields, type TimingName } from '../../../protocol/timings.ts';
-import type { Topology } from '../../../protocol/topology.ts';
+import { type Timings, timingFields, type TimingName } from '../../../protocol/scenarios/timings.ts';
+import type { Topology } from '../../../protocol/scenarios/topology.ts';
 import type { ElectionTimings } from '../../client-go/index.ts';
 import type { ControllerManagerConfig } from '../../components/kube-controller-manager/options.ts';
 import type { KubeSchedulerConfiguration } from '../../components/kube-scheduler/options.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { workers } from '../../../protocol/topology.ts';
+import { workers } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { isValidLabelValue } from '../../apimachinery/validation.ts';
 import { Cluster } from '../cluster.ts';

@@ -1,4 +1,4 @@
-import type { Topology } from '../../../protocol/topology.ts';
+import type { Topology } from '../../../protocol/scenarios/topology.ts';
 import { isValidLabelValue } from '../../apimachinery/validation.ts';
 
 const LONGEST = 56;

@@ -1,5 +1,5 @@
-import type { BehaviorCall } from '../../../protocol/behavior.ts';
-import { type CallAddress, parseCallAddress } from '../../../protocol/call-address.ts';
+import type { BehaviorCall } from '../../../protocol/behaviors/behavior.ts';
+import { type CallAddress, parseCallAddress } from '../../../protocol/behaviors/call-address.ts';
 import type { HostNote, ProgramIo, ProgramWait, RequestHeaders } from '../../contracts/programs.ts';
 import { ADDRESS_TYPES, resolve } from '../../userland/tools/resolver.ts';
 import { expand, variableOf } from './variables.ts';

@@ -1,11 +1,11 @@
-import type { Behavior } from '../../../protocol/behavior.ts';
+import type { Behavior } from '../../../protocol/behaviors/behavior.ts';
 import { value } from '../../apimachinery/quantity.ts';
 import type { AttachedExtension, ProgramExtension } from '../../contracts/image-overrides.ts';
 import type { HttpAnswer, HttpRequest, ProgramDescription, ProgramIo } from '../../contracts/programs.ts';
 import { MAX_QUEUE_US } from '../../contracts/queue-timeout.ts';
 import { Call, type Waiting } from './call.ts';
 import { expand, variableOf } from './variables.ts';
-import { callsOf } from '../../../protocol/behavior-fields.ts';
+import { callsOf } from '../../../protocol/behaviors/behavior-fields.ts';
 
 const SECOND_US = 1_000_000;
 const GROWTH_STEP_US = 5 * SECOND_US;

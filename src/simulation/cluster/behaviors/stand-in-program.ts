@@ -1,4 +1,4 @@
-import type { Behavior } from '../../../protocol/behavior.ts';
+import type { Behavior } from '../../../protocol/behaviors/behavior.ts';
 import type { Listener, ProgramDescription, ProgramIo, ProgramMain } from '../../contracts/programs.ts';
 import { Future } from '../../engine/index.ts';
 import { placeholderAnswer } from '../../userland/images/placeholder.ts';

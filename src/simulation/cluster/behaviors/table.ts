@@ -1,5 +1,5 @@
-import type { Behavior } from '../../../protocol/behavior.ts';
-import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
+import type { Behavior } from '../../../protocol/behaviors/behavior.ts';
+import { STAND_IN_DIGEST } from '../../../protocol/behaviors/stand-in.ts';
 import { normalize, repositoryOf } from '../../components/containerd/image-name.ts';
 import type { ContainerRole, ImageOverride, ProgramExtension } from '../../contracts/image-overrides.ts';
 import type { ProgramLeniency } from '../../contracts/leniency.ts';

@@ -1,4 +1,4 @@
-import type { ApiCommand } from '../../../protocol/commands.ts';
+import type { ApiCommand } from '../../../protocol/commands/commands.ts';
 import type {
   ApiRequest,
   ApiResponse,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type CommandResult, type SessionFile, workers } from '../../../protocol/index.ts';
-import { CURRENT_REVISION } from '../../../protocol/revision.ts';
+import { CURRENT_REVISION } from '../../../protocol/sessions/revision.ts';
 import { isMessage, type MessageSpan } from '../../engine/index.ts';
 import { RunningSession } from '../running-session.ts';
 

@@ -1,5 +1,5 @@
-import type { FaultCommand } from '../../../protocol/commands.ts';
-import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
+import type { FaultCommand } from '../../../protocol/commands/commands.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/records/fleet.ts';
 import { isDNS1123Subdomain } from '../../apimachinery/validation.ts';
 import { storeOf } from '../../components/containerd/store.ts';
 import { unknownController, writeControllersFlag } from '../../components/kube-controller-manager/controllers-flag.ts';

@@ -1,5 +1,5 @@
 // Shared by the `import` command and the code that plans an import.
-import type { ObjectName } from '../../../protocol/import.ts';
+import type { ObjectName } from '../../../protocol/commands/import.ts';
 import { parseApiVersion } from '../../apimachinery/group.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { kindByKind } from '../../kinds/registry.ts';

@@ -1,5 +1,5 @@
-import type { CommandResult } from '../../../protocol/commands.ts';
-import type { ImportProblem } from '../../../protocol/import.ts';
+import type { CommandResult } from '../../../protocol/commands/commands.ts';
+import type { ImportProblem } from '../../../protocol/commands/import.ts';
 import { toYaml } from '../../../yaml/index.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { parseApiVersion } from '../../apimachinery/group.ts';

@@ -5,7 +5,7 @@ import type {
   SimulationCommand,
   StandInCommand,
   TrafficCommand,
-} from '../../../protocol/commands.ts';
+} from '../../../protocol/commands/commands.ts';
 import { Client } from '../../client-go/index.ts';
 import { splitLine } from '../../components/kubectl/split-line.ts';
 import { isMessage, type Process } from '../../engine/index.ts';

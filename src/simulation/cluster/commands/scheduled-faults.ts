@@ -1,6 +1,6 @@
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
-import { STORM_ACTOR } from '../../../protocol/storm.ts';
-import type { Storm } from '../../../protocol/topology-file.ts';
+import { STORM_ACTOR } from '../../../protocol/scenarios/storm.ts';
+import type { Storm } from '../../../protocol/scenarios/topology-file.ts';
 import { podCeiling, resourcesOf } from '../../kinds/core/pod/requests.ts';
 import { type CommandTarget, perform } from './perform.ts';
 

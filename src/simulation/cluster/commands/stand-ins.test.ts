@@ -1,7 +1,7 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import { describe, expect, it } from 'vitest';
 import { type CommandResult, parseCommand, type SimulationCommand, workers } from '../../../protocol/index.ts';
-import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
+import { STAND_IN_DIGEST } from '../../../protocol/behaviors/stand-in.ts';
 import { Cluster } from '../cluster.ts';
 
 const SECOND_US = 1_000_000;

@@ -1,6 +1,6 @@
-import { subjectsOf } from '../../../protocol/behavior-fields.ts';
-import type { BehaviorCommand, StandInCommand } from '../../../protocol/commands.ts';
-import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+import { subjectsOf } from '../../../protocol/behaviors/behavior-fields.ts';
+import type { BehaviorCommand, StandInCommand } from '../../../protocol/commands/commands.ts';
+import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 import type { ContainerRole } from '../../contracts/image-overrides.ts';
 import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 import { StandInTable } from '../behaviors/table.ts';

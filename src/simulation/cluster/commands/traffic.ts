@@ -1,5 +1,5 @@
 import type { Service } from 'kubernetes-types/core/v1.d.ts';
-import type { TrafficCommand } from '../../../protocol/commands.ts';
+import type { TrafficCommand } from '../../../protocol/commands/commands.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import type { TrafficOrder } from '../../outside/traffic/program.ts';
 import type { TrafficTarget } from '../../outside/traffic/stream.ts';

@@ -1,4 +1,4 @@
-import { ipvsSchedulers } from '../../../protocol/topology.ts';
+import { ipvsSchedulers } from '../../../protocol/scenarios/topology.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import type { Flags } from './flags.ts';
 import { StartError } from './messages.ts';

@@ -1,4 +1,4 @@
-import type { Timings } from '../../../protocol/timings.ts';
+import type { Timings } from '../../../protocol/scenarios/timings.ts';
 import type { CertificateCheck } from '../../components/kube-apiserver/program.ts';
 import type { ProgramIo, ProgramMain } from '../../contracts/programs.ts';
 import type { Actor, Machine } from '../../engine/index.ts';

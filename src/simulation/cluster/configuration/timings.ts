@@ -1,4 +1,4 @@
-import { type TimingField, timingFields, type TimingName } from '../../../protocol/timings.ts';
+import { type TimingField, timingFields, type TimingName } from '../../../protocol/scenarios/timings.ts';
 import { parseGoDuration, quote } from '../../apimachinery/go-format.ts';
 import { notSimulatedNote } from '../../contracts/support.ts';
 import { durationError, type Flags } from './flags.ts';

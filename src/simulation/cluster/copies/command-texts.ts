@@ -1,4 +1,4 @@
-import type { SimulationCommand } from '../../../protocol/commands.ts';
+import type { SimulationCommand } from '../../../protocol/commands/commands.ts';
 
 /** The texts of a command that can contain objects. A request counts as its JSON. */
 export function textsOf(command: SimulationCommand): readonly string[] {

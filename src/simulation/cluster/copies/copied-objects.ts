@@ -1,4 +1,4 @@
-import type { CopySource, SimulationCommand } from '../../../protocol/commands.ts';
+import type { CopySource, SimulationCommand } from '../../../protocol/commands/commands.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { CommitListener, MvccStore } from '../../components/etcd/index.ts';
 import { kinds } from '../../kinds/registry.ts';

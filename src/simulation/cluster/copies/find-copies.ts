@@ -1,4 +1,4 @@
-import type { SimulationCommand } from '../../../protocol/commands.ts';
+import type { SimulationCommand } from '../../../protocol/commands/commands.ts';
 import { parseYaml, valueOf, YamlError, type YamlNode } from '../../../yaml/index.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { mentionsGeneratedField, textsOf } from './command-texts.ts';

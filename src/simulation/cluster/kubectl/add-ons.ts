@@ -1,4 +1,4 @@
-import { enforcesPolicies, type Topology } from '../../../protocol/topology.ts';
+import { enforcesPolicies, type Topology } from '../../../protocol/scenarios/topology.ts';
 import { Client } from '../../client-go/index.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import { createAddOn } from './create-add-on.ts';

@@ -1,4 +1,4 @@
-import type { Topology } from '../../../protocol/topology.ts';
+import type { Topology } from '../../../protocol/scenarios/topology.ts';
 import { readYaml, splitDocuments } from '../../../yaml/index.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Client } from '../../client-go/index.ts';

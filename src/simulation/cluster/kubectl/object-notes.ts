@@ -1,4 +1,4 @@
-import { enforcesPolicies, type Topology } from '../../../protocol/topology.ts';
+import { enforcesPolicies, type Topology } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { kubeglassNote } from '../../contracts/support.ts';
 import { findLaterKind } from '../../kinds/later-kind-names.ts';

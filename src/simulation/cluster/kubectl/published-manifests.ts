@@ -1,4 +1,4 @@
-import { enforcesPolicies, type Topology } from '../../../protocol/topology.ts';
+import { enforcesPolicies, type Topology } from '../../../protocol/scenarios/topology.ts';
 import { metricsApiManifest, metricsServerManifest } from '../../components/metrics-server/deployment.ts';
 import type { Download } from '../../contracts/downloads.ts';
 import type { Process } from '../../engine/index.ts';

@@ -1,5 +1,5 @@
-import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
-import { enforcesPolicies } from '../../../protocol/topology.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/records/fleet.ts';
+import { enforcesPolicies } from '../../../protocol/scenarios/topology.ts';
 import { Actor, Future, type Machine, type Process } from '../../engine/index.ts';
 import { machineFiles } from '../../linux/index.ts';
 import { ImageStore } from '../../userland/build/store.ts';

@@ -1,4 +1,4 @@
-import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/records/fleet.ts';
 import type { Process } from '../../engine/index.ts';
 import { hostAddress } from '../../linux/index.ts';
 import type { Host } from '../assembly/assembly.ts';

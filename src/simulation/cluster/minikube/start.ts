@@ -1,5 +1,5 @@
-import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
-import { enforcesPolicies } from '../../../protocol/topology.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/records/fleet.ts';
+import { enforcesPolicies } from '../../../protocol/scenarios/topology.ts';
 import { kubeglassNote, notSimulatedNote } from '../../contracts/support.ts';
 import type { Process } from '../../engine/index.ts';
 import { applyStoppedAddons, enableAddon, rememberAddons } from './addons.ts';

@@ -1,4 +1,4 @@
-import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/records/fleet.ts';
 import { Client } from '../../client-go/index.ts';
 import { EtcdDisk } from '../../components/etcd/index.ts';
 import type { KubeadmContext, MachineDirectory } from '../../components/kubeadm/index.ts';

@@ -1,4 +1,4 @@
-import type { DetailKeys } from '../../../protocol/fleet.ts';
+import type { DetailKeys } from '../../../protocol/records/fleet.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import type { Packer } from './packer.ts';
 

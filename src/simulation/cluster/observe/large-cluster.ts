@@ -1,4 +1,4 @@
-import type { FleetBlock, DetailKeys } from '../../../protocol/fleet.ts';
+import type { FleetBlock, DetailKeys } from '../../../protocol/records/fleet.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Actor } from '../../engine/index.ts';
 import { DetailFilter } from './detail-filter.ts';

@@ -1,5 +1,5 @@
-import type { FaultType } from '../../../protocol/commands.ts';
-import type { OutputRecord } from '../../../protocol/records.ts';
+import type { FaultType } from '../../../protocol/commands/commands.ts';
+import type { OutputRecord } from '../../../protocol/records/records.ts';
 import type { CommitListener, MvccStore } from '../../components/etcd/index.ts';
 import type { AssembledCluster, ObjectReader } from '../assembly/cluster-parts.ts';
 import type { Supervisor } from '../assembly/supervisor.ts';

@@ -1,5 +1,5 @@
-import { isFleet } from '../../../protocol/fleet.ts';
-import { inspectionOf } from '../../../protocol/records.ts';
+import { isFleet } from '../../../protocol/records/fleet.ts';
+import { inspectionOf } from '../../../protocol/records/records.ts';
 import type {
   Bookmark,
   FleetBlock,
@@ -13,7 +13,7 @@ import type {
   TallyRecord,
   WireChange,
 } from '../../../protocol/index.ts';
-import { trimOutput } from '../../../protocol/records.ts';
+import { trimOutput } from '../../../protocol/records/records.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { EtcdEvent } from '../../contracts/etcd.ts';
 import {

@@ -7,7 +7,7 @@ import {
   type PodFamily,
   podCodes,
   SEATS,
-} from '../../../protocol/fleet.ts';
+} from '../../../protocol/records/fleet.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import { milliValue, value } from '../../apimachinery/quantity.ts';
 import { podRequests } from '../../kinds/core/pod/requests.ts';

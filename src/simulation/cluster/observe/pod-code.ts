@@ -1,4 +1,4 @@
-import { type PodCode, podCodes } from '../../../protocol/fleet.ts';
+import { type PodCode, podCodes } from '../../../protocol/records/fleet.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 
 interface ContainerStatus {

@@ -1,5 +1,5 @@
 import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
-import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
+import { STAND_IN_DIGEST } from '../../../protocol/behaviors/stand-in.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { timeToUs } from '../../apimachinery/time.ts';
 import type { MarkSpan } from '../../engine/index.ts';

@@ -1,5 +1,5 @@
-import type { ManifestProblem } from '../../../protocol/commands.ts';
-import type { Answer } from '../../../protocol/frames.ts';
+import type { ManifestProblem } from '../../../protocol/commands/commands.ts';
+import type { Answer } from '../../../protocol/host/frames.ts';
 import { toYaml } from '../../../yaml/index.ts';
 import { errorText, type FieldError } from '../../apimachinery/field.ts';
 import { apiVersionOf, parseApiVersion } from '../../apimachinery/group.ts';

@@ -1,4 +1,4 @@
-import type { Answer, SchemaField } from '../../../protocol/frames.ts';
+import type { Answer, SchemaField } from '../../../protocol/host/frames.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { parseApiVersion } from '../../apimachinery/group.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';

@@ -1,4 +1,4 @@
-import { controlPlaneMachines, type NodeSpec, type Topology } from '../../../protocol/topology.ts';
+import { controlPlaneMachines, type NodeSpec, type Topology } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { type HostLocal, hostLocalOf } from '../../components/cni/host-local.ts';
 import { RestoredRuntime } from '../../components/containerd/restored.ts';

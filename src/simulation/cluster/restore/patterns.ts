@@ -3,7 +3,7 @@ import {
   type NodeSpec,
   type RunningWorkload,
   type Topology,
-} from '../../../protocol/topology.ts';
+} from '../../../protocol/scenarios/topology.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import { type PodRecord, storeOf } from '../../components/containerd/store.ts';
 import { EtcdDisk, type MvccStore } from '../../components/etcd/index.ts';

@@ -1,4 +1,4 @@
-import type { RunningWorkload } from '../../../protocol/topology.ts';
+import type { RunningWorkload } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { milliValue, value } from '../../apimachinery/quantity.ts';
 

@@ -1,4 +1,4 @@
-import type { NodeSpec, RunningWorkload, Topology } from '../../../protocol/topology.ts';
+import type { NodeSpec, RunningWorkload, Topology } from '../../../protocol/scenarios/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { Client, resources } from '../../client-go/index.ts';
 import { EtcdDisk } from '../../components/etcd/index.ts';

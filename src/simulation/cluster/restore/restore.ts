@@ -1,4 +1,4 @@
-import type { Topology } from '../../../protocol/topology.ts';
+import type { Topology } from '../../../protocol/scenarios/topology.ts';
 import type { Engine } from '../../engine/index.ts';
 import type { Assembly } from '../assembly/assembly.ts';
 import { Backup } from './backup.ts';

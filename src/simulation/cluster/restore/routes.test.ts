@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { freshSession } from '../../../protocol/fresh-session.ts';
-import { workers } from '../../../protocol/topology.ts';
+import { freshSession } from '../../../protocol/sessions/fresh-session.ts';
+import { workers } from '../../../protocol/scenarios/topology.ts';
 import { RunningSession } from '../running-session.ts';
 
 test('a cloud has routes to the nodes of a cluster that was up before, and makes none anew', () => {

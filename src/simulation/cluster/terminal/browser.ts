@@ -1,4 +1,4 @@
-import type { VisitResult } from '../../../protocol/records.ts';
+import type { VisitResult } from '../../../protocol/records/records.ts';
 import type { Actor, Process, Task } from '../../engine/index.ts';
 import { instant, type Tool } from '../../userland/tools/call.ts';
 import type { NetworkIo } from '../../userland/tools/network-io.ts';

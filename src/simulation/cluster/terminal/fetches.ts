@@ -1,12 +1,12 @@
-import type { FetchedCommand, FetchProblem } from '../../../protocol/commands.ts';
+import type { FetchedCommand, FetchProblem } from '../../../protocol/commands/commands.ts';
 import {
   FETCH_TIMEOUT_MS,
   isLoopback,
   MAX_FETCH_BYTES,
   sourceUrlOf,
   TOO_MANY_REQUESTS,
-} from '../../../protocol/fetch.ts';
-import type { Topology } from '../../../protocol/topology.ts';
+} from '../../../protocol/commands/fetch.ts';
+import type { Topology } from '../../../protocol/scenarios/topology.ts';
 import type { Download } from '../../contracts/downloads.ts';
 import { Future, type Process } from '../../engine/index.ts';
 import { isPublicName } from '../../outside/internet/names.ts';

@@ -1,5 +1,5 @@
 import type { FollowedRequest, OutputRecord } from '../../../protocol/index.ts';
-import { isServiceIp } from '../../../protocol/service-ip.ts';
+import { isServiceIp } from '../../../protocol/records/service-ip.ts';
 
 /** What a terminal's record says about a request that one of its commands sent. */
 export const requestNotes = ({

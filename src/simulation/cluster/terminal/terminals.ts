@@ -4,9 +4,9 @@ import type {
   FetchedCommand,
   TerminalCommand,
   WriteFilesCommand,
-} from '../../../protocol/commands.ts';
+} from '../../../protocol/commands/commands.ts';
 import { type FollowedRequest } from '../../../protocol/index.ts';
-import { BROWSER, type OutputRecord, SETUP_TERMINAL } from '../../../protocol/records.ts';
+import { BROWSER, type OutputRecord, SETUP_TERMINAL } from '../../../protocol/records/records.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { packetLogOf } from '../../linux/index.ts';
 import {

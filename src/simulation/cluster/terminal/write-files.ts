@@ -1,4 +1,4 @@
-import type { CommandResult, WriteFilesCommand } from '../../../protocol/commands.ts';
+import type { CommandResult, WriteFilesCommand } from '../../../protocol/commands/commands.ts';
 import { type Home, HOME } from '../../userland/terminal/index.ts';
 
 const SUCCESSES: readonly string[] = ['created', 'overwritten', 'unchanged'];

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type SessionFile, workers } from '../../../protocol/index.ts';
-import { CURRENT_REVISION } from '../../../protocol/revision.ts';
+import { CURRENT_REVISION } from '../../../protocol/sessions/revision.ts';
 import { isMessage } from '../../engine/index.ts';
 import { RunningSession } from '../running-session.ts';
 import type { TraceEvent } from './chrome-trace.ts';

@@ -1,4 +1,4 @@
-import type { SimulationCommand } from '../../../protocol/commands.ts';
+import type { SimulationCommand } from '../../../protocol/commands/commands.ts';
 import type { Engine, Origin, SpanId } from '../../engine/index.ts';
 
 /** Traces the code that is running back to the logged commands that caused it. Doesn't affect the simulation. */

@@ -1,7 +1,7 @@
 // Every cause that the guide can name. In each list, the first row that matches wins, and the last matches whatever is
 // left. The text of a row is under its ID in `text/en.ts`.
 import { SECOND_US } from '../../../../protocol/time.ts';
-import type { ViewName } from '../../../../protocol/views.ts';
+import type { ViewName } from '../../../../protocol/teaching/views.ts';
 import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
 import type { Component } from '../../../../read-cluster/outage.ts';
 import type { NodeSigns } from './node-signs.ts';

@@ -1,6 +1,6 @@
 import type { Mistake } from '../../../../mistakes/model.ts';
 import { withoutLines, wordsOf as mistakeWords } from '../../../../mistakes/words.ts';
-import type { ViewName } from '../../../../protocol/views.ts';
+import type { ViewName } from '../../../../protocol/teaching/views.ts';
 import { nameIn, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { parseSchedulerMessage } from '../../../../read-cluster/scheduler-message.ts';
 import { fillIn, translate, whyText, type Language } from '../../../i18n/index.ts';

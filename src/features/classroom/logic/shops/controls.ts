@@ -1,4 +1,4 @@
-import type { RoundId, ShopPod, ShopSettings } from '../../../../protocol/class-shops.ts';
+import type { RoundId, ShopPod, ShopSettings } from '../../../../protocol/host/class-shops.ts';
 import { POD_CPU, ROUNDS, SHOP_PORT } from './rounds.ts';
 
 export const PROBE = { tcpSocket: { port: SHOP_PORT }, periodSeconds: 3 };

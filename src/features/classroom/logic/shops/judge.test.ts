@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { RoundId, ShopPod, ShopSettings } from '../../../../protocol/class-shops.ts';
+import type { RoundId, ShopPod, ShopSettings } from '../../../../protocol/host/class-shops.ts';
 import { exceededBy } from './controls.ts';
 import { judge } from './judge.ts';
 

@@ -1,5 +1,5 @@
 // Decides how a shop did from its users' requests, and why from its pods.
-import type { RoundId, ShopPod, ShopResult, ShopSetup, ShopsMoment } from '../../../../protocol/class-shops.ts';
+import type { RoundId, ShopPod, ShopResult, ShopSetup, ShopsMoment } from '../../../../protocol/host/class-shops.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { APPS, CPU_MS_PER_REQUEST, JUDGED_SECONDS, PEAK_RATE, ROUNDS } from './rounds.ts';
 

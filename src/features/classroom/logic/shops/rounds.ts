@@ -1,4 +1,4 @@
-import type { RoundId, ShopSettings } from '../../../../protocol/class-shops.ts';
+import type { RoundId, ShopSettings } from '../../../../protocol/host/class-shops.ts';
 
 export const APPS = ['shop', 'cart'] as const;
 export const ROUND_IDS = ['power', 'release', 'load'] as const satisfies readonly RoundId[];

@@ -1,4 +1,4 @@
-import type { RoundId, ShopApp } from '../../../../protocol/class-shops.ts';
+import type { RoundId, ShopApp } from '../../../../protocol/host/class-shops.ts';
 import { PROBE } from './controls.ts';
 import { IMAGES, POD_CPU, ROUNDS, SHOP_PORT } from './rounds.ts';
 

@@ -1,5 +1,5 @@
 import { useTexts } from '../../../../app/i18n/index.ts';
-import type { PollSolution } from '../../../../protocol/class.ts';
+import type { PollSolution } from '../../../../protocol/host/class.ts';
 import { LETTERS, type Question } from './question-link.ts';
 
 interface BallotResultProps {

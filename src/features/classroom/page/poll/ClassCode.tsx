@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button, useKeyBindings } from '../../../../app/ui/index.ts';
-import type { SlideQuestion } from '../../../../protocol/slide-audience.ts';
+import type { SlideQuestion } from '../../../../protocol/teaching/slide-audience.ts';
 import { questionAddress } from './question-link.ts';
 import { LinkProblem } from '../../../share/page/LinkProblem.tsx';
 import { beginPoll, shownPolls } from './poll.ts';

@@ -1,8 +1,8 @@
 // Anonymous polls, which a server without a class counts once the presenter has shown a question's QR code.
 import { keep, kept, type Store } from '../../../../app/state/index.ts';
 import { serverTag } from '../../../../app/ui/server-tags.ts';
-import type { PollSolution } from '../../../../protocol/class.ts';
-import { explanationOf, type SlideQuestion } from '../../../../protocol/slide-audience.ts';
+import type { PollSolution } from '../../../../protocol/host/class.ts';
+import { explanationOf, type SlideQuestion } from '../../../../protocol/teaching/slide-audience.ts';
 import { inlineOf, plainText } from '../../../lesson/logic/index.ts';
 import { pollOf } from '../../../slides/page/votes.ts';
 import { pollIdOf, pollsOf, type SlidePolls } from '../../logic/polls.ts';

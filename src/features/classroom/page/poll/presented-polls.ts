@@ -1,5 +1,5 @@
-import type { PollChange, PollSolution, PollView } from '../../../../protocol/class.ts';
-import type { SlideQuestion } from '../../../../protocol/slide-audience.ts';
+import type { PollChange, PollSolution, PollView } from '../../../../protocol/host/class.ts';
+import type { SlideQuestion } from '../../../../protocol/teaching/slide-audience.ts';
 import { pollOf, reportPoll } from '../../../slides/page/votes.ts';
 import type { SlidePolls } from '../../logic/polls.ts';
 import type { ServerRequest } from '../server-request.ts';

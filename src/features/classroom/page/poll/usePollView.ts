@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { PollView } from '../../../../protocol/class.ts';
+import type { PollView } from '../../../../protocol/host/class.ts';
 import { askServer } from '../server-request.ts';
 
 const REPEAT_MS = 2_000;

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { ShopPod, ShopsView } from '../../../../protocol/class-shops.ts';
+import type { ShopPod, ShopsView } from '../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { POD_CPU } from '../../logic/shops/rounds.ts';
 import './placement.css';

@@ -1,4 +1,4 @@
-import type { ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
+import type { ShopsMoment, ShopsView } from '../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { JUDGED_SECONDS, ROUNDS } from '../../logic/shops/rounds.ts';

@@ -1,4 +1,4 @@
-import type { ShopsView } from '../../../../protocol/class-shops.ts';
+import type { ShopsView } from '../../../../protocol/host/class-shops.ts';
 import type { ClassView } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { navigate, store } from '../../../../app/state/index.ts';

@@ -1,6 +1,6 @@
 // What the teacher's and the students' pages both show.
 import { useStore } from 'zustand';
-import type { ShopEntry, ShopsView } from '../../../../protocol/class-shops.ts';
+import type { ShopEntry, ShopsView } from '../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { StatusDot } from '../../../../app/ui/index.ts';

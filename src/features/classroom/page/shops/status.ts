@@ -1,4 +1,10 @@
-import type { ShopEntry, ShopHealth, ShopResult, ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
+import type {
+  ShopEntry,
+  ShopHealth,
+  ShopResult,
+  ShopsMoment,
+  ShopsView,
+} from '../../../../protocol/host/class-shops.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { ROUNDS } from '../../logic/shops/rounds.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
+import type { ShopsMoment, ShopsView } from '../../../../protocol/host/class-shops.ts';
 import { store } from '../../../../app/state/index.ts';
 import { askServer } from '../server-request.ts';
 

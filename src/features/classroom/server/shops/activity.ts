@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import type { RoundId, ShopEntry, ShopsMoment, ShopsView } from '../../../../protocol/class-shops.ts';
-import type { ApplyCommand, TrafficCommand } from '../../../../protocol/commands.ts';
+import type { RoundId, ShopEntry, ShopsMoment, ShopsView } from '../../../../protocol/host/class-shops.ts';
+import type { ApplyCommand, TrafficCommand } from '../../../../protocol/commands/commands.ts';
 import type { ServerHost } from '../../../../hosts/node/server-host.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { linesFor } from '../../logic/shops/controls.ts';

@@ -1,8 +1,8 @@
 // The activity's cluster, and the commands that the server runs in it.
-import type { RoundId } from '../../../../protocol/class-shops.ts';
+import type { RoundId } from '../../../../protocol/host/class-shops.ts';
 import { freshSession, type LoggedCommand, type SessionFile, type SimulationCommand } from '../../../../protocol/index.ts';
-import type { ApplyCommand, TrafficCommand } from '../../../../protocol/commands.ts';
-import { emptyCluster } from '../../../../protocol/topology.ts';
+import type { ApplyCommand, TrafficCommand } from '../../../../protocol/commands/commands.ts';
+import { emptyCluster } from '../../../../protocol/scenarios/topology.ts';
 import { STUDENT_LABEL, STUDENT_PREFIX } from '../../../../simulation/cluster/api.ts';
 import { CPU_MS_PER_REQUEST, IMAGES, PEAK_RATE, ROUNDS, SHOP_PORT } from '../../logic/shops/rounds.ts';
 import { CART_PORT } from '../../logic/shops/shop-manifest.ts';

@@ -1,5 +1,5 @@
 // The shops of a rehearsal. Only their answers are scripted: the cluster decides what becomes of them.
-import type { RoundId, ShopSettings } from '../../../../protocol/class-shops.ts';
+import type { RoundId, ShopSettings } from '../../../../protocol/host/class-shops.ts';
 
 export const COMPUTER_PLAYERS = Array.from({ length: 30 }, (_, index) => ({
   id: `computer-${index + 1}`,

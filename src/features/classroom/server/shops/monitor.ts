@@ -1,4 +1,4 @@
-import type { RequestCounts, ShopHealth, ShopsMoment } from '../../../../protocol/class-shops.ts';
+import type { RequestCounts, ShopHealth, ShopsMoment } from '../../../../protocol/host/class-shops.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { APPS } from '../../logic/shops/rounds.ts';
 import type { ShopReader } from './read-shops.ts';

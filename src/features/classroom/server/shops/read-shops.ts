@@ -5,7 +5,7 @@ import type {
   ShopNode,
   ShopPod,
   ShopSetup,
-} from '../../../../protocol/class-shops.ts';
+} from '../../../../protocol/host/class-shops.ts';
 import type { TrafficInspection, TrafficOutcome } from '../../../../protocol/index.ts';
 import type { Cluster } from '../../../../simulation/cluster/cluster.ts';
 import {

@@ -1,4 +1,4 @@
-import type { RequestCounts, RoundId, ShopResult, ShopSetup, ShopsMoment, ShopsTry } from '../../../../protocol/class-shops.ts';
+import type { RequestCounts, RoundId, ShopResult, ShopSetup, ShopsMoment, ShopsTry } from '../../../../protocol/host/class-shops.ts';
 import type { SessionFile } from '../../../../protocol/index.ts';
 import type { Speed } from '../../../../hosts/node/options.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';

@@ -1,7 +1,7 @@
 import { type Context, Hono } from 'hono';
 import * as z from 'zod/mini';
-import type { ShopsView } from '../../../../protocol/class-shops.ts';
-import { take } from '../../../../protocol/schema.ts';
+import type { ShopsView } from '../../../../protocol/host/class-shops.ts';
+import { take } from '../../../../protocol/validation/schema.ts';
 import { problemText } from '../../../../hosts/node/scenario.ts';
 import { ROUND_IDS } from '../../logic/shops/rounds.ts';
 import { type Env, senderOf } from '../member.ts';

@@ -1,5 +1,5 @@
 import { isSimilar } from '../../../../mistakes/names.ts';
-import { parseCallAddress } from '../../../../protocol/call-address.ts';
+import { parseCallAddress } from '../../../../protocol/behaviors/call-address.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import type { Inventory } from '../objects.ts';
 import { hostsIn, isClearlyHost, mayBeCalled, portSettingFor, serviceAt } from '../../../../mistakes/spec/hosts.ts';

@@ -1,7 +1,7 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import { Cluster, type ClusterSource, failuresIn, resourceOf, withFailures } from '../../../../mistakes/cluster.ts';
 import { limitBehind, type ReadData, type Symptom } from '../../../../read-cluster/import-limit.ts';
-import { applyChange, emptyTables } from '../../../../protocol/diff.ts';
+import { applyChange, emptyTables } from '../../../../protocol/records/diff.ts';
 import type { ContainerReading, Reading, TrafficInspection } from '../../../../protocol/index.ts';
 import { type ContainerSigns, type NotReady, whyNotReady } from '../../../../read-cluster/not-ready.ts';
 import { HeadlessCluster, isPodReady, type PodObject } from '../../../../session/index.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { threeTier } from '../../../../../tests/harness/three-tier.ts';
-import type { Behavior } from '../../../../protocol/behavior.ts';
+import type { Behavior } from '../../../../protocol/behaviors/behavior.ts';
 import '../../../../session/preload.ts';
 import { type ImportPlan, planImport } from '../plan.ts';
 import { standInReason } from './images.ts';
-import { callsOf } from '../../../../protocol/behavior-fields.ts';
+import { callsOf } from '../../../../protocol/behaviors/behavior-fields.ts';
 
 const plan = (text: string, runsApp = true): ImportPlan =>
   planImport([{ path: 'a.yaml', text }], { runsApp, asWritten: true }) as ImportPlan;

@@ -1,9 +1,9 @@
 import { Cluster } from '../../../../mistakes/cluster.ts';
 import { type Mistake, placeOf } from '../../../../mistakes/model.ts';
 import { addresses } from '../../../../mistakes/rules/addresses.ts';
-import type { SimulationCommand } from '../../../../protocol/commands.ts';
-import type { SessionFile } from '../../../../protocol/session-file.ts';
-import type { Topology } from '../../../../protocol/topology.ts';
+import type { SimulationCommand } from '../../../../protocol/commands/commands.ts';
+import type { SessionFile } from '../../../../protocol/sessions/session-file.ts';
+import type { Topology } from '../../../../protocol/scenarios/topology.ts';
 import { type Inventory, podSpecOf } from '../objects.ts';
 import type { AppSummary, Entrance } from '../types.ts';
 import type { Controllers } from './controllers.ts';

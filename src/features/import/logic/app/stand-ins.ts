@@ -1,6 +1,6 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
-import { type Behavior, behavior as schema } from '../../../../protocol/behavior.ts';
-import { MAX_CALLS } from '../../../../protocol/stand-in.ts';
+import { type Behavior, behavior as schema } from '../../../../protocol/behaviors/behavior.ts';
+import { MAX_CALLS } from '../../../../protocol/behaviors/stand-in.ts';
 import { isKind } from '../../../../simulation/cluster/commands/import-objects.ts';
 import { repositoryOf } from '../../../../simulation/userland/images/contents.ts';
 import { containersOf, type Inventory } from '../objects.ts';

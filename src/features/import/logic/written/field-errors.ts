@@ -1,5 +1,5 @@
 // The API server reports only the first value of a wrong type, and without its indexes. This finds each one's place.
-import { nearest } from '../../../../protocol/nearest.ts';
+import { nearest } from '../../../../protocol/validation/nearest.ts';
 import { isMap } from '../../../../simulation/apimachinery/managed-fields/merge-type.ts';
 import { strictDecode } from '../../../../simulation/kinds/schema/decode.ts';
 import { isScalarOk } from '../../../../simulation/kinds/schema/scalar.ts';

@@ -1,4 +1,4 @@
-import { editDistance } from '../../../../protocol/nearest.ts';
+import { editDistance } from '../../../../protocol/validation/nearest.ts';
 import { isOfficial, officialImages } from '../../../../simulation/outside/registry/official.ts';
 import { standInReason } from '../app/images.ts';
 

@@ -13,7 +13,7 @@ import {
   valueAt,
 } from '../../../../mistakes/sides.ts';
 import { podSpecPath } from '../../../../mistakes/spec/references.ts';
-import { nearest } from '../../../../protocol/nearest.ts';
+import { nearest } from '../../../../protocol/validation/nearest.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { stepsOf } from '../../../../yaml/index.ts';
 import { variantOf } from '../check/file-mistakes.ts';

@@ -1,5 +1,5 @@
 import { listOf } from '../../../../mistakes/routes.ts';
-import { nearest } from '../../../../protocol/nearest.ts';
+import { nearest } from '../../../../protocol/validation/nearest.ts';
 import { apiVersionOf, parseApiVersion } from '../../../../simulation/apimachinery/group.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { builtInKind } from '../../../../simulation/cluster/commands/import-objects.ts';

@@ -3,7 +3,7 @@ import type { Mistake } from '../../../../mistakes/model.ts';
 import { isMisspelling, isSimilar } from '../../../../mistakes/names.ts';
 import { misnamedObjects } from '../../../../mistakes/rules/references.ts';
 import { change, inPod } from '../../../../mistakes/sides.ts';
-import { MAX_COMMAND_LENGTH } from '../../../../protocol/excess.ts';
+import { MAX_COMMAND_LENGTH } from '../../../../protocol/sessions/excess.ts';
 import { compareStrings } from '../../../../simulation/apimachinery/equality.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { builtInKind, isKind, keyOf, nameOf } from '../../../../simulation/cluster/commands/import-objects.ts';

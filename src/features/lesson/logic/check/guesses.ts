@@ -5,7 +5,7 @@ import { stepsOf } from '../../../../yaml/index.ts';
 import { findObjects, resourceOf } from '../conditions/objects.ts';
 import type { Lesson } from '../lesson.ts';
 import { findingAt, say, withGuess, type Finding } from '../review/finding.ts';
-import { nearest } from '../../../../protocol/nearest.ts';
+import { nearest } from '../../../../protocol/validation/nearest.ts';
 import type { Query } from '../schema.ts';
 
 /** The Gateway API is installed by `gateway: true`, so its kinds aren't in a lesson's manifests. */

@@ -6,7 +6,7 @@ import { stepsOf } from '../../../../yaml/index.ts';
 import { describeAction, SETUP_TERMINAL } from '../actions.ts';
 import type { Lesson } from '../lesson.ts';
 import { findingAt, say, warning, withGuess, type Finding } from '../review/finding.ts';
-import { nearest } from '../../../../protocol/nearest.ts';
+import { nearest } from '../../../../protocol/validation/nearest.ts';
 import type { Learner } from './learner.ts';
 
 /** The known kind or field that an error of kubectl is probably about. */

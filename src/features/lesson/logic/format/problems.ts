@@ -1,5 +1,5 @@
 import type { Refusal } from '../../../../protocol/index.ts';
-import { refusalText } from '../../../../protocol/refusal-text.ts';
+import { refusalText } from '../../../../protocol/validation/refusal-text.ts';
 
 /** The largest text of a lesson file, in bytes of UTF-8. */
 export const MAX_LESSON_BYTES = 256 * 1_024;

@@ -1,6 +1,6 @@
 import { splitDocuments, tryYaml } from '../../../../yaml/index.ts';
 import { parseScenario } from '../../../../protocol/index.ts';
-import { isStageSubject } from '../../../../protocol/stage-subjects.ts';
+import { isStageSubject } from '../../../../protocol/teaching/stage-names.ts';
 import { parseTemplate } from '../../../../simulation/apimachinery/jsonpath/parse.ts';
 import { isSelectorError, parseSelector } from '../../../../simulation/apimachinery/label-selector-parser.ts';
 import { celMistake } from '../conditions/cel.ts';

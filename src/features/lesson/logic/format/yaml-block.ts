@@ -1,7 +1,7 @@
 import { CORE_SCHEMA, load, YAMLException } from 'js-yaml';
 import type * as z from 'zod/mini';
 import type { Refusal } from '../../../../protocol/index.ts';
-import { take, type Taken } from '../../../../protocol/schema.ts';
+import { take, type Taken } from '../../../../protocol/validation/schema.ts';
 import { parseYaml, positionAt, rangeOf, stepsOf, YamlError } from '../../../../yaml/index.ts';
 import type { Problem } from './problems.ts';
 

@@ -1,6 +1,6 @@
 // Names the first mistake in a manifest. It tries likely corrections, and reports the one that the schema accepts.
 import { lineStart, positionAt, type Range } from '../../../../yaml/index.ts';
-import { nearest } from '../../../../protocol/nearest.ts';
+import { nearest } from '../../../../protocol/validation/nearest.ts';
 import { editedLines } from './edited-lines.ts';
 import { keysIn, type FieldPath, type FieldsAt, type Flaw, type Key } from './field-check.ts';
 

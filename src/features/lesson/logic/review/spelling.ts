@@ -1,9 +1,9 @@
-import { stageNames } from '../../../../protocol/stage-subjects.ts';
+import { stageNames } from '../../../../protocol/teaching/stage-names.ts';
 import { stepsOf } from '../../../../yaml/index.ts';
 import type { Problem } from '../format/problems.ts';
 import { stepBlock } from '../schema.ts';
 import { findingAt, say, withGuess, type Finding, type Wording } from './finding.ts';
-import { nearest } from '../../../../protocol/nearest.ts';
+import { nearest } from '../../../../protocol/validation/nearest.ts';
 
 const FENCE_OPTIONS = ['run', 'run fails', 'apply', 'edit', 'step'];
 /** Fields that are often left at the start of a line, although they belong to an item of a list. */

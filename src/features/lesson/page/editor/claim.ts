@@ -1,6 +1,6 @@
 import type { FileSource } from '../../../../app/ui/dropped-files.ts';
-import { encodingOf } from '../../../../protocol/encoding.ts';
-import { isLessonText } from '../../../../protocol/lesson-text.ts';
+import { encodingOf } from '../../../../protocol/text/encoding.ts';
+import { isLessonText } from '../../../../protocol/teaching/lesson-text.ts';
 import { IMAGE_FILE } from '../../logic/format/images.ts';
 import { openLessonFiles } from './pick.ts';
 

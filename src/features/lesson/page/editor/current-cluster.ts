@@ -1,6 +1,6 @@
 import { dump } from 'js-yaml';
 import { MAX_LESSON_BYTES } from '../../logic/format/problems.ts';
-import { parseCommand } from '../../../../protocol/commands.ts';
+import { parseCommand } from '../../../../protocol/commands/commands.ts';
 import { scenarioOf, type SessionFile } from '../../../../protocol/index.ts';
 import { isPageTerminal, TERMINAL, viewUs, type Store } from '../../../../app/state/index.ts';
 import { manifestsOf } from '../../../../app/export/manifests.ts';

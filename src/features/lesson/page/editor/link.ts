@@ -1,5 +1,5 @@
 import { MAX_FILE_BYTES, splitImages } from '../../logic/format/images.ts';
-import { packText, unpackText } from '../../../../protocol/packed-text.ts';
+import { packText, unpackText } from '../../../../protocol/text/packed-text.ts';
 import type { LessonFiles } from './drafts.ts';
 
 const PREFIX = '#md=';

@@ -1,6 +1,6 @@
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import type { Inline } from '../../../../protocol/rich-text.ts';
+import type { Inline } from '../../../../protocol/text/rich-text.ts';
 import type { TestFailure } from '../../logic/task-tests/result.ts';
 import type { LoadedLesson } from '../course/load.ts';
 import type { Player } from '../player.ts';

@@ -1,4 +1,4 @@
-import type { Inline, Span } from '../../../../protocol/rich-text.ts';
+import type { Inline, Span } from '../../../../protocol/text/rich-text.ts';
 import { translate, type Language } from '../../../../app/i18n/index.ts';
 import { sourceOf } from '../../logic/conditions/query.ts';
 import type { Test, TestStep } from '../../logic/schema.ts';

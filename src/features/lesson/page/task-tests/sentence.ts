@@ -1,5 +1,5 @@
 import type { Translate as TranslateOf } from '../../../../app/i18n/index.ts';
-import type { Inline } from '../../../../protocol/rich-text.ts';
+import type { Inline } from '../../../../protocol/text/rich-text.ts';
 import type { Difference } from '../../logic/conditions/near-miss.ts';
 
 /** What a failed condition or command found, in plain words. Code is between backticks. */

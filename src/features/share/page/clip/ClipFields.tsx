@@ -3,7 +3,7 @@ import { exportFile } from '../../../../app/export/exports.ts';
 import { lastAction } from '../../../../app/state/queries/actions.ts';
 import { formatVirtual, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { pageState, store, viewUs, wordsOf, type StoryRef } from '../../../../app/state/index.ts';
-import type { ViewName } from '../../../../protocol/views.ts';
+import type { ViewName } from '../../../../protocol/teaching/views.ts';
 import { ViewOption } from '../ViewOption.tsx';
 import { Button } from '../../../../app/ui/index.ts';
 import { defaultRange, parseRange, type RangeError, type TimeRange } from './range.ts';

@@ -1,4 +1,4 @@
-import type { ViewName } from '../../../../protocol/views.ts';
+import type { ViewName } from '../../../../protocol/teaching/views.ts';
 import { captionOf } from '../../../../app/guide/status/caption.ts';
 import { sceneOf, textOf } from '../../../story/page/build.ts';
 import { loadStory } from '../../../story/page/load.ts';

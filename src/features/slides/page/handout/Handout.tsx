@@ -1,4 +1,4 @@
-import { audienceSlide } from '../../../../protocol/slide-audience.ts';
+import { audienceSlide } from '../../../../protocol/teaching/slide-audience.ts';
 import type { OwnBookmark } from '../../../../protocol/index.ts';
 import { BlockView } from '../../../../app/guide/document/Blocks.tsx';
 import type { Block } from '../../../../app/guide/document/model.ts';

@@ -1,5 +1,5 @@
 // What a presenter can do on the current slide. The bar, its keys and the notes window share this.
-import { viewOfScene } from '../../../../protocol/stage-subjects.ts';
+import { viewOfScene } from '../../../../protocol/teaching/stage-names.ts';
 import { isPast, type Store } from '../../../../app/state/index.ts';
 import { playerOf } from '../deck-player.ts';
 import { previousMomentUs } from '../slide-context.ts';

@@ -1,4 +1,4 @@
-import { audienceSlide, explanationOf } from '../../../../protocol/slide-audience.ts';
+import { audienceSlide, explanationOf } from '../../../../protocol/teaching/slide-audience.ts';
 import { letterOf } from '../../../../app/guide/document/model.ts';
 import { translate } from '../../../../app/i18n/index.ts';
 import type { Store } from '../../../../app/state/index.ts';

@@ -1,5 +1,5 @@
 import type { MarkRecord } from '../../../../protocol/index.ts';
-import { isAnswerHidden } from '../../../../protocol/slide-audience.ts';
+import { isAnswerHidden } from '../../../../protocol/teaching/slide-audience.ts';
 import { translate, whyText } from '../../../../app/i18n/index.ts';
 import { store, isNews, isPast, viewUs } from '../../../../app/state/index.ts';
 import { channelOf, type Happening, type NotesWord, type StageWord } from './channel.ts';

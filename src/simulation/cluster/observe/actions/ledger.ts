@@ -6,7 +6,7 @@ import type {
   LoadReading,
   MessageRecord,
 } from '../../../../protocol/index.ts';
-import { isFleet } from '../../../../protocol/fleet.ts';
+import { isFleet } from '../../../../protocol/records/fleet.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isMessage, type SpanId } from '../../../engine/index.ts';
 import type { ObservedCluster } from '../observed-cluster.ts';

@@ -1,4 +1,4 @@
-import { isPod, MAX_DETAILED_PODS, type Cargo, type TripRecord } from '../../../../protocol/trips.ts';
+import { isPod, MAX_DETAILED_PODS, type Cargo, type TripRecord } from '../../../../protocol/records/trips.ts';
 import type { ApiRequest } from '../../../apimachinery/request.ts';
 import { isMessage, type MarkSpan, type MessageSpan, type Span } from '../../../engine/index.ts';
 import { isUp } from '../actions/components.ts';

@@ -1,4 +1,4 @@
-import type { ShopEntry, ShopSettings, ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopEntry, ShopSettings, ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Button } from '../../../../../app/ui/index.ts';
 import { usageOf } from '../../../logic/shops/controls.ts';

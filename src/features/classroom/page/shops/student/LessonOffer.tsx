@@ -1,4 +1,4 @@
-import type { RoundId, ShopReason } from '../../../../../protocol/class-shops.ts';
+import type { RoundId, ShopReason } from '../../../../../protocol/host/class-shops.ts';
 import { courses } from '../../../../../app/guide/status/challenge.ts';
 import { useLanguage, useTexts } from '../../../../../app/i18n/index.ts';
 import { Button } from '../../../../../app/ui/index.ts';

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import type { ShopEntry, ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopEntry, ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Button } from '../../../../../app/ui/index.ts';
 import { ROUNDS } from '../../../logic/shops/rounds.ts';

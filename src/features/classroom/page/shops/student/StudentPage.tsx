@@ -1,5 +1,5 @@
 import { LanguageButton } from '../../../../../app/shell/LanguageButton.tsx';
-import type { ShopEntry, ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopEntry, ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import type { Student } from '../../../../../protocol/index.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { MAX_SHOPS } from '../../../logic/shops/rounds.ts';

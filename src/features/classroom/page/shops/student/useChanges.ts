@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { ShopEntry, ShopSettings, ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopEntry, ShopSettings, ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import type { SimulationCommand } from '../../../../../protocol/index.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { store } from '../../../../../app/state/index.ts';

@@ -1,5 +1,5 @@
 import { type PointerEvent, useState } from 'react';
-import type { ShopNode, ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopNode, ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Button } from '../../../../../app/ui/index.ts';
 import { Happening } from '../parts.tsx';

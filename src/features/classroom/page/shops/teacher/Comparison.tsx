@@ -1,4 +1,4 @@
-import type { ShopEntry, ShopSettings, ShopsMoment, ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopEntry, ShopSettings, ShopsMoment, ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Select } from '../../../../../app/ui/index.ts';
 import { APPS, ROUNDS } from '../../../logic/shops/rounds.ts';

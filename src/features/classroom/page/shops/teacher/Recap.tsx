@@ -1,4 +1,4 @@
-import type { ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Dialog } from '../../../../../app/ui/Dialog.tsx';
 import { ROUND_IDS } from '../../../logic/shops/rounds.ts';

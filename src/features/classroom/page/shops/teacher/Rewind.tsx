@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Button, Slider } from '../../../../../app/ui/index.ts';
 import { elapsedSeconds } from '../status.ts';

@@ -1,4 +1,4 @@
-import type { ShopEntry, ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopEntry, ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { useNames, useWallOrder } from '../../wall/names.tsx';
 import { Tile, Wall } from '../../wall/Wall.tsx';

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { LanguageButton } from '../../../../../app/shell/LanguageButton.tsx';
-import type { RoundId, ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { RoundId, ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Button, Menu, type MenuItem } from '../../../../../app/ui/index.ts';
 import { ROUND_IDS } from '../../../logic/shops/rounds.ts';

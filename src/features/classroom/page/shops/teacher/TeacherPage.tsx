@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ShopsView } from '../../../../../protocol/class-shops.ts';
+import type { ShopsView } from '../../../../../protocol/host/class-shops.ts';
 import { useTexts } from '../../../../../app/i18n/index.ts';
 import { Button } from '../../../../../app/ui/index.ts';
 import { JoinCode } from '../../JoinCode.tsx';
