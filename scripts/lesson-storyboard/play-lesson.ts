@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { isTask, type Lesson, type LessonLanguage, type Step } from '../../src/features/lesson/logic/lesson.ts';
 import { fillAll } from '../../src/features/lesson/logic/values.ts';
-import type { LessonPlace } from '../../src/features/lesson/page/place.ts';
+import type { LessonPlace } from '../../src/features/lesson/page/progress/place.ts';
 import { goal as englishGoal } from '../../src/features/lesson/text/en/goal.ts';
 import { lesson as english } from '../../src/features/lesson/text/en/lesson.ts';
 import { goal as koreanGoal } from '../../src/features/lesson/text/ko/goal.ts';

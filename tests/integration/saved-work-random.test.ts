@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { leaveActivity, stayInCluster } from '../../src/app/state/activities/activity-switch.ts';
-import { readProgress, SavedProgress } from '../../src/features/lesson/page/progress.ts';
+import { readProgress, SavedProgress } from '../../src/features/lesson/page/progress/progress.ts';
 import { Session } from '../../src/app/state/session/index.ts';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { Draft } from '../../src/app/state/storage/draft.ts';

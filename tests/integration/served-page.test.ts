@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } fro
 import { applyRole } from '../../src/features/classroom/page/membership.ts';
 import { publishSlides } from '../../src/features/classroom/page/publish.ts';
 import { leaveActivity } from '../../src/app/state/activities/activity-switch.ts';
-import { Player } from '../../src/features/lesson/page/player.ts';
+import { Player } from '../../src/features/lesson/page/player/player.ts';
 import { type Connect, memorySessions } from '../../src/app/state/session/index.ts';
 import { Store } from '../../src/app/state/index.ts';
 import { markLent, textOf } from '../../src/features/classroom/page/served-deck.ts';

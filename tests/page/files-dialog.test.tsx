@@ -9,7 +9,7 @@ import { useFileDrop } from '../../src/app/shell/useFileDrop.ts';
 import { FilesDialog } from '../../src/app/shell/files/FilesDialog.tsx';
 import { ownFiles } from '../../src/features/import/page/editor/files.ts';
 import { yamlPanel } from '../../src/features/import/page/open.ts';
-import { enterLesson } from '../../src/features/lesson/page/activity.ts';
+import { enterLesson } from '../../src/features/lesson/page/open/activity.ts';
 import { terminalDialogTexts } from '../../src/app/i18n/index.ts';
 import { usePageDrop } from '../../src/app/shell/files/usePageDrop.ts';
 

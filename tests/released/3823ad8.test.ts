@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { loadTexts } from '../../src/app/i18n/index.ts';
 import { divergenceText } from '../../src/app/shell/divergence-text.ts';
 import { questionIn } from '../../src/features/classroom/page/poll/question-link.ts';
-import { readProgress } from '../../src/features/lesson/page/progress.ts';
+import { readProgress } from '../../src/features/lesson/page/progress/progress.ts';
 import { arrive, sessionOf } from '../../src/app/shell/links/sessions.ts';
 import { linkOptionsIn } from '../../src/app/shell/links/link-options.ts';
 import { askedBy } from '../../src/app/state/session/link-request.ts';

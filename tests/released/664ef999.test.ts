@@ -10,7 +10,7 @@ import { loadLesson } from '../../src/features/lesson/page/course/load.ts';
 import type { LessonFiles } from '../../src/features/lesson/page/editor/drafts.ts';
 import { filesInLink } from '../../src/features/lesson/page/editor/link.ts';
 import { attemptAt } from '../../src/features/lesson/page/graded/stored-attempt.ts';
-import { unfinishedAt } from '../../src/features/lesson/page/stored-unfinished.ts';
+import { unfinishedAt } from '../../src/features/lesson/page/progress/stored-unfinished.ts';
 import { scenarioFrom } from '../../src/hosts/node/scenario.ts';
 import { parseSessionFile, type SessionFile } from '../../src/protocol/index.ts';
 import { addStartupWrites } from '../harness/extra-writes.ts';

@@ -5,7 +5,7 @@ import { TaskCluster } from '../../src/features/lesson/logic/graded/task-cluster
 import { lessonFor } from '../../src/features/lesson/logic/student.ts';
 import { loadLesson } from '../../src/features/lesson/page/course/load.ts';
 import type { Attempt } from '../../src/features/lesson/page/graded/stored-attempt.ts';
-import { readProgress } from '../../src/features/lesson/page/progress.ts';
+import { readProgress } from '../../src/features/lesson/page/progress/progress.ts';
 import { parseSessionFile, type SessionFile } from '../../src/protocol/index.ts';
 import { addStartupWrites } from '../harness/extra-writes.ts';
 import { builtInLesson } from '../harness/lessons.ts';

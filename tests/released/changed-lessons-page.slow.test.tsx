@@ -1,12 +1,12 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { beforeEach, expect, test } from 'vitest';
 import { navigate, store } from '../../src/app/state/index.ts';
-import { activePlayer } from '../../src/features/lesson/page/active-player.ts';
+import { activePlayer } from '../../src/features/lesson/page/player/active-player.ts';
 import { loadLesson } from '../../src/features/lesson/page/course/load.ts';
 import { replacedSteps } from '../../src/features/lesson/page/course/released-steps.ts';
-import { saveProgress } from '../../src/features/lesson/page/progress.ts';
+import { saveProgress } from '../../src/features/lesson/page/progress/progress.ts';
 import { loadQuestions } from '../../src/features/lesson/page/review/missed.ts';
-import { unfinishedAt } from '../../src/features/lesson/page/stored-unfinished.ts';
+import { unfinishedAt } from '../../src/features/lesson/page/progress/stored-unfinished.ts';
 import { updatePlace } from '../../src/features/lesson/page/updated/index.ts';
 import { lessonShows, says } from '../../src/features/lesson/tests/lesson-page.ts';
 import { openApp } from '../harness/app.tsx';

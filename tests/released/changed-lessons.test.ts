@@ -4,7 +4,7 @@ import { graded } from '../../src/features/homework/tests/student.ts';
 import { catalog } from '../../src/features/lesson/page/course/catalog.ts';
 import { earlierSource } from '../../src/features/lesson/page/course/earlier-lessons.ts';
 import { releasedLesson } from '../../src/features/lesson/page/course/released-places.ts';
-import { placeOf, readPlace } from '../../src/features/lesson/page/place.ts';
+import { placeOf, readPlace } from '../../src/features/lesson/page/progress/place.ts';
 import { movedPlace } from '../../src/features/lesson/page/updated/moved-place.ts';
 import '../../src/session/preload.ts';
 import { builtInLesson, lessonFrom, webLesson } from '../harness/lessons.ts';

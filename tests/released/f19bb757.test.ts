@@ -8,7 +8,7 @@ import { runLessonCommand } from '../../src/features/lesson/command/lesson.comma
 import type { Lesson } from '../../src/features/lesson/logic/lesson.ts';
 import { catalog } from '../../src/features/lesson/page/course/catalog.ts';
 import { filesInLink } from '../../src/features/lesson/page/editor/link.ts';
-import { readProgress } from '../../src/features/lesson/page/progress.ts';
+import { readProgress } from '../../src/features/lesson/page/progress/progress.ts';
 import { slidesInFile } from '../../src/features/slides/logic/read.ts';
 import { parseSessionFile, type SessionFile } from '../../src/protocol/index.ts';
 import { lessonFrom } from '../harness/lessons.ts';

@@ -3,14 +3,14 @@ import type { Feature } from '../../app/feature-api/feature.ts';
 import { hasLesson, pageState, store, useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { OWN_LESSON } from '../../app/state/session/link-request.ts';
-import { activePlayer } from './page/active-player.ts';
+import { activePlayer } from './page/player/active-player.ts';
 import { withGradedText } from './page/graded/entry.ts';
 import { shownRun } from './page/graded/shown.ts';
-import { lastLesson } from './page/last-open.ts';
+import { lastLesson } from './page/open/last-open.ts';
 import { lessonMenus } from './page/menus.ts';
-import { lessonParts } from './page/place-parts.ts';
-import { useLessonStartup } from './page/useLessonStartup.ts';
-import { OpenLesson } from './page/view.tsx';
+import { lessonParts } from './page/open/place-parts.ts';
+import { useLessonStartup } from './page/open/useLessonStartup.ts';
+import { OpenLesson } from './page/guide/view.tsx';
 import { curriculumTexts, editorTexts, texts } from './text/index.ts';
 
 declare module '../../app/state/navigation/page-state.ts' {
@@ -71,16 +71,20 @@ export const lessonFeature: Feature = {
   palette: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonChoices)),
   course: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonCourse)),
   describeSession: lazyModule(() => import('./page/listings.ts').then((module) => module.describeLesson)),
-  mergeWork: lazyModule(() => import('./page/merge-work.ts').then((module) => module.mergeWork)),
+  mergeWork: lazyModule(() => import('./page/progress/merge-work.ts').then((module) => module.mergeWork)),
   describeWork: lazyModule(
-    () => import('./page/describe-work.ts').then((module) => module.describeWork),
+    () => import('./page/progress/describe-work.ts').then((module) => module.describeWork),
     withGradedText,
   ),
   lastOpen: lastLesson,
   placeParts: lessonParts,
   links: {
     matches: ({ opens }) => /^#(lesson|exam|curriculum)=/.test(opens) || OWN_LESSON.test(opens),
-    sessionOf: lazyAction(() => import('./page/link.ts').then((module) => module.lessonSession), { skipsText: true }),
-    arrive: lazyAction(() => import('./page/link.ts').then((module) => module.startLinkedLesson), { skipsText: true }),
+    sessionOf: lazyAction(() => import('./page/open/link.ts').then((module) => module.lessonSession), {
+      skipsText: true,
+    }),
+    arrive: lazyAction(() => import('./page/open/link.ts').then((module) => module.startLinkedLesson), {
+      skipsText: true,
+    }),
   },
 };

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Player } from '../../lesson/page/player.ts';
+import { Player } from '../../lesson/page/player/player.ts';
 import { handInOf } from '../logic/hand-in.ts';
 import { lessonFor } from '../../lesson/logic/student.ts';
 import { fakeStorage } from '../../../../tests/harness/fake-browser.ts';

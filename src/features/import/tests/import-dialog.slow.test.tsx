@@ -11,13 +11,13 @@ import { contributions } from '../../../app/feature-api/index.ts';
 import { navigate, pageState } from '../../../app/state/index.ts';
 import { useFileDrop } from '../../../app/shell/useFileDrop.ts';
 import { usePageDrop } from '../../../app/shell/files/usePageDrop.ts';
-import { useLessonInput } from '../../lesson/page/useLessonInput.ts';
+import { useLessonInput } from '../../lesson/page/open/useLessonInput.ts';
 import { runner } from '../page/editor/run.ts';
 import { ImportDialog } from '../page/ImportDialog.tsx';
 import { yamlPanel } from '../page/open.ts';
 import { openImport } from '../page/open-import.ts';
 import type {} from '../page/Preview.tsx';
-import { enterLesson } from '../../lesson/page/activity.ts';
+import { enterLesson } from '../../lesson/page/open/activity.ts';
 import { importTexts } from '../text/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -4,7 +4,7 @@ import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { Course, SessionDescription } from '../../../app/feature-api/feature.ts';
 import type { Placed } from '../../../app/feature-api/arrange.ts';
 import { action, type Choice } from '../../../app/shell/palette/choice.ts';
-import { showLesson } from './activity.ts';
+import { showLesson } from './open/activity.ts';
 import { catalog, findEntry } from './course/catalog.ts';
 import { openLessonEditor, pickLesson } from './editor/pick.ts';
 import { exams } from './exams/exams.ts';

@@ -3,7 +3,7 @@ import { openStore } from '../../../../tests/harness/component.ts';
 import { store } from '../../../app/state/index.ts';
 import { course } from './course/catalog.ts';
 import { lessonMenus } from './menus.ts';
-import { saveProgress } from './progress.ts';
+import { saveProgress } from './progress/progress.ts';
 
 const offer = () => lessonMenus.status!().flatMap((one) => (one && one.id === 'course' ? one : []))[0]!;
 

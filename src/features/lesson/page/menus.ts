@@ -6,8 +6,8 @@ import { store } from '../../../app/state/index.ts';
 import { workKeys } from '../../../app/state/storage/stored-work.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { CAPSTONE, FIRST_LESSON, FIRST_OUTAGE, TOUR } from '../logic/first-lessons.ts';
-import { enterLesson, showLesson } from './activity.ts';
-import { progress } from './progress.ts';
+import { enterLesson, showLesson } from './open/activity.ts';
+import { progress } from './progress/progress.ts';
 
 export const startTour = (): void => showLesson(TOUR);
 const continueCourse = lazyAction(() => import('./map/useCourse.ts').then((module) => module.continueCourse));

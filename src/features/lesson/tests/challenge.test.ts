@@ -3,7 +3,7 @@ import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { lessonAt, lessonFrom, lessonPaths, webLesson } from '../../../../tests/harness/lessons.ts';
 import { openTab } from '../../../../tests/harness/tab.ts';
 import { concealsAt } from '../logic/challenge.ts';
-import { Player } from '../page/player.ts';
+import { Player } from '../page/player/player.ts';
 
 const challenge = (...steps: [string, string?][]) =>
   lessonFrom(webLesson(...steps).replace('title: Web', 'title: Web\nchallenge: true'));

@@ -4,7 +4,7 @@ import { openApp } from '../../../../tests/harness/app.tsx';
 import { region } from '../../../../tests/harness/app/find.ts';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
 import { store } from '../../../app/state/index.ts';
-import { enterLesson } from '../page/activity.ts';
+import { enterLesson } from '../page/open/activity.ts';
 import { addOwnLesson } from '../page/course/own-lessons.ts';
 import { clickInLesson, lessonShows, pressInLesson, says } from './lesson-page.ts';
 

@@ -5,7 +5,7 @@ import { webLesson } from '../../../../tests/harness/lessons.ts';
 import { CourseLinks } from '../page/map/CourseLinks.tsx';
 import { CopyLink, Download } from '../page/editor/Actions.tsx';
 import { drafts } from '../page/editor/drafts.ts';
-import { saveProgress } from '../page/progress.ts';
+import { saveProgress } from '../page/progress/progress.ts';
 import { editorTexts } from '../text/index.ts';
 
 async function exportDraft(view: ReactNode, button: string | RegExp): Promise<void> {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { performQuietly } from '../page/perform.ts';
-import { Player } from '../page/player.ts';
-import { keepPlace, keptPlace, lessonToResume } from '../page/place.ts';
+import { performQuietly } from '../page/player/perform.ts';
+import { Player } from '../page/player/player.ts';
+import { keepPlace, keptPlace, lessonToResume } from '../page/progress/place.ts';
 import type { Store } from '../../../app/state/index.ts';
 import { freshSession } from '../../../protocol/index.ts';
 import { fakeStorage } from '../../../../tests/harness/fake-browser.ts';

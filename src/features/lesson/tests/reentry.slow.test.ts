@@ -4,10 +4,10 @@ import { builtInLesson, lessonFrom, webLesson } from '../../../../tests/harness/
 import { openTab, type Tab } from '../../../../tests/harness/tab.ts';
 import { TERMINAL } from '../../../app/state/index.ts';
 import { isTask } from '../logic/lesson.ts';
-import { enterLesson } from '../page/activity.ts';
+import { enterLesson } from '../page/open/activity.ts';
 import type { LoadedLesson } from '../page/course/load.ts';
-import { keptPlace } from '../page/place.ts';
-import { Player } from '../page/player.ts';
+import { keptPlace } from '../page/progress/place.ts';
+import { Player } from '../page/player/player.ts';
 
 beforeEach(() => void vi.stubGlobal('localStorage', fakeStorage()));
 afterEach(async () => {

@@ -4,7 +4,7 @@ import { openTab } from '../../../../tests/harness/tab.ts';
 import { checkLesson } from '../logic/check/check.ts';
 import { Learner } from '../logic/check/learner.ts';
 import type { LoadedLesson } from '../page/course/load.ts';
-import { Player } from '../page/player.ts';
+import { Player } from '../page/player/player.ts';
 
 const withSetup = (setup: string, more = ''): LoadedLesson =>
   lessonFrom(

@@ -1,4 +1,4 @@
-import type { Progress } from '../progress.ts';
+import type { Progress } from '../progress/progress.ts';
 import { catalog, course, findEntry, type CatalogEntry, type Chapter } from './catalog.ts';
 
 export type ChapterId = Exclude<Chapter, 'tour' | 'challenges'>;

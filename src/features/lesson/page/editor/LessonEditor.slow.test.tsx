@@ -17,7 +17,7 @@ import { draftFiles, drafts } from './drafts.ts';
 import { LessonEditor } from './LessonEditor.tsx';
 import { cursor, jumpTo } from './Source.tsx';
 import { editorTexts } from '../../text/index.ts';
-import { enterLesson } from '../activity.ts';
+import { enterLesson } from '../open/activity.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

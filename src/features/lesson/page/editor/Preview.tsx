@@ -9,7 +9,7 @@ import { letterOf, compact, type Block, type Question } from '../../../../app/gu
 import { QuestionForm } from '../../../../app/guide/document/QuestionForm.tsx';
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { translate, useTexts, type Translate } from '../../../../app/i18n/index.ts';
-import { imageBlock } from '../image-block.ts';
+import { imageBlock } from '../guide/image-block.ts';
 import type { FileName } from './drafts.ts';
 import type { Reading } from './reading.ts';
 

@@ -10,7 +10,7 @@ import { navigate, pageState, store } from '../../../../app/state/index.ts';
 import { withImageFiles } from './add-images.ts';
 import { replaceDrafts, type LessonFiles } from './drafts.ts';
 import { readFiles } from './reading.ts';
-import { showLesson } from '../activity.ts';
+import { showLesson } from '../open/activity.ts';
 import { editorTexts } from '../../text/index.ts';
 
 type Refusal = 'empty' | 'tooLarge' | 'encoding' | 'unreadable' | 'several' | 'onlyTranslation' | 'link';

@@ -8,7 +8,7 @@ import { tasksOf } from '../../logic/graded/tasks.ts';
 import { findEntry } from '../course/catalog.ts';
 import { loadLesson, textIn, type LoadedLesson } from '../course/load.ts';
 import { titleOf } from '../graded/blocks.tsx';
-import { progress } from '../progress.ts';
+import { progress } from '../progress/progress.ts';
 import { curricula, lessonsFor, limited, type Competency } from './curricula.ts';
 import { exams, type ExamEntry } from './exams.ts';
 import { curriculumPlace } from './open-curriculum.ts';

@@ -1,8 +1,8 @@
 import { Fragment, type RefObject } from 'react';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { copyText, Icon, IconButton } from '../../../../app/ui/index.ts';
-import { textAt } from '../document.ts';
-import type { Player } from '../player.ts';
+import { textAt } from '../guide/document.ts';
+import type { Player } from '../player/player.ts';
 import { BesideEditor } from './BesideEditor.tsx';
 
 interface ExamplesProps {

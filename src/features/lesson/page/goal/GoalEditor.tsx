@@ -14,7 +14,7 @@ import { watchSize } from '../../../../app/ui/watch-size.ts';
 import { applySummary } from '../../logic/manifest/apply-summary.ts';
 import { editedLines } from '../../logic/manifest/edited-lines.ts';
 import type { GoalManifest } from '../../logic/schema.ts';
-import type { Player } from '../player.ts';
+import type { Player } from '../player/player.ts';
 import { Examples } from './Examples.tsx';
 import { FieldHelp } from './FieldHelp.tsx';
 import { foldedRanges } from './folded-lines.ts';

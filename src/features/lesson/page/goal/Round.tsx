@@ -7,7 +7,7 @@ import { SECOND_US } from '../../../../protocol/time.ts';
 import { failedIn } from '../../logic/request-counts.ts';
 import { periodOf } from '../../logic/step-period.ts';
 import { durationUs } from '../../logic/values.ts';
-import type { Player } from '../player.ts';
+import type { Player } from '../player/player.ts';
 
 function Round({ player, at }: { readonly player: Player; readonly at: number }) {
   const { t } = useTexts('goal');

@@ -5,7 +5,7 @@ import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import type { ManifestSolution } from '../../logic/manifest/solution.ts';
 import type { Action } from '../../logic/schema.ts';
-import { actionBlock } from '../action-block.ts';
+import { actionBlock } from '../guide/action-block.ts';
 import { BesideEditor } from './BesideEditor.tsx';
 import { SignedLine } from './SignedLine.tsx';
 import { solutionLines } from './solution-lines.ts';

@@ -3,7 +3,7 @@ import { store } from '../../../../app/state/index.ts';
 import { JobRunner } from '../../../../session/jobs/runner.ts';
 import type { ManifestSolution, SolutionRequest } from '../../logic/manifest/solution.ts';
 import { fillAll } from '../../logic/values.ts';
-import type { Player } from '../player.ts';
+import type { Player } from '../player/player.ts';
 import { copyOf, runnerOptions } from '../task-tests/task-tests.ts';
 import { HOME } from '../../../../app/state/commands/home.ts';
 

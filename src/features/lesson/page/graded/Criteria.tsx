@@ -8,7 +8,7 @@ import { findEntry } from '../course/catalog.ts';
 import type { LoadedLesson } from '../course/load.ts';
 import { explain } from '../task-tests/explain.ts';
 import { FailureView, TestFailureView } from '../task-tests/FailedTest.tsx';
-import { FilledText } from '../text.ts';
+import { FilledText } from '../guide/text.ts';
 
 interface CriteriaProps {
   readonly lesson: LoadedLesson;

@@ -4,7 +4,7 @@ import { canSaveWork } from '../../../../app/state/storage/stored-work.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { totalOf } from '../../logic/graded/attempt.ts';
 import { textIn } from '../course/load.ts';
-import { FilledText } from '../text.ts';
+import { FilledText } from '../guide/text.ts';
 import { Blocks, titleOf } from './blocks.tsx';
 import { CurriculumLink } from './CurriculumLink.tsx';
 import { practice } from './open.ts';

@@ -8,7 +8,7 @@ import { entryOf, type TaskScore, type TaskWork } from '../../logic/graded/attem
 import { isTask } from '../../logic/lesson.ts';
 import type { Values } from '../../logic/values.ts';
 import { textIn } from '../course/load.ts';
-import { FilledText } from '../text.ts';
+import { FilledText } from '../guide/text.ts';
 import { Blocks, modelAnswer } from './blocks.tsx';
 import { Criteria, Revisit } from './Criteria.tsx';
 import { Diagnosis } from './Details.tsx';

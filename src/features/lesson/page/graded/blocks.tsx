@@ -7,7 +7,7 @@ import { plainText } from '../../logic/lesson.ts';
 import type { Action } from '../../logic/schema.ts';
 import { fillAll, type Values } from '../../logic/values.ts';
 import { textIn, type LoadedLesson } from '../course/load.ts';
-import { FilledText } from '../text.ts';
+import { FilledText } from '../guide/text.ts';
 
 export const Blocks = ({ blocks }: { readonly blocks: readonly Block[] }) =>
   blocks.map((block, index) => block.kind !== 'question' && <BlockView key={index} block={block} />);

@@ -6,8 +6,8 @@ import { openLessonEditor, pickLesson } from '../editor/pick.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { lazy, lazyAction } from '../../../../app/ui/lazy.tsx';
-import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from '../progress.ts';
-import { allUnfinished } from '../stored-unfinished.ts';
+import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from '../progress/progress.ts';
+import { allUnfinished } from '../progress/stored-unfinished.ts';
 import { claimFiles } from '../../../../app/panels/claim-files.ts';
 
 const GlossaryDialog = lazy(() =>

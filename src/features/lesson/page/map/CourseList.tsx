@@ -7,7 +7,7 @@ import { challenges, chapters, countFinished, entriesOf } from '../course/chapte
 import { prefetchLesson } from '../course/load.ts';
 import { ExamList } from '../exams/ExamList.tsx';
 import { ReviewOffer } from '../review/ReviewOffer.tsx';
-import { OpenLesson } from '../view.tsx';
+import { OpenLesson } from '../guide/view.tsx';
 import { ChapterPicture } from './ChapterPicture.tsx';
 import { CourseLinks } from './CourseLinks.tsx';
 import { Stop } from './Stop.tsx';

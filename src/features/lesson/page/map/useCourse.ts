@@ -3,12 +3,12 @@ import type { Translate } from '../../../../app/i18n/index.ts';
 import { closePane, openRail } from '../../../../app/shell/column/panes.ts';
 import { store, useCurrentActivity } from '../../../../app/state/index.ts';
 import { unsavedWork } from '../../../../app/state/storage/stored-work.ts';
-import { showLesson } from '../activity.ts';
+import { showLesson } from '../open/activity.ts';
 import { catalog, findEntry, type CatalogEntry } from '../course/catalog.ts';
 import { countFinished, entryToContinue, type CourseChapter } from '../course/chapters.ts';
 import { releasedLesson } from '../course/released-places.ts';
-import { progress, type Progress } from '../progress.ts';
-import { allUnfinished } from '../stored-unfinished.ts';
+import { progress, type Progress } from '../progress/progress.ts';
+import { allUnfinished } from '../progress/stored-unfinished.ts';
 
 /** Where the learner left a lesson, counted from 1. Early releases' places have no total. */
 interface Position {

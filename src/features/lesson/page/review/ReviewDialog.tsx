@@ -6,8 +6,8 @@ import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button } from '../../../../app/ui/index.ts';
 import { textIn } from '../course/load.ts';
-import { questionOf } from '../question.ts';
-import { FilledText } from '../text.ts';
+import { questionOf } from '../guide/question.ts';
+import { FilledText } from '../guide/text.ts';
 import { loadQuestions, recordAnswer, type MissedQuestion } from './missed.ts';
 
 interface ReviewDialogProps {

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { useCurrentActivity } from '../../../../app/state/index.ts';
 import { lazy } from '../../../../app/ui/lazy.tsx';
-import { progress } from '../progress.ts';
+import { progress } from '../progress/progress.ts';
 import { dueQuestions } from './missed.ts';
 import './review.css';
 

@@ -1,7 +1,7 @@
 import { placeholdersIn, type Values } from '../../logic/values.ts';
 import { findEntry } from '../course/catalog.ts';
 import { loadLesson, type LoadedLesson } from '../course/load.ts';
-import { progress, saveProgress, type Progress } from '../progress.ts';
+import { progress, saveProgress, type Progress } from '../progress/progress.ts';
 
 /** The most questions in one review. */
 const REVIEW_LENGTH = 5;

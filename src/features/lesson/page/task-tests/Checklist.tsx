@@ -5,9 +5,9 @@ import { type Block, type RichText } from '../../../../app/guide/document/model.
 import { GlossaryContext, Text } from '../../../../app/guide/document/Text.tsx';
 import { translate, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import type { Judgment } from '../../logic/playthrough.ts';
-import { textAt } from '../document.ts';
-import type { TestsState } from '../player-state.ts';
-import type { Player } from '../player.ts';
+import { textAt } from '../guide/document.ts';
+import type { TestsState } from '../player/player-state.ts';
+import type { Player } from '../player/player.ts';
 import { FailedTest } from './FailedTest.tsx';
 import './task-tests.css';
 

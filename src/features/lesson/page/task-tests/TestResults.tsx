@@ -6,10 +6,10 @@ import { Button } from '../../../../app/ui/index.ts';
 import { failedIn } from '../../logic/request-counts.ts';
 import { isDecided, measurementsOf, type Measurement } from '../../logic/task-tests/measurement.ts';
 import type { TestResult } from '../../logic/task-tests/result.ts';
-import type { Watched } from '../player-state.ts';
-import type { Player } from '../player.ts';
-import { RequestBars } from '../RequestBars.tsx';
-import { FilledText } from '../text.ts';
+import type { Watched } from '../player/player-state.ts';
+import type { Player } from '../player/player.ts';
+import { RequestBars } from '../guide/RequestBars.tsx';
+import { FilledText } from '../guide/text.ts';
 import { explain } from './explain.ts';
 
 /** `tone` is undefined while the test is still playing. */

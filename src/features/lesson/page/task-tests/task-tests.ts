@@ -5,7 +5,7 @@ import { mayWrite, isTerminalBusy, wordsOf, type Store } from '../../../../app/s
 import { TEST_DELAY_US, type Judgment, type Playthrough } from '../../logic/playthrough.ts';
 import { untilSuccess } from '../../logic/task-tests/measurement.ts';
 import type { TestReply, TestRequest, TestResult } from '../../logic/task-tests/result.ts';
-import type { PlayerState, TestsState } from '../player-state.ts';
+import type { PlayerState, TestsState } from '../player/player-state.ts';
 
 /** How often the copies catch up with the learner's cluster, in real time. */
 const PREPARE_MS = 2_000;

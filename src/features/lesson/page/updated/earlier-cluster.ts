@@ -6,7 +6,7 @@ import { continuesLog } from '../../logic/contained-work.ts';
 import { readLesson } from '../../logic/read.ts';
 import { earlierSource } from '../course/earlier-lessons.ts';
 import { textIn, type LoadedLesson } from '../course/load.ts';
-import type { Unfinished } from '../stored-unfinished.ts';
+import type { Unfinished } from '../progress/stored-unfinished.ts';
 
 /** The cluster that a place's commands started from. The current one stands in if its revision wasn't kept. */
 async function startOf(lesson: LoadedLesson, { own, revision }: Unfinished): Promise<SessionFile> {

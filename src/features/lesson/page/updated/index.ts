@@ -3,8 +3,8 @@ import { translate } from '../../../../app/i18n/index.ts';
 import { contributions } from '../../../../app/feature-api/index.ts';
 import type { Store } from '../../../../app/state/index.ts';
 import type { LoadedLesson } from '../course/load.ts';
-import { placeOf } from '../place.ts';
-import type { Unfinished } from '../stored-unfinished.ts';
+import { placeOf } from '../progress/place.ts';
+import type { Unfinished } from '../progress/stored-unfinished.ts';
 import { keepEarlierCluster } from './earlier-cluster.ts';
 import { movedPlace } from './moved-place.ts';
 

@@ -1,8 +1,8 @@
 import type { LoadedLesson } from '../course/load.ts';
 import { releasedLesson } from '../course/released-places.ts';
 import { currentStepIndex } from '../course/step-links.ts';
-import type { LessonPlace } from '../place.ts';
-import { questionHash } from '../question-hash.ts';
+import type { LessonPlace } from '../progress/place.ts';
+import { questionHash } from '../progress/question-hash.ts';
 
 /** A step without an ID gets one from its position, which may be another step's by now. */
 const isPosition = (id: string): boolean => /^step-\d+$/.test(id);

@@ -7,11 +7,11 @@ import type { GuideDocument } from '../../../../app/guide/document/model.ts';
 import type { Language } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { lessonFeature } from '../../feature.ts';
-import { enterLesson } from '../../page/activity.ts';
+import { enterLesson } from '../../page/open/activity.ts';
 import { catalog } from '../../page/course/catalog.ts';
 import { loadLesson, type LoadedLesson } from '../../page/course/load.ts';
-import { lessonDocument } from '../../page/Lesson.tsx';
-import { Player } from '../../page/player.ts';
+import { lessonDocument } from '../../page/guide/Lesson.tsx';
+import { Player } from '../../page/player/player.ts';
 import { checklists } from '../../page/task-tests/load.ts';
 
 const shown = createStore<GuideDocument | undefined>()(() => undefined);

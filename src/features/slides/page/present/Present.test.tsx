@@ -5,7 +5,7 @@ import { openStore } from '../../../../../tests/harness/component.ts';
 import { loadTexts } from '../../../../app/i18n/index.ts';
 import { store, navigate, pageState } from '../../../../app/state/index.ts';
 import { Present } from './Present.tsx';
-import { enterLesson } from '../../../lesson/page/activity.ts';
+import { enterLesson } from '../../../lesson/page/open/activity.ts';
 import { playerOf } from '../deck-player.ts';
 import { Overview } from './Overview.tsx';
 
