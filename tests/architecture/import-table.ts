@@ -41,10 +41,10 @@ const view = [...base, 'app/kit/**'];
 const drawnView = [...view, 'app/views/drawing', 'yaml'];
 /** The views that reuse parts of other views. */
 const borrowedViews = {
-  creation: ['data', 'node'],
-  webhook: ['data'],
-  dns: ['data', 'pod', 'capacity', 'network'],
-  queue: ['data', 'pod', 'capacity', 'network'],
+  creation: ['stored-state', 'node'],
+  webhook: ['stored-state'],
+  dns: ['stored-state', 'pod', 'capacity', 'network'],
+  queue: ['stored-state', 'pod', 'capacity', 'network'],
 };
 
 /** The first room that a file's folder matches is its room: the particular stands before the general. */
@@ -215,7 +215,11 @@ export const importTable: readonly Room[] = [
     mayImport: [...view, 'app/shell/rail', 'app/shell/cluster-editor', 'app/guide/glossary', 'app/search'],
     packages: [...ui, 'cmdk'],
   },
-  { room: 'app/shell/cluster-editor', mayImport: [...view, 'app/panels', 'yaml'], packages: [...ui, ...editor] },
+  {
+    room: 'app/shell/cluster-editor',
+    mayImport: [...view, 'app/panels', 'app/panels/editor', 'app/panels/files', 'yaml'],
+    packages: [...ui, ...editor],
+  },
   {
     room: 'app/panels/*',
     mayImport: [
@@ -224,6 +228,8 @@ export const importTable: readonly Room[] = [
       'app/panels',
       'app/panels/terminal',
       'app/export',
+      'app/panels/editor',
+      'app/panels/files',
       'app/panels/fetch',
       'app/panels/versions',
       'yaml',

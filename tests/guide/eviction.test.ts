@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { skipAction } from '../../src/app/guide/status/account/on-stage.ts';
+import { skipAction } from '../../src/app/guide/status/steps/on-stage.ts';
 import { lastAction } from '../../src/app/state/queries/actions.ts';
 import { workers } from '../../src/protocol/index.ts';
 import { startCluster } from '../harness/random-cluster.ts';

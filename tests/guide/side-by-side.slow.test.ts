@@ -1,7 +1,7 @@
 // What the guide says when one thing happens while another is under way.
 import { expect, onTestFinished, test } from 'vitest';
-import { usersSentence } from '../../src/app/guide/status/account/waits.ts';
-import { skipAction } from '../../src/app/guide/status/account/on-stage.ts';
+import { usersSentence } from '../../src/app/guide/status/steps/waits.ts';
+import { skipAction } from '../../src/app/guide/status/steps/on-stage.ts';
 import { messagesOf } from '../../src/app/i18n/index.ts';
 import { faultsFor } from '../../src/app/kit/faults/index.ts';
 import { lastAction } from '../../src/app/state/queries/actions.ts';

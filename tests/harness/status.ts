@@ -1,5 +1,5 @@
 import './features.ts';
-import { stepsOf } from '../../src/app/guide/status/account/waits.ts';
+import { stepsOf } from '../../src/app/guide/status/steps/waits.ts';
 import { chooseStatus, voiceFor, type Picked } from '../../src/app/guide/status/choose.ts';
 import { composeStatus } from '../../src/app/guide/status/compose.ts';
 import { diagnosisOf } from '../../src/app/guide/status/diagnosis/diagnoser.ts';

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { candidateOf } from '../../src/app/views/capacity/candidate.ts';
-import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
+import { desiredFacts } from '../../src/app/views/stored-state/desired-facts.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { subjectOf as workloadOf } from '../../src/app/views/history/subject.ts';
 import { subjectService } from '../../src/app/views/network/services.ts';

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { configFacts } from '../../src/app/views/data/config-facts.ts';
-import { configFigure } from '../../src/app/views/data/draw-config.ts';
+import { configFacts } from '../../src/app/views/stored-state/config-facts.ts';
+import { configFigure } from '../../src/app/views/stored-state/draw-config.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import type { ViewUnderTest } from './every-view.ts';
 
-export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
+export { dataViewTexts as texts } from '../../src/app/views/stored-state/text/index.ts';
 
 export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const facts = configFacts(snapshot);

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
-import { desiredFigure } from '../../src/app/views/data/draw-desired.ts';
+import { desiredFacts } from '../../src/app/views/stored-state/desired-facts.ts';
+import { desiredFigure } from '../../src/app/views/stored-state/draw-desired.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import type { ViewUnderTest } from './every-view.ts';
 
-export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
+export { dataViewTexts as texts } from '../../src/app/views/stored-state/text/index.ts';
 
 export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const facts = desiredFacts(snapshot);

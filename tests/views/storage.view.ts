@@ -1,13 +1,13 @@
 import type { PodList } from 'kubernetes-types/core/v1.d.ts';
 import { expect } from 'vitest';
-import { storageFigure } from '../../src/app/views/data/draw-storage.ts';
-import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
+import { storageFigure } from '../../src/app/views/stored-state/draw-storage.ts';
+import { storageFacts } from '../../src/app/views/stored-state/storage-facts.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { itemsOf } from '../harness/drawing.ts';
 import type { TestCluster } from '../harness/random-cluster.ts';
 import type { ViewUnderTest } from './every-view.ts';
 
-export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
+export { dataViewTexts as texts } from '../../src/app/views/stored-state/text/index.ts';
 
 export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const facts = storageFacts(snapshot);

@@ -2,7 +2,7 @@ import { yaml } from '@codemirror/lang-yaml';
 import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
-import { look } from './look.ts';
+import { look } from './editor/look.ts';
 
 /** Read-only text with YAML syntax highlighting. */
 export function Code({ text, label }: { readonly text: string; readonly label: string }) {

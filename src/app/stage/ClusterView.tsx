@@ -61,7 +61,7 @@ import './highlight.css';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { usePlayedCards } from './played-cards.ts';
-import { SubjectContext, useSubject } from './subjects/useSubject.ts';
+import { SubjectContext, useSubject } from './object-layers/useObjectLayer.ts';
 import { useIsAboutPods } from './close-up.ts';
 
 const MultiSelectBar = lazy(

@@ -4,7 +4,7 @@ import { lazy } from '../ui/lazy.tsx';
 import { appViewTexts } from './app/text/index.ts';
 import { capacityTexts } from './capacity/text/index.ts';
 import { controlPlaneTexts } from './control-plane/text/index.ts';
-import { dataViewTexts } from './data/text/index.ts';
+import { dataViewTexts } from './stored-state/text/index.ts';
 import type { ViewProps } from './drawing/Controls.tsx';
 import { networkTexts } from './network/text/index.ts';
 import { nodeTexts } from './node/text/index.ts';
@@ -20,11 +20,13 @@ import { queueTexts } from './queue/text/index.ts';
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
 export const drawnViews: Record<Exclude<ViewName, 'cluster'>, ComponentType<ViewProps>> = {
   app: lazy(() => import('./app/AppView.tsx').then((module) => module.AppView), { needs: [appViewTexts] }),
-  storage: lazy(() => import('./data/StorageView.tsx').then((module) => module.StorageView), {
+  storage: lazy(() => import('./stored-state/StorageView.tsx').then((module) => module.StorageView), {
     needs: [dataViewTexts],
   }),
-  config: lazy(() => import('./data/ConfigView.tsx').then((module) => module.ConfigView), { needs: [dataViewTexts] }),
-  desired: lazy(() => import('./data/DesiredView.tsx').then((module) => module.DesiredView), {
+  config: lazy(() => import('./stored-state/ConfigView.tsx').then((module) => module.ConfigView), {
+    needs: [dataViewTexts],
+  }),
+  desired: lazy(() => import('./stored-state/DesiredView.tsx').then((module) => module.DesiredView), {
     needs: [dataViewTexts],
   }),
   capacity: lazy(() => import('./capacity/CapacityView.tsx').then((module) => module.CapacityView), {

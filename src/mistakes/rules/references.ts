@@ -7,7 +7,7 @@ import { isMisspelling, isSimilar, onlyOne } from '../names.ts';
 import { along, at, change, moveInto, nameOf, present, rename, set } from '../sides.ts';
 import { workloadsIn } from '../workloads.ts';
 import { keysIn } from './keys.ts';
-import { SCALABLE, type Use, usesIn } from './uses.ts';
+import { SCALABLE, type Use, usesIn } from './reference-fields.ts';
 
 /** `unused`: nothing else names the object, and it has what is needed. */
 type Guess = { readonly how: 'namespace' | 'kind' | 'similar' | 'unused'; readonly meant: KubeObject };

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useLanguage } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { markTried } from '../../state/storage/tried.ts';
-import { useHurry, useListedAction } from './account/on-stage.ts';
+import { useHurry, useListedAction } from './steps/on-stage.ts';
 import { chooseStatus, type Picked } from './choose.ts';
 import { composeStatus } from './compose.ts';
 import type { Diagnosis } from './diagnosis/diagnoser.ts';

@@ -6,7 +6,7 @@ import { CommandLine } from '../document/CommandLine.tsx';
 import { useHeadline } from '../document/headline.ts';
 import { GlossaryContext, Text } from '../document/Text.tsx';
 import { focusTracking, useFocus } from '../document/useFocus.ts';
-import { Steps } from './account/Steps.tsx';
+import { Steps } from './steps/Steps.tsx';
 import type { StatusDocument } from './model.ts';
 import { StatusFooter } from './StatusFooter.tsx';
 import '../document/guide.css';

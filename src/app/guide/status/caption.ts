@@ -1,7 +1,7 @@
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { translate, whyText, type Language } from '../../i18n/index.ts';
 import type { Store } from '../../state/index.ts';
-import type { Words } from './account/waits.ts';
+import type { Words } from './steps/waits.ts';
 import { chooseStatus } from './choose.ts';
 import { readFacts } from './facts.ts';
 

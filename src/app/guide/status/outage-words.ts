@@ -1,5 +1,5 @@
 import { translate, type Language } from '../../i18n/index.ts';
-import type { Words } from './account/waits.ts';
+import type { Words } from './steps/waits.ts';
 import type { StatusFacts } from './facts.ts';
 
 /** The outages that end without a repair, when an instance has taken the Lease. */

@@ -6,7 +6,7 @@ import type { Ending } from '../../feature-api/feature.ts';
 import { nameOf, stepOf } from '../../kit/steps/names.ts';
 import { store } from '../../state/index.ts';
 import type { Action } from '../document/model.ts';
-import { failedIn } from './account/results.ts';
+import { failedIn } from './steps/results.ts';
 import { retryFrom, type Start } from './retry.ts';
 import type { Situation } from './situation.ts';
 import { DEMO_NODE } from './usePullableNode.ts';

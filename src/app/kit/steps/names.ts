@@ -14,7 +14,7 @@ export interface Voice {
   readonly twins?: ReadonlySet<string> | undefined;
 }
 
-/** The keys are built from a record's kinds, so their type can't be checked. `tests/guide/accounts.test.ts` does that. */
+/** The keys are built from a record's kinds, so their type can't be checked. `tests/guide/action-steps.test.ts` does that. */
 export const say = ({ language }: Voice, key: string, values: object = {}): string =>
   translate('account', language)(key as 'label', { ...values });
 

@@ -14,7 +14,7 @@ import { Why } from './Why.tsx';
 import './inspector.css';
 import { lazy } from '../../ui/lazy.tsx';
 import { Slot } from '../../feature-api/Slot.tsx';
-import { OpenItsViews } from './OpenItsViews.tsx';
+import { OpenItsViews } from './RelatedViews.tsx';
 
 /** Loaded lazily, because the editor is large and the inspector loads with the page. */
 const Yaml = lazy(() => import('./Yaml.tsx').then((module) => module.Yaml));

@@ -7,7 +7,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
-import { look } from '../look.ts';
+import { look } from '../editor/look.ts';
 
 interface Sides {
   readonly live: string;

@@ -13,17 +13,17 @@ import { excessOf } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { holdsFiles, sourcesOf } from '../../ui/dropped-files.ts';
 import { Button } from '../../ui/index.ts';
-import { EarlierDrafts } from '../EarlierDrafts.tsx';
+import { EarlierDrafts } from '../editor/EarlierDrafts.tsx';
 import { VersionNotes } from '../versions/VersionNotes.tsx';
-import { YamlEditor } from '../YamlEditor.tsx';
-import { assist } from './assist.ts';
+import { YamlEditor } from '../editor/YamlEditor.tsx';
+import { assist } from '../editor/assist.ts';
 import { Compare } from './Compare.tsx';
 import { draft, wantsFocus } from './draft.ts';
-import { readDropped } from './dropped.ts';
+import { readDropped } from '../files/dropped.ts';
 import { Gallery } from './Gallery.tsx';
 import { Outcome } from './Outcome.tsx';
-import { useManifest } from './useManifest.ts';
-import { claimFiles } from '../claim-files.ts';
+import { useManifest } from '../editor/useManifest.ts';
+import { claimFiles } from '../files/claim-files.ts';
 import './manifest.css';
 
 /** Returns the ref for the element around the editor. */

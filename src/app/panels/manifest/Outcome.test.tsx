@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { configMaps } from '../../../../tests/harness/config-maps.ts';
 import { Outcome } from './Outcome.tsx';
-import { useManifest } from './useManifest.ts';
+import { useManifest } from '../editor/useManifest.ts';
 
 function Panel({ manifest }: { readonly manifest: string }) {
   const { run, busy, outcome, answeredProblems, warnings } = useManifest(manifest);

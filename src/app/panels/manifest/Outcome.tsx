@@ -4,8 +4,8 @@ import { store } from '../../state/index.ts';
 import { copyText, Icon, IconButton } from '../../ui/index.ts';
 import { PlayButton } from '../PlayButton.tsx';
 import { ErrorDetails, NamespaceOffer, useErrorSummary } from '../ErrorSummary.tsx';
-import type { PlacedProblem } from './locate.ts';
-import type { Shown } from './useManifest.ts';
+import type { PlacedProblem } from '../editor/locate.ts';
+import type { Shown } from '../editor/useManifest.ts';
 
 export interface OutcomeProps {
   readonly busy: boolean;

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { translate } from '../../i18n/index.ts';
 import { keep, kept } from '../../state/storage/local-storage.ts';
 import { type ViCommand, viKeys, type ViMode } from './vi.ts';
-import { lineWrapping } from '../line-wrapping.ts';
+import { lineWrapping } from '../editor/line-wrapping.ts';
 
 /** `on` or `off` once the user has used the switch. */
 const STORAGE_KEY = 'kubeglass.viKeys';

@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { Check } from '../../ui/Check.tsx';
 import { Field, numberFrom } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
-import { shown, type Written } from './written-scenario.ts';
+import { shown, type Written } from './scenario-draft.ts';
 
 interface Props {
   readonly scenario: Scenario;

@@ -8,7 +8,7 @@ import {
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, Select } from '../../ui/index.ts';
 import { ControlPlaneFields } from './ControlPlaneFields.tsx';
-import { shown, type Written } from './written-scenario.ts';
+import { shown, type Written } from './scenario-draft.ts';
 import { Field } from '../../ui/Field.tsx';
 import { GroupFields } from './GroupFields.tsx';
 import { RunningFields } from './RunningFields.tsx';

@@ -12,7 +12,7 @@ import { Check } from '../../ui/Check.tsx';
 import { CloudFields } from './CloudFields.tsx';
 import { Field } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
-import { shown, type Written } from './written-scenario.ts';
+import { shown, type Written } from './scenario-draft.ts';
 
 interface Props {
   readonly scenario: Scenario;

@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import { Field, type FieldProps, numberFrom } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
-import { labelsFrom, labelsText, taintsFrom, taintsText } from './written.ts';
+import { labelsFrom, labelsText, taintsFrom, taintsText } from './field-text.ts';
 
 const shown = (value: unknown): string => (value === undefined || value === null ? '' : String(value));
 const placesOf = ({ zones, zone }: NodeGroup): string => (Array.isArray(zones) ? zones.join(', ') : shown(zone));

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { emptyCluster, type SessionFile } from '../../../protocol/index.ts';
 import { translate, useTexts } from '../../i18n/index.ts';
-import { EarlierDrafts } from '../../panels/EarlierDrafts.tsx';
-import { YamlEditor } from '../../panels/YamlEditor.tsx';
+import { EarlierDrafts } from '../../panels/editor/EarlierDrafts.tsx';
+import { YamlEditor } from '../../panels/editor/YamlEditor.tsx';
 import { store } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Select, Tabs } from '../../ui/index.ts';

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import type { EditorProblem } from '../../panels/YamlEditor.tsx';
+import type { EditorProblem } from '../../panels/editor/YamlEditor.tsx';
 import type { ScenarioReading } from '../../../protocol/scenarios/scenario-text.ts';
 import { Draft } from '../../state/storage/draft.ts';
 import { store } from '../../state/index.ts';

@@ -1,10 +1,10 @@
 import { translate } from '../../i18n/index.ts';
-import { readDropped } from '../../panels/manifest/dropped.ts';
+import { readDropped } from '../../panels/files/dropped.ts';
 import { store } from '../../state/index.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
 import { openFiles, openSources } from './drop-target.ts';
 import { openFile } from './open-file.ts';
-import { claimFiles } from '../../panels/claim-files.ts';
+import { claimFiles } from '../../panels/files/claim-files.ts';
 
 const refuse = (message: string): void => store().tell({ tone: 'error', key: 'refused', params: { message } });
 

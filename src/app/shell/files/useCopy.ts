@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { Excess } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../panels/read-files.ts';
+import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../panels/files/read-files.ts';
 import { pageState, store } from '../../state/index.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
 import { labFilesFirst } from './copy-order.ts';

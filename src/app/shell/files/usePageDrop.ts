@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { findDialog } from '../../feature-api/index.ts';
 import { pageState } from '../../state/index.ts';
 import { takeHomeDrop } from './drop-target.ts';
-import { claimFiles } from '../../panels/claim-files.ts';
+import { claimFiles } from '../../panels/files/claim-files.ts';
 
 /** Whether the open dialog takes whatever is dropped or pasted. */
 export const dialogTakesFiles = (): boolean => findDialog(pageState.getState().dialog)?.takesFiles === true;

@@ -4,7 +4,7 @@ import { isStoragePersistent } from '../../state/session/persistence.ts';
 import { Button } from '../../ui/Button.tsx';
 import { FileButton } from '../../ui/FileButton.tsx';
 import { downloadBackup, restoreFile, saveAndReload, type RestoreReport } from './backup-actions.ts';
-import { claimFiles } from '../../panels/claim-files.ts';
+import { claimFiles } from '../../panels/files/claim-files.ts';
 
 /** Says how long the browser keeps the user's work, and downloads or restores a backup of all of it. */
 export function BackupSection({ onRestored }: { readonly onRestored: () => void }) {

@@ -1,12 +1,12 @@
 import { useRef, useState, type DragEvent } from 'react';
 import { MAX_FILE_BYTES } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { fileText } from '../../panels/manifest/file-text.ts';
+import { fileText } from '../../panels/files/file-text.ts';
 import { pageState } from '../../state/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import { openSources } from '../files/drop-target.ts';
 import { openFile } from '../files/open-file.ts';
-import { claimFiles } from '../../panels/claim-files.ts';
+import { claimFiles } from '../../panels/files/claim-files.ts';
 
 /** Imports a session, lesson, scenario or manifest file from a file picker or a drop, and shows any errors. */
 export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {

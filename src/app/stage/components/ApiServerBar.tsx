@@ -20,7 +20,7 @@ import { requestStages, type ApiServer } from '../layout/control-plane.ts';
 import { useActorState, useSelected } from './useActor.ts';
 import { useActorVersion, VersionTag } from './VersionTag.tsx';
 import { Slot } from '../../feature-api/Slot.tsx';
-import { StepNumbers } from '../account/StepNumbers.tsx';
+import { StepNumbers } from '../steps/StepNumbers.tsx';
 import { rightOf } from '../../kit/look/geometry.ts';
 import { usePlayedCards } from '../played-cards.ts';
 

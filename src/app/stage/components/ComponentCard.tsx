@@ -20,7 +20,7 @@ import { Card, CARD_HEAD, ROOMY, sidesOf, TWO_LINES } from './Card.tsx';
 import { useActorState } from './useActor.ts';
 import { useActorVersion, VERSION_TAG_WIDTH, VersionTag } from './VersionTag.tsx';
 import { Slot } from '../../feature-api/Slot.tsx';
-import { NUMBER_WIDTH, useNumbersIn } from '../account/StepNumbers.tsx';
+import { NUMBER_WIDTH, useNumbersIn } from '../steps/StepNumbers.tsx';
 import { usePlayedCards } from '../played-cards.ts';
 
 export interface ComponentCardProps {

@@ -2,8 +2,8 @@ import { Terminal } from 'lucide-react';
 import { useLanguage } from '../../i18n/index.ts';
 import { wordsOf } from '../../kit/components/index.ts';
 import { kubectl } from '../../kit/components/kubectl.tsx';
-import { useIsMarked } from '../account/marked.ts';
-import { StepNumbers, useNumbersIn } from '../account/StepNumbers.tsx';
+import { useIsMarked } from '../steps/marked.ts';
+import { StepNumbers, useNumbersIn } from '../steps/StepNumbers.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { useSelected } from './useActor.ts';
 

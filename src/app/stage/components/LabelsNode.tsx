@@ -5,7 +5,7 @@ import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
-import { ActionLayer } from '../account/ActionLayer.tsx';
+import { ActionLayer } from '../steps/ActionLayer.tsx';
 import { NodeLabel } from '../decisions/NodeLabel.tsx';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { bottomOf } from '../../kit/look/geometry.ts';

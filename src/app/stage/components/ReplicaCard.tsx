@@ -4,7 +4,7 @@ import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { componentOf, wordsOf } from '../../kit/components/index.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useConcealed } from '../../state/index.ts';
-import { NUMBER_WIDTH, useNumbersIn } from '../account/StepNumbers.tsx';
+import { NUMBER_WIDTH, useNumbersIn } from '../steps/StepNumbers.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { ROLE_HEIGHT } from '../decisions/body.tsx';
 import { LeaseStatus, type LeaseProblem } from '../failures/AffectedStatus.tsx';

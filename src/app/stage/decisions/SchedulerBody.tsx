@@ -12,7 +12,7 @@ import { phraseWidth, Role, useHidesRoles, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';
 import { useSending } from './useSending.ts';
-import { useIsMarked } from '../account/marked.ts';
+import { useIsMarked } from '../steps/marked.ts';
 import { isTaught, shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';
 
 /** How far the role may reach into the card's padding, in pixels. */

@@ -9,7 +9,7 @@ import { useThrottled } from '../../ui/index.ts';
 import { currentAction, isTaught, shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { activityAt, decisionBehind, holds, isCurrent, isOutdated, type Activity } from './activity.ts';
 import { keepsDecisionsOf } from '../../state/navigation/highlight.ts';
-import { useIsMarked } from '../account/marked.ts';
+import { useIsMarked } from '../steps/marked.ts';
 import { waiterOf } from '../../kit/steps/under-way.ts';
 import { shownTrips } from '../../kit/steps/travelers.ts';
 import { useDaemonSize } from '../useHidden.ts';

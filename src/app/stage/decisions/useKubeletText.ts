@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { failsReadiness } from '../../kit/attachments/probe.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { viewUs, type Store } from '../../state/index.ts';
-import { useIsMarked } from '../account/marked.ts';
+import { useIsMarked } from '../steps/marked.ts';
 import { isTaught, shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { shownTrips } from '../../kit/steps/travelers.ts';
 import { useDecision } from './useActivity.ts';

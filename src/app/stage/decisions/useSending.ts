@@ -6,7 +6,7 @@ import { podsOf } from '../../../read-cluster/workloads.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { Marks, Store, World } from '../../state/index.ts';
-import { useIsMarked } from '../account/marked.ts';
+import { useIsMarked } from '../steps/marked.ts';
 import { nameOf } from '../../kit/steps/names.ts';
 import { tripOf } from '../../kit/steps/select-step.ts';
 import { idOf } from '../../kit/steps/steps.ts';

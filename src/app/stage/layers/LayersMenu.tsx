@@ -6,7 +6,7 @@ import { useNamespaceOptions } from '../../kit/components/use-namespace-options.
 import { chooseNamespace } from '../../state/world/choose-namespace.ts';
 import { Button, Menu, type MenuItem } from '../../ui/index.ts';
 import { layerNames } from './layers.ts';
-import { subjectNames } from '../subjects/subject.ts';
+import { subjectNames } from '../object-layers/choose-layer.ts';
 
 function useNamespaceItems(): MenuItem[] {
   const store = useAppStore();

@@ -1,5 +1,5 @@
 import { MAX_DETAILED_NODES } from '../../../protocol/index.ts';
-import type { SubjectName } from '../subjects/subject.ts';
+import type { SubjectName } from '../object-layers/choose-layer.ts';
 import { cloudSpace, insideCloud, layoutCloud, NO_CLOUD, withCloudBand, type Cloud } from './cloud.ts';
 import {
   cardHeights,
@@ -15,7 +15,7 @@ import { compareNames } from './names.ts';
 import { NODE_ROW, WITH_DAEMONS_HEIGHT, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutNodeRows } from './node-rows.ts';
 import { FULL_CARD, NARROW_NETWORK, spacingIn, USUAL_SPACING, type Spacing } from './spacing.ts';
-import { subjectLane, withSubject } from './subject.ts';
+import { subjectLane, withSubject } from './object-layer.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
 import {

@@ -4,7 +4,7 @@ import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { componentOf, wordsOf } from '../../kit/components/index.ts';
 import { targetAttribute } from '../../kit/gestures/targets.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { useIsMarked } from '../account/marked.ts';
+import { useIsMarked } from '../steps/marked.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useKubeletText } from '../decisions/useKubeletText.ts';
 import { useActorState, useIsHighlighted } from '../components/useActor.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { isNodeLost, type NodeHealth, nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { refersTo, useConcealed } from '../../state/index.ts';
-import { useIsMarked } from '../account/marked.ts';
+import { useIsMarked } from '../steps/marked.ts';
 import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { Grip } from '../components/Grip.tsx';

@@ -21,8 +21,8 @@ import { NamesContext } from '../useNames.ts';
 import { cpuText, queueText } from './pod-load.ts';
 import { detailsOf, fitsIn, statusLines } from './pod-texts.ts';
 import { podHeightFor, type PodSize } from './slots.ts';
-import { readLabels, shortKey, type ReadLabel } from '../subjects/read-labels.ts';
-import { SubjectContext } from '../subjects/useSubject.ts';
+import { readLabels, shortKey, type ReadLabel } from '../object-layers/read-labels.ts';
+import { SubjectContext } from '../object-layers/useObjectLayer.ts';
 
 /** Passed down as a prop, because a hook in each of hundreds of pods is measurably slower. */
 export type Translate = ReturnType<typeof useTexts<'stage'>>['t'];

@@ -13,7 +13,7 @@ import { useGrid } from './useGrid.ts';
 import { usePodSlots } from './usePodSlots.ts';
 import { SharedGridContext, useSharedField } from './shared-grid.ts';
 import { PodNotesContext, type PodNotes } from '../travel/pod-notes.ts';
-import { useReportedPlaces } from '../subjects/useSubject.ts';
+import { useReportedPlaces } from '../object-layers/useObjectLayer.ts';
 import { EndpointWires } from '../traffic/EndpointWires.tsx';
 
 export interface PodFieldProps {

@@ -10,8 +10,8 @@ import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import { NamesContext } from '../useNames.ts';
 import { gridFor, isSameField, nextGrid, placeAt, podHeightFor, reservedIn, type Field, type Grid } from './slots.ts';
-import { keysReadBy } from '../subjects/read-labels.ts';
-import { SubjectContext } from '../subjects/useSubject.ts';
+import { keysReadBy } from '../object-layers/read-labels.ts';
+import { SubjectContext } from '../object-layers/useObjectLayer.ts';
 
 /** The number of slots that each node needs, by its name. */
 type Places = Readonly<Record<string, number>>;

@@ -11,7 +11,7 @@ import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { useConcealed, viewUs } from '../../state/index.ts';
 import { useTallies } from './useTallies.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { NUMBER_WIDTH, StepNumbers } from '../account/StepNumbers.tsx';
+import { NUMBER_WIDTH, StepNumbers } from '../steps/StepNumbers.tsx';
 import { useStageValue } from '../../kit/steps/useShownAction.ts';
 import { ColorsContext, cssTint } from '../../kit/look/workload-colors.ts';
 import { answersByVersion, versionsByIp } from '../../kit/traffic/version-shares.ts';

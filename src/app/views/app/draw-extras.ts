@@ -1,6 +1,6 @@
 import { Ban, Database, File, FileLock, Gauge, Shield, type LucideIcon } from 'lucide-react';
 import type { Paint, Rect } from '../drawing/model.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import type { Context, Painter } from './context.ts';
 import { describeDisk } from './draw-pods.ts';
 import type { Extra, Row } from './model.ts';

@@ -1,7 +1,7 @@
 import { Bot, User, Users, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { labelsFor, type Context } from './context.ts';
 import { describeRow, drawRow, nameWidth } from './draw-row.ts';

@@ -3,7 +3,7 @@ import { formatNumber } from '../../i18n/index.ts';
 import { nameParts } from '../../kit/names/pod-names.ts';
 import type { Paint, Point, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import type { Context, Painter } from './context.ts';
 import type { Crowd } from './crowds.ts';
 import type { DiskFacts, PodFacts } from './model.ts';

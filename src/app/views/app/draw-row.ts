@@ -2,7 +2,7 @@ import { Ellipsis, Minus, Plus, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { openMenuFrom } from '../../kit/gestures/useContextMenu.ts';
 import type { Point, Rect, Thing } from '../drawing/model.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import { mayChange } from '../../state/index.ts';
 import { toneOf, type Context, type Painter } from './context.ts';
 import { chipsOf, drawChips } from './draw-extras.ts';

@@ -2,7 +2,7 @@ import { Users as UsersIcon } from 'lucide-react';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import type { LineStyle, Point, Rect } from '../drawing/model.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import { labelsFor, type Context, type Painter } from './context.ts';
 import type { Router, Users } from './model.ts';
 import { ROUTER_HEIGHT, ROW_GAP, type PlannedNamespace } from './plan.ts';

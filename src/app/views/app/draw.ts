@@ -5,7 +5,7 @@ import { sharedPrefix, shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import { type AppActions, type Context } from './context.ts';
 import { bodyOffset, drawNamespace } from './draw-namespace.ts';
 import { drawRouters, drawUsers } from './draw-traffic.ts';

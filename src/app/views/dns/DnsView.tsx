@@ -3,7 +3,7 @@ import { keyOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { workloadLabel } from '../../kit/names/pod-names.ts';
 import { Select } from '../../ui/index.ts';
-import { ExampleButton } from '../data/DataControls.tsx';
+import { ExampleButton } from '../stored-state/DataControls.tsx';
 import { Controls, EmptyNamespace, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';

@@ -6,7 +6,7 @@ import { nameParts } from '../../kit/names/pod-names.ts';
 import { memoryText } from '../../ui/amounts.ts';
 import { drawMeter } from '../drawing/meter.ts';
 import type { Rect } from '../drawing/model.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { DnsFacts, DnsServer } from './facts.ts';
 

@@ -6,7 +6,7 @@ import { createdUs, shownOf } from '../../../read-cluster/objects.ts';
 import { splitDocuments, tryYaml } from '../../../yaml/index.ts';
 import { HOME } from '../../state/commands/home.ts';
 import type { World } from '../../state/index.ts';
-import { decode } from '../drawing/records.ts';
+import { decode } from '../drawing/values.ts';
 
 /** Values by their dotted paths. A list counts as one value. */
 export type Values = ReadonlyMap<string, unknown>;

@@ -1,6 +1,6 @@
 // Follows a value to a template line and to what that line became. It compares texts and runs no template.
 import { memoized } from '../../../protocol/collections.ts';
-import { decode } from '../drawing/records.ts';
+import { decode } from '../drawing/values.ts';
 import { fieldOf, textAt, valueIn, type Revision, type TextFile } from './releases.ts';
 
 /** A template line that reads values. */

@@ -1,5 +1,5 @@
 // Chooses the values that the view follows, and turns them into text that is safe to draw.
-import { oneLine } from '../drawing/records.ts';
+import { oneLine } from '../drawing/values.ts';
 import { chartDefaults, isSame, valueIn, type Revision } from './releases.ts';
 import { covers, isUnused, lineUsing, pathsIn, tracesOf, type Use } from './trace.ts';
 

@@ -7,7 +7,7 @@ import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { drawTable, tableHeight, tableWidth } from './draw-table.ts';
 import { MARGIN } from './place-path.ts';

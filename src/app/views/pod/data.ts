@@ -4,7 +4,7 @@ import { type Excerpt, type ObjectRecord } from '../../../protocol/index.ts';
 import { hasFinished } from '../../../read-cluster/pods.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
-import { decode, oneLine } from '../drawing/records.ts';
+import { decode, oneLine } from '../drawing/values.ts';
 import { contentsOf, mountAt } from '../drawing/contents.ts';
 import { specsOf, type ContainerSpec } from './spec.ts';
 

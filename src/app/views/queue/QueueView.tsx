@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { ObjectSelect } from '../data/DataControls.tsx';
+import { ObjectSelect } from '../stored-state/DataControls.tsx';
 import { Controls, EmptyNamespace, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';

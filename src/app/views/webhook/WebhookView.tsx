@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { ExampleButton } from '../data/DataControls.tsx';
+import { ExampleButton } from '../stored-state/DataControls.tsx';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';

@@ -8,7 +8,7 @@ import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import type { WebhookFacts } from './facts.ts';
 import { arrowOf, drawOutcome, GAP, NOTE, OUTCOME, type Outcome, type Scene } from './scene.ts';
 

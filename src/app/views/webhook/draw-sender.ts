@@ -6,7 +6,7 @@ import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf, equal, rightOf, splitColumns } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Rect } from '../drawing/model.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import type { Sender } from './facts.ts';
 import { arrowOf, drawOutcome, NOTE, OUTCOME, type Outcome, type Scene } from './scene.ts';
 

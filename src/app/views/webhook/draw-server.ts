@@ -2,7 +2,7 @@ import { translate } from '../../i18n/index.ts';
 import { requirementsOf, type Selector } from '../../../read-cluster/selectors.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Font, Paint, Rect } from '../drawing/model.ts';
-import { objectTarget } from '../drawing/records.ts';
+import { objectTarget } from '../drawing/values.ts';
 import type { Webhook } from './facts.ts';
 import type { Scene } from './scene.ts';
 

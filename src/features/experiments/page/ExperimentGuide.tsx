@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { compact } from '../../../app/guide/document/model.ts';
-import { skipAction, useListedAction } from '../../../app/guide/status/account/on-stage.ts';
+import { skipAction, useListedAction } from '../../../app/guide/status/steps/on-stage.ts';
 import type { StatusFacts } from '../../../app/guide/status/facts.ts';
 import { repairAction } from '../../../app/guide/status/footer/repair.ts';
 import { firstSentences, type StatusDocument } from '../../../app/guide/status/model.ts';

@@ -4,7 +4,7 @@ import { withImageFiles } from '../../lesson/page/editor/index.ts';
 import { MAX_HAND_IN_BYTES } from '../logic/hand-in.ts';
 import { sourcesOf as lessonSourcesOf } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
-import { readFiles, type ReadFiles } from '../../../app/panels/read-files.ts';
+import { readFiles, type ReadFiles } from '../../../app/panels/files/read-files.ts';
 import { sourcesOf, type FileSource } from '../../../app/ui/dropped-files.ts';
 import { homeworkView } from './open.ts';
 import { chooseOriginal, original } from './original.ts';

@@ -8,7 +8,7 @@ import { isNote } from '../logic/check/file-mistakes.ts';
 import { locationOf } from '../logic/check/places.ts';
 import { type FixResult, resultText } from '../logic/check/test-fix.ts';
 import type { ImportOptions, ImportResult, ObjectName } from '../logic/types.ts';
-import type { OutlineEntry } from '../logic/written/outline.ts';
+import type { OutlineEntry } from '../logic/user-files/outline.ts';
 import { importLines } from './import-text.ts';
 import { listOf, plain, plural, wrap } from './text.ts';
 

@@ -5,7 +5,7 @@ import { withFix } from '../logic/check/places.ts';
 import { judgeFix, MAX_FIXED_MISTAKES } from '../logic/check/test-fix.ts';
 import { planImport, runImport, tryImport } from '../logic/index.ts';
 import type { ImportFile, ImportOptions, ImportResult } from '../logic/types.ts';
-import { outlineOf } from '../logic/written/outline.ts';
+import { outlineOf } from '../logic/user-files/outline.ts';
 import { type Finding, findingOf, findingLines, jsonOf, summaryLines } from './check-report.ts';
 import { kustomizationError, refusalLines } from './import-text.ts';
 import { readInputs } from './inputs.ts';

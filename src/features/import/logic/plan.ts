@@ -36,8 +36,8 @@ import { PLACEHOLDER } from './secret-copies.ts';
 import { replaceSecrets } from './secrets.ts';
 import { simulateStorage } from './storage.ts';
 import { versionFor } from './version.ts';
-import { secretHiderFor } from './written/hide-secrets.ts';
-import { WrittenFiles } from './written/written-files.ts';
+import { secretHiderFor } from './user-files/hide-secrets.ts';
+import { WrittenFiles } from './user-files/user-files.ts';
 import { IS_LESSON, isLessonText } from '../../../protocol/teaching/lesson-text.ts';
 
 /** What an import will do. It holds no value of a Secret. */

@@ -15,7 +15,7 @@ import { withUsers } from './app/plan.ts';
 import { containersOf } from './objects.ts';
 import type { ImportPlan } from './plan.ts';
 import { NOT_READY_GATE } from './running.ts';
-import { fieldIn } from './written/rejections.ts';
+import { fieldIn } from './user-files/rejections.ts';
 
 /** The trial ends after this much virtual time, even if pods still change. */
 const MAX_SECONDS = 900;

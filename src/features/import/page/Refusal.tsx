@@ -1,5 +1,5 @@
 import { type Translate, useTexts } from '../../../app/i18n/index.ts';
-import { MAX_ENTRIES } from '../../../app/panels/read-files.ts';
+import { MAX_ENTRIES } from '../../../app/panels/files/read-files.ts';
 import { Finding, problemRow, skippedRow } from './Finding.tsx';
 import type { Skipped } from './read-input.ts';
 import { Command, DUMP_COMMAND, HELM_COMMAND, LIMITS } from './Command.tsx';

@@ -1,6 +1,6 @@
 import { IMPORT_LIMITS, type ImportFile } from '../logic/types.ts';
-import { fileText } from '../../../app/panels/manifest/file-text.ts';
-import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../../app/panels/read-files.ts';
+import { fileText } from '../../../app/panels/files/file-text.ts';
+import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../../app/panels/files/read-files.ts';
 import type { FileSource } from '../../../app/ui/dropped-files.ts';
 
 const MAX_BYTES = IMPORT_LIMITS.characters;

@@ -11,7 +11,7 @@ import { paragraphs, type Block, type GuideDocument } from '../../../app/guide/d
 import type { StatusFacts } from '../../../app/guide/status/facts.ts';
 import { chooseStatus } from '../../../app/guide/status/choose.ts';
 import { Status, type StatusProps } from '../../../app/guide/status/Status.tsx';
-import { Steps } from '../../../app/guide/status/account/Steps.tsx';
+import { Steps } from '../../../app/guide/status/steps/Steps.tsx';
 import { stepListOf } from '../../../app/guide/status/situation.ts';
 import { useFacts } from '../../../app/guide/status/useFacts.ts';
 import { Preparation } from './Preparation.tsx';

@@ -9,7 +9,7 @@ import { watchFrom } from '../../../kit/failures/watch-from.ts';
 import { chooseNamespace } from '../../../state/world/choose-namespace.ts';
 import { canComparePlatforms, navigate, store } from '../../../state/index.ts';
 import { compact, type Action } from '../../document/model.ts';
-import { skipAction } from '../account/on-stage.ts';
+import { skipAction } from '../steps/on-stage.ts';
 import { invitationOf } from '../next/invitations.ts';
 import { addShop } from '../next/shop.ts';
 import { tryNext } from '../next/try-next.ts';

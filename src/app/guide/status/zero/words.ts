@@ -3,7 +3,7 @@ import type { ActionRecord } from '../../../../protocol/index.ts';
 import { formatNumber, translate, type Language } from '../../../i18n/index.ts';
 import { actionName, nameOf, stepOf } from '../../../kit/steps/names.ts';
 import { compact } from '../../document/model.ts';
-import type { Words } from '../account/waits.ts';
+import type { Words } from '../steps/waits.ts';
 import type { Attempt, Flaw } from './attempt.ts';
 
 export const nodesOf = ({ subjects }: ActionRecord): string => subjects.map(nameOf).join(', ');

@@ -4,7 +4,7 @@ import { describeLoad } from '../../../kit/components/load-text.ts';
 import { percentOf } from '../../../state/queries/traffic.ts';
 import { shortNames } from '../../../kit/names/short-names.ts';
 import type { Rect } from '../../drawing/model.ts';
-import { objectTarget } from '../../drawing/records.ts';
+import { objectTarget } from '../../drawing/values.ts';
 import { BUTTON, describeRow, drawButtons } from '../draw-row.ts';
 import { describeRouter, drawRouter } from '../draw-traffic.ts';
 import { drawCardPods, podsWidth } from './draw-card-pods.ts';

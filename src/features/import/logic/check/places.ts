@@ -3,7 +3,7 @@ import type { Edit, Fix, Side } from '../../../../mistakes/model.ts';
 import { insertItems, moveField, removeField, renameField, replaceWord, setField } from '../../../../yaml/edit.ts';
 import { tryYaml } from '../../../../yaml/index.ts';
 import type { ImportFile } from '../types.ts';
-import { findEntry, type OutlineEntry, outlineOf } from '../written/outline.ts';
+import { findEntry, type OutlineEntry, outlineOf } from '../user-files/outline.ts';
 
 /** Where the files have a field that the cluster stores under another name. */
 const WRITTEN_AS: readonly (readonly [RegExp, string])[] = [

@@ -3,8 +3,8 @@ import { Decoration, type DecorationSet, EditorView, placeholder, type ViewUpdat
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { assist } from '../../../../app/panels/manifest/assist.ts';
-import { YamlEditor } from '../../../../app/panels/YamlEditor.tsx';
+import { assist } from '../../../../app/panels/editor/assist.ts';
+import { YamlEditor } from '../../../../app/panels/editor/YamlEditor.tsx';
 import { lineStart } from '../../../../yaml/index.ts';
 import { type ImportFile, isRendered } from '../../logic/types.ts';
 import { editFile } from './files.ts';

@@ -6,7 +6,7 @@ import { useTexts } from '../../../../app/i18n/index.ts';
 import { focusGuide } from '../../../../app/shell/column/panes.ts';
 import { Button, copyText, Glyph, Icon, IconButton } from '../../../../app/ui/index.ts';
 import { type ImportFile, isRendered } from '../../logic/types.ts';
-import { findEntry } from '../../logic/written/outline.ts';
+import { findEntry } from '../../logic/user-files/outline.ts';
 import { yamlPanel } from '../open.ts';
 import { type PlacedFinding, useVerdict } from '../verdict/useVerdict.ts';
 import { Verdict } from '../verdict/Verdict.tsx';

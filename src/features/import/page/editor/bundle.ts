@@ -1,5 +1,5 @@
 // Several files as one YAML text, so that they can be stored, backed up and downloaded like any other draft.
-import type { StorableFile } from '../../logic/written/storable.ts';
+import type { StorableFile } from '../../logic/user-files/storable.ts';
 
 const HEADER = /^--- # Kubeglass file: (.+?)( \(Secret values replaced\))?\n/m;
 

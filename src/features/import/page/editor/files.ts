@@ -7,8 +7,8 @@ import type { FileSource } from '../../../../app/ui/dropped-files.ts';
 import { memoized } from '../../../../protocol/collections.ts';
 import { excessOf } from '../../../../protocol/index.ts';
 import { type ImportFile, isRendered } from '../../logic/types.ts';
-import { type OutlineEntry, outlineOf } from '../../logic/written/outline.ts';
-import { type StorableFile, storableFiles } from '../../logic/written/storable.ts';
+import { type OutlineEntry, outlineOf } from '../../logic/user-files/outline.ts';
+import { type StorableFile, storableFiles } from '../../logic/user-files/storable.ts';
 import type { Skipped } from '../read-input.ts';
 import { bundleOf, filesIn } from './bundle.ts';
 

@@ -7,7 +7,7 @@ import { splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { lineageOf } from '../../../../read-cluster/owners.ts';
 import { locationOf } from '../../logic/check/places.ts';
 import type { ImportFile, ObjectName } from '../../logic/types.ts';
-import { findEntry, type Lines, type OutlineEntry } from '../../logic/written/outline.ts';
+import { findEntry, type Lines, type OutlineEntry } from '../../logic/user-files/outline.ts';
 import { outlineOfAll, ownFiles } from './files.ts';
 
 interface LinkState {

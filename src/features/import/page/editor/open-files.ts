@@ -7,7 +7,7 @@ import { isDump } from '../own-app.ts';
 import { isPackage, readInput } from '../read-input.ts';
 import { merged, ownFiles, replaceFiles, changeFiles } from './files.ts';
 import { runFiles, runNewFiles, withUnixLines } from './run.ts';
-import { claimFiles } from '../../../../app/panels/claim-files.ts';
+import { claimFiles } from '../../../../app/panels/files/claim-files.ts';
 
 /** Among several files, an import reads only those with such a name. */
 const asManifest = (path: string): string => path.replace(/\.gz$/i, '').replace(/(?<!\.(ya?ml|json|txt))$/i, '.yaml');

@@ -3,7 +3,7 @@ import { type Translate, useTexts } from '../../../../app/i18n/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { shortLabel } from '../../../../mistakes/words.ts';
 import type { ObjectName } from '../../logic/types.ts';
-import { isSameObject } from '../../logic/written/outline.ts';
+import { isSameObject } from '../../logic/user-files/outline.ts';
 import type { Run } from '../editor/last-run.ts';
 import { runFiles } from '../editor/run.ts';
 

@@ -14,7 +14,7 @@ import { deepEqual } from '../../../../simulation/apimachinery/equality.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { tryYaml } from '../../../../yaml/index.ts';
 import { type ImportFile, isRendered, type ObjectName } from '../../logic/types.ts';
-import { findEntry, isSameObject, type Lines, outlineOf } from '../../logic/written/outline.ts';
+import { findEntry, isSameObject, type Lines, outlineOf } from '../../logic/user-files/outline.ts';
 import { changeFiles, draft, merged, outlineOfAll, ownFiles, saveFiles, withoutSecrets } from '../editor/files.ts';
 import { copyToTerminal } from '../editor/open-files.ts';
 import { importOf, type Run } from '../editor/last-run.ts';

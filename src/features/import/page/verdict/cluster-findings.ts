@@ -13,7 +13,7 @@ import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { isReady, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { controllerOf, lineageOf, workloadKeyOf } from '../../../../read-cluster/owners.ts';
 import { nodeNameOf } from '../../../../read-cluster/pods.ts';
-import { isSameObject } from '../../logic/written/outline.ts';
+import { isSameObject } from '../../logic/user-files/outline.ts';
 import type { Run } from '../editor/last-run.ts';
 import { entryOf } from '../editor/link.ts';
 import { appliedFindings, terminalFindings } from './applied.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { exportFile, exportLink } from '../../../../app/export/exports.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { EarlierDrafts } from '../../../../app/panels/EarlierDrafts.tsx';
+import { EarlierDrafts } from '../../../../app/panels/editor/EarlierDrafts.tsx';
 import { store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
 import { Button } from '../../../../app/ui/index.ts';

@@ -6,7 +6,7 @@ import { IMAGE_FILE } from '../../logic/format/images.ts';
 import { addImage, readImage } from './add-images.ts';
 import { drafts } from './drafts.ts';
 import { cursor } from './Source.tsx';
-import { claimFiles } from '../../../../app/panels/claim-files.ts';
+import { claimFiles } from '../../../../app/panels/files/claim-files.ts';
 
 /** The end of the line after which an image can go: that of the cursor, but not in front matter or a code block. */
 function placeIn(text: string, line: number): number {

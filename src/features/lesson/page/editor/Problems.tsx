@@ -1,5 +1,5 @@
 import { useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
-import type { EditorProblem } from '../../../../app/panels/YamlEditor.tsx';
+import type { EditorProblem } from '../../../../app/panels/editor/YamlEditor.tsx';
 import { Button, Glyph } from '../../../../app/ui/index.ts';
 import { isError, messageIn, type FileFinding } from './findings.ts';
 import type { Play } from './usePlay.ts';

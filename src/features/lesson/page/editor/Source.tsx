@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { YamlEditor, type EditorProblem } from '../../../../app/panels/YamlEditor.tsx';
+import { YamlEditor, type EditorProblem } from '../../../../app/panels/editor/YamlEditor.tsx';
 import { joinImages, splitImages } from '../../logic/format/images.ts';
 import { drafts, type FileName } from './drafts.ts';
 import { lessonLanguage } from './lesson-language.ts';

@@ -5,7 +5,7 @@ import type { Lesson } from '../../logic/lesson.ts';
 import { excessOf } from '../../../../protocol/index.ts';
 import { addOwnLesson } from '../course/own-lessons.ts';
 import { translate, type Translate } from '../../../../app/i18n/index.ts';
-import { fileText } from '../../../../app/panels/manifest/file-text.ts';
+import { fileText } from '../../../../app/panels/files/file-text.ts';
 import { navigate, pageState, store } from '../../../../app/state/index.ts';
 import { withImageFiles } from './add-images.ts';
 import { replaceDrafts, type LessonFiles } from './drafts.ts';

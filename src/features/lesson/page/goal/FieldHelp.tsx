@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import type { FieldPlace } from '../../../../app/panels/manifest/place.ts';
+import type { FieldPlace } from '../../../../app/panels/editor/place.ts';
 import { store } from '../../../../app/state/index.ts';
 
 /** The first sentence about a field in the API's schema, which is in English. */

@@ -1,5 +1,5 @@
-import { depthOf } from '../../../../app/panels/folded-blocks.ts';
-import { placeAt } from '../../../../app/panels/manifest/place.ts';
+import { depthOf } from '../../../../app/panels/editor/folded-blocks.ts';
+import { placeAt } from '../../../../app/panels/editor/place.ts';
 import type { Range } from '../../../../yaml/index.ts';
 import { editedLines } from '../../logic/manifest/edited-lines.ts';
 

@@ -1,5 +1,5 @@
 import { diff } from '@codemirror/merge';
-import { depthOf } from '../../../../app/panels/folded-blocks.ts';
+import { depthOf } from '../../../../app/panels/editor/folded-blocks.ts';
 
 export interface SolutionLine {
   readonly text: string;

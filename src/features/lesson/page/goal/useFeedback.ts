@@ -1,8 +1,8 @@
 import { EditorView } from '@codemirror/view';
 import { useEffect, useMemo, useState, type RefObject } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import type { useManifest } from '../../../../app/panels/manifest/useManifest.ts';
-import type { EditorProblem } from '../../../../app/panels/YamlEditor.tsx';
+import type { useManifest } from '../../../../app/panels/editor/useManifest.ts';
+import type { EditorProblem } from '../../../../app/panels/editor/YamlEditor.tsx';
 import type { Draft } from '../../logic/manifest/draft.ts';
 import { refusalOf } from '../../logic/manifest/refusal.ts';
 import { showNote } from './line-note.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { Steps } from '../../../../app/guide/status/account/Steps.tsx';
+import { Steps } from '../../../../app/guide/status/steps/Steps.tsx';
 import { useLanguage } from '../../../../app/i18n/index.ts';
 import { doneSteps } from '../../../../app/kit/steps/steps.ts';
 import { currentAction, useStageValue } from '../../../../app/kit/steps/useShownAction.ts';

@@ -8,7 +8,7 @@ import { Button } from '../../../../app/ui/index.ts';
 import { lazy, lazyAction } from '../../../../app/ui/lazy.tsx';
 import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from '../progress/progress.ts';
 import { allUnfinished } from '../progress/stored-unfinished.ts';
-import { claimFiles } from '../../../../app/panels/claim-files.ts';
+import { claimFiles } from '../../../../app/panels/files/claim-files.ts';
 
 const GlossaryDialog = lazy(() =>
   import('../../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog),

@@ -1,0 +1,61 @@
+import { createContext, useContext, useLayoutEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useConcealed, viewUs, type PlaybackState } from '../../state/index.ts';
+import { type Selector, selectorOf } from '../../../read-cluster/selectors.ts';
+import { useThrottled } from '../../ui/index.ts';
+import { momentOf } from '../desired-state/useWorkloads.ts';
+import type { Grid, Slots } from '../nodes/slots.ts';
+import { candidatesOf, namedSubject, neededSubject, subjectNames, type Subject } from './choose-layer.ts';
+
+/** The layer has room for this many objects. */
+export const MAX_DRAWN = 2;
+const REFRESH_MS = 200;
+
+/** Where each node draws its pods, by the node's name. */
+export type PodPlaces = Readonly<Partial<Record<string, { readonly grid: Grid; readonly slots: Slots }>>>;
+
+export interface DrawnSubject extends Subject {
+  /** The selectors whose labels the pods show. */
+  readonly selectors: readonly Selector[];
+  readonly places: StoreApi<PodPlaces>;
+}
+
+export const SubjectContext = createContext<DrawnSubject | undefined>(undefined);
+
+/** The subject that the guide's step, the user or the cluster's state asks for, in that order. */
+export function useSubject(): DrawnSubject | undefined {
+  const { world, marks, playback, settings, highlight, largeCluster } = useAppStore();
+  const chosen = useStore(settings, ({ layers }) => subjectNames.find((name) => layers.includes(name)));
+  const shown = useStore(highlight, (state) => state.shown);
+  const isConcealed = useConcealed();
+  const [places] = useState(() => createStore<PodPlaces>()(() => ({})));
+  const read = useMemo(() => {
+    const find = (nowUs: number): Subject | undefined => {
+      // The page has few of a large cluster's pods.
+      if (largeCluster.exists) return undefined;
+      // A step keeps its own picture. In a challenge, a layer would point at the cause.
+      if (shown.length > 0 || isConcealed) return namedSubject(shown, world);
+      const needed = neededSubject({ world, marks, nowUs });
+      return chosen && chosen !== needed?.name ? { name: chosen, keys: candidatesOf(chosen, world) } : needed;
+    };
+    let [moment, json] = ['', ''];
+    return (state: PlaybackState): string => {
+      if (momentOf(state) === moment) return json;
+      moment = momentOf(state);
+      const subject = find(viewUs(state));
+      const drawn = subject?.name === 'selectors' ? subject.keys.slice(0, MAX_DRAWN) : [];
+      const selectors = drawn.map((key) => selectorOf(world.object(key)));
+      return (json = subject ? JSON.stringify({ ...subject, selectors }) : '');
+    };
+  }, [world, marks, largeCluster, chosen, shown, isConcealed]);
+  const json = useThrottled(playback, read, REFRESH_MS);
+  return useMemo(() => (json ? { ...(JSON.parse(json) as DrawnSubject), places } : undefined), [json, places]);
+}
+
+/** Tells the subject's layer where a node's pods are, so that its lines can reach them. */
+export function useReportedPlaces(node: string, grid: Grid, slots: Slots): void {
+  const places = useContext(SubjectContext)?.places;
+  useLayoutEffect(() => places?.setState({ [node]: { grid, slots } }), [places, node, grid, slots]);
+}

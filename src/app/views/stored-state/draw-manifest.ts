@@ -1,0 +1,160 @@
+import { podStatusOf } from '../../../read-cluster/pod-status.ts';
+import { nodeNameOf } from '../../../read-cluster/pods.ts';
+import { translate } from '../../i18n/index.ts';
+import type { World } from '../../state/index.ts';
+import type { Figure, Level, Rect } from '../drawing/model.ts';
+import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { objectTarget } from '../drawing/values.ts';
+import { Sheet } from '../drawing/sheet.ts';
+import { drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
+import type { ManifestFacts, YamlLine } from './manifest-facts.ts';
+
+const [TITLE_HEIGHT, LID, GAP, LINE, LINK] = [40, 22, 8, 17, 28];
+const [TILE_WIDTH, TILE_PITCH, CONTAINER_PITCH] = [96, 28, 42];
+
+/** Draws a column's heading, and returns the rest of its box. */
+function drawTitle(sheet: Sheet, title: string, note: string, box: Rect): Rect {
+  const [x, maxWidth] = [box.x + 2, box.width - 4];
+  sheet.text(title, { x, y: box.y, size: 15, bold: true, maxWidth });
+  sheet.text(note, { x, y: box.y + 20, maxWidth, ...SOFT });
+  return { ...box, y: box.y + TITLE_HEIGHT, height: box.height - TITLE_HEIGHT };
+}
+
+/** For a low room: the first line that has each of these fields, without its parents. */
+const pick = (lines: readonly YamlLine[], fields: readonly string[]): YamlLine[] =>
+  fields
+    .flatMap((field) => lines.find(({ text }) => text.trimStart().startsWith(`${field}:`)) ?? [])
+    .map((line) => ({ ...line, text: line.text.trimStart() }));
+
+function drawYaml(sheet: Sheet, lines: readonly YamlLine[], box: Rect, pitch: number): void {
+  lines.forEach(({ text, isAdded }, at) => {
+    const row = { x: box.x + 4, y: box.y + LID + at * pitch, width: box.width - 8, height: pitch };
+    const font = { mono: true, size: box.width < 200 ? 12 : 13, bold: !text.startsWith(' ') } as const;
+    const indent = 4 + text.search(/\S/) * sheet.widthOf('x', font);
+    if (isAdded) sheet.shape('box', row, { fill: 'accent-soft', radius: 0 });
+    const place = { x: row.x + indent, y: row.y + (pitch - LINE) / 2, maxWidth: row.width - indent };
+    sheet.text(text.trimStart(), { ...place, ...font });
+  });
+}
+
+/** The lines of the longer column, with room for `nodeName`, so that nothing moves when the pod is scheduled. */
+const rowsOf = ({ pod, manifest, stored }: ManifestFacts): number =>
+  Math.max(manifest.length, stored.length + (nodeNameOf(pod) ? 0 : 1));
+
+function drawDocuments(sheet: Sheet, facts: ManifestFacts, first: Rect): void {
+  const t = translate('dataView');
+  const { key, manifest, stored, wasApplied } = facts;
+  const pitch = (first.height - TITLE_HEIGHT - LID - GAP) / rowsOf(facts);
+  const [file, object] = [t('manifest.file'), t('manifest.object')];
+  const page = drawTitle(sheet, file, t(wasApplied ? 'manifest.applied' : 'manifest.derived'), first);
+  sheet.thing({ ...page, name: file, part: 'file' }, () => {
+    sheet.shape('document', page, { fill: 'card', stroke: 'done-fill' });
+    drawYaml(sheet, manifest, page, pitch);
+  });
+  drawArrow(sheet, first, true);
+  const disk = drawTitle(sheet, object, `/registry/${key}`, { ...first, x: first.x + first.width + LINK });
+  sheet.thing(
+    { ...disk, name: object, part: 'etcd', description: t('manifest.added'), target: objectTarget(key) },
+    () => {
+      sheet.shape('disk', disk, { fill: 'card', stroke: 'accent' });
+      drawYaml(sheet, stored, disk, pitch);
+    },
+  );
+  const inWords = (lines: readonly YamlLine[]): string => lines.map(({ text }) => text.trimStart()).join(' ');
+  sheet.say(`${file}: ${inWords(manifest)}`);
+  sheet.say(`${object}, /registry/${key}: ${inWords(stored)}`);
+}
+
+/** Draws the arrow from a column to the next. */
+function drawArrow(sheet: Sheet, { x, y, width }: Rect, isDone: boolean): void {
+  const points = [4, LINK - 4].map((offset) => ({ x: x + width + offset, y: y + TITLE_HEIGHT + 50 }));
+  sheet.line(points, { stroke: isDone ? 'ok' : 'ink-faint', strokeWidth: 2.5, arrow: true, dashed: !isDone });
+}
+
+const containersOf = ({ pod }: ManifestFacts): readonly { readonly name: string; readonly image: string }[] =>
+  pod.object['spec'].containers;
+
+const nodeHeight = (containers: number, width: number): number =>
+  NODE_HEADER_HEIGHT + 2 * GAP + podTitleHeight(width - 2 * GAP) + containers * CONTAINER_PITCH + 4;
+
+/** Draws the pod on its node. A container that isn't running is an outline. */
+function drawNode(sheet: Sheet, world: World, facts: ManifestFacts, box: Rect): void {
+  const { pod } = facts;
+  const node = nodeNameOf(pod);
+  sheet.shape('box', box, node ? { fill: 'well', stroke: 'edge-strong' } : { stroke: 'ink-faint', dashed: true });
+  if (node) drawNodeHeader(sheet, world, node, box);
+  else sheet.text(translate('dataView')('manifest.noNode'), { x: box.x + GAP, y: box.y + GAP, ...SOFT });
+  const top = NODE_HEADER_HEIGHT + GAP;
+  const inner = { x: box.x + GAP, y: box.y + top, width: box.width - 2 * GAP, height: box.height - top - GAP };
+  const statuses: readonly { readonly name: string; readonly state?: { readonly running?: object } }[] =
+    pod.object['status']?.containerStatuses ?? [];
+  const draw = (): void =>
+    containersOf(facts).forEach(({ name, image }, at) => {
+      const y = inner.y + podTitleHeight(inner.width) + at * CONTAINER_PITCH;
+      const card = { x: inner.x + GAP, y, width: inner.width - 2 * GAP, height: CONTAINER_PITCH - 4 };
+      const runs = statuses.some((status) => status.name === name && status.state?.running);
+      sheet.shape('box', card, runs ? { fill: 'ok-soft', stroke: 'ok' } : { stroke: 'ink-faint', dashed: true });
+      const text = { x: card.x + GAP, maxWidth: card.width - 2 * GAP };
+      sheet.text(name, { ...text, y: y + 2, bold: true });
+      sheet.text(image, { ...text, y: y + 19, mono: true, size: 12 });
+    });
+  drawOpenPod(sheet, world, pod, inner, { draw });
+}
+
+function drawTiles(sheet: Sheet, world: World, pods: ManifestFacts['others'], { x, y, width }: Rect): void {
+  const across = Math.floor(width / TILE_WIDTH);
+  const pitch = (width + 4) / across;
+  pods.forEach((pod, at) => {
+    const place = { x: x + (at % across) * pitch, y: y + Math.floor(at / across) * TILE_PITCH };
+    drawPod(sheet, world, pod, { ...place, width: pitch - 4, height: TILE_PITCH - 4 });
+  });
+}
+
+function drawManifest(sheet: Sheet, world: World, facts: ManifestFacts, isNarrow: boolean): void {
+  const t = translate('dataView');
+  const { room } = sheet;
+  const { pod, others } = facts;
+  const width = isNarrow ? (room.width - 4 - LINK) / 2 : (room.width - 4 - 2 * LINK) / 3;
+  const under = isNarrow
+    ? GAP + TILE_PITCH * Math.ceil((others.length + 1) / Math.floor((room.width - 4) / TILE_WIDTH))
+    : 0;
+  const heightAt = (pitch: number): number => TITLE_HEIGHT + LID + GAP + rowsOf(facts) * pitch;
+  const height = Math.max(heightAt(LINE), Math.min(heightAt(26), room.height - under - 2));
+  const column = (at: number): Rect => ({ x: 2 + at * (width + LINK), y: 0, width, height });
+  drawDocuments(sheet, facts, column(0));
+  for (const one of [pod, ...others])
+    sheet.say(`${one.object.metadata.name}: ${podStatusOf(one).status}, ${nodeNameOf(one) || t('manifest.noNode')}`);
+  if (isNarrow)
+    return drawTiles(sheet, world, [pod, ...others], { ...column(0), y: height + GAP, width: room.width - 4 });
+  drawArrow(sheet, column(1), nodeNameOf(pod) !== '');
+  const rest = drawTitle(sheet, t('manifest.pod'), t('manifest.runs'), column(2));
+  const node = { ...rest, height: nodeHeight(containersOf(facts).length, width) };
+  drawNode(sheet, world, facts, node);
+  const y = node.y + node.height + GAP;
+  if (others.length > 0) sheet.text(t('manifest.others'), { x: node.x + 2, y, ...SOFT });
+  drawTiles(sheet, world, others, { ...node, y: y + 20 });
+}
+
+/** A bare pod's manifest, the object that it became in etcd, and the pod on its node. */
+export function manifestFigure(facts: ManifestFacts, world: World): Figure {
+  const brief = {
+    ...facts,
+    manifest: pick(facts.manifest, ['kind', 'name', 'image']),
+    stored: pick(facts.stored, ['name', 'nodeName', 'phase']),
+  };
+  const level = (shown: ManifestFacts, isNarrow: boolean): Level => ({
+    minWidth: isNarrow ? 0 : 680,
+    counts: { least: 1, most: facts.others.length },
+    draw(room, count) {
+      const sheet = new Sheet(room);
+      sheet.omit('pods', facts.others.length - count);
+      sheet.omit('details', facts.stored.length - shown.stored.length);
+      drawManifest(sheet, world, { ...shown, others: facts.others.slice(0, count) }, isNarrow);
+      return sheet.finish();
+    },
+  });
+  return {
+    subject: facts.key,
+    levels: [level(facts, false), level(facts, true), level(brief, false), level(brief, true)],
+  };
+}
