@@ -2,7 +2,7 @@
 import { Users } from 'lucide-react';
 import { translate } from '../../src/app/i18n/index.ts';
 import { componentsAt } from '../../src/app/kit/components/index.ts';
-import { workloadsOf } from '../../src/app/stage/desired-state/workloads.ts';
+import { listedWorkloads } from '../../src/app/stage/desired-state/workloads.ts';
 import { parseCardId } from '../../src/app/stage/layout/control-plane.ts';
 import { bottomOf, centerOf, rightOf } from '../../src/app/kit/look/geometry.ts';
 import { layoutStage, type Layout } from '../../src/app/stage/layout/layout.ts';
@@ -66,7 +66,7 @@ function drawProcess(sheet: Sheet, scene: Scene, id: string, rect: Rect): number
 
 /** Lists the desired state: each workload with a slot for every pod that it should have. */
 function drawWorkloads(sheet: Sheet, scene: Scene, { x, y, width, height }: Rect): void {
-  const workloads = workloadsOf(scene.snapshot.world)
+  const workloads = listedWorkloads(scene.snapshot.world)
     .sort((a, b) => Number(isNamed(scene, b.key)) - Number(isNamed(scene, a.key)))
     .slice(0, Math.floor(height / 20));
   for (const [row, { kind, name, ready, desired, sets }] of workloads.entries()) {

@@ -1,5 +1,5 @@
-import { account as englishAccount } from '../../src/app/i18n/en/steps.ts';
-import { account as koreanAccount } from '../../src/app/i18n/ko/steps.ts';
+import { steps as englishAccount } from '../../src/app/i18n/en/steps.ts';
+import { steps as koreanAccount } from '../../src/app/i18n/ko/steps.ts';
 import { next as englishNext } from '../../src/app/i18n/en/next.ts';
 import { next as koreanNext } from '../../src/app/i18n/ko/next.ts';
 import { results as englishResults } from '../../src/app/i18n/en/results.ts';

@@ -10,12 +10,12 @@ import type { ClusterReader } from './reader.ts';
 export type RecoveryPhase = 'silent' | 'given-up' | 'toleration' | 'replacing' | 'back' | 'returning';
 
 /** Why heartbeats stopped: no power, a kubelet that isn't running, a cut link, or a restart that is in progress. */
-export type Cause = 'off' | 'kubelet' | 'cut' | 'restarted';
+export type NodeFailureCause = 'off' | 'kubelet' | 'cut' | 'restarted';
 
 /** A node that sends no heartbeats: its actual state and the progress of recovery. Times are in virtual µs. */
 export interface NodeFailure {
   readonly node: string;
-  readonly cause: Cause;
+  readonly cause: NodeFailureCause;
   /** Whether it is cut off from everything. Otherwise, users still reach the pods of a node whose link is cut. */
   readonly isolated?: boolean;
   readonly recoveryPhase: RecoveryPhase;
@@ -36,7 +36,7 @@ export const DEFAULT_TOLERATION_US = 300_000_000;
 const UNREACHABLE = /^node\.kubernetes\.io\/(unreachable|not-ready)$/;
 
 /** Why a machine is down, or `restarted` while it boots. Undefined if it is healthy. */
-export function breakageOf(world: ClusterReader, node: string): Cause | undefined {
+export function breakageOf(world: ClusterReader, node: string): NodeFailureCause | undefined {
   const machine = world.get('machines', node);
   const stateOf = (process: string): string | undefined => world.get('actors', `${node}/${process}`)?.state;
   if (machine?.powered === false) return 'off';

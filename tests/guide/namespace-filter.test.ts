@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, expect, test } from 'vitest';
-import { workloadsOf } from '../../src/app/stage/desired-state/workloads.ts';
+import { listedWorkloads } from '../../src/app/stage/desired-state/workloads.ts';
 import { chooseNamespace, watchNamespaceFilter } from '../../src/app/state/world/choose-namespace.ts';
 import { appFacts } from '../../src/app/views/app/facts.ts';
 import { readCapacity } from '../../src/app/views/capacity/facts.ts';
@@ -27,7 +27,7 @@ beforeAll(async () => {
 });
 beforeEach(() => chooseNamespace(cluster.store, ''));
 
-const labels = (): string[] => workloadsOf(cluster.store.world).map(({ label }) => label);
+const labels = (): string[] => listedWorkloads(cluster.store.world).map(({ label }) => label);
 
 test('workloads with equal names show their namespace, unless the filter leaves one of them', async () => {
   expect(cluster.store.world.filter.choices).toEqual(['default', 'staging']);

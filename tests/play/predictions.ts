@@ -15,7 +15,7 @@ const HAS_ENDED: Readonly<Record<string, (object: KubeObject | undefined) => boo
 };
 
 /** The steps that have a countdown beside them. */
-const AWAITED_STEP = /^account:wait\.(notice\.step|noticeNamed|evictAt)$/;
+const AWAITED_STEP = /^steps:wait\.(notice\.step|noticeNamed|evictAt)$/;
 
 /** The node controller looks every five seconds. */
 const LATE_US = 6_000_000;

@@ -61,7 +61,7 @@ import './highlight.css';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { usePlayedCards } from './played-cards.ts';
-import { SubjectContext, useSubject } from './object-layers/useObjectLayer.ts';
+import { ObjectLayerContext, useObjectLayer } from './object-layers/useObjectLayer.ts';
 import { useIsAboutPods } from './close-up.ts';
 
 const MultiSelectBar = lazy(
@@ -141,7 +141,7 @@ function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'
   const { t } = useTexts('stage');
   useDrawn();
   const names = useNames();
-  const subject = useSubject();
+  const subject = useObjectLayer();
   const [fold, setFold] = useFold(names.count, props.viewport.size.height, subject?.name);
   const routes = useLayout(props.viewport, fold, names.prefix, subject?.name);
   if (!routes) return null;
@@ -155,11 +155,11 @@ function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'
       {bar && names.prefix !== '' && createPortal(note, bar)}
       <NamesContext value={names}>
         <FoldContext value={setFold}>
-          <SubjectContext value={routes.layout.subject && subject}>
+          <ObjectLayerContext value={routes.layout.subject && subject}>
             <StageContexts layout={routes.layout}>
               <Graph routes={routes} {...props} />
             </StageContexts>
-          </SubjectContext>
+          </ObjectLayerContext>
         </FoldContext>
       </NamesContext>
     </ReactFlowProvider>

@@ -30,7 +30,7 @@ export const nodeTypes: NodeTypes = {
   labels: LabelsNode,
   requests: RequestsNode,
   zone: lazy(() => import('./components/ZoneNode.tsx').then((module) => module.ZoneNode), { skipsText: true }),
-  subject: lazy(() => import('./object-layers/ObjectLayerNode.tsx').then((module) => module.SubjectNode)),
+  subject: lazy(() => import('./object-layers/ObjectLayerNode.tsx').then((module) => module.ObjectLayerNode)),
   cloud: lazy(() => import('./cloud/CloudNode.tsx').then((module) => module.CloudNode)),
   worker: NodeCard,
   'fleet-cell': LazyNodeCell,

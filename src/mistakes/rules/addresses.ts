@@ -10,7 +10,7 @@ import { configuredPorts, declaredPorts } from '../spec/ports.ts';
 import { connectionSymptom, serviceSymptom } from '../symptoms.ts';
 import { selectedBy, serversOf, workloadsIn } from '../workloads.ts';
 
-type Cause = Pick<Mistake, 'rule' | 'variant' | 'values' | 'sides' | 'fixes'>;
+type AddressMistake = Pick<Mistake, 'rule' | 'variant' | 'values' | 'sides' | 'fixes'>;
 
 const DATABASE_PORTS = [1_433, 3_306, 5_432, 27_017];
 const CLUSTER_SUFFIX = /\.(svc|(svc\.)?cluster(\.local)?|svc\.local)\.?$/;
@@ -55,7 +55,7 @@ function serviceByUse(cluster: Cluster, { program: { workload }, port, source }:
   );
 }
 
-function unknownHost(cluster: Cluster, connection: Connection): Cause | undefined {
+function unknownHost(cluster: Cluster, connection: Connection): AddressMistake | undefined {
   const {
     host,
     side,
@@ -108,7 +108,7 @@ function unknownHost(cluster: Cluster, connection: Connection): Cause | undefine
   };
 }
 
-function localhost(cluster: Cluster, connection: Connection): Cause | undefined {
+function localhost(cluster: Cluster, connection: Connection): AddressMistake | undefined {
   const { program, port, side } = connection;
   const own = [
     ...declaredPorts(program.container),
@@ -132,7 +132,7 @@ function localhost(cluster: Cluster, connection: Connection): Cause | undefined 
 function wrongPort(
   cluster: Cluster,
   { service, port, side, portSide, program, source }: Connection,
-): Cause | undefined {
+): AddressMistake | undefined {
   const [ports, isHeadless] = [portsOf(service!), service!.spec?.clusterIP === 'None'];
   if (!port || ports.length === 0 || service!.spec.externalName) return undefined;
   const servers = selectedBy(cluster, service!).flatMap((one) => serversOf(cluster, one));

@@ -12,7 +12,7 @@ import { serversOf, type Workload, workloadsIn } from '../workloads.ts';
 import { labelMismatch, workloadLike } from './selectors.ts';
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
-type Cause = Omit<Mistake, 'rule'> | undefined;
+type PlacementMistake = Omit<Mistake, 'rule'> | undefined;
 
 const taintsOf = ({ spec }: KubeObject): Taint[] => spec?.taints ?? [];
 
@@ -33,7 +33,7 @@ const wantedBy = (terms: readonly NodeSelectorTerm[] = [], sideOf: (path: string
     operator === 'In' ? { key, values, side: sideOf(`nodeSelectorTerms.0.matchExpressions.${i}.values.0`) } : [],
   );
 
-function unmatchedLabel(cluster: Cluster, wanted: readonly Wanted[]): Cause {
+function unmatchedLabel(cluster: Cluster, wanted: readonly Wanted[]): PlacementMistake {
   const nodes = cluster.ofKind('Node').map(({ metadata }) => metadata.labels ?? {});
   const found = wanted.find(({ key, values }) => !nodes.some((labels) => values.includes(labels[key])));
   if (!found) return undefined;
@@ -56,7 +56,7 @@ function unmatchedLabel(cluster: Cluster, wanted: readonly Wanted[]): Cause {
   };
 }
 
-function labels(cluster: Cluster, workload: Workload): Cause {
+function labels(cluster: Cluster, workload: Workload): PlacementMistake {
   const { nodeSelector = {}, affinity } = workload.spec;
   return unmatchedLabel(cluster, [
     ...Object.entries(nodeSelector).map(([key, value]) => ({
@@ -70,7 +70,7 @@ function labels(cluster: Cluster, workload: Workload): Cause {
   ]);
 }
 
-function taint(cluster: Cluster, workload: Workload): Cause {
+function taint(cluster: Cluster, workload: Workload): PlacementMistake {
   const { tolerations = [], nodeSelector = {} } = workload.spec;
   const untolerated = (node: KubeObject): Taint | undefined =>
     taintsOf(node).find(
@@ -101,7 +101,7 @@ function crowded(
   variant: string,
   side: Side,
   key = 'kubernetes.io/hostname',
-): Cause {
+): PlacementMistake {
   const total = new Set(workersIn(cluster).map(({ metadata }) => metadata.labels?.[key])).size;
   const replicas = at(workload.object, 'spec.replicas');
   return Number(replicas.value) > total
@@ -114,7 +114,7 @@ function crowded(
     : undefined;
 }
 
-function affinity(cluster: Cluster, workload: Workload): Cause {
+function affinity(cluster: Cluster, workload: Workload): PlacementMistake {
   const [{ labelSelector } = {}] = workload.spec.affinity?.podAffinity?.[REQUIRED] ?? [];
   const [selector, path] = [
     selectorFromLabelSelector(labelSelector),
@@ -142,14 +142,14 @@ function affinity(cluster: Cluster, workload: Workload): Cause {
   };
 }
 
-function topologyKey(cluster: Cluster, workload: Workload): Cause {
+function topologyKey(cluster: Cluster, workload: Workload): PlacementMistake {
   const side = [`topologySpreadConstraints`, `affinity.podAffinity.${REQUIRED}`]
     .map((path) => inPod(workload, `${path}.0.topologyKey`))
     .find(({ value }) => value && !cluster.ofKind('Node').some(({ metadata }) => metadata.labels?.[value]));
   return side && { variant: 'topologyKey', sides: [side] };
 }
 
-function causeOf(cluster: Cluster, workload: Workload): Cause {
+function causeOf(cluster: Cluster, workload: Workload): PlacementMistake {
   const kinds = parseSchedulerMessage(workload.trouble!.message).reasons.map(({ kind }) => kind);
   const term = inPod(workload, `affinity.podAntiAffinity.${REQUIRED}.0.topologyKey`);
   const port = serversOf(cluster, workload)

@@ -17,7 +17,7 @@ import { labelMismatch, workloadLike } from './selectors.ts';
 
 const NAME_LABEL = 'kubernetes.io/metadata.name';
 const PEERS = { ingress: 'from', egress: 'to' } as const;
-type Cause = Omit<Mistake, 'rule'>;
+type PolicyMistake = Omit<Mistake, 'rule'>;
 type Rule = { readonly ports?: NetworkPolicyPort[] } & Partial<Record<'from' | 'to', NetworkPolicyPeer[]>>;
 
 const rulesOf = memoized((policy: KubeObject) => new PolicyRules(policy as Typed<NetworkPolicy>));
@@ -80,7 +80,7 @@ function wrongPort(
   direction: Direction,
   peer: End,
   { door, side: target }: Target,
-): Cause | undefined {
+): PolicyMistake | undefined {
   const rules: Rule[] = policy.spec[direction] ?? [];
   const index = rules.findIndex(
     (rule) =>
@@ -112,7 +112,7 @@ function* wrongPeers(
   direction: Direction,
   end: End,
   workload?: Workload,
-): Generator<Cause> {
+): Generator<PolicyMistake> {
   const { namespace = '', labels = {} } = end.pod!.metadata;
   for (const [i, rule] of ((policy.spec[direction] ?? []) as Rule[]).entries())
     for (const [j, { podSelector, namespaceSelector }] of (rule[PEERS[direction]] ?? []).entries()) {
@@ -166,12 +166,12 @@ const nearMiss = (
   peer: End,
   target: Target,
   workload?: Workload,
-): Cause | undefined =>
+): PolicyMistake | undefined =>
   policies.flatMap((one) =>
     present(wrongPort(one, direction, peer, target), ...wrongPeers(cluster, one, direction, peer, workload)),
   )[0];
 
-function blockedCall(cluster: Cluster, client: Workload, from: End, target: Target): Cause | undefined {
+function blockedCall(cluster: Cluster, client: Workload, from: End, target: Target): PolicyMistake | undefined {
   for (const [direction, own, peer, end] of [
     ['egress', client, target.workload, target.end],
     ['ingress', target.workload, client, from],
@@ -227,7 +227,7 @@ export function* blockedCalls(cluster: Cluster): Generator<Mistake> {
       to: [inNamespace('kube-system')],
       ports: ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol })),
     };
-    const cause: Cause | false | undefined = policy
+    const cause: PolicyMistake | false | undefined = policy
       ? {
           variant: 'dns',
           sides: [at(policy, policy.spec.egress ? 'spec.egress' : 'spec.policyTypes'), side],
@@ -258,7 +258,7 @@ export function* blockedUsers(cluster: Cluster): Generator<Mistake> {
     if (!controller || !target || !symptom) continue;
     const policies = blocking(cluster, target.workload, 'ingress', endOf(cluster, controller), target.door);
     if (policies.length === 0) continue;
-    const cause: Cause = nearMiss(cluster, policies, 'ingress', endOf(cluster, controller), target) ?? {
+    const cause: PolicyMistake = nearMiss(cluster, policies, 'ingress', endOf(cluster, controller), target) ?? {
       variant: 'controller',
       sides: [at(policies[0], 'spec.ingress'), at(route.object, `${route.field}.name`)],
       fixes: [allow(policies[0], 'ingress', home, { from: [inNamespace(home)] })],
@@ -285,7 +285,7 @@ export function* blockedUsers(cluster: Cluster): Generator<Mistake> {
         label: 'allowAll',
       },
     ];
-    const cause: Cause = wrongPort(policy, 'ingress', outsider, target!) ?? {
+    const cause: PolicyMistake = wrongPort(policy, 'ingress', outsider, target!) ?? {
       variant: 'users',
       sides: [at(policy, 'spec.ingress'), at(service!, 'spec.type')],
       fixes,

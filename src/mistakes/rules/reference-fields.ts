@@ -14,7 +14,7 @@ import { blockedBy } from './keys.ts';
 import { claimsIn } from './storage.ts';
 
 /** A field that names another object. */
-export interface Use extends Pick<Mistake, 'symptom' | 'affects' | 'detail'> {
+export interface ReferenceField extends Pick<Mistake, 'symptom' | 'affects' | 'detail'> {
   readonly user: KubeObject;
   readonly side: Side;
   readonly wanted: ObjectName;
@@ -35,7 +35,7 @@ function neededKeys({ keys, field: [list, index] }: Reference, { spec }: Workloa
     .flatMap(({ name, subPath }) => (subPath && name === spec.volumes![Number(index)].name ? subPath : []));
 }
 
-function* podUses(cluster: Cluster, workload: Workload): Generator<Use> {
+function* podUses(cluster: Cluster, workload: Workload): Generator<ReferenceField> {
   const { object: user, spec, namespace } = workload;
   const templates: KubeObject[] = user.spec.volumeClaimTemplates ?? [];
   for (const reference of referencesOf(spec)) {
@@ -70,7 +70,7 @@ function* podUses(cluster: Cluster, workload: Workload): Generator<Use> {
     };
 }
 
-function* routeUses(cluster: Cluster): Generator<Use> {
+function* routeUses(cluster: Cluster): Generator<ReferenceField> {
   for (const route of routesIn(cluster)) {
     const { object: user, field, namespace, name } = route;
     const wanted = { kind: 'Service', namespace, name };
@@ -119,7 +119,7 @@ function* routeUses(cluster: Cluster): Generator<Use> {
     }
 }
 
-function* bindingUses(cluster: Cluster): Generator<Use> {
+function* bindingUses(cluster: Cluster): Generator<ReferenceField> {
   for (const user of cluster.own('RoleBinding', 'ClusterRoleBinding')) {
     const { roleRef: role = {}, subjects, metadata } = user;
     const wanted = {
@@ -148,7 +148,7 @@ function* bindingUses(cluster: Cluster): Generator<Use> {
 
 export const SCALABLE = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'];
 
-function* otherUses(cluster: Cluster): Generator<Use> {
+function* otherUses(cluster: Cluster): Generator<ReferenceField> {
   for (const user of cluster.own('HorizontalPodAutoscaler')) {
     const { kind = '', name = '' } = user.spec?.scaleTargetRef ?? {};
     const able = findCondition(user.status?.conditions, 'AbleToScale');
@@ -180,7 +180,7 @@ function* otherUses(cluster: Cluster): Generator<Use> {
   }
 }
 
-export const usesIn = memoized((cluster: Cluster): Use[] => [
+export const referenceFieldsIn = memoized((cluster: Cluster): ReferenceField[] => [
   ...workloadsIn(cluster).flatMap((one) => [...podUses(cluster, one)]),
   ...routeUses(cluster),
   ...bindingUses(cluster),

@@ -7,7 +7,7 @@ import { isMisspelling, isSimilar, onlyOne } from '../names.ts';
 import { along, at, change, moveInto, nameOf, present, rename, set } from '../sides.ts';
 import { workloadsIn } from '../workloads.ts';
 import { keysIn } from './keys.ts';
-import { SCALABLE, type Use, usesIn } from './reference-fields.ts';
+import { SCALABLE, type ReferenceField, referenceFieldsIn } from './reference-fields.ts';
 
 /** `unused`: nothing else names the object, and it has what is needed. */
 type Guess = { readonly how: 'namespace' | 'kind' | 'similar' | 'unused'; readonly meant: KubeObject };
@@ -18,15 +18,18 @@ const CONFUSED_KINDS = [
   ['PersistentVolumeClaim', 'PersistentVolume'],
 ];
 
-function guessFor(cluster: Cluster, use: Use, named: ReadonlySet<string>): Guess | undefined {
+function guessFor(cluster: Cluster, use: ReferenceField, named: ReadonlySet<string>): Guess | undefined {
   const {
     wanted: { kind, namespace, name },
     side,
     user,
   } = use;
   // Pods and bindings both name a ServiceAccount, and it needs one of each.
-  const uses = usesIn(cluster).filter((one) => one.user.kind.endsWith('Binding') === user.kind.endsWith('Binding'));
-  const usesOf = (one: ObjectName): Use[] => uses.filter(({ wanted }) => keyOfName(wanted) === keyOfName(one));
+  const uses = referenceFieldsIn(cluster).filter(
+    (one) => one.user.kind.endsWith('Binding') === user.kind.endsWith('Binding'),
+  );
+  const usesOf = (one: ObjectName): ReferenceField[] =>
+    uses.filter(({ wanted }) => keyOfName(wanted) === keyOfName(one));
   const isUsed = (one: KubeObject): boolean =>
     usesOf(nameOf(one)).length > 0 || (use.keys !== undefined && named.has(one.metadata.name!));
   const isPullSecret = side.field!.includes('imagePullSecrets');
@@ -77,8 +80,8 @@ function guessFor(cluster: Cluster, use: Use, named: ReadonlySet<string>): Guess
 const isRejected = (cluster: Cluster, wanted: ObjectName): boolean =>
   cluster.rejected(wanted.kind).some((one) => keyOfName(one) === keyOfName(wanted));
 
-const missingUses = (cluster: Cluster): Use[] =>
-  usesIn(cluster).filter(({ wanted: { kind, namespace, name } }) => !cluster.get(kind, namespace, name));
+const missingUses = (cluster: Cluster): ReferenceField[] =>
+  referenceFieldsIn(cluster).filter(({ wanted: { kind, namespace, name } }) => !cluster.get(kind, namespace, name));
 
 /**
  * The missing objects that the files were evidently meant to supply, so that an import must not make them up. `named`
@@ -94,7 +97,7 @@ const SOURCE_FIELDS = [
   ['configMap', 'secret'],
 ];
 
-function kindFix({ side, kindSide }: Use, { kind }: KubeObject): Fix | undefined {
+function kindFix({ side, kindSide }: ReferenceField, { kind }: KubeObject): Fix | undefined {
   if (kindSide) return change(kindSide, kind);
   const parent = { ...side, field: side.field!.slice(0, -1) };
   const other = SOURCE_FIELDS.find((pair) => pair.includes(parent.field.at(-1)!))?.[Number(kind === 'Secret')];
@@ -110,10 +113,10 @@ function kindFix({ side, kindSide }: Use, { kind }: KubeObject): Fix | undefined
     : undefined;
 }
 
-function withGuess(same: readonly Use[], { how, meant }: Guess): Pick<Mistake, 'sides' | 'fixes'> {
+function withGuess(same: readonly ReferenceField[], { how, meant }: Guess): Pick<Mistake, 'sides' | 'fixes'> {
   const [use, { name = '', namespace }] = [same[0], meant.metadata];
   const { user, side, wanted, namespaceSide, kindSide } = use;
-  const everywhere = (fixOf: (one: Use) => Fix | undefined): Fix | undefined => {
+  const everywhere = (fixOf: (one: ReferenceField) => Fix | undefined): Fix | undefined => {
     const [first, ...more] = present(...same.map(fixOf));
     return first && along(first, ...more);
   };

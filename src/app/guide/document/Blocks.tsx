@@ -1,7 +1,7 @@
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Glyph, Icon, whenNear } from '../../ui/index.ts';
 import { CodeLines } from './CodeLines.tsx';
-import type { Action, Block, Question, RichText, Verdict } from './model.ts';
+import type { Action, Block, Question, RichText, AnswerVerdict } from './model.ts';
 import { Text } from './Text.tsx';
 import { joinContinuedLines } from './continued-lines.ts';
 
@@ -68,7 +68,7 @@ const actionButton = ({ label, run, primary, focus, prefetch }: Action) => (
   </Button>
 );
 
-export function VerdictView({ correct, text }: Omit<Verdict, 'kind'>) {
+export function VerdictView({ correct, text }: Omit<AnswerVerdict, 'kind'>) {
   const tone = correct ? 'ok' : 'bad';
   return (
     <p className={`guide__verdict tone--${tone}`}>

@@ -35,7 +35,7 @@ export interface Choice {
   readonly votes?: ReactNode;
 }
 
-export interface Verdict {
+export interface AnswerVerdict {
   readonly kind: 'verdict';
   readonly correct: boolean;
   readonly text: string;
@@ -88,7 +88,7 @@ export type Block =
   /** A figure with an `id` keeps its state when the blocks before it change. */
   | { readonly kind: 'figure'; readonly content: ReactNode; readonly id?: string }
   | Question
-  | Verdict;
+  | AnswerVerdict;
 
 export interface GuideStep {
   /** When it changes, the guide scrolls to the top and moves the focus. */

@@ -200,7 +200,7 @@ function headlineOf(facts: StatusFacts, { action, problem, load, picked }: Candi
   const name = (action && nameForViewer(action, facts, language)) ?? eyebrow;
   const own = action && ({ topic: 'action', eyebrow: name, ...wordsOfAction(action, facts, language) } as const);
   if (facts.cluster === 'loading') return { topic: 'loading', eyebrow, title: '' };
-  if (facts.isSending) return { topic: 'sending', eyebrow, title: translate('account', language)('sending') };
+  if (facts.isSending) return { topic: 'sending', eyebrow, title: translate('steps', language)('sending') };
   if (own && picked.action === action.id && !problem) return own;
   if (hasVerdict(facts, action, picked)) return { topic: 'verdict', ...verdictWords(facts.retry!, language) };
   const isMeasuring = action?.wait?.kind === 'measure' && Number(action.params['to']) > 0 && !stepOf(action, 'queued');

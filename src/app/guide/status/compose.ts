@@ -78,7 +78,7 @@ function sentencesOf(situation: Situation): string[] {
     topic !== 'load' && !load?.isStrained && load?.scaling,
     facts.hasStandIns === true && /^(create|rollout|fault|)$/.test(action?.kind ?? '') && t('standIn.key'),
     action && caveat,
-    action?.isShared && translate('account', language)('shared'),
+    action?.isShared && translate('steps', language)('shared'),
   );
 }
 
@@ -86,7 +86,7 @@ export function composeStatus(situation: Situation): StatusDocument {
   const { topic, eyebrow, title, action, facts, language } = situation;
   const label = translate('status', language)('label');
   const id = action ? `${action.id} ${action.result !== undefined}` : isImported() ? 'imported' : 'status';
-  const past = facts.isPast === true && topic !== 'past' && translate('account', language)('past');
+  const past = facts.isPast === true && topic !== 'past' && translate('steps', language)('past');
   const cause = { text: compact(past, eyebrow).join(' · '), command: toldAction(situation)?.line };
   const parts = { label, id, cause, headline: title };
   if (topic === 'loading' || topic === 'sending')

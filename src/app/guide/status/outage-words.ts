@@ -14,7 +14,7 @@ export function outageWords(
   const { component, other = '', waiting, next, few } = outage;
   const name = component === 'cloud' ? t('outage.cloud') : component;
   const isOff = outage.state === 'off' && outage.isOnWorker;
-  const pending = waiting > 0 && translate('account', language)('blocked.title.kube-scheduler', { count: waiting });
+  const pending = waiting > 0 && translate('steps', language)('blocked.title.kube-scheduler', { count: waiting });
   const context = PASSING.test(next) ? 'paused' : undefined;
   return {
     eyebrow: t('outage.eyebrow', { name }),

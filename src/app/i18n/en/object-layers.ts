@@ -1,5 +1,5 @@
 /** The layers that draw selectors, disruption budgets and custom resources. */
-export const subjects = {
+export const objectLayers = {
   more_one: '+{{count}} more',
   more_other: '+{{count}} more',
   selectors: {

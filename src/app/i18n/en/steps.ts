@@ -2,7 +2,7 @@
  * What the guide says about an action. `pods` is one pod's name or a number of pods. A step starts with its actor in
  * bold, and has no period.
  */
-export const account = {
+export const steps = {
   label: 'What happened',
   seconds: '{{seconds}} s',
   due: 'in {{time}}',

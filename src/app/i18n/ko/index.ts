@@ -1,5 +1,5 @@
 // The namespaces that the first screen needs. The rest are in lazy.ts.
-export { account } from './steps.ts';
+export { steps } from './steps.ts';
 export { components } from './components.ts';
 export { guide } from './guide.ts';
 export { faults } from './faults.ts';

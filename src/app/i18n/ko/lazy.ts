@@ -22,7 +22,7 @@ export { requests } from './requests.ts';
 export { search } from './search.ts';
 export { sessions } from './sessions.ts';
 export { standIns } from './stand-ins.ts';
-export { subjects } from './object-layers.ts';
+export { objectLayers } from './object-layers.ts';
 export { terminal } from './terminal.ts';
 export { terminalTabs } from './terminal-tabs.ts';
 export { textView } from './text-view.ts';

@@ -1,7 +1,7 @@
-import type { subjects as english } from '../en/object-layers.ts';
+import type { objectLayers as english } from '../en/object-layers.ts';
 import type { Translation } from '../translation.ts';
 
-export const subjects: Translation<typeof english> = {
+export const objectLayers: Translation<typeof english> = {
   more_one: '외 {{count}}개',
   more_other: '외 {{count}}개',
   selectors: {

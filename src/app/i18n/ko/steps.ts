@@ -1,7 +1,7 @@
-import type { account as english } from '../en/steps.ts';
+import type { steps as english } from '../en/steps.ts';
 import type { Translation } from '../translation.ts';
 
-export const account: Translation<typeof english> = {
+export const steps: Translation<typeof english> = {
   label: '일어난 일',
   seconds: '{{seconds}}초',
   due: '{{time}} 뒤',

@@ -2,13 +2,13 @@ import { isOwnPod } from '../../../read-cluster/pods.ts';
 import { store, type Target } from '../../state/index.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { componentOf } from '../components/index.ts';
-import type { Subject } from './fault.ts';
+import type { FaultSubject } from './fault.ts';
 
 /** Lists stop at this many machines. In a large cluster, drag a fault onto any of the others. */
 const MAX_MACHINES = 200;
 
 /** What can break in a selected or pointed-at target. Empty if nothing can, as for the image registry. */
-export function subjectOf({ kind, key }: Target): Subject {
+export function faultSubjectAt({ kind, key }: Target): FaultSubject {
   const { world } = store();
   if (kind === 'object') {
     const { resource, name } = splitObjectKey(key);
@@ -25,7 +25,7 @@ export function subjectOf({ kind, key }: Target): Subject {
 }
 
 /** Everything that can break: machines, then processes, then the user's pods, then system pods. */
-export function allSubjects(): readonly Subject[] {
+export function allFaultSubjects(): readonly FaultSubject[] {
   const { machines, actors, objects, links } = store().world.tables;
   const withFaultyLink = new Set([...links.values()].flatMap(({ a, b }) => [a, b]));
   return [
@@ -33,7 +33,7 @@ export function allSubjects(): readonly Subject[] {
       .filter(({ role }) => role !== 'outside')
       .filter(({ name }, index) => index < MAX_MACHINES || withFaultyLink.has(name))
       .map((machine) => ({ machine })),
-    ...[...actors.keys()].map((key) => subjectOf({ kind: 'actor', key })),
+    ...[...actors.keys()].map((key) => faultSubjectAt({ kind: 'actor', key })),
     ...[...objects.values()]
       .filter(({ resource }) => resource === 'pods')
       .sort((a, b) => Number(isOwnPod(b)) - Number(isOwnPod(a)))

@@ -2,7 +2,7 @@ import type { ActorRecord, FaultCommand, FaultType, MachineRecord, ObjectRecord 
 import type { IconName } from '../../ui/index.ts';
 
 /** What the user pointed at. An etcd member is both a process and a machine, because its machine has no card. */
-export interface Subject {
+export interface FaultSubject {
   readonly machine?: MachineRecord;
   readonly process?: ActorRecord;
   readonly pod?: ObjectRecord;
@@ -19,9 +19,9 @@ export interface Fault {
   /** A fault with an icon is listed in the Break panel and the command palette. */
   readonly icon?: IconName;
   /** The ways it can break the subject right now, most likely first. Each becomes a context menu item. */
-  readonly inject?: (subject: Subject) => readonly FaultArguments[];
+  readonly inject?: (subject: FaultSubject) => readonly FaultArguments[];
   /** The ways it can fix the subject right now. They become one context menu item, and part of the Repair tool. */
-  readonly repair?: (subject: Subject) => readonly FaultArguments[];
+  readonly repair?: (subject: FaultSubject) => readonly FaultArguments[];
   /** Its menu item is marked as destructive. */
   readonly danger?: true;
   /** The key that runs it on a focused node. */

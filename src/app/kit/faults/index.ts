@@ -2,11 +2,11 @@ import { restoresNodeOrLink, type FaultType } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../i18n/index.ts';
 import { store, type Target, voidsStorm } from '../../state/index.ts';
 import type { IconName, MenuItem } from '../../ui/index.ts';
-import type { Fault, FaultAction, Subject } from './fault.ts';
+import type { Fault, FaultAction, FaultSubject } from './fault.ts';
 import { cloudFaults, powerFaults, resourceFaults } from './machines.ts';
 import { networkFaults } from './network.ts';
 import { containerFaults, processFaults } from './processes.ts';
-import { allSubjects, subjectOf } from './breakable.ts';
+import { allFaultSubjects, faultSubjectAt } from './breakable.ts';
 
 export type { FaultAction } from './fault.ts';
 
@@ -52,10 +52,10 @@ export const describeTool = (tool: FaultTool): { icon: IconName; title: string; 
   effect: translate('rail')(`tools.${tool as 'repair'}.effect`),
 });
 
-const actionsOf = (fault: FaultType, how: 'inject' | 'repair', subject: Subject): readonly FaultAction[] =>
+const actionsOf = (fault: FaultType, how: 'inject' | 'repair', subject: FaultSubject): readonly FaultAction[] =>
   (faults[fault][how]?.(subject) ?? []).map((fields) => ({ fault, ...fields }));
 
-function toolActions(tool: FaultTool, subjects: readonly Subject[]): readonly FaultAction[] {
+function toolActions(tool: FaultTool, subjects: readonly FaultSubject[]): readonly FaultAction[] {
   const types = available().filter((type) => tool === 'repair' || tool === type);
   const how = tool === 'repair' ? 'repair' : 'inject';
   const actions = subjects.flatMap((subject) => types.flatMap((type) => actionsOf(type, how, subject)));
@@ -65,10 +65,10 @@ function toolActions(tool: FaultTool, subjects: readonly Subject[]): readonly Fa
 
 /** What a tool would do to a target, most likely first. Empty if it doesn't apply. */
 export const faultsFor = (tool: FaultTool, target: Target): readonly FaultAction[] =>
-  toolActions(tool, [subjectOf(target)]);
+  toolActions(tool, [faultSubjectAt(target)]);
 
 /** Everything a tool can do right now. */
-export const possibleFaults = (tool: FaultTool): readonly FaultAction[] => toolActions(tool, allSubjects());
+export const possibleFaults = (tool: FaultTool): readonly FaultAction[] => toolActions(tool, allFaultSubjects());
 
 /** The action as a command, for notices and tooltips: `fault slow node-1 peer=kube-apiserver extraMs=500`. */
 export const commandText = ({ fault, target, ...fields }: FaultAction): string =>
@@ -93,7 +93,7 @@ export function actionLabel({ fault, target }: FaultAction): string {
  * offers only that one.
  */
 export function faultMenuItems(target: Target): readonly MenuItem[] {
-  const subject = subjectOf(target);
+  const subject = faultSubjectAt(target);
   const { faults: taught = [] } = store().lesson.getState();
   const asked = available().filter(
     (type) => target.kind === 'actor' && taught.includes(type) && actionsOf(type, 'inject', subject).length > 0,

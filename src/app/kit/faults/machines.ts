@@ -1,5 +1,5 @@
 import { inspectionOf } from '../../../protocol/index.ts';
-import type { Fault, Faults, Subject } from './fault.ts';
+import type { Fault, Faults, FaultSubject } from './fault.ts';
 
 export const powerFaults = {
   'power-off': {
@@ -19,7 +19,7 @@ export const powerFaults = {
 } satisfies Faults;
 
 function fill(resource: 'disk' | 'memory'): Fault {
-  const isFilled = ({ machine }: Subject): boolean | undefined =>
+  const isFilled = ({ machine }: FaultSubject): boolean | undefined =>
     machine?.powered && machine.role !== 'etcd' ? machine.filled?.includes(resource) === true : undefined;
   return {
     icon: resource,

@@ -1,6 +1,6 @@
 import type { LinkRecord } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
-import type { FaultArguments, Faults, Subject } from './fault.ts';
+import type { FaultArguments, Faults, FaultSubject } from './fault.ts';
 
 const API_SERVER = 'kube-apiserver';
 const SLOW_MS = 500;
@@ -15,7 +15,7 @@ function hasOnlyApiServer(machine: string): boolean {
 }
 
 /** The link that matters to a subject: the one to the API server or, for an etcd member, all of them. */
-function linkOf({ machine, process }: Subject): readonly FaultArguments[] {
+function linkOf({ machine, process }: FaultSubject): readonly FaultArguments[] {
   if (machine && hasOnlyApiServer(machine.name)) return [];
   if (machine) return [{ target: machine.name, peer: machine.role === 'etcd' ? '*' : API_SERVER }];
   // A container runtime never talks to the API server.
@@ -29,7 +29,7 @@ const faultyLinks = (): readonly LinkRecord[] => [...store().world.tables.links.
 const isCut = ({ target, peer = '' }: FaultArguments): boolean =>
   faultyLinks().some(({ a, b, cut }) => cut && [a, b].includes(target) && [a, b].some((end) => end.endsWith(peer)));
 
-const endsAt = (end: string, { machine, process }: Subject): boolean =>
+const endsAt = (end: string, { machine, process }: FaultSubject): boolean =>
   end === process?.id || end.split('/')[0] === machine?.name;
 
 export const networkFaults = {

@@ -2,12 +2,12 @@ import type { ActorRecord, ContainerReading } from '../../../protocol/index.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { store } from '../../state/index.ts';
 import { statusesOf } from '../../../read-cluster/containers.ts';
-import type { FaultArguments, Faults, Subject } from './fault.ts';
+import type { FaultArguments, Faults, FaultSubject } from './fault.ts';
 
 /** Offers a fault for a process that is in one of these states, on a machine that has power. */
 const whenState =
   (...states: readonly ActorRecord['state'][]) =>
-  ({ process }: Subject): readonly FaultArguments[] =>
+  ({ process }: FaultSubject): readonly FaultArguments[] =>
     process && states.includes(process.state) && !isPoweredOff(store().world, process.machine)
       ? [{ target: process.id }]
       : [];
@@ -23,7 +23,7 @@ export const processFaults = {
 } satisfies Faults;
 
 /** The target is `namespace/pod/container`. */
-function runningContainers({ pod }: Subject): readonly FaultArguments[] {
+function runningContainers({ pod }: FaultSubject): readonly FaultArguments[] {
   if (!pod) return [];
   const { metadata, spec } = pod.object;
   const containers: readonly { readonly name: string }[] = spec?.containers ?? [];

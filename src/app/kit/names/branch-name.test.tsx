@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SimulationCommand } from '../../../protocol/index.ts';
-import { futureName } from './branch-name.ts';
+import { branchName } from './branch-name.ts';
 
 const kubectl = (line: string): SimulationCommand => ({ type: 'kubectl', line });
 const scale = (replicas: number) => kubectl(`kubectl scale deployment/shop --replicas=${replicas}`);
@@ -17,5 +17,5 @@ test.each([
   [[off, scale(4), off, scale(2)], 'Powered off node-2, made 2 more changes, then scaled shop to 2'],
 ] satisfies [SimulationCommand[], string][])('a future is named after its own changes (%#)', (commands, name) => {
   const shared = kubectl('create namespace blue');
-  expect(futureName(logOf(shared, ...commands), logOf(shared), 'en')).toBe(name);
+  expect(branchName(logOf(shared, ...commands), logOf(shared), 'en')).toBe(name);
 });

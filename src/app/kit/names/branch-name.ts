@@ -62,7 +62,7 @@ function deedOf(command: SimulationCommand, language: Language): Deed {
 }
 
 /** Names a future after what was done in it since it left `other`, such as "Powered off node-2, scaled shop to 6". */
-export function futureName(log: readonly LoggedCommand[], other: readonly LoggedCommand[], language: Language): string {
+export function branchName(log: readonly LoggedCommand[], other: readonly LoggedCommand[], language: Language): string {
   const t = translate('futures', language);
   const deeds = log
     .slice(commonLength(log, other))

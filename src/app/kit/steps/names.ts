@@ -16,7 +16,7 @@ export interface Voice {
 
 /** The keys are built from a record's kinds, so their type can't be checked. `tests/guide/action-steps.test.ts` does that. */
 export const say = ({ language }: Voice, key: string, values: object = {}): string =>
-  translate('account', language)(key as 'label', { ...values });
+  translate('steps', language)(key as 'label', { ...values });
 
 /** Like `say`, for a sentence whose verb has to agree with the action's subjects. */
 export const sayOf = ({ count }: ActionRecord, voice: Voice, key: string, values: object): string =>

@@ -14,7 +14,7 @@ import { Why } from './Why.tsx';
 import './inspector.css';
 import { lazy } from '../../ui/lazy.tsx';
 import { Slot } from '../../feature-api/Slot.tsx';
-import { OpenItsViews } from './RelatedViews.tsx';
+import { RelatedViews } from './RelatedViews.tsx';
 
 /** Loaded lazily, because the editor is large and the inspector loads with the page. */
 const Yaml = lazy(() => import('./Yaml.tsx').then((module) => module.Yaml));
@@ -48,7 +48,7 @@ export function Inspector({ onClose, actions }: { readonly onClose: () => void; 
       <div className="inspector__context">
         <Lineage target={target} />
         {actions}
-        {!isConcealed && <OpenItsViews target={target} />}
+        {!isConcealed && <RelatedViews target={target} />}
         {!isConcealed && <Slot name="inspector" target={target} />}
       </div>
       <Tabs

@@ -12,7 +12,7 @@ const VIEWS: readonly (readonly [RegExp, ViewName])[] = [
 ];
 
 /** Opens the views that draw the target: the one for its kind, and those for what a pod is doing. */
-export function OpenItsViews({ target: { key } }: { readonly target: Target }) {
+export function RelatedViews({ target: { key } }: { readonly target: Target }) {
   const { world } = store();
   const isBusy = useStore(world.cell('readings', loadKeyOf(key)), Boolean);
   const looksUp = useStore(world.cell('readings', `${key}/@lookups`), Boolean);

@@ -4,11 +4,11 @@ import { useTexts } from '../../i18n/index.ts';
 import { Check } from '../../ui/Check.tsx';
 import { Field, numberFrom } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
-import { shown, type Written } from './scenario-draft.ts';
+import { shown, type ScenarioDraft } from './scenario-draft.ts';
 
 interface Props {
   readonly scenario: Scenario;
-  readonly written: Written;
+  readonly written: ScenarioDraft;
 }
 
 /** Fields for running in a cloud and for the autoscaler's minimum and maximum node counts. */

@@ -8,7 +8,7 @@ import {
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, Select } from '../../ui/index.ts';
 import { ControlPlaneFields } from './ControlPlaneFields.tsx';
-import { shown, type Written } from './scenario-draft.ts';
+import { shown, type ScenarioDraft } from './scenario-draft.ts';
 import { Field } from '../../ui/Field.tsx';
 import { GroupFields } from './GroupFields.tsx';
 import { RunningFields } from './RunningFields.tsx';
@@ -16,7 +16,7 @@ import { TimingFields } from './TimingFields.tsx';
 import type { Scenario } from './useScenario.ts';
 
 /** Returns the scenario's node groups. A plain node count is treated as one group. */
-function groupsIn({ nodes }: Written, scenario: Scenario): readonly NodeGroup[] {
+function groupsIn({ nodes }: ScenarioDraft, scenario: Scenario): readonly NodeGroup[] {
   if (Array.isArray(nodes))
     return nodes.map((group: unknown) =>
       typeof group === 'object' && group !== null ? (group as NodeGroup) : { name: shown(group), cpu: '', memory: '' },
@@ -29,7 +29,9 @@ function groupsIn({ nodes }: Written, scenario: Scenario): readonly NodeGroup[] 
 /** Edits the scenario text as a form. Fields that the form doesn't know are preserved. */
 export function ClusterForm({ scenario }: { readonly scenario: Scenario }) {
   const { t } = useTexts('topology');
-  const written = (typeof scenario.value === 'object' && scenario.value !== null ? scenario.value : {}) as Written;
+  const written = (
+    typeof scenario.value === 'object' && scenario.value !== null ? scenario.value : {}
+  ) as ScenarioDraft;
   const groups = groupsIn(written, scenario);
   const nodesProblem = scenario.refusal?.field === 'nodes' ? scenario.problemAt('nodes') : undefined;
   const add = (): void =>
@@ -77,7 +79,7 @@ export function ClusterForm({ scenario }: { readonly scenario: Scenario }) {
   );
 }
 
-function VersionField({ scenario, written }: { readonly scenario: Scenario; readonly written: Written }) {
+function VersionField({ scenario, written }: { readonly scenario: Scenario; readonly written: ScenarioDraft }) {
   const { t } = useTexts('topology');
   return (
     <div className="build__choice">

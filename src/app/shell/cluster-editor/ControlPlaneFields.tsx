@@ -12,11 +12,11 @@ import { Check } from '../../ui/Check.tsx';
 import { CloudFields } from './CloudFields.tsx';
 import { Field } from '../../ui/Field.tsx';
 import type { Scenario } from './useScenario.ts';
-import { shown, type Written } from './scenario-draft.ts';
+import { shown, type ScenarioDraft } from './scenario-draft.ts';
 
 interface Props {
   readonly scenario: Scenario;
-  readonly written: Written;
+  readonly written: ScenarioDraft;
 }
 
 /** Control plane and cluster-wide settings. */

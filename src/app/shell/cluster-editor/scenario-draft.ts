@@ -1,7 +1,7 @@
 import type { Topology } from '../../../protocol/index.ts';
 
 /** A scenario that's still being edited. Any field may be missing or invalid. */
-export interface Written {
+export interface ScenarioDraft {
   readonly name?: unknown;
   readonly kubernetesVersion?: unknown;
   readonly seed?: unknown;

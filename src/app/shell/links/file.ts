@@ -7,9 +7,9 @@ import { lazyModule } from '../../ui/lazy.tsx';
 const remoteFile = lazyModule(() => import('./remote-file.tsx'));
 
 /** With `dismissed`, the user has declined or has already seen an error. */
-type Problem = 'elsewhere' | 'missing' | 'busy' | 'broken' | 'dismissed';
+type LinkedFileProblem = 'elsewhere' | 'missing' | 'busy' | 'broken' | 'dismissed';
 
-export const refuseFile = (problem: Problem, name: string): undefined =>
+export const refuseFile = (problem: LinkedFileProblem, name: string): undefined =>
   problem === 'dismissed'
     ? undefined
     : void store().tell({ tone: 'error', key: `link-file.${problem}`, params: { name } });
@@ -21,7 +21,7 @@ export const isIndexPage = (text: string): boolean => /^\s*<!doctype html/i.test
  * Requests a file by a URL, which may be relative to the page. Another host is contacted only after the user allows it,
  * or if the caller passes `isAllowed` because the user just did.
  */
-export async function fetchLinkedFile(name: string, isAllowed = false): Promise<Response | Problem> {
+export async function fetchLinkedFile(name: string, isAllowed = false): Promise<Response | LinkedFileProblem> {
   const here = location.href.replace(/#.*$/, '');
   const url = URL.canParse(name, here) ? new URL(name, here) : undefined;
   if (url?.origin !== location.origin) return fetchRemoteFile(url && sourceUrlOf(url.href), isAllowed);
@@ -30,7 +30,7 @@ export async function fetchLinkedFile(name: string, isAllowed = false): Promise<
   return response?.ok ? response : 'missing';
 }
 
-async function fetchRemoteFile(url: string | undefined, isAllowed: boolean): Promise<Response | Problem> {
+async function fetchRemoteFile(url: string | undefined, isAllowed: boolean): Promise<Response | LinkedFileProblem> {
   if (url === undefined) return 'elsewhere';
   const { askAndFetch, fetchText } = await remoteFile.load();
   const result = isAllowed ? await fetchText(url) : { text: await askAndFetch(url) };

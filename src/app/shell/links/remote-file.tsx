@@ -16,7 +16,7 @@ interface RemoteFileProps {
 
 function RemoteFile({ url, onDone }: RemoteFileProps) {
   const { t } = useTexts('fetch');
-  const [failure, setFailure] = useState<{ problem: Problem; status?: number }>();
+  const [failure, setFailure] = useState<{ problem: DownloadProblem; status?: number }>();
   const finish = (result: FetchResult): void => {
     if ('text' in result) return onDone(result.text);
     const { problem } = result;
@@ -38,7 +38,7 @@ function RemoteFile({ url, onDone }: RemoteFileProps) {
   );
 }
 
-type Problem = Exclude<Extract<FetchResult, { problem: string }>['problem'], 'declined' | 'rejected'>;
+type DownloadProblem = Exclude<Extract<FetchResult, { problem: string }>['problem'], 'declined' | 'rejected'>;
 
 /**
  * Asks the user, then fetches the file of a link from another host. Resolves to undefined if the user declines or has

@@ -44,7 +44,7 @@ export function OtherVersions() {
   useEffect(() => {
     listVersions(language).then(setVersions, (error: unknown) => setProblem(String(error)));
   }, [language, writes]);
-  if (problem !== undefined) return <Problem text={t('error', { message: problem })} />;
+  if (problem !== undefined) return <VersionProblem text={t('error', { message: problem })} />;
   if (versions.length === 0) return null;
   return (
     <section className="sessions__backup" aria-label={t('versions.title')}>
@@ -59,7 +59,7 @@ export function OtherVersions() {
   );
 }
 
-const Problem = ({ text }: { readonly text: string }) => (
+const VersionProblem = ({ text }: { readonly text: string }) => (
   <p className="sessions__problem" role="alert">
     {text}
   </p>
@@ -94,7 +94,7 @@ function Row({ version }: { readonly version: Listed }) {
           </IconButton>
         </div>
       )}
-      {state === 'failed' && <Problem text={t('versions.failed')} />}
+      {state === 'failed' && <VersionProblem text={t('versions.failed')} />}
     </li>
   );
 }

@@ -6,7 +6,7 @@ import { isDone } from '../../state/time/branches.ts';
 import type { SavedSession } from '../../state/session/index.ts';
 import { mayWrite, store, wordsOf } from '../../state/index.ts';
 import { useClusterName } from '../cluster-editor/cluster-name.ts';
-import { futureName } from '../../kit/names/branch-name.ts';
+import { branchName } from '../../kit/names/branch-name.ts';
 import { contributions } from '../../feature-api/index.ts';
 
 /** What tells a saved session apart from others on the same kind of cluster. */
@@ -37,7 +37,7 @@ export function useSummary(entry: SavedSession): Summary {
   const lines = commands.map(({ command }) => wordsOf(command));
   // In a lesson that an earlier release saved, the setup can't be told from the user's changes.
   const hasChanges = (prepared !== undefined || !described) && lines.some(mayWrite);
-  const done = hasChanges ? futureName(commands, [], language) : lines.at(-1);
+  const done = hasChanges ? branchName(commands, [], language) : lines.at(-1);
   return { title, done, slides: (session.bookmarks ?? []).map((slide) => slide.name) };
 }
 

@@ -4,7 +4,7 @@ import { clockText, formatSpan, useLanguage, useTexts } from '../../i18n/index.t
 import { store, type GhostLane } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
-import { futureName } from '../../kit/names/branch-name.ts';
+import { branchName } from '../../kit/names/branch-name.ts';
 import './moments.css';
 
 interface FuturesProps {
@@ -51,7 +51,7 @@ function Future({ ghost: { id, fromUs, toUs, commands }, onClose }: FuturesProps
   return (
     <li className="moments__ghost">
       <span className="moments__what">
-        <b>{futureName(commands, session.file.commands, useLanguage())}</b>
+        <b>{branchName(commands, session.file.commands, useLanguage())}</b>
         <span>{tFutures('span', { time: clockText(fromUs + 1), span: formatSpan(seconds * SECOND_US) })}</span>
       </span>
       <Button onClick={compare}>{t('compare')}</Button>

@@ -9,7 +9,7 @@ import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { refersTo, viewUs, viewUsEvery, type World } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
-import { contains, type Workload } from '../desired-state/workloads.ts';
+import { contains, type ListedWorkload } from '../desired-state/workloads.ts';
 
 export interface AttachmentLine extends Omit<Description, 'markOf'> {
   readonly key: string;
@@ -32,14 +32,14 @@ export const AttachmentsContext = createContext<Attachments>({ lines: {}, marks:
 const [MAX_WORKLOADS, MAX_PODS, MAX_LINES] = [30, 24, 12];
 
 /** A workload's pods, including those that are terminating. Those that aren't Ready come first. */
-function podsInRow(world: World, { sets }: Workload) {
+function podsInRow(world: World, { sets }: ListedWorkload) {
   const pods = sets.flatMap(({ key }) => world.object(key) ?? []).flatMap((set) => podsOf(world, set));
   return [...pods.filter((pod) => !isReady(pod)), ...pods.filter(isReady)];
 }
 
 /** The lines and pod marks that are relevant now. */
 function relevantAttachments(
-  workloads: readonly Workload[],
+  workloads: readonly ListedWorkload[],
   shown: readonly string[],
   isConcealed: boolean,
   context: Omit<Context, 'workload' | 'pods' | 'partial' | 'sample'>,

@@ -95,7 +95,7 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
         </>
       }
     >
-      {problem && <Problem problem={problem} isBrief={height < HIGH} />}
+      {problem && <LeaseProblemNote problem={problem} isBrief={height < HIGH} />}
       {failure && <ComponentFailureStatus outage={failure} />}
       {state !== 'running' && !problem && !failure && (
         <p className="component__state" aria-hidden="true">
@@ -112,7 +112,7 @@ export const ReplicaCard = memo(function ReplicaCard({ actor, width, height }: C
 });
 
 /** Unlike a single instance, a standby lacks the Lease without having restarted. */
-function Problem({ problem, isBrief }: { readonly problem: LeaseProblem; readonly isBrief: boolean }) {
+function LeaseProblemNote({ problem, isBrief }: { readonly problem: LeaseProblem; readonly isBrief: boolean }) {
   const { t } = useTexts('controlPlanes');
   if (isBrief || problem === 'lostLease') return <LeaseStatus problem={problem} isBrief={isBrief} />;
   return <p className="failure-status__plain tone--wait">{t('noLease')}</p>;

@@ -8,7 +8,7 @@ import type { Rect } from '../../kit/look/geometry.ts';
 import { NODE_ROW, nodeRegions, type CardShape } from '../layout/node-card.ts';
 import { useKubeletText } from './useKubeletText.ts';
 import { VerdictsContext } from './useVerdicts.ts';
-import type { Verdict } from './verdicts.ts';
+import type { SchedulerVerdict } from './verdicts.ts';
 
 /** The filter plugins that have a text under `mechanism.filter`. */
 const FILTERS = [
@@ -74,10 +74,10 @@ export function NodeLabel({ node, rect }: { readonly node: string; readonly rect
 }
 
 /** The scheduler's own reasons for filtering a node out, or the parts of its score. */
-const detailsOf = (verdict: Verdict): string =>
+const detailsOf = (verdict: SchedulerVerdict): string =>
   verdict.fits ? verdict.parts.map(([plugin, score]) => `${plugin}: +${score}`).join('\n') : verdict.reasons.join(', ');
 
-function useVerdictText(verdict: Verdict | undefined, roomy: boolean): string | undefined {
+function useVerdictText(verdict: SchedulerVerdict | undefined, roomy: boolean): string | undefined {
   const { t } = useTexts('mechanism');
   if (!verdict) return undefined;
   if (!verdict.fits) {

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { AutoscalerReading, MarkRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useThrottled } from '../../ui/index.ts';
-import type { Workload } from '../desired-state/workloads.ts';
+import type { ListedWorkload } from '../desired-state/workloads.ts';
 import { useGravest } from '../../kit/failures/useOutage.ts';
 import { calculationOf, phaseOf } from '../../kit/steps/autoscaling.ts';
 
@@ -15,7 +15,10 @@ export interface Autoscaling {
 }
 
 /** The calculation of the busiest autoscaler, unless a failure or an unrelated decision, `mark`, needs the card. */
-export function useAutoscaling(workloads: readonly Workload[], mark: MarkRecord | undefined): Autoscaling | undefined {
+export function useAutoscaling(
+  workloads: readonly ListedWorkload[],
+  mark: MarkRecord | undefined,
+): Autoscaling | undefined {
   const { world, playback, highlight } = useAppStore();
   const read = useCallback(() => {
     const all = workloads.flatMap(({ autoscaler }) => (autoscaler && calculationOf(world, autoscaler.key)) ?? []);

@@ -9,10 +9,10 @@ import { detailsOf, type Store } from '../../state/index.ts';
 import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { shownTrips } from '../../kit/steps/travelers.ts';
 import { useDecision, useIsCurrent } from './useActivity.ts';
-import { verdictsOf, type Verdict } from './verdicts.ts';
+import { verdictsOf, type SchedulerVerdict } from './verdicts.ts';
 
 export interface Verdicts {
-  readonly byNode: ReadonlyMap<string, Verdict>;
+  readonly byNode: ReadonlyMap<string, SchedulerVerdict>;
   /** The requests of the pod, as long as it has no node. */
   readonly pending: Amounts | undefined;
 }

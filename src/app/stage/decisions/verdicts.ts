@@ -1,7 +1,7 @@
 import type { SchedulingDecision } from '../../../protocol/index.ts';
 
 /** What the scheduler made of one node: it was filtered out by a plugin, or it fits. */
-export type Verdict =
+export type SchedulerVerdict =
   | { readonly fits: false; readonly plugin: string; readonly reasons: readonly string[] }
   | {
       readonly fits: true;
@@ -15,10 +15,10 @@ export type Verdict =
 type Scored = Pick<SchedulingDecision, 'nodes' | 'verdicts' | 'scores' | 'totals' | 'chosen'>;
 
 /** The verdict for each node of a scheduling attempt, by name. */
-export function verdictsOf(decision: Scored): Map<string, Verdict> {
+export function verdictsOf(decision: Scored): Map<string, SchedulerVerdict> {
   const { nodes, verdicts, scores, totals } = decision;
   return new Map(
-    nodes.map((node, index): [string, Verdict] => {
+    nodes.map((node, index): [string, SchedulerVerdict] => {
       const refusal = verdicts[index];
       if (refusal) return [node, { fits: false, ...refusal }];
       const scored = typeof totals[index] === 'number' ? scores : [];

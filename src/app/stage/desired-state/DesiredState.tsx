@@ -13,7 +13,7 @@ import { arrange, plainLines, type Arrangement } from './arrange.ts';
 import { useOutOfSight } from './useOutOfSight.ts';
 import { useWorkloads } from './useWorkloads.ts';
 import { WorkloadRows } from './WorkloadRows.tsx';
-import { contains, type Workload } from './workloads.ts';
+import { contains, type ListedWorkload } from './workloads.ts';
 import './desired-state.css';
 
 /** The height of a line, and of one that workloads share, in pixels. */
@@ -40,7 +40,7 @@ function heldOutline(held: Outline | undefined, latest: Outline): Outline {
 }
 
 /** What a workload's height depends on. */
-const shapeOf = ({ key, sets, autoscaler }: Workload, { details, attached }: Outline): string =>
+const shapeOf = ({ key, sets, autoscaler }: ListedWorkload, { details, attached }: Outline): string =>
   [key, details.get(key), sets.length, autoscaler?.key, attached[key]?.length].join();
 
 interface DesiredStateProps extends Size {
@@ -59,10 +59,10 @@ export const DesiredState = memo(function DesiredState(props: DesiredStateProps)
   const selected = useStore(selection, (state) => state.selected?.key);
   const [all, layers, { lines: current }] = [useWorkloads(), useContext(LayersContext), useContext(AttachmentsContext)];
   const lines = Math.max(1, Math.floor(height / LINE));
-  const attachments = ({ key }: Workload) => current[key] ?? [];
-  const isSelected = (one: Workload): boolean =>
+  const attachments = ({ key }: ListedWorkload) => current[key] ?? [];
+  const isSelected = (one: ListedWorkload): boolean =>
     contains(one, selected) || attachments(one).some(({ key }) => key === selected);
-  const isNamed = (one: Workload): boolean =>
+  const isNamed = (one: ListedWorkload): boolean =>
     [one, one.autoscaler, ...one.sets].some((part) => part && shown.some((name) => refersTo(name, part.key)));
   const latest = { ...arrange(all, lines, { layers, isSelected, isNamed, attachments }), attached: current, selected };
   const [held, hold] = useState<Outline>();
@@ -73,7 +73,7 @@ export const DesiredState = memo(function DesiredState(props: DesiredStateProps)
   const workloads = all.filter(({ key }, index) => index < MAX_WORKLOADS || key === subject);
   const narrow = width < NARROW_WIDTH;
   const isDense = !narrow && all.length >= MANY_WORKLOADS && all.length > lines;
-  const isBrief = (one: Workload): boolean => isDense && !isSelected(one) && !isNamed(one);
+  const isBrief = (one: ListedWorkload): boolean => isDense && !isSelected(one) && !isNamed(one);
   const shape = workloads.map((one) => [shapeOf(one, outline), isBrief(one)]);
   const subjectAt = workloads.findIndex(({ key }) => key === subject);
   const { ref, count, measure } = useOutOfSight(`${width} ${height} ${isTall} ${shape.join()}`, subjectAt);

@@ -6,7 +6,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
 import { kubectl } from '../../kit/gestures/actions.ts';
 import { IMAGE_PATTERN, setImageCommand } from './commands.ts';
-import type { Workload } from './workloads.ts';
+import type { ListedWorkload } from './workloads.ts';
 
 /** An image reference without its registry and path. */
 export function imageText(reference: string): string {
@@ -15,7 +15,7 @@ export function imageText(reference: string): string {
 }
 
 /** A workload's image. Clicking it turns it into a text field, and Enter runs `kubectl set image`. */
-export function ImageField({ workload }: { readonly workload: Workload }) {
+export function ImageField({ workload }: { readonly workload: ListedWorkload }) {
   const { t } = useTexts('mechanism');
   const { name, container } = workload;
   const [draft, setDraft] = useState<string>();

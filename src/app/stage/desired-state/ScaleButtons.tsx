@@ -5,11 +5,11 @@ import { Icon } from '../../ui/index.ts';
 import { runScale } from '../../kit/changes/scale.ts';
 import { openMenuFrom } from '../../kit/gestures/useContextMenu.ts';
 import { scaleCommand } from './commands.ts';
-import type { Workload } from './workloads.ts';
+import type { ListedWorkload } from './workloads.ts';
 import { useEarlier } from '../useEarlier.ts';
 
 interface ScaleButtonsProps {
-  readonly workload: Workload;
+  readonly workload: ListedWorkload;
 }
 
 /** Runs `kubectl scale` with one replica more or less, or opens the workload's menu. */

@@ -17,10 +17,10 @@ import type { Detail } from './arrange.ts';
 import { ImageField, imageText } from './ImageField.tsx';
 import { ScaleButtons } from './ScaleButtons.tsx';
 import { slotCountOf, Slots } from './Slots.tsx';
-import type { PodSet, Workload } from './workloads.ts';
+import type { PodSet, ListedWorkload } from './workloads.ts';
 
 interface WorkloadRowsProps {
-  readonly workload: Workload;
+  readonly workload: ListedWorkload;
   readonly detail: Detail;
   /** Whether its kind is shown, if there is room. */
   readonly namesKind: boolean;
@@ -119,7 +119,7 @@ export const WorkloadRows = memo(
 
 interface SetProps {
   readonly set: PodSet;
-  readonly workload: Workload;
+  readonly workload: ListedWorkload;
 }
 
 /** A set's image, which can be changed if it's the workload's current one. Among several, each has its pods' color. */
@@ -166,7 +166,7 @@ function AutoscalerRow({
   autoscaler,
   narrow,
 }: {
-  readonly autoscaler: NonNullable<Workload['autoscaler']>;
+  readonly autoscaler: NonNullable<ListedWorkload['autoscaler']>;
   readonly narrow: boolean;
 }) {
   const { t } = useTexts('mechanism');
@@ -195,7 +195,7 @@ function SetGroup({
   children,
 }: {
   readonly set: PodSet;
-  readonly owner: Workload;
+  readonly owner: ListedWorkload;
   readonly children: ReactNode;
 }) {
   const { t } = useTexts('mechanism');

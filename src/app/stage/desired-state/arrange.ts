@@ -1,5 +1,5 @@
 import type { Layers } from '../layers/layers.ts';
-import type { Workload } from './workloads.ts';
+import type { ListedWorkload } from './workloads.ts';
 
 /** What is under a workload's own line: a line for each ReplicaSet, one line with its images, or nothing. */
 export type Detail = 'sets' | 'images' | undefined;
@@ -13,23 +13,25 @@ export interface Arrangement {
 
 export interface Interests {
   readonly layers: Layers;
-  readonly isSelected: (workload: Workload) => boolean;
-  readonly isNamed: (workload: Workload) => boolean;
-  readonly attachments: (workload: Workload) => readonly { readonly prominent: boolean }[];
+  readonly isSelected: (workload: ListedWorkload) => boolean;
+  readonly isNamed: (workload: ListedWorkload) => boolean;
+  readonly attachments: (workload: ListedWorkload) => readonly { readonly prominent: boolean }[];
 }
 
-const isFailing = ({ sets }: Workload): boolean =>
+const isFailing = ({ sets }: ListedWorkload): boolean =>
   sets.some(({ pods }) => pods.some(({ state }) => state === 'failing'));
 
 /** The number of lines that the workloads take without any details. `attached` counts the lines attached to one. */
-export const plainLines = (workloads: readonly Workload[], attached: (workload: Workload) => number): number =>
-  workloads.reduce((sum, one) => sum + (one.autoscaler ? 2 : 1) + attached(one), 0);
+export const plainLines = (
+  workloads: readonly ListedWorkload[],
+  attached: (workload: ListedWorkload) => number,
+): number => workloads.reduce((sum, one) => sum + (one.autoscaler ? 2 : 1) + attached(one), 0);
 
 /** Gives the spare lines of a list to the workloads that matter most. It never changes their order. */
-export function arrange(workloads: readonly Workload[], lines: number, interests: Interests): Arrangement {
+export function arrange(workloads: readonly ListedWorkload[], lines: number, interests: Interests): Arrangement {
   const { layers, isSelected, isNamed, attachments } = interests;
-  const causesOf = (one: Workload): number => attachments(one).filter(({ prominent }) => prominent).length;
-  const reasons = [isSelected, isNamed, isFailing, causesOf, (one: Workload) => one.changing];
+  const causesOf = (one: ListedWorkload): number => attachments(one).filter(({ prominent }) => prominent).length;
+  const reasons = [isSelected, isNamed, isFailing, causesOf, (one: ListedWorkload) => one.changing];
   const urgent = reasons.flatMap((reason) => workloads.filter(reason));
   const hasNamed = workloads.some(isNamed);
   const details = new Map<string, Detail>();

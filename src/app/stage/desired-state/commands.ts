@@ -1,11 +1,11 @@
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { namespaceFlag } from '../../state/index.ts';
-import type { Workload } from './workloads.ts';
+import type { ListedWorkload } from './workloads.ts';
 
-const inNamespace = ({ namespace }: Workload): string => namespaceFlag(namespace);
-const reference = ({ kind, name }: Workload): string => `${kind.toLowerCase()}/${name}`;
+const inNamespace = ({ namespace }: ListedWorkload): string => namespaceFlag(namespace);
+const reference = ({ kind, name }: ListedWorkload): string => `${kind.toLowerCase()}/${name}`;
 
-export const scaleCommand = (workload: Workload, replicas: number): string =>
+export const scaleCommand = (workload: ListedWorkload, replicas: number): string =>
   `kubectl scale ${reference(workload)} --replicas=${replicas}${inNamespace(workload)}`;
 
 /** The characters of an image reference. None of them means anything to a shell. */

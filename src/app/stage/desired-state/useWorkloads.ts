@@ -3,7 +3,7 @@ import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { PlaybackState } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { redrawMs } from '../../kit/look/crowd.ts';
-import { workloadsOf, type Workload } from './workloads.ts';
+import { listedWorkloads, type ListedWorkload } from './workloads.ts';
 
 /** Changes whenever the objects that are shown may have changed. */
 export const momentOf = ({ seed, branch, revision, playheadUs }: PlaybackState): string =>
@@ -16,9 +16,9 @@ export function useRevision(): string {
 }
 
 /** The user's workloads at the moment that is shown. */
-export function useWorkloads(): readonly Workload[] {
+export function useWorkloads(): readonly ListedWorkload[] {
   const { world } = useAppStore();
   const revision = useRevision();
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- `revision` says when the world has changed
-  return useMemo(() => workloadsOf(world), [world, revision]);
+  return useMemo(() => listedWorkloads(world), [world, revision]);
 }

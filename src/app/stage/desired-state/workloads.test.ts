@@ -6,7 +6,7 @@ import { lastWrite } from '../decisions/last-write.ts';
 import { backendsOf } from '../traffic/backends.ts';
 import { namedLayers, neededLayers, type Layers } from '../layers/layers.ts';
 import { arrange } from './arrange.ts';
-import { workloadsOf } from './workloads.ts';
+import { listedWorkloads } from './workloads.ts';
 
 async function open() {
   const tab = await openTab();
@@ -43,7 +43,7 @@ test('the counts of every kind equal what kubectl get prints, also when rewound'
     ...(await column('replicasets', (cells) => `${cells[3]}/${cells[1]}`)),
   ].sort();
   const shown = () =>
-    workloadsOf(world)
+    listedWorkloads(world)
       .flatMap((workload) => (workload.kind === 'Deployment' ? [workload, ...workload.sets] : [workload]))
       .map(({ name, ready, desired }) => `${name} ${ready}/${desired}`)
       .sort();
@@ -59,7 +59,7 @@ test('the counts of every kind equal what kubectl get prints, also when rewound'
 
 test('a deleted pod is replaced, and each component reports its decision', async () => {
   const { kubectl, wait, world, store, now } = await open();
-  const pods = () => workloadsOf(world)[0]!.sets[0]!.pods;
+  const pods = () => listedWorkloads(world)[0]!.sets[0]!.pods;
   const [victim] = pods();
   await kubectl(`delete ${victim!.key.replace('/default', '')} --wait=false`);
   await wait(0.2);
@@ -88,7 +88,7 @@ test("a crash loop shows the kubelet's back-off on the pod's node", async () => 
   const node = world.object('pods/default/crash')!.object['spec'].nodeName as string;
   const { kubelets } = activityAt(store.marks, now());
   expect([...kubelets].map(([name, { method }]) => [name, method])).toEqual([[node, 'kubelet.back-off']]);
-  expect(workloadsOf(world).at(-1)!.sets[0]!.pods[0]!.state).toBe('failing');
+  expect(listedWorkloads(world).at(-1)!.sets[0]!.pods[0]!.state).toBe('failing');
 });
 
 test('the API server names the stage that refused a request', async () => {
@@ -138,7 +138,7 @@ test('spare lines go to the selected workload first, and then to the failing one
   for (const name of ['d', 'c', 'b'])
     await kubectl(`create deployment ${name} --image=nginx:${name === 'b' ? 'nope' : '1.27'}`);
   await wait(30);
-  const workloads = workloadsOf(world);
+  const workloads = listedWorkloads(world);
   const rows = (lines: number, layers: Layers, selected = '') => {
     const { details } = arrange(workloads, lines, {
       layers,
@@ -158,7 +158,7 @@ test('a Deployment that a custom resource owns is listed', async () => {
   const owner = { apiVersion: 'example.com/v1', kind: 'Site', name: 'web', uid: '1', controller: true };
   await kubectl(`patch deployment web -p '${JSON.stringify({ metadata: { ownerReferences: [owner] } })}'`);
   expect(world.object('deployments/default/web')!.object.metadata.ownerReferences).toHaveLength(1);
-  expect(workloadsOf(world).map(({ key }) => key)).toEqual(['deployments/default/web']);
+  expect(listedWorkloads(world).map(({ key }) => key)).toEqual(['deployments/default/web']);
 });
 
 test('a layer is needed only while it explains something', async () => {
@@ -166,7 +166,7 @@ test('a layer is needed only while it explains something', async () => {
   const after = async (line: string, seconds: number) => {
     await kubectl(line);
     await wait(seconds);
-    return neededLayers(world, workloadsOf(world));
+    return neededLayers(world, listedWorkloads(world));
   };
   expect(await after('rollout restart deployment/web', 0.5)).toEqual({});
   expect(await after('set image deployment/web nginx=nginx:1.28', 0.5)).toEqual({ images: true, steadyVersions: [] });

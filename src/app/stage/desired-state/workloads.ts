@@ -28,7 +28,7 @@ export interface PodSet {
   readonly pods: readonly SlotPod[];
 }
 
-export interface Workload {
+export interface ListedWorkload {
   readonly key: string;
   readonly kind: string;
   readonly namespace: string;
@@ -78,7 +78,7 @@ function positionOf(world: World, record: ObjectRecord): number {
 }
 
 /** The user's own workloads and bare pods, oldest first. A large cluster has only counts, and no `pods`. */
-export function workloadsOf(world: World): Workload[] {
+export function listedWorkloads(world: World): ListedWorkload[] {
   const autoscalers = autoscalersByTarget(world);
   return RESOURCES.flatMap((resource) => world.byResource.keys(resource))
     .filter((key) => !SYSTEM.test(key) && world.filter.shows(key))
@@ -108,9 +108,9 @@ export function workloadsOf(world: World): Workload[] {
     });
 }
 
-function containerOf({ resource, object }: ObjectRecord): Workload['container'] {
+function containerOf({ resource, object }: ObjectRecord): ListedWorkload['container'] {
   const spec = resource === 'pods' ? object['spec'] : object['spec']?.template?.spec;
-  const { name = '', image = '' } = (spec?.containers?.[0] ?? {}) as Partial<Workload['container']>;
+  const { name = '', image = '' } = (spec?.containers?.[0] ?? {}) as Partial<ListedWorkload['container']>;
   return { name, image };
 }
 
@@ -150,7 +150,7 @@ function stateOf(pod: ObjectRecord): SlotState {
 }
 
 /** The autoscalers, by the keys of the workloads that they scale. */
-function autoscalersByTarget(world: World): Map<string, Workload['autoscaler']> {
+function autoscalersByTarget(world: World): Map<string, ListedWorkload['autoscaler']> {
   return new Map(
     world.byResource.keys('horizontalpodautoscalers').map((key) => {
       const { object, cells } = world.object(key)!;
@@ -163,7 +163,7 @@ function autoscalersByTarget(world: World): Map<string, Workload['autoscaler']> 
 }
 
 /** Whether a key is that of the workload, or of one of its ReplicaSets, pods or autoscalers. */
-export const contains = ({ key, sets, autoscaler }: Workload, selected: string | undefined): boolean =>
+export const contains = ({ key, sets, autoscaler }: ListedWorkload, selected: string | undefined): boolean =>
   selected !== undefined &&
   (key === selected ||
     autoscaler?.key === selected ||

@@ -6,7 +6,7 @@ import { useNamespaceOptions } from '../../kit/components/use-namespace-options.
 import { chooseNamespace } from '../../state/world/choose-namespace.ts';
 import { Button, Menu, type MenuItem } from '../../ui/index.ts';
 import { layerNames } from './layers.ts';
-import { subjectNames } from '../object-layers/choose-layer.ts';
+import { objectLayerNames } from '../object-layers/choose-layer.ts';
 
 function useNamespaceItems(): MenuItem[] {
   const store = useAppStore();
@@ -27,9 +27,9 @@ export function LayersMenu() {
   const hasCloud = useStore(topology, (cluster) => cluster?.cloud === true);
   const chosen = useStore(settings, ({ layers }) => layers);
   const namespaces = useNamespaceItems();
-  const isSubject = (id: string): boolean => subjectNames.some((name) => name === id);
+  const isSubject = (id: string): boolean => objectLayerNames.some((name) => name === id);
   const others = (id: string): string[] => chosen.filter((name) => name !== id && !(isSubject(id) && isSubject(name)));
-  const items = [...layerNames.filter((id) => id !== 'cloud' || hasCloud), ...subjectNames].map((id): MenuItem => ({
+  const items = [...layerNames.filter((id) => id !== 'cloud' || hasCloud), ...objectLayerNames].map((id): MenuItem => ({
     id,
     label: t(`layers.${id}`),
     checked: chosen.includes(id),

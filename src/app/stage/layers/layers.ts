@@ -5,7 +5,7 @@ import { conditionOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import type { World } from '../../state/index.ts';
 import { isCloudNeeded } from '../cloud/needed.ts';
-import type { Workload } from '../desired-state/workloads.ts';
+import type { ListedWorkload } from '../desired-state/workloads.ts';
 
 /** The details that the Cluster view leaves out by default. Settings store these names. */
 export const layerNames = [
@@ -62,7 +62,7 @@ export const isAboutResources = (shown: readonly string[]): boolean =>
 const MAX_EXAMINED = 60;
 
 /** The layers that explain what is happening now. */
-export function neededLayers(world: World, workloads: readonly Workload[]): Layers {
+export function neededLayers(world: World, workloads: readonly ListedWorkload[]): Layers {
   const recordsOf = (keys: readonly string[]) => keys.slice(0, MAX_EXAMINED).flatMap((key) => world.object(key) ?? []);
   const waiting = recordsOf(world.pendingPods.keys(''));
   const shortages = [
@@ -72,7 +72,7 @@ export function neededLayers(world: World, workloads: readonly Workload[]): Laye
   const nodesShortOf = (resource: string): number =>
     Number(new RegExp(`(\\d+) Insufficient ${resource}`).exec(shortages)?.[1] ?? 0);
   const failsToPull = waiting.some((pod) => /ImagePull|ErrImage|InvalidImage/.test(podStatusOf(pod).status));
-  const hasTwoImages = ({ sets, container }: Workload): boolean =>
+  const hasTwoImages = ({ sets, container }: ListedWorkload): boolean =>
     sets.some(({ pods: [oldest], image }) => {
       const running: unknown = oldest && world.object(oldest.key)?.object['spec']?.containers?.[0]?.image;
       return image !== container.image || (running ?? image) !== image;

@@ -4,7 +4,7 @@ import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useConcealed, type PlaybackState } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { momentOf } from '../desired-state/useWorkloads.ts';
-import { workloadsOf } from '../desired-state/workloads.ts';
+import { listedWorkloads } from '../desired-state/workloads.ts';
 import { isCrowded } from '../../kit/look/crowd.ts';
 import { layerNames, namedLayers, neededLayers, type Layers } from './layers.ts';
 import { usePlayedCards } from '../played-cards.ts';
@@ -24,7 +24,7 @@ export function useLayers(): Layers {
       if (isConcealed || momentOf(state) === moment) return json;
       moment = momentOf(state);
       // In a crowd, pods are too small for their images.
-      return (json = JSON.stringify(neededLayers(world, isCrowded(world) ? [] : workloadsOf(world))));
+      return (json = JSON.stringify(neededLayers(world, isCrowded(world) ? [] : listedWorkloads(world))));
     };
   }, [world, isConcealed]);
   // With more roles, the pods need the meters' room.

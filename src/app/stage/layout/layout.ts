@@ -1,5 +1,5 @@
 import { MAX_DETAILED_NODES } from '../../../protocol/index.ts';
-import type { SubjectName } from '../object-layers/choose-layer.ts';
+import type { ObjectLayerName } from '../object-layers/choose-layer.ts';
 import { cloudSpace, insideCloud, layoutCloud, NO_CLOUD, withCloudBand, type Cloud } from './cloud.ts';
 import {
   cardHeights,
@@ -15,7 +15,7 @@ import { compareNames } from './names.ts';
 import { NODE_ROW, WITH_DAEMONS_HEIGHT, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutNodeRows } from './node-rows.ts';
 import { FULL_CARD, NARROW_NETWORK, spacingIn, USUAL_SPACING, type Spacing } from './spacing.ts';
-import { subjectLane, withSubject } from './object-layer.ts';
+import { objectLayerLane, withObjectLayer } from './object-layer.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
 import {
@@ -53,7 +53,7 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   readonly daemons?: 'hidden' | 'large' | undefined;
   readonly played?: PlayedCards | undefined;
   /** What a folded control plane draws under its name. */
-  readonly subject?: SubjectName | undefined;
+  readonly subject?: ObjectLayerName | undefined;
   /** The default is `open`. */
   readonly fold?: Fold;
 }
@@ -170,13 +170,13 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, spacing, 
   const hasColumns = level.hasColumns || input.played || ((subject || hasBand) && count <= PHONE_COLUMNS);
   const hasRows = isPhone(input) && !hasColumns && count > 0 && count <= MAX_FITTED_NODES;
   const hasList = hasRows && Boolean(level.hidden?.length);
-  const laneHeight = hasList ? 26 : subject ? subjectLane(subject, compact) : (spacing ?? USUAL_SPACING).lane;
+  const laneHeight = hasList ? 26 : subject ? objectLayerLane(subject, compact) : (spacing ?? USUAL_SPACING).lane;
   const networkGap = compact ? NARROW_NETWORK : (spacing ?? USUAL_SPACING).network;
   const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
   const below = laneHeight + networkGap + trafficHeight;
   const components = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below - space.top, spacing);
   const controlPlane = subject
-    ? withSubject(components, subject, compact)
+    ? withObjectLayer(components, subject, compact)
     : hasBand
       ? withCloudBand(components, input.components, input.size)
       : components;

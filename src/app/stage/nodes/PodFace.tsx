@@ -22,7 +22,7 @@ import { cpuText, queueText } from './pod-load.ts';
 import { detailsOf, fitsIn, statusLines } from './pod-texts.ts';
 import { podHeightFor, type PodSize } from './slots.ts';
 import { readLabels, shortKey, type ReadLabel } from '../object-layers/read-labels.ts';
-import { SubjectContext } from '../object-layers/useObjectLayer.ts';
+import { ObjectLayerContext } from '../object-layers/useObjectLayer.ts';
 
 /** Passed down as a prop, because a hook in each of hundreds of pods is measurably slower. */
 export type Translate = ReturnType<typeof useTexts<'stage'>>['t'];
@@ -72,7 +72,7 @@ export function PodFace(props: FaceProps) {
   // A large pod's padding grows with its width, by up to 6 px in all.
   const width = props.width - (size === 'large' ? clamp(props.width - 94, 0, 6) : 0);
   const { labelOf, count } = useContext(NamesContext);
-  const { selectors = [] } = useContext(SubjectContext) ?? {};
+  const { selectors = [] } = useContext(ObjectLayerContext) ?? {};
   const { world } = useAppStore();
   const view = podStatusOf(record);
   if (size === 'dot') return height >= 18 && view.tone === 'bad' ? <Sign tone={view.tone} /> : null;

@@ -1,7 +1,7 @@
 import { useContext, useRef, type CSSProperties } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
-import type { Workload } from '../desired-state/workloads.ts';
+import type { ListedWorkload } from '../desired-state/workloads.ts';
 import { targetAttribute } from '../../kit/gestures/targets.ts';
 import { MoreWorkloads } from '../MoreWorkloads.tsx';
 import { textWidth } from '../../kit/look/text-width.ts';
@@ -17,8 +17,8 @@ const [SAMPLE, GAP, MORE] = [14, 8, 60];
 /** The widths that names are shortened to, until all fit. */
 const NAME_WIDTHS = [260, 140, 84];
 
-const podsOf = ({ sets }: Workload): string[] => sets.flatMap(({ pods }) => pods.map(({ version }) => version));
-const versionsOf = (workload: Workload): string[] => [...new Set(podsOf(workload))];
+const podsOf = ({ sets }: ListedWorkload): string[] => sets.flatMap(({ pods }) => pods.map(({ version }) => version));
+const versionsOf = (workload: ListedWorkload): string[] => [...new Set(podsOf(workload))];
 
 interface LegendProps {
   readonly style: CSSProperties;
@@ -37,7 +37,7 @@ function Legend({ style, zoom = 1 }: LegendProps) {
   const element = useRef<HTMLDivElement>(null);
   const room = (useStageSize(element)?.width ?? Infinity) / zoom - textWidth(t('podColors')) - GAP;
   const all = useWorkloads().filter((workload) => podsOf(workload).length > 0);
-  const widthOf = (list: readonly Workload[], most: number): number =>
+  const widthOf = (list: readonly ListedWorkload[], most: number): number =>
     list.reduce((sum, one) => sum + versionsOf(one).length * SAMPLE + textWidth(labelOf(one.label, most)) + GAP, 0);
   const fitting = NAME_WIDTHS.find((most) => widthOf(all, most) <= room);
   const nameWidth = fitting ?? NAME_WIDTHS.at(-1)!;
@@ -64,7 +64,7 @@ function Legend({ style, zoom = 1 }: LegendProps) {
   );
 }
 
-function Entry({ workload, label }: { readonly workload: Workload; readonly label: string }) {
+function Entry({ workload, label }: { readonly workload: ListedWorkload; readonly label: string }) {
   const colors = useContext(ColorsContext);
   const { key, kind, namespace, name } = workload;
   return (

@@ -11,7 +11,7 @@ import { nodeRegions } from '../layout/node-card.ts';
 import { NamesContext } from '../useNames.ts';
 import { gridFor, isSameField, nextGrid, placeAt, podHeightFor, reservedIn, type Field, type Grid } from './slots.ts';
 import { keysReadBy } from '../object-layers/read-labels.ts';
-import { SubjectContext } from '../object-layers/useObjectLayer.ts';
+import { ObjectLayerContext } from '../object-layers/useObjectLayer.ts';
 
 /** The number of slots that each node needs, by its name. */
 type Places = Readonly<Record<string, number>>;
@@ -51,7 +51,7 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
   const hasCards = fields.length > 0;
   const least = (side: 'width' | 'height'): number => (hasCards ? Math.min(...fields.map((one) => one[side])) : 0);
   const { podLines = 0, labels, addresses } = useContext(LayersContext);
-  const read = keysReadBy(useContext(SubjectContext)?.selectors ?? []).length;
+  const read = keysReadBy(useContext(ObjectLayerContext)?.selectors ?? []).length;
   const textWidth = Math.min(
     WIDEST_TEXT,
     Math.max(useContext(NamesContext).width + 12, read > 0 ? WIDEST_TEXT : labels || addresses ? 86 : 0),

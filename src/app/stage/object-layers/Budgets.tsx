@@ -7,7 +7,7 @@ import { ObjectCard, PodLink, PodSlots, type LayerProps } from './parts.tsx';
 /** Each PodDisruptionBudget as a frame around the pods that must stay, and the evictions that it has refused. */
 export function Budgets(props: LayerProps) {
   const { moment, area, objects } = props;
-  const { t } = useTexts('subjects');
+  const { t } = useTexts('objectLayers');
   const rects = splitColumns(area, equal(objects.length), 6);
   const facts = objects.map(([, record]) => budgetFacts(moment, record));
   return (
@@ -42,7 +42,7 @@ export function Budgets(props: LayerProps) {
 const REACH = 90;
 
 function Refusals({ pods, reach, layout: { lane } }: LayerProps & { readonly pods: readonly string[] }) {
-  const { t } = useTexts('subjects');
+  const { t } = useTexts('objectLayers');
   const drawn = pods.flatMap((pod) => reach(pod) ?? []);
   if (drawn.length === 0) return null;
   const xs = drawn.map(({ rect, line }) => line?.[0]?.x ?? rect.x);

@@ -17,7 +17,7 @@ const ICONS = { observe: Eye, compare: Scale, act: Wrench, wait: Hourglass };
 /** An operator's loop, between its pod and the API server, with the requests of its latest pass. */
 export function ControlLoop(props: LayerProps & NonNullable<ReturnType<typeof operatorRequests>>) {
   const { moment, layout, area, reach, pod, requests } = props;
-  const { t } = useTexts('subjects');
+  const { t } = useTexts('objectLayers');
   const [{ lane, compact }, to, record] = [layout, reach(pod), moment.world.object(pod)];
   const color = useContext(ColorsContext).get(record ? versionOf(record) : '');
   // Among a question's choices, a highlighted phase would look like the answer.
@@ -40,7 +40,7 @@ export function ControlLoop(props: LayerProps & NonNullable<ReturnType<typeof op
 }
 
 function PhaseCard({ name, request, earlier, isCurrent, isShort }: Phase & { readonly isShort: boolean }) {
-  const { t } = useTexts('subjects');
+  const { t } = useTexts('objectLayers');
   const Icon = ICONS[name];
   const path = request && [request.resource, request.name, request.subresource].filter(Boolean).join('/');
   const idle = earlier ? t('operator.earlier', { verb: earlier }) : t('operator.skipped');

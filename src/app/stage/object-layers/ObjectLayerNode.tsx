@@ -15,7 +15,7 @@ import { Operator } from './Operator.tsx';
 import { reachOf } from './pod-reach.ts';
 import { Selectors } from './Selectors.tsx';
 import { definitionsOf } from './choose-layer.ts';
-import { MAX_DRAWN, SubjectContext, type DrawnSubject } from './useObjectLayer.ts';
+import { MAX_DRAWN, ObjectLayerContext, type DrawnObjectLayer } from './useObjectLayer.ts';
 import './object-layers.css';
 
 const LAYERS = { selectors: Selectors, budget: Budgets, operator: Operator };
@@ -24,14 +24,14 @@ const PADDING = 5;
 const often = viewUsEvery(100_000);
 
 /** Draws the subject under the folded control plane's name, with its lines to the pods. */
-export function SubjectNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
-  const subject = useContext(SubjectContext);
+export function ObjectLayerNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
+  const subject = useContext(ObjectLayerContext);
   // React Flow removes a node one render after the layout has dropped it.
   return subject && layout.subject ? <Band subject={subject} layout={layout} /> : null;
 }
 
-function Band({ subject, layout }: { readonly subject: DrawnSubject; readonly layout: Layout }) {
-  const { t } = useTexts('subjects');
+function Band({ subject, layout }: { readonly subject: DrawnObjectLayer; readonly layout: Layout }) {
+  const { t } = useTexts('objectLayers');
   const { world, marks, playback } = useAppStore();
   const places = useStore(subject.places);
   useRevision();

@@ -15,7 +15,7 @@ import { definitionsOf } from './choose-layer.ts';
 export function Operator(props: LayerProps) {
   const { moment, area, objects, layout } = props;
   const { world } = moment;
-  const { t } = useTexts('subjects');
+  const { t } = useTexts('objectLayers');
   const height = layout.compact ? 18 : 24;
   const server = { ...area, y: bottomOf(area) - height, height };
   const definitionKey = definitionsOf(world).at(-1)!;
@@ -60,7 +60,7 @@ interface CustomResourceProps {
 }
 
 function CustomResource({ objectKey, record, world }: CustomResourceProps) {
-  const { t } = useTexts('subjects');
+  const { t } = useTexts('objectLayers');
   const [first, ...others] = ownedBy(world, record);
   const workload = useWorkloads().find(({ key }) => key === first);
   const pods = workload?.sets.flatMap((set) => set.pods) ?? [];

@@ -16,7 +16,7 @@ const [WIDEST, WHOLE_KEYS] = [540, 420];
 
 /** Each object's selector, with a line to every pod that it finds. A Service's lines are under the nodes already. */
 export function Selectors({ moment, area, objects, reach }: LayerProps) {
-  const { t } = useTexts('subjects');
+  const { t } = useTexts('objectLayers');
   const { world } = moment;
   const fromUs = useStore(useAppStore().highlight, (state) => state.explainsFromUs);
   const colors = useContext(ColorsContext);

@@ -10,11 +10,11 @@ import { isJustImported, lastAction } from '../../state/queries/actions.ts';
 import type { Marks } from '../../state/world/marks.ts';
 
 /** Only one of these layers is drawn at a time. Settings store these names. */
-export const subjectNames = ['selectors', 'budget', 'operator'] as const;
-export type SubjectName = (typeof subjectNames)[number];
+export const objectLayerNames = ['selectors', 'budget', 'operator'] as const;
+export type ObjectLayerName = (typeof objectLayerNames)[number];
 
-export interface Subject {
-  readonly name: SubjectName;
+export interface ObjectLayer {
+  readonly name: ObjectLayerName;
   /** The objects that it is about, most important first. */
   readonly keys: readonly string[];
 }
@@ -60,7 +60,7 @@ export const refusedAtUs = ({ marks, nowUs }: Moment, pod: string): number | und
   marks.about(pod).findLast(({ atUs, params }) => atUs <= nowUs && params['code'] === 429)?.atUs;
 
 /** Everything that a layer can draw. */
-export function candidatesOf(name: SubjectName, world: World): string[] {
+export function candidatesOf(name: ObjectLayerName, world: World): string[] {
   if (name === 'operator') return definitionsOf(world).flatMap((key) => instancesOf(world, key));
   if (name === 'budget') return ownKeys(world, 'poddisruptionbudgets');
   return ownKeys(world, 'replicasets', 'statefulsets', 'daemonsets', 'services').filter(
@@ -69,7 +69,7 @@ export function candidatesOf(name: SubjectName, world: World): string[] {
 }
 
 /** The subject that a step's `show` asks for. A Deployment stands for its ReplicaSets. */
-export function namedSubject(shown: readonly string[], world: World): Subject | undefined {
+export function namedObjectLayer(shown: readonly string[], world: World): ObjectLayer | undefined {
   if (shown.includes('operator')) return { name: 'operator', keys: candidatesOf('operator', world) };
   const hasBudget = shown.some((one) => resourceOfKind(one.split('/')[0]!) === 'poddisruptionbudgets');
   if (!hasBudget && !shown.includes('selector')) return undefined;
@@ -82,7 +82,7 @@ export function namedSubject(shown: readonly string[], world: World): Subject | 
 }
 
 /** The subject that explains what is happening in free play, if there is one. */
-export function neededSubject(moment: Moment): Subject | undefined {
+export function neededObjectLayer(moment: Moment): ObjectLayer | undefined {
   const { world, nowUs } = moment;
   if (isJustImported(world, nowUs)) return undefined;
   const actedUs = Math.max(nowUs - CHANGE_US, lastAction(world, nowUs)?.atUs ?? Infinity);

@@ -4,7 +4,7 @@ import { openStore } from '../../../../tests/harness/component.ts';
 import { quietShop } from '../../../../tests/harness/quiet-shop.ts';
 import { budgetFacts, isRefusal, operatorRequests, ownedBy, selectedPods, specLines } from './facts.ts';
 import { readLabels } from './read-labels.ts';
-import { namedSubject, neededSubject } from './choose-layer.ts';
+import { namedObjectLayer, neededObjectLayer } from './choose-layer.ts';
 
 /** Adds `web`, with three replicas and a Service, to the shop. */
 async function open() {
@@ -33,18 +33,18 @@ test('selectors appear when a label changes what they find, until the next chang
   const { kubectl, wait, field, world, now } = await open();
   const pod = await field('metadata.name');
   await kubectl(`label pod ${pod} team=a`);
-  expect(neededSubject(now())).toBeUndefined();
+  expect(neededObjectLayer(now())).toBeUndefined();
   await kubectl(`label pod ${pod} pod-template-hash-`);
   await wait(5);
   await kubectl('get pods');
   const keys = [`replicasets/default/${pod.slice(0, -6)}`, 'services/default/web'];
-  expect(neededSubject(now())).toEqual({ name: 'selectors', keys: [keys[0]] });
-  expect(namedSubject(['deployment/web', 'service/web', 'selector'], world)).toEqual({ name: 'selectors', keys });
+  expect(neededObjectLayer(now())).toEqual({ name: 'selectors', keys: [keys[0]] });
+  expect(namedObjectLayer(['deployment/web', 'service/web', 'selector'], world)).toEqual({ name: 'selectors', keys });
   expect(keys.map((key) => selectedPods(world, world.object(key)!).length)).toEqual([3, 4]);
   await kubectl('set selector service web app=typo');
-  expect(neededSubject(now())).toEqual({ name: 'selectors', keys: [keys[1]] });
+  expect(neededObjectLayer(now())).toEqual({ name: 'selectors', keys: [keys[1]] });
   await kubectl('scale deployment web --replicas=2');
-  expect(neededSubject(now())).toBeUndefined();
+  expect(neededObjectLayer(now())).toBeUndefined();
 });
 
 test('a budget appears when it refuses an eviction, and names the pod until it would allow that', async () => {
@@ -53,11 +53,11 @@ test('a budget appears when it refuses an eviction, and names the pod until it w
   const facts = () => budgetFacts(now(), world.object(key)!);
   await kubectl('create pdb web --selector=app=web --min-available=3');
   await kubectl(`drain ${await field('spec.nodeName')} --ignore-daemonsets --timeout=3s`);
-  expect(neededSubject(now())).toEqual({ name: 'budget', keys: [key] });
+  expect(neededObjectLayer(now())).toEqual({ name: 'budget', keys: [key] });
   const refused = [`pods/default/${await field('metadata.name')}`];
   expect(facts()).toMatchObject({ floor: 3, ready: 3, state: 'none', refused });
   await wait(40);
-  expect(neededSubject(now())).toBeUndefined();
+  expect(neededObjectLayer(now())).toBeUndefined();
   await kubectl(`patch pdb web -p '{"spec":{"minAvailable":"50%"}}'`);
   await wait(1);
   expect(facts()).toMatchObject({ floor: 2, allowed: 1, state: 'spare', refused: [] });
@@ -84,7 +84,7 @@ test("a custom resource appears with what it owns, and with a pod's requests for
   await apply(DEFINITION);
   await wait(2);
   await apply('apiVersion: example.com/v1\nkind: Website\nmetadata: {name: blog}\nspec: {replicas: 2}');
-  expect(neededSubject(now())).toEqual({ name: 'operator', keys: [key] });
+  expect(neededObjectLayer(now())).toEqual({ name: 'operator', keys: [key] });
   const site = world.object(key)!;
   expect([specLines(site), ownedBy(world, site), sent()]).toEqual([['replicas: 2'], [], undefined]);
   const ownerReferences = [
@@ -97,8 +97,8 @@ test("a custom resource appears with what it owns, and with a pod's requests for
   expect(sent()).toEqual([['list', 'websites', 403, true]]);
   await kubectl('create rolebinding loop --clusterrole=cluster-admin --serviceaccount=default:default');
   await wait(5);
-  expect([neededSubject(now())?.name, sent()]).toEqual(['operator', [['list', 'websites', 200, false]]]);
+  expect([neededObjectLayer(now())?.name, sent()]).toEqual(['operator', [['list', 'websites', 200, false]]]);
   await kubectl('delete pod loop --now');
   await wait(5);
-  expect([neededSubject(now()), sent()]).toEqual([undefined, undefined]);
+  expect([neededObjectLayer(now()), sent()]).toEqual([undefined, undefined]);
 });

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { Stage } from '../Stage.tsx';
-import { futureName } from '../../kit/names/branch-name.ts';
+import { branchName } from '../../kit/names/branch-name.ts';
 import { AppStoreContext } from '../../state/hooks/use-app-store.ts';
 import { store, viewUs, type GhostLane, type Store } from '../../state/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
@@ -48,7 +48,7 @@ function Name({ side, ghost, narrow }: { readonly side: Side; readonly ghost: Gh
   const { t: tFutures } = useTexts('futures');
   const present = useStore(store().playback, () => store().session.file.commands);
   const [own, other] = side === 'here' ? [present, ghost.commands] : [ghost.commands, present];
-  const name = futureName(own, other, useLanguage());
+  const name = branchName(own, other, useLanguage());
   return <span title={name}>{narrow ? name : tFutures('named', { side: t(side), name })}</span>;
 }
 

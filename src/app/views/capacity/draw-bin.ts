@@ -6,7 +6,7 @@ import { BADGE_HEIGHT, drawBadge, drawNodeHeader, NODE_HEADER_HEIGHT } from '../
 import { drawResizes, resizingOf } from './draw-resize.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText } from './resources.ts';
-import { scoreRows, type Verdict } from './verdict.ts';
+import { scoreRows, type FitVerdict } from './verdict.ts';
 import { drawBlock, drawPreemptor, LABELED, type Scene } from './draw-block.ts';
 
 const INSET = 4;
@@ -79,7 +79,12 @@ function drawDeferred({ sheet, scale }: Scene, { blocks, hidden, requested }: Bi
 }
 
 /** The subject as it would sit on this node's pods. It sticks out of a node that is too full. */
-function drawGhost({ sheet, world, facts, scale, labelOf }: Scene, verdict: Verdict, space: Rect, rim: number): void {
+function drawGhost(
+  { sheet, world, facts, scale, labelOf }: Scene,
+  verdict: FitVerdict,
+  space: Rect,
+  rim: number,
+): void {
   const { request, pod } = facts.subject!;
   const height = Math.min(space.height, Math.max(4, request * scale));
   const box = { ...space, y: space.y + space.height - height, height };
@@ -147,7 +152,7 @@ function drawUnsized(scene: Scene, blocks: readonly Block[], free: Rect, { x, y,
     scene.sheet.text(text, { x: x + left, y: y + 7, size: 12, paint: 'ink-soft' });
 }
 
-function drawVerdict({ sheet }: Scene, name: string, verdict: Verdict, box: Rect): void {
+function drawVerdict({ sheet }: Scene, name: string, verdict: FitVerdict, box: Rect): void {
   const { x, y, width, height } = box;
   const t = translate('capacity');
   sheet.thing({ ...box, name: t('verdictOf', { name }), description: `${verdict.headline}. ${verdict.detail}` }, () => {
@@ -187,7 +192,7 @@ export const heightUnderFloor = ({ labels, resizes, unsized, verdict }: Rows): n
   NODE_HEADER_HEIGHT + labels + resizes + unsized + verdict;
 
 /** Draws a node as a bin that stands on its name bar, with the subject's fate above and below it. */
-export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, rows: Rows, column: Rect): void {
+export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined, rows: Rows, column: Rect): void {
   const { sheet, world, facts, scale, labelOf } = scene;
   const t = translate('capacity');
   const { x, y, width } = column;
@@ -256,7 +261,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   describeBin(scene, bin, verdict);
 }
 
-function describeBin({ sheet, facts }: Scene, bin: Bin, verdict: Verdict | undefined): void {
+function describeBin({ sheet, facts }: Scene, bin: Bin, verdict: FitVerdict | undefined): void {
   const t = translate('capacity');
   const [requested, allocatable] = [bin.requested, bin.allocatable].map((amount) => amountText(amount, facts.resource));
   const pods = bin.blocks.map(

@@ -13,7 +13,7 @@ export interface ScorePart {
 }
 
 /** What the scheduler makes of one node for the subject. */
-export interface Verdict {
+export interface FitVerdict {
   readonly tone: Tone;
   readonly headline: string;
   /** Why it was filtered out, or '' if it fits. */
@@ -32,7 +32,7 @@ export interface Verdict {
 }
 
 /** The score in at most `rows` parts. The last one is what the others leave, so that they add up. */
-export function scoreRows({ parts, total = 0 }: Verdict, rows: number): ScorePart[] {
+export function scoreRows({ parts, total = 0 }: FitVerdict, rows: number): ScorePart[] {
   if (parts.length === 0 || rows < 2) return [];
   const named = parts.slice(0, rows - 1);
   const points = named.reduce((rest, part) => rest - part.points, total);
@@ -44,7 +44,7 @@ export function scoreRows({ parts, total = 0 }: Verdict, rows: number): ScorePar
 const wordsFor = (kind: 'filter' | 'score', plugin: string): string | undefined =>
   (messagesOf('capacity')?.[kind] as Readonly<Record<string, string>> | undefined)?.[plugin];
 
-export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verdict | undefined {
+export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): FitVerdict | undefined {
   const decision = subject?.decision;
   const at = decision?.nodes.indexOf(bin.name) ?? -1;
   if (!subject || !decision || at < 0) return undefined;

@@ -2,13 +2,13 @@ import { formatSpan, translate } from '../../i18n/index.ts';
 import { percentOf } from '../../state/queries/traffic.ts';
 import type { Lane } from './facts.ts';
 
-interface Verdict {
+interface ProbeVerdict {
   readonly text: string;
   readonly paint: 'ok' | 'bad' | 'ink-soft';
 }
 
 /** What the kubelet knows from its latest probe. */
-export function verdictOf({ probe }: Lane): Verdict {
+export function verdictOf({ probe }: Lane): ProbeVerdict {
   const t = translate('queueView');
   if (!probe) return { text: t('probe.none'), paint: 'ink-soft' };
   const { last, threshold, timeoutUs, hasKilled } = probe;

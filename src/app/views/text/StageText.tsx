@@ -4,7 +4,7 @@ import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
-import type { Cause } from '../../../read-cluster/node-failure.ts';
+import type { NodeFailureCause } from '../../../read-cluster/node-failure.ts';
 import { outagesOf, type Outage } from '../../../read-cluster/outage.ts';
 import { explain } from '../../kit/gestures/actions.ts';
 import { listedPods, navigate, store, viewUs, type Target } from '../../state/index.ts';
@@ -123,7 +123,7 @@ interface PodsProps {
   readonly title: string;
   readonly keys: readonly string[];
   /** What is wrong with their node. */
-  readonly cause?: Cause | undefined;
+  readonly cause?: NodeFailureCause | undefined;
 }
 
 function Pods({ title, keys, cause }: PodsProps) {

@@ -3,7 +3,7 @@ import { isPoweredOff, nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { hasFinished } from '../../../read-cluster/pods.ts';
 import type { Translate } from '../../i18n/index.ts';
-import { nodeFailureOf, type Cause } from '../../../read-cluster/node-failure.ts';
+import { nodeFailureOf, type NodeFailureCause } from '../../../read-cluster/node-failure.ts';
 import type { Outage } from '../../../read-cluster/outage.ts';
 import type { World } from '../../state/index.ts';
 
@@ -12,10 +12,14 @@ import type { World } from '../../state/index.ts';
 type T = Translate<'textView'>;
 
 /** Why a node's status in the API may be out of date. The grace period only affects countdowns, which aren't shown. */
-export const causeOf = (world: World, node: string): Cause | undefined =>
+export const causeOf = (world: World, node: string): NodeFailureCause | undefined =>
   isPoweredOff(world, node) ? 'off' : nodeFailureOf(world, node, 0)?.cause;
 
-export function nodeState(t: T, cause: Cause | undefined, node: ObjectRecord | undefined): string | undefined {
+export function nodeState(
+  t: T,
+  cause: NodeFailureCause | undefined,
+  node: ObjectRecord | undefined,
+): string | undefined {
   if (cause === undefined) return undefined;
   const actual = t(`node.${cause}`);
   return node
@@ -23,7 +27,7 @@ export function nodeState(t: T, cause: Cause | undefined, node: ObjectRecord | u
     : t('actualOnly', { actual });
 }
 
-export function podState(t: T, cause: Cause | undefined, pod: ObjectRecord): string | undefined {
+export function podState(t: T, cause: NodeFailureCause | undefined, pod: ObjectRecord): string | undefined {
   const { status, ready } = podStatusOf(pod);
   if (cause === undefined || hasFinished(pod)) return undefined;
   const believed = t(ready ? 'podBelief.ready' : 'podBelief.notReady', { status });
@@ -32,7 +36,7 @@ export function podState(t: T, cause: Cause | undefined, pod: ObjectRecord): str
 
 export function componentState(
   t: T,
-  cause: Cause | undefined,
+  cause: NodeFailureCause | undefined,
   actor: ActorRecord,
   outages: readonly Outage[],
 ): string | undefined {

@@ -7,10 +7,10 @@ import { askServer } from './server-request.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button } from '../../../app/ui/index.ts';
 
-type Problem = JoinProblem | 'unreachable';
+type JoinFailure = JoinProblem | 'unreachable';
 
 /** Joins the class and reconnects as the student. Resolves to the problem if that fails. */
-async function join(code: string, name: string): Promise<Problem | undefined> {
+async function join(code: string, name: string): Promise<JoinFailure | undefined> {
   const { ok, body } = await askServer('POST', 'class/join', { code, name });
   if (!ok) return (body['reason'] as JoinProblem | undefined) ?? 'unreachable';
   const url = new URL(location.href);
@@ -25,7 +25,7 @@ export function JoinDialog({ isRemoved, onClose }: { readonly isRemoved: boolean
   const { t } = useTexts('classroom');
   const [code, setCode] = useState(() => new URLSearchParams(location.search).get('join') ?? '');
   const [name, setName] = useState('');
-  const [problem, setProblem] = useState<Problem>();
+  const [problem, setProblem] = useState<JoinFailure>();
   const [isBusy, setBusy] = useState(false);
   const [codeField, nameField] = [useRef<HTMLInputElement>(null), useRef<HTMLInputElement>(null)];
   const submit = async (event: SyntheticEvent): Promise<void> => {

@@ -1,5 +1,5 @@
 import { sayInEnglish as say } from '../logic/english.ts';
-import { causeOf, lossesIn, type Problem, problemsByCause } from '../logic/problems.ts';
+import { causeOf, lossesIn, type DrillProblem, problemsByCause } from '../logic/problems.ts';
 import {
   commandsOf,
   diffOf,
@@ -41,7 +41,7 @@ function adviceLines(similar: readonly Advice[]): string[] {
   ];
 }
 
-function causeLines(problems: readonly Problem[], all: readonly Advice[], told: Told): string[] {
+function causeLines(problems: readonly DrillProblem[], all: readonly Advice[], told: Told): string[] {
   const cause = causeOf(problems[0]!);
   const items = problems.flatMap((problem) => {
     const { advice, options } = remedyOf(say, problem, all, told);

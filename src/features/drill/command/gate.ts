@@ -6,7 +6,7 @@ import { sayInEnglish as say } from '../logic/english.ts';
 import { idOfName } from '../logic/imported.ts';
 import { harmedIn } from '../logic/problems.ts';
 import { kindsText, objectText } from '../logic/sentences.ts';
-import type { DrillPlan, DrillResults, Failure, Verdict } from '../logic/types.ts';
+import type { DrillPlan, DrillResults, Failure, DrillVerdict } from '../logic/types.ts';
 import { plural } from '../../import/command/text.ts';
 
 interface Counts {
@@ -81,7 +81,7 @@ const wasNotReady = ({ notTested, notReady = [] }: Baseline, id: string): boolea
   notTested?.some(({ object, reason }) => object === id && reason === 'not-ready') ??
   notReady.some(({ workload }) => workload === id);
 
-function harmBreaches({ plan, outcomes }: DrillResults, failOn: Verdict, baseline: Baseline): Breach[] {
+function harmBreaches({ plan, outcomes }: DrillResults, failOn: DrillVerdict, baseline: Baseline): Breach[] {
   const harms = outcomes.flatMap((outcome) =>
     harmedIn(outcome, failOn === 'outage' ? failOn : undefined).map((id) => {
       const level = levelOf(outcome.workloads[id], true);
@@ -119,7 +119,7 @@ export interface Judgment {
 export function judge(
   results: DrillResults,
   problems: readonly ImportProblem[],
-  failOn: Verdict,
+  failOn: DrillVerdict,
   baseline?: Baseline,
 ): Judgment {
   const earlier = baseline ?? { failures: [] };

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { MAX_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 import { IMPORT_FLAGS, importOptionsOf } from '../../import/command/options.ts';
-import { DRILL_LIMITS, type Verdict } from '../logic/types.ts';
+import { DRILL_LIMITS, type DrillVerdict } from '../logic/types.ts';
 import { readBaseline } from './gate.ts';
 
 const text = { type: 'string' } as const;
@@ -22,7 +22,7 @@ function patternsOf(flag: string, values: readonly string[] = []): string[] {
   throw new Error(`--${flag} needs workloads, such as web, shop/web or shop/Deployment/web`);
 }
 
-function verdictOf(value: string | undefined): Verdict | undefined {
+function verdictOf(value: string | undefined): DrillVerdict | undefined {
   if (value === undefined || value === 'outage' || value === 'degraded') return value;
   throw new Error('--fail-on must be outage or degraded');
 }

@@ -3,7 +3,15 @@ import type { ImportSummary } from '../../import/logic/types.ts';
 import { shop } from '../../../protocol/index.ts';
 import { sayInEnglish } from '../logic/english.ts';
 import { markdownOf } from '../logic/markdown.ts';
-import type { Advice, DrillResults, FailureOutcome, Finding, Fix, Verdict, WorkloadOutcome } from '../logic/types.ts';
+import type {
+  Advice,
+  DrillResults,
+  FailureOutcome,
+  Finding,
+  Fix,
+  DrillVerdict,
+  WorkloadOutcome,
+} from '../logic/types.ts';
 import { type Baseline, judge } from './gate.ts';
 import { jsonOf } from './json.ts';
 import { reportLines } from './report.ts';
@@ -12,7 +20,7 @@ const WEB = 'shop/Deployment/web';
 const LONG = `payments-production/Deployment/${'a'.repeat(50)}`;
 const recovers: WorkloadOutcome = { before: 3, least: 2, after: 3 };
 
-function harmed(verdict: Verdict, isLasting = false): WorkloadOutcome {
+function harmed(verdict: DrillVerdict, isLasting = false): WorkloadOutcome {
   const least = verdict === 'outage' ? 0 : 1;
   const floor = verdict === 'degraded' && { floor: { rule: 'budget', pods: 2 } as const };
   return {

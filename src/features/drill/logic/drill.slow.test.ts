@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Cause, Failure, FailureOutcome } from './types.ts';
+import type { DrillCause, Failure, FailureOutcome } from './types.ts';
 import { freshSession, type SessionFile, shop, type Topology, workers } from '../../../protocol/index.ts';
 import { HeadlessCluster } from '../../../session/index.ts';
 import '../../../session/preload.ts';
@@ -49,9 +49,9 @@ const nodeOf = (session: SessionFile, name: string): string =>
     .cluster.pods()
     .find(({ metadata }) => metadata.labels?.app === name)!.spec!.nodeName!;
 
-const causesOf = ({ findings }: FailureOutcome): Cause[] => findings.map(({ cause }) => cause);
+const causesOf = ({ findings }: FailureOutcome): DrillCause[] => findings.map(({ cause }) => cause);
 
-function fixed(session: SessionFile, { findings }: FailureOutcome, cause: Cause): SessionFile {
+function fixed(session: SessionFile, { findings }: FailureOutcome, cause: DrillCause): SessionFile {
   const reply = applyFix(session, findings.find((finding) => finding.cause === cause)!.candidate!.commands);
   expect(reply.errors).toBeUndefined();
   return reply.session;

@@ -1,6 +1,6 @@
 import type { NodeSelectorTerm } from 'kubernetes-types/core/v1.d.ts';
 import { isNodeBound } from '../../../read-cluster/pods.ts';
-import type { Cause, Failure, Finding, Fix } from './types.ts';
+import type { DrillCause, Failure, Finding, Fix } from './types.ts';
 import {
   type HeadlessCluster,
   type KubeObject,
@@ -33,7 +33,7 @@ interface Evidence {
 
 /** `workload` defaults to `object`. */
 interface Found {
-  readonly cause: Cause;
+  readonly cause: DrillCause;
   readonly object: string;
   readonly workload?: string;
   readonly fix?: Fix | undefined;
@@ -126,7 +126,7 @@ export const mergeFindings = (findings: readonly Finding[]): Finding[] =>
   }));
 
 /** The causes that a second replica or a spread constraint could remove. */
-const PLACEMENT: readonly Cause[] = ['no-controller', 'one-replica', 'one-node', 'one-zone', 'uneven', 'budget'];
+const PLACEMENT: readonly DrillCause[] = ['no-controller', 'one-replica', 'one-node', 'one-zone', 'uneven', 'budget'];
 
 /** The causes that are clear from the objects and this run. */
 export function findingsOf(cluster: HeadlessCluster, evidence: Evidence): Finding[] {

@@ -7,7 +7,7 @@ import {
   isHarmless,
   type Loss,
   lossesIn,
-  type Problem,
+  type DrillProblem,
   problemsByCause,
   problemsIn,
 } from './problems.ts';
@@ -59,7 +59,7 @@ function adviceBlocks(say: Say, similar: readonly Advice[]): string[] {
   ];
 }
 
-function causeBlocks(say: Say, problems: readonly Problem[], all: readonly Advice[], told: Told): string[] {
+function causeBlocks(say: Say, problems: readonly DrillProblem[], all: readonly Advice[], told: Told): string[] {
   const cause = causeOf(problems[0]!);
   const items = problems.map((problem) => {
     const { advice, options } = remedyOf(say, problem, all, told);

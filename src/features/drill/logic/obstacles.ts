@@ -1,7 +1,7 @@
 import { controllerOf, type HeadlessCluster, type PodObject, ZONE_LABEL } from '../../../session/index.ts';
 import { claimTemplateOf, databaseOf, sharesSingleWriterClaim, singleWriterClaimOf } from './single-instance.ts';
 import { nodesFor, zoneCount, zoneOf } from './spread-fix.ts';
-import type { Cause, Failure, Obstacle } from './types.ts';
+import type { DrillCause, Failure, Obstacle } from './types.ts';
 import { workloadOf } from './workloads.ts';
 
 /** The labels of the pods that a required pod affinity makes this one run beside. */
@@ -20,7 +20,7 @@ export function obstacleOf(
   cluster: HeadlessCluster,
   pods: readonly PodObject[],
   failure: Failure['kind'],
-  cause: Cause,
+  cause: DrillCause,
 ): Obstacle | undefined {
   const pod = pods[0]!;
   const { object } = workloadOf(cluster, pod);

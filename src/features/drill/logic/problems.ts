@@ -1,5 +1,5 @@
 import { distinct, groupBy, worstFirst } from './collections.ts';
-import type { Cause, DataLoss, FailureOutcome, Finding, Verdict, WorkloadOutcome } from './types.ts';
+import type { DrillCause, DataLoss, FailureOutcome, Finding, DrillVerdict, WorkloadOutcome } from './types.ts';
 
 /** The severity of an outage that ends. */
 export const OUTAGE = 3;
@@ -11,7 +11,7 @@ export function severityOf(workload: WorkloadOutcome | undefined): number {
 }
 
 /** The workloads with this verdict, or with any, worst first. */
-export const harmedIn = ({ workloads }: FailureOutcome, verdict?: Verdict): string[] =>
+export const harmedIn = ({ workloads }: FailureOutcome, verdict?: DrillVerdict): string[] =>
   worstFirst(
     Object.keys(workloads).filter((id) => workloads[id]!.harm && (!verdict || workloads[id]!.harm.verdict === verdict)),
     (id) => [severityOf(workloads[id])],
@@ -56,7 +56,7 @@ export const foldFailures = (outcomes: readonly FailureOutcome[]): FailureOutcom
 ];
 
 /** A workload that a failure harms, or whose pods it leaves Pending or can't evict. */
-export interface Problem {
+export interface DrillProblem {
   readonly workload: string;
   /** The failure that is worst for it. */
   readonly outcome: FailureOutcome;
@@ -65,22 +65,22 @@ export interface Problem {
 }
 
 /** A workload's findings start with the one that explains why it lost its pods. */
-const problemIn = (outcome: FailureOutcome, workload: string): Problem => ({
+const problemIn = (outcome: FailureOutcome, workload: string): DrillProblem => ({
   workload,
   outcome,
   finding: outcome.findings.find((one) => one.workload === workload),
 });
 
 /** The problems of one failure, worst first. */
-export const problemsIn = (outcome: FailureOutcome): Problem[] =>
+export const problemsIn = (outcome: FailureOutcome): DrillProblem[] =>
   [...new Set([...harmedIn(outcome), ...outcome.findings.map(({ workload }) => workload)])].map((id) =>
     problemIn(outcome, id),
   );
 
-export const causeOf = ({ finding }: Problem): Cause | 'other' => finding?.cause ?? 'other';
+export const causeOf = ({ finding }: DrillProblem): DrillCause | 'other' => finding?.cause ?? 'other';
 
 /** One problem for each workload and cause, grouped by cause. Groups and their problems are worst first. */
-export function problemsByCause(outcomes: readonly FailureOutcome[]): Problem[][] {
+export function problemsByCause(outcomes: readonly FailureOutcome[]): DrillProblem[][] {
   const all = worstFirst(worstFailures(outcomes).flatMap(problemsIn), ({ workload, outcome }) => [
     severityOf(outcome.workloads[workload]),
     Number(outcome.blocked !== undefined),
@@ -107,8 +107,8 @@ export function lossesIn(outcomes: readonly FailureOutcome[]): Loss[] {
 }
 
 /** The workloads that some failure gives this verdict. One with an outage doesn't also count as degraded. */
-export function workloadsWith(outcomes: readonly FailureOutcome[], verdict: Verdict): string[] {
-  const idsWith = (one: Verdict) => new Set(worstFailures(outcomes).flatMap((outcome) => harmedIn(outcome, one)));
+export function workloadsWith(outcomes: readonly FailureOutcome[], verdict: DrillVerdict): string[] {
+  const idsWith = (one: DrillVerdict) => new Set(worstFailures(outcomes).flatMap((outcome) => harmedIn(outcome, one)));
   const out = idsWith('outage');
   return verdict === 'outage' ? [...out] : [...idsWith('degraded')].filter((id) => !out.has(id));
 }

@@ -4,7 +4,7 @@ import { parseSchedulerMessage } from '../../../read-cluster/scheduler-message.t
 import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/behaviors/stand-in.ts';
 import { distinct, groupBy } from './collections.ts';
 import type { Say } from './english.ts';
-import { deadEndpointsIn, type Loss, lossesIn, lossIn, type Problem, workloadsWith } from './problems.ts';
+import { deadEndpointsIn, type Loss, lossesIn, lossIn, type DrillProblem, workloadsWith } from './problems.ts';
 import {
   type Advice,
   type DataLoss,
@@ -91,7 +91,7 @@ export const lossSummary = (say: Say, { loss, kinds }: Loss): string =>
 const isArtifact = ({ isAssumed, result }: SecondNode): boolean => isAssumed && result === 'replaced';
 
 /** What the failure does to the workload: to its data first, and then to its pods. */
-export function effectOf(say: Say, problem: Problem): string {
+export function effectOf(say: Say, problem: DrillProblem): string {
   const { workload, outcome } = problem;
   const loss = lossIn(outcome, workload);
   const artifact = outcome.secondNode?.find((one) => one.workload === workload && isArtifact(one));
@@ -104,7 +104,7 @@ export function effectOf(say: Say, problem: Problem): string {
     .join(' ');
 }
 
-function podEffectOf(say: Say, { workload, outcome, finding }: Problem): string {
+function podEffectOf(say: Say, { workload, outcome, finding }: DrillProblem): string {
   const counts = outcome.workloads[workload];
   if (!counts) return say('effect.pending');
   const { before, least, after, afterRange, harm } = counts;
@@ -135,7 +135,7 @@ function lastingReason({ kind, findings, pending, secondNode }: FailureOutcome, 
 /** The tried changes for a problem's workload, and what else can be done if they don't solve it. */
 export function remedyOf(
   say: Say,
-  { workload, outcome, finding }: Problem,
+  { workload, outcome, finding }: DrillProblem,
   all: readonly Advice[],
   told?: Told,
 ): { advice: Advice[]; options: string | undefined } {

@@ -39,7 +39,7 @@ export interface ServiceOutcome {
 }
 
 /** `outage`: no working pod. `degraded`: fewer than a PodDisruptionBudget asks for, or a StatefulSet without a majority. */
-export type Verdict = 'outage' | 'degraded';
+export type DrillVerdict = 'outage' | 'degraded';
 
 /** The number of working pods below which a workload is degraded. */
 export interface Floor {
@@ -54,7 +54,7 @@ export interface WorkloadOutcome {
   readonly after: number;
   readonly afterRange?: Range;
   readonly harm?: {
-    readonly verdict: Verdict;
+    readonly verdict: DrillVerdict;
     readonly seconds: number;
     /** Whether the verdict still holds when the run ends. */
     readonly isLasting: boolean;
@@ -118,7 +118,7 @@ export interface SecondNode {
  * `operator`: the pod belongs to an operator, which doesn't run in the simulation. `uneven`: too many of the replicas,
  * but not all, were on the failed nodes. `two-members`: a StatefulSet of two has no majority without either of them.
  */
-export type Cause =
+export type DrillCause =
   | 'operator'
   | 'no-controller'
   | 'one-replica'
@@ -155,7 +155,7 @@ export interface Fix {
 
 /** A clear cause of an outage, of a degraded workload, of Pending pods or of a blocked drain. */
 export interface Finding {
-  readonly cause: Cause;
+  readonly cause: DrillCause;
   /** `namespace/Kind/name` of the workload or PodDisruptionBudget. */
   readonly object: string;
   /** The affected workload, which is `object` unless that is a budget. */

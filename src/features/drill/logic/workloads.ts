@@ -8,7 +8,7 @@ export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 const REPLICATED = /^(Deployment|ReplicaSet|StatefulSet|ReplicationController)$/;
 
 /** The top-level controller of a pod, or the pod itself if it has none. */
-export interface Workload {
+export interface DrillWorkload {
   /** `namespace/Kind/name`. */
   readonly id: string;
   readonly kind: string;
@@ -20,7 +20,7 @@ export interface Workload {
 
 export const idOf = ({ kind, metadata }: KubeObject): string => `${metadata.namespace}/${kind}/${metadata.name}`;
 
-export function workloadOf(cluster: HeadlessCluster, child: KubeObject): Workload {
+export function workloadOf(cluster: HeadlessCluster, child: KubeObject): DrillWorkload {
   const { namespace } = child.metadata;
   const [owner, above] = ownersOf(cluster, child);
   if (!owner) return { id: idOf(child), kind: child.kind, isCustom: false };

@@ -5,7 +5,7 @@ import {
   harmedIn,
   isHarmless,
   lossesIn,
-  type Problem,
+  type DrillProblem,
   problemsByCause,
 } from '../logic/problems.ts';
 import {
@@ -21,7 +21,7 @@ import {
   untestedOf,
 } from '../logic/sentences.ts';
 import { foldAdvice } from '../logic/similar-advice.ts';
-import type { DrillResults, FailureOutcome, Verdict } from '../logic/types.ts';
+import type { DrillResults, FailureOutcome, DrillVerdict } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { Text } from '../../../app/guide/document/Text.tsx';
 import { useTexts } from '../../../app/i18n/index.ts';
@@ -33,7 +33,7 @@ import { openFailure } from './page-drill.ts';
 /** How many rows of a list are shown at first. */
 const FIRST_ROWS = 4;
 
-const toneOf = (verdict: Verdict | undefined): Tone => (verdict === 'outage' ? 'bad' : 'wait');
+const toneOf = (verdict: DrillVerdict | undefined): Tone => (verdict === 'outage' ? 'bad' : 'wait');
 
 interface OverviewProps {
   readonly session: SessionFile;
@@ -132,7 +132,7 @@ function Losses({ outcomes, nameOf }: { readonly outcomes: readonly FailureOutco
 }
 
 interface ProblemRowProps {
-  readonly problem: Problem;
+  readonly problem: DrillProblem;
   readonly results: DrillResults;
   readonly nameOf: Namer;
 }

@@ -1,7 +1,7 @@
 import { showLesson } from '../../lesson/page/startup.ts';
 import { findEntry } from '../../lesson/page/index.ts';
 import { distinct, worstFirst } from '../logic/collections.ts';
-import { causeOf, foldFailures, harmedIn, isHarmless, type Problem, problemsIn } from '../logic/problems.ts';
+import { causeOf, foldFailures, harmedIn, isHarmless, type DrillProblem, problemsIn } from '../logic/problems.ts';
 import { effectOf, failureText, notesOf, remedyOf, someOf, type Told } from '../logic/sentences.ts';
 import type { Advice, DrillResults, FailureOutcome } from '../logic/types.ts';
 import { type Action, type Block, compact, type GuideDocument } from '../../../app/guide/document/model.ts';
@@ -30,7 +30,7 @@ function titleOf(t: Translate<'drill'>, outcome: FailureOutcome): string {
 }
 
 /** Each workload with what happens to it, and then its tested change or else what can be done. */
-function problemBlocks({ results, isOutdated }: ShownFailure, problems: readonly Problem[]): Block[] {
+function problemBlocks({ results, isOutdated }: ShownFailure, problems: readonly DrillProblem[]): Block[] {
   const nameOf = namerOf(results.plan);
   const told: Told = new Map();
   const seen = new Set<Advice | string>();
@@ -53,7 +53,7 @@ function problemBlocks({ results, isOutdated }: ShownFailure, problems: readonly
   });
 }
 
-const lessonActions = ({ t, language }: ShownFailure, problems: readonly Problem[]): Action[] =>
+const lessonActions = ({ t, language }: ShownFailure, problems: readonly DrillProblem[]): Action[] =>
   distinct(problems.flatMap(({ finding }) => (finding && findEntry(LESSONS[finding.cause])) ?? [])).map(
     ({ id, title }) => ({
       label: t('lesson', { title: title[language] }),

@@ -1,12 +1,12 @@
 import { nameIn } from '../../../read-cluster/objects.ts';
 import type { Say } from '../logic/english.ts';
 import { type Namer, objectText } from '../logic/sentences.ts';
-import type { Cause, DrillPlan, FailureOutcome, PendingPods } from '../logic/types.ts';
+import type { DrillCause, DrillPlan, FailureOutcome, PendingPods } from '../logic/types.ts';
 import { obstaclesIn } from '../../../app/guide/status/obstacles.ts';
 import { translate, type Translate, withParticles } from '../../../app/i18n/index.ts';
 
 /** The built-in lesson that explains each cause. */
-export const LESSONS: Readonly<Record<Cause, string>> = {
+export const LESSONS: Readonly<Record<DrillCause, string>> = {
   'one-replica': 'node-dies',
   'one-node': 'affinity',
   'one-zone': 'affinity',

@@ -2,7 +2,7 @@ import type { CommandContext } from '../../../hosts/node/command.ts';
 import { MAX_THREADS } from '../../../hosts/node/thread.ts';
 import { JobRunner } from '../../../session/jobs/runner.ts';
 import type { Lesson } from '../../lesson/logic/index.ts';
-import { type GradeRequest, type Verdict, verdictOf } from '../logic/grade-request.ts';
+import { type GradeRequest, type GradeVerdict, verdictOf } from '../logic/grade-request.ts';
 import type { HandIn } from '../logic/hand-in.ts';
 
 const HEAP_MIB = 1_024;
@@ -41,15 +41,15 @@ export async function gradeAll(
   original: Lesson,
   handIns: readonly HandIn[],
   { openThread, limitMs, onProgress }: GradingOptions,
-): Promise<Verdict[]> {
-  const runner = new JobRunner<GradeRequest, Verdict>('grade', {
+): Promise<GradeVerdict[]> {
+  const runner = new JobRunner<GradeRequest, GradeVerdict>('grade', {
     openWorker: () => openThread({ maxOldGenerationSizeMb: HEAP_MIB }),
     maxWorkers: MAX_THREADS,
     limit: (onExceeded) => limitCpuTime(limitMs, onExceeded),
   });
   const lesson = JSON.stringify(original);
   let done = 0;
-  const grade = async (handIn: HandIn): Promise<Verdict> => {
+  const grade = async (handIn: HandIn): Promise<GradeVerdict> => {
     const outcome = await runner.run({ lesson, handIn });
     onProgress(++done);
     return verdictOf(outcome);

@@ -13,9 +13,9 @@ export interface GradeRequest {
 /** By what factor a hand-in may take longer than usual. Each graded task has a cluster of its own to replay. */
 export const effortOf = (lesson: Lesson): number => Math.max(1, Math.ceil(tasksOf(lesson).length / 4));
 
-export type Verdict = Pick<Row, 'grade' | 'problem'>;
+export type GradeVerdict = Pick<Row, 'grade' | 'problem'>;
 
-export function verdictOf(outcome: JobOutcome<Verdict>): Verdict {
+export function verdictOf(outcome: JobOutcome<GradeVerdict>): GradeVerdict {
   if ('result' in outcome) return outcome.result;
   const { reason, detail } = outcome;
   return { problem: reason === 'timeout' ? { reason } : { reason, detail } };

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { ManualWorker } from '../../../../tests/harness/manual-worker.ts';
 import { handInLink, handInOf, handInText } from '../logic/hand-in.ts';
-import type { GradeRequest, Verdict } from '../logic/grade-request.ts';
+import type { GradeRequest, GradeVerdict } from '../logic/grade-request.ts';
 import type { Grade } from '../logic/result.ts';
 import { Grader } from './grader.ts';
 
@@ -10,10 +10,10 @@ const lesson = lessonFrom(webLesson(['A'], ['B']));
 const handInBy = (name: string) =>
   handInOf(lesson, { name, commands: [], nowUs: 1, visits: [], answers: {}, hints: {}, seconds: 1 });
 
-const GRADED: Verdict = { grade: {} as Grade };
+const GRADED: GradeVerdict = { grade: {} as Grade };
 
 function graderOf(...names: string[]) {
-  const workers: ManualWorker<GradeRequest, Verdict>[] = [];
+  const workers: ManualWorker<GradeRequest, GradeVerdict>[] = [];
   const openWorker = () => workers[workers.push(new ManualWorker()) - 1]!;
   const grader = new Grader({ openWorker, maxWorkers: 2, timeLimitMs: 1_000 });
   for (const name of names) grader.add(`${name}.json`, handInText(handInBy(name)));

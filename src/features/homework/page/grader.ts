@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import { JobRunner, type RunnerOptions } from '../../../session/jobs/runner.ts';
 import { handInText, readHandIns, type HandIn } from '../logic/hand-in.ts';
-import { type GradeRequest, type Verdict, verdictOf } from '../logic/grade-request.ts';
+import { type GradeRequest, type GradeVerdict, verdictOf } from '../logic/grade-request.ts';
 import type { Row } from '../logic/result.ts';
 import type { Lesson } from '../../lesson/logic/index.ts';
 
@@ -24,7 +24,7 @@ export class Grader {
     entries: [],
     isCanceled: false,
   }));
-  private readonly runner: JobRunner<GradeRequest, Verdict>;
+  private readonly runner: JobRunner<GradeRequest, GradeVerdict>;
   /** The original, as JSON. */
   private lesson: string | undefined;
   /** The IDs of the entries that the runner has. */
@@ -103,7 +103,7 @@ export class Grader {
       this.runner.start({ lesson: lesson!, handIn: handIn! }, (outcome) => this.finish(id, verdictOf(outcome)));
   }
 
-  private finish(id: number, verdict: Verdict): void {
+  private finish(id: number, verdict: GradeVerdict): void {
     this.running.delete(id);
     if (this.running.size === 0) this.runner.close();
     this.state.setState(({ entries }) => ({

@@ -37,7 +37,7 @@ import { replaceSecrets } from './secrets.ts';
 import { simulateStorage } from './storage.ts';
 import { versionFor } from './version.ts';
 import { secretHiderFor } from './user-files/hide-secrets.ts';
-import { WrittenFiles } from './user-files/user-files.ts';
+import { UserFiles } from './user-files/user-files.ts';
 import { IS_LESSON, isLessonText } from '../../../protocol/teaching/lesson-text.ts';
 
 /** What an import will do. It holds no value of a Secret. */
@@ -113,7 +113,7 @@ function takeObjects(
     admit(found, inventory, release);
     return {};
   }
-  const written = new WrittenFiles(found, files, inventory, { release, without: options.without ?? [] });
+  const written = new UserFiles(found, files, inventory, { release, without: options.without ?? [] });
   const originals = options.runsApp ? copyOfApp(written.withValues, release, options.shape) : undefined;
   admit([...written.accepted, ...(originals ? definitionsFor(found) : [])], inventory, release);
   written.findMistakes(originals !== undefined);
@@ -208,7 +208,7 @@ function complete(
   inventory: Inventory,
   ownNodes: readonly NodeSpec[],
   shape: ClusterShape,
-  written?: WrittenFiles,
+  written?: UserFiles,
 ): readonly NodeSpec[] {
   const areOwnNodes = ownNodes.length > 0;
   if (!areOwnNodes) for (const patch of inventory.ofKind('Node')) inventory.delete(patch);

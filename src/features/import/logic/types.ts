@@ -186,7 +186,7 @@ export interface Rejection extends ImportProblem {
   readonly fixes?: readonly Fix[];
 }
 
-export interface WrittenSummary {
+export interface UserFilesSummary {
   /** Those that the API server accepts, and that the running cluster can't show. */
   readonly mistakes: readonly Mistake[];
   /** What the files were meant to create, in documents that were rejected or can't be read. */
@@ -201,7 +201,7 @@ export interface WrittenSummary {
 
 export interface ImportSummary {
   /** Set if the files run as written. */
-  readonly written?: WrittenSummary;
+  readonly written?: UserFilesSummary;
   /** Set if the files run as an app. */
   readonly app?: AppSummary;
   /** How many objects of each kind the files have, most first. */

@@ -13,7 +13,7 @@ export {
   splitImages,
 } from './format/images.ts';
 export { inlineOf, sectionsOf } from './format/markdown.ts';
-export { MAX_LESSON_BYTES, type Problem, problemMessage } from './format/problems.ts';
+export { MAX_LESSON_BYTES, type LessonProblem, problemMessage } from './format/problems.ts';
 export {
   type Criterion,
   entryOf,

@@ -3,7 +3,7 @@ import { actionOf } from './actions.ts';
 import { isTranslation, splitFile } from './format/file.ts';
 import { blocksOf, inlineOf, sectionsOf, type Section } from './format/markdown.ts';
 import { withPasteProblems } from './format/paste-problems.ts';
-import { parsed, type Parsed, type Problem } from './format/problems.ts';
+import { parsed, type Parsed, type LessonProblem } from './format/problems.ts';
 import { sessionOf } from './format/session.ts';
 import { stepProblems, textProblems } from './format/validate.ts';
 import { checkBlock, lineOf, loadBlock } from './format/yaml-block.ts';
@@ -25,7 +25,7 @@ const DEFAULT_MINUTES = 5;
 export const readLesson = (source: string): Parsed<Lesson> => withPasteProblems(source, lessonIn(source));
 
 function lessonIn(source: string): Parsed<Lesson> {
-  const problems: Problem[] = [];
+  const problems: LessonProblem[] = [];
   const file = splitFile(source, problems);
   if (file && isTranslation(file)) problems.push({ line: 1, field: '', reason: 'isTranslation' });
   if (!file || isTranslation(file)) return { ok: false, problems };
@@ -106,7 +106,7 @@ const revisionOf = (text: string): string => fnv1a32(text).toString(36);
 
 const listOf = (actions: StepBlock['solution'] = []): readonly Action[] => [actions].flat() as Action[];
 
-function stepOf(section: Section, index: number, problems: Problem[], front?: FrontMatter): Step | undefined {
+function stepOf(section: Section, index: number, problems: LessonProblem[], front?: FrontMatter): Step | undefined {
   const { step: block, line, blocks } = section;
   const fields: StepBlock | undefined = block ? checkBlock(stepBlock, block, loadBlock(block, problems), problems) : {};
   if (!fields) return undefined;

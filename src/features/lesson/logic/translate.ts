@@ -1,7 +1,7 @@
 import { splitFile } from './format/file.ts';
 import { blocksOf, inlineOf, sectionsOf, type Section } from './format/markdown.ts';
 import { withPasteProblems } from './format/paste-problems.ts';
-import { parsed, type Parsed, type Problem } from './format/problems.ts';
+import { parsed, type Parsed, type LessonProblem } from './format/problems.ts';
 import { textProblems } from './format/validate.ts';
 import { checkBlock, lineOf, loadBlock } from './format/yaml-block.ts';
 import type { CodeBlock, Inline, Lesson, LessonText, StepText, TextBlock } from './lesson.ts';
@@ -13,7 +13,7 @@ export const readTranslation = (source: string, lesson: Lesson): Parsed<LessonTe
   withPasteProblems(source, translationIn(source, lesson));
 
 function translationIn(source: string, lesson: Lesson): Parsed<LessonText> {
-  const problems: Problem[] = [];
+  const problems: LessonProblem[] = [];
   const file = splitFile(source, problems);
   if (!file) return { ok: false, problems };
   const front = checkBlock(translatedFrontMatter, file.front, file.data, problems);
@@ -39,7 +39,7 @@ function translationIn(source: string, lesson: Lesson): Parsed<LessonText> {
   });
 }
 
-function translateStep(section: Section, lesson: Lesson, at: number, problems: Problem[]): StepText {
+function translateStep(section: Section, lesson: Lesson, at: number, problems: LessonProblem[]): StepText {
   const { step: block, line } = section;
   const original = lesson.text.steps[at]!;
   const fields: TranslatedStepBlock | undefined = block
@@ -104,7 +104,7 @@ const isCode = (block: TextBlock): block is CodeBlock => block.kind === 'code';
 function withOriginalCode(
   { blocks, line }: Section,
   originals: readonly TextBlock[],
-  problems: Problem[],
+  problems: LessonProblem[],
 ): TextBlock[] {
   const code = originals.filter(isCode);
   if (blocks.filter(isCode).length !== code.length) {

@@ -1,7 +1,7 @@
-import { type Inline, type Problem, sectionsOf, type Span, type TextBlock } from '../../lesson/logic/index.ts';
+import { type Inline, type LessonProblem, sectionsOf, type Span, type TextBlock } from '../../lesson/logic/index.ts';
 
 /** Reads the Markdown of a slide or of its notes. Lines in `problems` are counted from 1. */
-export function blocksOf(text: string, problems: Problem[] = []): TextBlock[] {
+export function blocksOf(text: string, problems: LessonProblem[] = []): TextBlock[] {
   // In a slide, a level 2 heading doesn't start a step.
   return sectionsOf(`## slide\n\n${text}`, -1, problems).flatMap(({ title, blocks }, index) =>
     index === 0 ? blocks : [{ kind: 'heading', text: title } as const, ...blocks],

@@ -1,7 +1,13 @@
 import { CORE_SCHEMA, dump } from 'js-yaml';
 import type { OwnBookmark, SlideCluster } from '../../../protocol/index.ts';
 import { explanationOf } from '../../../protocol/teaching/slide-audience.ts';
-import { joinImages, type LessonLanguage, type Problem, sectionsOf, stepBlock } from '../../lesson/logic/index.ts';
+import {
+  joinImages,
+  type LessonLanguage,
+  type LessonProblem,
+  sectionsOf,
+  stepBlock,
+} from '../../lesson/logic/index.ts';
 import { blocksOf, fenceFor, markdownOf } from './markdown.ts';
 
 const yamlOf = (fields: object, flowLevel: number): string =>
@@ -11,7 +17,7 @@ const scenarioOf = (cluster: SlideCluster | undefined) => cluster && { version: 
 
 /** Whether the text reads back as the body of one step. An unclosed code block or a `##` heading doesn't. */
 function fitsInStep(text: string): boolean {
-  const problems: Problem[] = [];
+  const problems: LessonProblem[] = [];
   const sections = sectionsOf(`## slide\n\n${text}\n\n\`\`\`yaml step\n\`\`\``, 1, problems);
   return problems.length === 0 && sections.length === 1 && sections[0]!.step !== undefined;
 }

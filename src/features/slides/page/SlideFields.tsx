@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { letterOf } from '../../../app/guide/document/model.ts';
 import { explanationFields, explanationsAfterEdit, explanationsOn } from '../logic/explanations.ts';
 import { blocksOf } from '../logic/markdown.ts';
-import type { Problem } from '../../lesson/logic/index.ts';
+import type { LessonProblem } from '../../lesson/logic/index.ts';
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES, type OwnBookmark } from '../../../protocol/index.ts';
 import { isStageSubject, viewOfScene } from '../../../protocol/teaching/stage-names.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
@@ -41,7 +41,7 @@ export function SlideFields({ index, slides, isNew, onMove, onDelete }: SlideFie
     event.preventDefault();
     body.current!.focus();
   };
-  const problems: Problem[] = [];
+  const problems: LessonProblem[] = [];
   blocksOf(slide.text ?? '', problems);
   return (
     <div className="slides__fields">

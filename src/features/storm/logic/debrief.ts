@@ -25,7 +25,7 @@ export const lessonFor = {
   noneReady: 'probes',
   noPods: 'pod-dies',
 } as const;
-export type Cause = keyof typeof lessonFor;
+export type StormCause = keyof typeof lessonFor;
 
 /** The shop at one moment. */
 export interface ShopState {
@@ -46,7 +46,7 @@ export interface StormRecord {
 
 /** A cause, and the facts that its explanation names. `count` is a number of pods. */
 export interface Diagnosis {
-  readonly cause: Cause;
+  readonly cause: StormCause;
   readonly count: number;
   readonly total?: number;
   readonly node?: string;
@@ -66,7 +66,7 @@ export function worstMinuteOf(record: StormRecord): WorstMinute | undefined {
   if (failed === 0) return undefined;
   const index = record.minutes.findIndex((minute) => minute.failed === failed);
   const fromUs = record.storm.fromUs + index * MINUTE_US;
-  const causes = new Map<Cause | undefined, { failed: number; readonly diagnosis: Diagnosis | undefined }>();
+  const causes = new Map<StormCause | undefined, { failed: number; readonly diagnosis: Diagnosis | undefined }>();
   for (const tally of record.tallies(fromUs, fromUs + MINUTE_US))
     for (const target of tally.targets ?? []) {
       if (target.failed === 0) continue;

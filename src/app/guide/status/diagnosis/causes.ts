@@ -12,7 +12,7 @@ import type { diagnosis } from './text/en.ts';
 
 export type CauseId = keyof typeof diagnosis.cause | Component;
 
-export interface Cause<S extends Signs = never> {
+export interface CauseRule<S extends Signs = never> {
   readonly id: CauseId;
   /** The view that shows it, and the ID of the lesson that explains it. */
   readonly view: ViewName;
@@ -31,9 +31,9 @@ export interface Cause<S extends Signs = never> {
 const row = <S extends Signs>(
   id: CauseId,
   [view, lesson, command]: readonly [ViewName, string, string],
-  matches: Cause<S>['matches'],
-  more: Pick<Cause<S>, 'isQuiet' | 'isEffect' | 'isUnconfirmed'> = {},
-): Cause<S> => ({ id, view, lesson, command, matches, ...more });
+  matches: CauseRule<S>['matches'],
+  more: Pick<CauseRule<S>, 'isQuiet' | 'isEffect' | 'isUnconfirmed'> = {},
+): CauseRule<S> => ({ id, view, lesson, command, matches, ...more });
 
 const always = (): boolean => true;
 const QUIET = { isQuiet: always };
@@ -64,7 +64,7 @@ const lacksCpu =
 const wasOnce = { isQuiet: (pod: PodSigns) => isFailed(pod) || (pod.isReady && pod.restarts < 2) };
 
 /** A pod that matches no row is starting or stopping normally. */
-export const podCauses: readonly Cause<PodSigns>[] = [
+export const podCauses: readonly CauseRule<PodSigns>[] = [
   row('finalizer', ['pod', 'pod-dies', 'get pod {{name}} -o yaml{{ns}}'], (signs) => {
     const { deletionTimestamp, finalizers } = signs.pod.object.metadata;
     return deletionTimestamp && finalizers?.length && signs.waitedUs > 5 * SECOND_US;
@@ -126,7 +126,7 @@ export const podCauses: readonly Cause<PodSigns>[] = [
   row('notReady', ['pod', 'nine-steps', POD], (pod) => waited(pod, 20), { isQuiet: ({ warning }) => warning === '' }),
 ];
 
-export const workloadCauses: readonly Cause<Signs>[] = [
+export const workloadCauses: readonly CauseRule<Signs>[] = [
   row('quota', ['app', 'namespaces', 'describe resourcequota{{ns}}'], ({ detail }) => detail?.includes('quota')),
   row(
     'webhook',
@@ -139,7 +139,7 @@ export const workloadCauses: readonly Cause<Signs>[] = [
 const isOver = { isQuiet: ({ values }: NodeSigns) => values['phase'] === 'over' };
 const isRelieved = (resource: string) => ({ isQuiet: ({ shortages }: NodeSigns) => !shortages.includes(resource) });
 
-export const nodeCauses: readonly Cause<NodeSigns>[] = [
+export const nodeCauses: readonly CauseRule<NodeSigns>[] = [
   row('powerOff', ['cluster', 'node-dies', 'get nodes'], ({ failure }) => failure?.cause === 'off', isOver),
   row('kubelet', ['cluster', 'node-dies', NODE], ({ failure }) => failure?.cause === 'kubelet', isOver),
   row('partition', ['cluster', 'line-cut', NODE], ({ failure }) => failure?.cause === 'cut', isOver),
@@ -163,7 +163,7 @@ export const nodeCauses: readonly Cause<NodeSigns>[] = [
   row('proxyDown', ['network', 'kube-proxy', 'get endpointslices'], always, QUIET),
 ];
 
-export const outageCauses: readonly Cause<Signs>[] = (
+export const outageCauses: readonly CauseRule<Signs>[] = (
   [
     ['kube-apiserver', 'brain-stops', 'get nodes'],
     ['etcd', 'high-availability', 'get --raw=/readyz?verbose'],
@@ -175,7 +175,7 @@ export const outageCauses: readonly Cause<Signs>[] = (
   ] as const
 ).map(([id, lesson, command]) => row(id, ['cluster', lesson, command], ({ group }) => group === id));
 
-export const certificateCauses: readonly Cause<Signs>[] = [
+export const certificateCauses: readonly CauseRule<Signs>[] = [
   row('clientExpired', ['cluster', 'kubeadm', 'get leases -n kube-system'], ({ group }) => group.includes('client')),
   row('serverExpired', ['cluster', 'kubeadm', 'get nodes'], always),
 ];
@@ -184,7 +184,7 @@ const isEmpty = ({ service, hasEndpoints }: RequestSigns): boolean => service !=
 const isUnselected = (signs: RequestSigns): boolean => isEmpty(signs) && signs.selected.length === 0;
 
 /** The rows down to `recovering` are about the cluster as it is now, so that a cause ends when it's fixed. */
-export const requestCauses: readonly Cause<RequestSigns>[] = [
+export const requestCauses: readonly CauseRule<RequestSigns>[] = [
   row(
     'policy',
     ['network', 'network-policies', 'describe networkpolicy {{policy}}{{ns}}'],

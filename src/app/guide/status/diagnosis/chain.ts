@@ -6,7 +6,7 @@ import { requestOutcomesOf } from '../../../kit/traffic/request-outcomes.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/queries/calls.ts';
 import { keyOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import type { World } from '../../../state/world/world.ts';
-import type { Problem } from './diagnose.ts';
+import type { ClusterProblem } from './diagnose.ts';
 import type { RequestSigns } from './request-signs.ts';
 import type { diagnosis } from './text/en.ts';
 
@@ -42,7 +42,7 @@ export interface Chain {
 
 const nameIn = (key: string): string => splitObjectKey(key).name;
 
-function reasonOf({ cause, because, signs }: Problem): Reason {
+function reasonOf({ cause, because, signs }: ClusterProblem): Reason {
   const reason = REASONS.find(([, ids]) => ids.test((because?.cause ?? cause).id))?.[0];
   if (reason === 'policy' && (signs as RequestSigns).stop.host) return 'dnsPolicy';
   return reason ?? (cause.id === 'noEndpoints' ? 'notReady' : 'unreachable');
@@ -67,7 +67,7 @@ function isOnlyGuessedAt(world: World, calls: readonly WorkloadCall[], workload:
 }
 
 /** Undefined unless the request failed in a call that one of the user's workloads made. */
-export function chainOf(problem: Problem, world: World, atUs: number, language: Language): Chain | undefined {
+export function chainOf(problem: ClusterProblem, world: World, atUs: number, language: Language): Chain | undefined {
   const { requests } = problem;
   const signs = problem.signs as RequestSigns;
   if (!requests || !signs.stop.callers?.length || problem.cause.id === 'recovering') return undefined;

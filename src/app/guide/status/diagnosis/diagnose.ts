@@ -14,7 +14,7 @@ import {
   unknownCause,
   workloadCauses,
 } from './causes.ts';
-import type { Cause } from './causes.ts';
+import type { CauseRule } from './causes.ts';
 import { failuresOf, type Failure } from './failures.ts';
 import { troubledNodes } from './node-signs.ts';
 import { podSigns } from './pod-signs.ts';
@@ -23,20 +23,23 @@ import { warningsOf, type Moment, type Signs } from './signs.ts';
 import { workloadSigns } from './workload-signs.ts';
 
 /** One cause, with everything that it affects in the same way. */
-export interface Problem {
+export interface ClusterProblem {
   readonly id: string;
-  readonly cause: Cause;
+  readonly cause: CauseRule;
   /** Those of the first thing that it affects. `keys` has all of them. */
   readonly signs: Signs;
   readonly keys: string[];
   readonly isQuiet: boolean;
   readonly requests?: Failure['requests'];
   /** The problem that this one is an effect of. */
-  readonly because?: Problem | undefined;
+  readonly because?: ClusterProblem | undefined;
 }
 
-function problemsOf<S extends Signs>(causes: readonly Cause<S>[], all: readonly (S | undefined)[]): Problem[] {
-  const problems = new Map<string, Problem>();
+function problemsOf<S extends Signs>(
+  causes: readonly CauseRule<S>[],
+  all: readonly (S | undefined)[],
+): ClusterProblem[] {
+  const problems = new Map<string, ClusterProblem>();
   for (const signs of all) {
     const cause = signs && causes.find(({ matches }) => matches(signs));
     if (!cause) continue;
@@ -52,7 +55,7 @@ function outageSigns({ component, actor, startUs = 0 }: Outage & { readonly star
 }
 
 /** The problems of nodes, workloads and pods. */
-function clusterProblems(moment: Moment, { imageProblems = [], setup }: StatusFacts): Problem[] {
+function clusterProblems(moment: Moment, { imageProblems = [], setup }: StatusFacts): ClusterProblem[] {
   const { world, largeCluster } = moment;
   if (largeCluster.exists) return [];
   const warnings = warningsOf(world);
@@ -83,10 +86,10 @@ function isRetried({ world }: Moment, { object: { metadata } }: ObjectRecord): b
   return job?.object['status']?.completionTime !== undefined;
 }
 
-const isApiOutage = ({ cause }: Problem): boolean => cause.id === 'kube-apiserver' || cause.id === 'etcd';
+const isApiOutage = ({ cause }: ClusterProblem): boolean => cause.id === 'kube-apiserver' || cause.id === 'etcd';
 
 /** The problem of the pod that a request was sent to, or else of the pods that it could have been sent to. */
-function rootOf(signs: RequestSigns, problems: readonly Problem[]): Problem | undefined {
+function rootOf(signs: RequestSigns, problems: readonly ClusterProblem[]): ClusterProblem | undefined {
   const { target, selected, workloads, deadEntries, isTargetOff, isTargetRebooted } = signs;
   // A kubelet that has restarted learns its pods from the API server.
   const outage = isTargetRebooted && !isTargetOff ? problems.find(isApiOutage) : undefined;
@@ -103,19 +106,24 @@ function rootOf(signs: RequestSigns, problems: readonly Problem[]): Problem | un
   );
 }
 
-const rootIdOf = ({ id, because }: Problem): string => because?.id ?? id;
-const isFirstOfRoot = (problem: Problem, index: number, all: readonly Problem[]): boolean =>
+const rootIdOf = ({ id, because }: ClusterProblem): string => because?.id ?? id;
+const isFirstOfRoot = (problem: ClusterProblem, index: number, all: readonly ClusterProblem[]): boolean =>
   all.findIndex((other) => rootIdOf(other) === rootIdOf(problem)) === index;
 /** Whether it names nothing that could be fixed. */
-const isVague = ({ because, isQuiet, cause }: Problem): boolean => !because && (isQuiet || cause === unknownCause);
+const isVague = ({ because, isQuiet, cause }: ClusterProblem): boolean =>
+  !because && (isQuiet || cause === unknownCause);
 
 /**
  * The causes of a sender's failed requests. Those of a whole Service come first, and then those of pods and nodes in the
  * order of `others`. Requests go to random endpoints, so an order by their number or age would keep changing.
  */
-function requestProblems(moment: Moment, { stops, requests }: Failure, others: readonly Problem[]): Problem[] {
+function requestProblems(
+  moment: Moment,
+  { stops, requests }: Failure,
+  others: readonly ClusterProblem[],
+): ClusterProblem[] {
   const causes = moment.largeCluster.exists ? [unknownCause] : requestCauses;
-  const all = stops.flatMap((stop, index): Problem[] => {
+  const all = stops.flatMap((stop, index): ClusterProblem[] => {
     const signs = requestSigns(moment, stop, others.some(isApiOutage));
     const problem = problemsOf(causes, [signs])[0]!;
     if (index > 0 && signs.isOutdated && problem.cause.isUnconfirmed) return [];
@@ -123,19 +131,19 @@ function requestProblems(moment: Moment, { stops, requests }: Failure, others: r
     return [{ ...problem, requests, because, isQuiet: because?.isQuiet ?? problem.isQuiet }];
   });
   if (all.every(isVague)) return [all.find(({ cause }) => cause !== unknownCause) ?? all[0]!];
-  const rootAt = ({ because }: Problem): number => (because ? others.indexOf(because) : -1);
-  const rowAt = ({ cause }: Problem): number => causes.findIndex(({ id }) => id === cause.id);
-  const namesOf = ({ signs: { values } }: Problem): string => `${values['pod']} ${values['node']}`;
+  const rootAt = ({ because }: ClusterProblem): number => (because ? others.indexOf(because) : -1);
+  const rowAt = ({ cause }: ClusterProblem): number => causes.findIndex(({ id }) => id === cause.id);
+  const namesOf = ({ signs: { values } }: ClusterProblem): string => `${values['pod']} ${values['node']}`;
   return all
     .filter((problem) => !isVague(problem))
     .sort((a, b) => rootAt(a) - rootAt(b) || rowAt(a) - rowAt(b) || namesOf(a).localeCompare(namesOf(b)));
 }
 
 /** Failing users come first, then the control plane, and then causes before their effects. */
-function rankOf({ requests, cause, isQuiet, signs }: Problem): number {
+function rankOf({ requests, cause, isQuiet, signs }: ClusterProblem): number {
   if (requests && 'share' in requests) return 0;
-  if (certificateCauses.includes(cause as Cause<Signs>)) return 0.5;
-  if (outageCauses.includes(cause as Cause<Signs>) && !/^cl/.test(cause.id)) return 1;
+  if (certificateCauses.includes(cause as CauseRule<Signs>)) return 0.5;
+  if (outageCauses.includes(cause as CauseRule<Signs>) && !/^cl/.test(cause.id)) return 1;
   // A call's explanation includes that of the problem that makes it fail.
   if (requests && (signs as RequestSigns).stop.callers) return 1.5;
   return isQuiet ? 4 : requests || cause.id === 'unhealthyNodes' ? 3 : 2;
@@ -146,10 +154,10 @@ const failedNodesOf = ({ actions }: StatusFacts): string[] =>
   actions.flatMap(({ kind, subjects }) => (kind === 'node-failure' || kind === 'node-repair' ? subjects : []));
 
 /** Orders problems by rank, and then whatever started last. Of several failed nodes, that is the last action's. */
-function ranked(problems: readonly Problem[], facts: StatusFacts): Problem[] {
+function ranked(problems: readonly ClusterProblem[], facts: StatusFacts): ClusterProblem[] {
   const latest = failedNodesOf(facts).at(-1) ?? '';
   const failed = problems.filter(({ signs }) => signs.values['phase'] !== undefined);
-  const sinceUs = ({ keys, signs }: Problem): number =>
+  const sinceUs = ({ keys, signs }: ClusterProblem): number =>
     keys.includes(latest) ? Math.max(...failed.map((one) => one.signs.sinceUs)) + 1 : signs.sinceUs;
   // A failed node still matters after its pods were evicted, if their replacements have nowhere to go.
   const isBlocking = problems.some(({ cause }) => cause.id === 'unhealthyNodes');
@@ -161,13 +169,13 @@ function ranked(problems: readonly Problem[], facts: StatusFacts): Problem[] {
 }
 
 /** Whether the namespace filter shows something that the problem affects. Its cause may be anywhere. */
-function isShown({ keys, requests }: Problem, { filter }: Moment['world']): boolean {
+function isShown({ keys, requests }: ClusterProblem, { filter }: Moment['world']): boolean {
   if (!requests) return keys.some(filter.shows);
   return !('by' in requests) || filter.shows(requests.by);
 }
 
 /** Finds what is wrong at the time of the facts, the most important problem first. */
-export async function diagnose(store: Store, facts: StatusFacts): Promise<Problem[]> {
+export async function diagnose(store: Store, facts: StatusFacts): Promise<ClusterProblem[]> {
   const failures = await failuresOf(store, facts);
   const { world, marks, largeCluster } = store;
   const moment = { world, marks, largeCluster, atUs: facts.nowUs };

@@ -10,7 +10,7 @@ import { isOthers } from '../../../state/queries/classmates.ts';
 import type { StatusFacts } from '../facts.ts';
 import { isImported } from '../imported.ts';
 import { isOverloadEffect, loadStatus, type LoadStatus } from '../load/load-status.ts';
-import { diagnose, type Problem } from './diagnose.ts';
+import { diagnose, type ClusterProblem } from './diagnose.ts';
 import { explain, type Explanation } from './explain.ts';
 import { clusterAt, importedFiles, isBehind, isOnlyMissing, keysOf, sayIn } from './mistakes.ts';
 import { fixOf, offersOf } from './offers.tsx';
@@ -35,7 +35,7 @@ export interface Diagnosis {
 }
 
 /** Everything in a problem that its explanation can mention. */
-const namesIn = ({ signs: { key, values, detail }, requests, because }: Problem): string =>
+const namesIn = ({ signs: { key, values, detail }, requests, because }: ClusterProblem): string =>
   JSON.stringify([key, values, detail, requests, because && namesIn(because)]);
 
 const MAX_NOTES = 3;

@@ -15,7 +15,7 @@ import { outageWords } from '../outage-words.ts';
 import { advisedCommand, isDeletedService } from './advice.ts';
 import { outageCauses, type CauseId } from './causes.ts';
 import { shortDetail } from './detail.ts';
-import type { Problem } from './diagnose.ts';
+import type { ClusterProblem } from './diagnose.ts';
 import { editableKeyOf, isBehind, isOnlyMissing, sayIn } from './mistakes.ts';
 import { lastLogLineOf, type PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';
@@ -77,7 +77,7 @@ const textOf = (language: Language, key: string, values: object = {}): string =>
   translate('diagnosis', language)(key as 'eyebrow', { ...values });
 
 /** The cluster autoscaler's latest decision about the first of the pods for which it has made one. */
-const autoscalerMark = ({ keys }: Problem, { store, facts }: Context) =>
+const autoscalerMark = ({ keys }: ClusterProblem, { store, facts }: Context) =>
   keys
     .map((key) =>
       store.marks
@@ -97,7 +97,7 @@ function fitsEmptyNode({ pod, detail }: PodSigns, { store: { world } }: Context)
 }
 
 /** Which variant of a cause's text applies. */
-function variantOf(problem: Problem, context: Context): string | undefined {
+function variantOf(problem: ClusterProblem, context: Context): string | undefined {
   const { actions, imageProblems, isPast, outage } = context.facts;
   const { cause, signs } = problem;
   const { values } = signs;
@@ -134,7 +134,7 @@ function variantOf(problem: Problem, context: Context): string | undefined {
 }
 
 /** The scheduler's reasons, and what the cluster autoscaler is doing about them. */
-function schedulingText(problem: Problem, context: Context): string[] {
+function schedulingText(problem: ClusterProblem, context: Context): string[] {
   const { obstacles, detail = '' } = problem.signs as PodSigns;
   if (!obstacles) return [];
   const { language } = context;
@@ -156,12 +156,12 @@ function schedulingText(problem: Problem, context: Context): string[] {
 }
 
 /** If a mistake only says that something is missing, the cause's own text knows more, such as who deleted it. */
-const mistakeBehind = ({ cause, signs, because }: Problem, { mistakes }: Context): Mistake | undefined =>
+const mistakeBehind = ({ cause, signs, because }: ClusterProblem, { mistakes }: Context): Mistake | undefined =>
   mistakes.find(
     (one) => !because && !isOnlyMissing(one) && isBehind(one, { cause: cause.id, keys: [signs.key, signs.group] }),
   );
 
-function wordsOf(problem: Problem, context: Context): Words {
+function wordsOf(problem: ClusterProblem, context: Context): Words {
   const { cause, signs, keys } = problem;
   const { facts, language } = context;
   if (outageCauses.some(({ id }) => id === cause.id)) {
@@ -196,7 +196,7 @@ function wordsOf(problem: Problem, context: Context): Words {
 }
 
 /** Gives the share of failing requests in the same steps as the stage does. */
-function symptomOf(requests: NonNullable<Problem['requests']>, language: Language): string {
+function symptomOf(requests: NonNullable<ClusterProblem['requests']>, language: Language): string {
   if ('by' in requests) {
     const from = requests.by.startsWith('pods/') ? 'pod' : 'you';
     return textOf(language, `sent.${from}`, { pod: shortPodName(nameIn(requests.by)) });
@@ -205,7 +205,7 @@ function symptomOf(requests: NonNullable<Problem['requests']>, language: Languag
   return textOf(language, `failing.${share}`, { name: nameIn(requests.service) });
 }
 
-function subjectOf({ cause, signs }: Problem): string | undefined {
+function subjectOf({ cause, signs }: ClusterProblem): string | undefined {
   if (cause.view === 'cluster') return undefined;
   if (cause.id === 'proxyDown') return `${signs.values['node']}/kube-proxy`;
   return signs.key || undefined;
@@ -224,7 +224,7 @@ const SAID =
   /^(unhealthyNodes|noNodes|hung|oomKilled|completes|crash|unknownImage|resources|cordon|nodeSelector|affinity)/;
 
 /** Whether the pod at fault, or the one whose call failed, lacks something that only Kubeglass left out. */
-function isOwnLimit({ because, signs }: Problem, { store, facts }: Context): boolean {
+function isOwnLimit({ because, signs }: ClusterProblem, { store, facts }: Context): boolean {
   const { stop, target } = signs as Partial<RequestSigns>;
   const suspects = because ? [] : [target, store.world.object(stop?.callers?.at(-1) ?? '')];
   const containers: readonly { image?: string }[] = suspects.flatMap(
@@ -235,7 +235,7 @@ function isOwnLimit({ because, signs }: Problem, { store, facts }: Context): boo
 }
 
 /** Names the cause's namespace if the filter hides it, or if a name could mean a workload in another one. */
-function namespaceText(problem: Problem, { store: { world }, language }: Context): string | false {
+function namespaceText(problem: ClusterProblem, { store: { world }, language }: Context): string | false {
   const { cause, signs } = problem.because ?? problem;
   const { filter } = world;
   const { namespace, name } = splitObjectKey(signs.key);
@@ -245,13 +245,13 @@ function namespaceText(problem: Problem, { store: { world }, language }: Context
   return isAmbiguous && namespace !== '' && textOf(language, 'namespace.named', { namespace });
 }
 
-export function explain(problem: Problem, context: Context): Explanation {
+export function explain(problem: ClusterProblem, context: Context): Explanation {
   const explanation = explainCause(problem, context);
   return { ...explanation, text: compact(explanation.text, namespaceText(problem, context)).join(' ') };
 }
 
 /** Like `explain`, without the sentence that says which namespace is meant. */
-export function explainCause(problem: Problem, context: Context): Explanation {
+export function explainCause(problem: ClusterProblem, context: Context): Explanation {
   const explanation = explainInCluster(problem, context);
   const command = outdatedPodFix(context.store.world, problem.because ?? problem);
   if (command)
@@ -267,7 +267,7 @@ export function explainCause(problem: Problem, context: Context): Explanation {
   return { ...explanation, title, text, edit: undefined, isOwnLimit: true };
 }
 
-function explainInCluster(problem: Problem, context: Context): Explanation {
+function explainInCluster(problem: ClusterProblem, context: Context): Explanation {
   const { because } = problem;
   const root = because ?? problem;
   const { cause, signs } = root;

@@ -4,7 +4,7 @@ import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { podsOf, revisionNumberOf, revisionsOf } from '../../../../read-cluster/workloads.ts';
 import { namespaceFlag, type World } from '../../../state/index.ts';
 import { conditionOf, isReady } from '../../../../read-cluster/objects.ts';
-import type { Problem } from './diagnose.ts';
+import type { ClusterProblem } from './diagnose.ts';
 import { namesOf } from './signs.ts';
 
 /** An unfinished rollout whose new pods have a problem. */
@@ -42,7 +42,7 @@ function isRollingOut(workload: ObjectRecord): boolean {
 }
 
 /** The rollout that a problem holds up. Undefined if there is none, or no working revision to go back to. */
-export function stuckRolloutOf(world: World, problem: Problem): StuckRollout | undefined {
+export function stuckRolloutOf(world: World, problem: ClusterProblem): StuckRollout | undefined {
   const {
     signs: { group },
     keys,
@@ -73,7 +73,7 @@ export function stuckRolloutOf(world: World, problem: Problem): StuckRollout | u
 }
 
 /** The command that deletes a StatefulSet's broken pod, if that pod keeps a newer template from being rolled out. */
-export function outdatedPodFix(world: World, { signs: { group, key }, isQuiet }: Problem): string | undefined {
+export function outdatedPodFix(world: World, { signs: { group, key }, isQuiet }: ClusterProblem): string | undefined {
   const [workload, pod] = [world.object(group), world.object(key)];
   if (isQuiet || workload?.resource !== 'statefulsets' || pod?.resource !== 'pods' || isReady(pod)) return undefined;
   const [latest] = revisionsOf(world, workload);

@@ -25,7 +25,7 @@ const isTrouble = ({ kind, wait, params }: ActionRecord): boolean =>
 /** What the headline isn't about: the other problems, the actions in progress and the earlier results. */
 function othersOf(situation: Situation): Pick<Footer, 'sign'> & Record<'current' | 'past', MenuGroup[]> {
   const { topic, action, problem, otherProblems, load, facts, language, pick } = situation;
-  const t = translate('account', language);
+  const t = translate('steps', language);
   const untold = compact(!toldAction(situation) && action);
   const open = [...untold.filter(({ result }) => !result), ...situation.open];
   const earlier = [...untold.filter(({ result }) => result), ...situation.earlier];

@@ -112,7 +112,7 @@ const details: Offer = ({ hasDetails, picked, pick, language }) =>
   };
 
 const replay: Offer = (situation) => {
-  const [action, label] = [toldAction(situation), translate('account', situation.language)('replay')];
+  const [action, label] = [toldAction(situation), translate('steps', situation.language)('replay')];
   return action?.result && { label, run: () => watchFrom(action.atUs) };
 };
 
@@ -120,7 +120,7 @@ const undo: Offer = (situation) => {
   const [action, { facts, language }] = [toldAction(situation), situation];
   const { session, branches, playback } = store();
   const isLatest = action?.result && action === facts.actions.at(-1) && !action.params['isStorm'];
-  const label = translate('account', language)('undo');
+  const label = translate('steps', language)('undo');
   return isLatest && !session.isServed && playback.getState().done > 0 && { label, run: () => void branches.undo() };
 };
 
@@ -140,7 +140,7 @@ const filter: Offer = ({ facts: { filtered, student }, language }) => {
 
 const latest: Offer = ({ picked, pick, language }) =>
   (picked.action ?? picked.problem) !== undefined && {
-    label: translate('account', language)('latest'),
+    label: translate('steps', language)('latest'),
     run: () => pick({}),
   };
 

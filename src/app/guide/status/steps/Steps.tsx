@@ -15,7 +15,7 @@ const numberLook = (state: string, isNow: boolean): string =>
 
 /** The numbered list "What happened". See `selectStep` for what selecting a step does. */
 export function Steps({ action, steps, isGrowing }: StepList) {
-  const { t } = useTexts('account');
+  const { t } = useTexts('steps');
   const prefix = useId();
   const [selected, toggle] = useStepSelection(action, steps);
   const isNextUnderWay = useStageValue(

@@ -33,7 +33,7 @@ export function useHurry(facts: StatusFacts, action: ActionRecord | undefined, l
     motion.hurry();
     store().clock({ type: 'play' });
   };
-  return { label: translate('account', language)('hurry'), shortcut: 'w', run };
+  return { label: translate('steps', language)('hurry'), shortcut: 'w', run };
 }
 
 /** Skips to the end of the wait. Its description is the countdown. */

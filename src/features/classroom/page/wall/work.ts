@@ -3,8 +3,13 @@ import { findMistakes } from '../../../../mistakes/index.ts';
 import type { Mistake } from '../../../../mistakes/model.ts';
 import { withoutLines, wordsOf } from '../../../../mistakes/words.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { type Cause, nodeCauses, podCauses, workloadCauses } from '../../../../app/guide/status/diagnosis/causes.ts';
-import type { Problem } from '../../../../app/guide/status/diagnosis/diagnose.ts';
+import {
+  type CauseRule,
+  nodeCauses,
+  podCauses,
+  workloadCauses,
+} from '../../../../app/guide/status/diagnosis/causes.ts';
+import type { ClusterProblem } from '../../../../app/guide/status/diagnosis/diagnose.ts';
 import { explainCause, type Explanation } from '../../../../app/guide/status/diagnosis/explain.ts';
 import { clusterAt, isBehind, sayIn } from '../../../../app/guide/status/diagnosis/mistakes.ts';
 import { troubledNodes } from '../../../../app/guide/status/diagnosis/node-signs.ts';
@@ -46,18 +51,18 @@ type Survey = ReturnType<typeof survey>;
 
 interface Finding {
   readonly label: string;
-  readonly cause: Cause;
+  readonly cause: CauseRule;
   readonly signs: Signs;
 }
 
-const causeOf = <S extends Signs>(causes: readonly Cause<S>[], signs: S) =>
+const causeOf = <S extends Signs>(causes: readonly CauseRule<S>[], signs: S) =>
   causes.find(({ matches }) => matches(signs));
 
 const failedNodeOf = ({ failedNodes }: Survey, pod: ObjectRecord) =>
   isActive(pod) ? failedNodes.find(({ key }) => key === `nodes/${nodeNameOf(pod)}`) : undefined;
 
 /** The pod's STATUS, unless that says too little or changes with every restart. */
-function labelOf({ t }: Survey, { id }: Cause, { pod }: PodSigns): string {
+function labelOf({ t }: Survey, { id }: CauseRule, { pod }: PodSigns): string {
   if (id === 'crashLoop' || id === 'completes') return 'CrashLoopBackOff';
   if (id === 'oomKilled') return 'OOMKilled';
   if (id === 'liveness' || id === 'readiness' || id === 'hung') return t(`trouble.${id}`);
@@ -81,7 +86,7 @@ function refusalFinding({ t }: Survey, signs: Signs): Finding {
   return { label: cause.id === 'quota' ? t('trouble.quota') : 'FailedCreate', cause, signs };
 }
 
-const explanationOf = ({ store, language, mistakes }: Survey, problem: Problem): Explanation =>
+const explanationOf = ({ store, language, mistakes }: Survey, problem: ClusterProblem): Explanation =>
   explainCause(problem, { store, facts: readFacts(store), language, mistakes });
 
 /** One trouble for each cause and workload. */

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import type { Inventory } from '../objects.ts';
 import { hostsIn, isClearlyHost, mayBeCalled, portSettingFor, serviceAt } from '../../../../mistakes/spec/hosts.ts';
 import { expand, type Setting } from '../../../../mistakes/spec/settings.ts';
-import { tcpPortsOf, type Workload } from './workloads.ts';
+import { tcpPortsOf, type ManifestWorkload } from './workloads.ts';
 
 /** A Service that a container's settings name. It holds nothing else of the setting's value. */
 export interface Guess {
@@ -17,7 +17,11 @@ export interface Guess {
 }
 
 /** The Service that a host which doesn't resolve clearly means: by a similar name, or in another namespace. */
-function misspelledService(host: string, { object, spec }: Workload, inventory: Inventory): KubeObject | undefined {
+function misspelledService(
+  host: string,
+  { object, spec }: ManifestWorkload,
+  inventory: Inventory,
+): KubeObject | undefined {
   if (spec.hostAliases?.some(({ hostnames }) => hostnames?.includes(host))) return undefined;
   const [written, ...rest] = host.split('.');
   const services = inventory.ofKind('Service');
@@ -37,7 +41,7 @@ function misspelledService(host: string, { object, spec }: Workload, inventory: 
 export function guessCalls(
   settings: readonly Setting[],
   publicSettings: readonly Setting[],
-  caller: Workload,
+  caller: ManifestWorkload,
   inventory: Inventory,
 ): Guess[] {
   const guesses = new Map<string, Guess>();

@@ -10,13 +10,13 @@ import { isDataStore } from './images.ts';
 import { SIDE_PORT, configuredPorts, declaredPorts } from '../../../../mistakes/spec/ports.ts';
 import { expand, type Setting, settingsOf } from '../../../../mistakes/spec/settings.ts';
 import { variablesOf } from '../../../../mistakes/spec/variables.ts';
-import { idOf, tcpPortsOf, type Workload, workloadsOf } from './workloads.ts';
+import { idOf, tcpPortsOf, type ManifestWorkload, workloadsOf } from './workloads.ts';
 
 /** The port that a container declares, unless anything suggests that it has another. */
 function onlyPort(
   container: Container,
   settings: readonly Setting[],
-  { spec, services }: Workload,
+  { spec, services }: ManifestWorkload,
 ): number | undefined {
   const [port, ...others] = declaredPorts(container);
   // A probe on the Service's own port is a mistake, and no sign of a second port.

@@ -2,7 +2,7 @@ import type { PodSpec, ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { type Inventory, podSpecOf, selectsManifest } from '../objects.ts';
 
-export interface Workload {
+export interface ManifestWorkload {
   /** `namespace/name`. */
   readonly id: string;
   readonly object: KubeObject;
@@ -16,7 +16,7 @@ export const idOf = ({ metadata }: KubeObject): string => `${metadata.namespace}
 export const tcpPortsOf = ({ spec }: KubeObject): ServicePort[] =>
   ((spec?.ports ?? []) as ServicePort[]).filter(({ protocol = 'TCP', port }) => protocol === 'TCP' && port > 0);
 
-export function workloadsOf(inventory: Inventory): Workload[] {
+export function workloadsOf(inventory: Inventory): ManifestWorkload[] {
   const services = inventory.ofKind('Service');
   return inventory.objects.flatMap((object) => {
     const spec = podSpecOf(object);

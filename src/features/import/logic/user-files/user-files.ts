@@ -25,7 +25,7 @@ import { decodeAll, type Found, readObjects } from '../read.ts';
 import { placedContainers } from '../../../../mistakes/spec/references.ts';
 import { CLUSTER_TYPES } from '../secrets.ts';
 import { lacksSharedClass, SHARED_CLASS } from '../storage.ts';
-import type { ImportFile, ObjectName, Rejection, WrittenSummary } from '../types.ts';
+import type { ImportFile, ObjectName, Rejection, UserFilesSummary } from '../types.ts';
 import { secretHiderFor } from './hide-secrets.ts';
 import { imageMeantBy, isLocalImage } from './misspelled-images.ts';
 import { findEntry, outlineOf } from './outline.ts';
@@ -71,7 +71,7 @@ function ignoredFields(object: KubeObject): string[] {
 }
 
 /** Keeps an import from repairing mistakes. It rejects what a cluster would, and withholds what would hide a failure. */
-export class WrittenFiles {
+export class UserFiles {
   /** The objects that pass validation, without their Secret values and with them. */
   readonly accepted: Found[] = [];
   readonly withValues: Found[] = [];
@@ -244,7 +244,7 @@ export class WrittenFiles {
     return manifest.length <= MAX_COMMAND_LENGTH ? manifest : undefined;
   }
 
-  get summary(): WrittenSummary {
+  get summary(): UserFilesSummary {
     const { inventory } = this;
     const lost = this.rejected
       .filter(({ spec }) => spec)

@@ -9,7 +9,7 @@ import { type ImportFile, isRendered } from '../../logic/types.ts';
 import { findEntry } from '../../logic/user-files/outline.ts';
 import { yamlPanel } from '../open.ts';
 import { type PlacedFinding, useVerdict } from '../verdict/useVerdict.ts';
-import { Verdict } from '../verdict/Verdict.tsx';
+import { YamlVerdict } from '../verdict/Verdict.tsx';
 import { FileEditor, type LineMark } from './FileEditor.tsx';
 import { isBlank, isShowable, outlineOfAll, ownFiles } from './files.ts';
 import { FilesMenu } from './FilesMenu.tsx';
@@ -75,7 +75,7 @@ export function OwnYaml() {
           ))}
         {notes.length > 0 && <p className="own-yaml__note">{notes.join(' ')}</p>}
       </Tabs.Content>
-      {isBlank(own) ? <Welcome /> : <Verdict verdict={verdict} />}
+      {isBlank(own) ? <Welcome /> : <YamlVerdict verdict={verdict} />}
     </Tabs.Root>
   );
 }

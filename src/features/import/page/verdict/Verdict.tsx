@@ -20,7 +20,7 @@ import type { PlacedFinding, VerdictState } from './useVerdict.ts';
 import './verdict.css';
 
 /** What became of the user's files, the worst first, and what this run didn't test. */
-export function Verdict({ verdict }: { readonly verdict: VerdictState }) {
+export function YamlVerdict({ verdict }: { readonly verdict: VerdictState }) {
   const { t } = useTexts('ownYaml');
   const { findings, unlisted, notTested, files, run, facts, isStarting, isEdited } = verdict;
   const { tone, title } = findings[0]!;

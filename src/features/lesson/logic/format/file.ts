@@ -1,6 +1,6 @@
 import { utf8Length } from '../../../../simulation/apimachinery/utf8.ts';
 import { bytesOf, MAX_FILE_BYTES, MAX_IMAGE_BYTES, splitImages, type Images } from './images.ts';
-import { MAX_LESSON_BYTES, type Problem } from './problems.ts';
+import { MAX_LESSON_BYTES, type LessonProblem } from './problems.ts';
 import { loadBlock, type YamlBlock } from './yaml-block.ts';
 
 export interface LessonFile {
@@ -12,10 +12,15 @@ export interface LessonFile {
   readonly images: Images;
 }
 
-export const tooLarge: Problem = { line: 1, field: '', reason: 'tooLarge', detail: `${MAX_LESSON_BYTES / 1_024} KB` };
+export const tooLarge: LessonProblem = {
+  line: 1,
+  field: '',
+  reason: 'tooLarge',
+  detail: `${MAX_LESSON_BYTES / 1_024} KB`,
+};
 
 /** Splits a file into its front matter, its body and its images. Accepts a byte order mark and any line endings. */
-export function splitFile(source: string, problems: Problem[]): LessonFile | undefined {
+export function splitFile(source: string, problems: LessonProblem[]): LessonFile | undefined {
   if (source.length > MAX_FILE_BYTES) return void problems.push(tooLarge);
   const { text, images } = splitImages(source);
   if (utf8Length(text) > MAX_LESSON_BYTES || bytesOf(images) > MAX_IMAGE_BYTES) return void problems.push(tooLarge);

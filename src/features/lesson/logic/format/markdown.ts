@@ -2,7 +2,7 @@ import markdownIt, { type Token } from 'markdown-it';
 import cjkFriendly from 'markdown-it-cjk-friendly';
 import type { CodeBlock, Inline, Span, TextBlock } from '../lesson.ts';
 import { imageNameOf } from './images.ts';
-import type { Problem } from './problems.ts';
+import type { LessonProblem } from './problems.ts';
 import type { YamlBlock } from './yaml-block.ts';
 
 // Markdown becomes plain data and never HTML, so a lesson can't put markup or a script into the page.
@@ -53,14 +53,14 @@ class SectionReader {
   readonly sections: Section[] = [{ title: [], line: 0, blocks: [], source: { title: '', body: '' } }];
   private readonly firstLine: number;
   private readonly lines: readonly string[];
-  private readonly problems: Problem[];
+  private readonly problems: LessonProblem[];
   private readonly open: Token[] = [];
   private line = 0;
   /** The list or table that is being read. */
   private items: Inline[] | undefined;
   private rows: Inline[][] = [];
 
-  constructor(text: string, firstLine: number, problems: Problem[]) {
+  constructor(text: string, firstLine: number, problems: LessonProblem[]) {
     this.firstLine = firstLine;
     this.lines = text.split('\n');
     this.problems = problems;
@@ -82,7 +82,7 @@ class SectionReader {
     if (block.kind !== 'list') this.items = undefined;
   }
 
-  private report(reason: Problem['reason'], detail?: string): void {
+  private report(reason: LessonProblem['reason'], detail?: string): void {
     this.problems.push({ line: this.line, field: '', reason, detail });
   }
 
@@ -134,8 +134,8 @@ class SectionReader {
 }
 
 /** Reads the Markdown of a field, such as `explanation`. Its problems are reported at the field's line. */
-export function blocksOf(text: string, line: number, problems: Problem[]): readonly TextBlock[] {
-  const own: Problem[] = [];
+export function blocksOf(text: string, line: number, problems: LessonProblem[]): readonly TextBlock[] {
+  const own: LessonProblem[] = [];
   const reader = new SectionReader(text, line, own);
   for (const token of markdown.parse(text, {})) reader.read(token);
   problems.push(...own.map((problem) => ({ ...problem, line })));
@@ -145,7 +145,7 @@ export function blocksOf(text: string, line: number, problems: Problem[]): reado
 }
 
 /** Splits the body of a lesson into steps. Text before the first heading becomes the start of the first step. */
-export function sectionsOf(text: string, firstLine: number, problems: Problem[]): readonly Section[] {
+export function sectionsOf(text: string, firstLine: number, problems: LessonProblem[]): readonly Section[] {
   const reader = new SectionReader(text, firstLine, problems);
   for (const token of markdown.parse(text, {})) reader.read(token);
   const [introduction, ...sections] = reader.sections;

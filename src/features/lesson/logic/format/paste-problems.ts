@@ -1,9 +1,9 @@
 import { MAX_FILE_BYTES } from './images.ts';
-import type { Parsed, Problem, ProblemCode } from './problems.ts';
+import type { Parsed, LessonProblem, ProblemCode } from './problems.ts';
 
 const MAX_REPORTED = 5;
 /** These follow from a heading, a fence or front matter that wasn't recognized. */
-const CONSEQUENCES: readonly Problem['reason'][] = ['noFrontMatter', 'noSteps', 'strayBlock'];
+const CONSEQUENCES: readonly LessonProblem['reason'][] = ['noFrontMatter', 'noSteps', 'strayBlock'];
 
 type Part = 'start' | 'front' | 'text' | 'step' | 'code';
 
@@ -33,8 +33,8 @@ function partAfter(part: Part, line: string): Part {
   return isFence ? (/\bstep\s*$/.test(line) ? 'step' : 'code') : part;
 }
 
-function pasteProblems(source: string): Problem[] {
-  const problems: Problem[] = [];
+function pasteProblems(source: string): LessonProblem[] {
+  const problems: LessonProblem[] = [];
   let part: Part = 'start';
   for (const [index, line] of source.split(/\r\n?|\n/).entries()) {
     const [, reason] = mistakes[part].find(([pattern]) => pattern.test(line)) ?? [];

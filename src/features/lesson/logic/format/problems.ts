@@ -37,7 +37,7 @@ const messages = {
 export type ProblemCode = keyof typeof messages;
 
 /** A mistake in a lesson file. */
-export interface Problem {
+export interface LessonProblem {
   /** Counted from 1. */
   readonly line: number;
   /** A path such as `check[0].get`, or '' if the mistake isn't in a field. */
@@ -49,15 +49,15 @@ export interface Problem {
 
 /** The result of reading a file: its content, or at least one problem. */
 export type Parsed<T> =
-  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problems: readonly Problem[] };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problems: readonly LessonProblem[] };
 
-export const parsed = <T>(problems: readonly Problem[], value: () => T): Parsed<T> =>
+export const parsed = <T>(problems: readonly LessonProblem[], value: () => T): Parsed<T> =>
   problems.length === 0
     ? { ok: true, value: value() }
     : { ok: false, problems: problems.toSorted((a, b) => a.line - b.line) };
 
 /** A problem in English, without its line: `check[0].get: must be text`. */
-export function problemMessage({ field, reason, detail = '' }: Problem): string {
+export function problemMessage({ field, reason, detail = '' }: LessonProblem): string {
   const message = typeof reason === 'string' ? messages[reason].replace('DETAIL', () => detail) : refusalText(reason);
   return field === '' ? message : `${field}: ${message}`;
 }

@@ -2,7 +2,7 @@ import { parseScenario, type LoggedCommand, type SessionFile } from '../../../..
 import { SETUP_TERMINAL } from '../actions.ts';
 import type { FrontMatter } from '../schema.ts';
 import { seedOf } from '../seeds.ts';
-import type { Problem } from './problems.ts';
+import type { LessonProblem } from './problems.ts';
 import { lineOf, problemOf, type YamlBlock } from './yaml-block.ts';
 
 /** By default, a lesson starts this long after its scenario's last command, so that the command has taken effect. */
@@ -23,7 +23,7 @@ function fileCommands(files: FrontMatter['files'] = {}): LoggedCommand[] {
 }
 
 /** The cluster at the start of a lesson. Adds to `problems` and returns undefined if the scenario is invalid. */
-export function sessionOf(front: FrontMatter, block: YamlBlock, problems: Problem[]): SessionFile | undefined {
+export function sessionOf(front: FrontMatter, block: YamlBlock, problems: LessonProblem[]): SessionFile | undefined {
   const { id, scenario = {}, startAtMs, files } = front;
   const checked = parseScenario(scenario, { seed: seedOf(id) });
   if (!checked.ok) {

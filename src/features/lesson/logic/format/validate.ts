@@ -9,7 +9,7 @@ import { sourceNames, sourceOf } from '../conditions/query.ts';
 import { conditionFields, isTask, type Step, type StepText } from '../lesson.ts';
 import type { TaskTest, Test } from '../schema.ts';
 import { placeholdersIn } from '../values.ts';
-import type { Problem, ProblemCode } from './problems.ts';
+import type { LessonProblem, ProblemCode } from './problems.ts';
 
 // The rules that a schema can't express.
 
@@ -185,9 +185,9 @@ const unknownValues = (data: unknown, known: readonly string[]): string[] =>
   [...new Set(placeholdersIn(JSON.stringify(data) ?? ''))].filter((name) => !known.includes(name));
 
 /** The problems of the step at `at`. */
-export function stepProblems(steps: readonly Step[], at: number): Problem[] {
+export function stepProblems(steps: readonly Step[], at: number): LessonProblem[] {
   const step = steps[at]!;
-  const problems: Problem[] = [];
+  const problems: LessonProblem[] = [];
   const report: Report = (field, reason, detail) => problems.push({ line: step.lineOf(field), field, reason, detail });
   if (step.slide) return (checkSlide(steps, at, report), problems);
   checkStructure(steps, at, report);
@@ -225,7 +225,12 @@ function unknownInText(steps: readonly Step[], { tests = [], waiting, ...text }:
 }
 
 /** The `{{values}}` in a step's text that aren't defined. `line` is the line of its heading. */
-export const textProblems = (steps: readonly Step[], at: number, text: Partial<StepText>, line: number): Problem[] =>
+export const textProblems = (
+  steps: readonly Step[],
+  at: number,
+  text: Partial<StepText>,
+  line: number,
+): LessonProblem[] =>
   (steps[at]!.slide ? [] : unknownInText(steps.slice(steps[at]!.points ? at : 0, at + 1), text)).map((detail) => ({
     line,
     field: '',

@@ -3,7 +3,7 @@ import type * as z from 'zod/mini';
 import type { Refusal } from '../../../../protocol/index.ts';
 import { take, type Taken } from '../../../../protocol/validation/schema.ts';
 import { parseYaml, positionAt, rangeOf, stepsOf, YamlError } from '../../../../yaml/index.ts';
-import type { Problem } from './problems.ts';
+import type { LessonProblem } from './problems.ts';
 
 /** Aliases can repeat data, so a block is also limited by the number of values that it expands to. */
 const MAX_VALUES = 100_000;
@@ -39,7 +39,7 @@ function fitsLimit(data: unknown): boolean {
 }
 
 /** Reads YAML 1.2. An empty block is an empty object. Adds to `problems` and returns undefined if it is invalid. */
-export function loadBlock({ text, line }: YamlBlock, problems: Problem[]): unknown {
+export function loadBlock({ text, line }: YamlBlock, problems: LessonProblem[]): unknown {
   try {
     const data = /^\s*[^\s#]/m.test(text) ? load(text, { schema: CORE_SCHEMA, maxAliases: 100, maxDepth: 40 }) : {};
     if (fitsLimit(data)) return data ?? {};
@@ -70,7 +70,7 @@ function hasField(data: unknown, field: string): boolean {
 }
 
 /** The problem for a value of `data` that a schema refused. */
-export function problemOf(block: YamlBlock, data: unknown, { field, ...refusal }: Refusal): Problem {
+export function problemOf(block: YamlBlock, data: unknown, { field, ...refusal }: Refusal): LessonProblem {
   const place = { line: lineOf(block, field), field };
   const isMissing = !hasField(data, field);
   // A test's step of no known kind is closest to a fault.
@@ -87,7 +87,7 @@ export function checkBlock<Schema extends z.ZodMiniType>(
   schema: Schema,
   block: YamlBlock,
   data: unknown,
-  problems: Problem[],
+  problems: LessonProblem[],
 ): Taken<Schema> | undefined {
   if (data === undefined) return undefined;
   const checked = take(schema, data, '');

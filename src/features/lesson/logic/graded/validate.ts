@@ -1,4 +1,4 @@
-import type { Problem, ProblemCode } from '../format/problems.ts';
+import type { LessonProblem, ProblemCode } from '../format/problems.ts';
 import { conditionFields, isTask, type Step } from '../lesson.ts';
 import { gradedTaskFields, type Grading } from '../schema.ts';
 
@@ -14,8 +14,8 @@ const SEQUENTIAL = [
 
 const has = (step: Step, field: string): boolean => [step[field as keyof Step] ?? []].flat().length > 0;
 
-function problemsOf(step: Step, check: (report: Report) => void): Problem[] {
-  const problems: Problem[] = [];
+function problemsOf(step: Step, check: (report: Report) => void): LessonProblem[] {
+  const problems: LessonProblem[] = [];
   check((field, reason, detail) => problems.push({ line: step.lineOf(field), field, reason, detail }));
   return problems;
 }
@@ -25,7 +25,7 @@ const pathsOf = (step: Step, lists: readonly ('tests' | (typeof conditionFields)
   lists.flatMap((list) => step[list].flatMap((entry, index) => (field in entry ? `${list}[${index}].${field}` : [])));
 
 /** The fields in a step of an ordinary lesson that would have no effect. */
-export const ungradedProblems = (step: Step): Problem[] =>
+export const ungradedProblems = (step: Step): LessonProblem[] =>
   problemsOf(step, (report) => {
     const inLists = ['weight', 'hidden'].flatMap((field) => pathsOf(step, [...conditionFields, 'tests'], field));
     const [first] = [...Object.keys(gradedTaskFields).filter((field) => has(step, field)), ...inLists];
@@ -56,7 +56,7 @@ function checkTask(step: Step, { domains, handedOut }: Grading, report: Report):
 }
 
 /** The problems of a graded lesson's steps. `line` is that of `graded` in the front matter. */
-export function gradedProblems(grading: Grading, steps: readonly Step[], line: number): Problem[] {
+export function gradedProblems(grading: Grading, steps: readonly Step[], line: number): LessonProblem[] {
   const problems = steps.flatMap((step, at) =>
     problemsOf(step, (report) => {
       for (const field of SEQUENTIAL) if (has(step, field)) report(field, 'misplaced', 'graded');

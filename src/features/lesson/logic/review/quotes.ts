@@ -1,8 +1,8 @@
-import type { Problem } from '../format/problems.ts';
+import type { LessonProblem } from '../format/problems.ts';
 import { findingAt, say, type Finding } from './finding.ts';
 
 /** Reads a changed copy of the file, and returns its problems. */
-export type Reread = (lines: readonly string[]) => readonly Problem[];
+export type Reread = (lines: readonly string[]) => readonly LessonProblem[];
 
 /** Text with one of these may not be text for YAML. */
 const SPECIAL = /:( |$)|^[`{[@%*&!|>'"]|^(true|false|null|[\d.]+)$/i;
@@ -37,7 +37,7 @@ function flowQuotings(line: string): string[] {
  * Finds out whether a problem goes away when some text on its line is put in quotes. A YAML parser may notice the
  * mistake a line or two late, so those lines are tried too.
  */
-export function missingQuotes(problem: Problem, lines: readonly string[], reread: Reread): Finding | undefined {
+export function missingQuotes(problem: LessonProblem, lines: readonly string[], reread: Reread): Finding | undefined {
   const { line, reason, field } = problem;
   const isSyntax = reason === 'yaml';
   const wantsText = typeof reason === 'object' && reason.code === 'text';
@@ -45,7 +45,7 @@ export function missingQuotes(problem: Problem, lines: readonly string[], reread
   for (const at of isSyntax ? [line, line - 1, line - 2] : [line]) {
     const text = lines[at - 1] ?? '';
     if (text.length > 2_000) continue;
-    const remains = (other: Problem): boolean =>
+    const remains = (other: LessonProblem): boolean =>
       (other.line >= at && other.line <= line) || (!isSyntax && (other.reason === 'yaml' || other.field === field));
     const fix = [...quotings(text, wantsText || isSyntax), ...flowQuotings(text)]
       .find((fixed) => !reread(lines.with(at - 1, fixed)).some(remains))

@@ -1,6 +1,6 @@
 import { stageNames } from '../../../../protocol/teaching/stage-names.ts';
 import { stepsOf } from '../../../../yaml/index.ts';
-import type { Problem } from '../format/problems.ts';
+import type { LessonProblem } from '../format/problems.ts';
 import { stepBlock } from '../schema.ts';
 import { findingAt, say, withGuess, type Finding, type Wording } from './finding.ts';
 import { nearest } from '../../../../protocol/validation/nearest.ts';
@@ -9,7 +9,7 @@ const FENCE_OPTIONS = ['run', 'run fails', 'apply', 'edit', 'step'];
 /** Fields that are often left at the start of a line, although they belong to an item of a list. */
 const ITEM_FIELDS = ['otherwise', 'get', 'jsonpath', 'cel', 'equals', 'matches', 'count', 'correct', 'why', 'text'];
 
-function unknownField({ field, detail = '' }: Problem): Wording | undefined {
+function unknownField({ field, detail = '' }: LessonProblem): Wording | undefined {
   const path = stepsOf(field);
   const [name = '', names] = [path.at(-1), detail.split(', ')];
   if (path.length === 1 && names.includes('check') && ITEM_FIELDS.includes(name))
@@ -21,7 +21,7 @@ function unknownField({ field, detail = '' }: Problem): Wording | undefined {
 }
 
 /** The wrong word of a problem, and the words that would be right in its place. */
-function choicesOf({ reason, detail = '', field, line }: Problem, lines: readonly string[]): [string, string[]] {
+function choicesOf({ reason, detail = '', field, line }: LessonProblem, lines: readonly string[]): [string, string[]] {
   const named = (pattern: RegExp): string[] => [...lines.join('\n').matchAll(pattern)].map(([, name]) => name!);
   if (reason === 'unknownFence') return [detail, FENCE_OPTIONS];
   if (reason === 'unknownSubject') return [detail.split('/')[0]!, stageNames()];
@@ -44,7 +44,7 @@ function choicesOf({ reason, detail = '', field, line }: Problem, lines: readonl
 }
 
 /** A better message for a problem that comes from a misspelled or misplaced name. */
-export function misspelling(problem: Problem, lines: readonly string[]): Finding | undefined {
+export function misspelling(problem: LessonProblem, lines: readonly string[]): Finding | undefined {
   const { line, field, reason } = problem;
   if (reason === 'unknownField') {
     const wording = unknownField(problem);

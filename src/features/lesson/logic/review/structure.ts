@@ -1,6 +1,6 @@
 // Mistakes in a file's outline, which the reader notices only by what they cause further down.
 import type { Section } from '../format/markdown.ts';
-import type { Problem } from '../format/problems.ts';
+import type { LessonProblem } from '../format/problems.ts';
 import { findingAt, say, type Finding } from './finding.ts';
 
 const OPEN_FRONT_MATTER = say(
@@ -17,7 +17,7 @@ const HEADING = say("a step's heading starts with ## and a space", '단계의 �
 export function outlineMistake(
   lines: readonly string[],
   sections: readonly Section[],
-  problems: readonly Problem[],
+  problems: readonly LessonProblem[],
 ): Finding | undefined {
   const heading = lines.findIndex((line) => line.startsWith('## '));
   const above = lines.slice(0, Math.max(0, heading)).filter((line) => line.trim() !== '');

@@ -1,5 +1,5 @@
 import { translate, type Language } from '../../../../app/i18n/index.ts';
-import type { Problem } from '../../logic/format/problems.ts';
+import type { LessonProblem } from '../../logic/format/problems.ts';
 import { readLesson } from '../../logic/read.ts';
 import type { Finding, Wording } from '../../logic/review/finding.ts';
 import { reviewFile } from '../../logic/review/review.ts';
@@ -25,7 +25,7 @@ export function reviewFiles(
   { lesson }: Reading,
   language: Language,
 ): FileFinding[] {
-  const describe = ({ field, reason, detail = '' }: Problem): Wording => {
+  const describe = ({ field, reason, detail = '' }: LessonProblem): Wording => {
     const message =
       typeof reason === 'string'
         ? translate('lessonEditor', language)(`problem.${reason}`, {

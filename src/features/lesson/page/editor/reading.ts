@@ -1,10 +1,10 @@
-import type { Problem } from '../../logic/format/problems.ts';
+import type { LessonProblem } from '../../logic/format/problems.ts';
 import type { Lesson, LessonText } from '../../logic/lesson.ts';
 import { readLesson } from '../../logic/read.ts';
 import { readTranslation } from '../../logic/translate.ts';
 import type { FileName, LessonFiles } from './drafts.ts';
 
-export interface FileProblem extends Problem {
+export interface FileProblem extends LessonProblem {
   readonly file: FileName;
 }
 
@@ -15,7 +15,8 @@ export interface Reading {
   readonly problems: readonly FileProblem[];
 }
 
-const inFile = (file: FileName, problems: readonly Problem[]) => problems.map((problem) => ({ ...problem, file }));
+const inFile = (file: FileName, problems: readonly LessonProblem[]) =>
+  problems.map((problem) => ({ ...problem, file }));
 
 /** Reads a lesson, and then its translation, which can only be checked against a valid original. */
 export function readFiles({ source, translation }: LessonFiles): Reading {

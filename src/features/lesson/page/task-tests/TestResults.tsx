@@ -13,7 +13,7 @@ import { FilledText } from '../guide/text.ts';
 import { explain } from './explain.ts';
 
 /** `tone` is undefined while the test is still playing. */
-function Verdict({ tone }: { readonly tone: 'ok' | 'bad' | undefined }) {
+function TestVerdict({ tone }: { readonly tone: 'ok' | 'bad' | undefined }) {
   const { t } = useTexts('goal');
   if (tone === 'bad') return <CircleX role="img" aria-label={t('states.failed')} />;
   if (tone === 'ok') return <CircleCheck role="img" aria-label={t('states.met')} />;
@@ -97,7 +97,7 @@ export function TestResults({ player, watched, playedUs }: ResultsProps) {
             >
               {t(`result.${side}`)}
             </Button>
-            <Verdict tone={tone} />
+            <TestVerdict tone={tone} />
             {outcomeOf(run, measured)}
           </li>
         );

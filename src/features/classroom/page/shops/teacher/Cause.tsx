@@ -7,13 +7,13 @@ import { Happening } from '../parts.tsx';
 /** A node that is dropped this far from its place loses power, in pixels. */
 const UNPLUG_DISTANCE = 60;
 
-interface CauseProps {
+interface RoundCauseProps {
   readonly shops: ShopsView;
   readonly onFail: (node?: string) => void;
 }
 
 /** Where the teacher causes the failure. Afterward it says what is happening. */
-export function Cause({ shops, onFail }: CauseProps) {
+export function RoundCause({ shops, onFail }: RoundCauseProps) {
   const { t } = useTexts('shops');
   const { round, phase, moment } = shops;
   const canFail = phase === 'prepare';

@@ -9,7 +9,7 @@ import { PodLegend } from '../Placement.tsx';
 import { pairOf, rewound } from '../status.ts';
 import { useSteps } from '../steps.ts';
 import { useHistory } from '../useHistory.ts';
-import { Cause } from './Cause.tsx';
+import { RoundCause } from './Cause.tsx';
 import { Comparison } from './Comparison.tsx';
 import { Header } from './Header.tsx';
 import { Rewind } from './Rewind.tsx';
@@ -43,7 +43,7 @@ export function TeacherPage({ shops: live, code }: { readonly shops: ShopsView; 
         showsCode={showsCode}
         onToggleCode={() => setShowsCode(!showsCode)}
       />
-      {hasShops && !pair && <Cause shops={shops} onFail={(node) => send('fail', { node })} />}
+      {hasShops && !pair && <RoundCause shops={shops} onFail={(node) => send('fail', { node })} />}
       <div className="shops-teacher__body">
         {hasShops && !pair && <ShopWall shops={shops} selected={selected} onSelect={toggle} />}
         {hasShops && pair && <Comparison shops={shops} history={history} pair={pair} onChange={setPair} />}
