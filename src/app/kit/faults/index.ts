@@ -6,7 +6,7 @@ import type { Fault, FaultAction, FaultSubject } from './fault.ts';
 import { cloudFaults, powerFaults, resourceFaults } from './machines.ts';
 import { networkFaults } from './network.ts';
 import { containerFaults, processFaults } from './processes.ts';
-import { allFaultSubjects, faultSubjectAt } from './breakable.ts';
+import { allFaultSubjects, faultSubjectAt } from './fault-subjects.ts';
 
 export type { FaultAction } from './fault.ts';
 

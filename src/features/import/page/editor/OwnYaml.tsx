@@ -9,7 +9,7 @@ import { type ImportFile, isRendered } from '../../logic/types.ts';
 import { findEntry } from '../../logic/user-files/outline.ts';
 import { yamlPanel } from '../open.ts';
 import { type PlacedFinding, useVerdict } from '../verdict/useVerdict.ts';
-import { YamlVerdict } from '../verdict/Verdict.tsx';
+import { YamlVerdict } from '../verdict/YamlVerdict.tsx';
 import { FileEditor, type LineMark } from './FileEditor.tsx';
 import { isBlank, isShowable, outlineOfAll, ownFiles } from './files.ts';
 import { FilesMenu } from './FilesMenu.tsx';

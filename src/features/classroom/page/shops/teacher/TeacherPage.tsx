@@ -9,7 +9,7 @@ import { PodLegend } from '../Placement.tsx';
 import { pairOf, rewound } from '../status.ts';
 import { useSteps } from '../steps.ts';
 import { useHistory } from '../useHistory.ts';
-import { RoundCause } from './Cause.tsx';
+import { RoundCause } from './RoundCause.tsx';
 import { Comparison } from './Comparison.tsx';
 import { Header } from './Header.tsx';
 import { Rewind } from './Rewind.tsx';
