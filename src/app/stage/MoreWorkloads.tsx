@@ -1,5 +1,5 @@
 import { useTexts } from '../i18n/index.ts';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
+import { useAppStore } from '../state/index.ts';
 
 /** Counts the workloads that a list has no room for, and opens the App view, which has them all. */
 export function MoreWorkloads({ count, isBrief = false }: { readonly count: number; readonly isBrief?: boolean }) {

@@ -1,6 +1,6 @@
+import { useAppStore } from '../state/index.ts';
 import { NumbersContext, useNumbers } from './steps/numbers.ts';
 import { useMemo, useState, type ReactNode } from 'react';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { actingIn, MarkedContext } from './steps/marked.ts';
 import { useStageValue } from '../kit/steps/useShownAction.ts';
 import { AttachmentsContext, useAttachments } from './attachments/useAttachments.ts';

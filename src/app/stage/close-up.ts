@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import { resourceOfKind } from '../../protocol/teaching/stage-names.ts';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { useConcealed } from '../state/index.ts';
+import { useAppStore, useConcealed } from '../state/index.ts';
 
 const RUNNING = /^(pods|services|users)$/;
 /** Names that the nodes can show by themselves. A node isn't one, because its heartbeats are in the control plane. */

@@ -4,8 +4,7 @@ import type { ObjectRecord } from '../../protocol/index.ts';
 import { resourceOfKind } from '../../protocol/teaching/stage-names.ts';
 import { nodeNameOf } from '../../read-cluster/pods.ts';
 import { isRelated } from '../kit/attachments/related.ts';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { refersTo, type PlaybackState, type World } from '../state/index.ts';
+import { type PlaybackState, refersTo, useAppStore, type World } from '../state/index.ts';
 import { useThrottled } from '../ui/index.ts';
 
 /** Limits on what is examined, so that the cost doesn't grow with the cluster. */

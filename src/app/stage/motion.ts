@@ -1,7 +1,6 @@
 import { spring, supportsLinearEasing } from 'framer-motion';
 import { useLayoutEffect, useRef, type RefObject } from 'react';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { isPast, isStill } from '../state/index.ts';
+import { isPast, isStill, useAppStore } from '../state/index.ts';
 
 /**
  * The stage's animations: keyframes, the seconds until they seem to be over, and a spring's bounce from 0 to 1. Each ends

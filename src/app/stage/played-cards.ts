@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { store } from '../state/index.ts';
+import { store, useAppStore } from '../state/index.ts';
 import type { PlayedCards } from './layout/played.ts';
 
 interface Played {

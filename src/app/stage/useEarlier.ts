@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../protocol/index.ts';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
+import { useAppStore } from '../state/index.ts';
 import { earlierVersion } from '../state/queries/earlier.ts';
 
 /** An object as it was before the events that a lesson's step explains, if they changed it. */

@@ -1,8 +1,7 @@
 import { useReactFlow, type OnMove, type ReactFlowProps, type Viewport as FlowViewport } from '@xyflow/react';
 import { useCallback, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { isStill, type World } from '../state/index.ts';
+import { isStill, useAppStore, type World } from '../state/index.ts';
 import { bottomOf, clamp, type Rect } from '../kit/look/geometry.ts';
 import type { Layout } from './layout/layout.ts';
 import { TOP_MARGIN, type Viewport } from '../kit/look/viewport.ts';

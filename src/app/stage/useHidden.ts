@@ -2,8 +2,7 @@ import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { hiddenComponents } from '../../protocol/teaching/stage-names.ts';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { refersTo } from '../state/index.ts';
+import { refersTo, useAppStore } from '../state/index.ts';
 
 /** Returns whether the guide's step hides an actor. The layout keeps its place, so nothing moves when it appears. */
 export function useHidden(): (actor: string) => boolean {

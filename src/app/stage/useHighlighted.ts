@@ -1,8 +1,7 @@
 import type { Node } from '@xyflow/react';
 import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { refersTo } from '../state/index.ts';
+import { refersTo, useAppStore } from '../state/index.ts';
 import { InvolvedContext } from './involved.ts';
 import { useHidden } from './useHidden.ts';
 

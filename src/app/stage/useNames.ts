@@ -1,8 +1,7 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { splitObjectKey } from '../../read-cluster/objects.ts';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import type { World } from '../state/index.ts';
+import { useAppStore, type World } from '../state/index.ts';
 import { fitsIn } from './layout/names.ts';
 import { textWidth } from '../kit/look/text-width.ts';
 import { workloadLabel } from '../kit/names/pod-names.ts';

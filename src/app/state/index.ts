@@ -26,6 +26,7 @@ export { SCRIPTED, toView } from './navigation/navigation.ts';
 export { store, navigate, isStill, mayChange, createAppStore, currentNamespace, namespaceFlag } from './page.ts';
 export { pageState, raisePane, setPage, type DialogName, type PageState, type Pane } from './navigation/page-state.ts';
 export { listedPods } from './world/outward-record.ts';
+export { AppStoreContext, useAppStore } from './hooks/use-app-store.ts';
 export { useConcealed } from './hooks/use-concealed.ts';
 export { useLocked, useMayChange } from './hooks/use-locked.ts';
 export { keep, kept } from './storage/local-storage.ts';

@@ -2,8 +2,7 @@ import { Database, FileCog, Package, Tags, Webhook } from 'lucide-react';
 import { useStore } from 'zustand';
 import { usesKubeadm } from '../../protocol/index.ts';
 import { useTexts } from '../i18n/index.ts';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { isOwnConfig, type World } from '../state/index.ts';
+import { isOwnConfig, useAppStore, type World } from '../state/index.ts';
 import { Button } from '../ui/index.ts';
 import { isHelmRevision } from '../state/navigation/stage-view.ts';
 

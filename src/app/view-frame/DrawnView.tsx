@@ -1,5 +1,4 @@
 import { useMemo, useRef, useState } from 'react';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { pointerHandlers } from '../kit/gestures/pointer-handlers.ts';
 import { StageMenu } from '../kit/gestures/StageMenu.tsx';
 import { useContextMenu } from '../kit/gestures/useContextMenu.ts';
@@ -8,6 +7,7 @@ import { leastZoom, naturalScale, viewportOf } from '../kit/look/viewport.ts';
 import { useStageSize } from '../kit/look/useStageSize.ts';
 import { ColorsContext, useAssignedColors } from '../kit/look/workload-colors.ts';
 import { useIsLoading } from '../state/hooks/use-loading.ts';
+import { useAppStore } from '../state/index.ts';
 import { createMeasure } from '../views/drawing/measure.ts';
 import { drawnViews } from '../views/registry.ts';
 import { STRIP_HEIGHT, useHasTraffic, UsersStrip } from './UsersStrip.tsx';

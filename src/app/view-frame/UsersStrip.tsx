@@ -1,10 +1,9 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
 import { targetAttribute } from '../kit/gestures/targets.ts';
 import { useLoadControl } from '../stage/traffic/LoadSlider.tsx';
 import { UsersBar } from '../stage/traffic/UsersNode.tsx';
-import { hasLesson } from '../state/index.ts';
+import { hasLesson, useAppStore } from '../state/index.ts';
 import { streamsIn } from '../state/queries/traffic.ts';
 
 const [BAR_HEIGHT, MARGIN] = [32, 6];

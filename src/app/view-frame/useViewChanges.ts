@@ -1,6 +1,5 @@
 import { useEffect, type RefObject } from 'react';
-import { useAppStore } from '../state/hooks/use-app-store.ts';
-import { isStill } from '../state/index.ts';
+import { isStill, useAppStore } from '../state/index.ts';
 import { lazyModule } from '../ui/lazy.tsx';
 import { podPlaces } from './pod-places.ts';
 

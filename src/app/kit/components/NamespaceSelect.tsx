@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { chooseNamespace } from '../../state/world/choose-namespace.ts';
 import { Select } from '../../ui/index.ts';
 import { useNamespaceOptions } from './use-namespace-options.ts';

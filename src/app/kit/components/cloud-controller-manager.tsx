@@ -1,10 +1,9 @@
 import { useCallback } from 'react';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { viewUs, type PlaybackState } from '../../state/index.ts';
+import { type PlaybackState, useAppStore, viewUs } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import type { ComponentDescriptor, NowProps } from './descriptor.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 
 const DECISIONS = ['node-initialized', 'node-deleted', 'load-balancer-ensured', 'load-balancer-failed'] as const;
 /** How long a failure and any other decision are shown, in virtual time. A failed call is repeated. */

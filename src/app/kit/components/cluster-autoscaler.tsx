@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { inspectionOf } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../state/index.ts';
 import type { NowProps, ComponentDescriptor } from './descriptor.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
 /** Says that machines are coming, or that the cloud refused. It counts them one scan late, so no number is shown. */

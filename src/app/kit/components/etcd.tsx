@@ -1,9 +1,8 @@
 import { type ActorRecord, inspectionOf } from '../../../protocol/index.ts';
-import type { PlaybackState } from '../../state/index.ts';
+import { type PlaybackState, useAppStore } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import type { ComponentDescriptor } from './descriptor.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 
 /** Throttles the revision to ten updates per second, which is as fast as anyone can read. */
 const RUNNING_MS = 100;

@@ -1,8 +1,7 @@
 import { useMemo } from 'react';
 import { hasPower, isPoweredOff } from '../../../read-cluster/nodes.ts';
-import type { Store } from '../../state/index.ts';
+import { type Store, useAppStore } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 
 /** The next step in setting up a cluster on bare machines. */
 export interface BareStep {

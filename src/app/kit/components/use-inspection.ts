@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { inspectionOf, type Inspections } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 
 /** A process's internal state at the displayed time. Undefined if it has none or isn't one of `components`. */
 export const useInspection = <Component extends keyof Inspections>(

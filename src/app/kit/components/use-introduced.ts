@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
+import { useAppStore } from '../../state/index.ts';
 import { components, componentsAt } from './index.ts';
 import type { ComponentDescriptor } from './descriptor.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 
 /** The components that the legend introduces: the API server, the rest of the control plane, then node daemons. */
 export function useIntroduced(): readonly ComponentDescriptor[] {

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../state/index.ts';
 import { canFilter } from '../../state/world/choose-namespace.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 
 /** The namespace filter's value and its options, with a student's own first. There are none if there is no choice. */
 export function useNamespaceOptions() {

@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import type { ActorRecord } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import type { Marks } from '../../state/index.ts';
+import { type Marks, useAppStore } from '../../state/index.ts';
 
 /** A process exits within this time of losing its Lease. */
 const EXIT_US = 1_000_000;

@@ -2,8 +2,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { useStore } from 'zustand';
 import type { ActorRecord } from '../../../protocol/index.ts';
 import { hasPower } from '../../../read-cluster/nodes.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { viewUs, type Store } from '../../state/index.ts';
+import { type Store, useAppStore, viewUs } from '../../state/index.ts';
 
 /** A process that was stopped on purpose, and the virtual time of that. */
 export interface StoppedProcess extends Pick<ActorRecord, 'id' | 'component' | 'machine'> {

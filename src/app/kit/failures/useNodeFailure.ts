@@ -1,7 +1,6 @@
-import { type World, viewUs, type Store, type PlaybackState } from '../../state/index.ts';
+import { type PlaybackState, type Store, useAppStore, viewUs, type World } from '../../state/index.ts';
 import type { Source } from '../../ui/useThrottled.ts';
 import { useMemo } from 'react';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { controllerTiming } from '../../../read-cluster/timings.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { nodeFailureOf, type NodeFailure } from '../../../read-cluster/node-failure.ts';

@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { viewUs, type PlaybackState, type Store, type World } from '../../state/index.ts';
+import { type PlaybackState, type Store, useAppStore, viewUs, type World } from '../../state/index.ts';
 import { controllerTiming } from '../../../read-cluster/timings.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { isOfCloud, outagesOf, type Elections, type Outage } from '../../../read-cluster/outage.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, type PointerEvent } from 'react';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 
 interface HoverHandlers {
   readonly onPointerEnter: (event: PointerEvent) => void;

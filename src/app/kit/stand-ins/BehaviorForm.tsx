@@ -2,8 +2,7 @@ import { type FormEvent, useState } from 'react';
 import type { Behavior, BehaviorCall } from '../../../protocol/behaviors/behavior.ts';
 import { MAX_CALLS } from '../../../protocol/behaviors/stand-in.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { wordsOf } from '../../state/commands/command-words.ts';
-import { store } from '../../state/index.ts';
+import { store, wordsOf } from '../../state/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { type Draft, draftOf, type Field, FIELDS, readDraft } from './behavior-draft.ts';
 

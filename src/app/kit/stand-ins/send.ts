@@ -1,6 +1,5 @@
 import type { StandInCommand } from '../../../protocol/commands/commands.ts';
-import { wordsOf } from '../../state/commands/command-words.ts';
-import { store } from '../../state/index.ts';
+import { store, wordsOf } from '../../state/index.ts';
 
 /** Runs the command. `button` is about to disappear, so the focus moves to the panel around it. */
 export function sendStandIn(fields: Omit<StandInCommand, 'type'>, button?: HTMLElement): void {

@@ -1,8 +1,7 @@
 import { useStore } from 'zustand';
 import type { ActionRecord } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { actionsOf, leadingAction } from '../../state/queries/actions.ts';
-import type { Store } from '../../state/index.ts';
+import { type Store, useAppStore } from '../../state/index.ts';
 
 /** What an action leaves on the stage. A lesson's step or a slide asks for them by these names. */
 export type Remains = 'steps' | 'traces';

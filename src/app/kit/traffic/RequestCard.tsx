@@ -1,8 +1,7 @@
 import { Popover } from 'radix-ui';
 import { type RefObject, useMemo } from 'react';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { formatSpan, formatVirtual, useTexts } from '../../i18n/index.ts';
-import { viewUs } from '../../state/index.ts';
+import { useAppStore, viewUs } from '../../state/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import type { Mark } from './request-outcomes.ts';
 import { podAt, sentencesOf, toldOf } from './request-story.ts';

@@ -1,7 +1,6 @@
 import { useCallback, useMemo } from 'react';
 import type { ObjectRecord, TrafficStreamInspection } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import type { World } from '../../state/index.ts';
+import { useAppStore, type World } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { balancerAddress, endpointsOf } from '../../../read-cluster/endpoints.ts';
 

@@ -1,9 +1,8 @@
 import { useStore } from 'zustand';
 import type { CloudCallInspection, CloudInspection } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useInspection } from '../../kit/components/use-inspection.ts';
-import { viewUs } from '../../state/index.ts';
+import { useAppStore, viewUs } from '../../state/index.ts';
 import { isTaught, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { pathOf } from '../components/WiresNode.tsx';

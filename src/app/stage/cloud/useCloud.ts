@@ -1,7 +1,6 @@
 import { useContext } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { useConcealed } from '../../state/index.ts';
+import { useAppStore, useConcealed } from '../../state/index.ts';
 import { LayersContext } from '../layers/layers.ts';
 import { CLOUD } from './needed.ts';
 

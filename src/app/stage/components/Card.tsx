@@ -2,7 +2,7 @@ import { Cloud, Cog, Compass, Database, RefreshCw, Scaling, type LucideIcon } fr
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { useIsMarked } from '../steps/marked.ts';
 import { LEAST_NUMBER_WIDTH, NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../steps/StepNumbers.tsx';
 import { classNames } from '../../ui/class-names.ts';

@@ -1,7 +1,7 @@
 import { Database } from 'lucide-react';
 import { useCallback } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { phraseWidth } from '../decisions/body.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';

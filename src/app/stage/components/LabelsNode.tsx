@@ -1,9 +1,8 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { store } from '../../state/index.ts';
+import { store, useAppStore } from '../../state/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { ActionLayer } from '../steps/ActionLayer.tsx';
 import { NodeLabel } from '../decisions/NodeLabel.tsx';

@@ -2,7 +2,7 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { NAME_INSET } from '../layout/node-card.ts';
 import { MONO_WIDTH } from '../../kit/look/text-width.ts';

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { isExternalEtcd, type ApiServer } from '../layout/control-plane.ts';
 import type { Layout } from '../layout/layout.ts';
 import { pathOf } from './WiresNode.tsx';

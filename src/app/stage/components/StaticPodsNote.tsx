@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { useConcealed } from '../../state/index.ts';
+import { useAppStore, useConcealed } from '../../state/index.ts';
 import { phraseWidth } from '../decisions/body.tsx';
 
 interface StaticPodsNoteProps {

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { LATEST_VERSION } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useKubernetesVersion } from '../../state/hooks/use-kubernetes-version.ts';
 

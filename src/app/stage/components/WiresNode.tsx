@@ -3,7 +3,7 @@ import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
 import type { LinkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { actorOf, parseCardId } from '../layout/control-plane.ts';
 import type { Point } from '../../kit/look/geometry.ts';

@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import type { ActorState } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { isHighlighted } from '../../state/index.ts';
+import { isHighlighted, useAppStore } from '../../state/index.ts';
 
 /** `absent` means that it isn't installed yet, as on bare machines. */
 export type ShownState = ActorState | 'absent';

@@ -1,8 +1,7 @@
 import { useStore } from 'zustand';
 import type { MarkRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { fillIn, messagesOf, useLanguage, useTexts, type Language } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import type { World } from '../../state/index.ts';
+import { useAppStore, type World } from '../../state/index.ts';
 import { imageText } from '../desired-state/ImageField.tsx';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
 import { Heartbeats, TRACE_LINE } from '../heartbeats/Heartbeats.tsx';

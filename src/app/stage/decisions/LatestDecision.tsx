@@ -1,7 +1,7 @@
 import { useContext, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { useIsMarked } from '../steps/marked.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useWaiting } from '../large-cluster/useWaiting.ts';

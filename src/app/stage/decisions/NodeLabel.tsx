@@ -2,7 +2,7 @@ import { useContext } from 'react';
 import { useStore } from 'zustand';
 import { parseReason } from '../../../read-cluster/scheduler-message.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import type { Rect } from '../../kit/look/geometry.ts';
 import { NODE_ROW, nodeRegions, type CardShape } from '../layout/node-card.ts';

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { Size } from '../../kit/look/geometry.ts';
 import { textWidth } from '../../kit/look/text-width.ts';
+import { useAppStore } from '../../state/index.ts';
 
 /** The part of a component's card under its name. */
 export interface BodyProps extends Size {

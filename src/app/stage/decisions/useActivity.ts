@@ -1,9 +1,8 @@
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import { startOf, type MarkRecord } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { isJustImported } from '../../state/queries/actions.ts';
-import { currentNamespace, viewUs, type PlaybackState, type Store } from '../../state/index.ts';
+import { currentNamespace, type PlaybackState, type Store, useAppStore, viewUs } from '../../state/index.ts';
 import { isOthers } from '../../state/queries/classmates.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { currentAction, isTaught, shownAction, useStageValue } from '../../kit/steps/useShownAction.ts';

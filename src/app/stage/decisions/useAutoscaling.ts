@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import type { AutoscalerReading, MarkRecord } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import type { ListedWorkload } from '../desired-state/workloads.ts';
 import { useGravest } from '../../kit/failures/useOutage.ts';

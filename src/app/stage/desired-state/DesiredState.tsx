@@ -1,8 +1,7 @@
 import { memo, useContext, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { refersTo } from '../../state/index.ts';
+import { refersTo, useAppStore } from '../../state/index.ts';
 import { AttachmentsContext, type Attachments } from '../attachments/useAttachments.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { LayersContext } from '../layers/layers.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { Icon } from '../../ui/index.ts';
 import { runScale } from '../../kit/changes/scale.ts';
 import { openMenuFrom } from '../../kit/gestures/useContextMenu.ts';

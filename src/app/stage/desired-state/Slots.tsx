@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { targetAttribute } from '../../kit/gestures/targets.ts';
 import { useMotion, type Motion } from '../motion.ts';

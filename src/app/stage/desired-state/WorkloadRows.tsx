@@ -1,6 +1,5 @@
 import { memo, useContext, type ReactNode } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { AttachmentRow } from '../attachments/AttachmentRow.tsx';
 import type { AttachmentLine } from '../attachments/useAttachments.ts';
 import { classNames } from '../../ui/class-names.ts';
@@ -12,7 +11,7 @@ import { textWidth } from '../../kit/look/text-width.ts';
 import { useHover } from '../../kit/gestures/useHover.ts';
 import { NamesContext } from '../useNames.ts';
 import { colorFor, workloadStyle } from '../../kit/look/workload-colors.ts';
-import { useMayChange } from '../../state/index.ts';
+import { useAppStore, useMayChange } from '../../state/index.ts';
 import type { Detail } from './arrange.ts';
 import { ImageField, imageText } from './ImageField.tsx';
 import { ScaleButtons } from './ScaleButtons.tsx';

@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import type { PlaybackState } from '../../state/index.ts';
+import { type PlaybackState, useAppStore } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { redrawMs } from '../../kit/look/crowd.ts';
 import { listedWorkloads, type ListedWorkload } from './workloads.ts';

@@ -1,8 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { SECOND_US } from '../../../protocol/time.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { viewUs } from '../../state/index.ts';
+import { useAppStore, viewUs } from '../../state/index.ts';
 
 /** The time until Kubernetes acts next, on a bar that fills. It updates the DOM directly, because it can change in every frame. */
 export function Countdown({ fromUs, untilUs }: { readonly fromUs: number; readonly untilUs: number }) {

@@ -3,10 +3,9 @@ import { memo, type PointerEvent } from 'react';
 import { useStore } from 'zustand';
 import { podCodes } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { viewUsEvery } from '../../state/index.ts';
+import { useAppStore, viewUsEvery } from '../../state/index.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import { targetAttribute } from '../../kit/gestures/targets.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { Ground } from './scene.ts';
 import type { LargeClusterView, LargeClusterViewStore } from './view.ts';
 

@@ -2,10 +2,10 @@ import { useReactFlow } from '@xyflow/react';
 import { useStore } from 'zustand';
 import { nodeBits } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../state/index.ts';
 import { isLostState, moodOf, toneOfMood } from '../../state/large-cluster/node-mood.ts';
 import { Glyph } from '../../ui/index.ts';
 import { toneOfCode } from './colours.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import type { Ground } from './scene.ts';
 import type { LargeClusterViewStore, Spot } from './view.ts';
 

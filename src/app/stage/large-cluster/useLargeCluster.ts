@@ -10,10 +10,10 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import { useAppStore } from '../../state/index.ts';
 import type { NodeGrid } from '../layout/node-grid.ts';
 import { targetAt } from '../../kit/gestures/targets.ts';
 import type { TakeNodes } from '../interactions/useDraggedNodes.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { attended, cellNodes, zoneNodes } from './graph-nodes.ts';
 import { moveInGrid } from './keys.ts';
 import { Ground } from './scene.ts';

@@ -1,8 +1,8 @@
 import { Layers } from 'lucide-react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useNamespaceOptions } from '../../kit/components/use-namespace-options.ts';
+import { useAppStore } from '../../state/index.ts';
 import { chooseNamespace } from '../../state/world/choose-namespace.ts';
 import { Button, Menu, type MenuItem } from '../../ui/index.ts';
 import { layerNames } from './layers.ts';

@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { useConcealed, type PlaybackState } from '../../state/index.ts';
+import { type PlaybackState, useAppStore, useConcealed } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { momentOf } from '../desired-state/useWorkloads.ts';
 import { listedWorkloads } from '../desired-state/workloads.ts';

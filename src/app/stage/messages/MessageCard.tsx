@@ -2,12 +2,10 @@ import { useEffect, useRef, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import type { MarkRecord, SpanRecord } from '../../../protocol/index.ts';
 import { formatSpan, useLanguage, useTexts, whyText } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import type { FieldChange } from '../../state/index.ts';
+import { type FieldChange, useAppStore, useLocked } from '../../state/index.ts';
 import { rewindsToDrop } from '../../state/time/playback.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
-import { useLocked } from '../../state/index.ts';
 import type { MarkerPicker, Caught } from './MarkerPicker.ts';
 import { useMessageStory } from './useMessageStory.ts';
 

@@ -1,8 +1,8 @@
 import { useStoreApi } from '@xyflow/react';
 import { useContext, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { useAppStore } from '../../state/index.ts';
 import { placeOf, Routes } from '../layout/route.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { messageColours } from '../../kit/components/message-symbols.tsx';
 import { everyFrame } from '../../ui/frames.ts';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';

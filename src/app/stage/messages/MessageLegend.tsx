@@ -2,8 +2,7 @@ import { useEffect, useState, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import type { MessageKind } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { viewUs } from '../../state/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore, viewUs } from '../../state/index.ts';
 import { messageKinds, MessageShape } from '../../kit/components/message-symbols.tsx';
 
 const COUNT_EVERY_MS = 500;

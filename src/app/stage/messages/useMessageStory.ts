@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Change, MessageRecord, SpanRecord } from '../../../protocol/index.ts';
-import { fieldChanges, type FieldChange } from '../../state/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { type FieldChange, fieldChanges, useAppStore } from '../../state/index.ts';
 
 /** How far before and after a message to search for the related change. */
 const NEAR_US = 5_000_000;

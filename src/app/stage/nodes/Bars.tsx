@@ -5,7 +5,7 @@ import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { hasFinished, requestsOf } from '../../../read-cluster/pods.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { gpusOf } from '../../kit/attachments/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { VerdictsContext, type Verdicts } from '../decisions/useVerdicts.ts';
 import { LayersContext } from '../layers/layers.ts';

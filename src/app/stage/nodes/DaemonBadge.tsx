@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { componentOf, wordsOf } from '../../kit/components/index.ts';
 import { targetAttribute } from '../../kit/gestures/targets.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { useIsMarked } from '../steps/marked.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useKubeletText } from '../decisions/useKubeletText.ts';

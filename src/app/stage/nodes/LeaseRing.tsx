@@ -2,9 +2,8 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { parseTime } from '../../../protocol/time.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { viewUs } from '../../state/index.ts';
+import { useAppStore, viewUs } from '../../state/index.ts';
 import { controllerTiming } from '../../../read-cluster/timings.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { leaseAge, type LeaseAge } from './lease-age.ts';
 
 /** The ring and its number are updated together, once per virtual second. */

@@ -2,7 +2,7 @@ import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { explain } from '../../kit/gestures/actions.ts';
 import { InvolvedContext } from '../involved.ts';

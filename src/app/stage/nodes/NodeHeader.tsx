@@ -5,7 +5,7 @@ import type { NodeHealth } from '../../../read-cluster/nodes.ts';
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { Glyph } from '../../ui/index.ts';
 import { NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../steps/StepNumbers.tsx';
 import { classNames } from '../../ui/class-names.ts';

@@ -2,7 +2,7 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
 import type { Size } from '../../kit/look/geometry.ts';
 import { PodField } from './PodField.tsx';

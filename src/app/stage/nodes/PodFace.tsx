@@ -8,8 +8,7 @@ import { type PodStatus, podStatusOf } from '../../../read-cluster/pod-status.ts
 import { isStaticPod } from '../../../read-cluster/pods.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import type { PodMark } from '../../kit/attachments/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { viewUs } from '../../state/index.ts';
+import { useAppStore, viewUs } from '../../state/index.ts';
 import { Sign } from '../../ui/index.ts';
 import { PodMarkBadge } from '../attachments/PodMarkBadge.tsx';
 import { DEFAULT_TOLERATION_US, tolerationOf } from '../../../read-cluster/node-failure.ts';

@@ -1,8 +1,7 @@
 import { memo, useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { listedPods, useConcealed } from '../../state/index.ts';
+import { listedPods, useAppStore, useConcealed } from '../../state/index.ts';
 import { AttachmentsContext } from '../attachments/useAttachments.ts';
 import { MorePods, useVisibleSlots } from './MorePods.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';

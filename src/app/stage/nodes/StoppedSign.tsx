@@ -2,9 +2,8 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { useLanguage, whyText } from '../../i18n/index.ts';
-import { viewUs, type PlaybackState } from '../../state/index.ts';
+import { type PlaybackState, useAppStore, viewUs } from '../../state/index.ts';
 
 /** How long the sign stays after a packet is blocked, in virtual time. */
 const SHOWN_US = 5_000_000;

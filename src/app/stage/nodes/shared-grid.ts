@@ -2,8 +2,7 @@ import { createContext, useContext, useEffect, useLayoutEffect, useMemo, useStat
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { ActionRecord } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { listedPods } from '../../state/index.ts';
+import { listedPods, useAppStore } from '../../state/index.ts';
 import { currentAction, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { LayersContext } from '../layers/layers.ts';
 import type { Layout } from '../layout/layout.ts';

@@ -1,7 +1,6 @@
 import { useContext, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { isPast } from '../../state/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { isPast, useAppStore } from '../../state/index.ts';
 import { SharedGridContext } from './shared-grid.ts';
 import { closeGaps, occupy, settle, vacant, type Occupancy } from './slots.ts';
 

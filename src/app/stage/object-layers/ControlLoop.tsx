@@ -2,7 +2,7 @@ import { Eye, Hourglass, Scale, Wrench } from 'lucide-react';
 import { useContext, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { bottomOf, styleOf } from '../../kit/look/geometry.ts';
 import { ColorsContext, cssHue, versionOf } from '../../kit/look/workload-colors.ts';

@@ -6,10 +6,10 @@ import { requirementsOf, selectorOf } from '../../../read-cluster/selectors.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { bottomOf, clamp, rightOf, splitColumns, styleOf } from '../../kit/look/geometry.ts';
 import { ColorsContext, cssHue, versionOf } from '../../kit/look/workload-colors.ts';
+import { useAppStore } from '../../state/index.ts';
 import { countedSince, selectedPods } from './facts.ts';
 import { ObjectCard, PodLink, type LayerProps } from './parts.tsx';
 import { shortKey } from './read-labels.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 
 /** In pixels. A card that is narrower than `WHOLE_KEYS` shortens the keys of its labels. */
 const [WIDEST, WHOLE_KEYS] = [540, 420];

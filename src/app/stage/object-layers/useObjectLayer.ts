@@ -1,8 +1,7 @@
 import { createContext, useContext, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { useConcealed, viewUs, type PlaybackState } from '../../state/index.ts';
+import { type PlaybackState, useAppStore, useConcealed, viewUs } from '../../state/index.ts';
 import { type Selector, selectorOf } from '../../../read-cluster/selectors.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { momentOf } from '../desired-state/useWorkloads.ts';

@@ -1,7 +1,6 @@
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import type { Store } from '../../state/index.ts';
+import { type Store, useAppStore } from '../../state/index.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import { bottomOf, clamp, type Point } from '../../kit/look/geometry.ts';
 import type { Routes } from '../layout/route.ts';

@@ -2,8 +2,7 @@
 import { createContext, useMemo } from 'react';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { useLanguage } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import type { World } from '../../state/index.ts';
+import { useAppStore, type World } from '../../state/index.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
 import { doneSteps, isBlocked, isRepeating, type ListedStep } from '../../kit/steps/steps.ts';

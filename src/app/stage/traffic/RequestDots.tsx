@@ -1,6 +1,5 @@
 import { useContext, useEffect, useRef } from 'react';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { isStill } from '../../state/index.ts';
+import { isStill, useAppStore } from '../../state/index.ts';
 import { routeThrough } from '../layout/route.ts';
 import { ColorsContext, cssHue } from '../../kit/look/workload-colors.ts';
 import type { RequestPath } from './request-paths.ts';

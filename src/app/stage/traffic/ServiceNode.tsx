@@ -4,7 +4,7 @@ import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { LayersContext } from '../layers/layers.ts';

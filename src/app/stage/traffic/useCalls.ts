@@ -2,9 +2,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../state/queries/calls.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { viewUs, type Store } from '../../state/index.ts';
-import { useConcealed } from '../../state/hooks/use-concealed.ts';
+import { type Store, useAppStore, useConcealed, viewUs } from '../../state/index.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { failingShare, RECENT_US } from '../../kit/traffic/request-outcomes.ts';
 

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { endpointsOf, isUnready } from '../../../read-cluster/endpoints.ts';
+import { useAppStore } from '../../state/index.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
 
 /** How many endpoints a Service has, how many are ready or ought to be, and how many ready ones can't respond. */

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { TrafficStreamInspection } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { streamsIn } from '../../state/queries/traffic.ts';
 
 /** The users' streams that the namespace filter shows, with their latest counts. */

@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import type { TallyRecord } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { viewUs, viewUsEvery } from '../../state/index.ts';
+import { useAppStore, viewUs, viewUsEvery } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 
 const everySecond = viewUsEvery(1_000_000);

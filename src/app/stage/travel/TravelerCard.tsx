@@ -1,8 +1,8 @@
 import { m, useIsPresent } from 'framer-motion';
 import { Box, Trash2 } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { nameOf } from '../../kit/steps/names.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { colorFor, cssHue } from '../../kit/look/workload-colors.ts';
 import type { Face } from './face.ts';

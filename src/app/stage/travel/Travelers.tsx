@@ -2,8 +2,7 @@ import { AnimatePresence, domAnimation, LazyMotion, m, useIsPresent } from 'fram
 import { useMemo } from 'react';
 import { legAt } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import type { Store } from '../../state/index.ts';
+import { type Store, useAppStore } from '../../state/index.ts';
 import { useStageValue } from '../../kit/steps/useShownAction.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import { bottomOf, type Point, type Rect } from '../../kit/look/geometry.ts';

@@ -3,12 +3,11 @@ import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
-import { viewUs, type Store } from '../../state/index.ts';
+import { type Store, useAppStore, viewUs } from '../../state/index.ts';
 import { stepOf } from '../../kit/steps/names.ts';
 import { shownAction, tracedAction, useStageValue } from '../../kit/steps/useShownAction.ts';
 import { isCrowded } from '../../kit/look/crowd.ts';
 import { shownTrips, travelUs } from '../../kit/steps/travelers.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { podsDeletedIn } from '../../state/queries/earlier.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 

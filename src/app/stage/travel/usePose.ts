@@ -2,7 +2,7 @@ import { useReactFlow } from '@xyflow/react';
 import { useIsPresent, useMotionValue } from 'framer-motion';
 import { useLayoutEffect, useRef } from 'react';
 import { carriesPod, legAt } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { pathOf } from '../components/WiresNode.tsx';
 import type { Point } from '../../kit/look/geometry.ts';
 import type { Lane } from './paths.ts';

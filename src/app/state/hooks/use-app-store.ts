@@ -1,5 +1,6 @@
 import { createContext, useContext } from 'react';
-import { store, type Store } from '../index.ts';
+import { store } from '../page.ts';
+import type { Store } from '../store.ts';
 
 /** The store that a stage reads. Two stages that compare branches each have their own. Defaults to the page's store. */
 export const AppStoreContext = createContext<Store | null>(null);

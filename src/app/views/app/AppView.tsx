@@ -1,12 +1,11 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { editBehavior } from '../../kit/stand-ins/edit-behavior.ts';
 import { kubectl, strikeAll } from '../../kit/gestures/actions.ts';
 import { runScale } from '../../kit/changes/scale.ts';
 import { replicasIn } from '../../../read-cluster/zone-replicas.ts';
-import { namespaceFlag, useLocked, type Store } from '../../state/index.ts';
+import { namespaceFlag, type Store, useAppStore, useLocked } from '../../state/index.ts';
 import { Button, Menu } from '../../ui/index.ts';
 import { Controls, EmptyNamespace, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';

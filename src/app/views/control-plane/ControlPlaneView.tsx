@@ -1,9 +1,8 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts, type Translate } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { fault, kubectl } from '../../kit/gestures/actions.ts';
-import { currentNamespace, navigate, useLocked, type World } from '../../state/index.ts';
+import { currentNamespace, navigate, useAppStore, useLocked, type World } from '../../state/index.ts';
 import { Button, Menu, Select, type MenuItem } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';

@@ -1,6 +1,6 @@
 import { createContext, useContext, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { Button, Select, type SelectOption } from '../../ui/index.ts';
 import type { Room } from './model.ts';
 import { useTexts } from '../../i18n/index.ts';

@@ -2,7 +2,7 @@ import { ChevronDown, ChevronUp } from 'lucide-react';
 import { useContext, useEffect, useMemo, useReducer, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { drawAll, MORE_HEIGHT, omittedIn } from './fit.ts';
 import type { Figure, Omission, Room } from './model.ts';
 import { Picture } from './Picture.tsx';

@@ -1,6 +1,6 @@
 import { useContext, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { targetAttribute } from '../../kit/gestures/targets.ts';
 import { useHover } from '../../kit/gestures/useHover.ts';

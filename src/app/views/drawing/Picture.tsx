@@ -1,6 +1,6 @@
 import { useContext, useLayoutEffect, useState, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { Items } from './Items.tsx';
 import type { Drawing } from './model.ts';

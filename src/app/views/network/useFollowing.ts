@@ -1,7 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { FollowedRequest } from '../../../protocol/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { detailsOf } from '../../state/index.ts';
+import { detailsOf, useAppStore } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { follow, type Following } from './follow.ts';
 

@@ -1,9 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
 import { fault } from '../../kit/gestures/actions.ts';
-import { navigate, useLocked } from '../../state/index.ts';
+import { navigate, useAppStore, useLocked } from '../../state/index.ts';
 import { Button, Menu } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';

@@ -1,5 +1,5 @@
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { SubjectSelect } from '../drawing/Controls.tsx';
 

@@ -1,8 +1,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
-import { dataViewOf } from '../../state/index.ts';
+import { dataViewOf, useAppStore } from '../../state/index.ts';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
 
 /** Like `useSnapshot`, but an object that the user chose is the only subject, even if it doesn't exist. */

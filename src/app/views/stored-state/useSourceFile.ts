@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { useAppStore } from '../../state/hooks/use-app-store.ts';
+import { useAppStore } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { SourceFile } from './desired-facts.ts';
 import { HOME } from '../../state/commands/home.ts';

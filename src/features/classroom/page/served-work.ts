@@ -1,4 +1,5 @@
 /** Keeps a user's work on a page that `kubeglass serve` provides: the slides, and a cluster that they replace. */
+import type { Store } from '../../../app/state/index.ts';
 import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import { hasWork } from '../../../app/state/session/user-work.ts';
@@ -7,7 +8,6 @@ import { isLent, markLent, textOf } from './served-deck.ts';
 import type { ServerFeed } from '../../../app/state/activities/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
 import { SLIDES_KEY, slidesIn } from './stored-slides.ts';
-import type { Store } from '../../../app/state/store.ts';
 import { StorageWarning } from '../../../app/state/storage/storage-warning.ts';
 import { StoredWork } from '../../../app/state/storage/stored-work.ts';
 

@@ -1,5 +1,5 @@
+import type { Store } from '../../../app/state/index.ts';
 import type { MessageRecord, OwnBookmark } from '../../../protocol/index.ts';
-import type { Store } from '../../../app/state/store.ts';
 import { type StepId, type CreationFacts, creationFacts } from '../../../app/views/creation/facts.ts';
 import { snapshotOf } from '../../../app/views/drawing/snapshot.ts';
 import { withClusters } from '../../../app/state/activities/slide-clusters.ts';

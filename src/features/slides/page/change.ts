@@ -1,6 +1,5 @@
+import { isNews, type Store } from '../../../app/state/index.ts';
 import { TripClock, type MessageRecord } from '../../../protocol/index.ts';
-import { isNews } from '../../../app/state/world/marks.ts';
-import type { Store } from '../../../app/state/store.ts';
 import { sceneOf } from '../../lesson/page/index.ts';
 import { elapsedAt, timeAt, timingWithFlights, type Keyframe } from '../logic/timing.ts';
 import { shownTrips } from '../../../app/kit/steps/travelers.ts';

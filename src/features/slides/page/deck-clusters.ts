@@ -1,10 +1,10 @@
+import type { Store } from '../../../app/state/index.ts';
 import type { LoggedCommand, OwnBookmark, SessionFile, SlideCluster } from '../../../protocol/index.ts';
 import { backUp } from '../../../app/state/storage/backup.ts';
 import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { isPrefix } from '../../../app/state/time/branches.ts';
 import { hasWork } from '../../../app/state/session/user-work.ts';
 import { beforeReplacing, type StartOptions } from '../../../app/state/session/index.ts';
-import type { Store } from '../../../app/state/store.ts';
 import { hasFirstFrame, startSession, when } from '../../../app/state/time/waiting.ts';
 
 /** A replay that has stopped without a result for this long in real time was canceled. */

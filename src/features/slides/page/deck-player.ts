@@ -2,7 +2,6 @@ import { createStore } from 'zustand/vanilla';
 import { hiddenComponents, viewOfScene } from '../../../protocol/teaching/stage-names.ts';
 import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
 import { cutAt, endOf, isPrediction, MESSAGE_US } from '../../../protocol/teaching/slide-audience.ts';
-import { wordsOf } from '../../../app/state/commands/command-words.ts';
 import { Change, isMotionReduced } from './change.ts';
 import {
   keepBeforeCommand,
@@ -15,14 +14,19 @@ import {
   replayed,
 } from './deck-clusters.ts';
 import type { DeckState, SlidePlayer } from '../../../app/state/activities/deck.ts';
-import { mayWrite } from '../../../app/state/world/marks.ts';
 import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
-import { isPast, viewUs, type PlaybackState } from '../../../app/state/time/playback.ts';
-import type { InspectorTab } from '../../../app/state/navigation/selection.ts';
-import type { Store } from '../../../app/state/store.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { isPlaceholder } from '../logic/placeholders.ts';
-import { SCRIPTED } from '../../../app/state/index.ts';
+import {
+  type InspectorTab,
+  isPast,
+  mayWrite,
+  type PlaybackState,
+  SCRIPTED,
+  type Store,
+  viewUs,
+  wordsOf,
+} from '../../../app/state/index.ts';
 import { arrowsOf, recoverArrows } from './arrows.ts';
 import { showSplitFirst } from './votes.ts';
 import { previousMomentUs } from './slide-context.ts';

@@ -1,10 +1,9 @@
 import { useState } from 'react';
 import { useTexts } from '../../../i18n/index.ts';
 import { etcdKeyOf } from '../../../../read-cluster/etcd-key.ts';
-import type { PlaybackState } from '../../../state/index.ts';
+import { type PlaybackState, useAppStore } from '../../../state/index.ts';
 import { useThrottled } from '../../../ui/index.ts';
 import type { InsideProps } from '../descriptor.ts';
-import { useAppStore } from '../../../state/hooks/use-app-store.ts';
 import { useInspection } from '../use-inspection.ts';
 import { Rest } from './Holdings.tsx';
 

@@ -2,8 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { translate } from '../../../../app/i18n/index.ts';
 import { markCluster, type OpenCluster } from '../../../../app/state/activities/activity-switch.ts';
-import { navigate, store } from '../../../../app/state/index.ts';
-import { SCRIPTED } from '../../../../app/state/navigation/navigation.ts';
+import { navigate, SCRIPTED, store } from '../../../../app/state/index.ts';
 import { startSession } from '../../../../app/state/time/waiting.ts';
 import { freshSession, type SessionFile } from '../../../../protocol/index.ts';
 import type { ImportFile, ImportOptions, ImportResult, ImportSummary } from '../../logic/types.ts';
