@@ -1,10 +1,12 @@
 import { dependenciesOf, featureOf, featureRules } from './feature-rules.ts';
+import { openToFeatures } from './open-to-features.ts';
+import { isTest } from './sources.ts';
 
 /** Who may import whom: the table of docs/MODULES.md as data. A room is a folder; `x/*` stands for every folder in x, and those are strangers to each other. */
 export interface Room {
   /** As in this table. Files in the same room may always import each other. */
   readonly room: string;
-  /** Rooms, `x/**` for all rooms in x, or single files. */
+  /** Rooms, `x/**` for all rooms in x, `x/` for all files in x, or single files. */
   readonly mayImport: readonly string[];
   /** Imported as types only: nothing of these rooms is in the room's code when it runs. */
   readonly typesOnly?: readonly string[];
@@ -134,7 +136,7 @@ export const importTable: readonly Room[] = [
       'features/*/logic',
       'session/jobs',
       'simulation/apimachinery',
-      'app/**',
+      ...openToFeatures,
       'embed',
       'mistakes',
       'read-cluster',
@@ -148,7 +150,11 @@ export const importTable: readonly Room[] = [
   { room: 'features/*/command', mayImport: [...onNode, 'features/*/command', 'mistakes'], packages: ['node:'] },
   { room: 'features/*/server', mayImport: onNode, packages: ['node:', 'hono', '@hono/node-server', 'zod'] },
   // The descriptors, and their registry.
-  { room: 'features/*', mayImport: ['features/*/page', 'features/*/text', 'app/**'], packages: ['react', 'zustand'] },
+  {
+    room: 'features/*',
+    mayImport: ['features/*/page', 'features/*/text', ...openToFeatures],
+    packages: ['react', 'zustand'],
+  },
   { room: 'features', mayImport: ['features/*'], typesOnly: ['app/feature-api'], packages: [] },
   {
     room: 'hosts/worker',
@@ -313,11 +319,18 @@ export function objection(from: string, to: string, typeOnly: boolean): string |
   if (feature && other && feature !== other && !dependenciesOf(feature).includes(other))
     return `${feature} doesn't depend on ${other}`;
   if (importer.name === imported.name) return clusterObjection(from, to);
-  if (importer.row.mayImport.some((pattern) => pattern === to || covers(pattern, imported))) return undefined;
+  if (importer.row.mayImport.some((pattern) => namesFile(pattern, to) || covers(pattern, imported))) return undefined;
   if (importer.row.typesOnly?.includes(imported.row.room) === true)
     return typeOnly ? undefined : `${importer.name} may import types only from ${imported.name}`;
+  // A feature's test may mount any part of the page around it.
+  if (to.startsWith('app/') && importer.row.mayImport.includes(openToFeatures[0]))
+    return isTest(from) ? undefined : `${to} isn't listed in open-to-features.ts`;
   return `${importer.name || 'main.tsx'} may not import ${imported.name || 'main.tsx'}`;
 }
+
+/** Whether an entry is this file, or a folder that has it. */
+export const namesFile = (entry: string, file: string): boolean =>
+  entry.endsWith('/') ? file.startsWith(entry) : file === entry;
 
 function covers(pattern: string, imported: { readonly row: Room; readonly name: string }): boolean {
   if (pattern.endsWith('/**'))

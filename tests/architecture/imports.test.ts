@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { clusterFolders, objection, packageObjection, roomOf } from './import-table.ts';
+import { clusterFolders, namesFile, objection, packageObjection, roomOf } from './import-table.ts';
+import { openToFeatures } from './open-to-features.ts';
 import { importsOf, isTest, sourceFiles } from './sources.ts';
 
 const testPackages = ['vitest', 'fast-check', 'node:', '@testing-library/', 'fake-indexeddb', '@xyflow/react'];
@@ -27,6 +28,22 @@ test('every import in src/ is one that the table allows', () => {
     complaintsOf(file).map((complaint) => `src/${file}: ${complaint}`),
   );
   expect(complaints).toEqual([]);
+});
+
+test("the stage, the views and the guide don't import each other's code, types or styles, and the kit imports none", () => {
+  const partOf = (file: string) => /^app\/(stage|views|guide|view-frame|shell)\//.exec(file)?.[1];
+  const crossing = sourceFiles()
+    .filter((file) => /^app\/(stage|views|guide|kit)\//.test(file))
+    .flatMap((file) =>
+      importsOf(file)
+        .filter(({ target = '' }) => partOf(target) && partOf(target) !== partOf(file))
+        .map(({ target }) => `${file}: ${target}`),
+    );
+  expect(crossing).toEqual([]);
+});
+
+test('everything that is open to features exists', () => {
+  expect(openToFeatures.filter((entry) => !sourceFiles().some((file) => namesFile(entry, file)))).toEqual([]);
 });
 
 test('no import leads round in a circle of rooms below the line', () => {
@@ -119,6 +136,13 @@ describe('the table itself', () => {
       'app/panels/events may not import app/panels/manifest',
     ],
     ['app/state/world/world.ts', 'app/stage/stage.tsx', 'app/state may not import app/stage'],
+    ['app/guide/Guide.tsx', 'app/stage/graph.ts', 'app/guide may not import app/stage'],
+    ['app/guide/status/facts.ts', 'app/views/drawing/parts.ts', 'app/guide/status may not import app/views/drawing'],
+    ['app/views/new/draw.ts', 'app/stage/graph.ts', 'app/views/new may not import app/stage'],
+    ['app/kit/steps/steps.ts', 'app/stage/graph.ts', 'app/kit/steps may not import app/stage'],
+    ['read-cluster/pods.ts', 'app/state/index.ts', 'read-cluster may not import app/state'],
+    ['features/quiz/page/open.ts', 'app/stage/graph.ts', "app/stage/graph.ts isn't listed in open-to-features.ts"],
+    ['features/quiz/feature.ts', 'app/state/store.ts', "app/state/store.ts isn't listed in open-to-features.ts"],
     ['hosts/node/serve.ts', 'hosts/worker/worker.ts', 'hosts/node may not import hosts/worker'],
     ['app/shell/Shell.tsx', 'features/quiz/page/open.ts', 'app may not import features/quiz/page'],
     ['app/App.tsx', 'features/registry.ts', 'app may not import features'],
