@@ -1,4 +1,4 @@
-import { memoized } from '../protocol/collections.ts';
+import { groupBy, memoized } from '../protocol/collections.ts';
 import type { Amounts, MachineRecord, ObjectRecord } from '../protocol/index.ts';
 import { type Condition, conditionOf } from './objects.ts';
 import type { Tone } from './pod-status.ts';
@@ -55,12 +55,10 @@ const readHealth = memoized((record: ObjectRecord): NodeHealth => {
 });
 
 function taintsByKey(taints: readonly { readonly key: string; readonly effect: string }[]): NodeHealth['taints'] {
-  const effects = new Map<string, string[]>();
-  for (const { key, effect } of taints) {
-    // A cordon already has a label of its own.
-    if (key !== 'node.kubernetes.io/unschedulable') effects.set(key, [...(effects.get(key) ?? []), effect]);
-  }
-  return [...effects].map(([key, list]) => ({ key, effects: list.join('+') }));
+  // A cordon already has a label of its own.
+  const shown = taints.filter(({ key }) => key !== 'node.kubernetes.io/unschedulable');
+  const byKey = [...groupBy(shown, ({ key }) => key)];
+  return byKey.map(([key, same]) => ({ key, effects: same.map(({ effect }) => effect).join('+') }));
 }
 
 /** Whether a machine is powered off or its node's Ready condition is Unknown. */

@@ -1,14 +1,5 @@
 // What the functions in this folder need from whoever holds a cluster.
-import type {
-  ActionRecord,
-  ActorRecord,
-  LinkRecord,
-  MachineRecord,
-  ObjectRecord,
-  Reading,
-  TableName,
-  Tables,
-} from '../protocol/index.ts';
+import type { ObjectRecord, RecordOf, TableName, Tables } from '../protocol/index.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 
 /** An API object, bare as in a headless cluster or a manifest, or in its record as on the page. */
@@ -28,15 +19,6 @@ interface KeyIndex {
   /** The bucket's keys, sorted. The array stays the same until the bucket changes. */
   keys(bucket: string): readonly string[];
   count(bucket: string): number;
-}
-
-export interface RecordOf {
-  objects: ObjectRecord;
-  actors: ActorRecord;
-  machines: MachineRecord;
-  links: LinkRecord;
-  readings: Reading;
-  actions: ActionRecord;
 }
 
 /** A whole cluster at one time, with its machines and processes. The page's `World` documents each member. */

@@ -18,7 +18,7 @@ export { canComparePlatforms } from './queries/comparable.ts';
 export { mayWrite, isNews, type Marks } from './world/marks.ts';
 export type { Messages } from '../../protocol/index.ts';
 export { isPageTerminal, isTerminalBusy, TERMINAL, type TranscriptState } from './commands/transcripts.ts';
-export { usersIn, wordsOf } from './commands/command-words.ts';
+export { commandMayWrite, usersIn, wordsOf } from './commands/command-words.ts';
 export type { World } from './world/world.ts';
 export type { Scene, StoryRef } from './activities/story-player.ts';
 export { seenUs } from './navigation/trail.ts';

@@ -1,7 +1,7 @@
 // Every field that names another object.
 import { memoized } from '../../protocol/collections.ts';
 import type { ObjectName } from '../../protocol/commands/import.ts';
-import { findCondition } from '../../simulation/apimachinery/conditions.ts';
+import { conditionOf } from '../../read-cluster/objects.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Mistake, Side } from '../model.ts';
@@ -151,7 +151,7 @@ export const SCALABLE = ['Deployment', 'StatefulSet', 'ReplicaSet', 'Replication
 function* otherUses(cluster: Cluster): Generator<ReferenceField> {
   for (const user of cluster.own('HorizontalPodAutoscaler')) {
     const { kind = '', name = '' } = user.spec?.scaleTargetRef ?? {};
-    const able = findCondition(user.status?.conditions, 'AbleToScale');
+    const able = conditionOf(user, 'AbleToScale');
     const [side, kindSide] = ['name', 'kind'].map((field) => at(user, `spec.scaleTargetRef.${field}`));
     const shown = able?.status === 'False' && ({ symptom: 'noScaling', detail: able.message } as const);
     if (/^(deployment|statefulset|replica|pod|service)/i.test(kind))

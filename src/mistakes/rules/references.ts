@@ -1,6 +1,7 @@
 // Names of objects that don't exist, and what they were meant to name.
 import type { ObjectName } from '../../protocol/commands/import.ts';
-import { controllerOf, type KubeObject } from '../../simulation/apimachinery/meta.ts';
+import { controllerOf } from '../../read-cluster/owners.ts';
+import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Fix, keyOfName, type Mistake } from '../model.ts';
 import { isMisspelling, isSimilar, onlyOne } from '../names.ts';

@@ -1,6 +1,6 @@
 // Requests and limits, against the nodes, quotas and autoscalers that depend on them.
 import type { MetricSpec } from 'kubernetes-types/autoscaling/v2.d.ts';
-import { findCondition } from '../../simulation/apimachinery/conditions.ts';
+import { conditionOf } from '../../read-cluster/objects.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import { addQuantities, compareQuantities, value as bytesOf } from '../../simulation/apimachinery/quantity.ts';
 import type { Cluster } from '../cluster.ts';
@@ -185,8 +185,8 @@ export function* admission(cluster: Cluster): Generator<Mistake> {
   }
 }
 
-function failedCondition({ status }: KubeObject, type: string): Pick<Mistake, 'symptom' | 'detail'> {
-  const condition = findCondition(status?.conditions, type);
+function failedCondition(object: KubeObject, type: string): Pick<Mistake, 'symptom' | 'detail'> {
+  const condition = conditionOf(object, type);
   return condition?.status === 'False' ? { symptom: 'noScaling', detail: condition.message } : {};
 }
 

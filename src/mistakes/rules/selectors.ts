@@ -1,4 +1,5 @@
 import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
+import { serviceOfSlice } from '../../read-cluster/endpoints.ts';
 import { selectsLabels } from '../../read-cluster/selectors.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
@@ -146,11 +147,7 @@ export function* missingSelectors(cluster: Cluster): Generator<Mistake> {
       metadata: { name = '', namespace },
     } = service;
     if (spec?.selector || spec?.externalName || cluster.get('Endpoints', namespace, name)) continue;
-    if (
-      cluster
-        .beside(service, 'EndpointSlice')
-        .some(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
-    )
+    if (cluster.beside(service, 'EndpointSlice').some((slice) => serviceOfSlice(slice) === `${namespace}/${name}`))
       continue;
     const unserved = workloadsIn(cluster).filter((one) => one.namespace === namespace && one.services.length === 0);
     const meant = workloadLike(service.metadata.labels ?? {}, name, unserved);

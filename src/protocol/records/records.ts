@@ -126,18 +126,21 @@ export interface LinkRecord {
   readonly extraUs: number;
 }
 
-/** The tables of the world, each a map from key to record. Object keys: `<resource>/<namespace>/<name>` or `<resource>/<name>`. */
-export interface Tables {
-  readonly objects: ReadonlyMap<string, ObjectRecord>;
-  readonly actors: ReadonlyMap<string, ActorRecord>;
-  readonly machines: ReadonlyMap<string, MachineRecord>;
-  readonly links: ReadonlyMap<string, LinkRecord>;
-  readonly readings: ReadonlyMap<string, Reading>;
-  readonly actions: ReadonlyMap<string, ActionRecord>;
+/** The type of each table's records. */
+export interface RecordOf {
+  objects: ObjectRecord;
+  actors: ActorRecord;
+  machines: MachineRecord;
+  links: LinkRecord;
+  readings: Reading;
+  actions: ActionRecord;
 }
 
+/** The tables of the world, each a map from key to record. Object keys: `<resource>/<namespace>/<name>` or `<resource>/<name>`. */
+export type Tables = { readonly [Name in keyof RecordOf]: ReadonlyMap<string, RecordOf[Name]> };
+
 export type TableName = keyof Tables;
-export type TableRecord = ObjectRecord | ActorRecord | MachineRecord | LinkRecord | Reading | ActionRecord;
+export type TableRecord = RecordOf[TableName];
 
 export type MessageKind = 'request' | 'response' | 'watch' | 'heartbeat' | 'raft' | 'cri' | 'packet';
 export type MessageFate = 'flying' | 'delivered' | 'held' | 'lost';

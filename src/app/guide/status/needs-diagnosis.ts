@@ -1,10 +1,9 @@
 import { givenBefore, type ObjectRecord } from '../../../protocol/index.ts';
-import { parseTime } from '../../../protocol/time.ts';
 import { isOwnPod } from '../../../read-cluster/pods.ts';
 import { isFailingCall, workloadCalls } from '../../state/queries/calls.ts';
 import { troubledServices } from '../../../read-cluster/endpoints.ts';
 import type { Store } from '../../state/index.ts';
-import { isReady } from '../../../read-cluster/objects.ts';
+import { createdUs, isReady, isTerminating } from '../../../read-cluster/objects.ts';
 import { hasQueues } from '../../state/queries/traffic.ts';
 import type { StatusFacts } from './facts.ts';
 
@@ -29,12 +28,10 @@ export function needsDiagnosis({ world, marks, session, activity, playback }: St
       : !preset && actions.length === 1 && actions[0]!.params['fault'] === 'power-off' && actions[0]!.count === 1;
   if (given > 0 && !session.isServed && isOpening && !outage) return false;
   const isSuspect = (record: ObjectRecord): boolean => {
-    const { type, involvedObject, metadata, status } = record.object;
+    const { type, involvedObject, status } = record.object;
     if (record.resource === 'events') return type === 'Warning' && involvedObject?.kind !== 'Node';
-    if (!isOwnPod(record) || (status?.phase === 'Succeeded' && !metadata.deletionTimestamp)) return false;
-    return (
-      record.pod!.restarts > 0 || (!isReady(record) && nowUs - parseTime(metadata.creationTimestamp) > STARTING_US)
-    );
+    if (!isOwnPod(record) || (status?.phase === 'Succeeded' && !isTerminating(record))) return false;
+    return record.pod!.restarts > 0 || (!isReady(record) && nowUs - createdUs(record) > STARTING_US);
   };
   return (
     users === 'failing' ||

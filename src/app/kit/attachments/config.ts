@@ -1,17 +1,10 @@
 import type { Change, ObjectRecord } from '../../../protocol/index.ts';
-import { parseTime, SECOND_US } from '../../../protocol/time.ts';
-import { nameIn } from '../../../read-cluster/objects.ts';
+import { SECOND_US } from '../../../protocol/time.ts';
+import type { ConfigSource, ConfiguredContainer, PodVolume } from '../../../read-cluster/config-sources.ts';
+import { createdUs, nameIn } from '../../../read-cluster/objects.ts';
 import { isRunning } from '../../../read-cluster/pods.ts';
 import type { PodLike } from '../../../read-cluster/workloads.ts';
 import { keyIn, lastMark, type AttachmentKind, type Context } from './attachment.ts';
-
-interface Reference {
-  readonly name?: string;
-  readonly secretName?: string;
-  readonly key?: string;
-  readonly items?: readonly { readonly key: string }[];
-  readonly optional?: boolean;
-}
 
 /** One use of a ConfigMap or Secret. `volume` is set if the kubelet keeps its files up to date. */
 interface Use {
@@ -22,17 +15,9 @@ interface Use {
   readonly volume: string | undefined;
 }
 
-type Source = Readonly<Partial<Record<string, Reference>>>;
-type Volume = Source & { readonly name: string; readonly projected?: { readonly sources?: readonly Source[] } };
-interface Container {
-  readonly env?: readonly { readonly valueFrom?: Source }[];
-  readonly envFrom?: readonly Source[];
-  readonly volumeMounts?: readonly { readonly name: string; readonly subPath?: string }[];
-}
-
 function usesOf(pod: PodLike): Use[] {
-  const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])] as Container[];
-  const inSource = (source: Source = {}, volume?: string): Use[] =>
+  const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])] as ConfiguredContainer[];
+  const inSource = (source: ConfigSource = {}, volume?: string): Use[] =>
     Object.entries(source).flatMap(([field, reference]) => {
       if (!reference || !/^(configMap|secret)/.test(field)) return [];
       const { name, secretName = name, key, items, optional = false } = reference;
@@ -45,7 +30,7 @@ function usesOf(pod: PodLike): Use[] {
     ...containers.flatMap(({ env = [], envFrom = [] }) =>
       [...env.map(({ valueFrom }) => valueFrom), ...envFrom].flatMap((source) => inSource(source)),
     ),
-    ...((pod.spec?.volumes ?? []) as readonly Volume[])
+    ...((pod.spec?.volumes ?? []) as readonly PodVolume[])
       .filter(({ name }) => !name.startsWith('kube-api-access-'))
       .flatMap((volume) =>
         (volume.projected?.sources ?? [volume]).flatMap((source) =>
@@ -61,8 +46,8 @@ const changeTimes = new WeakMap<ObjectRecord, ReadonlyMap<string, number>>();
 function changesOf(key: string, record: ObjectRecord, { world, nowUs }: Context): ReadonlyMap<string, number> {
   if (changeTimes.has(record)) return changeTimes.get(record)!;
   const times = new Map<string, number>();
-  const createdUs = parseTime(record.object.metadata.creationTimestamp);
-  for (const change of world.between(createdUs, Math.max(nowUs, createdUs) + SECOND_US) as readonly Change[]) {
+  const fromUs = createdUs(record);
+  for (const change of world.between(fromUs, Math.max(nowUs, fromUs) + SECOND_US) as readonly Change[]) {
     if (change.key !== key) continue;
     const [before, after] = [change.before, change.after].map(
       (version) => version && (((version as ObjectRecord).object['data'] ?? {}) as Record<string, string>),
@@ -78,10 +63,9 @@ function changesOf(key: string, record: ObjectRecord, { world, nowUs }: Context)
 
 /** A container reads variables once, when it starts. Files are updated by the kubelet, after a minute or so. */
 function stateOf(pod: ObjectRecord, key: string, times: ReadonlyMap<string, number>, context: Context) {
-  const createdUs = parseTime(pod.object.metadata.creationTimestamp);
   const outdated = usesOf(pod.object).filter(({ object, keys = [...times.keys()], volume }) => {
     const changedUs = Math.max(...keys.map((name) => times.get(name) ?? -1));
-    if (object !== key || changedUs < createdUs) return false;
+    if (object !== key || changedUs < createdUs(pod)) return false;
     const read =
       volume === undefined
         ? lastMark(context, pod, 'kubelet.started-container')

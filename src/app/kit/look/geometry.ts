@@ -51,3 +51,6 @@ export const styleOf = ({ x, y, width, height }: Rect): Size & { readonly left: 
   width,
   height,
 });
+
+export const overlaps = (a: Rect, b: Rect): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;

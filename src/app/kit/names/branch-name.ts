@@ -2,7 +2,7 @@ import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.t
 import { translate, type Language } from '../../i18n/index.ts';
 import { describeFault, faultTargetName } from '../faults/index.ts';
 import { commonLength, isDone } from '../../state/time/branches.ts';
-import { mayWrite, wordsOf } from '../../state/index.ts';
+import { commandMayWrite, wordsOf } from '../../state/index.ts';
 
 /** One thing that was done. Of several in a row with the same `subject`, only the last one counts. */
 interface Deed {
@@ -66,7 +66,7 @@ export function branchName(log: readonly LoggedCommand[], other: readonly Logged
   const t = translate('futures', language);
   const deeds = log
     .slice(commonLength(log, other))
-    .filter((entry) => isDone(entry) && mayWrite(wordsOf(entry.command)))
+    .filter((entry) => isDone(entry) && commandMayWrite(entry.command))
     .map(({ command }) => deedOf(command, language))
     .filter(({ subject }, index, all) => subject === undefined || subject !== all[index + 1]?.subject)
     .map(({ text }, index) => (index === 0 ? text : text.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())));

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { nameIn, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate, useTexts } from '../../i18n/index.ts';
 import { store, useConcealed, type Target, type InspectorTab } from '../../state/index.ts';
 import { Icon, IconButton, Tabs } from '../../ui/index.ts';
@@ -39,7 +39,7 @@ export function Inspector({ onClose, actions }: { readonly onClose: () => void; 
   return (
     <div className="inspector" data-tab={shown}>
       <header className="inspector__head">
-        <h2 className="inspector__name">{target.key === USERS ? translate('stage')('users') : nameOf(target)}</h2>
+        <h2 className="inspector__name">{target.key === USERS ? translate('stage')('users') : nameIn(target.key)}</h2>
         {target.key !== USERS && <WhatItIs target={target} />}
         <IconButton label={t('inspector.close')} onClick={onClose}>
           <Icon name="close" />
@@ -80,8 +80,6 @@ function View({ tab, target }: { readonly tab: InspectorTab; readonly target: Ta
       return target.kind === 'actor' ? <Inside actor={target.key} /> : <MachineInside name={target.key.slice(6)} />;
   }
 }
-
-const nameOf = ({ key }: Target): string => key.slice(key.lastIndexOf('/') + 1);
 
 /** Shows the target's kind and, unless it's the default, its location. */
 function WhatItIs({ target: { kind, key } }: { readonly target: Target }) {

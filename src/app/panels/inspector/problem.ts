@@ -10,8 +10,8 @@ const hasCrashed = ({ status, waiting, exit }: ContainerSigns): boolean =>
   exit !== undefined && (waiting === 'CrashLoopBackOff' || !!status.state?.terminated?.exitCode);
 
 function podProblem(world: World, pod: ObjectRecord): string | undefined {
-  const { spec, status = {}, metadata } = pod.object;
-  if (isReady(pod) || metadata.deletionTimestamp || status.phase === 'Succeeded') return undefined;
+  const { spec, status = {} } = pod.object;
+  if (isReady(pod) || isTerminating(pod) || status.phase === 'Succeeded') return undefined;
   const events = objectsOf(world, 'events').map(objectOf);
   const warnings = warningsByObject(events).get(eventUidOf(pod));
   const { containers, troubled, message } = whyNotReady({ spec, status }, { warnings });

@@ -19,7 +19,7 @@ import {
 import { controllerOf } from '../../../read-cluster/owners.ts';
 import { statusTone } from '../../../read-cluster/pod-status.ts';
 import { isRunning, nodeNameOf } from '../../../read-cluster/pods.ts';
-import { matches, type Selector, selectorOf, selects } from '../../../read-cluster/selectors.ts';
+import { selectorOf, selects } from '../../../read-cluster/selectors.ts';
 import { useLanguage, useTexts, whyText } from '../../i18n/index.ts';
 import { store, viewUs, viewUsEvery, type Target } from '../../state/index.ts';
 import { loadKeyOf } from '../../state/queries/traffic.ts';
@@ -98,20 +98,8 @@ function cloudWait({ object }: ObjectRecord, t: Translate): Now | undefined {
   return says(store().world.get('actors', 'outside/cloud')?.state === 'running' ? 'unknownNode' : 'cloudSilent');
 }
 
-/** Counts the pods in a namespace that match the selector. */
-const selectedBy = (selector: Selector, namespace: string): number =>
-  store()
-    .world.byResource.keys('pods')
-    .filter((key) => {
-      const { metadata } = store().world.object(key)!.object;
-      return metadata.namespace === namespace && matches(selector, metadata.labels ?? {});
-    }).length;
-
 /** Whether the scheduler marked the pod Unschedulable. */
-const fitsNowhere = ({ object }: ObjectRecord): boolean =>
-  ((object['status']?.conditions ?? []) as readonly { readonly reason?: string }[]).some(
-    ({ reason }) => reason === 'Unschedulable',
-  );
+const fitsNowhere = (pod: ObjectRecord): boolean => conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable';
 
 /** A pod stays Terminating for as long as its kubelet is unreachable. */
 const terminating: Read = (record, t) => {
@@ -157,12 +145,10 @@ const reads: Readonly<Record<string, Read>> = {
       ? { text: t('explain.now.unbound'), tone: 'wait' }
       : { text: t('explain.now.bound', { volume }), tone: 'ok' };
   },
-  networkpolicies: ({ object }, t) => {
+  networkpolicies: (policy, t) => {
     const { topology } = store().playback.getState();
     if (!enforcesPolicies(topology)) return { text: t('explain.now.ignored'), tone: 'bad' };
-    const { namespace = '' } = object.metadata;
-    const selector = (object['spec']?.podSelector ?? {}) as Selector;
-    const count = selectedBy(selector, namespace);
+    const count = objectsOf(store().world, 'pods').filter((pod) => selects(policy, pod)).length;
     return { text: t('explain.now.enforced', { count }), tone: 'ok' };
   },
   jobs: ({ cells }, t) => {

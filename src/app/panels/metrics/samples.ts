@@ -1,3 +1,4 @@
+import { append } from '../../../protocol/collections.ts';
 import { type ActorRecord, indexAfter, inspectionOf, type UsageRow, type WireChange } from '../../../protocol/index.ts';
 
 /** CPU and memory usage. */
@@ -43,19 +44,18 @@ export class Samples {
       });
     for (const { service, port, host, last } of inspectionOf(record, 'traffic')?.streams ?? []) {
       const { answered, failed, refused, lost, latencyUs } = last;
-      add(this.streams, host ?? `${service}:${port}`, { atUs, answered, failed: failed + refused + lost, latencyUs });
+      append(this.streams, host ?? `${service}:${port}`, {
+        atUs,
+        answered,
+        failed: failed + refused + lost,
+        latencyUs,
+      });
     }
   }
 }
 
 const byName = (rows: readonly UsageRow[]): ReadonlyMap<string, Used> =>
   new Map(rows.map(([name, millicores, bytes]) => [name, [millicores, bytes]]));
-
-function add<T>(lists: Map<string, T[]>, key: string, item: T): void {
-  const list = lists.get(key);
-  if (list) list.push(item);
-  else lists.set(key, [item]);
-}
 
 /** Returns the items in [fromUs, toUs] plus the preceding one, so that a line starts at the chart's edge. */
 export function within<T extends { readonly atUs: number }>(

@@ -2,20 +2,13 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { isPoweredOff, nodeAddress } from '../../../read-cluster/nodes.ts';
 import { isReady, splitObjectKey } from '../../../read-cluster/objects.ts';
+import { selectorOf } from '../../../read-cluster/selectors.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { balancerAddress } from '../../../read-cluster/endpoints.ts';
+import { balancerAddress, portsOf } from '../../../read-cluster/endpoints.ts';
 import { namespaceFlag, store } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { forwardAndOpen, openInBrowser } from './browse.ts';
 import './tabs.css';
-
-interface Service {
-  readonly spec?: {
-    readonly selector?: object;
-    readonly ports?: readonly { readonly port: number; readonly nodePort?: number; readonly protocol?: string }[];
-  };
-  readonly status?: object;
-}
 
 /** The address of a Ready node that has power, preferably a worker. */
 function reachableAddress(): string | undefined {
@@ -31,15 +24,15 @@ function reachableAddress(): string | undefined {
 export function OpenService({ objectKey }: { readonly objectKey: string }) {
   const { t } = useTexts('terminalTabs');
   const [isFull, setFull] = useState(false);
-  const { spec, status } = (useStore(store().world.cell('objects', objectKey))?.object ?? {}) as Service;
+  const service = useStore(store().world.cell('objects', objectKey));
   useStore(store().world.poweredOff.cell(''));
-  const first = spec?.ports?.find(({ protocol = 'TCP' }) => protocol === 'TCP');
+  const first = portsOf(service).find(({ protocol = 'TCP' }) => protocol === 'TCP');
   if (!first) return null;
-  const balancer = balancerAddress(status);
+  const balancer = balancerAddress(service?.object.status);
   const node = first.nodePort && reachableAddress();
   const address = balancer ? `${balancer}:${first.port}` : node && `${node}:${first.nodePort}`;
   // kubectl can't forward to a Service that selects no pods.
-  if (!address && !spec?.selector) return null;
+  if (!address && !selectorOf(service)) return null;
   const { namespace, name } = splitObjectKey(objectKey);
   const scheme = first.port === 443 ? 'https' : 'http';
   const command = `kubectl port-forward${namespaceFlag(namespace)} svc/${name} :${first.port}`;

@@ -3,10 +3,10 @@ import { GPU } from '../../../read-cluster/nodes.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import { Field, type FieldProps, numberFrom } from '../../ui/Field.tsx';
+import { shown } from './scenario-draft.ts';
 import type { Scenario } from './useScenario.ts';
 import { labelsFrom, labelsText, taintsFrom, taintsText } from './field-text.ts';
 
-const shown = (value: unknown): string => (value === undefined || value === null ? '' : String(value));
 const placesOf = ({ zones, zone }: NodeGroup): string => (Array.isArray(zones) ? zones.join(', ') : shown(zone));
 
 /** Fields for a group of identical nodes. */

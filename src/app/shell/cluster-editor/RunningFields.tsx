@@ -2,9 +2,8 @@ import type { RunningWorkload } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { Field, numberFrom } from '../../ui/Field.tsx';
+import { shown } from './scenario-draft.ts';
 import type { Scenario } from './useScenario.ts';
-
-const shown = (value: unknown): string => (value === undefined || value === null ? '' : String(value));
 
 /** Fields for the workloads that are already running when the session starts. */
 export function RunningFields({ scenario }: { readonly scenario: Scenario }) {

@@ -1,3 +1,4 @@
+import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { SimulationCommand } from '../../../protocol/index.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { templateOwnerOf } from '../../../read-cluster/owners.ts';
@@ -188,20 +189,16 @@ function service(at?: Target): BuildAction | undefined {
   return line(`kubectl expose deployment ${name} --port=${portOf(name)}${unused === name ? '' : ` --name=${unused}`}`);
 }
 
-interface Port {
-  readonly port: number;
-  readonly targetPort?: number | string;
-}
-
 /**
  * Returns the target Service (or the target pod's Service, or else a web Service) and its first port. Returns undefined
  * if there is none.
  */
-function serviceAt(at?: Target): { readonly to: string; readonly port: Port | undefined } | undefined {
+function serviceAt(at?: Target): { readonly to: string; readonly port: ServicePort | undefined } | undefined {
   const web = webServices();
   const to = serviceOf(at) ?? web.find(rateOf) ?? web[0];
   if (to === undefined) return undefined;
-  const [port] = (store().world.object(`services/${currentNamespace()}/${to}`)?.object['spec']?.ports ?? []) as Port[];
+  const [port] = (store().world.object(`services/${currentNamespace()}/${to}`)?.object['spec']?.ports ??
+    []) as ServicePort[];
   return { to, port };
 }
 

@@ -1,6 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { parseTime } from '../../../protocol/time.ts';
-import { isTerminating, keyOf } from '../../../read-cluster/objects.ts';
+import { createdUs, isTerminating, keyOf } from '../../../read-cluster/objects.ts';
 import { controllerOf } from '../../../read-cluster/owners.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { countsOf, podsOf, scaledBy } from '../../../read-cluster/workloads.ts';
@@ -68,10 +67,10 @@ const positions = new WeakMap<ObjectRecord, number>();
 /** Orders the objects that were created in the same second, as far as the history goes back. */
 function positionOf(world: World, record: ObjectRecord): number {
   if (!positions.has(record)) {
-    const [createdUs, own] = [parseTime(record.object.metadata.creationTimestamp), keyOf(record)];
+    const [atUs, own] = [createdUs(record), keyOf(record)];
     positions.set(
       record,
-      world.between(createdUs - 1, createdUs + 2_000_000).findIndex(({ key }) => key === own),
+      world.between(atUs - 1, atUs + 2_000_000).findIndex(({ key }) => key === own),
     );
   }
   return positions.get(record)!;

@@ -1,6 +1,7 @@
 import { memo, useContext, useMemo, useState, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
+import { isTerminating } from '../../../read-cluster/objects.ts';
 import { describePod, podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { isStaticPod } from '../../../read-cluster/pods.ts';
 import type { PodMark } from '../../kit/attachments/index.ts';
@@ -71,7 +72,6 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
   if (!record) return null;
   const view = podStatusOf(record);
   const notes = (view.isStandIn ? `, ${t('pod.standIn')}` : '') + (load ? `, ${describeLoad(load)}` : '');
-  const isTerminating = record.object.metadata.deletionTimestamp !== undefined;
   const hasBadges = !still && (size === 'large' || size === 'card');
   const isSigned = enforcesPolicies(topology.getState());
   const place: CSSProperties = { width, height, marginLeft: x, marginTop: y };
@@ -80,12 +80,12 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     (still || size === 'dot') && 'pod--still',
     lost && `pod--${lost}`,
     lost === 'unreachable' && view.phase === 'Running' && 'pod--running',
-    isTerminating && 'pod--terminating',
+    isTerminating(record) && 'pod--terminating',
     view.isStandIn && 'pod--stand-in',
     load && 'pod--busy',
     gone && 'pod--gone',
     note?.transit && `pod--${note.transit}`,
-    view.tone === 'wait' && !isTerminating && (view.phase === 'Running' || note?.isStarted) && 'pod--started',
+    view.tone === 'wait' && !isTerminating(record) && (view.phase === 'Running' || note?.isStarted) && 'pod--started',
     marked,
     linked && 'is-linked',
     part,
@@ -111,7 +111,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         <PodFace {...props} record={record} lost={lost !== false} load={load} />
         {load && <PodLoad {...props} load={load} />}
         {hasBadges && <NewBadge {...props} record={record} isReplacement={note?.isNew === true} isBusy={!!load} />}
-        {hasBadges && isTerminating && note?.replacement && (
+        {hasBadges && isTerminating(record) && note?.replacement && (
           <span className="tag pod__replaced" data-text={replacedText(note.replacement, props)} />
         )}
       </button>

@@ -1,5 +1,6 @@
 import { subjectsOf } from '../../../protocol/behaviors/behavior-fields.ts';
 import type { ApiCommand, SimulationCommand } from '../../../protocol/index.ts';
+import { mayWrite } from '../world/marks.ts';
 
 const MOST = 120;
 
@@ -54,3 +55,6 @@ export function wordsOf(command: SimulationCommand): string {
       return command.type;
   }
 }
+
+/** Whether a command may change the cluster, judging by its text. */
+export const commandMayWrite = (command: SimulationCommand): boolean => mayWrite(wordsOf(command));

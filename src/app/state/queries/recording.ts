@@ -1,4 +1,5 @@
 // An index of the world's history by key, for the views that draw a time axis.
+import { append } from '../../../protocol/collections.ts';
 import {
   indexAfter,
   inspectionOf,
@@ -117,12 +118,6 @@ export class Recording {
     const parent = this.byKey.get(`objects:${owner}`)?.findLast((one) => one.record)?.record;
     for (const one of [owner, parent && ownerKeyOf(parent as ObjectRecord)]) if (one) append(this.byOwner, one, next);
   }
-}
-
-function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
-  const list = lists.get(key);
-  if (list) list.push(item);
-  else lists.set(key, [item]);
 }
 
 const recordings = new WeakMap<World, Recording>();

@@ -6,6 +6,7 @@ import {
   type MachineRecord,
   type MutableTables,
   type ObjectRecord,
+  type RecordOf,
   type TableName,
   type TableRecord,
   type Tables,
@@ -13,7 +14,7 @@ import {
 } from '../../../protocol/index.ts';
 import { controllerOf } from '../../../read-cluster/owners.ts';
 import { isOwnPod, isRunning, nodeNameOf } from '../../../read-cluster/pods.ts';
-import type { ClusterReader, RecordOf } from '../../../read-cluster/reader.ts';
+import type { ClusterReader } from '../../../read-cluster/reader.ts';
 import { BucketIndex } from './bucket-index.ts';
 import { Cells, type Cell } from '../cell.ts';
 import { History } from './history.ts';

@@ -1,4 +1,5 @@
 // Labels the objects of a mistake with the values that disagree, wherever a drawing has room beside them.
+import { overlaps } from '../../kit/look/geometry.ts';
 import type { ValueTag } from '../../state/navigation/highlight.ts';
 import type { Drawing, Item, Point, Rect, Room } from './model.ts';
 import { Sheet } from './sheet.ts';
@@ -10,9 +11,6 @@ const STEPS = 16;
 
 const flatten = (items: readonly Item[]): Item[] =>
   items.flatMap((item) => (item.kind === 'thing' ? [item, ...flatten(item.children)] : item));
-
-const overlaps = (a: Rect, b: Rect): boolean =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 const contains = (a: Rect, b: Rect): boolean =>
   a.x <= b.x && a.y <= b.y && a.x + a.width >= b.x + b.width && a.y + a.height >= b.y + b.height;

@@ -1,4 +1,5 @@
 import { X } from 'lucide-react';
+import { groupBy } from '../../../protocol/collections.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { isTerminating } from '../../../read-cluster/objects.ts';
 import { ownerKeyOf } from '../../../read-cluster/owners.ts';
@@ -18,9 +19,7 @@ const MAX_SPOKEN_SPANS = 8;
 
 /** One row for each pod name, oldest first. Of more than `count`, those in trouble stay, and then the newest. */
 export function rowsOf(lifelines: readonly Lifeline[] = [], count = Infinity): Lifeline[][] {
-  const byKey = new Map<string, Lifeline[]>();
-  for (const one of lifelines) byKey.set(one.key, [...(byKey.get(one.key) ?? []), one]);
-  const all = [...byKey.values()];
+  const all = [...groupBy(lifelines, ({ key }) => key).values()];
   const rank = (row: Lifeline[]): number => (row.at(-1)!.isGone ? 0 : podStatusOf(row.at(-1)!.pod).ready ? 1 : 2);
   const kept = new Set(
     all

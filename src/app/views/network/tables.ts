@@ -1,4 +1,5 @@
 // Turns recorded rules, lookups and policies into tables.
+import type { NetworkPolicyPeer } from 'kubernetes-types/networking/v1.d.ts';
 import type { FollowedPacket, ObjectRecord, ProxyRoute, ServiceRules } from '../../../protocol/index.ts';
 import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
@@ -60,21 +61,16 @@ export function routesTable({ kind, rules, matched, count }: ProxyRoute, path: s
   return { kind: 'routes', title, rows, omitted: count - rules.length, key: key || undefined };
 }
 
-interface PolicyPeer {
-  readonly podSelector?: Selector;
-  readonly namespaceSelector?: Selector;
-  readonly ipBlock?: { readonly cidr: string };
-}
 interface PolicyRule {
-  readonly from?: readonly PolicyPeer[];
-  readonly to?: readonly PolicyPeer[];
+  readonly from?: readonly NetworkPolicyPeer[];
+  readonly to?: readonly NetworkPolicyPeer[];
   readonly ports?: readonly { readonly port?: number | string }[];
 }
 
 export const selectorText = (selector: Selector): string =>
   selectorFromLabelSelector(selector).toString().replace('kubernetes.io/metadata.name=', '');
 
-function peerText({ podSelector, namespaceSelector, ipBlock }: PolicyPeer): string {
+function peerText({ podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer): string {
   const t = translate('networkView');
   const labels = namespaceSelector && selectorText(namespaceSelector);
   const namespaces = namespaceSelector && (labels ? t('policy.namespace', { labels }) : t('policy.allNamespaces'));

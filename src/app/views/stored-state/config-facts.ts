@@ -1,4 +1,5 @@
 import type { ContainerContents, Excerpt, ObjectRecord } from '../../../protocol/index.ts';
+import type { ConfigReference, ConfigSource, ConfiguredContainer } from '../../../read-cluster/config-sources.ts';
 import { createdUs, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { config } from '../../kit/attachments/config.ts';
 import { isOwnConfig, type World } from '../../state/index.ts';
@@ -6,7 +7,7 @@ import type { Snapshot } from '../drawing/snapshot.ts';
 import { decode } from '../drawing/values.ts';
 import { contentsOf, mountAt } from '../drawing/contents.ts';
 import { endingsOf, type Ending } from './past.ts';
-import { containersOf, pickSubject, userPods, volumesOf, type Container, type Reference, type Source } from './pods.ts';
+import { containersOf, pickSubject, userPods, volumesOf } from './pods.ts';
 
 /** What a Secret's values are replaced with. No fact has the real ones. */
 const HIDDEN = '••••••';
@@ -78,7 +79,10 @@ function changesOf(record: ObjectRecord | undefined, endings: readonly Ending[])
 }
 
 /** The ConfigMap or Secret that a source refers to. */
-function referenceIn(pod: ObjectRecord, source: Source = {}): (Reference & { readonly object: string }) | undefined {
+function referenceIn(
+  pod: ObjectRecord,
+  source: ConfigSource = {},
+): (ConfigReference & { readonly object: string }) | undefined {
   const [field, reference] = Object.entries(source).find(([name]) => /^(configMap|secret)/.test(name)) ?? [];
   if (!field || !reference) return undefined;
   const resource = field.startsWith('secret') ? 'secrets' : 'configmaps';
@@ -105,7 +109,7 @@ interface Subject {
 function variablesOf(
   { world, key, names }: Subject,
   pod: ObjectRecord,
-  container: Container,
+  container: ConfiguredContainer,
   contents?: ContainerContents,
 ): Place[] {
   const keys = new Map<string, string | undefined>();
@@ -129,7 +133,7 @@ function variablesOf(
 function filesOf(
   { key, names }: Subject,
   pod: ObjectRecord,
-  container: Container,
+  container: ConfiguredContainer,
   contents?: ContainerContents,
 ): Place[] {
   return (container.volumeMounts ?? []).flatMap(({ name, mountPath, subPath = '', subPathExpr }) => {

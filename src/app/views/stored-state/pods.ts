@@ -1,3 +1,4 @@
+import type { ConfiguredContainer, PodVolume } from '../../../read-cluster/config-sources.ts';
 import { keyOf, shownOf } from '../../../read-cluster/objects.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { isOwnPod } from '../../../read-cluster/pods.ts';
@@ -50,40 +51,10 @@ export function pickSubject(
   return pool[scores.indexOf(Math.max(...scores))];
 }
 
-interface Mount {
-  readonly name: string;
-  readonly mountPath: string;
-  readonly subPath?: string;
-  readonly subPathExpr?: string;
-}
-
-export interface Reference {
-  readonly name?: string;
-  readonly secretName?: string;
-  readonly key?: string;
-  readonly items?: readonly { readonly key: string; readonly path: string }[];
-}
-
-/** An object with a field such as `configMap`, `secretRef` or `secretKeyRef`. */
-export type Source = Readonly<Partial<Record<string, Reference>>>;
-
-export interface Container {
-  readonly name: string;
-  readonly env?: readonly { readonly name: string; readonly valueFrom?: Source }[];
-  readonly envFrom?: readonly (Source & { readonly prefix?: string })[];
-  readonly volumeMounts?: readonly Mount[];
-}
-
-type Volume = Source & {
-  readonly name: string;
-  readonly projected?: { readonly sources?: readonly Source[] };
-  readonly persistentVolumeClaim?: { readonly claimName: string };
-};
-
-export const volumesOf = ({ object }: ObjectRecord): readonly Volume[] => object['spec']?.volumes ?? [];
+export const volumesOf = ({ object }: ObjectRecord): readonly PodVolume[] => object['spec']?.volumes ?? [];
 
 /** Its containers and sidecars, which keep running. */
-export const containersOf = ({ object: { spec } }: ObjectRecord): readonly Container[] => [
+export const containersOf = ({ object: { spec } }: ObjectRecord): readonly ConfiguredContainer[] => [
   ...(spec?.containers ?? []),
   ...(spec?.initContainers ?? []).filter((one: { readonly restartPolicy?: string }) => one.restartPolicy === 'Always'),
 ];

@@ -1,5 +1,6 @@
 import { inspectionOf, type FileListing, type ObjectRecord } from '../../../protocol/index.ts';
 import { resourceOfKind } from '../../../protocol/teaching/stage-names.ts';
+import type { ConfiguredContainer } from '../../../read-cluster/config-sources.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { createdUs, keyOf, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
@@ -8,7 +9,7 @@ import { refersTo, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { contentsOf, type Contents, mountAt } from '../drawing/contents.ts';
 import { endingsOf, type Ending } from './past.ts';
-import { lastContentsOf, pickSubject, userPods, volumesOf, type Container } from './pods.ts';
+import { lastContentsOf, pickSubject, userPods, volumesOf } from './pods.ts';
 
 /** How long a deleted pod and a detached disk's cable stay in the picture. */
 const RECENT_US = 600_000_000;
@@ -100,7 +101,7 @@ function subjectOf({ world, subjects, changed, shown = [] }: Snapshot, endings: 
 function foldersOf(pod: ObjectRecord, claimName: string, contents: Contents): Folder[] {
   const { containers = [], initContainers = [] } = pod.object['spec'] as Record<
     string,
-    readonly Container[] | undefined
+    readonly ConfiguredContainer[] | undefined
   >;
   const all = volumesOf(pod).flatMap((volume) => {
     const claim = volume.persistentVolumeClaim?.claimName;

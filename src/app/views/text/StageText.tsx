@@ -1,5 +1,6 @@
 import { useEffect, useReducer } from 'react';
 import { useStore } from 'zustand';
+import { groupBy } from '../../../protocol/collections.ts';
 import { nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
@@ -53,11 +54,8 @@ function ClusterText() {
   const outages = outagesOf(world, viewUs(playback.getState()), { renewDeadlineUs: 0 });
   const controlPlane = [...world.machinesByRole.keys('control-plane'), ...world.machinesByRole.keys('etcd')];
   const unscheduled = listedPods(world.podsByNode.keys(''), world);
-  const zones = new Map<string, string[]>();
-  for (const name of largeCluster.exists ? [] : world.machinesByRole.keys('worker')) {
-    const zone = world.get('machines', name)?.zone ?? '';
-    zones.set(zone, [...(zones.get(zone) ?? []), name]);
-  }
+  const listed = largeCluster.exists ? [] : world.machinesByRole.keys('worker');
+  const zones = groupBy(listed, (name) => world.get('machines', name)?.zone ?? '');
   return (
     <>
       {controlPlane.map((name) => (

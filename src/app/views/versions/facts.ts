@@ -1,6 +1,7 @@
 import { IMPLIED_VERSION, type ObjectRecord, usesKubeadm } from '../../../protocol/index.ts';
 import { isCordoned, nodeHealthOf } from '../../../read-cluster/nodes.ts';
-import { isOwnPod } from '../../../read-cluster/pods.ts';
+import { keyOf } from '../../../read-cluster/objects.ts';
+import { podsOn } from '../../../read-cluster/pods.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
@@ -62,11 +63,7 @@ function versionOf(snapshot: Snapshot, machine: string, component: string): Vers
 }
 
 export const ownPodsOn = (world: World, name: string): ObjectRecord[] =>
-  world.podsByNode
-    .keys(name)
-    .filter((key) => !key.startsWith('pods/kube-') && world.filter.shows(key))
-    .map((key) => world.object(key)!)
-    .filter(isOwnPod);
+  podsOn(world, name).filter((pod) => !keyOf(pod).startsWith('pods/kube-') && world.filter.shows(keyOf(pod)));
 
 function nodeOf(snapshot: Snapshot, name: string, serverMinors: readonly number[]): NodeVersions {
   const { world } = snapshot;

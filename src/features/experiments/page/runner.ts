@@ -1,5 +1,5 @@
 import { createStore } from 'zustand';
-import { mayWrite, isPast, wordsOf, type Store } from '../../../app/state/index.ts';
+import { commandMayWrite, isPast, type Store, wordsOf } from '../../../app/state/index.ts';
 import type { CommandResult, LoggedCommand, SavedBranch } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { experimentOf, SAMPLE, without, withSample } from '../logic/log.ts';
@@ -24,7 +24,7 @@ interface RunnerState extends Results {
 const ELECTION_US = 3_000_000;
 const MAX_SAMPLE_REPLICAS = 6;
 
-const isUsers = (entry: LoggedCommand): boolean => !experimentOf(entry) && mayWrite(wordsOf(entry.command));
+const isUsers = (entry: LoggedCommand): boolean => !experimentOf(entry) && commandMayWrite(entry.command);
 
 /** Runs one experiment at a time in the page's cluster, and undoes each before the next. */
 export class Runner {

@@ -18,14 +18,13 @@ import { withClusters } from '../../../app/state/activities/slide-clusters.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import {
+  commandMayWrite,
   type InspectorTab,
   isPast,
-  mayWrite,
   type PlaybackState,
   SCRIPTED,
   type Store,
   viewUs,
-  wordsOf,
 } from '../../../app/state/index.ts';
 import { arrowsOf, recoverArrows } from './arrows.ts';
 import { showSplitFirst } from './votes.ts';
@@ -318,8 +317,7 @@ class DeckPlayer implements SlidePlayer {
     const slide = deck.slides[at];
     if (!shown || deck.isMoving || session.isServed || (slide?.tempo ?? slide?.story) !== undefined) return;
     const given = session.file.commands.slice(this.prepared);
-    if (given.length > 0 && !given.some(({ command }) => mayWrite(wordsOf(command))))
-      this.store.clock({ type: 'pause' });
+    if (given.length > 0 && !given.some(({ command }) => commandMayWrite(command))) this.store.clock({ type: 'pause' });
   }
 
   private holdStage(): void {

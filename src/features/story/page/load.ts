@@ -2,8 +2,9 @@ import type { FollowedRequest, Question, SchedulingDecision as Decision, SpanRec
 import { detailsOf, type Store, type StoryRef } from '../../../app/state/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
 import { conditionOf } from '../../../read-cluster/objects.ts';
+import { mainOf } from '../../../read-cluster/traced-requests.ts';
 import { firstChoice, takeover } from './leader.ts';
-import { mainOf, placesOf, ruleFor, type RequestPath } from './request.ts';
+import { placesOf, ruleFor, type RequestPath } from './request.ts';
 import { isMessage } from '../../../app/state/activities/story-steps.ts';
 import { buildStory, buildRequestStory, type LoadedStory } from './build.ts';
 

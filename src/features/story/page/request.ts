@@ -1,6 +1,7 @@
 import type { FollowedPacket, FollowedRequest, MessageRecord, PacketHop } from '../../../protocol/index.ts';
 import { componentOf, type StepSpec, type Facts, type Step } from '../../../app/state/activities/story-steps.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
+import { mainOf, questionOf } from '../../../read-cluster/traced-requests.ts';
 
 /** A request, with what the page knows about the hops on its path. */
 export interface RequestPath {
@@ -15,16 +16,10 @@ export interface RequestPath {
   readonly podAt: (ip: string) => string | undefined;
 }
 
-/** Returns the story's main packet: the request itself, or the DNS query if nothing else was sent. */
-export const mainOf = ({ packet, names }: FollowedRequest): FollowedPacket =>
-  packet ?? names.find(({ found = [] }) => found.length > 0) ?? names.at(-1)!;
-
 const isUsers = ({ machine }: PacketHop): boolean => machine === 'users';
 const isCloud = ({ machine }: PacketHop): boolean => machine === 'cloud';
 const ipOf = (address: string): string => address.slice(0, address.lastIndexOf(':'));
 const portOf = (address: string): string => address.slice(address.lastIndexOf(':') + 1);
-/** `A web.default.svc.cluster.local.` → `web.default.svc.cluster.local` */
-const questionOf = ({ path }: FollowedPacket): string => path.replace(/^\S+ /, '').replace(/\.$/, '');
 /** Shortens an in-cluster DNS name to its Service name: `web.default.svc.cluster.local` → `web`. */
 const shortOf = (name: string): string => name.replace(/\..*\.cluster\.local$/, '');
 const isQuestion = ({ asked }: FollowedPacket): boolean => portOf(asked) === '53';

@@ -1,22 +1,13 @@
+import type { NetworkPolicyPeer, NetworkPolicyPort } from 'kubernetes-types/networking/v1.d.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import type { Selector } from '../../../../read-cluster/selectors.ts';
 import { selectorFromLabelSelector } from '../../../../simulation/apimachinery/labels.ts';
 import { type Fact, type FieldName, facts, type Section } from './fact.ts';
 
-interface Peer {
-  readonly podSelector?: Selector;
-  readonly namespaceSelector?: Selector;
-  readonly ipBlock?: { readonly cidr: string; readonly except?: readonly string[] };
-}
-interface Port {
-  readonly protocol?: string;
-  readonly port?: number | string;
-  readonly endPort?: number;
-}
 interface Rule {
-  readonly from?: readonly Peer[];
-  readonly to?: readonly Peer[];
-  readonly ports?: readonly Port[];
+  readonly from?: readonly NetworkPolicyPeer[];
+  readonly to?: readonly NetworkPolicyPeer[];
+  readonly ports?: readonly NetworkPolicyPort[];
 }
 
 /** Lists a NetworkPolicy's rules. */
@@ -47,14 +38,14 @@ function rules(field: FieldName & ('From' | 'To'), list: readonly Rule[]): Fact[
   });
 }
 
-function peerText({ podSelector, namespaceSelector, ipBlock }: Peer): string {
+function peerText({ podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer): string {
   if (ipBlock) return [ipBlock.cidr, ...(ipBlock.except ?? []).map((cidr) => `except ${cidr}`)].join(' ');
   const pods = podSelector && `podSelector ${selectorText(podSelector) || '{}'}`;
   const namespaces = namespaceSelector && `namespaceSelector ${selectorText(namespaceSelector) || '{}'}`;
   return [pods, namespaces].filter(Boolean).join(', ');
 }
 
-const portText = ({ protocol = 'TCP', port, endPort }: Port): string =>
+const portText = ({ protocol = 'TCP', port, endPort }: NetworkPolicyPort): string =>
   [protocol, port === undefined ? '' : endPort === undefined ? port : `${port}–${endPort}`].filter(Boolean).join(' ');
 
 const selectorText = (selector: Selector): string => selectorFromLabelSelector(selector).toString();

@@ -1,3 +1,4 @@
+import { overlaps } from '../../../kit/look/geometry.ts';
 import type { Point, Rect } from '../../drawing/model.ts';
 import { pointsAlong } from '../../drawing/outlines.ts';
 
@@ -11,9 +12,6 @@ const shiftsOf = (axis: 'x' | 'y', dx: number, dy: number): (readonly [number, n
   [0, 0, 1],
   ...[14 - dx, dx - 14].flatMap((x) => [-dy, dy].map((y) => [x, y, 2] as const)),
 ];
-
-const overlaps = (a: Rect, b: Rect): boolean =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 const isNear = (box: Rect, { x, y }: Point, margin: number): boolean =>
   x > box.x - margin && x < box.x + box.width + margin && y > box.y - margin && y < box.y + box.height + margin;

@@ -13,8 +13,7 @@ import {
   type Workload,
   workloadsIn,
 } from '../../../../mistakes/workloads.ts';
-import { isReady, isTrue } from '../../../../read-cluster/objects.ts';
-import { findCondition } from '../../../../simulation/apimachinery/conditions.ts';
+import { conditionOf, isReady, isTrue } from '../../../../read-cluster/objects.ts';
 import { containersOf } from '../objects.ts';
 import type { AppOutcome } from '../types.ts';
 
@@ -31,7 +30,7 @@ function failureOf(cluster: Cluster, workload: Workload): Omit<Failure, 'sides'>
     return {
       variant: 'jobFailed',
       symptom: 'jobFailed',
-      detail: detail ?? findCondition(failed.status.conditions, 'Failed')!.message,
+      detail: detail ?? conditionOf(failed, 'Failed')!.message,
     };
   const refusal = refusalOf(cluster, workload);
   if (refusal) return { variant: 'noPods', symptom: 'noPods', detail: refusal };

@@ -1,6 +1,6 @@
 import { translate, type Language } from '../../../../app/i18n/index.ts';
 import type { Action } from '../../../../app/guide/document/model.ts';
-import { mayWrite, isPast, store, wordsOf } from '../../../../app/state/index.ts';
+import { commandMayWrite, isPast, store } from '../../../../app/state/index.ts';
 import { finalTaskOf } from '../../logic/challenge.ts';
 import type { Player } from '../player/player.ts';
 
@@ -8,7 +8,7 @@ import type { Player } from '../player/player.ts';
 function brokenUs({ visits }: Player): number {
   const startUs = visits[0]!.us;
   const { commands } = store().session.file;
-  const change = commands.find(({ atUs, command }) => atUs >= startUs && mayWrite(wordsOf(command)));
+  const change = commands.find(({ atUs, command }) => atUs >= startUs && commandMayWrite(command));
   return (change?.atUs ?? startUs) - 1;
 }
 

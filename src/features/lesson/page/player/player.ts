@@ -6,14 +6,7 @@ import { Playthrough, type Visit } from '../../logic/playthrough.ts';
 import type { Action } from '../../logic/schema.ts';
 import { fillAll } from '../../logic/values.ts';
 import type { LoadedLesson } from '../course/load.ts';
-import {
-  mayWrite,
-  isPast,
-  isTerminalBusy,
-  wordsOf,
-  type PlaybackState,
-  type Store,
-} from '../../../../app/state/index.ts';
+import { commandMayWrite, isPast, isTerminalBusy, type Store } from '../../../../app/state/index.ts';
 import { isClusterReady, isOvertaken } from './cluster-start.ts';
 import { viewOf } from './cluster-view.ts';
 import { takeLinkedGoal } from '../open/linked-goal.ts';
@@ -336,20 +329,20 @@ export class Player {
     const isUnsolved = isSolved && state.nowUs < this.visits.at(-1)!.passedUs!;
     if (isUnsolved || (this.hasLeft && state.done < this.done))
       return this.returnTo(this.playthrough.index, state.nowUs);
-    this.noticeCommands(state);
+    this.noticeCommands(state.done, state.nowUs);
     if (isPast(state)) return;
     if (this.isBehind) return this.state.setState({ ...stepStart, at: this.playthrough.index });
     if (waiting !== 'no') this.approach();
     else if (!stuck && !isSolved && isTask(this.step!)) this.watchTask();
   }
 
-  private noticeCommands({ done, nowUs }: PlaybackState): void {
+  private noticeCommands(done: number, nowUs: number): void {
     const added = done - this.done;
     const own = Math.max(0, Math.min(added, this.setup.pending));
     this.done = done;
     this.setup.pending -= own;
     if (added <= own) return;
-    const changes = mayWrite(wordsOf(this.store.session.file.commands.at(-1)!.command));
+    const changes = commandMayWrite(this.store.session.file.commands.at(-1)!.command);
     if (this.state.getState().watched) this.state.setState({ watched: undefined });
     this.action = { atUs: nowUs, changes };
     if (changes) {

@@ -1,4 +1,4 @@
-import { mayWrite, wordsOf, type Store } from '../../../../app/state/index.ts';
+import { commandMayWrite, type Store } from '../../../../app/state/index.ts';
 import type { LoggedCommand } from '../../../../protocol/index.ts';
 import { commandOf, isSameCommand, SETUP_TERMINAL } from '../../logic/actions.ts';
 import { isTask } from '../../logic/lesson.ts';
@@ -55,7 +55,7 @@ export class StepSetup {
     const later = this.store.session.file.commands.slice((this.started.at(-1)?.position ?? Infinity) + 1);
     const leftUs = left?.leftUs ?? Infinity;
     const isRetry = leftUs > this.startUs;
-    this.interruptedUs = isRetry ? undefined : later.find(({ command }) => mayWrite(wordsOf(command)))?.atUs;
+    this.interruptedUs = isRetry ? undefined : later.find(({ command }) => commandMayWrite(command))?.atUs;
   }
 
   private get running(): Action[] {

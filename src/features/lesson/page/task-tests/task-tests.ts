@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { SessionFile, SimulationCommand } from '../../../../protocol/index.ts';
 import { JobRunner, type RunnerOptions } from '../../../../session/jobs/runner.ts';
-import { mayWrite, isTerminalBusy, wordsOf, type Store } from '../../../../app/state/index.ts';
+import { commandMayWrite, isTerminalBusy, type Store } from '../../../../app/state/index.ts';
 import { TEST_DELAY_US, type Judgment, type Playthrough } from '../../logic/playthrough.ts';
 import { untilSuccess } from '../../logic/task-tests/measurement.ts';
 import type { TestReply, TestRequest, TestResult } from '../../logic/task-tests/result.ts';
@@ -16,7 +16,7 @@ const TIME_LIMIT_MS = 60_000;
 
 /** A line that starts by reading can go on to write, as in `kubectl get … | kubectl apply -f -`. */
 const mayChange = (command: SimulationCommand): boolean =>
-  mayWrite(wordsOf(command)) || (command.type === 'terminal' && /[;&\n]|\|.*\bk(ubectl)? /.test(command.input.trim()));
+  commandMayWrite(command) || (command.type === 'terminal' && /[;&\n]|\|.*\bk(ubectl)? /.test(command.input.trim()));
 
 /** The session that reproduces the learner's cluster at a time, without what they keep beside it. */
 export function copyOf({ session }: Store, playheadUs: number): SessionFile {
