@@ -23,7 +23,7 @@ export const keyOf = ({ resource, object: { metadata } }: ObjectRecord): string 
   `${resource}/${metadata.namespace}/${metadata.name}`;
 
 /** The last part of a key or of `namespace/name`. */
-export const nameIn = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
+export const nameIn = (key = ''): string => key.slice(key.lastIndexOf('/') + 1);
 
 /** All objects of a resource such as `pods`, ordered by key. */
 export const objectsOf = (world: ClusterReader, resource: string): ObjectRecord[] =>

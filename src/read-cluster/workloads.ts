@@ -8,11 +8,6 @@ import type { AnyObject, ClusterReader, ObjectsByOwner } from './reader.ts';
 /** A pod, or a workload's pod template in the workload's namespace. */
 export type PodLike = Pick<KubeObject, 'metadata'> & { readonly spec?: KubeObject['spec'] };
 
-export const REVISION = 'deployment.kubernetes.io/revision';
-
-/** The revision number of a Deployment or a ReplicaSet. */
-export const revisionOf = (one: AnyObject): string | undefined => objectOf(one).metadata.annotations?.[REVISION];
-
 /**
  * All pods that a workload controls, directly or through ReplicaSets or Jobs, in the order of `childrenOf`. A pod is
  * its own only pod. Filter with `isActive` to leave out those that have finished or are terminating.
@@ -51,14 +46,3 @@ export const scaledBy = (hpa: ObjectRecord): string => referencedKey(hpa, hpa.ob
 /** The HorizontalPodAutoscalers that scale the workload with this key, ordered by key. */
 export const autoscalersOf = (world: ClusterReader, workload: string): ObjectRecord[] =>
   objectsOf(world, 'horizontalpodautoscalers').filter((one) => scaledBy(one) === workload);
-
-/** The number of a ReplicaSet or a ControllerRevision in `kubectl rollout history`. */
-export const revisionNumberOf = (revision: ObjectRecord): number =>
-  Number(revision.object['revision'] ?? revisionOf(revision));
-
-/** A workload's ReplicaSets or ControllerRevisions, newest first. */
-export const revisionsOf = (world: ClusterReader, workload: ObjectRecord): ObjectRecord[] =>
-  world
-    .childrenOf(workload)
-    .filter(({ resource }) => /^(replicasets|controllerrevisions)$/.test(resource))
-    .sort((a, b) => revisionNumberOf(b) - revisionNumberOf(a));

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
+import { faultTools } from '../../src/app/kit/faults/menus.ts';
 import { actionName } from '../../src/app/kit/steps/names.ts';
 import { stepsOf } from '../../src/app/guide/status/steps/waits.ts';
 import { wordsOfAction } from '../../src/app/guide/status/choose.ts';
-import { faultTools, possibleFaults } from '../../src/app/kit/faults/index.ts';
+import { possibleFaults } from '../../src/app/kit/faults/index.ts';
 import { minikubeCluster, workers, type Topology } from '../../src/protocol/scenarios/topology.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 import { statusOf } from '../harness/status.ts';

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
+import { faultTools } from '../../src/app/kit/faults/menus.ts';
 import { isReady } from '../../src/read-cluster/objects.ts';
 import { openShop, statusOf } from '../harness/status.ts';
-import { faultTools, possibleFaults } from '../../src/app/kit/faults/index.ts';
+import { possibleFaults } from '../../src/app/kit/faults/index.ts';
 import { buildAction, offeredBuildActions, type BuildActionId } from '../../src/app/shell/rail/build-actions.ts';
 import { names } from '../../src/app/shell/rail/build-targets.ts';
 import { effectOf } from '../../src/app/shell/rail/fault-effect.ts';

@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
+import { faultTools } from '../../src/app/kit/faults/menus.ts';
 import { statusOf } from '../harness/status.ts';
-import { faultTools, possibleFaults } from '../../src/app/kit/faults/index.ts';
+import { possibleFaults } from '../../src/app/kit/faults/index.ts';
 import { openRepairs } from '../../src/app/kit/faults/repairs.ts';
 import { workers } from '../../src/protocol/index.ts';
 import { startCluster } from '../harness/random-cluster.ts';

@@ -1,6 +1,7 @@
 import { createContext, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
+import { memoized } from '../../protocol/collections.ts';
 import { resourceOfKind } from '../../protocol/teaching/stage-names.ts';
 import { lastAction } from '../state/queries/actions.ts';
 import { useAppStore, type World } from '../state/index.ts';
@@ -39,16 +40,7 @@ interface Choice {
 }
 
 /** By world, so that a choice outlasts a visit to another view. */
-const choices = new WeakMap<World, StoreApi<Choice>>();
-
-function choiceOf(world: World): StoreApi<Choice> {
-  if (!choices.has(world))
-    choices.set(
-      world,
-      createStore<Choice>()(() => ({})),
-    );
-  return choices.get(world)!;
-}
+const choiceOf = memoized((_: World) => createStore<Choice>()(() => ({})));
 
 /** Opens or folds the control plane until the guide's step or the subject changes. */
 export const FoldContext = createContext<(fold: Fold) => void>(() => undefined);

@@ -1,8 +1,9 @@
 // Decides what the status says. The page, the storm, clips and tests all ask `chooseStatus`.
 import type { ActionRecord } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { formatVirtual, translate, type Language } from '../../i18n/index.ts';
 import { leadingAction } from '../../state/queries/actions.ts';
-import { actionName, nameOf, stepOf, type Voice } from '../../kit/steps/names.ts';
+import { actionName, stepOf, type Voice } from '../../kit/steps/names.ts';
 import { resultSentences } from './steps/results.ts';
 import { usersSentence, waitWords, type Words } from './steps/waits.ts';
 import type { Diagnosis, KnownProblem } from './diagnosis/diagnoser.ts';
@@ -175,7 +176,7 @@ function isOutageLeading({ actions, outage }: StatusFacts, action: ActionRecord 
     one.params['fault'] !== undefined &&
     one.subjects.some((subject) =>
       subject.startsWith('nodes/')
-        ? isAboutProcess(one) || outage?.actor.startsWith(`${nameOf(subject)}/`)
+        ? isAboutProcess(one) || outage?.actor.startsWith(`${nameIn(subject)}/`)
         : subject.endsWith(`/${outage?.component}`),
     );
   return action && !action.result ? isCause(action) : !actions.some(isCause);

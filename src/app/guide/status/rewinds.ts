@@ -1,9 +1,10 @@
 // The ways back to before a node's failure.
 import type { ActionRecord } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { clockText, translate, type Language } from '../../i18n/index.ts';
 import { runFault } from '../../kit/faults/index.ts';
 import type { Ending } from '../../feature-api/feature.ts';
-import { nameOf, stepOf } from '../../kit/steps/names.ts';
+import { stepOf } from '../../kit/steps/names.ts';
 import { store } from '../../state/index.ts';
 import type { Action } from '../document/model.ts';
 import { failedIn } from './steps/results.ts';
@@ -30,7 +31,7 @@ function firstFailureUs(startUs: number, actions: readonly ActionRecord[]): numb
 /** The ending of a node's failure, if the action is one that has run its course. */
 export function endingOf(action: ActionRecord | undefined): Ending | undefined {
   if (action?.kind !== 'node-failure' || action.result?.outcome !== 'done') return undefined;
-  return { node: nameOf(action.subjects[0]), evicted: stepOf(action, 'evicted')?.count ?? 0 };
+  return { node: nameIn(action.subjects[0]), evicted: stepOf(action, 'evicted')?.count ?? 0 };
 }
 
 /** Goes back to `atUs`, and says so if that takes back more than the `fault`. */

@@ -1,5 +1,6 @@
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
-import { autoscalersOf, revisionsOf } from '../../../read-cluster/workloads.ts';
+import { revisionsOf } from '../../../read-cluster/revisions.ts';
+import { autoscalersOf } from '../../../read-cluster/workloads.ts';
 import { formatNumber, type Translate } from '../../i18n/index.ts';
 import { mayChange, store, voidsStorm } from '../../state/index.ts';
 import { kubectl } from '../gestures/actions.ts';

@@ -4,17 +4,8 @@ import { faultTypes } from '../../../protocol/commands/commands.ts';
 import { givenBefore, shop } from '../../../protocol/index.ts';
 import { loadTexts } from '../../i18n/index.ts';
 import type { Target } from '../../state/index.ts';
-import {
-  commandText,
-  describeFault,
-  describeTool,
-  faultMenuItems,
-  faultsFor,
-  faultTools,
-  possibleFaults,
-  repairLabel,
-  runFault,
-} from './index.ts';
+import { commandText, describeFault, faultsFor, possibleFaults, repairLabel, runFault } from './index.ts';
+import { describeTool, faultMenuItems, faultTools } from './menus.ts';
 
 const node: Target = { kind: 'object', key: 'nodes/node-1' };
 const kubelet: Target = { kind: 'actor', key: 'node-1/kubelet' };

@@ -1,7 +1,6 @@
 import { restoresNodeOrLink, type FaultType } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../i18n/index.ts';
 import { store, type Target, voidsStorm } from '../../state/index.ts';
-import type { IconName, MenuItem } from '../../ui/index.ts';
 import type { Fault, FaultAction, FaultSubject } from './fault.ts';
 import { cloudFaults, powerFaults, resourceFaults } from './machines.ts';
 import { networkFaults } from './network.ts';
@@ -11,7 +10,7 @@ import { allFaultSubjects, faultSubjectAt } from './fault-subjects.ts';
 export type { FaultAction } from './fault.ts';
 
 /** Every fault, in the order of the menus. */
-const faults: Readonly<Record<FaultType, Fault>> = {
+export const faults: Readonly<Record<FaultType, Fault>> = {
   ...powerFaults,
   ...processFaults,
   ...containerFaults,
@@ -23,7 +22,7 @@ const faults: Readonly<Record<FaultType, Fault>> = {
 /** An entry of the Break panel: a fault, or `repair`, which undoes any of them. */
 export type FaultTool = FaultType | 'repair';
 
-function available(): readonly FaultType[] {
+export function available(): readonly FaultType[] {
   if (store().playback.getState().isLocked || store().concealment.isChallenge) return [];
   // In a role, only a fault that stops heartbeats has an effect that can be seen.
   if (store().world.isConcealed) return ['power-off', 'cut'];
@@ -34,25 +33,11 @@ function available(): readonly FaultType[] {
   );
 }
 
-/** The tools that make sense in this cluster. */
-export const faultTools = (): readonly FaultTool[] => [
-  ...available().filter((type) => faults[type].icon),
-  ...(store().world.isConcealed ? [] : (['repair'] as const)),
-];
-
 /** Not every fault has every text, so the key can't be checked by type. `faults.test.tsx` checks it. */
-const textOf = (tool: FaultTool, part: string, values: object = {}): string =>
+export const textOf = (tool: FaultTool, part: string, values: object = {}): string =>
   translate('faults')(`${tool}.${part}` as 'stop.name', { ...values });
 
-/** How the Break panel shows a tool. `needs` says what it can be used on, and `effect` what it does. */
-export const describeTool = (tool: FaultTool): { icon: IconName; title: string; needs: string; effect: string } => ({
-  icon: tool === 'repair' ? 'repair' : faults[tool].icon!,
-  title: translate('rail')(`tools.${tool as 'repair'}.title`, { defaultValue: textOf(tool, 'name') }),
-  needs: translate('rail')(`tools.${tool as 'repair'}.needs`),
-  effect: translate('rail')(`tools.${tool as 'repair'}.effect`),
-});
-
-const actionsOf = (fault: FaultType, how: 'inject' | 'repair', subject: FaultSubject): readonly FaultAction[] =>
+export const actionsOf = (fault: FaultType, how: 'inject' | 'repair', subject: FaultSubject): readonly FaultAction[] =>
   (faults[fault][how]?.(subject) ?? []).map((fields) => ({ fault, ...fields }));
 
 function toolActions(tool: FaultTool, subjects: readonly FaultSubject[]): readonly FaultAction[] {
@@ -86,38 +71,6 @@ export const repairLabel = ({ fault, target }: FaultAction): string =>
 export function actionLabel({ fault, target }: FaultAction): string {
   const name = textOf(fault, 'name', { defaultValue: textOf(fault, 'repairName', { defaultValue: '' }) });
   return name === '' ? commandText({ fault, target }) : `${name}: ${target.replace(/^default\//, '')}`;
-}
-
-/**
- * The context menu items that break or repair a target. If a lesson's task is solved by one kind of fault, a component
- * offers only that one.
- */
-export function faultMenuItems(target: Target): readonly MenuItem[] {
-  const subject = faultSubjectAt(target);
-  const { faults: taught = [] } = store().lesson.getState();
-  const asked = available().filter(
-    (type) => target.kind === 'actor' && taught.includes(type) && actionsOf(type, 'inject', subject).length > 0,
-  );
-  return available().flatMap((type) => {
-    const { danger = false, shortcut } = faults[type];
-    const item = (part: 'menu' | 'repair', actions: readonly FaultAction[]): MenuItem => {
-      const { target: key, peer } = actions[0]!;
-      const name = key.slice(key.lastIndexOf('/') + 1);
-      return {
-        id: `${type} ${part} ${name}`,
-        label: textOf(type, part, { name, context: peer === '*' ? 'all' : undefined }),
-        danger: danger && part === 'menu',
-        ...(shortcut !== undefined && [key, `nodes/${key}`].includes(target.key) ? { shortcut } : {}),
-        onSelect: () => actions.forEach(runFault),
-      };
-    };
-    const injections = asked.length === 0 || asked.includes(type) ? actionsOf(type, 'inject', subject) : [];
-    const repairs = actionsOf(type, 'repair', subject);
-    return [
-      ...injections.map((action) => item('menu', [action])),
-      ...(repairs.length > 0 ? [item('repair', repairs)] : []),
-    ];
-  });
 }
 
 /** A readable name for the target of a fault, such as "kubelet on node-2". Several targets are separated by commas. */

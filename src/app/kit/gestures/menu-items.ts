@@ -1,10 +1,10 @@
 import { isCordoned } from '../../../read-cluster/nodes.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate, type Translate } from '../../i18n/index.ts';
-import { faultMenuItems } from '../faults/index.ts';
 import { contributions } from '../../feature-api/index.ts';
 import { mayChange, store, type Target } from '../../state/index.ts';
 import type { MenuItem } from '../../ui/index.ts';
+import { faultMenuItems } from '../faults/menus.ts';
 import {
   closerLookOf,
   deleteObject,

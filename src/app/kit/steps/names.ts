@@ -1,5 +1,6 @@
 // How an action, its objects and its times are named.
 import type { ActionRecord, ActionStep, StepKind } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { formatDuration, formatNumber, translate, type Language } from '../../i18n/index.ts';
 import { describeFault } from '../faults/index.ts';
 import { processName } from '../failures/stopped.ts';
@@ -26,8 +27,6 @@ export const sayOf = ({ count }: ActionRecord, voice: Voice, key: string, values
 export const faultSentenceOf = ({ params }: ActionRecord, { language }: Voice): string =>
   describeFault(String(params['fault']), String(params['targets']), language);
 
-export const nameOf = (key = ''): string => key.slice(key.lastIndexOf('/') + 1);
-
 export const stepOf = ({ steps }: ActionRecord, kind: StepKind): ActionStep | undefined =>
   steps.find((step) => step.kind === kind);
 
@@ -42,7 +41,7 @@ export function timeInWords(us: number, voice: Voice): string {
 /** One pod's name as code, or the number of pods. */
 export function podsIn({ objects, count }: Pick<ActionStep, 'objects' | 'count'>, voice: Voice): string {
   const isNamed = count === 1 && !voice.hidesNames;
-  return isNamed ? `\`${shortPodName(nameOf(objects[0]))}\`` : say(voice, 'pods', { count });
+  return isNamed ? `\`${shortPodName(nameIn(objects[0]))}\`` : say(voice, 'pods', { count });
 }
 
 const listIn = (names: readonly string[], { language }: Voice): string =>
@@ -50,7 +49,7 @@ const listIn = (names: readonly string[], { language }: Voice): string =>
 
 /** Up to two nodes by name, or else their number. */
 export function nodesIn(keys: readonly string[], voice: Voice): string {
-  const names = keys.filter((key) => key.startsWith('nodes/')).map(nameOf);
+  const names = keys.filter((key) => key.startsWith('nodes/')).map(nameIn);
   return names.length > 2 ? say(voice, 'nodes', { count: names.length }) : listIn(names.sort(), voice);
 }
 
@@ -58,7 +57,7 @@ export const processesIn = (ids: readonly string[], voice: Voice): string => lis
 
 export function serviceIn(keys: readonly string[], voice: Voice): string {
   if (keys.length > 1) return say(voice, 'services');
-  return voice.hidesNames ? say(voice, 'aService') : say(voice, 'service', { name: nameOf(keys[0]) });
+  return voice.hidesNames ? say(voice, 'aService') : say(voice, 'service', { name: nameIn(keys[0]) });
 }
 
 export const controllerIn = (kind: unknown, voice: Voice): string =>
@@ -68,8 +67,8 @@ export const controllerIn = (kind: unknown, voice: Voice): string =>
 export function subjectOf({ kind, subjects, count }: ActionRecord, voice: Voice): string {
   const [first = ''] = subjects;
   const isProcess = (kind === 'stop' || kind === 'start') && !first.startsWith('nodes/');
-  const own = voice.twins?.has(nameOf(first)) ? first.slice(first.indexOf('/') + 1) : nameOf(first);
-  const name = isProcess ? processName(first) : first.startsWith('pods/') ? shortPodName(nameOf(first)) : own;
+  const own = voice.twins?.has(nameIn(first)) ? first.slice(first.indexOf('/') + 1) : nameIn(first);
+  const name = isProcess ? processName(first) : first.startsWith('pods/') ? shortPodName(nameIn(first)) : own;
   if (count === 1) return name;
   if (isProcess ? count > 2 : count > subjects.length || !subjects.every((key) => key.startsWith('nodes/')))
     return say(voice, 'more', { name, count: count - 1 });

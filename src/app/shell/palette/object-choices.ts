@@ -1,9 +1,10 @@
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import type { useTexts } from '../../i18n/index.ts';
+import { faultTools } from '../../kit/faults/menus.ts';
 import { buildAction, offeredBuildActions } from '../rail/build-actions.ts';
 import { build } from '../rail/build-queue.ts';
 import { explain } from '../../kit/gestures/actions.ts';
-import { actionLabel, commandText, faultTools, possibleFaults, repairLabel, runFault } from '../../kit/faults/index.ts';
+import { actionLabel, commandText, possibleFaults, repairLabel, runFault } from '../../kit/faults/index.ts';
 import { menuItems } from '../../kit/gestures/menu-items.ts';
 import { store, usersIn } from '../../state/index.ts';
 import type { Choice } from './choice.ts';

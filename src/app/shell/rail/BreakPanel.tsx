@@ -1,15 +1,7 @@
 import { useEffect, useEffectEvent, useRef, useState, type KeyboardEvent } from 'react';
 import { translate, useTexts } from '../../i18n/index.ts';
-import {
-  actionLabel,
-  commandText,
-  describeTool,
-  faultsFor,
-  faultTools,
-  repairLabel,
-  runFault,
-  type FaultTool,
-} from '../../kit/faults/index.ts';
+import { actionLabel, commandText, faultsFor, repairLabel, runFault, type FaultTool } from '../../kit/faults/index.ts';
+import { describeTool, faultTools } from '../../kit/faults/menus.ts';
 import { store, useConcealed, useLocked } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { focusGuide } from '../column/panes.ts';

@@ -1,12 +1,11 @@
 // A component records a decision when its write has been answered. Until then, its card says what the traveler is for.
 import { leadOf, startOf, type MarkRecord, type ObjectRecord, type TripRecord } from '../../../protocol/index.ts';
-import { keyOf } from '../../../read-cluster/objects.ts';
+import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
 import { isActive } from '../../../read-cluster/pods.ts';
 import { podsOf } from '../../../read-cluster/workloads.ts';
 import { useTexts, type Translate } from '../../i18n/index.ts';
 import { type Marks, type Store, useAppStore, type World } from '../../state/index.ts';
 import { useIsMarked } from '../steps/marked.ts';
-import { nameOf } from '../../kit/steps/names.ts';
 import { tripOf } from '../../kit/steps/select-step.ts';
 import { idOf } from '../../kit/steps/steps.ts';
 import { useStageValue } from '../../kit/steps/useShownAction.ts';
@@ -40,7 +39,7 @@ function comparisonOf({ key, cargo }: TripRecord, world: World, t: T): string | 
 /** Without `world`, it leaves out what the component found, which may no longer be so. */
 function textOf(trip: TripRecord, world: World | undefined, t: T): DecisionText | undefined {
   const { cargo, key } = trip;
-  const name = shortPodName(nameOf(key));
+  const name = shortPodName(nameIn(key));
   const controller = (kind = ''): string => t('sending.controller', { kind });
   switch (cargo.type) {
     case 'replicas':

@@ -1,5 +1,5 @@
 import { useContext } from 'react';
-import { nameOf } from '../../kit/steps/names.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { textWidth } from '../../kit/look/text-width.ts';
 import { useMotion, type Motion } from '../motion.ts';
 import { shortPodName, briefNameOf } from '../../kit/names/pod-names.ts';
@@ -28,9 +28,9 @@ function linesOf(replacement: string | undefined, width: number, height: number,
 
 /** Marks where a deleted pod was, until the next action. */
 export function PodTrace({ podKey, size, x, y, width, height, note, t }: TraceProps) {
-  const name = shortPodName(nameOf(podKey));
+  const name = shortPodName(nameIn(podKey));
   const replacement = note?.replacement;
-  const state = replacement ? t('pod.replacedBy', { name: shortPodName(nameOf(replacement)) }) : t('pod.deleted');
+  const state = replacement ? t('pod.replacedBy', { name: shortPodName(nameIn(replacement)) }) : t('pod.deleted');
   const lines = linesOf(replacement, width, height, t);
   const address: string | undefined = useEarlier(podKey)?.object['status']?.podIP;
   const hasAddress = useContext(LayersContext).addresses && address && height >= podHeightFor(lines.length + 1);

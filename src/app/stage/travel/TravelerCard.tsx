@@ -1,7 +1,7 @@
 import { m, useIsPresent } from 'framer-motion';
 import { Box, Trash2 } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import { nameOf } from '../../kit/steps/names.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { useAppStore } from '../../state/index.ts';
 import { classNames } from '../../ui/class-names.ts';
 import { colorFor, cssHue } from '../../kit/look/workload-colors.ts';
@@ -27,7 +27,7 @@ export function TravelerCard({ traveler, face }: { readonly traveler: Traveler; 
         !isLead && 'traveler--minor',
         count > 1 && 'traveler--group',
       )}
-      data-traveler={isUnderWay ? (phase === 'unnamed' ? title : nameOf(trip.key)) : undefined}
+      data-traveler={isUnderWay ? (phase === 'unnamed' ? title : nameIn(trip.key)) : undefined}
       style={{ width, height, left: -width / 2, top: -height / 2, ...color }}
       initial={isUnderWay && !playback.getState().scrubbing && { scale: 0.5, opacity: 0.4 }}
       animate={{ scale: 1, opacity: 1, transition: ENTER }}

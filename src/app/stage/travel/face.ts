@@ -1,7 +1,7 @@
 // What is written on a traveler, and how large it is.
 import type { Cargo, ObjectRecord } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import type { Translate } from '../../i18n/index.ts';
-import { nameOf } from '../../kit/steps/names.ts';
 import { bottomOf, type Size } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
@@ -42,7 +42,7 @@ const recordOf = (title: string, note: string): Words => ({
 });
 
 function podWords({ trip, count, phase }: Traveler, cargo: Extract<Cargo, { pod: unknown }>, t: T): Words {
-  const name = phase === 'unnamed' ? `${cargo.pod.generateName}00000` : nameOf(trip.key);
+  const name = phase === 'unnamed' ? `${cargo.pod.generateName}00000` : nameIn(trip.key);
   const record = { object: { metadata: { ...cargo.pod, name } } } as ObjectRecord;
   const { workload, suffix } = nameParts(record);
   const shown = count > 1 ? `×${count}` : phase === 'unnamed' ? '' : suffix;
@@ -63,8 +63,8 @@ function wordsOf(traveler: Traveler, t: T): Words {
   if ('pod' in cargo) return podWords(traveler, cargo, t);
   if (cargo.type === 'replicas') return recordOf(cargo.kind, t('travel.replicas', { count: cargo.replicas }));
   if (cargo.type === 'endpoints') return recordOf('EndpointSlice', t('travel.endpoints', { count: cargo.ready }));
-  if (cargo.type === 'not-ready') return recordOf(nameOf(key), 'NotReady');
-  return recordOf(cargo.kind, shortened(cargo.image ?? t(`travel.object.${cargo.verb}`, { name: nameOf(key) })));
+  if (cargo.type === 'not-ready') return recordOf(nameIn(key), 'NotReady');
+  return recordOf(cargo.kind, shortened(cargo.image ?? t(`travel.object.${cargo.verb}`, { name: nameIn(key) })));
 }
 
 /** Why a trip has failed, in a few words. */

@@ -40,9 +40,7 @@ const QUIET = new Set([
 const ORDER = ['nodes', 'deployments', 'statefulsets', 'daemonsets', 'jobs', 'services', 'pods'];
 
 /** The visible facts of an object. Resource versions, UIDs and timestamps are left out, since they always differ. */
-const factsOf = memoized(readFacts);
-
-function readFacts(record: ObjectRecord): Facts {
+const factsOf = memoized((record: ObjectRecord): Facts => {
   const { spec } = record.object;
   if (record.resource === 'pods') {
     return {
@@ -67,7 +65,7 @@ function readFacts(record: ObjectRecord): Facts {
     ...(copies ? { replicas: `${copies.have}/${copies.want}` } : {}),
     spec: JSON.stringify(spec ?? null).slice(0, 400),
   };
-}
+});
 
 /** The visible differences between two worlds: machines first, then objects by importance. */
 export function differencesOf(here: Tables, there: Tables): readonly Difference[] {

@@ -24,9 +24,7 @@ type Objects = ReadonlyMap<string, ObjectRecord>;
 type Loose = ObjectRecord['object'][string];
 
 /** The objects that a spec refers to by name, cached per version. Owners aren't included: they are found by UID. */
-const pointersOf = memoized(findPointers);
-
-function findPointers({ resource, object }: ObjectRecord): Pointer[] {
+const pointersOf = memoized(({ resource, object }: ObjectRecord): Pointer[] => {
   const { namespace = '' } = object.metadata;
   const spec = (object as Loose).spec ?? {};
   const refer = (target: string, name: unknown, within = namespace): Pointer[] =>
@@ -68,7 +66,7 @@ function findPointers({ resource, object }: ObjectRecord): Pointer[] {
     default:
       return [];
   }
-}
+});
 
 /** Reads a list from a custom resource, whose schema may allow any value there. */
 const listOf = (value: unknown): readonly Loose[] => (Array.isArray(value) ? value.filter(Boolean) : []);

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { isSelectorError, parseSelector } from '../../../simulation/apimachinery/label-selector-parser.ts';
@@ -163,12 +164,7 @@ function condense(
   relations: readonly Relation[],
 ): Pick<ExploreGraph, 'boxes' | 'relations' | 'left'> {
   const owner = new Map(relations.filter(({ kind }) => kind === 'owner').map(({ from, to }) => [to, from]));
-  const families = new Map<string, string[]>();
-  for (const key of keys) {
-    const parent = owner.get(key);
-    const family = parent === undefined ? key : `${parent}>${splitObjectKey(key).resource}`;
-    families.set(family, [...(families.get(family) ?? []), key]);
-  }
+  const families = groupBy(keys, (key) => (owner.has(key) ? `${owner.get(key)}>${splitObjectKey(key).resource}` : key));
   const boxes: Box[] = [];
   const boxOf = new Map<string, string>();
   let left = 0;

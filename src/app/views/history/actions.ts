@@ -1,5 +1,5 @@
 import { Minus, Play, Plus, RefreshCw, Undo2, type LucideIcon } from 'lucide-react';
-import { REVISION } from '../../../read-cluster/workloads.ts';
+import { REVISION } from '../../../read-cluster/revisions.ts';
 import { translate } from '../../i18n/index.ts';
 import { kubectl } from '../../kit/gestures/actions.ts';
 import { runScale } from '../../kit/changes/scale.ts';

@@ -10,7 +10,8 @@ import {
 import { SECOND_US } from '../../../protocol/time.ts';
 import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { ownerKeyOf } from '../../../read-cluster/owners.ts';
-import { autoscalersOf, revisionOf } from '../../../read-cluster/workloads.ts';
+import { revisionOf } from '../../../read-cluster/revisions.ts';
+import { autoscalersOf } from '../../../read-cluster/workloads.ts';
 import { sumOf } from '../../kit/traffic/request-outcomes.ts';
 import { versionsByIp, type VersionsByIp } from '../../kit/traffic/version-shares.ts';
 import { recordingOf, type Recording } from '../../state/queries/recording.ts';

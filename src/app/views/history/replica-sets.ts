@@ -2,7 +2,7 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { ownerKeyOf } from '../../../read-cluster/owners.ts';
-import { REVISION, revisionOf } from '../../../read-cluster/workloads.ts';
+import { REVISION, revisionOf } from '../../../read-cluster/revisions.ts';
 import { translate } from '../../i18n/index.ts';
 import { suffixOf } from '../../kit/names/pod-names.ts';
 import type { Sheet } from '../drawing/sheet.ts';

@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import { memoized } from '../../../protocol/collections.ts';
 import { hiddenComponents, viewOfScene } from '../../../protocol/teaching/stage-names.ts';
 import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
 import { cutAt, endOf, isPrediction, MESSAGE_US } from '../../../protocol/teaching/slide-audience.ts';
@@ -73,13 +74,8 @@ const LONG_CHANGE_US = 10_000_000;
 /** A shorter change before a question is a message that it asks about. */
 const SET_UP_US = 200_000;
 
-const players = new WeakMap<Store, DeckPlayer>();
-
 /** Returns the store's only player. */
-export function playerOf(store: Store): DeckPlayer {
-  if (!players.has(store)) players.set(store, new DeckPlayer(store));
-  return players.get(store)!;
-}
+export const playerOf = memoized((store: Store) => new DeckPlayer(store));
 
 /** Takes the page to each slide's cluster and moment. `store.deck.show` and `store.deck.walk` call it. */
 class DeckPlayer implements SlidePlayer {

@@ -1,7 +1,8 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
-import { podsOf, revisionNumberOf, revisionsOf } from '../../../../read-cluster/workloads.ts';
+import { revisionNumberOf, revisionsOf } from '../../../../read-cluster/revisions.ts';
+import { podsOf } from '../../../../read-cluster/workloads.ts';
 import { namespaceFlag, type World } from '../../../state/index.ts';
 import { conditionOf, isReady } from '../../../../read-cluster/objects.ts';
 import type { ClusterProblem } from './diagnose.ts';

@@ -2,8 +2,9 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { ActionRecord } from '../../../../protocol/index.ts';
+import { nameIn } from '../../../../read-cluster/objects.ts';
 import { formatDuration, translate, type Language } from '../../../i18n/index.ts';
-import { nameOf, stepOf } from '../../../kit/steps/names.ts';
+import { stepOf } from '../../../kit/steps/names.ts';
 import { shortPodName } from '../../../kit/names/pod-names.ts';
 import { store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
@@ -40,7 +41,7 @@ export function useHurry(facts: StatusFacts, action: ActionRecord | undefined, l
 export function skipAction({ wait, nowUs, isLocked }: StatusFacts, language: Language): Action | undefined {
   if (!wait || isLocked) return undefined;
   const [t, [untilUs, kind, about]] = [translate('status', language), wait];
-  const name = about.startsWith('pods/') ? shortPodName(nameOf(about)) : nameOf(about);
+  const name = about.startsWith('pods/') ? shortPodName(nameIn(about)) : nameIn(about);
   const description = t(`waits.${kind as 'eviction'}`, { name, time: formatDuration(untilUs - nowUs, language) });
   return { label: t('skip'), description, shortcut: 'w', run: () => store().skip(wait) };
 }

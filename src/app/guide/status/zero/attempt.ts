@@ -1,6 +1,6 @@
 // Judges a run of "Get it to zero": powering off a node without failing a request.
 import { isWorker, type ActionRecord } from '../../../../protocol/index.ts';
-import { nameOf } from '../../../kit/steps/names.ts';
+import { nameIn } from '../../../../read-cluster/objects.ts';
 import { sumOf } from '../../../kit/traffic/request-outcomes.ts';
 import type { Store } from '../../../state/index.ts';
 import { retryIn, type Retry } from '../retry.ts';
@@ -43,7 +43,7 @@ function loweredLoad(since: readonly ActionRecord[], fault: ActionRecord | undef
 function wrongFault({ world }: Store, fault: ActionRecord, changes: readonly ActionRecord[]): Flaw | undefined {
   if (!/^(power-off|shutdown)$/.test(String(fault.params['fault']))) return { reason: 'fault' };
   const isSpare = (node: string): boolean => {
-    const machine = world.get('machines', nameOf(node));
+    const machine = world.get('machines', nameIn(node));
     const isNew = changes.some(({ kind, subjects }) => kind === 'add-node' && subjects.includes(node));
     return isNew || (machine !== undefined && !isWorker(machine));
   };

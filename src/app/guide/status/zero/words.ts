@@ -1,12 +1,13 @@
 // What the guide says in "Get it to zero".
 import type { ActionRecord } from '../../../../protocol/index.ts';
+import { nameIn } from '../../../../read-cluster/objects.ts';
 import { formatNumber, translate, type Language } from '../../../i18n/index.ts';
-import { actionName, nameOf, stepOf } from '../../../kit/steps/names.ts';
+import { actionName, stepOf } from '../../../kit/steps/names.ts';
 import { compact } from '../../document/model.ts';
 import type { Words } from '../steps/waits.ts';
 import type { Attempt, Flaw } from './attempt.ts';
 
-export const nodesOf = ({ subjects }: ActionRecord): string => subjects.map(nameOf).join(', ');
+export const nodesOf = ({ subjects }: ActionRecord): string => subjects.map(nameIn).join(', ');
 
 /** Something that the user did to win: its command, or else its name. */
 export interface Change {

@@ -1,5 +1,5 @@
 import { copiesOf, type ObjectRecord } from '../../../../protocol/index.ts';
-import { revisionOf } from '../../../../read-cluster/workloads.ts';
+import { revisionOf } from '../../../../read-cluster/revisions.ts';
 import { conditionsSection, type Fact, facts, type FactContext, type Section } from './fact.ts';
 
 export function deploymentFacts({ object }: ObjectRecord, context: FactContext): readonly Section[] {
