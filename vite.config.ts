@@ -21,7 +21,7 @@ const bundled = licences();
 
 const dist = join(import.meta.dirname, 'dist');
 
-/** What the built page may load: its own code only. See docs/MODULES.md, "Content Security Policy". */
+/** What the built page may load: its own code only. See docs/designs/README.md, "Content Security Policy". */
 const contentSecurityPolicy = [
   "default-src 'none'",
   "script-src 'self'",

@@ -1,4 +1,4 @@
-// The table of rules. The guide, the verdict on the user's files and `kubeglass check` all get their causes from it.
+// The table of rules that trace a failure to its fields, for the guide, the YAML editor, Class view and `check`.
 import { memoized } from '../protocol/collections.ts';
 import type { Cluster } from './cluster.ts';
 import { byEvidence, idOf, keyOfName, type Mistake, objectsIn } from './model.ts';
