@@ -1,14 +1,10 @@
 // Which ports a pod answers on, as far as its spec and the run tell.
-import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import { memoized } from '../protocol/collections.ts';
-import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import { sideOfSetting } from './connections.ts';
 import type { Assumption, Fix, Side } from './model.ts';
 import { change } from './sides.ts';
 import { configuredPorts, declaredPorts, SIDE_PORT } from './spec/ports.ts';
 import type { Program } from './workloads.ts';
-
-export const portsOf = ({ spec }: KubeObject): ServicePort[] => spec?.ports ?? [];
 
 export const isSeenListening = ({ isReal, listening }: Program): boolean => isReal && listening.length > 0;
 

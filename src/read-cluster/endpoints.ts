@@ -4,7 +4,7 @@ import { groupBy } from '../protocol/collections.ts';
 import type { ObjectRecord } from '../protocol/index.ts';
 import { MAX_DETAILED_NODES } from '../protocol/records/fleet.ts';
 import { isPoweredOff } from './nodes.ts';
-import { objectOf } from './objects.ts';
+import { objectOf, objectsOf } from './objects.ts';
 import type { AnyObject, ClusterReader } from './reader.ts';
 
 export interface Endpoint {
@@ -28,10 +28,14 @@ export function serviceOfSlice(slice: AnyObject): string {
 
 export const endpointsIn = (slice: AnyObject): readonly SliceEndpoint[] => objectOf(slice).endpoints ?? [];
 
+/** The EndpointSlices of the Service with this key. */
+export const slicesOf = (world: ClusterReader, service: string): ObjectRecord[] =>
+  objectsOf(world, 'endpointslices').filter((slice) => `services/${serviceOfSlice(slice)}` === service);
+
 const slicesByService = new WeakMap<readonly string[], ReadonlyMap<string, readonly string[]>>();
 
-/** The EndpointSlices of the Service with this key. The slices are grouped again only when one comes or goes. */
-export function slicesOf(world: ClusterReader, service: string): ObjectRecord[] {
+/** `slicesOf` for each frame. The slices are grouped again only when one comes or goes, not when a label changes. */
+function cachedSlicesOf(world: ClusterReader, service: string): ObjectRecord[] {
   const all = world.byResource.keys('endpointslices');
   const serviceOf = (key: string): string => `services/${serviceOfSlice(world.object(key)!)}`;
   if (!slicesByService.has(all)) slicesByService.set(all, groupBy(all, serviceOf));
@@ -40,7 +44,7 @@ export function slicesOf(world: ClusterReader, service: string): ObjectRecord[] 
 
 /** A Service's endpoints. A pod counts once, even if it has two addresses. */
 export function endpointsOf(world: ClusterReader, service: string): Endpoint[] {
-  const listed = slicesOf(world, service).flatMap(endpointsIn);
+  const listed = cachedSlicesOf(world, service).flatMap(endpointsIn);
   // In a large cluster, the page has few of the pods.
   const hasAllPods = world.machinesByRole.count('worker') <= MAX_DETAILED_NODES;
   const byPod = new Map<string, Endpoint>();

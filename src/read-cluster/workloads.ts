@@ -15,8 +15,10 @@ export type PodLike = Pick<KubeObject, 'metadata'> & { readonly spec?: KubeObjec
 export function podsOf<T extends AnyObject>(cluster: ObjectsByOwner<T>, workload: T): T[] {
   const { kind } = objectOf(workload);
   if (kind === 'Pod') return [workload];
-  const creators = kind === 'Deployment' || kind === 'CronJob' ? cluster.childrenOf(workload) : [workload];
-  return creators.flatMap((one) => cluster.childrenOf(one)).filter((one) => objectOf(one).kind === 'Pod');
+  const creators = kind === 'Deployment' || kind === 'CronJob' ? cluster.childrenOf(workload) : [];
+  return [workload, ...creators]
+    .flatMap((one) => cluster.childrenOf(one))
+    .filter((one) => objectOf(one).kind === 'Pod');
 }
 
 /** The template of a workload's pods. A pod is its own template. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { World } from '../../src/app/state/world/world.ts';
-import { endpointsOf } from '../../src/read-cluster/endpoints.ts';
+import { endpointsOf, slicesOf } from '../../src/read-cluster/endpoints.ts';
 import { hasPower, isPoweredOff, nodeHealthOf } from '../../src/read-cluster/nodes.ts';
 import { keyOf } from '../../src/read-cluster/objects.ts';
 import { ownersOf, templateOwnerOf, topOwnerKeyOf, workloadKeyOf } from '../../src/read-cluster/owners.ts';
@@ -16,7 +16,11 @@ function made(id: string, owner?: string, fields: Partial<KubeObject> = {}) {
   const { apiVersion, kind, name } = referenceTo(id);
   const ownerReferences = owner ? [{ ...referenceTo(owner), controller: true }] : [];
   const metadata = { name, namespace: 'a', uid: id, ownerReferences, ...fields.metadata };
-  return { resource: `${kind.toLowerCase()}s`, cells: {}, object: { apiVersion, kind, ...fields, metadata } };
+  return {
+    resource: `${kind.toLowerCase().replace(/y$/, 'ie')}s`,
+    cells: {},
+    object: { apiVersion, kind, ...fields, metadata },
+  };
 }
 
 function put(world: World, table: string, key: string, after: object) {
@@ -131,4 +135,13 @@ test.each([
 
 test('the node of an unscheduled pod is neither on nor off', () => {
   expect([hasPower(new World(), ''), isPoweredOff(new World(), '')]).toEqual([false, false]);
+});
+
+test('an EndpointSlice belongs to the Service that its label names now', () => {
+  const sliceFor = (name: string) =>
+    made('EndpointSlice/x', undefined, { metadata: { labels: { 'kubernetes.io/service-name': name } } });
+  const world = worldOf(sliceFor('typo'));
+  expect(slicesOf(world, 'services/a/web')).toEqual([]);
+  put(world, 'objects', 'endpointslices/a/x', sliceFor('web'));
+  expect(slicesOf(world, 'services/a/web')).toHaveLength(1);
 });

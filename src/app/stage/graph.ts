@@ -1,5 +1,5 @@
 import type { Node, NodeTypes } from '@xyflow/react';
-import { splitObjectKey } from '../../read-cluster/objects.ts';
+import { nameIn, splitObjectKey } from '../../read-cluster/objects.ts';
 import type { Target } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { ControlPlaneNode } from './components/ControlPlaneNode.tsx';
@@ -120,7 +120,7 @@ export function graphOf(layout: Layout, keys: string): Node[] {
         key,
         'service',
         rect,
-        `Service ${key.slice(key.lastIndexOf('/') + 1)}`,
+        `Service ${nameIn(key)}`,
         { kind: 'object', key },
         { label: layout.serviceLabels.get(key), isAlone: services.size === 1 },
       ),

@@ -1,8 +1,9 @@
 // Addresses in a container's settings that lead nowhere.
+import { portsOf } from '../../read-cluster/endpoints.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Connection, connectionsIn } from '../connections.ts';
-import { mayListen, openPortsOf, portsOf } from '../listening.ts';
+import { mayListen, openPortsOf } from '../listening.ts';
 import type { Mistake } from '../model.ts';
 import { isSimilar, onlyOne } from '../names.ts';
 import { fieldName, along, at, change, listText, nameOf, present, replace, set } from '../sides.ts';

@@ -1,12 +1,13 @@
 // NetworkPolicies that drop connections which the other objects set up.
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from 'kubernetes-types/networking/v1.d.ts';
 import { memoized } from '../../protocol/collections.ts';
+import { portsOf } from '../../read-cluster/endpoints.ts';
 import { selectorFromLabelSelector } from '../../simulation/apimachinery/labels.ts';
 import type { KubeObject, Typed } from '../../simulation/apimachinery/meta.ts';
 import { type Direction, type Door, type End, PolicyRules } from '../../simulation/components/cni/policy/rules.ts';
 import type { Cluster } from '../cluster.ts';
 import { connectionsIn } from '../connections.ts';
-import { portNumber, portsOf } from '../listening.ts';
+import { portNumber } from '../listening.ts';
 import type { Fix, Mistake } from '../model.ts';
 import { routesIn } from '../routes.ts';
 import { append, at, change, labelsText, listText, nameOf, podLabel, present, set } from '../sides.ts';

@@ -1,5 +1,6 @@
+import { portsOf } from '../../read-cluster/endpoints.ts';
 import type { Cluster } from '../cluster.ts';
-import { doubtOf, isSeenListening, mentions, openPortsOf, portNumber, portsOf, renumbered } from '../listening.ts';
+import { doubtOf, isSeenListening, mentions, openPortsOf, portNumber, renumbered } from '../listening.ts';
 import type { Mistake } from '../model.ts';
 import { along, change, listText, present, remove, set } from '../sides.ts';
 import { SIDE_PORT } from '../spec/ports.ts';

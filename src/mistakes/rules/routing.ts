@@ -1,8 +1,8 @@
 // Ingresses and HTTPRoutes whose Service exists, but doesn't get their requests.
 import type { IngressRule } from 'kubernetes-types/networking/v1.d.ts';
+import { portsOf } from '../../read-cluster/endpoints.ts';
 import type { Condition, KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
-import { portsOf } from '../listening.ts';
 import type { Mistake } from '../model.ts';
 import { likeliest } from '../names.ts';
 import { listOf, matchesHost, type Route, routesIn } from '../routes.ts';

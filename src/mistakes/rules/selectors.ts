@@ -1,9 +1,9 @@
 import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
-import { serviceOfSlice } from '../../read-cluster/endpoints.ts';
+import { portsOf, serviceOfSlice } from '../../read-cluster/endpoints.ts';
 import { selectsLabels } from '../../read-cluster/selectors.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
-import { answers, openPortsOf, portsOf } from '../listening.ts';
+import { answers, openPortsOf } from '../listening.ts';
 import type { Fix, Mistake, Side } from '../model.ts';
 import { isSimilar, onlyOne } from '../names.ts';
 import {

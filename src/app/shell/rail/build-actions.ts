@@ -1,5 +1,6 @@
 import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { SimulationCommand } from '../../../protocol/index.ts';
+import { portsOf } from '../../../read-cluster/endpoints.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { templateOwnerOf } from '../../../read-cluster/owners.ts';
 import { freeName } from '../../state/commands/free-name.ts';
@@ -197,8 +198,7 @@ function serviceAt(at?: Target): { readonly to: string; readonly port: ServicePo
   const web = webServices();
   const to = serviceOf(at) ?? web.find(rateOf) ?? web[0];
   if (to === undefined) return undefined;
-  const [port] = (store().world.object(`services/${currentNamespace()}/${to}`)?.object['spec']?.ports ??
-    []) as ServicePort[];
+  const [port] = portsOf(store().world.object(`services/${currentNamespace()}/${to}`));
   return { to, port };
 }
 

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
-import { conditionOf } from '../../../read-cluster/objects.ts';
+import { conditionOf, nameIn } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { type Store, useAppStore } from '../../state/index.ts';
 import { CARD_HEAD } from '../components/Card.tsx';
@@ -70,7 +70,7 @@ export function useSchedulerText(mark: MarkRecord | undefined): DecisionText | u
   const workers = useStore(useAppStore().world.machinesByRole.cell('worker'), (names) => names.length);
   if (!mark) return undefined;
   const { method, about, params } = mark;
-  const title = shortPodName(about.slice(about.lastIndexOf('/') + 1));
+  const title = shortPodName(nameIn(about));
   if (method === 'kube-scheduler.failed')
     return { title, finding: t('scheduler.noneFits'), action: t('scheduler.staysPending') };
   if (method === 'kube-scheduler.preempted')

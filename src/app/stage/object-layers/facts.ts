@@ -1,5 +1,6 @@
 // What the subject layers say about their objects.
 import type { ApiRequestReading, ObjectRecord } from '../../../protocol/index.ts';
+import { isCordoned } from '../../../read-cluster/nodes.ts';
 import { controllerOf } from '../../../read-cluster/owners.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
@@ -50,8 +51,8 @@ export function budgetFacts(moment: Moment, budget: ObjectRecord): BudgetFacts {
   const blocked = ready < floor ? 'below' : ready < slots.length ? 'waiting' : 'none';
   const isRefused = (pod: ObjectRecord): boolean => {
     const atUs = refusedAtUs(moment, keyOf(pod));
-    const isCordoned = world.object(`nodes/${nodeNameOf(pod)}`)?.object['spec']?.unschedulable === true;
-    return allowed === 0 && atUs !== undefined && (isCordoned || nowUs - atUs < RECENT_US);
+    const node = world.object(`nodes/${nodeNameOf(pod)}`);
+    return allowed === 0 && atUs !== undefined && (isCordoned(node) || nowUs - atUs < RECENT_US);
   };
   const state = pods.length === 0 ? 'noPods' : allowed > 0 ? 'spare' : blocked;
   return { floor, allowed, slots, ready, state, refused: pods.filter(isRefused).map(keyOf) };

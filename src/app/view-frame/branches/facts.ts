@@ -1,6 +1,7 @@
 import { memoized } from '../../../protocol/collections.ts';
 import { copiesOf, type ObjectRecord, type Tables } from '../../../protocol/index.ts';
-import { conditionOf } from '../../../read-cluster/objects.ts';
+import { isCordoned } from '../../../read-cluster/nodes.ts';
+import { conditionOf, nameIn } from '../../../read-cluster/objects.ts';
 
 export type FactName =
   | 'place'
@@ -52,11 +53,11 @@ const factsOf = memoized((record: ObjectRecord): Facts => {
   }
   if (record.resource === 'nodes') {
     const taints = (spec?.taints ?? []).map(
-      ({ key, effect }: { key: string; effect: string }) => `${key.slice(key.lastIndexOf('/') + 1)}:${effect}`,
+      ({ key, effect }: { key: string; effect: string }) => `${nameIn(key)}:${effect}`,
     );
     return {
       status: record.node?.status.split(',')[0] ?? '–',
-      cordoned: String(spec?.unschedulable === true),
+      cordoned: String(isCordoned(record)),
       taints: [...taints].sort().join(', ') || '–',
     };
   }

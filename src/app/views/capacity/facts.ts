@@ -1,6 +1,6 @@
 import type { ContainerReading, ObjectRecord, SchedulingDecision } from '../../../protocol/index.ts';
 import { GPU } from '../../../read-cluster/nodes.ts';
-import { conditionOf, keyOf, objectsOf } from '../../../read-cluster/objects.ts';
+import { conditionOf, keyOf, nameIn, objectsOf } from '../../../read-cluster/objects.ts';
 import { hasFinished, nodeNameOf, podsOn } from '../../../read-cluster/pods.ts';
 import { parseSchedulerMessage } from '../../../read-cluster/scheduler-message.ts';
 import { matches, type Selector } from '../../../read-cluster/selectors.ts';
@@ -131,7 +131,7 @@ function binOf(
   const asked = subject?.decision ? labelKeysOf(subject.pod) : [];
   const own = asked.some((key) => key in labels) ? [] : Object.keys(labels).filter((key) => !key.includes('/'));
   const labelText = (key: string): string => {
-    const short = key.slice(key.lastIndexOf('/') + 1);
+    const short = nameIn(key);
     return key in labels ? `${short}=${labels[key]}` : translate('stage')('pod.noLabel', { key: short });
   };
   return {

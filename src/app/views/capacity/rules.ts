@@ -1,5 +1,6 @@
 import { Ban, Key, Magnet, Spline, Tag, type LucideIcon } from 'lucide-react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { nameIn } from '../../../read-cluster/objects.ts';
 import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
 import { translate } from '../../i18n/index.ts';
 import { termsOf } from './facts.ts';
@@ -7,7 +8,6 @@ import { termsOf } from './facts.ts';
 type Fields = Readonly<Partial<Record<string, string>>>;
 
 const pairs = (labels: object = {}): string[] => Object.entries(labels).map(([key, value]) => `${key}=${value}`);
-const lastPart = (key = ''): string => key.slice(key.lastIndexOf('/') + 1);
 
 /** The rules in a pod's spec that steer it toward or away from nodes. */
 export function rulesOf(pod: ObjectRecord): (readonly [LucideIcon, string])[] {
@@ -20,13 +20,13 @@ export function rulesOf(pod: ObjectRecord): (readonly [LucideIcon, string])[] {
   return [
     ...(tolerations as Fields[])
       .filter(({ key }) => !key?.startsWith('node.kubernetes.io/'))
-      .map(({ key = '*' }) => [Key, t('rule.tolerates', { what: lastPart(key) })] as const),
-    ...pairs(nodeSelector).map((what) => [Tag, t('rule.needs', { what: lastPart(what) })] as const),
+      .map(({ key = '*' }) => [Key, t('rule.tolerates', { what: nameIn(key) })] as const),
+    ...pairs(nodeSelector).map((what) => [Tag, t('rule.needs', { what: nameIn(what) })] as const),
     ...(affinity?.nodeAffinity ? [[Tag, t('score.NodeAffinity')] as const] : []),
     ...selected('podAffinity').map((what) => [Magnet, t('rule.near', { what })] as const),
     ...selected('podAntiAffinity').map((what) => [Ban, t('rule.away', { what })] as const),
     ...(topologySpreadConstraints as Fields[]).map(
-      ({ topologyKey }) => [Spline, t('rule.spread', { what: lastPart(topologyKey) })] as const,
+      ({ topologyKey }) => [Spline, t('rule.spread', { what: nameIn(topologyKey) })] as const,
     ),
   ];
 }

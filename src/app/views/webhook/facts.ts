@@ -2,7 +2,7 @@ import { inspectionOf, type ObjectRecord, type WebhookRequest } from '../../../p
 import { ownerKeyOf } from '../../../read-cluster/owners.ts';
 import { isActive } from '../../../read-cluster/pods.ts';
 import { type Selector, selects } from '../../../read-cluster/selectors.ts';
-import { podsOf, templateOf } from '../../../read-cluster/workloads.ts';
+import { templateOf } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
 import { isInKubeSystem, isReady, keyOf, objectsOf, splitObjectKey } from '../../../read-cluster/objects.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
@@ -120,7 +120,7 @@ function senderOf(world: World, id: string, service: ObjectRecord | undefined, r
     return { id, name: id.split(':').at(-1)!, workload, pods: [], wanted: undefined, isOwn: false, request };
   const wanted = wantedBy(workload);
   const isOwn = Boolean(wanted && selects(service, templateOf(workload)));
-  const pods = podsOf(world, workload).filter(isActive);
+  const pods = world.childrenOf(workload).filter((one) => one.resource === 'pods' && isActive(one));
   return { id, name: nameOf(world, workload), workload, pods, wanted, isOwn, request };
 }
 

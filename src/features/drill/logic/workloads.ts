@@ -1,4 +1,4 @@
-import { ownersOf } from '../../../read-cluster/owners.ts';
+import { controllerOf, referencedKey } from '../../../read-cluster/owners.ts';
 import type { HeadlessCluster, KubeObject } from '../../../session/index.ts';
 import { IMPORTED_CLUSTER } from '../../import/logic/types.ts';
 
@@ -22,12 +22,12 @@ export const idOf = ({ kind, metadata }: KubeObject): string => `${metadata.name
 
 export function workloadOf(cluster: HeadlessCluster, child: KubeObject): DrillWorkload {
   const { namespace } = child.metadata;
-  const [owner, above] = ownersOf(cluster, child);
+  const owner = controllerOf(child);
   if (!owner) return { id: idOf(child), kind: child.kind, isCustom: false };
   const { kind, name, apiVersion } = owner;
   const isCustom = apiVersion.includes('.');
-  const object = !isCustom && REPLICATED.test(kind) ? owner.object : undefined;
-  if (object && above?.kind === 'Deployment') return workloadOf(cluster, object);
+  const object = !isCustom && REPLICATED.test(kind) ? cluster.object(referencedKey(child, owner)) : undefined;
+  if (object && controllerOf(object)?.kind === 'Deployment') return workloadOf(cluster, object);
   return { id: `${namespace}/${kind}/${name}`, kind, isCustom, ...(object && { object }) };
 }
 

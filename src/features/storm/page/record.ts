@@ -1,4 +1,5 @@
 import { parseTime } from '../../../protocol/time.ts';
+import { isCordoned } from '../../../read-cluster/nodes.ts';
 import { isReady } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { matches } from '../../../read-cluster/selectors.ts';
@@ -41,7 +42,7 @@ export function recordOf({ world, tallies, session }: Store, minutes: readonly T
         .filter(({ resource, object }) => resource === 'pods' && isOfShop(world, object))
         .map((pod) => ({ node: nodeNameOf(pod), ip: pod.object['status']?.podIP ?? '', ready: isReady(pod) })),
       cordonedNodes: records
-        .filter(({ resource, object }) => resource === 'nodes' && object['spec']?.unschedulable === true)
+        .filter((one) => one.resource === 'nodes' && isCordoned(one))
         .map(({ object }) => object.metadata.name!),
     };
   };

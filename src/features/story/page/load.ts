@@ -1,6 +1,7 @@
 import type { FollowedRequest, Question, SchedulingDecision as Decision, SpanRecord } from '../../../protocol/index.ts';
 import { detailsOf, type Store, type StoryRef } from '../../../app/state/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
+import { portsOf } from '../../../read-cluster/endpoints.ts';
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { mainOf } from '../../../read-cluster/traced-requests.ts';
 import { firstChoice, takeover } from './leader.ts';
@@ -109,7 +110,7 @@ async function pathOf({ session, world }: Store, about: string): Promise<Request
   return {
     request,
     service,
-    hasPort: portsOf(world, `services/${service}`).some(({ port, nodePort }) =>
+    hasPort: portsOf(world.object(`services/${service}`)).some(({ port, nodePort }) =>
       [port, nodePort].includes(Number((entry ?? packet).asked.split(':')[1])),
     ),
     rule: rules && entry ? ruleFor(rules, entry) : undefined,
@@ -136,12 +137,6 @@ function hasAddress(world: World, key: string, ip: string): boolean {
   return object?.['status']?.podIP === ip && object['spec']?.hostNetwork !== true;
 }
 
-const portsOf = (world: World, service: string) =>
-  (world.object(service)?.object['spec']?.ports ?? []) as readonly {
-    readonly port: number;
-    readonly nodePort?: number;
-  }[];
-
 /** Returns the Service (`namespace/name`) whose cluster IP, load balancer IP or node port matches the address. */
 function serviceAt(world: World, asked: string): string | undefined {
   const [ip, port] = asked.split(':');
@@ -151,7 +146,7 @@ function serviceAt(world: World, asked: string): string | undefined {
     return (
       object?.['spec']?.clusterIP === ip ||
       balancers.some((balancer) => balancer.ip === ip) ||
-      portsOf(world, one).some(({ nodePort }) => nodePort === Number(port))
+      portsOf(world.object(one)).some(({ nodePort }) => nodePort === Number(port))
     );
   });
   return key?.slice(key.indexOf('/') + 1);

@@ -192,7 +192,7 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
   const service = world.object(key);
   const pods = objectsOf(world, 'pods').filter((pod) => isActive(pod) || pod.object['status']?.phase === 'Running');
   const isSelected = ({ object }: ObjectRecord, labels = object.metadata.labels): boolean =>
-    selects(service, { metadata: { ...object.metadata, labels } });
+    selects(service, { metadata: { namespace: object.metadata.namespace, labels } });
   const selected = pods.filter((pod) => isSelected(pod) && isActive(pod));
   const ready = endpointsOf(world, key).filter((endpoint) => endpoint.ready);
   const target = pods.find(

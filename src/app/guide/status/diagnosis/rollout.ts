@@ -1,10 +1,10 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { workloadKeyOf } from '../../../../read-cluster/owners.ts';
 import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { revisionNumberOf, revisionsOf } from '../../../../read-cluster/revisions.ts';
-import { podsOf } from '../../../../read-cluster/workloads.ts';
 import { namespaceFlag, type World } from '../../../state/index.ts';
-import { conditionOf, isReady } from '../../../../read-cluster/objects.ts';
+import { conditionOf, isReady, objectsOf } from '../../../../read-cluster/objects.ts';
 import type { ClusterProblem } from './diagnose.ts';
 import { namesOf } from './signs.ts';
 
@@ -55,7 +55,7 @@ export function stuckRolloutOf(world: World, problem: ClusterProblem): StuckRoll
   const [latest, ...earlier] = revisionsOf(world, workload);
   const isHeldUp = (one?: ObjectRecord) => one === workload || (one && isOfRevision(latest!, one) && !isReady(one));
   if (!latest || !keys.some((key) => isHeldUp(world.object(key)))) return undefined;
-  const pods = podsOf(world, workload).filter(isActive);
+  const pods = objectsOf(world, 'pods').filter((pod) => workloadKeyOf(world, pod) === group && isActive(pod));
   const old = pods.filter((pod) => !isOfRevision(latest, pod));
   const oldPods = old.filter(isReady);
   const target = earlier.find((revision) => old.length === 0 || oldPods.some((pod) => isOfRevision(revision, pod)));

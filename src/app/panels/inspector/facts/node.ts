@@ -1,11 +1,12 @@
 import type { Taint } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { parseTime } from '../../../../protocol/time.ts';
+import { nodeAddress } from '../../../../read-cluster/nodes.ts';
 import { formatVirtual } from '../../../i18n/index.ts';
 import { conditionsSection, facts, type FactContext, type Section } from './fact.ts';
 
-export function nodeFacts({ object }: ObjectRecord, { world }: FactContext): readonly Section[] {
-  const { spec = {}, status = {}, metadata } = object;
+export function nodeFacts(record: ObjectRecord, { world }: FactContext): readonly Section[] {
+  const { spec = {}, status = {}, metadata } = record.object;
   const info = status.nodeInfo ?? {};
   const pods = world.podsByNode.keys(metadata.name ?? '');
   const lease = world.object(`leases/kube-node-lease/${metadata.name}`)?.object;
@@ -16,7 +17,7 @@ export function nodeFacts({ object }: ObjectRecord, { world }: FactContext): rea
         ['Unschedulable', spec.unschedulable ? 'true' : undefined, { tone: 'wait' }],
         ['Lease renewed', clockTime(lease?.['spec']?.renewTime)],
         ['Zone', metadata.labels?.['topology.kubernetes.io/zone']],
-        ['Internal IP', status.addresses?.find((address: { type: string }) => address.type === 'InternalIP')?.address],
+        ['Internal IP', nodeAddress(record)],
         ['Pod CIDR', spec.podCIDR],
         ['Kubelet', info.kubeletVersion],
         ['Runtime', info.containerRuntimeVersion],

@@ -1,5 +1,5 @@
 import type { ObjectRecord, Tables } from '../../../../protocol/index.ts';
-import { isReady, isTerminating } from '../../../../read-cluster/objects.ts';
+import { isReady, isTerminating, nameIn } from '../../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { isSelectorError, parseSelector } from '../../../../simulation/apimachinery/label-selector-parser.ts';
 import type { Query } from '../schema.ts';
@@ -73,7 +73,7 @@ export const matchesName = (pattern: string, name: string): boolean =>
 /** Whether an object's key, such as `pods/default/web-1`, matches a reference such as `pod/web-*`. */
 export function keyMatches(reference: string, key: string): boolean {
   const [kind = '', name = '*'] = reference.split('/');
-  return key.startsWith(`${resourceOf(kind)}/`) && matchesName(name, key.slice(key.lastIndexOf('/') + 1));
+  return key.startsWith(`${resourceOf(kind)}/`) && matchesName(name, nameIn(key));
 }
 
 /** The objects that pass a query's `selector`, `node`, `ready` and `status`. */

@@ -1,5 +1,6 @@
 // Keeps a goal's manifest in step with its source, which is a file or objects in the cluster.
 import type { SimulationCommand, Tables } from '../../../../protocol/index.ts';
+import { LAST_APPLIED } from '../../../../read-cluster/objects.ts';
 import { deepEqual } from '../../../../simulation/apimachinery/equality.ts';
 import { isObject, type JsonObject } from '../../../../simulation/apimachinery/patch/json-value.ts';
 import { splitDocuments, tryYaml } from '../../../../yaml/index.ts';
@@ -47,7 +48,7 @@ const storedAs = (tables: Tables, { reference, namespace }: Document) =>
   findObjects(tables, reference, namespace)[0]?.object;
 
 function lastApplied(stored: ReturnType<typeof storedAs>): unknown {
-  const result = tryYaml(stored?.metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] ?? '{}');
+  const result = tryYaml(stored?.metadata.annotations?.[LAST_APPLIED] ?? '{}');
   return 'value' in result ? result.value : {};
 }
 

@@ -4,7 +4,6 @@ import { watchSize } from '../../../../app/ui/watch-size.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import type { RequestCounts } from '../../logic/request-counts.ts';
 
-/** Requests are counted once a second, so no bar is shorter. */
 const MIN_BAR_PIXELS = 9;
 
 interface RequestBarsProps {
@@ -22,6 +21,7 @@ export function RequestBars({ counts, fromUs, spanUs }: RequestBarsProps) {
     const element = box.current!;
     return watchSize(element, () => setSize([element.clientWidth, element.clientHeight]));
   }, []);
+  // Requests are counted once a second, so no bar is shorter.
   const barUs = SECOND_US * Math.ceil((spanUs / SECOND_US) * (MIN_BAR_PIXELS / Math.max(width, MIN_BAR_PIXELS)));
   const marks = Array.from({ length: Math.max(1, Math.round(spanUs / barUs)) }, () => ({ answered: 0, failed: 0 }));
   for (const { atUs, answered, failed } of counts) {
