@@ -1,8 +1,8 @@
 import { LargeCluster } from '../../src/app/state/large-cluster/large-cluster.ts';
-import { Marks } from '../../src/app/state/world/marks.ts';
+import { Marks } from '../../src/world/marks.ts';
 import { keysNamed } from '../../src/app/state/navigation/stage-view.ts';
 import { Tallies } from '../../src/app/state/world/tallies.ts';
-import { World } from '../../src/app/state/world/world.ts';
+import { World } from '../../src/world/world.ts';
 import type { Snapshot } from '../../src/app/views/drawing/snapshot.ts';
 import { concealsAt } from '../../src/features/lesson/logic/challenge.ts';
 import { Learner, SECOND_US } from '../../src/features/lesson/logic/check/learner.ts';

@@ -34,6 +34,7 @@ const base = [
   'app/i18n',
   'protocol',
   'read-cluster',
+  'world',
   // Quantities and selectors mean the same on the page as in the simulation.
   'simulation/apimachinery',
 ];
@@ -101,10 +102,18 @@ export const importTable: readonly Room[] = [
     packages: [...types, 'zod', 'fflate'],
   },
   { room: 'read-cluster', mayImport: ['protocol', 'simulation/apimachinery'], packages: types },
+  { room: 'world', mayImport: ['protocol', 'read-cluster'], packages: ['zustand/vanilla'] },
   // It evaluates NetworkPolicies with the network plugin's rules, and takes only base64 from the kinds.
   {
-    room: 'mistakes',
-    mayImport: ['protocol', 'read-cluster', 'simulation/apimachinery', 'simulation/components/cni', 'simulation/kinds'],
+    room: 'diagnosis',
+    mayImport: [
+      'protocol',
+      'read-cluster',
+      'world',
+      'simulation/apimachinery',
+      'simulation/components/cni',
+      'simulation/kinds',
+    ],
     packages: types,
   },
   { room: 'session/jobs', mayImport: [], packages: [] },
@@ -124,7 +133,8 @@ export const importTable: readonly Room[] = [
       'protocol/korean',
       'yaml',
       'read-cluster',
-      'mistakes',
+      'world',
+      'diagnosis',
     ],
     packages: [...types, 'js-yaml', 'markdown-it', 'markdown-it-cjk-friendly', 'zod'],
   },
@@ -138,8 +148,9 @@ export const importTable: readonly Room[] = [
       'simulation/apimachinery',
       ...openToFeatures,
       'embed',
-      'mistakes',
+      'diagnosis',
       'read-cluster',
+      'world',
       'protocol',
       'yaml',
     ],
@@ -147,7 +158,7 @@ export const importTable: readonly Room[] = [
   },
   // English that a command prints too is in the feature's logic.
   { room: 'features/*/text', mayImport: ['app/i18n', 'features/*/logic'], packages: [] },
-  { room: 'features/*/command', mayImport: [...onNode, 'features/*/command', 'mistakes'], packages: ['node:'] },
+  { room: 'features/*/command', mayImport: [...onNode, 'features/*/command', 'diagnosis'], packages: ['node:'] },
   { room: 'features/*/server', mayImport: onNode, packages: ['node:', 'hono', '@hono/node-server', 'zod'] },
   // The descriptors, and their registry.
   {
@@ -170,10 +181,10 @@ export const importTable: readonly Room[] = [
   { room: 'app/i18n', mayImport: ['protocol/korean', 'protocol/time.ts'], packages: ['i18next', 'react'] },
   { room: 'app/ui', mayImport: ['app/i18n'], typesOnly: ['read-cluster'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
-  { room: 'app/state/hooks', mayImport: ['app/state', 'protocol'], packages: ['react', 'zustand'] },
+  { room: 'app/state/hooks', mayImport: ['app/state', 'world', 'protocol'], packages: ['react', 'zustand'] },
   {
     room: 'app/state',
-    mayImport: ['app/state/hooks', 'app/state/session', 'protocol', 'read-cluster', 'simulation/apimachinery'],
+    mayImport: ['app/state/hooks', 'app/state/session', 'protocol', 'read-cluster', 'world', 'simulation/apimachinery'],
     packages: ['zustand'],
   },
   // The `Feature` type describes what a feature adds to every part of the page.
@@ -250,13 +261,13 @@ export const importTable: readonly Room[] = [
   },
   {
     room: 'app/guide/status',
-    mayImport: [...view, 'app/guide/document', 'mistakes'],
+    mayImport: [...view, 'app/guide/document', 'diagnosis'],
     packages: [...ui],
   },
   { room: 'app/guide', mayImport: [...view, 'app/guide/**'], packages: ui },
   {
     room: 'app',
-    mayImport: ['app/**', 'embed', 'protocol', 'read-cluster'],
+    mayImport: ['app/**', 'embed', 'protocol', 'read-cluster', 'world'],
     packages: [...ui, 'workbox-window', 'zod'],
   },
   { room: 'embed', mayImport: [], packages: [] },

@@ -135,7 +135,7 @@ describe('the table itself', () => {
       'app/panels/manifest/manifest.tsx',
       'app/panels/events may not import app/panels/manifest',
     ],
-    ['app/state/world/world.ts', 'app/stage/stage.tsx', 'app/state may not import app/stage'],
+    ['app/state/store.ts', 'app/stage/stage.tsx', 'app/state may not import app/stage'],
     ['app/guide/Guide.tsx', 'app/stage/graph.ts', 'app/guide may not import app/stage'],
     ['app/guide/status/facts.ts', 'app/views/drawing/parts.ts', 'app/guide/status may not import app/views/drawing'],
     ['app/views/new/draw.ts', 'app/stage/graph.ts', 'app/views/new may not import app/stage'],
@@ -178,7 +178,7 @@ describe('the table itself', () => {
   test('packages are listed room by room', () => {
     expect(packageObjection(kubelet, 'kubernetes-types/core/v1.d.ts')).toBeUndefined();
     expect(packageObjection(kubelet, 'react')).toBe('simulation/components/kubelet may not use react');
-    expect(packageObjection('app/state/world/world.ts', 'react')).toBe('app/state may not use react');
+    expect(packageObjection('app/state/store.ts', 'react')).toBe('app/state may not use react');
     expect(packageObjection('hosts/node/serve.ts', 'node:http')).toBeUndefined();
     expect(packageObjection('hosts/worker/worker.ts', 'node:http')).toBe('hosts/worker may not use node:http');
   });

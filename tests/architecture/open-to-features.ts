@@ -64,7 +64,7 @@ export const openToFeatures: readonly string[] = [
   'app/guide/status/useDiagnosis.ts',
   'app/guide/status/diagnosis/diagnoser.ts',
   'app/guide/status/diagnosis/explain.ts',
-  'app/guide/status/diagnosis/mistakes.ts',
+  'app/guide/status/diagnosis/page-cluster.ts',
   'app/guide/status/diagnosis/signs.ts',
   'app/guide/status/diagnosis/survey.ts',
   'app/guide/status/diagnosis/text/index.ts',

@@ -1,4 +1,4 @@
-import { World } from '../../src/app/state/world/world.ts';
+import { World } from '../../src/world/world.ts';
 import { defaultTopology, type SimulationCommand } from '../../src/protocol/index.ts';
 import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 import { nginxDeployment } from '../harness/manifests.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { World } from '../../src/app/state/world/world.ts';
+import { World } from '../../src/world/world.ts';
 import { type Topology, workers } from '../../src/protocol/index.ts';
 import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 

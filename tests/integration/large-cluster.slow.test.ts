@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { LargeCluster } from '../../src/app/state/large-cluster/large-cluster.ts';
-import { World } from '../../src/app/state/world/world.ts';
+import { World } from '../../src/world/world.ts';
 import { type FleetBlock, plainColumns, podCodes, workers } from '../../src/protocol/index.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { Observer } from '../../src/simulation/cluster/observe/observer.ts';

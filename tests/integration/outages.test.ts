@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { World } from '../../src/app/state/world/world.ts';
+import { World } from '../../src/world/world.ts';
 import { isWatched, outagesOf, type Outage } from '../../src/read-cluster/outage.ts';
 import { shop, workers, type FaultCommand, type SessionFile } from '../../src/protocol/index.ts';
 import { RunningSession } from '../../src/simulation/cluster/running-session.ts';

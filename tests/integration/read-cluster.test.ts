@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { World } from '../../src/app/state/world/world.ts';
+import { World } from '../../src/world/world.ts';
 import { endpointsOf, slicesOf } from '../../src/read-cluster/endpoints.ts';
 import { hasPower, isPoweredOff, nodeHealthOf } from '../../src/read-cluster/nodes.ts';
 import { keyOf } from '../../src/read-cluster/objects.ts';

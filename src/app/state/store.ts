@@ -22,7 +22,7 @@ import {
 } from './session/index.ts';
 import { actAndNotify, lastApply } from './commands/act-and-notify.ts';
 import { Activities } from './activities/activity.ts';
-import { cellOf } from './cell.ts';
+import { cellOf } from '../../world/cell.ts';
 import { Concealment } from './world/concealment.ts';
 import { Deck } from './activities/deck.ts';
 import { LargeCluster } from './large-cluster/large-cluster.ts';
@@ -31,7 +31,7 @@ import { createLesson } from './activities/lesson.ts';
 import { Branches } from './time/branches.ts';
 import { createHighlight } from './navigation/highlight.ts';
 import { DetailRequests } from './world/detail-requests.ts';
-import { Marks, MAX_BOOKMARKS } from './world/marks.ts';
+import { Marks, MAX_BOOKMARKS } from '../../world/marks.ts';
 import { StageMotion } from './time/motion.ts';
 import { Navigation } from './navigation/navigation.ts';
 import { createNotices, type Notice } from './notices/notices.ts';
@@ -49,7 +49,7 @@ import { createTranscript, takeOutput, truncateOutput } from './commands/transcr
 import { StoryPlayer } from './activities/story-player.ts';
 import { createTrail } from './navigation/trail.ts';
 import { Trips } from './world/trips.ts';
-import { World } from './world/world.ts';
+import { World } from '../../world/world.ts';
 
 /** Holds all page state and is the only user of the session. Components read its fields and call its methods. */
 export class Store {

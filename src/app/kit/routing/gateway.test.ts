@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
-import { World } from '../../state/world/world.ts';
+import { World } from '../../../world/world.ts';
 import { gatewayVerdict, routeVerdict, rulesOf, shiftLine, visitsBy } from './gateway.ts';
 
 /** `name` is `namespace/name`, or a name alone. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
-import { World } from '../../state/world/world.ts';
+import { World } from '../../../world/world.ts';
 import { listenerOf, missingSecrets, routesOf } from './ingress.ts';
 import { visitsTo } from './visits.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RequestRecord, WireChange } from '../../../protocol/index.ts';
-import { World } from '../../state/world/world.ts';
+import { World } from '../../../world/world.ts';
 import { podAt, sentencesOf } from './request-story.ts';
 
 const pod = (atUs: number, name: string, podIP: string | null): WireChange => ({

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { WireChange } from '../../../protocol/index.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { podsOf } from '../../../read-cluster/workloads.ts';
-import { World } from '../../state/world/world.ts';
+import { World } from '../../../world/world.ts';
 import { lineageRows } from './owner-levels.ts';
 
 const made = (kind: string, name: string, owner?: readonly [kind: string, name: string]): WireChange => {

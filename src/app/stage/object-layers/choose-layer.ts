@@ -7,7 +7,7 @@ import { refersTo } from '../../state/navigation/highlight.ts';
 import type { World } from '../../state/index.ts';
 import { selectorOf, selects } from '../../../read-cluster/selectors.ts';
 import { isJustImported, lastAction } from '../../state/queries/actions.ts';
-import type { Marks } from '../../state/world/marks.ts';
+import type { Marks } from '../../../world/marks.ts';
 
 /** Only one of these layers is drawn at a time. Settings store these names. */
 export const objectLayerNames = ['selectors', 'budget', 'operator'] as const;

@@ -1,5 +1,5 @@
 import type { LoggedCommand } from '../../../protocol/index.ts';
-import { mayWrite } from '../world/marks.ts';
+import { mayWrite } from '../../../world/marks.ts';
 import type { Store } from '../store.ts';
 
 /** A younger command may not have reached etcd yet. */

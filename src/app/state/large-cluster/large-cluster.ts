@@ -7,7 +7,7 @@ import {
   type FleetNode,
   type PodFamily,
 } from '../../../protocol/index.ts';
-import type { Cell } from '../cell.ts';
+import type { Cell } from '../../../world/cell.ts';
 import { Seats } from './seats.ts';
 import { grown, Swaps } from './swaps.ts';
 

@@ -1,7 +1,7 @@
-import type { Marks } from '../world/marks.ts';
+import type { Marks } from '../../../world/marks.ts';
 import type { Target, InspectorTab } from './selection.ts';
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
-import type { World } from '../world/world.ts';
+import type { World } from '../../../world/world.ts';
 
 /** Whether an inspector tab is empty for a target. If so, selecting the target opens the overview instead. */
 export function isEmptyTab(

@@ -1,6 +1,6 @@
 import type { ViewName } from '../../../protocol/teaching/views.ts';
 import { refersTo } from './highlight.ts';
-import type { World } from '../world/world.ts';
+import type { World } from '../../../world/world.ts';
 
 export interface StageViewState {
   readonly name: ViewName;

@@ -1,5 +1,5 @@
 import type { ActionRecord } from '../../../protocol/index.ts';
-import type { World } from '../world/world.ts';
+import type { World } from '../../../world/world.ts';
 
 /** The records of the actions up to the time being viewed, oldest first. A concealed world has none. */
 export const actionsOf = (world: World): ActionRecord[] =>

@@ -3,7 +3,7 @@ import type { CallsReading, CallState } from '../../../protocol/index.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
-import type { World } from '../world/world.ts';
+import type { World } from '../../../world/world.ts';
 
 /** A result that is older than this says nothing about the present. */
 const STALE_US = 16_000_000;

@@ -3,7 +3,7 @@ import { actionsOf } from './actions.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { viewUs } from '../time/playback.ts';
 import type { Store } from '../store.ts';
-import type { World } from '../world/world.ts';
+import type { World } from '../../../world/world.ts';
 
 // The models of Docker Compose and the deploy script know only this: Deployments and StatefulSets with fixed replica
 // counts, steady traffic that never overloads them, and one machine that loses power and may get it back.

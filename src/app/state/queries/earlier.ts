@@ -1,5 +1,5 @@
 import type { Change, ObjectRecord } from '../../../protocol/index.ts';
-import type { World } from '../world/world.ts';
+import type { World } from '../../../world/world.ts';
 
 const changesSince = (world: World, fromUs: number | undefined, toUs = Infinity): readonly Change[] =>
   fromUs === undefined ? [] : (world.between(fromUs - 1, toUs) as Change[]).filter(({ table }) => table === 'objects');

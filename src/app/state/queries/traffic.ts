@@ -1,7 +1,7 @@
 import { inspectionOf, type LoadReading, type TrafficStreamInspection } from '../../../protocol/index.ts';
 import type { SliderAction } from '../commands/slider-gesture.ts';
 import type { Store } from '../store.ts';
-import type { World } from '../world/world.ts';
+import type { World } from '../../../world/world.ts';
 
 /** The users' streams that the namespace filter shows. */
 export const streamsIn = (world: World): readonly TrafficStreamInspection[] =>

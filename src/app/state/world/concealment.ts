@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { Messages, type Bookmark, type Frame, type MarkRecord, type Tables } from '../../../protocol/index.ts';
-import { Marks, MAX_BOOKMARKS } from './marks.ts';
+import { Marks, MAX_BOOKMARKS } from '../../../world/marks.ts';
 import { SCRIPTED } from '../navigation/navigation.ts';
 import type { Store } from '../store.ts';
 

@@ -5,7 +5,7 @@ import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { World } from '../../state/index.ts';
 import { podCreation } from '../../state/activities/pod-creation.ts';
 import { stepsOf, type Step } from '../../state/activities/story-steps.ts';
-import { recordingOf, type Version } from '../../state/queries/recording.ts';
+import { recordingOf, type Version } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 export type StepId = 'asked' | 'stored' | 'seen' | 'chosen' | 'bound' | 'told' | 'started' | 'reported' | 'kept';

@@ -2,7 +2,7 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { createdUs, keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { lineageOf, workloadKeyOf } from '../../../read-cluster/owners.ts';
 import type { World } from '../../state/index.ts';
-import { recordingOf } from '../../state/queries/recording.ts';
+import { recordingOf } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { listAt, releasesIn, revisionIn, textAt, type LocalChart, type Release, type Revision } from './releases.ts';
 import { chainOf, type Chain } from './values.ts';

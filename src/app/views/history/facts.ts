@@ -14,7 +14,7 @@ import { revisionOf } from '../../../read-cluster/revisions.ts';
 import { autoscalersOf } from '../../../read-cluster/workloads.ts';
 import { sumOf } from '../../kit/traffic/request-outcomes.ts';
 import { versionsByIp, type VersionsByIp } from '../../kit/traffic/version-shares.ts';
-import { recordingOf, type Recording } from '../../state/queries/recording.ts';
+import { recordingOf, type Recording } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
 import { rangeAround, rangeOver, type Moment, type TimeRange } from '../drawing/time-range.ts';

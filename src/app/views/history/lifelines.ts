@@ -5,7 +5,7 @@ import { isTerminating } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { hasFinished, nodeNameOf } from '../../../read-cluster/pods.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
-import type { Life, Recording } from '../../state/queries/recording.ts';
+import type { Life, Recording } from '../../../world/recording.ts';
 import type { Period } from '../drawing/time-chart.ts';
 
 export type Stage = 'starting' | 'ready' | 'failing' | 'terminating' | 'noPower';

@@ -5,7 +5,7 @@ import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { scaledBy, templateOf } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
-import { recordingOf } from '../../state/queries/recording.ts';
+import { recordingOf } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { streamsIn } from '../../state/queries/traffic.ts';
 

@@ -4,7 +4,7 @@ import { SECOND_US } from '../../../protocol/time.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { value as quantityValue } from '../../../simulation/apimachinery/quantity.ts';
-import { recordingOf } from '../../state/queries/recording.ts';
+import { recordingOf } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
 import type { ContainerSpec } from './spec.ts';

@@ -1,7 +1,7 @@
 import { inspectionOf, type ActorRecord, type ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { isReady, isTerminating, keyOf } from '../../../read-cluster/objects.ts';
-import { recordingOf, type Version } from '../../state/queries/recording.ts';
+import { recordingOf, type Version } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
 import { rangeAround, rangeOver, type TimeRange } from '../drawing/time-range.ts';

@@ -7,7 +7,7 @@ import { revisionOf } from '../../../read-cluster/revisions.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { scaledBy } from '../../../read-cluster/workloads.ts';
 import type { World } from '../../state/index.ts';
-import { recordingOf } from '../../state/queries/recording.ts';
+import { recordingOf } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { specsOf } from './spec.ts';
 

@@ -6,7 +6,7 @@ import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { podStateOf } from '../../../read-cluster/pod-status.ts';
 import { hasFinished } from '../../../read-cluster/pods.ts';
 import { loadOf } from '../../state/queries/traffic.ts';
-import { recordingOf } from '../../state/queries/recording.ts';
+import { recordingOf } from '../../../world/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { specsOf, statusOf, type ContainerSpec } from '../pod/spec.ts';
 import { podsFor, shownPods } from '../pod/subject.ts';

@@ -14,7 +14,7 @@ import { hasFinished } from '../../../read-cluster/pods.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { earlierVersion } from '../../state/queries/earlier.ts';
-import { recordingOf } from '../../state/queries/recording.ts';
+import { recordingOf } from '../../../world/recording.ts';
 
 /** The fields that are compared. A file may leave `replicas` out. */
 export interface Declared {

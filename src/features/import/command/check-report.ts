@@ -1,8 +1,8 @@
 // What `kubeglass check` prints. docs/CHECK.md describes the JSON.
-import { english } from '../../../mistakes/english/index.ts';
-import type { Fix, Mistake, Side } from '../../../mistakes/model.ts';
-import { present } from '../../../mistakes/sides.ts';
-import { labelOf, LINE_MARKER, wordsOf } from '../../../mistakes/words.ts';
+import { english } from '../../../diagnosis/english/index.ts';
+import type { Fix, Mistake, Side } from '../../../diagnosis/model.ts';
+import { present } from '../../../diagnosis/sides.ts';
+import { labelOf, LINE_MARKER, wordsOf } from '../../../diagnosis/words.ts';
 import { sayerOf } from '../../../protocol/text/say.ts';
 import { isNote } from '../logic/check/file-mistakes.ts';
 import { locationOf } from '../logic/check/places.ts';

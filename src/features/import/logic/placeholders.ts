@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { encodeBase64 } from '../../../simulation/kinds/base64.ts';
 import { type Inventory, podSpecOf } from './objects.ts';
 import { placeholderClaimSpec } from './owners.ts';
-import { referencesOf } from '../../../mistakes/spec/references.ts';
+import { referencesOf } from '../../../diagnosis/spec/references.ts';
 import { PLACEHOLDER } from './secret-copies.ts';
 
 const BUILT_IN_NAMESPACES: readonly string[] = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];

@@ -1,7 +1,7 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
-import { Cluster } from '../../../mistakes/cluster.ts';
-import { findMistakes } from '../../../mistakes/index.ts';
-import { byEvidence } from '../../../mistakes/model.ts';
+import { Cluster } from '../../../diagnosis/cluster.ts';
+import { findMistakes } from '../../../diagnosis/mistakes.ts';
+import { byEvidence } from '../../../diagnosis/model.ts';
 import { SETTLED_US } from '../../../protocol/sessions/fresh-session.ts';
 import { whyNotReady } from '../../../read-cluster/not-ready.ts';
 import { SECOND_US } from '../../../protocol/time.ts';

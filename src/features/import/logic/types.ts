@@ -1,5 +1,5 @@
-import type { Fix, Mistake, Side } from '../../../mistakes/model.ts';
-import type { FieldPath } from '../../../mistakes/spec/references.ts';
+import type { Fix, Mistake, Side } from '../../../diagnosis/model.ts';
+import type { FieldPath } from '../../../diagnosis/spec/references.ts';
 import type { ImportProblem, ObjectName } from '../../../protocol/commands/import.ts';
 import type { ImportLimit } from '../../../read-cluster/import-limit.ts';
 import type { KubernetesVersion } from '../../../protocol/index.ts';

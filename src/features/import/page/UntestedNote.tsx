@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { clusterAt } from '../../../app/guide/status/diagnosis/mistakes.ts';
+import { clusterAt } from '../../../app/guide/status/diagnosis/page-cluster.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { type PlaybackState, store, viewUs } from '../../../app/state/index.ts';
 import { useThrottled } from '../../../app/ui/index.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { english } from '../../../mistakes/english/index.ts';
-import { present } from '../../../mistakes/sides.ts';
-import { labelOf, wordsOf } from '../../../mistakes/words.ts';
+import { english } from '../../../diagnosis/english/index.ts';
+import { present } from '../../../diagnosis/sides.ts';
+import { labelOf, wordsOf } from '../../../diagnosis/words.ts';
 import { sayerOf } from '../../../protocol/text/say.ts';
 import '../../../session/preload.ts';
 import { withFix } from '../logic/check/places.ts';

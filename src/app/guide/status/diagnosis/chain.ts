@@ -5,7 +5,7 @@ import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
 import { requestOutcomesOf } from '../../../kit/traffic/request-outcomes.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/queries/calls.ts';
 import { keyOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
-import type { World } from '../../../state/world/world.ts';
+import type { World } from '../../../../world/world.ts';
 import type { ClusterProblem } from './diagnose.ts';
 import type { RequestSigns } from './request-signs.ts';
 import type { diagnosis } from './text/en.ts';

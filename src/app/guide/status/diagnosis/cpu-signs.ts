@@ -1,6 +1,6 @@
 import type { ContainerReading, LoadReading, ProbeReading } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
-import { recordingOf } from '../../../state/queries/recording.ts';
+import { recordingOf } from '../../../../world/recording.ts';
 import { loadKeyOf } from '../../../state/queries/traffic.ts';
 import type { Moment } from './signs.ts';
 

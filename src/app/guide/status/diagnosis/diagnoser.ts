@@ -1,7 +1,7 @@
 // Says why requests fail or pods are in trouble. It loads with its text when `needsDiagnosis` first finds something.
-import { findMistakes } from '../../../../mistakes/index.ts';
-import type { Mistake } from '../../../../mistakes/model.ts';
-import { withoutLines, wordsOf } from '../../../../mistakes/words.ts';
+import { findMistakes } from '../../../../diagnosis/mistakes.ts';
+import type { Mistake } from '../../../../diagnosis/model.ts';
+import { withoutLines, wordsOf } from '../../../../diagnosis/words.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
 import { currentNamespace, store } from '../../../state/index.ts';
 import type { Action, Block } from '../../document/model.ts';
@@ -12,7 +12,7 @@ import { isImported } from '../imported.ts';
 import { isOverloadEffect, loadStatus, type LoadStatus } from '../load/load-status.ts';
 import { diagnose, type ClusterProblem } from './diagnose.ts';
 import { explain, type Explanation } from './explain.ts';
-import { clusterAt, importedFiles, isBehind, isOnlyMissing, keysOf, sayIn } from './mistakes.ts';
+import { clusterAt, importedFiles, isBehind, isOnlyMissing, keysOf, sayIn } from './page-cluster.ts';
 import { fixOf, offersOf } from './offers.tsx';
 
 /** A problem, with what the status needs to rank it and to show it. */

@@ -1,5 +1,5 @@
-import type { Mistake } from '../../../../mistakes/model.ts';
-import { withoutLines, wordsOf as mistakeWords } from '../../../../mistakes/words.ts';
+import type { Mistake } from '../../../../diagnosis/model.ts';
+import { withoutLines, wordsOf as mistakeWords } from '../../../../diagnosis/words.ts';
 import type { ViewName } from '../../../../protocol/teaching/views.ts';
 import { nameIn, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { parseSchedulerMessage } from '../../../../read-cluster/scheduler-message.ts';
@@ -16,7 +16,7 @@ import { advisedCommand, isDeletedService } from './advice.ts';
 import { outageCauses, type CauseId } from './causes.ts';
 import { shortDetail } from './detail.ts';
 import type { ClusterProblem } from './diagnose.ts';
-import { editableKeyOf, isBehind, isOnlyMissing, sayIn } from './mistakes.ts';
+import { editableKeyOf, isBehind, isOnlyMissing, sayIn } from './page-cluster.ts';
 import { lastLogLineOf, type PodSigns } from './pod-signs.ts';
 import type { RequestSigns } from './request-signs.ts';
 import { outdatedPodFix, stuckRolloutOf, type StuckRollout } from './rollout.ts';

@@ -9,7 +9,7 @@ import { parseTime, SECOND_US } from '../../../../protocol/time.ts';
 import { specOf } from '../../../../read-cluster/containers.ts';
 import { shortPodName } from '../../../kit/names/pod-names.ts';
 import type { World } from '../../../state/index.ts';
-import { recordingOf } from '../../../state/queries/recording.ts';
+import { recordingOf } from '../../../../world/recording.ts';
 import { obstaclesIn, withNodeHealth, type Obstacle } from '../obstacles.ts';
 import { cpuShortageOf, type CpuShortage } from './cpu-signs.ts';
 import { namesOf, type Moment, type Signs } from './signs.ts';

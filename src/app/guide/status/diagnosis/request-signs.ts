@@ -15,7 +15,7 @@ import { selectorFromSet } from '../../../../simulation/apimachinery/labels.ts';
 import { shortPodName } from '../../../kit/names/pod-names.ts';
 import { endpointsOf, portsOf } from '../../../../read-cluster/endpoints.ts';
 import type { World } from '../../../state/index.ts';
-import { recordingOf } from '../../../state/queries/recording.ts';
+import { recordingOf } from '../../../../world/recording.ts';
 import { lastAction } from '../../../state/queries/actions.ts';
 import { keyOf, nameIn, objectsOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { readingOf } from './pod-signs.ts';

@@ -1,10 +1,10 @@
 // Diagnoses each namespace by itself, whatever the namespace filter, and without tracing requests.
-import { findMistakes } from '../../../../mistakes/index.ts';
+import { findMistakes } from '../../../../diagnosis/mistakes.ts';
 import { groupBy } from '../../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { type CauseRule, nodeCauses, podCauses, workloadCauses } from './causes.ts';
 import { explainCause } from './explain.ts';
-import { clusterAt, isBehind } from './mistakes.ts';
+import { clusterAt, isBehind } from './page-cluster.ts';
 import { troubledNodes } from './node-signs.ts';
 import { podSigns } from './pod-signs.ts';
 import { type Signs, warningsOf } from './signs.ts';

@@ -11,7 +11,7 @@ import { entriesOf, rulesFor } from '../../../kit/traffic/entries.ts';
 import { LATELY_US, responseTimesOf, type ResponseTimes } from '../../../kit/traffic/response-times.ts';
 import type { Store, World } from '../../../state/index.ts';
 import { latestStream, loadKeyOf, loadOf, rateChanges, streamsIn } from '../../../state/queries/traffic.ts';
-import { recordingOf } from '../../../state/queries/recording.ts';
+import { recordingOf } from '../../../../world/recording.ts';
 
 /** How the workload that serves the users copes with their requests. */
 export interface LoadFacts extends ResponseTimes {

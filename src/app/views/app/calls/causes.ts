@@ -1,4 +1,4 @@
-import { recordingOf } from '../../../state/queries/recording.ts';
+import { recordingOf } from '../../../../world/recording.ts';
 import type { Snapshot } from '../../drawing/snapshot.ts';
 import type { Row } from '../model.ts';
 import { fails, idOf, isRouter, isTroubled, USERS, type Card, type Edge } from './model.ts';

@@ -6,11 +6,11 @@ import {
   type Survey,
   surveyCluster,
 } from '../../../../app/guide/status/diagnosis/survey.ts';
-import type { Mistake } from '../../../../mistakes/model.ts';
-import { withoutLines, wordsOf } from '../../../../mistakes/words.ts';
+import type { Mistake } from '../../../../diagnosis/model.ts';
+import { withoutLines, wordsOf } from '../../../../diagnosis/words.ts';
 import { groupBy } from '../../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { sayIn } from '../../../../app/guide/status/diagnosis/mistakes.ts';
+import { sayIn } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
 import { type Language, translate } from '../../../../app/i18n/index.ts';
 import type { Store } from '../../../../app/state/index.ts';
 import { objectsOf } from '../../../../read-cluster/objects.ts';

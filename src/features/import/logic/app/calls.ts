@@ -1,9 +1,9 @@
-import { isSimilar } from '../../../../mistakes/names.ts';
+import { isSimilar } from '../../../../diagnosis/names.ts';
 import { parseCallAddress } from '../../../../protocol/behaviors/call-address.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import type { Inventory } from '../objects.ts';
-import { hostsIn, isClearlyHost, mayBeCalled, portSettingFor, serviceAt } from '../../../../mistakes/spec/hosts.ts';
-import { expand, type Setting } from '../../../../mistakes/spec/settings.ts';
+import { hostsIn, isClearlyHost, mayBeCalled, portSettingFor, serviceAt } from '../../../../diagnosis/spec/hosts.ts';
+import { expand, type Setting } from '../../../../diagnosis/spec/settings.ts';
 import { tcpPortsOf, type ManifestWorkload } from './workloads.ts';
 
 /** A Service that a container's settings name. It holds nothing else of the setting's value. */

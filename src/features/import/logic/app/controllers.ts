@@ -1,5 +1,5 @@
 import type { HTTPIngressPath, IngressRule } from 'kubernetes-types/networking/v1.d.ts';
-import { listOf } from '../../../../mistakes/routes.ts';
+import { listOf } from '../../../../diagnosis/routes.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { nameOf } from '../../../../simulation/cluster/commands/import-objects.ts';
 import { PREFIX } from '../../../../simulation/userland/ingress-nginx/support.ts';

@@ -1,7 +1,7 @@
 import type { Container, ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { IngressSpec, NetworkPolicySpec } from 'kubernetes-types/networking/v1.d.ts';
-import { listOf } from '../../../../mistakes/routes.ts';
-import { SIDE_PORT } from '../../../../mistakes/spec/ports.ts';
+import { listOf } from '../../../../diagnosis/routes.ts';
+import { SIDE_PORT } from '../../../../diagnosis/spec/ports.ts';
 import { traffic, type TrafficCommand } from '../../../../protocol/commands/commands.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { nameOf } from '../../../../simulation/cluster/commands/import-objects.ts';

@@ -1,5 +1,5 @@
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
-import { isKnownToLack } from '../../../../mistakes/spec/tools.ts';
+import { isKnownToLack } from '../../../../diagnosis/spec/tools.ts';
 import { normalize } from '../../../../simulation/components/containerd/image-name.ts';
 import { catalogue } from '../../../../simulation/outside/registry/catalogue.ts';
 import { isOfficial } from '../../../../simulation/outside/registry/official.ts';

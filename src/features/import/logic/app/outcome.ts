@@ -1,5 +1,5 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
-import { Cluster, type ClusterSource, failuresIn, resourceOf, withFailures } from '../../../../mistakes/cluster.ts';
+import { Cluster, type ClusterSource, failuresIn, resourceOf, withFailures } from '../../../../diagnosis/cluster.ts';
 import { limitBehind, type ReadData, type Symptom } from '../../../../read-cluster/import-limit.ts';
 import { applyChange, emptyTables } from '../../../../protocol/records/diff.ts';
 import type { ContainerReading, Reading, TrafficInspection } from '../../../../protocol/index.ts';

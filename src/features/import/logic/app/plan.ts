@@ -1,6 +1,6 @@
-import { Cluster } from '../../../../mistakes/cluster.ts';
-import { type Mistake, placeOf } from '../../../../mistakes/model.ts';
-import { addresses } from '../../../../mistakes/rules/addresses.ts';
+import { Cluster } from '../../../../diagnosis/cluster.ts';
+import { type Mistake, placeOf } from '../../../../diagnosis/model.ts';
+import { addresses } from '../../../../diagnosis/rules/addresses.ts';
 import type { SimulationCommand } from '../../../../protocol/commands/commands.ts';
 import type { SessionFile } from '../../../../protocol/sessions/session-file.ts';
 import type { Topology } from '../../../../protocol/scenarios/topology.ts';

@@ -1,8 +1,8 @@
 // The page runs this too, so it must not import the simulation's kinds.
-import type { Cluster } from '../../../../mistakes/cluster.ts';
-import { targetsOf } from '../../../../mistakes/routes.ts';
-import { serviceAt } from '../../../../mistakes/spec/hosts.ts';
-import { workloadsIn } from '../../../../mistakes/workloads.ts';
+import type { Cluster } from '../../../../diagnosis/cluster.ts';
+import { targetsOf } from '../../../../diagnosis/routes.ts';
+import { serviceAt } from '../../../../diagnosis/spec/hosts.ts';
+import { workloadsIn } from '../../../../diagnosis/workloads.ts';
 import type { AppReview } from '../types.ts';
 
 /** Finds the workloads that no request or call tests. */

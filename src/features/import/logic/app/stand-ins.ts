@@ -7,9 +7,9 @@ import { containersOf, type Inventory } from '../objects.ts';
 import { DEFAULT_STARTUP_SECONDS, type GuessedCall } from '../types.ts';
 import { addressOf, guessCalls } from './calls.ts';
 import { isDataStore } from './images.ts';
-import { SIDE_PORT, configuredPorts, declaredPorts } from '../../../../mistakes/spec/ports.ts';
-import { expand, type Setting, settingsOf } from '../../../../mistakes/spec/settings.ts';
-import { variablesOf } from '../../../../mistakes/spec/variables.ts';
+import { SIDE_PORT, configuredPorts, declaredPorts } from '../../../../diagnosis/spec/ports.ts';
+import { expand, type Setting, settingsOf } from '../../../../diagnosis/spec/settings.ts';
+import { variablesOf } from '../../../../diagnosis/spec/variables.ts';
 import { idOf, tcpPortsOf, type ManifestWorkload, workloadsOf } from './workloads.ts';
 
 /** The port that a container declares, unless anything suggests that it has another. */

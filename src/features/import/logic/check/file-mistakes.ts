@@ -1,8 +1,8 @@
 // What an import found in the files themselves. The page runs this too.
-import type { Cluster, ClusterSource } from '../../../../mistakes/cluster.ts';
-import { type Mistake, placeOf } from '../../../../mistakes/model.ts';
-import { valueAt } from '../../../../mistakes/sides.ts';
-import { programsIn } from '../../../../mistakes/workloads.ts';
+import type { Cluster, ClusterSource } from '../../../../diagnosis/cluster.ts';
+import { type Mistake, placeOf } from '../../../../diagnosis/model.ts';
+import { valueAt } from '../../../../diagnosis/sides.ts';
+import { programsIn } from '../../../../diagnosis/workloads.ts';
 import type { ImportSummary, Rejection } from '../types.ts';
 
 /** The messages that are hardest to read for a beginner. */

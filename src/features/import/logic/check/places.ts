@@ -1,5 +1,5 @@
 // Finds a mistake's sides in the files, and makes a fix's edits there. The page runs this too.
-import type { Edit, Fix, Side } from '../../../../mistakes/model.ts';
+import type { Edit, Fix, Side } from '../../../../diagnosis/model.ts';
 import { insertItems, moveField, removeField, renameField, replaceWord, setField } from '../../../../yaml/edit.ts';
 import { tryYaml } from '../../../../yaml/index.ts';
 import type { ImportFile } from '../types.ts';

@@ -8,9 +8,9 @@ import {
   placeOf,
   type Symptom,
   type Values,
-} from '../../../../mistakes/model.ts';
-import { present } from '../../../../mistakes/sides.ts';
-import { isRejection, type Say, wordsOf } from '../../../../mistakes/words.ts';
+} from '../../../../diagnosis/model.ts';
+import { present } from '../../../../diagnosis/sides.ts';
+import { isRejection, type Say, wordsOf } from '../../../../diagnosis/words.ts';
 import type { ImportResult } from '../types.ts';
 
 /** What a run of the files showed. */

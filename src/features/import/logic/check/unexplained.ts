@@ -1,10 +1,10 @@
 // The failures for which no rule has a cause. The page has the guide's diagnosis for these.
-import type { Cluster } from '../../../../mistakes/cluster.ts';
-import { connectionsIn, isFailed } from '../../../../mistakes/connections.ts';
-import { isExplained } from '../../../../mistakes/index.ts';
-import type { Mistake } from '../../../../mistakes/model.ts';
-import { routesOf } from '../../../../mistakes/routes.ts';
-import { at, nameOf, present } from '../../../../mistakes/sides.ts';
+import type { Cluster } from '../../../../diagnosis/cluster.ts';
+import { connectionsIn, isFailed } from '../../../../diagnosis/connections.ts';
+import { isExplained } from '../../../../diagnosis/mistakes.ts';
+import type { Mistake } from '../../../../diagnosis/model.ts';
+import { routesOf } from '../../../../diagnosis/routes.ts';
+import { at, nameOf, present } from '../../../../diagnosis/sides.ts';
 import {
   selectedBy,
   lacksFiles,
@@ -12,7 +12,7 @@ import {
   refusalOf,
   type Workload,
   workloadsIn,
-} from '../../../../mistakes/workloads.ts';
+} from '../../../../diagnosis/workloads.ts';
 import { conditionOf, isReady, isTrue } from '../../../../read-cluster/objects.ts';
 import { containersOf } from '../objects.ts';
 import type { AppOutcome } from '../types.ts';

@@ -1,5 +1,5 @@
 // Says on which lines an object and its fields are. The page runs this too.
-import { valueAt } from '../../../../mistakes/sides.ts';
+import { valueAt } from '../../../../diagnosis/sides.ts';
 import { findWord } from '../../../../yaml/edit.ts';
 import {
   parseYaml,

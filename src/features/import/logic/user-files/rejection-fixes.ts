@@ -1,6 +1,6 @@
-import type { Fix, Side } from '../../../../mistakes/model.ts';
-import { likeliest } from '../../../../mistakes/names.ts';
-import { listOf } from '../../../../mistakes/routes.ts';
+import type { Fix, Side } from '../../../../diagnosis/model.ts';
+import { likeliest } from '../../../../diagnosis/names.ts';
+import { listOf } from '../../../../diagnosis/routes.ts';
 import {
   along,
   change,
@@ -11,8 +11,8 @@ import {
   rename,
   set,
   valueAt,
-} from '../../../../mistakes/sides.ts';
-import { podSpecPath } from '../../../../mistakes/spec/references.ts';
+} from '../../../../diagnosis/sides.ts';
+import { podSpecPath } from '../../../../diagnosis/spec/references.ts';
 import { nearest } from '../../../../protocol/validation/nearest.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { stepsOf } from '../../../../yaml/index.ts';

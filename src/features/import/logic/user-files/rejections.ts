@@ -1,4 +1,4 @@
-import { listOf } from '../../../../mistakes/routes.ts';
+import { listOf } from '../../../../diagnosis/routes.ts';
 import { nearest } from '../../../../protocol/validation/nearest.ts';
 import { apiVersionOf, parseApiVersion } from '../../../../simulation/apimachinery/group.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';

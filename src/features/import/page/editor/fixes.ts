@@ -1,6 +1,6 @@
 // Tests the fixes of a run's mistakes on copies of its files, and makes and undoes them in the editor.
 import { createStore } from 'zustand/vanilla';
-import { type Fix, idOf } from '../../../../mistakes/model.ts';
+import { type Fix, idOf } from '../../../../diagnosis/model.ts';
 import { withFix } from '../../logic/check/places.ts';
 import { type Checked, type FixResult, judgeFix, MAX_FIXED_MISTAKES } from '../../logic/check/test-fix.ts';
 import type { ImportFile } from '../../logic/types.ts';

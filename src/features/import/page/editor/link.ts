@@ -1,8 +1,8 @@
 // Links the editor's lines to the cluster's objects, in both directions.
 import { createStore } from 'zustand/vanilla';
 import { store, type World } from '../../../../app/state/index.ts';
-import { resourceOf } from '../../../../mistakes/cluster.ts';
-import type { Side } from '../../../../mistakes/model.ts';
+import { resourceOf } from '../../../../diagnosis/cluster.ts';
+import type { Side } from '../../../../diagnosis/model.ts';
 import { splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { lineageOf } from '../../../../read-cluster/owners.ts';
 import { locationOf } from '../../logic/check/places.ts';

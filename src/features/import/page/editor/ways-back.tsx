@@ -1,7 +1,7 @@
 // How the user gets back to the editor while the guide or the inspector has its place.
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { clusterAt, importedFiles } from '../../../../app/guide/status/diagnosis/mistakes.ts';
+import { clusterAt, importedFiles } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { useOpenSources } from '../../../../app/feature-api/index.ts';
 import { showGuide } from '../../../../app/shell/column/panes.ts';

@@ -1,12 +1,12 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { compact } from '../../../../app/guide/document/model.ts';
-import { sayIn } from '../../../../app/guide/status/diagnosis/mistakes.ts';
+import { sayIn } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
 import { type Translate, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button, Glyph } from '../../../../app/ui/index.ts';
-import { type Fix, idOf, type Mistake } from '../../../../mistakes/model.ts';
-import { labelOf } from '../../../../mistakes/words.ts';
+import { type Fix, idOf, type Mistake } from '../../../../diagnosis/model.ts';
+import { labelOf } from '../../../../diagnosis/words.ts';
 import { locationOf } from '../../logic/check/places.ts';
 import { resultText } from '../../logic/check/test-fix.ts';
 import { isRendered } from '../../logic/types.ts';

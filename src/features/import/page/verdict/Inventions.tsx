@@ -1,7 +1,7 @@
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { type Translate, useTexts } from '../../../../app/i18n/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
-import { shortLabel } from '../../../../mistakes/words.ts';
+import { shortLabel } from '../../../../diagnosis/words.ts';
 import type { ObjectName } from '../../logic/types.ts';
 import { isSameObject } from '../../logic/user-files/outline.ts';
 import type { Run } from '../editor/last-run.ts';

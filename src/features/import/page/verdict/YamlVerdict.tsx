@@ -8,7 +8,7 @@ import { contributions } from '../../../../app/feature-api/index.ts';
 import { focusGuide, showGuide } from '../../../../app/shell/column/panes.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button, Glyph, Icon, IconButton } from '../../../../app/ui/index.ts';
-import { LINE_MARKER } from '../../../../mistakes/words.ts';
+import { LINE_MARKER } from '../../../../diagnosis/words.ts';
 import { link, showLine } from '../editor/link.ts';
 import { cancelRun, runFiles, runState } from '../editor/run.ts';
 import { RunOptions } from '../editor/RunOptions.tsx';

@@ -5,7 +5,7 @@ import { compact } from '../../../../app/guide/document/model.ts';
 import type { Translate } from '../../../../app/i18n/index.ts';
 import { lastApply } from '../../../../app/state/commands/act-and-notify.ts';
 import { store, type World } from '../../../../app/state/index.ts';
-import { shortLabel } from '../../../../mistakes/words.ts';
+import { shortLabel } from '../../../../diagnosis/words.ts';
 import { memoized } from '../../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { parseTime } from '../../../../protocol/time.ts';

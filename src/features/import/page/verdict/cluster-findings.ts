@@ -1,14 +1,14 @@
 // Puts the verdict together: the mistakes, and what else the running cluster shows.
 import { compact } from '../../../../app/guide/document/model.ts';
-import { isBehind } from '../../../../app/guide/status/diagnosis/mistakes.ts';
+import { isBehind } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
 import { warningsOf } from '../../../../app/guide/status/diagnosis/signs.ts';
 import { outOfServiceOffer } from '../../../../app/guide/status/out-of-service.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
-import { SYSTEM_NAMESPACE } from '../../../../mistakes/cluster.ts';
-import { findMistakes } from '../../../../mistakes/index.ts';
-import { byEvidence, objectsIn } from '../../../../mistakes/model.ts';
-import { selectedBy, WORKLOAD_KINDS } from '../../../../mistakes/workloads.ts';
+import { SYSTEM_NAMESPACE } from '../../../../diagnosis/cluster.ts';
+import { findMistakes } from '../../../../diagnosis/mistakes.ts';
+import { byEvidence, objectsIn } from '../../../../diagnosis/model.ts';
+import { selectedBy, WORKLOAD_KINDS } from '../../../../diagnosis/workloads.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { isReady, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { controllerOf, lineageOf, workloadKeyOf } from '../../../../read-cluster/owners.ts';

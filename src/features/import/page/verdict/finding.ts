@@ -2,8 +2,8 @@ import type { Action, Block } from '../../../../app/guide/document/model.ts';
 import type { Diagnosis } from '../../../../app/guide/status/diagnosis/diagnoser.ts';
 import type { StatusFacts } from '../../../../app/guide/status/facts.ts';
 import type { Language } from '../../../../app/i18n/index.ts';
-import type { Cluster } from '../../../../mistakes/cluster.ts';
-import type { Mistake, Side } from '../../../../mistakes/model.ts';
+import type { Cluster } from '../../../../diagnosis/cluster.ts';
+import type { Mistake, Side } from '../../../../diagnosis/model.ts';
 import type { AppReview } from '../../logic/types.ts';
 import type { Run } from '../editor/last-run.ts';
 

@@ -3,7 +3,7 @@ import { type Language, type Translate, translate } from '../../../../app/i18n/i
 import { statusesOf } from '../../../../read-cluster/containers.ts';
 import { kubectl } from '../../../../app/kit/gestures/actions.ts';
 import { namespaceFlag, type Store, type World } from '../../../../app/state/index.ts';
-import { recordingOf } from '../../../../app/state/queries/recording.ts';
+import { recordingOf } from '../../../../world/recording.ts';
 import type { ContainerReading, ObjectRecord } from '../../../../protocol/index.ts';
 import { conditionOf, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { ownerKeyOf } from '../../../../read-cluster/owners.ts';

@@ -1,12 +1,12 @@
 // The table's mistakes as findings, for as long as they're true of the running cluster.
-import { keysOf, sayIn } from '../../../../app/guide/status/diagnosis/mistakes.ts';
+import { keysOf, sayIn } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
 import { type Language, translate } from '../../../../app/i18n/index.ts';
 import type { ValueTag } from '../../../../app/state/navigation/highlight.ts';
 import { store } from '../../../../app/state/index.ts';
-import { type Cluster, objectKeyOf } from '../../../../mistakes/cluster.ts';
-import type { Mistake } from '../../../../mistakes/model.ts';
-import { fieldName } from '../../../../mistakes/sides.ts';
-import { isRejection, wordsOf } from '../../../../mistakes/words.ts';
+import { type Cluster, objectKeyOf } from '../../../../diagnosis/cluster.ts';
+import type { Mistake } from '../../../../diagnosis/model.ts';
+import { fieldName } from '../../../../diagnosis/sides.ts';
+import { isRejection, wordsOf } from '../../../../diagnosis/words.ts';
 import { fileMistakes } from '../../logic/check/file-mistakes.ts';
 import type { ImportSummary } from '../../logic/types.ts';
 import { runFiles, runState } from '../editor/run.ts';

@@ -2,7 +2,7 @@ import { compact } from '../../../../app/guide/document/model.ts';
 import { translate } from '../../../../app/i18n/index.ts';
 import { runsStandIn, isStandIn, specOf, statusesOf } from '../../../../read-cluster/containers.ts';
 import { store } from '../../../../app/state/index.ts';
-import { shortLabel } from '../../../../mistakes/words.ts';
+import { shortLabel } from '../../../../diagnosis/words.ts';
 import { objectsOf } from '../../../../read-cluster/objects.ts';
 import { isNote } from '../../logic/check/file-mistakes.ts';
 import { ownFiles } from '../editor/files.ts';

@@ -4,7 +4,7 @@ import type { KnownProblem } from '../../../../app/guide/status/diagnosis/diagno
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
 import { shortPodName } from '../../../../app/kit/names/pod-names.ts';
 import { store } from '../../../../app/state/index.ts';
-import type { Side } from '../../../../mistakes/model.ts';
+import type { Side } from '../../../../diagnosis/model.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { hasPower } from '../../../../read-cluster/nodes.ts';
 import { isReady, splitObjectKey } from '../../../../read-cluster/objects.ts';

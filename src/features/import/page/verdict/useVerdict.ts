@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { clusterAt } from '../../../../app/guide/status/diagnosis/mistakes.ts';
+import { clusterAt } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
 import type { StatusFacts } from '../../../../app/guide/status/facts.ts';
 import { needsDiagnosis } from '../../../../app/guide/status/needs-diagnosis.ts';
 import { useDiagnosis } from '../../../../app/guide/status/useDiagnosis.ts';
@@ -10,7 +10,7 @@ import { lastApply } from '../../../../app/state/commands/act-and-notify.ts';
 import type { ValueTag } from '../../../../app/state/navigation/highlight.ts';
 import { store } from '../../../../app/state/index.ts';
 import { isLoaded } from '../../../../app/state/time/waiting.ts';
-import { LINE_MARKER } from '../../../../mistakes/words.ts';
+import { LINE_MARKER } from '../../../../diagnosis/words.ts';
 import { reviewApp } from '../../logic/app/review.ts';
 import { filesOf, rejectionsIn } from '../../logic/check/file-mistakes.ts';
 import type { Location } from '../../logic/check/places.ts';

@@ -379,4 +379,4 @@ export const diagnosis = {
   },
 } as const;
 
-export { english as mistakes } from '../../../../../mistakes/english/index.ts';
+export { english as mistakes } from '../../../../../diagnosis/english/index.ts';

@@ -385,4 +385,4 @@ export const diagnosis: Translation<typeof english> = {
   },
 };
 
-export { mistakes } from './ko/mistakes/index.ts';
+export { mistakes } from './ko/index.ts';

@@ -7,9 +7,9 @@ import {
   resourceOf,
   type Stream,
   withFailures,
-} from '../../../../mistakes/cluster.ts';
-import { isImmutable, type Mistake, objectsIn, type RuleId } from '../../../../mistakes/model.ts';
-import type { Say } from '../../../../mistakes/words.ts';
+} from '../../../../diagnosis/cluster.ts';
+import { isImmutable, type Mistake, objectsIn, type RuleId } from '../../../../diagnosis/model.ts';
+import type { Say } from '../../../../diagnosis/words.ts';
 import { memoized } from '../../../../protocol/collections.ts';
 import type { ContainerReading, Reading } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
@@ -18,7 +18,7 @@ import { type Language, translate } from '../../../i18n/index.ts';
 import { failingShare } from '../../../kit/traffic/request-outcomes.ts';
 import type { Store } from '../../../state/index.ts';
 import { streamsIn } from '../../../state/queries/traffic.ts';
-import { recordingOf } from '../../../state/queries/recording.ts';
+import { recordingOf } from '../../../../world/recording.ts';
 
 /** A rule's keys are checked by its ID's type, and its variants by the tests. */
 export const sayIn =

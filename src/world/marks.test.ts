@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { MarkRecord } from '../../../protocol/index.ts';
+import type { MarkRecord } from '../protocol/index.ts';
 import { mayWrite, Marks } from './marks.ts';
 
 const mark = (id: number, atUs: number, about: string): MarkRecord => ({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { MachineRecord, WireChange } from '../../../protocol/index.ts';
-import { World } from '../world/world.ts';
+import type { MachineRecord, WireChange } from '../protocol/index.ts';
+import { World } from './world.ts';
 import { recordingOf } from './recording.ts';
 
 function power(atUs: number, powered: boolean): WireChange {

@@ -1,5 +1,5 @@
-// An index of the world's history by key, for the views that draw a time axis.
-import { append } from '../../../protocol/collections.ts';
+// An index of the world's history by key, for the diagnosis and the views that draw a time axis.
+import { append } from '../protocol/collections.ts';
 import {
   indexAfter,
   inspectionOf,
@@ -9,9 +9,9 @@ import {
   type TableName,
   type TableRecord,
   type WireChange,
-} from '../../../protocol/index.ts';
-import { ownerKeyOf } from '../../../read-cluster/owners.ts';
-import type { World } from '../index.ts';
+} from '../protocol/index.ts';
+import { ownerKeyOf } from '../read-cluster/owners.ts';
+import type { World } from './world.ts';
 
 /** A record from a time on. Null means that it was deleted. */
 export interface Version<T> {

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { BucketIndex } from './bucket-index.ts';
-import { splitObjectKey } from '../../../read-cluster/objects.ts';
+import { splitObjectKey } from '../read-cluster/objects.ts';
 
 const WORKLOADS = ['deployments', 'statefulsets', 'daemonsets', 'cronjobs', 'jobs', 'pods'];
 /** The users of every namespace can enter through these. */

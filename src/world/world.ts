@@ -11,15 +11,15 @@ import {
   type TableRecord,
   type Tables,
   type WireChange,
-} from '../../../protocol/index.ts';
-import { controllerOf } from '../../../read-cluster/owners.ts';
-import { isOwnPod, isRunning, nodeNameOf } from '../../../read-cluster/pods.ts';
-import type { ClusterReader } from '../../../read-cluster/reader.ts';
+} from '../protocol/index.ts';
+import { controllerOf } from '../read-cluster/owners.ts';
+import { isOwnPod, isRunning, nodeNameOf } from '../read-cluster/pods.ts';
+import type { ClusterReader } from '../read-cluster/reader.ts';
 import { BucketIndex } from './bucket-index.ts';
-import { Cells, type Cell } from '../cell.ts';
+import { Cells, type Cell } from './cell.ts';
 import { History } from './history.ts';
 import { ChangeTimes } from './change-times.ts';
-import { isReady } from '../../../read-cluster/objects.ts';
+import { isReady } from '../read-cluster/objects.ts';
 import { outwardRecord } from './outward-record.ts';
 import { NamespaceFilter } from './namespace-filter.ts';
 

@@ -5,7 +5,7 @@ import {
   type TableName,
   type TableRecord,
   type WireChange,
-} from '../../../protocol/index.ts';
+} from '../protocol/index.ts';
 import { bytesOf } from './weight.ts';
 
 /** Called for each record that changed. Null means that the record is absent. */

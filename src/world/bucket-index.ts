@@ -1,4 +1,4 @@
-import { Cells, type Cell } from '../cell.ts';
+import { Cells, type Cell } from './cell.ts';
 
 const NONE: readonly string[] = Object.freeze([]);
 

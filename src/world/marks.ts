@@ -1,5 +1,5 @@
-import { indexAfter, type MarkRecord } from '../../../protocol/index.ts';
-import { Cells, type Cell } from '../cell.ts';
+import { indexAfter, type MarkRecord } from '../protocol/index.ts';
+import { Cells, type Cell } from './cell.ts';
 
 const KEPT = 50_000;
 /** Limit for bookmarks that the simulation creates. The newest are kept. */

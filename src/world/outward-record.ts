@@ -1,4 +1,4 @@
-import type { ActorRecord, MachineRecord, TableName, TableRecord } from '../../../protocol/index.ts';
+import type { ActorRecord, MachineRecord, TableName, TableRecord } from '../protocol/index.ts';
 import type { World } from './world.ts';
 
 /** The processes whose state anyone can see: users know their own results, and `kubectl top` prints the metrics. */

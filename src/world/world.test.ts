@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { WireChange } from '../../../protocol/index.ts';
+import type { WireChange } from '../protocol/index.ts';
 import { type Lane, World } from './world.ts';
 
 const change = (key: string, atUs: number): WireChange => ({ atUs, table: 'objects', key, after: null, span: 0 });

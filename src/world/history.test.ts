@@ -6,7 +6,7 @@ import {
   type TableName,
   type TableRecord,
   type WireChange,
-} from '../../../protocol/index.ts';
+} from '../protocol/index.ts';
 import { History } from './history.ts';
 import { bytesOf } from './weight.ts';
 import { World } from './world.ts';

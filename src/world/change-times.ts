@@ -1,4 +1,4 @@
-import { bisect } from '../../../protocol/index.ts';
+import { bisect } from '../protocol/index.ts';
 
 /** Event times by category. Uses binary search to count the events in a time range. */
 export class ChangeTimes<Sort extends string> {
