@@ -1,13 +1,15 @@
 import { groupBy, memoized } from '../protocol/collections.ts';
 import type { ObjectName } from '../protocol/commands/import.ts';
 import type { ContainerReading, Reading, TrafficStreamInspection } from '../protocol/index.ts';
-import { type Warning, warningsByObject } from '../read-cluster/not-ready.ts';
+import type { Warning } from '../read-cluster/not-ready.ts';
 import { LAST_APPLIED } from '../read-cluster/objects.ts';
 import { controllerOf } from '../read-cluster/owners.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
-import { keyOfName } from './model.ts';
+import { recordingOf } from '../world/recording.ts';
+import { keyOfName, type Mistake, objectsIn } from './model.ts';
 import { isSimilar } from './names.ts';
 import { nameOf } from './sides.ts';
+import { type Moment, warningsAt } from './signs/signs.ts';
 import type { Objects } from './spec/variables.ts';
 
 export const SYSTEM_NAMESPACE = /^(kube-system|kube-flannel|ingress-nginx|nginx-gateway|local-path-storage)$/;
@@ -31,10 +33,8 @@ export const withFailures = (stream: Stream, counts: Counts): Stream => ({
 export interface ClusterSource {
   /** The objects of a kind, such as `Pod`. */
   readonly list: (kind: string) => readonly KubeObject[];
-  readonly nowUs?: number;
-  readonly readings?: ReadonlyMap<string, Reading>;
-  /** A container's readings so far, oldest first, by their key. Between two restarts, the current one says little. */
-  readonly history?: (key: string) => readonly ContainerReading[];
+  /** Set if the objects have run. */
+  readonly run?: Moment;
   /** Where users send requests. */
   readonly streams?: readonly Stream[];
   /** Set if the cluster came from files, which may rely on things that only their real cluster has. */
@@ -45,6 +45,8 @@ export interface ClusterSource {
         readonly rejected?: readonly ObjectName[];
         /** Custom resources, whose operators would create pods and Services in a real cluster. */
         readonly custom?: readonly ObjectName[];
+        /** The mistakes that only the files show, such as a rejected object. */
+        readonly mistakes?: (cluster: Cluster) => readonly Mistake[];
         readonly hasInventedNodes?: boolean;
         /** A copy of a running cluster has only stand-ins and lacks objects, so nothing is suspected in it. */
         readonly isCopy?: boolean;
@@ -64,9 +66,12 @@ export const resourceOf = (kind: string): string =>
 /** The key that the page and the readings use, such as `pods/default/web`. */
 export const objectKeyOf = ({ kind, namespace, name }: ObjectName): string =>
   [resourceOf(kind), ...(namespace ? [namespace] : []), name].join('/');
+export const keyOfObject = (object: KubeObject): string => objectKeyOf(nameOf(object));
+export const keysOf = (mistake: Mistake): string[] => objectsIn(mistake).map(objectKeyOf);
 
-const warningsIn = memoized((cluster: Cluster) => warningsByObject(cluster.source.list('Event')));
-const readingsIn = memoized(({ source }: Cluster) => groupBy(source.readings?.values() ?? [], ({ about }) => about));
+const readingsIn = memoized(({ source }: Cluster) =>
+  groupBy((source.run?.world.tables.readings.values() ?? []) as Iterable<Reading>, ({ about }) => about),
+);
 const childrenIn = memoized((cluster: Cluster) =>
   groupBy(cluster.ofKind('ReplicaSet', 'Job', 'Pod'), (one) => controllerOf(one)?.uid),
 );
@@ -157,18 +162,17 @@ export class Cluster implements Objects {
 
   /** Newest first. */
   warningsOf({ metadata: { uid = '' } }: KubeObject): readonly Warning[] {
-    return warningsIn(this).get(uid) ?? [];
+    return (this.source.run && warningsAt(this.source.run).get(uid)) ?? [];
   }
 
+  /** A container's readings so far, oldest first. Between two restarts, the current one says little. */
   historyOf(pod: KubeObject, container: string): readonly ContainerReading[] {
-    return (
-      this.source.history?.(`${objectKeyOf(nameOf(pod))}/${container}`).filter(({ uid }) => uid === pod.metadata.uid) ??
-      []
-    );
+    const [{ run }, key] = [this.source, `${keyOfObject(pod)}/${container}`];
+    return run ? recordingOf(run.world).readings(key, pod.metadata.uid, run.atUs) : [];
   }
 
   readingsOf<Type extends Reading['type']>(pod: KubeObject, type: Type): Extract<Reading, { type: Type }>[] {
-    const all = readingsIn(this).get(objectKeyOf(nameOf(pod))) ?? [];
+    const all = readingsIn(this).get(keyOfObject(pod)) ?? [];
     return all.filter((one): one is Extract<Reading, { type: Type }> => one.type === type);
   }
 }

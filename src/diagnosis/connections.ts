@@ -88,7 +88,7 @@ export const connectionsIn = memoized((cluster: Cluster): Connection[] =>
     const calls = workload.pods
       .flatMap((pod) => cluster.readingsOf(pod, 'calls'))
       .flatMap((reading) => (reading.container === container.name ? reading.calls : []))
-      .filter(({ atUs = 0 }) => atUs > (cluster.source.nowUs ?? 0) - RECENT_US)
+      .filter(({ atUs = 0 }) => atUs > (cluster.source.run?.atUs ?? 0) - RECENT_US)
       .sort((a, b) => Number(isFailed(b)) - Number(isFailed(a)));
     const addresses = [...addressesOf(program)];
     const isSame = (a: Address | CallState, b: Address | CallState): boolean =>

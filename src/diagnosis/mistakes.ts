@@ -1,7 +1,7 @@
-// The table of rules that trace a failure to its fields, for the guide, the YAML editor, Class view and `check`.
-import { memoized } from '../protocol/collections.ts';
-import type { Cluster } from './cluster.ts';
-import { byEvidence, idOf, keyOfName, type Mistake, objectsIn } from './model.ts';
+// The table of rules that trace a failure to its fields.
+import { isOneOf, memoized } from '../protocol/collections.ts';
+import { type Cluster, keysOf } from './cluster.ts';
+import { byEvidence, type CauseId, type Explains, idOf, type Mistake, objectsIn, type Symptom } from './model.ts';
 import { addresses, ordinals, serviceNames } from './rules/addresses.ts';
 import { argumentsOf, exits, shells } from './rules/commands.ts';
 import { missingContainers, missingKeys } from './rules/keys.ts';
@@ -18,80 +18,92 @@ import { defaultHosts, loopbacks, protocols, targetPorts } from './rules/service
 import { claims, sharedClaims } from './rules/storage.ts';
 import { requiredVariables, serviceLinks, variables } from './rules/variables.ts';
 
-interface Rule {
+interface Rule extends Explains {
   readonly find: (cluster: Cluster) => Iterable<Mistake>;
   /** Set if it starts from a symptom, so that it applies only where no earlier rule has explained that. */
   readonly isFallback?: true;
 }
 
+const CONTAINER: readonly Symptom[] = ['cannotStart', 'restarts', 'notReady', 'podFailed', 'jobFailed'];
+const REQUESTS: readonly Symptom[] = ['requests', 'someRequests', 'call'];
+const ANY = [...CONTAINER, ...REQUESTS];
+const SCHEDULING: readonly CauseId[] = ['resources', 'taint', 'nodeSelector', 'affinity', 'unschedulable'];
+const SOURCES: readonly CauseId[] = ['configMap', 'secret', 'volume'];
+const ROUTING: readonly CauseId[] = ['noRoute', 'httpError'];
+const SELECTING: readonly CauseId[] = ['selector', 'targetPort', 'dependency'];
+const NAMING: readonly CauseId[] = ['unknownName', 'dependency'];
+
 /** In the order in which a pod starts, and then in which a request travels. */
 const RULES: readonly Rule[] = [
-  { find: missingObjects },
-  { find: missingKeys },
-  { find: missingContainers },
-  { find: admission },
-  { find: claims },
-  { find: sharedClaims },
-  { find: requests },
-  { find: placement },
-  { find: memoryLimits },
+  {
+    find: missingObjects,
+    symptoms: ['noPods', 'cannotStart', 'requests'],
+    causes: [...SOURCES, ...ROUTING, 'claim', 'noService'],
+  },
+  { find: missingKeys, symptoms: ['cannotStart'], causes: SOURCES },
+  { find: missingContainers, symptoms: ['cannotStart'], causes: SOURCES },
+  { find: admission, symptoms: ['noPods'], causes: ['quota'] },
+  { find: claims, causes: [...SCHEDULING, 'claim'] },
+  { find: sharedClaims, causes: [...SCHEDULING, 'volume'] },
+  { find: requests, causes: SCHEDULING },
+  { find: placement, causes: [...SCHEDULING, 'claim'] },
+  { find: memoryLimits, symptoms: CONTAINER, causes: ['tinyLimit', 'oomKilled'] },
   { find: heaps },
-  { find: shells },
-  { find: argumentsOf },
+  { find: shells, symptoms: CONTAINER },
+  { find: argumentsOf, symptoms: CONTAINER },
   { find: variables },
-  { find: requiredVariables },
+  { find: requiredVariables, symptoms: CONTAINER },
   { find: serviceLinks },
-  { find: mounts },
+  { find: mounts, symptoms: ANY, causes: ROUTING },
   { find: dataMounts },
-  { find: probes },
-  { find: gateways },
+  { find: probes, symptoms: CONTAINER },
+  { find: gateways, symptoms: REQUESTS, causes: ROUTING },
   { find: splitRules },
-  { find: routePorts },
-  { find: annotations },
-  { find: selectors },
-  { find: missingSelectors },
-  { find: otherWorkloads },
-  { find: targetPorts },
-  { find: protocols },
-  { find: loopbacks },
-  { find: defaultHosts },
-  { find: serviceNames },
-  { find: ordinals },
-  { find: addresses },
+  { find: routePorts, symptoms: REQUESTS, causes: [...ROUTING, 'servicePort'] },
+  { find: annotations, symptoms: REQUESTS, causes: ROUTING },
+  { find: selectors, symptoms: ANY, causes: SELECTING },
+  { find: missingSelectors, symptoms: ANY, causes: SELECTING },
+  { find: otherWorkloads, symptoms: ANY, causes: SELECTING },
+  { find: targetPorts, symptoms: ANY, causes: ['targetPort', 'noEndpoints', 'notListening'] },
+  { find: protocols, symptoms: ANY },
+  { find: loopbacks, symptoms: ANY, causes: ['targetPort', 'notListening'] },
+  { find: defaultHosts, causes: ['targetPort', 'notListening'] },
+  { find: serviceNames, symptoms: ANY, causes: NAMING },
+  { find: ordinals, symptoms: ANY, causes: NAMING },
+  { find: addresses, symptoms: ANY, causes: NAMING },
   { find: idleSelectors },
-  { find: blockedUsers },
-  { find: blockedCalls },
+  { find: blockedUsers, symptoms: REQUESTS, causes: ['policy'] },
+  { find: blockedCalls, symptoms: ANY, causes: ['policy', 'dependency'] },
   { find: autoscalers },
-  { find: accounts },
-  { find: subjects },
-  { find: roles },
-  { find: refusedRequests, isFallback: true },
-  { find: fileErrors, isFallback: true },
-  { find: exits, isFallback: true },
-  { find: earlyProbes, isFallback: true },
-  { find: prefixes, isFallback: true },
+  { find: accounts, symptoms: CONTAINER },
+  { find: subjects, symptoms: CONTAINER },
+  { find: roles, symptoms: CONTAINER },
+  { find: refusedRequests, symptoms: CONTAINER, isFallback: true },
+  { find: fileErrors, symptoms: CONTAINER, isFallback: true },
+  { find: exits, symptoms: CONTAINER, isFallback: true },
+  { find: earlyProbes, symptoms: CONTAINER, isFallback: true },
+  { find: prefixes, symptoms: REQUESTS, causes: ROUTING, isFallback: true },
 ];
 
-const ABOUT_REQUESTS = /requests|call/i;
+export const failsRequests = ({ symptom }: Mistake): boolean => isOneOf(symptom, ...REQUESTS);
+export const failsPods = ({ symptom }: Mistake): boolean =>
+  isOneOf(symptom, 'noPods', 'pending', 'forbidden', ...CONTAINER);
+/** Any failure on their way can make requests fail. */
+export const mayFailRequests = ({ symptom }: Mistake): boolean =>
+  !isOneOf(symptom, undefined, 'noScaling', 'unusedVolume', 'unbound');
 
-/** Whether one of `known` already accounts for a symptom. Any failure on their way can make requests fail. */
-export function isExplained(mistake: Mistake, known: readonly Mistake[]): boolean {
-  const keys = objectsIn(mistake).map(keyOfName);
-  const shown = known.filter(({ symptom }) => symptom && !/noScaling|unusedVolume|unbound/.test(symptom));
-  if (ABOUT_REQUESTS.test(mistake.symptom ?? '')) return shown.length > 0;
-  return known.some(
-    (one) =>
-      (one.symptom === mistake.symptom ||
-        (shown.includes(one) && !ABOUT_REQUESTS.test(one.symptom!) && one.symptom !== 'noEndpoints')) &&
-      objectsIn(one).some((name) => keys.includes(keyOfName(name))),
-  );
+/** Whether one of `known` already accounts for a fallback rule's symptom. */
+function isExplained(mistake: Mistake, known: readonly Mistake[]): boolean {
+  if (failsRequests(mistake)) return known.some(mayFailRequests);
+  const similar = known.filter((one) => one.symptom === mistake.symptom || failsPods(one));
+  return similar.flatMap(keysOf).some((key) => keysOf(mistake).includes(key));
 }
 
 /** The mistakes in a cluster's objects, those that the run showed first. */
 export const findMistakes = memoized((cluster: Cluster): readonly Mistake[] => {
   const found = new Map<string, Mistake>();
-  for (const { find, isFallback } of RULES)
-    for (const mistake of find(cluster)) {
+  for (const { find, isFallback, ...explains } of RULES)
+    for (const mistake of Array.from(find(cluster), (one) => ({ ...explains, ...one }))) {
       if (mistake.assumes && cluster.source.files?.isCopy) continue;
       if (isFallback && isExplained(mistake, [...found.values()])) continue;
       // Several workloads can share the field, such as a ConfigMap's.

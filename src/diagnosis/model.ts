@@ -1,9 +1,12 @@
 // A mistake is plain data without any Secret value, so it can be stored, sent from a worker and worded in any language.
 import type { ObjectName } from '../protocol/commands/import.ts';
+import type { Obstacle } from '../read-cluster/obstacles.ts';
+import type { Component } from '../read-cluster/outage.ts';
 import type { english } from './english/index.ts';
 import type { FieldPath } from './spec/references.ts';
 
 export type RuleId = keyof typeof english.rules;
+export type CauseId = keyof typeof english.cause | Component;
 /** What the run showed. */
 export type Symptom = keyof typeof english.symptoms;
 export type Assumption = keyof typeof english.assumptions;
@@ -42,7 +45,24 @@ export interface Fix {
   readonly isUntestable?: boolean;
 }
 
-export interface Mistake {
+/** What the words for a problem need. */
+export interface ProblemSummary {
+  readonly cause: CauseId;
+  readonly values: Values;
+  /** The scheduler's reasons, if the cause is that no node can run the pod. */
+  readonly obstacles?: readonly Obstacle[] | undefined;
+  readonly log?: readonly string[] | undefined;
+}
+
+/** The problems that a rule's mistakes can be behind. */
+export interface Explains {
+  /** A problem with one of these symptoms, if its own cause is a general one. */
+  readonly symptoms?: readonly Symptom[];
+  /** A problem with one of these causes. */
+  readonly causes?: readonly CauseId[];
+}
+
+export interface Mistake extends Explains {
   readonly rule: RuleId;
   /** Selects `text_VARIANT` and `title_VARIANT`, where the rule has them. */
   readonly variant?: string | undefined;
@@ -57,6 +77,8 @@ export interface Mistake {
   /** Kubernetes' or a program's own message. */
   readonly detail?: string | undefined;
   readonly fixes?: readonly Fix[];
+  /** In the result of a headless run: the problem that it stands for. */
+  readonly problem?: ProblemSummary | undefined;
 }
 
 export const keyOfName = ({ kind, namespace = '', name }: ObjectName): string => `${kind}/${namespace}/${name}`;

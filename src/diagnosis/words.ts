@@ -1,6 +1,7 @@
-// Puts a mistake into words, in any language.
+// Puts a problem or a mistake into words, in any language.
 import type { ObjectName } from '../protocol/commands/import.ts';
-import type { Fix, Mistake, Values } from './model.ts';
+import type { Obstacle } from '../read-cluster/obstacles.ts';
+import type { Fix, Mistake, ProblemSummary, Values } from './model.ts';
 import { fieldName, present } from './sides.ts';
 
 /** Fills in the text with a key such as `rules.claim.title`. As in i18next, `context` and `count` select a variant. */
@@ -32,15 +33,33 @@ function asText(value: Values[string]): Values[string] {
 const plain = (values: Values = {}): Values =>
   Object.fromEntries(Object.entries(values).map(([key, value]) => [key, asText(value)]));
 
+/** `reasons` are the scheduler's, and come before `text`. Without the value `pod`, the words name only its workload. */
+export function problemWords({ cause, values: raw, obstacles }: ProblemSummary, say: Say) {
+  const { count, pod, affinity, extended, ended } = raw;
+  const who = say('who', { ...raw, context: count === 1 ? (pod ? 'single' : 'any') : undefined });
+  const values = { ...plain(raw), who };
+  // The guide shows two reasons, and a node that is cordoned says more than a second resource.
+  const isRepeated = ({ what }: Obstacle): number => Number(what === 'memory' && obstacles![0].what === 'cpu');
+  const reasons = (obstacles ?? [])
+    .toSorted((a, b) => isRepeated(a) - isRepeated(b))
+    .slice(0, 3)
+    .map(({ what, count }) => {
+      const nodes = say('nodes', { count });
+      return say(`obstacle.${what === 'affinity' ? affinity : what}`, {
+        nodes,
+        extended,
+        context: extended && 'extended',
+      });
+    });
+  const text = present(say(`cause.${cause}.text`, values), ended && say('ended', { ...values, context: ended }));
+  return { title: () => say(obstacles ? 'pending' : `cause.${cause}.title`, values), reasons, text: text.join(' ') };
+}
+
 export const isRejection = ({ rule }: Mistake): boolean => rule === 'rejected' || rule === 'unreadable';
 
 export function wordsOf(mistake: Mistake, say: Say): MistakeWords {
-  const {
-    rule,
-    variant,
-    sides: [first = {}, second = {}],
-    assumes,
-  } = mistake;
+  const { rule, variant, sides, assumes, problem } = mistake;
+  const [first = {}, second = {}] = sides;
   const values = plain({
     object: first.object && shortLabel(first.object),
     other: second.object && shortLabel(second.object),
@@ -52,13 +71,19 @@ export function wordsOf(mistake: Mistake, say: Say): MistakeWords {
     ...mistake.values,
     context: variant,
   });
+  const assumption = assumes && say(`assumptions.${assumes}`);
+  if (rule === 'unexplained' && problem && !variant) {
+    const { title, reasons, text } = problemWords(problem, say);
+    const sentences = present(...reasons, text, second.object && say('effect', values));
+    return { cause: title(), title: title(), text: sentences.join(' '), assumption };
+  }
   const cause = say(`rules.${rule}.title`, values);
   if (isRejection(mistake))
     return {
       cause,
       title: cause,
       text: variant && variant !== 'file' ? say(`hints.${variant}`, values) : '',
-      assumption: undefined,
+      assumption,
     };
   // These titles say the symptom themselves.
   const symptom = rule === 'unexplained' || mistake.symptom === 'noEndpoints' ? undefined : mistake.symptom;
@@ -67,12 +92,8 @@ export function wordsOf(mistake: Mistake, say: Say): MistakeWords {
     symptom: symptom && say(`symptoms.${symptom}`),
     clause: cause.replace(/^(The|An?|No|Several|Your) /, (word) => word.toLowerCase()),
   };
-  return {
-    cause,
-    title: form ? say(`headline.${form}`, parts) : cause,
-    text: say(`rules.${rule}.text`, values),
-    assumption: assumes && say(`assumptions.${assumes}`),
-  };
+  const title = form ? say(`headline.${form}`, parts) : cause;
+  return { cause, title, text: say(`rules.${rule}.text`, values), assumption };
 }
 
 /** The text and its assumption, where there are no lines to refer to. */

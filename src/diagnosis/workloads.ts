@@ -1,17 +1,18 @@
 // The user's workloads, with what the run showed of their pods and containers.
-import type { Container, ContainerStatus, Pod, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import type { Container, ContainerStatus, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { groupBy, memoized } from '../protocol/collections.ts';
-import { type NotReady, whyNotReady } from '../read-cluster/not-ready.ts';
 import { STAND_IN_DIGEST } from '../protocol/behaviors/stand-in.ts';
-import { isReady, isTrue } from '../read-cluster/objects.ts';
+import { isTrue } from '../read-cluster/objects.ts';
 import { controllerOf } from '../read-cluster/owners.ts';
 import { revisionOf } from '../read-cluster/revisions.ts';
 import { selectsLabels } from '../read-cluster/selectors.ts';
 import { podsOf } from '../read-cluster/workloads.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
-import type { Cluster } from './cluster.ts';
-import type { Side, Symptom } from './model.ts';
+import { type Cluster, keyOfObject } from './cluster.ts';
+import type { Side } from './model.ts';
 import { inPod, valueAt } from './sides.ts';
+import { type PodSigns, troubledPods } from './signs/pods.ts';
+import { refusedWorkloads } from './signs/workloads.ts';
 import { placedContainers, podSpecPath } from './spec/references.ts';
 import { type Setting, settingsOf } from './spec/settings.ts';
 import type { Objects, PodSource } from './spec/variables.ts';
@@ -29,14 +30,6 @@ export const WORKLOAD_KINDS = [
 
 const MAX_SAMPLED_PODS = 3;
 
-/** A pod that isn't Ready, or that has restarted. */
-export interface Trouble extends NotReady {
-  readonly pod: KubeObject;
-  readonly symptom: Symptom;
-  /** What its troubled container logged last before it exited, or ''. */
-  readonly log: string;
-}
-
 export interface Workload extends PodSource {
   readonly name: string;
   readonly namespace: string;
@@ -45,7 +38,7 @@ export interface Workload extends PodSource {
   readonly services: readonly KubeObject[];
   /** The pods of its current template. An older pod's trouble says nothing about the spec. */
   readonly pods: readonly KubeObject[];
-  readonly trouble: Trouble | undefined;
+  readonly trouble: PodSigns | undefined;
 }
 
 /** One container of a workload. */
@@ -61,7 +54,7 @@ export interface Program {
   readonly listening: readonly number[];
   readonly settings: readonly Setting[];
   /** Set if this container is its pod's trouble. */
-  readonly trouble: Trouble | undefined;
+  readonly trouble: PodSigns | undefined;
 }
 
 /** The objects that create a workload's current pods. */
@@ -83,25 +76,8 @@ function currentPodsOf(cluster: Cluster, object: KubeObject): KubeObject[] {
     .filter(({ metadata }) => !revision || metadata.labels?.['controller-revision-hash'] === revision);
 }
 
-function symptomOf(pod: KubeObject, { isUnschedulable, troubled }: NotReady): Symptom {
-  if (isUnschedulable) return 'pending';
-  if (!troubled?.exit) return troubled?.status.state?.running ? 'notReady' : 'cannotStart';
-  if (troubled.exit.reason === 'StartError') return 'cannotStart';
-  return pod.status.phase === 'Failed' ? 'podFailed' : 'restarts';
-}
-
-function troubleOf(cluster: Cluster, pod: KubeObject): Trouble | [] {
-  if (isReady(pod) && !pod.status.containerStatuses?.some(({ restartCount }: ContainerStatus) => restartCount > 0))
-    return [];
-  const why = whyNotReady(pod as Pod, { warnings: cluster.warningsOf(pod) });
-  if (pod.status?.phase === 'Succeeded' || (isReady(pod) && !why.troubled)) return [];
-  const log =
-    why.troubled?.exit && cluster.historyOf(pod, why.troubled.status.name).findLast(({ exit }) => exit)?.lastLogLine;
-  return { ...why, pod, symptom: symptomOf(pod, why), log: log ?? '' };
-}
-
 export const workloadsIn = memoized((cluster: Cluster): Workload[] => {
-  const services = cluster.own('Service');
+  const [services, { run }] = [cluster.own('Service'), cluster.source];
   return cluster.own(...WORKLOAD_KINDS).flatMap((object) => {
     const template = valueAt(object, podSpecPath(object).slice(0, -1)) as Partial<KubeObject> | undefined;
     const spec: PodSpec | undefined = template?.spec;
@@ -109,7 +85,8 @@ export const workloadsIn = memoized((cluster: Cluster): Workload[] => {
     const { name = '', namespace = '' } = object.metadata;
     const [labels, pods] = [stableLabels(template!.metadata?.labels), currentPodsOf(cluster, object)];
     const isDone = creatorsOf(cluster, object).some((one) => isTrue(one, 'Complete'));
-    const troubles = isDone ? [] : pods.flatMap((pod) => troubleOf(cluster, pod));
+    const signs = isDone || !run ? [] : pods.flatMap((pod) => troubledPods(run).get(keyOfObject(pod)) ?? []);
+    const troubles = signs.filter(({ isReady, troubled }) => !isReady || troubled?.exit);
     const isSelectedBy = (service: KubeObject): boolean =>
       service.metadata.namespace === namespace &&
       (selectsLabels(service, labels) || pods.some(({ metadata }) => selectsLabels(service, metadata.labels)));
@@ -162,11 +139,10 @@ export const selectedBy = (cluster: Cluster, service: KubeObject): Workload[] =>
   workloadsIn(cluster).filter(({ services }) => services.includes(service));
 
 /** Why a workload's pods were refused, for as long as some are missing. */
-export function refusalOf(cluster: Cluster, { object, pods }: Workload): string | undefined {
-  if (pods.length >= (object.spec.replicas ?? 1)) return undefined;
-  return creatorsOf(cluster, object)
-    .flatMap((one) => cluster.warningsOf(one))
-    .find(({ reason }) => reason === 'FailedCreate')?.message;
+export function refusalOf(cluster: Cluster, { object }: Workload): string | undefined {
+  const [{ run }, names] = [cluster.source, creatorsOf(cluster, object).map(({ metadata }) => metadata.name)];
+  const refusals = run ? refusedWorkloads(run).filter(({ key }) => key === keyOfObject(object)) : [];
+  return refusals.find(({ values }) => names.includes(String(values['name'])))?.detail;
 }
 
 /** Whether a real pod would have files that this one lacks: from a container that is a stand-in here, or an injected one. */

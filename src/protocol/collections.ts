@@ -15,3 +15,6 @@ export function groupBy<T, Key = string>(items: Iterable<T>, keyOf: (item: T) =>
   for (const item of items) append(groups, keyOf(item), item);
   return groups;
 }
+
+/** Unlike a regular expression, this is a type error for an option that the value can't be. */
+export const isOneOf = <T>(value: T, ...options: readonly NoInfer<T>[]): boolean => options.includes(value);

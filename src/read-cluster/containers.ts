@@ -1,5 +1,7 @@
 import type { Container, ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
-import type { ObjectRecord } from '../protocol/index.ts';
+import type { ContainerReading, ObjectRecord } from '../protocol/index.ts';
+import { keyOf } from './objects.ts';
+import type { ClusterReader } from './reader.ts';
 import { STAND_IN_DIGEST } from '../protocol/behaviors/stand-in.ts';
 
 /** The statuses of a pod's init containers and containers. */
@@ -19,3 +21,12 @@ export const isStandIn = (status: ContainerStatus): boolean =>
   status.imageID?.endsWith(STAND_IN_DIGEST) === true && !failsToPull(status);
 
 export const runsStandIn = (pod: ObjectRecord): boolean => statusesOf(pod).some(isStandIn);
+
+export const readingOf = (world: ClusterReader, pod: ObjectRecord, container: string): ContainerReading | undefined =>
+  world.get('readings', `${keyOf(pod)}/${container}`) as ContainerReading | undefined;
+
+/** The number of a pod's port. Undefined for a name that the pod doesn't declare. */
+export function containerPortOf({ object }: ObjectRecord, port: number | string): number | undefined {
+  const declared = (object.spec.containers as Container[]).flatMap(({ ports = [] }) => ports);
+  return typeof port === 'number' ? port : declared.find(({ name }) => name === port)?.containerPort;
+}

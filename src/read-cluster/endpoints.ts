@@ -1,11 +1,13 @@
+import type { ObjectRecord, CallState } from '../protocol/index.ts';
+import { objectOf, objectsOf } from './objects.ts';
+import type { AnyObject, ClusterReader } from './reader.ts';
+import { selects } from './selectors.ts';
+import { templateOf } from './workloads.ts';
+import { isPoweredOff } from './nodes.ts';
 import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { Endpoint as SliceEndpoint } from 'kubernetes-types/discovery/v1.d.ts';
 import { groupBy } from '../protocol/collections.ts';
-import type { ObjectRecord } from '../protocol/index.ts';
 import { MAX_DETAILED_NODES } from '../protocol/records/fleet.ts';
-import { isPoweredOff } from './nodes.ts';
-import { objectOf, objectsOf } from './objects.ts';
-import type { AnyObject, ClusterReader } from './reader.ts';
 
 export interface Endpoint {
   /** The pod's key, or the address if the endpoint has no pod. */
@@ -83,3 +85,27 @@ export function balancerAddress(status: Status | undefined): string | undefined 
 
 export const portsOf = (service: AnyObject | undefined): readonly ServicePort[] =>
   (service && objectOf(service).spec?.ports) ?? [];
+
+/** Accepts `db`, `db.notes`, `db.notes.svc.cluster.local`, the name of a pod behind it, and a cluster IP. */
+export function calledService(
+  world: ClusterReader,
+  namespace: string,
+  { host, ip = host }: CallState,
+): string | undefined {
+  const labels = host.replace(/(\.svc(\.cluster\.local)?)?\.?$/, '').split('.');
+  const named = [labels, labels.slice(1)]
+    .filter(({ length }) => length <= 2)
+    .map(([name, within = namespace]) => `services/${within}/${name}`);
+  return (
+    named.find((key) => world.object(key)) ??
+    world.byResource.keys('services').find((key) => world.object(key)!.object['spec']?.clusterIP === ip)
+  );
+}
+
+/** The objects of these resources whose pods a Service selects. A pod counts as its own. */
+export const backendsOf = (
+  world: ClusterReader,
+  service: AnyObject | undefined,
+  ...resources: string[]
+): ObjectRecord[] =>
+  resources.flatMap((resource) => objectsOf(world, resource)).filter((one) => selects(service, templateOf(one)));

@@ -1,5 +1,5 @@
+import type { MachineRecord, ObjectRecord, Amounts } from '../protocol/index.ts';
 import { groupBy, memoized } from '../protocol/collections.ts';
-import type { Amounts, MachineRecord, ObjectRecord } from '../protocol/index.ts';
 import { type Condition, conditionOf } from './objects.ts';
 import type { Tone } from './pod-status.ts';
 import type { ClusterReader } from './reader.ts';
@@ -84,4 +84,15 @@ export const pressuresOf = ({ object }: ObjectRecord): readonly string[] =>
 export function nodeAddress(node: ObjectRecord | undefined): string | undefined {
   const addresses = (node?.object['status']?.addresses ?? []) as readonly { type: string; address: string }[];
   return addresses.find(({ type }) => type === 'InternalIP')?.address;
+}
+
+/** Whether a link is cut whose two ends pass the test, in either order. */
+export const isCut = (world: ClusterReader, ends: (a: string, b: string) => boolean): boolean =>
+  [...world.tables.links.values()].some(({ a, b, cut }) => cut && (ends(a, b) || ends(b, a)));
+
+/** Whether a node's kube-proxy isn't running or can't reach the API server. */
+export function isProxyDown(world: ClusterReader, node: string): boolean {
+  const proxy = `${node}/kube-proxy`;
+  if ((world.get('actors', proxy)?.state ?? 'running') !== 'running') return true;
+  return isCut(world, (a, b) => [node, proxy].includes(a) && /kube-apiserver$|^\*$/.test(b));
 }

@@ -36,8 +36,8 @@ test('a scheduling failure no longer applies once the pod is starting', () => {
 test('a restarted container is troubled for a minute', () => {
   const state = { running: { startedAt: '2025-01-01T00:00:00Z' } };
   const pod = podWith({ ready: true, state, lastState: { terminated: { exitCode: 3 } } });
-  expect(whyNotReady(pod, { atUs: 60_000_000 }).troubled?.exit).toEqual({ exitCode: 3 });
-  expect(whyNotReady(pod, { atUs: 61_000_000 }).troubled).toBeUndefined();
+  expect(whyNotReady(pod, { atUs: 60_000_000 }).troubled).toMatchObject({ exit: { exitCode: 3 }, isSteady: false });
+  expect(whyNotReady(pod, { atUs: 61_000_000 }).troubled?.isSteady).toBe(true);
 });
 
 test.each([

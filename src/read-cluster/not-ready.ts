@@ -25,8 +25,9 @@ export interface ContainerSigns {
   readonly status: ContainerStatus;
   /** Why it's waiting, such as `ImagePullBackOff`. */
   readonly waiting: string | undefined;
-  /** How it last ended, if it did recently. */
+  /** How it last ended, and whether it has run for a minute since. */
   readonly exit: ContainerStateTerminated | undefined;
+  readonly isSteady: boolean;
   readonly hangs: boolean;
   /** Its last log line, if it has exited by itself with an error. '' if it logged nothing. */
   readonly crashLog: string | undefined;
@@ -35,7 +36,7 @@ export interface ContainerSigns {
 export interface NotReady {
   /** Init containers come first. Those that have succeeded are left out. */
   readonly containers: readonly ContainerSigns[];
-  /** The container that is most likely to be the trouble. In a Ready pod, one that hangs or has just restarted. */
+  /** The container that is most likely to be the trouble. In a Ready pod, one that hangs or has restarted. */
   readonly troubled: ContainerSigns | undefined;
   /** The latest Warning event that still applies. */
   readonly warning: Warning | undefined;
@@ -64,19 +65,15 @@ export function warningsByObject(events: readonly KubeObject[]): ReadonlyMap<str
   return byObject;
 }
 
-function exitOf({ state, lastState }: ContainerStatus, atUs: number | undefined): ContainerSigns['exit'] {
-  const exit = state?.terminated ?? lastState?.terminated;
-  const isOver = atUs !== undefined && state?.running && atUs - parseTime(state.running.startedAt) > RESTARTED_US;
-  // After a reboot, every container has ended for an unknown reason.
-  return isOver || exit?.reason?.endsWith('Unknown') ? undefined : exit;
-}
-
 function containerSigns(status: ContainerStatus, { atUs, readingOf }: PodContext): ContainerSigns {
   const { hangs = false, exit, lastLogLine } = readingOf?.(status.name) ?? {};
+  const ended = status.state?.terminated ?? status.lastState?.terminated;
   return {
     status,
     waiting: status.state?.waiting?.reason,
-    exit: exitOf(status, atUs),
+    // After a reboot, every container has ended for an unknown reason.
+    exit: ended?.reason?.endsWith('Unknown') ? undefined : ended,
+    isSteady: atUs !== undefined && atUs - parseTime(status.state?.running?.startedAt) > RESTARTED_US,
     hangs: hangs && !exit,
     crashLog: exit?.reason === 'Error' && exit.code < 128 ? lastLogLine : undefined,
   };
@@ -117,6 +114,7 @@ export function whyNotReady({ spec, status = {} }: Pick<Pod, 'spec' | 'status'>,
   const troubled =
     containers.find(({ hangs }) => hangs) ??
     containers.find((one) => !one.status.ready) ??
+    containers.find(({ exit, isSteady }) => exit && !isSteady) ??
     containers.find(({ exit }) => exit);
   const warning = relevantWarning(troubled, context);
   const scheduled = status.conditions?.find(({ type }) => type === 'PodScheduled');

@@ -27,7 +27,11 @@ export interface ClusterReader extends ObjectsByKey<ObjectRecord>, ObjectsByOwne
   readonly byResource: KeyIndex;
   readonly podsByNode: KeyIndex;
   readonly machinesByRole: KeyIndex;
-  readonly filter: { readonly namespace: string; readonly shows: (key: string) => boolean };
+  readonly filter: {
+    readonly namespace: string;
+    shows(key: string): boolean;
+    labelOf(namespace: string, name: string): string;
+  };
   readonly isConcealed: boolean;
   get<T extends TableName>(table: T, key: string): RecordOf[T] | undefined;
 }

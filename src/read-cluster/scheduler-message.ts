@@ -53,3 +53,7 @@ export function parseSchedulerMessage(message = ''): SchedulerMessage {
   });
   return { summary, nodeCount: Number(all), reasons };
 }
+
+/** The extended resource, such as a GPU, that the scheduler found too little of. */
+export const extendedIn = (message: string | undefined): string | undefined =>
+  parseSchedulerMessage(message).reasons.find(({ resource }) => resource?.includes('/'))?.resource;

@@ -6,6 +6,7 @@ import {
   type ActorRecord,
   type Change,
   type ObjectRecord,
+  type Reading,
   type TableName,
   type TableRecord,
   type WireChange,
@@ -53,6 +54,11 @@ export class Recording {
   versions<T extends TableRecord>(table: TableName, key: string, untilUs: number): readonly Version<T>[] {
     const all = (this.byKey.get(`${table}:${key}`) ?? []) as Version<T>[];
     return all.slice(0, indexAfter(all, untilUs));
+  }
+
+  /** The readings with a key up to a time, oldest first, without those of an earlier object that had the same name. */
+  readings<T extends Reading>(key: string, uid: string | undefined, untilUs: number): T[] {
+    return this.versions<T>('readings', key, untilUs).flatMap(({ record }) => (record?.uid === uid && record) || []);
   }
 
   /** The pods that a workload has had up to a time, oldest first. A pod without a workload is its own. */

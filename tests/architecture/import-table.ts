@@ -203,7 +203,7 @@ export const importTable: readonly Room[] = [
     ],
     packages: ['react'],
   },
-  { room: 'app/kit/*', mayImport: view, packages: [...ui, '@xyflow'] },
+  { room: 'app/kit/*', mayImport: [...view, 'diagnosis/signs/images.ts'], packages: [...ui, '@xyflow'] },
   {
     room: 'app/export',
     mayImport: [...view, 'yaml'],
@@ -243,6 +243,7 @@ export const importTable: readonly Room[] = [
       ...view,
       'app/guide/glossary',
       'app/panels',
+      'diagnosis/signs/',
       'app/panels/terminal',
       'app/export',
       'app/panels/editor',

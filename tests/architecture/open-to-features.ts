@@ -50,7 +50,6 @@ export const openToFeatures: readonly string[] = [
   'app/guide/status/facts.ts',
   'app/guide/status/footer/repair.ts',
   'app/guide/status/imported.ts',
-  'app/guide/status/obstacles.ts',
   'app/guide/status/out-of-service.ts',
   'app/guide/status/outage-words.ts',
   'app/guide/status/retry.ts',
@@ -65,8 +64,6 @@ export const openToFeatures: readonly string[] = [
   'app/guide/status/diagnosis/diagnoser.ts',
   'app/guide/status/diagnosis/explain.ts',
   'app/guide/status/diagnosis/page-cluster.ts',
-  'app/guide/status/diagnosis/signs.ts',
-  'app/guide/status/diagnosis/survey.ts',
   'app/guide/status/diagnosis/text/index.ts',
 
   // A second stage, and what a slide or a review needs to choose its view.

@@ -1,6 +1,6 @@
 import { afterAll, expect, test, vi } from 'vitest';
+import type { CauseId } from '../../src/diagnosis/model.ts';
 import { statusOf } from '../harness/status.ts';
-import type { CauseId } from '../../src/app/guide/status/diagnosis/causes.ts';
 import { workers, type SimulationCommand } from '../../src/protocol/index.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 

@@ -48,5 +48,5 @@ test('each Korean text has the values and line markers of the English one', () =
     typeof texts === 'string'
       ? new Set(texts.match(/\{\{\w+\}\}|§\d/g))
       : Object.fromEntries(Object.entries(texts as object).map(([key, one]) => [key, slotsOf(one)]));
-  expect(slotsOf(messagesOf('mistakes', 'ko'))).toEqual(slotsOf(messagesOf('mistakes', 'en')));
+  expect(slotsOf(messagesOf('diagnosis', 'ko'))).toEqual(slotsOf(messagesOf('diagnosis', 'en')));
 });

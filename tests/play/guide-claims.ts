@@ -1,5 +1,5 @@
 // For each text of the guide that describes the present, whether it's true. The functions get the text's values.
-import { shortPodName } from '../../src/app/kit/names/pod-names.ts';
+import { shortPodName } from '../../src/read-cluster/pod-names.ts';
 import { actionsOf } from '../../src/app/state/queries/actions.ts';
 import { store, viewUs } from '../../src/app/state/index.ts';
 import type { WaitKind } from '../../src/protocol/index.ts';

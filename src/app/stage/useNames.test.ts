@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ObjectRecord } from '../../protocol/index.ts';
-import { nameParts } from '../kit/names/pod-names.ts';
+import { nameParts } from '../../read-cluster/pod-names.ts';
 import { namesOf } from './useNames.ts';
 
 test.each([

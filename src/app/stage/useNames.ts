@@ -4,7 +4,7 @@ import { splitObjectKey } from '../../read-cluster/objects.ts';
 import { useAppStore, type World } from '../state/index.ts';
 import { fitsIn } from './layout/names.ts';
 import { textWidth } from '../kit/look/text-width.ts';
-import { workloadLabel } from '../kit/names/pod-names.ts';
+import { workloadLabel } from '../../read-cluster/pod-names.ts';
 import { type Fits, sharedPrefix, shorten, shortNames } from '../kit/names/short-names.ts';
 
 /** How the Cluster view shortens the names of workloads. */

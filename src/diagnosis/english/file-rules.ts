@@ -23,11 +23,8 @@ export const fileRules = {
     text: 'Only the last definition§1 runs.',
   },
   unexplained: {
-    title: "The {{object}} has a pod that isn't working.",
+    title: 'Requests to the {{object}} fail.',
     text: "Kubeglass didn't trace this to one field.",
-    title_jobFailed: 'The {{object}} failed.',
-    title_noPods: "The {{object}} can't create its pods.",
-    title_requests: 'Requests to the {{object}} fail.',
     title_zero: 'Requests to the {{other}} fail.',
     text_zero: 'The {{object}} has `replicas: 0`.',
     title_call: "The {{object}} can't connect to {{host}}.",

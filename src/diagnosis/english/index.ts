@@ -1,8 +1,10 @@
 // `kubeglass check` prints these too, so they aren't with the page's text.
+import { causes } from './causes.ts';
 import { clusterRules } from './cluster-rules.ts';
 import { fileRules, hints } from './file-rules.ts';
 
 export const english = {
+  ...causes,
   rules: { ...clusterRules, ...fileRules },
   hints,
   /** `clause` is a rule's title. */

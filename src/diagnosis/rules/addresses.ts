@@ -215,6 +215,7 @@ export function* addresses(cluster: Cluster): Generator<Mistake> {
       program.isReal &&
       program.workload.services.map((one) => serviceSymptom(cluster, one)).find(Boolean);
     yield {
+      ...(cause.rule === 'addressPort' && { causes: ['servicePort', 'targetPort', 'dependency'] }),
       ...cause,
       ...evidence,
       ...(own && !evidence.symptom && { symptom: own }),

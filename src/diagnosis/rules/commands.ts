@@ -191,7 +191,7 @@ export function* exits(cluster: Cluster): Generator<Mistake> {
         sides: [side],
         fixes: present(side.value && set(at('command'), ['sleep', 'infinity'], 'sleep infinity')),
       };
-    else if (!isLasting && isReal && trouble?.symptom === 'notReady' && isEndless)
+    else if (!isLasting && isReal && trouble?.symptom === 'notReady' && isEndless && !trouble.awaited)
       yield {
         rule: 'endlessInit',
         values,

@@ -153,7 +153,7 @@ export function* earlyProbes(cluster: Cluster): Generator<Mistake> {
     const { container, at, isReal, trouble } = program;
     const type = container.startupProbe ? 'startup' : 'liveness';
     const probe = container[`${type}Probe`];
-    if (!probe) continue;
+    if (!probe || trouble?.awaited) continue;
     const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
     const seconds = initialDelaySeconds + periodSeconds * (failureThreshold - 1);
     const failure = probeFailure(cluster, program, type);

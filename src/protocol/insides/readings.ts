@@ -33,6 +33,8 @@ export interface ContainerReading extends Subject {
    * read Secrets don't get it.
    */
   readonly lastLogLine?: string;
+  /** After an exit, the last lines of its log, for the same viewers. */
+  readonly logTail?: readonly string[];
 }
 
 /** One run of a probe. */

@@ -2,7 +2,7 @@
 import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { droppedPod } from '../../kit/gestures/dropped-pod.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { store } from '../../state/index.ts';
 import { compact } from '../document/model.ts';
 import { bodyOf } from './body.tsx';
@@ -75,6 +75,7 @@ function sentencesOf(situation: Situation): string[] {
     topic === 'action' && isPreparing && !retry.flaw && t('retry.reminder'),
     topic === 'action' && news && laterText(news, action!, language),
     ...rest,
+    ...(topic === 'problem' ? situation.problem!.effects : []),
     topic !== 'load' && !load?.isStrained && load?.scaling,
     facts.hasStandIns === true && /^(create|rollout|fault|)$/.test(action?.kind ?? '') && t('standIn.key'),
     action && caveat,

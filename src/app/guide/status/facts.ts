@@ -1,3 +1,4 @@
+import type { ImageProblem } from '../../../diagnosis/signs/images.ts';
 import { givenBefore, isWorker, livePresetOf, podCodes, shop } from '../../../protocol/index.ts';
 import type { ActionRecord, LivePresetId, MarkRecord, TallyRecord } from '../../../protocol/index.ts';
 import { parseTime, SECOND_US } from '../../../protocol/time.ts';
@@ -5,7 +6,7 @@ import { hasPower } from '../../../read-cluster/nodes.ts';
 import { createdUs, splitObjectKey } from '../../../read-cluster/objects.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
 import type { BareStep } from '../../kit/components/use-bare-step.ts';
-import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../kit/stand-ins/problems.ts';
+import { allowsStandIns, imageProblemsOf } from '../../kit/stand-ins/problems.ts';
 import { runsStandIn } from '../../../read-cluster/containers.ts';
 import { nodeFailureOf } from '../../../read-cluster/node-failure.ts';
 import type { Outage } from '../../../read-cluster/outage.ts';

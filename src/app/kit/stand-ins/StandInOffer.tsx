@@ -1,7 +1,7 @@
 import { useId } from 'react';
+import type { ImageProblem } from '../../../diagnosis/signs/images.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Button } from '../../ui/index.ts';
-import type { ImageProblem } from './problems.ts';
 import { sendStandIn } from './send.ts';
 import './stand-ins.css';
 

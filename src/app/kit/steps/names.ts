@@ -4,7 +4,7 @@ import { nameIn } from '../../../read-cluster/objects.ts';
 import { formatDuration, formatNumber, translate, type Language } from '../../i18n/index.ts';
 import { describeFault } from '../faults/index.ts';
 import { processName } from '../failures/stopped.ts';
-import { shortPodName } from '../names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 
 /** What the wording of an action depends on, apart from its record. */
 export interface Voice {

@@ -4,7 +4,7 @@ import { splitObjectKey } from '../../../read-cluster/objects.ts';
 import { componentOf } from '../../kit/components/index.ts';
 import { Glossed } from '../../guide/glossary/Glossed.tsx';
 import { messagesOf, useLanguage, useTexts } from '../../i18n/index.ts';
-import { namespaceFlag, store, useMayChange, voidsStorm, type Target } from '../../state/index.ts';
+import { namespaceFlag, store, useMayChange, viewUs, voidsStorm, type Target } from '../../state/index.ts';
 import { Button, useThrottled } from '../../ui/index.ts';
 import { looksReady } from '../../state/queries/stale-ready.ts';
 import { problemOf } from './problem.ts';
@@ -15,13 +15,13 @@ const revisionOf = ({ revision }: { readonly revision: number }): number => revi
 /** The selected item's state and its problem, with a button that breaks or repairs it. */
 export function State({ target }: { readonly target: Target }) {
   const { t } = useTexts('panels');
-  const { world, playback } = store();
+  const { world, marks, playback } = store();
   const now = useNow(target);
   // A problem can come from a pod's status or an event.
   useThrottled(playback, revisionOf, 500);
   const record = world.object(target.key);
   const stale = record && looksReady(record) && record.pod;
-  const problem = record && problemOf(world, record);
+  const problem = record && problemOf({ world, marks, atUs: viewUs(playback.getState()) }, record);
   return (
     <div className="explain">
       {now !== undefined && <p className={`card--well explain__now tone--${now.tone}`}>{now.text}</p>}

@@ -5,7 +5,7 @@ import { useAppStore, type World } from '../../state/index.ts';
 import { imageText } from '../desired-state/ImageField.tsx';
 import { useWorkloads } from '../desired-state/useWorkloads.ts';
 import { Heartbeats, TRACE_LINE } from '../heartbeats/Heartbeats.tsx';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { phraseWidth, Role, ROLE_HEIGHT, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';

@@ -6,7 +6,7 @@ import { useAppStore, viewUs, viewUsEvery } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { lastWrite } from './last-write.ts';
 
 /** A long path is cut down to the field's own name. */

@@ -6,7 +6,7 @@ import { type Store, useAppStore } from '../../state/index.ts';
 import { CARD_HEAD } from '../components/Card.tsx';
 import { useWaiting } from '../large-cluster/useWaiting.ts';
 import { pendingHeightIn } from '../layout/layout.ts';
-import { briefNameOf, shortPodName } from '../../kit/names/pod-names.ts';
+import { briefNameOf, shortPodName } from '../../../read-cluster/pod-names.ts';
 import { phraseWidth, Role, useHidesRoles, type BodyProps } from './body.tsx';
 import { Decision, type DecisionText } from './Decision.tsx';
 import { useNews } from './useActivity.ts';

@@ -10,7 +10,7 @@ import { tripOf } from '../../kit/steps/select-step.ts';
 import { idOf } from '../../kit/steps/steps.ts';
 import { useStageValue } from '../../kit/steps/useShownAction.ts';
 import { imageText } from '../desired-state/ImageField.tsx';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { shownTrips } from '../../kit/steps/travelers.ts';
 import type { DecisionText } from './Decision.tsx';
 

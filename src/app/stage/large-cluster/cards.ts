@@ -4,7 +4,7 @@ import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { viewUs, type Store } from '../../state/index.ts';
 import { isLostState, moodOf, type NodeMood, toneOfMood } from '../../state/large-cluster/node-mood.ts';
 import { daemonsOf } from '../layout/route.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { shorten } from '../../kit/names/short-names.ts';
 import { HUES } from '../../kit/look/workload-colors.ts';
 import { visitCells, type Camera, type Scene } from './camera.ts';

@@ -1,6 +1,6 @@
 import type { MessageRecord } from '../../../protocol/index.ts';
 import type { Translate } from '../../i18n/index.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 
 const WRITE = /^(create|update|patch|delete) (\w+)(?:\/(\w+))?/;
 const WATCH = /^(ADDED|MODIFIED|DELETED) (\w+)/;

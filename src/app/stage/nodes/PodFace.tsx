@@ -15,7 +15,7 @@ import { DEFAULT_TOLERATION_US, tolerationOf } from '../../../read-cluster/node-
 import { LayersContext } from '../layers/layers.ts';
 import { clamp } from '../../kit/look/geometry.ts';
 import { MONO_WIDTH, textWidth } from '../../kit/look/text-width.ts';
-import { nameParts, workloadLabel } from '../../kit/names/pod-names.ts';
+import { nameParts, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import { NamesContext } from '../useNames.ts';
 import { cpuText, queueText } from './pod-load.ts';
 import { detailsOf, fitsIn, statusLines } from './pod-texts.ts';

@@ -2,7 +2,7 @@ import { useContext } from 'react';
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { textWidth } from '../../kit/look/text-width.ts';
 import { useMotion, type Motion } from '../motion.ts';
-import { shortPodName, briefNameOf } from '../../kit/names/pod-names.ts';
+import { shortPodName, briefNameOf } from '../../../read-cluster/pod-names.ts';
 import type { PodButtonProps } from './PodButton.tsx';
 import type { Translate } from './PodFace.tsx';
 import { podHeightFor } from './slots.ts';

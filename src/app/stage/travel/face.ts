@@ -6,7 +6,7 @@ import { bottomOf, type Size } from '../../kit/look/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
 import { textWidth } from '../../kit/look/text-width.ts';
-import { nameParts } from '../../kit/names/pod-names.ts';
+import { nameParts } from '../../../read-cluster/pod-names.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Traveler } from '../../kit/steps/travelers.ts';
 

@@ -1,5 +1,6 @@
 // Who calls whom, from what each container reports about its own calls.
 import type { CallsReading, CallState } from '../../../protocol/index.ts';
+import { calledService } from '../../../read-cluster/endpoints.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { isActive, nodeNameOf } from '../../../read-cluster/pods.ts';
@@ -25,18 +26,6 @@ export const isFailingCall = ({ state }: WorkloadCall): boolean => state === 'fa
 
 export const callsReadingOf = (world: World, pod: string, container: string): CallsReading | undefined =>
   world.get('readings', `${pod}/${container}/calls`) as CallsReading | undefined;
-
-/** Accepts `db`, `db.notes`, `db.notes.svc.cluster.local`, the name of a pod behind it, and a cluster IP. */
-export function calledService(world: World, namespace: string, { host, ip = host }: CallState): string | undefined {
-  const labels = host.replace(/(\.svc(\.cluster\.local)?)?\.?$/, '').split('.');
-  const named = [labels, labels.slice(1)]
-    .filter(({ length }) => length <= 2)
-    .map(([name, within = namespace]) => `services/${within}/${name}`);
-  return (
-    named.find((key) => world.object(key)) ??
-    world.byResource.keys('services').find((key) => world.object(key)!.object['spec']?.clusterIP === ip)
-  );
-}
 
 function callsOfPod(world: World, key: string, atUs: number): WorkloadCall[] {
   const pod = world.object(key)!;

@@ -1,6 +1,6 @@
 import { PowerOff } from 'lucide-react';
 import { formatNumber } from '../../i18n/index.ts';
-import { nameParts } from '../../kit/names/pod-names.ts';
+import { nameParts } from '../../../read-cluster/pod-names.ts';
 import type { Paint, Point, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';

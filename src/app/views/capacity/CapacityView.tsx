@@ -4,7 +4,7 @@ import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { templateOwnerOf } from '../../../read-cluster/owners.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../kit/gestures/actions.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { mayChange, navigate, store } from '../../state/index.ts';
 import { Button, Select, Slider } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';

@@ -1,6 +1,6 @@
 import { ArrowUp, Cpu, Key, Tag, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
-import { workloadLabel } from '../../kit/names/pod-names.ts';
+import { workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { Rect } from '../drawing/model.ts';
 import { BADGE_HEIGHT, drawBadge, drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { drawResizes, resizingOf } from './draw-resize.ts';

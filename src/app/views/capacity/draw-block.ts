@@ -3,7 +3,7 @@ import { Ban, Magnet, MapPin, Trash2 } from 'lucide-react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortPodName, workloadLabel } from '../../kit/names/pod-names.ts';
+import { shortPodName, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Font, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';

@@ -3,7 +3,7 @@ import { GPU } from '../../../read-cluster/nodes.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortPodName, workloadLabel } from '../../kit/names/pod-names.ts';
+import { shortPodName, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { LINE } from './draw-bin.ts';

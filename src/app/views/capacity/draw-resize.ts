@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { workloadLabel } from '../../kit/names/pod-names.ts';
+import { workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { Point } from '../drawing/model.ts';
 import { BADGE_HEIGHT, drawBadge } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';

@@ -1,7 +1,7 @@
 import { GPU } from '../../../read-cluster/nodes.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts, workloadLabel } from '../../kit/names/pod-names.ts';
+import { nameParts, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import { sharedPrefix, shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';

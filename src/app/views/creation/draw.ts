@@ -4,7 +4,7 @@ import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf } from '../../kit/look/geometry.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import { componentOf, machineOf } from '../../state/activities/story-steps.ts';
 import { lineHeight } from '../drawing/measure.ts';

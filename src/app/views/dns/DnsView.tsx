@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { workloadLabel } from '../../kit/names/pod-names.ts';
+import { workloadLabel } from '../../../read-cluster/pod-names.ts';
 import { Select } from '../../ui/index.ts';
 import { ExampleButton } from '../stored-state/DataControls.tsx';
 import { Controls, EmptyNamespace, EmptyView, type ViewProps } from '../drawing/Controls.tsx';

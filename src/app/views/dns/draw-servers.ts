@@ -2,7 +2,7 @@
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { formatNumber, translate } from '../../i18n/index.ts';
-import { nameParts } from '../../kit/names/pod-names.ts';
+import { nameParts } from '../../../read-cluster/pod-names.ts';
 import { memoryText } from '../../ui/amounts.ts';
 import { drawMeter } from '../drawing/meter.ts';
 import type { Rect } from '../drawing/model.ts';

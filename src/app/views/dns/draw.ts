@@ -1,7 +1,7 @@
 // One lookup: the pod that asks, each full name that it tries, and CoreDNS.
 import type { LookupTry } from '../../../protocol/index.ts';
 import { formatNumber, translate } from '../../i18n/index.ts';
-import { workloadLabel } from '../../kit/names/pod-names.ts';
+import { workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, LineStyle, Rect, Room } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';

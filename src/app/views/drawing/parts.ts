@@ -5,7 +5,7 @@ import { isPoweredOff, nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { isTerminating, keyOf } from '../../../read-cluster/objects.ts';
 import { describePod, podStateOf, podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts, workloadLabel } from '../../kit/names/pod-names.ts';
+import { nameParts, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';

@@ -1,7 +1,7 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { workloadLabel } from '../../kit/names/pod-names.ts';
+import { workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { Rect } from '../drawing/model.ts';
 import { BADGE_HEIGHT, drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';

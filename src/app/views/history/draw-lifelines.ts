@@ -5,7 +5,7 @@ import { isTerminating } from '../../../read-cluster/objects.ts';
 import { ownerKeyOf } from '../../../read-cluster/owners.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { clockText, translate } from '../../i18n/index.ts';
-import { nameParts } from '../../kit/names/pod-names.ts';
+import { nameParts } from '../../../read-cluster/pod-names.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Paint, Rect, Style } from '../drawing/model.ts';

@@ -4,7 +4,7 @@ import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { ownerKeyOf } from '../../../read-cluster/owners.ts';
 import { REVISION, revisionOf } from '../../../read-cluster/revisions.ts';
 import { translate } from '../../i18n/index.ts';
-import { suffixOf } from '../../kit/names/pod-names.ts';
+import { suffixOf } from '../../../read-cluster/pod-names.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 

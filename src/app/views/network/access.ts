@@ -1,7 +1,8 @@
 // Which pods the NetworkPolicies allow to connect to which Services, worked out from the API objects.
-import type { ContainerPort, PodSpec, ServicePort } from 'kubernetes-types/core/v1.d.ts';
+import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { NetworkPolicyPeer, NetworkPolicyPort } from 'kubernetes-types/networking/v1.d.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { containerPortOf } from '../../../read-cluster/containers.ts';
 import { objectsOf, shownOf } from '../../../read-cluster/objects.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { isInCidr } from '../../../simulation/apimachinery/cidr.ts';
@@ -37,12 +38,6 @@ function distinct(pods: readonly ObjectRecord[]): ObjectRecord[] {
   return [...new Map(pods.map((pod) => [idOf(pod), pod])).values()];
 }
 
-function portNumber({ object }: ObjectRecord, port: number | string): number | undefined {
-  if (typeof port === 'number') return port;
-  const declared = (object['spec'] as PodSpec).containers.flatMap(({ ports = [] }): ContainerPort[] => ports);
-  return declared.find(({ name }) => name === port)?.containerPort;
-}
-
 export const clientsOf = (world: World): ObjectRecord[] =>
   distinct(
     shownOf(world, 'pods').filter(
@@ -60,7 +55,7 @@ const servicePorts = (world: World): Destination[] =>
         service === DNS ? [{ port: 53, protocol: 'UDP' }] : portsOf(world.object(service));
       return pods.flatMap((pod) =>
         ports.flatMap(({ port: own, targetPort = own, protocol = 'TCP' }) => {
-          const port = portNumber(pod, targetPort);
+          const port = containerPortOf(pod, targetPort);
           return port === undefined ? [] : [{ service, pod, port, protocol }];
         }),
       );
@@ -73,7 +68,7 @@ function policyPorts(world: World, pod: ObjectRecord): Destination[] {
     .filter((policy) => selects(policy, pod))
     .flatMap(({ object }) => ((object['spec'].ingress ?? []) as readonly Rule[]).flatMap(({ ports = [] }) => ports))
     .flatMap(({ port: name = '', protocol = 'TCP' }) => {
-      const port = portNumber(pod, name);
+      const port = containerPortOf(pod, name);
       return port === undefined ? [] : [[`${port}/${protocol}`, { service, pod, port, protocol }] as const];
     });
   return [...new Map(named).values()];
@@ -114,7 +109,7 @@ export function unmatchedPeer(world: World, policy: ObjectRecord): NetworkPolicy
 }
 
 function isPort({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, to: Destination): boolean {
-  const first = portNumber(to.pod, port ?? to.port);
+  const first = containerPortOf(to.pod, port ?? to.port);
   return protocol === to.protocol && first !== undefined && to.port >= first && to.port <= (endPort ?? first);
 }
 

@@ -2,7 +2,7 @@
 import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
 import { nameIn, objectsOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts } from '../../kit/names/pod-names.ts';
+import { nameParts } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';

@@ -2,7 +2,7 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts, shortPodName } from '../../kit/names/pod-names.ts';
+import { nameParts, shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { Endpoint } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';

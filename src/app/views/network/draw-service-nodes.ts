@@ -4,7 +4,7 @@ import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { selects } from '../../../read-cluster/selectors.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts } from '../../kit/names/pod-names.ts';
+import { nameParts } from '../../../read-cluster/pod-names.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { Endpoint } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';

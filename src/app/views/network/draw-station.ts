@@ -14,7 +14,7 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import { isPoweredOff, nodeAddress } from '../../../read-cluster/nodes.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts } from '../../kit/names/pod-names.ts';
+import { nameParts } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';

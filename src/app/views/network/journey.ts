@@ -21,7 +21,7 @@ import {
   questionOf,
 } from '../../../read-cluster/traced-requests.ts';
 import { formatSpan, formatVirtual, translate } from '../../i18n/index.ts';
-import { nameParts, shortPodName } from '../../kit/names/pod-names.ts';
+import { nameParts, shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Journey, Peer, Station, Step, Table } from './model.ts';

@@ -3,7 +3,7 @@ import type { FollowedRequest } from '../../../protocol/index.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { askedName, isResolved, mainOf, portOf } from '../../../read-cluster/traced-requests.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { Tone } from '../../ui/index.ts';
 
 export function senderOf({ by }: FollowedRequest): string {

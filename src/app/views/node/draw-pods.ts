@@ -1,7 +1,7 @@
 import { Box, Container, SquareDashed } from 'lucide-react';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { Paint, Point, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';

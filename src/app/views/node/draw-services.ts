@@ -2,7 +2,7 @@ import { Check, Cog, Ellipsis, Network, Route, X, type LucideIcon } from 'lucide
 import { inspectionOf, type ActorRecord, type CriCallInspection } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';

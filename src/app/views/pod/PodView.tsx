@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { fault, kubectl } from '../../kit/gestures/actions.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { useAppStore, useLocked } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { Controls, EmptyNamespace, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';

@@ -2,7 +2,7 @@ import { conditionOf, keyOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';

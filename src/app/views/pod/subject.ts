@@ -1,5 +1,6 @@
-import type { ContainerReading, ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { readingOf } from '../../../read-cluster/containers.ts';
 import { isInKubeSystem, isTerminating, keyOf, shownOf } from '../../../read-cluster/objects.ts';
 import { lineageOf } from '../../../read-cluster/owners.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
@@ -41,7 +42,7 @@ function isOutdated(world: World, pod: ObjectRecord): boolean {
 
 function isTroubled(world: World, pod: ObjectRecord): boolean {
   const hangs = specsOf(pod).some(({ name }) => {
-    const reading = world.get('readings', `${keyOf(pod)}/${name}`) as ContainerReading | undefined;
+    const reading = readingOf(world, pod, name);
     return reading?.hangs && !reading.exit;
   });
   return hangs || podStatusOf(pod).tone === 'bad';

@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../../protocol/time.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { formatSpan, translate } from '../../i18n/index.ts';
-import { nameParts } from '../../kit/names/pod-names.ts';
+import { nameParts } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import { percentOf } from '../../state/queries/traffic.ts';
 import { drawMeter } from '../drawing/meter.ts';

@@ -1,6 +1,7 @@
 import type { Probe } from 'kubernetes-types/core/v1.d.ts';
 import type { ContainerReading, LoadReading, ObjectRecord, ProbeReading } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
+import { readingOf } from '../../../read-cluster/containers.ts';
 import { createdUs, isInKubeSystem, keyOf } from '../../../read-cluster/objects.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { podStateOf } from '../../../read-cluster/pod-status.ts';
@@ -69,7 +70,7 @@ function laneOf(snapshot: Snapshot, pod: ObjectRecord): Lane {
   const { world } = snapshot;
   const apps = specsOf(pod).filter(({ role }) => role === 'app');
   const container = apps.find(({ livenessProbe, readinessProbe }) => livenessProbe ?? readinessProbe) ?? apps[0]!;
-  const reading = world.get('readings', `${keyOf(pod)}/${container.name}`) as ContainerReading | undefined;
+  const reading = readingOf(world, pod, container.name);
   const run = podStateOf(world, pod) === 'dead' ? undefined : reading;
   const isStarting = run?.isStarting === true || statusOf(pod, container.name)?.started !== true;
   const state = !run || run.exit ? 'stopped' : isStarting ? 'starting' : 'running';

@@ -12,7 +12,7 @@ import { desiredFacts, type Declared, type DesiredFacts, type SourceFile, isOutd
 import { manifestFigure } from './draw-manifest.ts';
 import { drawHeadline, SOFT } from './draw-parts.ts';
 import { manifestFacts } from './manifest-facts.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { type ObjectRecord } from '../../../protocol/index.ts';
 
 const [TITLE_HEIGHT, NARROW_TITLE_HEIGHT, LID, GAP] = [42, 22, 20, 8];

@@ -1,7 +1,7 @@
 // One of a Secret's values as the API server hands it out, and what a user and a pod make of it.
 import { Box, FileLock, Server, User, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';

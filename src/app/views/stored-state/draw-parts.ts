@@ -3,7 +3,7 @@ import { Box, File, Folder } from 'lucide-react';
 import type { FileListing, ObjectRecord } from '../../../protocol/index.ts';
 import { podStateOf, podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';

@@ -1,6 +1,6 @@
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { clockText, translate } from '../../i18n/index.ts';
-import { shortPodName } from '../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, LineStyle, Paint, Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';

@@ -2,7 +2,7 @@ import { nameIn } from '../../../read-cluster/objects.ts';
 import type { Say } from '../logic/english.ts';
 import { type Namer, objectText } from '../logic/sentences.ts';
 import type { DrillCause, DrillPlan, FailureOutcome, PendingPods } from '../logic/types.ts';
-import { obstaclesIn } from '../../../app/guide/status/obstacles.ts';
+import { obstaclesIn } from '../../../read-cluster/obstacles.ts';
 import { translate, type Translate, withParticles } from '../../../app/i18n/index.ts';
 
 /** The built-in lesson that explains each cause. */

@@ -1,5 +1,5 @@
 // Each experiment gives one real command and judges only what then happens. The stopped components choose the reason.
-import { shortPodName } from '../../../app/kit/names/pod-names.ts';
+import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { controllerTiming } from '../../../read-cluster/timings.ts';
 import type { CommandResult, ObjectRecord, SimulationCommand } from '../../../protocol/index.ts';
 import { isReady, keyOf } from '../../../read-cluster/objects.ts';

@@ -1,6 +1,6 @@
 // What `kubeglass check` prints. docs/CHECK.md describes the JSON.
 import { english } from '../../../diagnosis/english/index.ts';
-import type { Fix, Mistake, Side } from '../../../diagnosis/model.ts';
+import type { CauseId, Fix, Mistake, Side } from '../../../diagnosis/model.ts';
 import { present } from '../../../diagnosis/sides.ts';
 import { labelOf, LINE_MARKER, wordsOf } from '../../../diagnosis/words.ts';
 import { sayerOf } from '../../../protocol/text/say.ts';
@@ -23,10 +23,12 @@ interface Place {
 export interface Finding extends Place {
   readonly severity: 'failure' | 'suspected';
   readonly rule: Mistake['rule'];
+  readonly cause: CauseId | null;
   readonly message: string;
   readonly symptom: string | null;
   readonly assumption: string | null;
   readonly detail: string | null;
+  readonly log: readonly string[];
   readonly sides: readonly (Place & { readonly object: ObjectName | null; readonly field: readonly string[] })[];
   readonly fixes: readonly (Place & {
     readonly description: string;
@@ -62,12 +64,14 @@ export function findingOf(
     line: main.line,
     severity: assumption ? 'suspected' : 'failure',
     rule: mistake.rule,
+    cause: mistake.problem?.cause ?? null,
     message: plain(
       present(title, withPlaces || mistake.detail, assumption, template && `The template is ${template}.`).join(' '),
     ),
     symptom: mistake.symptom ?? null,
     assumption: assumption ? plain(assumption) : null,
     detail: mistake.detail || null,
+    log: mistake.problem?.log ?? [],
     sides,
     fixes: fixes.map(({ fix, tested }) => ({
       ...placeOf(fix.edits[0]!.side),
@@ -78,12 +82,17 @@ export function findingOf(
   };
 }
 
+/** Kubernetes' message, unless the finding or the log has it already, and then the log. */
+function quotesOf({ message, detail, log }: Finding): string[] {
+  const lines = detail && !message.includes(plain(detail)) ? detail.split('\n') : [];
+  const own = lines.filter((line) => !log.some((logged) => logged.includes(line.replace(/…$/, ''))));
+  return [...own.map((line) => `    | ${line}`), ...log.map((line) => `    log | ${line}`)];
+}
+
 /** The first line isn't wrapped, so that editors and CI systems can read it. */
 export const findingLines = (finding: Finding): string[] => [
   `${placeText(finding)}: ${finding.message}`,
-  ...(finding.detail && !finding.message.includes(plain(finding.detail))
-    ? finding.detail.split('\n').map((line) => `    | ${line}`)
-    : []),
+  ...quotesOf(finding),
   ...finding.fixes.map(
     (fix, index) => `    ${index === 0 ? 'Fix' : 'Or'}: ${fix.description} (${placeText(fix)}). ${fix.result}`,
   ),

@@ -1,12 +1,10 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import { Cluster } from '../../../diagnosis/cluster.ts';
-import { findMistakes } from '../../../diagnosis/mistakes.ts';
-import { byEvidence } from '../../../diagnosis/model.ts';
 import { SETTLED_US } from '../../../protocol/sessions/fresh-session.ts';
 import { whyNotReady } from '../../../read-cluster/not-ready.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
-import { fileMistakes, filesOf } from './check/file-mistakes.ts';
-import { withUnexplained } from './check/unexplained.ts';
+import { filesOf } from './check/file-mistakes.ts';
+import { findingsIn } from './check/findings.ts';
 import type { ImportProblem, ImportResult } from './types.ts';
 import { type HeadlessCluster, isPodReady, type KubeObject, type PodObject, settle } from '../../../session/index.ts';
 import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
@@ -76,17 +74,16 @@ export function tryImport({ summary, session, startupSeconds, places, isChecked 
     },
     readyPods: pods.length - notReady.length,
     notReady,
-    ...(app && outcomeOf(cluster, pods as Pod[], app)),
+    ...(app && outcomeOf(cluster, pods as Pod[])),
   };
   return isChecked ? withMistakes(imported, cluster) : imported;
 }
 
 function withMistakes(result: ImportResult, trial: TrialCluster): ImportResult {
   const cluster = new Cluster({ ...trial.source(result.summary.app !== undefined), files: filesOf(result.summary) });
-  const known = [...fileMistakes(result.summary, cluster), ...findMistakes(cluster)];
   return {
     ...result,
-    mistakes: withUnexplained(known, cluster, result.limits).sort(byEvidence),
+    mistakes: findingsIn(cluster, result.limits),
     finishedPods: cluster.own('Pod').filter(({ status }) => status?.phase === 'Succeeded').length,
   };
 }

@@ -1,7 +1,7 @@
 import type { Fix, Mistake, Side } from '../../../diagnosis/model.ts';
 import type { FieldPath } from '../../../diagnosis/spec/references.ts';
 import type { ImportProblem, ObjectName } from '../../../protocol/commands/import.ts';
-import type { ImportLimit } from '../../../read-cluster/import-limit.ts';
+import type { ImportLimit } from '../../../diagnosis/signs/import-limit.ts';
 import type { KubernetesVersion } from '../../../protocol/index.ts';
 import type { SessionFile } from '../../../protocol/sessions/session-file.ts';
 

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { startCluster } from '../../../../tests/harness/random-cluster.ts';
 import { statusOf } from '../../../../tests/harness/status.ts';
-import * as table from '../../../app/guide/status/diagnosis/causes.ts';
+import { requestCauses } from '../../../app/guide/status/diagnosis/request-causes.ts';
+import * as table from '../../../diagnosis/causes.ts';
 import { course, findEntry } from '../page/course/catalog.ts';
 
 test('every cause that the status names has a lesson in the course', () => {
-  const { podCauses, workloadCauses, nodeCauses, outageCauses, requestCauses } = table;
+  const { podCauses, workloadCauses, nodeCauses, outageCauses } = table;
   const all = [podCauses, workloadCauses, nodeCauses, outageCauses, requestCauses, table.certificateCauses].flat();
   expect(all.filter(({ lesson }) => !course.some(({ id }) => id === lesson))).toEqual([]);
 });

@@ -154,11 +154,11 @@ function redactActor(record: ActorRecord): ActorRecord {
   return storage ? { ...record, inspection: { ...storage, list: storage.list.map(without) } } : record;
 }
 
-/** Drops a container's last log line, and the names that a pod has looked up. */
+/** Drops a container's last log lines, and the names that a pod has looked up. */
 function redactReading(reading: Reading): Reading {
   if (reading.type === 'lookups') return { ...reading, lookups: [] };
   if (reading.type !== 'container') return reading;
-  const { lastLogLine: _, ...rest } = reading;
+  const { lastLogLine: _line, logTail: _tail, ...rest } = reading;
   return rest;
 }
 

@@ -7,19 +7,20 @@ export const memoryOf = ({ program, grownBytes, files }: ContainerRecord): numbe
   program.memoryBytes + grownBytes + (files?.memoryBytes ?? 0);
 
 const MAX_LINE_LENGTH = 200;
+const MAX_TAIL_LINES = 5;
+
+const shortened = (line: string): string =>
+  line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}…` : line;
 
 /** An error may be followed by this many lines of details and hints. */
 const MAX_HINTS = 3;
 
 /** Indented lines, such as a stack trace, continue the message above them. */
-function lastLogLineOf({ log }: ContainerRecord): string {
+function endOfLog({ log }: ContainerRecord): Pick<ContainerReading, 'lastLogLine' | 'logTail'> {
   const lines = log.lines.flatMap(({ text }) => text.split('\n')).filter((text) => text.trim() !== '');
   const last = lines.filter((text) => /^\S/.test(text)).slice(-1 - MAX_HINTS);
-  const line = (
-    last.slice(last.findLastIndex((text) => text.includes(': error: '))).join('\n') ||
-    (lines.at(-1) ?? '')
-  ).trim();
-  return line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}…` : line;
+  const message = last.slice(last.findLastIndex((text) => text.includes(': error: '))).join('\n') || lines.at(-1);
+  return { lastLogLine: shortened(message?.trim() ?? ''), logTail: lines.slice(-MAX_TAIL_LINES).map(shortened) };
 }
 
 /** Reports the state of a container's main process to observers. */
@@ -41,7 +42,7 @@ export function reportContainer({ self }: Runtime, record: ContainerRecord): voi
       ports: [...new Set([...program.ports, ...listeners.flatMap(({ ports }) => ports)])],
       ...(status.state === 'CONTAINER_EXITED' && {
         exit: { code: status.exitCode, reason: status.reason },
-        lastLogLine: lastLogLineOf(record),
+        ...endOfLog(record),
       }),
     };
   });

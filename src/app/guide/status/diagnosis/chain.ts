@@ -1,10 +1,12 @@
 // Explains a failure that reached its sender through calls between workloads.
+import type { CauseId } from '../../../../diagnosis/model.ts';
+import { isOneOf } from '../../../../protocol/collections.ts';
 import { topOwnerKeyOf } from '../../../../read-cluster/owners.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
 import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
 import { requestOutcomesOf } from '../../../kit/traffic/request-outcomes.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/queries/calls.ts';
-import { keyOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { keyOf, nameIn } from '../../../../read-cluster/objects.ts';
 import type { World } from '../../../../world/world.ts';
 import type { ClusterProblem } from './diagnose.ts';
 import type { RequestSigns } from './request-signs.ts';
@@ -13,16 +15,16 @@ import type { diagnosis } from './text/en.ts';
 type Reason = keyof typeof diagnosis.chain.because;
 
 /** The root causes that each short reason stands for. */
-const REASONS: readonly (readonly [Reason, RegExp])[] = [
-  ['cannotStart', /^(image|configMap|secret|volume|claim|tinyLimit|podNetwork|cannotStart|unknownImage)$/],
-  ['crashes', /^(crashLoop|completes|liveness)$/],
-  ['memory', /^oomKilled$/],
-  ['noPods', /^(scaledToZero|selector|quota|admission)$/],
-  ['port', /^(targetPort|servicePort)$/],
-  ['policy', /^policy$/],
-  ['name', /^(unknownName|dnsDown|noService)$/],
-  ['errors', /^httpError$/],
-  ['slow', /^(overload|overloaded|hung|noAnswer)$/],
+const REASONS: readonly (readonly [Reason, ...CauseId[]])[] = [
+  ['cannotStart', 'claim', 'unknownImage'],
+  ['crashes', 'crashLoop', 'completes', 'liveness'],
+  ['memory', 'oomKilled'],
+  ['noPods', 'scaledToZero', 'selector', 'quota', 'admission'],
+  ['port', 'targetPort', 'servicePort'],
+  ['policy', 'policy'],
+  ['name', 'unknownName', 'dnsDown', 'noService'],
+  ['errors', 'httpError'],
+  ['slow', 'overload', 'overloaded', 'hung', 'noAnswer'],
 ];
 
 export interface Chain {
@@ -40,10 +42,9 @@ export interface Chain {
   readonly culprit: string | undefined;
 }
 
-const nameIn = (key: string): string => splitObjectKey(key).name;
-
 function reasonOf({ cause, because, signs }: ClusterProblem): Reason {
-  const reason = REASONS.find(([, ids]) => ids.test((because?.cause ?? cause).id))?.[0];
+  if (because?.symptom === 'cannotStart' && because.cause.id !== 'notReady') return 'cannotStart';
+  const reason = REASONS.find(([, ...ids]) => ids.includes((because?.cause ?? cause).id))?.[0];
   if (reason === 'policy' && (signs as RequestSigns).stop.host) return 'dnsPolicy';
   return reason ?? (cause.id === 'noEndpoints' ? 'notReady' : 'unreachable');
 }
@@ -56,7 +57,7 @@ function culpritOf(
   if (reason === 'policy' || reason === 'dnsPolicy')
     return `networkpolicies/${values['namespace']}/${values['policy']}`;
   if (reason === 'port') return service && key;
-  return /^(cannotStart|crashes|memory|notReady)$/.test(reason) ? callee : undefined;
+  return isOneOf(reason, 'cannotStart', 'crashes', 'memory', 'notReady') ? callee : undefined;
 }
 
 /** Whether a workload has callers, and all of them only open a connection. */

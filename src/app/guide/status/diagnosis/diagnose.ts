@@ -1,114 +1,48 @@
-import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { isOwnPod, nodeNameOf } from '../../../../read-cluster/pods.ts';
-import type { Outage } from '../../../../read-cluster/outage.ts';
+// Adds failed requests and outages to the cluster's diagnosis, and orders its problems for the guide.
+import { type ClusterDiagnosis, diagnose } from '../../../../diagnosis/index.ts';
+import { findMistakes } from '../../../../diagnosis/mistakes.ts';
+import type { CauseId } from '../../../../diagnosis/model.ts';
+import { nodeProblemOf, type Problem, problemBehind, problemsOf, rootOf } from '../../../../diagnosis/problems.ts';
+import { present } from '../../../../diagnosis/sides.ts';
+import { groupBy, isOneOf } from '../../../../protocol/collections.ts';
+import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import type { Store } from '../../../state/index.ts';
-import { eventUidOf, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import type { StatusFacts } from '../facts.ts';
-import { certificateSigns } from './certificate-signs.ts';
-import {
-  certificateCauses,
-  nodeCauses,
-  outageCauses,
-  podCauses,
-  requestCauses,
-  unknownCause,
-  workloadCauses,
-} from './causes.ts';
-import type { CauseRule } from './causes.ts';
+import { certificateSigns } from '../../../../diagnosis/signs/control-plane.ts';
+import { certificateCauses, outageCauses, type CauseRule } from '../../../../diagnosis/causes.ts';
 import { failuresOf, type Failure } from './failures.ts';
-import { troubledNodes } from './node-signs.ts';
-import { podSigns } from './pod-signs.ts';
+import { clusterAt } from './page-cluster.ts';
+import { requestCauses, unknownCause } from './request-causes.ts';
 import { requestSigns, type RequestSigns } from './request-signs.ts';
-import { warningsOf, type Moment, type Signs } from './signs.ts';
-import { workloadSigns } from './workload-signs.ts';
+import type { Moment, Signs } from '../../../../diagnosis/signs/signs.ts';
 
-/** One cause, with everything that it affects in the same way. */
-export interface ClusterProblem {
-  readonly id: string;
-  readonly cause: CauseRule;
-  /** Those of the first thing that it affects. `keys` has all of them. */
-  readonly signs: Signs;
-  readonly keys: string[];
-  readonly isQuiet: boolean;
+export interface ClusterProblem extends Problem {
   readonly requests?: Failure['requests'];
-  /** The problem that this one is an effect of. */
-  readonly because?: ClusterProblem | undefined;
+  /** The problems that follow from its root cause. They aren't listed by themselves. */
+  readonly effects?: readonly Problem[];
 }
 
-function problemsOf<S extends Signs>(
-  causes: readonly CauseRule<S>[],
-  all: readonly (S | undefined)[],
-): ClusterProblem[] {
-  const problems = new Map<string, ClusterProblem>();
-  for (const signs of all) {
-    const cause = signs && causes.find(({ matches }) => matches(signs));
-    if (!cause) continue;
-    const id = `${cause.id} ${signs.group}`;
-    if (!problems.has(id)) problems.set(id, { id, cause, signs, keys: [], isQuiet: cause.isQuiet?.(signs) ?? false });
-    problems.get(id)!.keys.push(signs.key);
-  }
-  return [...problems.values()];
-}
-
-function outageSigns({ component, actor, startUs = 0 }: Outage & { readonly startUs?: number | undefined }): Signs {
-  return { key: actor, group: component, sinceUs: startUs, values: {} };
-}
-
-/** The problems of nodes, workloads and pods. */
-function clusterProblems(moment: Moment, { imageProblems = [], setup }: StatusFacts): ClusterProblem[] {
-  const { world, largeCluster } = moment;
-  if (largeCluster.exists) return [];
-  const warnings = warningsOf(world);
-  const all = setup ? [] : troubledNodes(moment);
-  const nodes = problemsOf(nodeCauses, all);
-  const silent = all.flatMap((node) => (node.failure || node.runtime !== 'running' ? node.key : []));
-  const pressed = nodes.filter(({ cause }) => cause.id.endsWith('Pressure')).flatMap(({ keys }) => keys);
-  // The status of a pod on a silent or deleted node is out of date, and an eviction is part of its node's problem.
-  const isOwnTrouble = (pod: ObjectRecord): boolean => {
-    const { metadata, status } = pod.object;
-    const node = `nodes/${nodeNameOf(pod)}`;
-    const isOrphan = nodeNameOf(pod) !== '' && !world.object(node);
-    if (isOrphan || silent.includes(node) || (pressed.includes(node) && status?.reason === 'Evicted')) return false;
-    // A node's shutdown terminated it, and its controller replaces it.
-    if (status?.reason === 'Terminated' && metadata.ownerReferences?.length) return false;
-    return isOwnPod(pod) && (!metadata.deletionTimestamp || !!metadata.finalizers?.length) && !isRetried(moment, pod);
-  };
-  const unknown = imageProblems.filter(({ cause }) => cause === 'unknown').map(({ image }) => image);
-  const pods = objectsOf(world, 'pods')
-    .filter(isOwnTrouble)
-    .map((pod) => podSigns(moment, pod, warnings.get(eventUidOf(pod)) ?? [], unknown));
-  return [...nodes, ...problemsOf(workloadCauses, workloadSigns(world, warnings)), ...problemsOf(podCauses, pods)];
-}
-
-/** Whether the pod belongs to a Job that has succeeded all the same. */
-function isRetried({ world }: Moment, { object: { metadata } }: ObjectRecord): boolean {
-  const job = world.object(`jobs/${metadata.namespace}/${metadata.labels?.['job-name']}`);
-  return job?.object['status']?.completionTime !== undefined;
-}
+/** The components without which a missing pod isn't replaced. */
+const CONTROL_LOOP: readonly CauseId[] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 const isApiOutage = ({ cause }: ClusterProblem): boolean => cause.id === 'kube-apiserver' || cause.id === 'etcd';
 
 /** The problem of the pod that a request was sent to, or else of the pods that it could have been sent to. */
-function rootOf(signs: RequestSigns, problems: readonly ClusterProblem[]): ClusterProblem | undefined {
+function reasonFor(signs: RequestSigns, problems: readonly ClusterProblem[]): ClusterProblem | undefined {
   const { target, selected, workloads, deadEntries, isTargetOff, isTargetRebooted } = signs;
   // A kubelet that has restarted learns its pods from the API server.
   const outage = isTargetRebooted && !isTargetOff ? problems.find(isApiOutage) : undefined;
   if (outage) return outage;
-  const pods = target ? [target] : selected;
-  const nodes = (deadEntries.length > 0 ? deadEntries : pods.map(nodeNameOf)).map((node) => `nodes/${node}`);
-  const keys = deadEntries.length > 0 ? [] : [...pods.map(keyOf), ...(target ? [] : workloads.map(keyOf))];
-  const own = problems.find((problem) => problem.keys.some((key) => keys.includes(key)));
-  if (own && own.cause.id !== 'unhealthyNodes') return own;
-  const ofNodes = problems.filter(({ signs: { key }, cause }) => key.startsWith('nodes/') && cause.id !== 'proxyDown');
-  return (
-    ofNodes.find((problem) => problem.keys.some((key) => nodes.includes(key))) ??
-    (own ? (ofNodes[0] ?? own) : problems.find(({ cause }) => !target && cause.id.startsWith('kube-')))
-  );
+  const own =
+    deadEntries.length > 0
+      ? nodeProblemOf(problems, deadEntries)
+      : problemBehind(problems, target ? [target] : [...selected, ...workloads]);
+  if (own?.cause.id !== 'unhealthyNodes')
+    return own ?? problems.find(({ cause }) => !target && isOneOf(cause.id, ...CONTROL_LOOP));
+  const failed = problems.find(({ symptom, cause }) => symptom === 'node' && cause.id !== 'proxyDown');
+  return nodeProblemOf(problems, selected.map(nodeNameOf)) ?? failed ?? own;
 }
 
-const rootIdOf = ({ id, because }: ClusterProblem): string => because?.id ?? id;
-const isFirstOfRoot = (problem: ClusterProblem, index: number, all: readonly ClusterProblem[]): boolean =>
-  all.findIndex((other) => rootIdOf(other) === rootIdOf(problem)) === index;
 /** Whether it names nothing that could be fixed. */
 const isVague = ({ because, isQuiet, cause }: ClusterProblem): boolean =>
   !because && (isQuiet || cause === unknownCause);
@@ -120,15 +54,15 @@ const isVague = ({ because, isQuiet, cause }: ClusterProblem): boolean =>
 function requestProblems(
   moment: Moment,
   { stops, requests }: Failure,
-  others: readonly ClusterProblem[],
+  { problems: others, mistakes }: Pick<ClusterDiagnosis, 'problems' | 'mistakes'>,
+  causes: typeof requestCauses,
 ): ClusterProblem[] {
-  const causes = moment.largeCluster.exists ? [unknownCause] : requestCauses;
   const all = stops.flatMap((stop, index): ClusterProblem[] => {
     const signs = requestSigns(moment, stop, others.some(isApiOutage));
-    const problem = problemsOf(causes, [signs])[0]!;
+    const problem = problemsOf(causes, [signs], mistakes)[0]!;
     if (index > 0 && signs.isOutdated && problem.cause.isUnconfirmed) return [];
-    const because = problem.cause.isEffect && rootOf(signs, others);
-    return [{ ...problem, requests, because, isQuiet: because?.isQuiet ?? problem.isQuiet }];
+    const because = problem.cause.isEffect && reasonFor(signs, others);
+    return [{ ...problem, requests, because, isQuiet: rootOf(because ?? problem).isQuiet }];
   });
   if (all.every(isVague)) return [all.find(({ cause }) => cause !== unknownCause) ?? all[0]!];
   const rootAt = ({ because }: ClusterProblem): number => (because ? others.indexOf(because) : -1);
@@ -140,12 +74,13 @@ function requestProblems(
 }
 
 /** Failing users come first, then the control plane, and then causes before their effects. */
-function rankOf({ requests, cause, isQuiet, signs }: ClusterProblem): number {
+function rankOf({ requests, cause, isQuiet, signs, because }: ClusterProblem): number {
   if (requests && 'share' in requests) return 0;
   if (certificateCauses.includes(cause as CauseRule<Signs>)) return 0.5;
-  if (outageCauses.includes(cause as CauseRule<Signs>) && !/^cl/.test(cause.id)) return 1;
+  if (isOneOf(cause.id, 'etcd', ...CONTROL_LOOP)) return 1;
   // A call's explanation includes that of the problem that makes it fail.
   if (requests && (signs as RequestSigns).stop.callers) return 1.5;
+  if (because && !requests) return 5;
   return isQuiet ? 4 : requests || cause.id === 'unhealthyNodes' ? 3 : 2;
 }
 
@@ -174,23 +109,32 @@ function isShown({ keys, requests }: ClusterProblem, { filter }: Moment['world']
   return !('by' in requests) || filter.shows(requests.by);
 }
 
-/** Finds what is wrong at the time of the facts, the most important problem first. */
-export async function diagnose(store: Store, facts: StatusFacts): Promise<ClusterProblem[]> {
+/** What is wrong at the time of the facts: one problem for each root cause, the most important first. */
+export async function diagnoseWithRequests(store: Store, facts: StatusFacts) {
   const failures = await failuresOf(store, facts);
-  const { world, marks, largeCluster } = store;
-  const moment = { world, marks, largeCluster, atUs: facts.nowUs };
-  const outage = facts.outage && outageSigns(facts.outage);
-  const others = ranked(
-    [
-      ...problemsOf(certificateCauses, [certificateSigns(moment)]),
-      ...problemsOf(outageCauses, [outage]),
-      ...clusterProblems(moment, facts),
-    ],
-    facts,
-  );
+  const [{ world, marks, largeCluster }, { nowUs, outage, setup, imageProblems }] = [store, facts];
+  const unknownImages = imageProblems?.flatMap(({ cause, image }) => (cause === 'unknown' ? image : []));
+  const moment = { world, marks, atUs: nowUs, ignoresNodes: !!setup, unknownImages };
+  const cluster = largeCluster.exists ? undefined : clusterAt(store, nowUs);
+  const { problems = [], mistakes = [] } = cluster ? diagnose(cluster, moment) : {};
+  const stopped = outage && { key: outage.actor, group: outage.component, sinceUs: outage.startUs ?? 0, values: {} };
+  const ofControlPlane = [
+    ...problemsOf(certificateCauses, present(certificateSigns(moment))),
+    ...problemsOf(outageCauses, stopped ? [{ symptom: 'controlPlane', ...stopped }] : []),
+  ];
+  const others = ranked([...ofControlPlane, ...problems], facts);
   const requests = failures
-    .flatMap((failure) => requestProblems(moment, failure, others))
+    .flatMap((one) =>
+      requestProblems(moment, one, { problems: others, mistakes }, cluster ? requestCauses : [unknownCause]),
+    )
     // A pod that retries until its peer has started is normal.
     .filter((problem) => !problem.isQuiet || 'share' in problem.requests!);
-  return ranked([...requests, ...others].filter((one) => isShown(one, world)).filter(isFirstOfRoot), facts);
+  const isTraced = (one: Problem): boolean =>
+    one.cause.id === 'dependency' && requests.some(({ mistakes: told }) => told.includes(one.mistakes[0]!));
+  const shown = [...requests, ...others].filter((one) => isShown(one, world) && !isTraced(one));
+  const roots = [...groupBy(shown, (one) => rootOf(one).id).values()].map(([first, ...rest]) => ({
+    ...first!,
+    effects: rest.filter(({ signs, because }) => signs.awaited && because),
+  }));
+  return { problems: ranked(roots, facts), mistakes, ofObjects: cluster ? findMistakes(cluster) : [] };
 }

@@ -1,5 +1,5 @@
 // Says why requests fail or pods are in trouble. It loads with its text when `needsDiagnosis` first finds something.
-import { findMistakes } from '../../../../diagnosis/mistakes.ts';
+import { keysOf } from '../../../../diagnosis/cluster.ts';
 import type { Mistake } from '../../../../diagnosis/model.ts';
 import { withoutLines, wordsOf } from '../../../../diagnosis/words.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
@@ -8,11 +8,10 @@ import type { Action, Block } from '../../document/model.ts';
 import { mayBeChallenge } from '../challenge.ts';
 import { isOthers } from '../../../state/queries/classmates.ts';
 import type { StatusFacts } from '../facts.ts';
-import { isImported } from '../imported.ts';
 import { isOverloadEffect, loadStatus, type LoadStatus } from '../load/load-status.ts';
-import { diagnose, type ClusterProblem } from './diagnose.ts';
-import { explain, type Explanation } from './explain.ts';
-import { clusterAt, importedFiles, isBehind, isOnlyMissing, keysOf, sayIn } from './page-cluster.ts';
+import { type ClusterProblem, diagnoseWithRequests } from './diagnose.ts';
+import { explain, type Explanation, isOnlyMissing } from './explain.ts';
+import { sayIn } from './page-cluster.ts';
 import { fixOf, offersOf } from './offers.tsx';
 
 /** A problem, with what the status needs to rank it and to show it. */
@@ -29,6 +28,8 @@ export interface KnownProblem extends Explanation {
 /** What is wrong at one time: the problems, the most important first, and how the pods cope with their load. */
 export interface Diagnosis {
   readonly problems: readonly KnownProblem[];
+  /** Pods that have restarted, and work for now. The guide doesn't show them. */
+  readonly recovered?: readonly KnownProblem[];
   readonly load?: LoadStatus | undefined;
   /** The mistakes that are behind none of the problems, and whether one is in an object that the latest action wrote. */
   readonly notes?: { readonly blocks: readonly Block[]; readonly areNew: boolean };
@@ -39,17 +40,6 @@ const namesIn = ({ signs: { key, values, detail }, requests, because }: ClusterP
   JSON.stringify([key, values, detail, requests, because && namesIn(because)]);
 
 const MAX_NOTES = 3;
-
-function mistakesAt({ nowUs }: StatusFacts): Mistake[] {
-  const { world, largeCluster, isInClass, session } = store();
-  if (largeCluster.exists) return [];
-  // Only an import that runs as an app has DNS on its control plane.
-  const isApp = session.file.topology.dns === 'control-plane';
-  const files = isImported() ? (importedFiles.getState() ?? { hasInventedNodes: isApp, isCopy: !isApp }) : undefined;
-  return findMistakes(clusterAt(store(), nowUs, files)).filter(
-    (one) => keysOf(one).some(world.filter.shows) && !(isInClass && isOthers(JSON.stringify(one), currentNamespace())),
-  );
-}
 
 function notesOn(mistakes: readonly Mistake[], language: Language): Block[] {
   const notes = mistakes.slice(0, MAX_NOTES).map((mistake): Block => {
@@ -68,10 +58,14 @@ function notesOn(mistakes: readonly Mistake[], language: Language): Block[] {
 
 export async function diagnosisOf(facts: StatusFacts, language: Language): Promise<Diagnosis> {
   if (mayBeChallenge(store().session.file)) return { problems: [] };
-  const found = await diagnose(store(), facts);
-  const mistakes = mistakesAt(facts);
-  const problems = found
-    .filter((problem) => !store().isInClass || !isOthers(namesIn(problem), currentNamespace()))
+  const found = await diagnoseWithRequests(store(), facts);
+  const isOwn = (names: string): boolean => !store().isInClass || !isOthers(names, currentNamespace());
+  const mistakes = found.mistakes.filter(
+    (one) => keysOf(one).some(store().world.filter.shows) && isOwn(JSON.stringify(one)),
+  );
+  const all = found.problems
+    .filter((one) => isOwn(namesIn(one)))
+    .map((one) => ({ ...one, effects: one.effects?.filter((effect) => isOwn(namesIn(effect))) }))
     .map((problem) => explain(problem, { store: store(), facts, language, mistakes }))
     .map((one) => ({
       ...one,
@@ -80,41 +74,14 @@ export async function diagnosisOf(facts: StatusFacts, language: Language): Promi
       fix: facts.isPast ? undefined : fixOf(one, language),
       comesFirst: !one.isOwnLimit && (one.cause !== 'image' || !!one.undo) && one.cause !== 'unknownImage',
     }));
-  const others = mistakes.filter(
-    (one) => !problems.some((problem) => problem.mistake === one || (isOnlyMissing(one) && isBehind(one, problem))),
-  );
+  const problems = all.filter(({ hasRecovered }) => !hasRecovered);
+  const told = problems.flatMap((one) => [one.mistake, ...one.mistakes.filter(isOnlyMissing)]);
+  const others = found.ofObjects.filter((one) => mistakes.includes(one) && !told.includes(one));
   const areNew = others.flatMap(keysOf).some((key) => facts.actions.at(-1)?.subjects.includes(key));
   return {
     problems,
+    recovered: all.filter(({ hasRecovered }) => hasRecovered),
     load: loadStatus(problems, facts, language),
     notes: { blocks: notesOn(others, language), areNew },
   };
-}
-
-/** Keeps a diagnosis up to date. It runs one at a time, because each may have to wait for the host. */
-export class Diagnoser {
-  private readonly show: (diagnosis: Diagnosis | undefined) => void;
-  private wanted: readonly [StatusFacts, Language] | undefined;
-  private isRunning = false;
-
-  constructor(show: Diagnoser['show']) {
-    this.show = show;
-  }
-
-  /** Without facts, there is no trouble. */
-  update(facts: StatusFacts | undefined, language: Language): void {
-    this.wanted = facts && [facts, language];
-    if (facts) return void this.run();
-    this.show(undefined);
-  }
-
-  private async run(): Promise<void> {
-    const { wanted } = this;
-    if (this.isRunning || !wanted) return;
-    this.isRunning = true;
-    const diagnosis = await diagnosisOf(...wanted).finally(() => (this.isRunning = false));
-    if (!this.wanted) return;
-    this.show(diagnosis);
-    if (this.wanted !== wanted) await this.run();
-  }
 }

@@ -1,24 +1,28 @@
-import type { Mistake } from '../../../../diagnosis/model.ts';
-import { withoutLines, wordsOf as mistakeWords } from '../../../../diagnosis/words.ts';
+import { objectKeyOf } from '../../../../diagnosis/cluster.ts';
+import { type CauseId, isImmutable, type Mistake } from '../../../../diagnosis/model.ts';
+import { type Problem, rootOf, summaryOf } from '../../../../diagnosis/problems.ts';
+import type { Signs } from '../../../../diagnosis/signs/signs.ts';
+import { problemWords, withoutLines, wordsOf as mistakeWords } from '../../../../diagnosis/words.ts';
+import { isOneOf } from '../../../../protocol/collections.ts';
+import { isCordoned } from '../../../../read-cluster/nodes.ts';
+import { extendedIn } from '../../../../read-cluster/scheduler-message.ts';
+import { templateOf } from '../../../../read-cluster/workloads.ts';
+import { World } from '../../../../world/world.ts';
+import { type Language, fillIn, whyText } from '../../../i18n/index.ts';
+import { type Store, namespaceFlag } from '../../../state/index.ts';
 import type { ViewName } from '../../../../protocol/teaching/views.ts';
-import { nameIn, splitObjectKey } from '../../../../read-cluster/objects.ts';
-import { parseSchedulerMessage } from '../../../../read-cluster/scheduler-message.ts';
-import { fillIn, translate, whyText, type Language } from '../../../i18n/index.ts';
-import { shortPodName } from '../../../kit/names/pod-names.ts';
+import { nameIn, objectsOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
+import { shortPodName } from '../../../../read-cluster/pod-names.ts';
 import { requestOutcomesOf } from '../../../kit/traffic/request-outcomes.ts';
-import { namespaceFlag, type Store } from '../../../state/index.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import { sentencesIn } from '../model.ts';
-import type { Obstacle } from '../obstacles.ts';
 import { outageWords } from '../outage-words.ts';
-import { advisedCommand, isDeletedService } from './advice.ts';
-import { outageCauses, type CauseId } from './causes.ts';
+import { outageCauses } from '../../../../diagnosis/causes.ts';
 import { shortDetail } from './detail.ts';
 import type { ClusterProblem } from './diagnose.ts';
-import { editableKeyOf, isBehind, isOnlyMissing, sayIn } from './page-cluster.ts';
-import { lastLogLineOf, type PodSigns } from './pod-signs.ts';
-import type { RequestSigns } from './request-signs.ts';
+import { sayIn } from './page-cluster.ts';
+import { isDeletedService, type RequestSigns } from './request-signs.ts';
 import { outdatedPodFix, stuckRolloutOf, type StuckRollout } from './rollout.ts';
 import { areServing, servedByStaleRules } from './served.ts';
 import { chainOf } from './chain.ts';
@@ -36,9 +40,8 @@ export interface Explanation {
   readonly detail: string | undefined;
   /** What a container that exited last logged, or '' if it logged nothing. */
   readonly logLine: string | undefined;
+  /** The command that shows more, or the one that its text advises. */
   readonly command: string;
-  /** The command that its text advises. It's offered instead of `command`. */
-  readonly advised: string | undefined;
   /** The command that undoes the rollout that it holds up. */
   readonly undo: string | undefined;
   /** The key of an object to offer for editing. */
@@ -61,6 +64,11 @@ export interface Explanation {
   readonly failsRequests: boolean;
   /** The mistake in the user's objects that its text names. */
   readonly mistake: Mistake | undefined;
+  /** All the mistakes that are behind its root cause. */
+  readonly mistakes: readonly Mistake[];
+  /** A sentence for each group of pods that only waits for the failing ones. */
+  readonly effects: readonly string[];
+  readonly hasRecovered: boolean;
 }
 
 interface Context {
@@ -72,10 +80,6 @@ interface Context {
 
 type Words = Pick<Explanation, 'title' | 'text'>;
 
-/** A cause's keys are checked by its ID's type, and its variants by the tests. */
-const textOf = (language: Language, key: string, values: object = {}): string =>
-  translate('diagnosis', language)(key as 'eyebrow', { ...values });
-
 /** The cluster autoscaler's latest decision about the first of the pods for which it has made one. */
 const autoscalerMark = ({ keys }: ClusterProblem, { store, facts }: Context) =>
   keys
@@ -86,42 +90,26 @@ const autoscalerMark = ({ keys }: ClusterProblem, { store, facts }: Context) =>
     )
     .find(Boolean);
 
-/** The extended resource, such as a GPU, that the scheduler found too little of. */
-const extendedIn = (message: string | undefined): string | undefined =>
-  parseSchedulerMessage(message).reasons.find(({ resource }) => resource?.includes('/'))?.resource;
-
-function fitsEmptyNode({ pod, detail }: PodSigns, { store: { world } }: Context): boolean {
+function fitsEmptyNode({ key, detail }: Signs, world: World): boolean {
   const room = world.object(`nodes/${world.machinesByRole.keys('worker')[0]}`)?.node?.allocatable;
-  const { cpuMillicores, memoryBytes } = pod.pod!.requests;
-  return !extendedIn(detail) && !!room && cpuMillicores <= room.cpuMillicores && memoryBytes <= room.memoryBytes;
+  const needed = world.object(key)?.pod?.requests;
+  if (!room || !needed || extendedIn(detail)) return false;
+  return needed.cpuMillicores <= room.cpuMillicores && needed.memoryBytes <= room.memoryBytes;
 }
 
-/** Which variant of a cause's text applies. */
+/** The variant of a cause's text, if it depends on a traced request or on what the user did. */
 function variantOf(problem: ClusterProblem, context: Context): string | undefined {
   const { actions, imageProblems, isPast, outage } = context.facts;
   const { cause, signs } = problem;
   const { values } = signs;
   const { stop } = signs as Partial<RequestSigns>;
-  const lacksKey = / key\b/.test(signs.detail ?? '') && 'key';
   const variants: Partial<Record<CauseId, unknown>> = {
-    resources:
-      autoscalerMark(problem, context)?.method === 'cluster-autoscaler.scaled-up'
-        ? 'growing'
-        : extendedIn(signs.detail) && 'extended',
-    proxyDown: values['proxy'] === 'running' && 'cut',
+    resources: autoscalerMark(problem, context)?.method === 'cluster-autoscaler.scaled-up' && 'growing',
     // The offer of a stand-in has the advice.
     image: !isPast && imageProblems?.some(({ image }) => image === values['image']) && 'brief',
-    throttled: (signs as PodSigns).cpu?.isStarting && 'starting',
     overload: values['cpuLimit'] !== undefined && 'limited',
     notListening: values['starting'] !== undefined && (values['cpuLimit'] === undefined ? 'starting' : 'limited'),
-    podStopped: /^(etcd|kube-(apiserver|controller-manager))$/.test(outage?.component ?? '') && 'outage',
-    configMap: lacksKey,
-    secret: lacksKey,
-    hung: values['probe'],
-    oomKilled: values['limit'] === undefined && 'node',
-    crashed: (signs as PodSigns).restarts === 0 && 'now',
-    diskPressure: problem.isQuiet && 'lingering',
-    memoryPressure: problem.isQuiet && 'lingering',
+    podStopped: isOneOf(outage?.component, 'etcd', 'kube-apiserver', 'kube-controller-manager') && 'outage',
     targetPort: values['listening'] === '' && 'none',
     selector: values['selector'] === '' ? 'none' : (signs as RequestSigns).hasLostPods && 'lost',
     policy: stop?.host ? 'dns' : stop?.blocked?.direction,
@@ -130,79 +118,67 @@ function variantOf(problem: ClusterProblem, context: Context): string | undefine
     rebooted: !values['name'] && 'direct',
     dnsDown: stop?.service === undefined && 'missing',
   };
-  return (variants[cause.id] || values['extent']) as string | undefined;
-}
-
-/** The scheduler's reasons, and what the cluster autoscaler is doing about them. */
-function schedulingText(problem: ClusterProblem, context: Context): string[] {
-  const { obstacles, detail = '' } = problem.signs as PodSigns;
-  if (!obstacles) return [];
-  const { language } = context;
-  const kinds = parseSchedulerMessage(detail).reasons.map(({ kind }) => kind);
-  const extended = extendedIn(detail);
-  const rule = (['antiAffinity', 'spread'] as const).find((kind) => kinds.includes(kind)) ?? 'affinity';
-  // The guide shows two reasons, and a node that is cordoned says more than a second resource.
-  const isRepeated = ({ what }: Obstacle): number => Number(what === 'memory' && obstacles[0]!.what === 'cpu');
-  const reasons = obstacles
-    .toSorted((a, b) => isRepeated(a) - isRepeated(b))
-    .slice(0, 3)
-    .map(({ what, count }) => {
-      const nodes = textOf(language, 'nodes', { count });
-      const variant = what === 'resources' && extended ? 'extended' : undefined;
-      return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes, extended, context: variant });
-    });
-  const mark = autoscalerMark(problem, context);
-  return compact(...reasons, mark && whyText(language, mark.method, mark.params, mark));
+  return (variants[cause.id] || undefined) as string | undefined;
 }
 
 /** If a mistake only says that something is missing, the cause's own text knows more, such as who deleted it. */
-const mistakeBehind = ({ cause, signs, because }: ClusterProblem, { mistakes }: Context): Mistake | undefined =>
-  mistakes.find(
-    (one) => !because && !isOnlyMissing(one) && isBehind(one, { cause: cause.id, keys: [signs.key, signs.group] }),
-  );
+export const isOnlyMissing = ({ rule, variant, sides, symptom }: Mistake): boolean =>
+  symptom !== 'noPods' &&
+  (sides.length === 1 || variant === 'workload') &&
+  isOneOf(rule, 'missingObject', 'selector', 'host');
+
+/** The object to correct, unless the API server wouldn't let that field change. */
+const editableKeyOf = ({ sides: [side = {}] }: Mistake): string | undefined =>
+  side.object && !isImmutable(side) && !/^metadata,name/.test(String(side.field))
+    ? objectKeyOf(side.object)
+    : undefined;
+
+const mistakeBehind = ({ mistakes, because }: Problem, context: Context): Mistake | undefined =>
+  mistakes.find((one) => !because && !isOnlyMissing(one) && context.mistakes.includes(one));
 
 function wordsOf(problem: ClusterProblem, context: Context): Words {
-  const { cause, signs, keys } = problem;
+  const { cause, signs, requests } = problem;
   const { facts, language } = context;
   if (outageCauses.some(({ id }) => id === cause.id)) {
     const { title, text = '' } = outageWords(facts.outage!, language);
     return { title, text };
   }
-  const count = keys.length;
-  const who = textOf(language, 'who', { ...signs.values, count, context: count === 1 ? 'single' : undefined });
-  const values = {
-    ...signs.values,
-    ...(signs as Partial<PodSigns>).cpu,
-    count,
-    who,
-    context: variantOf(problem, context),
-  };
+  const [summary, say] = [summaryOf(problem), sayIn(language)];
+  const values = { ...summary.values, context: variantOf(problem, context) ?? summary.values['context'] };
+  const { title, reasons, text } = problemWords({ ...summary, values }, say);
   const { phase, evicted, extent } = signs.values;
-  const isPending = cause.view === 'capacity' && cause.id !== 'contended';
+  const mark = summary.obstacles && autoscalerMark(problem, context);
   const stale = (phase !== undefined || cause.id === 'proxyDown') && servedByStaleRules(context.store, facts.nowUs);
   const found = mistakeBehind(problem, context);
-  const mistake = found && mistakeWords(found, sayIn(language));
+  const mistake = found && mistakeWords(found, say);
   const sentences = compact(
-    ...(isPending ? schedulingText(problem, context) : []),
-    mistake ? `${mistake.cause} ${withoutLines(mistake)}` : textOf(language, `cause.${cause.id}.text`, values),
-    phase !== undefined && cause.id !== 'returning' && textOf(language, `${extent ? 'phases' : 'phase'}.${phase}`),
-    !!stale && textOf(language, 'servedByStaleRules', { name: nameIn(stale) }),
-    cause.id.endsWith('Pressure') && evicted !== 0 && textOf(language, 'evicted', { count: evicted }),
+    ...reasons,
+    mark && whyText(language, mark.method, mark.params, mark),
+    mistake ? `${mistake.cause} ${withoutLines(mistake)}` : text,
+    phase !== undefined && cause.id !== 'returning' && say(`${extent ? 'phases' : 'phase'}.${phase}`),
+    !!stale && say('servedByStaleRules', { name: nameIn(stale) }),
+    isOneOf(cause.id, 'diskPressure', 'memoryPressure') && evicted !== 0 && say('evicted', { count: evicted }),
   );
-  const title = problem.requests
-    ? symptomOf(problem.requests, language)
-    : textOf(language, isPending ? 'pending' : `cause.${cause.id}.title`, values);
-  return { title, text: sentences.join(' ') };
+  return { title: requests ? symptomOf(requests, language) : title(), text: sentences.join(' ') };
 }
 
 /** Gives the share of failing requests in the same steps as the stage does. */
 function symptomOf(requests: NonNullable<ClusterProblem['requests']>, language: Language): string {
   if ('by' in requests) {
     const from = requests.by.startsWith('pods/') ? 'pod' : 'you';
-    return textOf(language, `sent.${from}`, { pod: shortPodName(nameIn(requests.by)) });
+    return sayIn(language)(`sent.${from}`, { pod: shortPodName(nameIn(requests.by)) });
   }
   const share = requests.share > 0 ? requestOutcomesOf(requests.share) : 'few';
-  return textOf(language, `failing.${share}`, { name: nameIn(requests.service) });
+  return sayIn(language)(`failing.${share}`, { name: nameIn(requests.service) });
+}
+
+function commandOf({ cause: { id, command }, signs }: Problem, world: World): string {
+  if (id === 'dnsDown' && !signs.values['name']) return 'kubectl apply -f examples/dns.yaml';
+  const cordoned = id === 'cordon' && objectsOf(world, 'nodes').find(isCordoned);
+  if (cordoned) return `kubectl uncordon ${cordoned.object.metadata.name}`;
+  const ns = namespaceFlag(String(signs.values['namespace'] ?? ''));
+  const isComplete = [...command.matchAll(/\{\{(name|selector|target)\}\}/g)].every(([, one]) => signs.values[one!]);
+  return `kubectl ${fillIn('en', isComplete ? command : 'get pods -o wide{{ns}}', { ...(signs.values as object), ns })}`;
 }
 
 function subjectOf({ cause, signs }: ClusterProblem): string | undefined {
@@ -213,36 +189,28 @@ function subjectOf({ cause, signs }: ClusterProblem): string | undefined {
 
 function rolloutText({ oldPods, resource }: StuckRollout, { store, facts, language }: Context): string {
   const state = oldPods.length === 0 ? 'gone' : areServing(store, oldPods, facts.nowUs) ? 'serving' : 'ready';
-  const stuck = textOf(language, `rollout.${state}`, { count: oldPods.length });
-  return resource === 'statefulsets' ? `${stuck} ${textOf(language, 'rollout.deletePod')}` : stuck;
+  const stuck = sayIn(language)(`rollout.${state}`, { count: oldPods.length });
+  return resource === 'statefulsets' ? `${stuck} ${sayIn(language)('rollout.deletePod')}` : stuck;
 }
-
-/** The causes in which a container's program ended, so that its log may say why. */
-const EXITED = /^(crash|completes|failed)/;
-/** These causes' text already says all that Kubernetes' message does. */
-const SAID =
-  /^(unhealthyNodes|noNodes|hung|oomKilled|completes|crash|unknownImage|resources|cordon|nodeSelector|affinity)/;
 
 /** Whether the pod at fault, or the one whose call failed, lacks something that only Kubeglass left out. */
 function isOwnLimit({ because, signs }: ClusterProblem, { store, facts }: Context): boolean {
   const { stop, target } = signs as Partial<RequestSigns>;
   const suspects = because ? [] : [target, store.world.object(stop?.callers?.at(-1) ?? '')];
-  const containers: readonly { image?: string }[] = suspects.flatMap(
-    (one) => (one?.object['spec'].template ?? one?.object)?.spec.containers ?? [],
-  );
-  const images = [(because?.signs ?? signs).values['image'], ...containers.map(({ image }) => image)];
+  const containers = suspects.flatMap((one) => (one && templateOf(one).spec?.containers) ?? []);
+  const images = [(because ? rootOf(because).signs : signs).values['image'], ...containers.map(({ image }) => image)];
   return facts.imageProblems?.some(({ image, detail }) => detail !== undefined && images.includes(image)) ?? false;
 }
 
 /** Names the cause's namespace if the filter hides it, or if a name could mean a workload in another one. */
 function namespaceText(problem: ClusterProblem, { store: { world }, language }: Context): string | false {
-  const { cause, signs } = problem.because ?? problem;
+  const { cause, signs } = rootOf(problem);
   const { filter } = world;
   const { namespace, name } = splitObjectKey(signs.key);
-  if (!filter.shows(signs.key)) return textOf(language, 'namespace.hidden', { namespace });
-  if (filter.namespace !== '') return cause.id === 'resources' && textOf(language, 'namespace.capacity');
+  if (!filter.shows(signs.key)) return sayIn(language)('namespace.hidden', { namespace });
+  if (filter.namespace !== '') return cause.id === 'resources' && sayIn(language)('namespace.capacity');
   const isAmbiguous = [...filter.twins].some((twin) => `${name}-`.startsWith(`${twin}-`));
-  return isAmbiguous && namespace !== '' && textOf(language, 'namespace.named', { namespace });
+  return isAmbiguous && namespace !== '' && sayIn(language)('namespace.named', { namespace });
 }
 
 export function explain(problem: ClusterProblem, context: Context): Explanation {
@@ -252,32 +220,23 @@ export function explain(problem: ClusterProblem, context: Context): Explanation 
 
 /** Like `explain`, without the sentence that says which namespace is meant. */
 export function explainCause(problem: ClusterProblem, context: Context): Explanation {
-  const explanation = explainInCluster(problem, context);
-  const command = outdatedPodFix(context.store.world, problem.because ?? problem);
-  if (command)
-    return {
-      ...explanation,
-      text: textOf(context.language, 'rollout.outdated'),
-      command,
-      logLine: undefined,
-      edit: undefined,
-    };
+  const [explanation, say] = [explainInCluster(problem, context), sayIn(context.language)];
+  const command = outdatedPodFix(context.store.world, rootOf(problem));
+  if (command) return { ...explanation, text: say('rollout.outdated'), command, logLine: undefined, edit: undefined };
   if (!isOwnLimit(problem, context)) return explanation;
-  const [title, text] = [textOf(context.language, 'ownLimit'), wordsOf(problem, context).title];
+  const [title, text] = [say('ownLimit'), wordsOf(problem, context).title];
   return { ...explanation, title, text, edit: undefined, isOwnLimit: true };
 }
 
 function explainInCluster(problem: ClusterProblem, context: Context): Explanation {
-  const { because } = problem;
-  const root = because ?? problem;
+  const { because, effects = [] } = problem;
+  const root = rootOf(problem);
   const { cause, signs } = root;
-  const { title, text } = wordsOf(problem, context);
-  const reason = because && wordsOf(because, context);
-  const ns = namespaceFlag(String(signs.values['namespace'] ?? ''));
-  const isComplete = [...cause.command.matchAll(/\{\{(name|selector|target)\}\}/g)].every(
-    ([, one]) => signs.values[one!],
-  );
-  const detail = SAID.test(cause.id) ? undefined : signs.detail?.trim();
+  const { title, text: ownText } = wordsOf(problem, context);
+  // The guide shows two sentences: the pod that waits, and then the one that it waits for.
+  const text = because?.because ? wordsOf(because, context).title : ownText;
+  const reason = because && wordsOf(root, context);
+  const detail = cause.quotes && !isOneOf(root.symptom, 'podFailed', 'jobFailed') ? undefined : signs.detail?.trim();
   const { outage, nowUs } = context.facts;
   const { world } = context.store;
   const rollout = stuckRolloutOf(world, root);
@@ -289,24 +248,26 @@ function explainInCluster(problem: ClusterProblem, context: Context): Explanatio
     rollout && !reason ? sentencesIn(text) : [compact(text, reason?.title, reason?.text).join(' ')];
   const explanation: Explanation = {
     mistake,
+    mistakes: root.mistakes,
+    effects: effects.map((one) => wordsOf(one, context).title).filter((one) => one !== text),
+    hasRecovered: !!signs.hasRecovered,
     id: root.id,
     cause: cause.id,
     title,
     text: compact(first, rollout && rolloutText(rollout, context), ...rest).join(' '),
     summary: reason?.title ?? (problem.requests ? text.replace(/\. .*/, '.').replaceAll('`', '') : title),
     detail: detail && shortDetail(detail),
-    command: `kubectl ${fillIn('en', isComplete ? cause.command : 'get pods -o wide{{ns}}', { ...(signs.values as object), ns })}`,
-    logLine: EXITED.test(cause.id) ? lastLogLineOf(world, signs as PodSigns, nowUs) : undefined,
-    advised: advisedCommand(root, world),
+    command: commandOf(root, world),
+    logLine: cause.quotes === 'log' ? signs.lastRun?.lastLogLine : undefined,
     undo: rollout?.undo,
-    edit: mistake ? editableKeyOf(mistake) : /^(targetPort|servicePort)$/.test(cause.id) ? signs.key : undefined,
+    edit: mistake ? editableKeyOf(mistake) : isOneOf(cause.id, 'targetPort', 'servicePort') ? signs.key : undefined,
     view: { name: cause.view, subject: subjectOf(root) },
     lesson: rollout?.resource === 'deployments' && cause.id === 'image' ? 'deployment' : cause.lesson,
-    needsNode: cause.id === 'resources' && fitsEmptyNode(signs as PodSigns, context),
+    needsNode: cause.id === 'resources' && fitsEmptyNode(signs, world),
     isQuiet: problem.isQuiet && !(mistake && problem.requests),
     isNodeFailure,
     isOutage,
-    keys: [...root.keys, signs.group, problem.signs.key],
+    keys: [...root.keys, signs.group, problem.signs.key, ...effects.map((one) => one.signs.group)],
     sinceUs: signs.sinceUs,
     failsRequests: problem.requests !== undefined,
   };

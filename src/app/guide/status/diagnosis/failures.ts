@@ -1,13 +1,14 @@
 // Collects the failed requests that the diagnosis explains.
 import type { FollowedRequest, RequestRecord, TallyRecord } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
+import { recordingOf } from '../../../../world/recording.ts';
+import { loadKeyOf } from '../../../state/queries/traffic.ts';
 import { mainOf } from '../../../../read-cluster/traced-requests.ts';
 import { failingShare, RECENT_US } from '../../../kit/traffic/request-outcomes.ts';
 import { detailsOf, type Store } from '../../../state/index.ts';
 import type { StatusFacts } from '../facts.ts';
 import { workloadCalls } from '../../../state/queries/calls.ts';
 import { calledBy, hasFailed, stopOfTally, stopOfTrace, withDeadEndpoints, type Stop } from './request-signs.ts';
-import { wasBusy } from './cpu-signs.ts';
 
 const FAILING_US = 3 * SECOND_US;
 const MAX_SERVICES = 3;
@@ -31,6 +32,13 @@ export interface Failure {
     { readonly service: string; readonly share: number; readonly isOnly: boolean } | { readonly by: string };
   /** Each different way in which they stopped, newest first. */
   readonly stops: readonly Stop[];
+}
+
+/** Whether the pod that a request was sent to was busy while the request waited in it. */
+function wasBusy({ world }: Store, { ip, askedUs }: Stop): boolean {
+  const pod = world.ownPods.keys('').find((key) => world.object(key)!.object['status']?.podIP === ip) ?? '';
+  const loads = recordingOf(world).versions('readings', loadKeyOf(pod), askedUs + 2 * SECOND_US);
+  return !!loads.at(-1)?.record;
 }
 
 async function stopOf(store: Store, tally: TallyRecord): Promise<Stop> {

@@ -1,3 +1,4 @@
+import { isOneOf } from '../../../../protocol/collections.ts';
 import { usesKubeadm, type ActionRecord, type Change, type ObjectRecord } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { splitObjectKey } from '../../../../read-cluster/objects.ts';
@@ -91,14 +92,14 @@ export function fixOf({ undo, needsNode, cause, id }: Explanation, language: Lan
     return { label: t('scaleBack', { name, replicas: count }), run: () => kubectl(line) };
   }
   // A node that is cordoned or powered off comes before a new one.
-  const regained = (needsNode || /^(cordon|unhealthyNodes)$/.test(cause)) && ownsCluster() && regainNode(language);
+  const regained = (needsNode || isOneOf(cause, 'cordon', 'unhealthyNodes')) && ownsCluster() && regainNode(language);
   if (regained || !needsNode) return regained || undefined;
   return canAddNode() ? { label: t('addNode'), run: () => void runSteps([addNodeStep()]) } : undefined;
 }
 
 /** The commands, the view and the lesson for a problem. */
 export function offersOf(explanation: Explanation, { isPast }: StatusFacts, language: Language): Block[] {
-  const { detail, logLine, command, advised, undo, edit, guesser } = explanation;
+  const { detail, logLine, command, undo, edit, guesser } = explanation;
   const [lesson] = courses().flatMap(({ find }) => find(explanation.lesson, language) ?? []);
   const actions = compact<Action>(
     !!edit && !isPast && editAction(edit, language),
@@ -120,7 +121,7 @@ export function offersOf(explanation: Explanation, { isPast }: StatusFacts, lang
   return compact<Block>(
     logLine !== undefined && { kind: 'figure', content: <LogLine line={logLine} /> },
     !!detail && { kind: 'figure', content: <p className="guide__note diagnosis__detail">{detail}</p> },
-    ...compact(undo, advised ?? command).map(offer),
+    ...compact(undo, command).map(offer),
     actions.length > 0 && { kind: 'actions', actions },
   );
 }

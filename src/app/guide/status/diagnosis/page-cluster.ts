@@ -1,30 +1,19 @@
-// Runs the table of mistakes on the page's cluster, and says which of the guide's problems a mistake is the cause of.
-import { createStore } from 'zustand/vanilla';
-import {
-  Cluster,
-  type ClusterSource,
-  objectKeyOf,
-  resourceOf,
-  type Stream,
-  withFailures,
-} from '../../../../diagnosis/cluster.ts';
-import { isImmutable, type Mistake, objectsIn, type RuleId } from '../../../../diagnosis/model.ts';
+// The page's cluster and texts, in the form that `diagnosis` takes.
+import { Cluster, type ClusterSource, resourceOf, type Stream, withFailures } from '../../../../diagnosis/cluster.ts';
 import type { Say } from '../../../../diagnosis/words.ts';
-import { memoized } from '../../../../protocol/collections.ts';
-import type { ContainerReading, Reading } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { objectOf, objectsOf } from '../../../../read-cluster/objects.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
 import { failingShare } from '../../../kit/traffic/request-outcomes.ts';
 import type { Store } from '../../../state/index.ts';
 import { streamsIn } from '../../../state/queries/traffic.ts';
-import { recordingOf } from '../../../../world/recording.ts';
+import { isImported } from '../imported.ts';
 
 /** A rule's keys are checked by its ID's type, and its variants by the tests. */
 export const sayIn =
   (language: Language): Say =>
   (key, values) =>
-    translate('mistakes', language)(key as 'fixes.quote', { ...values });
+    translate('diagnosis', language)(key as 'fixes.quote', { ...values });
 
 /** Agrees with the stage. The tallies don't tell apart the hosts of one Service, so the last second does that. */
 function streamsAt({ world, tallies }: Store, nowUs: number): Stream[] {
@@ -39,97 +28,24 @@ function streamsAt({ world, tallies }: Store, nowUs: number): Stream[] {
   });
 }
 
-function readCluster(store: Store, nowUs: number, files?: ClusterSource['files']): Cluster {
-  const { world } = store;
-  return new Cluster({
-    list: (kind) => objectsOf(world, resourceOf(kind)).map(objectOf),
-    nowUs,
-    readings: world.tables.readings as ReadonlyMap<string, Reading>,
-    history: (key) =>
-      recordingOf(world)
-        .versions<ContainerReading>('readings', key, nowUs)
-        .flatMap(({ record }) => record ?? []),
-    streams: streamsAt(store, nowUs),
-    files,
-  });
-}
-
 /** With more pods, the rules take longer than a frame, so they run only every `REUSE_US` or after a command. */
 const [MANY_PODS, REUSE_US] = [40, 3 * SECOND_US];
-const recentIn = memoized(
-  (_: Store['world']) => new Map<string, { readonly moment: string; readonly cluster: Cluster }>(),
-);
-
-/** The cluster at the time being viewed. */
-export function clusterAt(store: Store, nowUs: number, files?: ClusterSource['files']): Cluster {
-  const { world, playback } = store;
-  const [recent, key] = [recentIn(world), Object.keys(files ?? {}).join()];
-  const moment = JSON.stringify([Math.floor(nowUs / REUSE_US), world.userWrites.at(-1), world.filter.namespace, files]);
-  const mayReuse = world.ownPods.count('') > MANY_PODS && !playback.getState().clock.paused;
-  if (!mayReuse || recent.get(key)?.moment !== moment)
-    recent.set(key, { moment, cluster: readCluster(store, nowUs, files) });
-  return recent.get(key)!.cluster;
-}
-
-export const keysOf = (mistake: Mistake): string[] => objectsIn(mistake).map(objectKeyOf);
-
-const STARTING = /^(claim|configMap|secret|volume|tinyLimit|cannotStart|notReady|failed|crash)/;
-const RUNNING = /^(cannotStart|oomKilled|liveness|failed|completes|crash|readiness|notReady)/;
-
-/** The guide's causes for a pod that a mistake with each symptom can be behind. */
-const POD_CAUSES: Partial<Record<string, RegExp>> = {
-  noPods: /^(quota|admission)$/,
-  pending: /^(claim|resources|taint|nodeSelector|affinity|unschedulable)$/,
-  cannotStart: STARTING,
-  ...Object.fromEntries(['restarts', 'notReady', 'podFailed', 'jobFailed', 'forbidden'].map((one) => [one, RUNNING])),
-};
-
-const OWN_CAUSES: Partial<Record<RuleId, RegExp>> = {
-  image: /^image$/,
-  selector: /^(selector|targetPort)$/,
-  targetPort: /^(targetPort|noEndpoints)$/,
-  wideSelector: /^(targetPort|notListening)$/,
-  loopback: /^(targetPort|notListening)$/,
-  routePort: /^servicePort$/,
-  addressPort: /^(servicePort|targetPort)$/,
-  missingObject: /^noService$/,
-};
-
-/** These name no object of the mistake, so it's enough that the mistake makes requests fail. */
-const UNPLACED_CAUSES: readonly (readonly [cause: RegExp, rule: RegExp])[] = [
-  [/^policy$/, /^policy$/],
-  [/^unknownName$/, /^(host|serviceName)$/],
-  [/^(noRoute|httpError)$/, /^(missingObject|gateway|rewrite|backendProtocol|routePort|hidingMount)$/],
-  [/^(recovering|unknown)$/, /./],
-];
-
-export function isBehind(
-  mistake: Mistake,
-  { cause, keys }: { readonly cause: string; readonly keys: readonly string[] },
-): boolean {
-  const { rule, symptom = '' } = mistake;
-  if (
-    symptom &&
-    UNPLACED_CAUSES.some(([causes, rules]) => causes.test(cause) && rules.test(rule)) &&
-    /requests|call|^(policy|host)/i.test(`${rule} ${symptom}`)
-  )
-    return true;
-  return (
-    [POD_CAUSES[symptom], OWN_CAUSES[rule]].some((causes) => causes?.test(cause)) &&
-    keysOf(mistake).some((key) => keys.includes(key))
-  );
-}
-
-export const isOnlyMissing = ({ rule, variant, sides, symptom }: Mistake): boolean =>
-  symptom !== 'noPods' &&
-  (sides.length === 1 || variant === 'workload') &&
-  /^(missingObject|selector|host)$/.test(rule);
-
-/** The object to correct, unless the API server wouldn't let that field change. */
-export const editableKeyOf = ({ sides: [side = {}] }: Mistake): string | undefined =>
-  side.object && !isImmutable(side) && !/^metadata,name/.test(String(side.field))
-    ? objectKeyOf(side.object)
-    : undefined;
+const recent = new WeakMap<Store['world'], { readonly moment: string; readonly cluster: Cluster }>();
 
 /** What an import knows about the open cluster's files. A session has only the objects that were accepted. */
-export const importedFiles = createStore<ClusterSource['files']>()(() => undefined);
+export const importedFiles = { read: (): ClusterSource['files'] => undefined };
+
+/** The cluster at the time being viewed. */
+export function clusterAt(store: Store, atUs: number): Cluster {
+  const { world, marks, playback, session } = store;
+  // Only an import that runs as an app has DNS on its control plane.
+  const isApp = session.file.topology.dns === 'control-plane';
+  const files = importedFiles.read() ?? (isImported() ? { hasInventedNodes: isApp, isCopy: !isApp } : undefined);
+  const moment = JSON.stringify([Math.floor(atUs / REUSE_US), world.userWrites.at(-1), world.filter.namespace, files]);
+  const mayReuse = world.ownPods.count('') > MANY_PODS && !playback.getState().clock.paused;
+  if (mayReuse && recent.get(world)?.moment === moment) return recent.get(world)!.cluster;
+  const list = (kind: string) => objectsOf(world, resourceOf(kind)).map(objectOf);
+  const cluster = new Cluster({ list, run: { world, marks, atUs }, streams: streamsAt(store, atUs), files });
+  recent.set(world, { moment, cluster });
+  return cluster;
+}

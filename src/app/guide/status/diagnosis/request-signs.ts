@@ -1,3 +1,7 @@
+import type { ActionRecord } from '../../../../protocol/index.ts';
+import { containerPortOf, readingOf } from '../../../../read-cluster/containers.ts';
+import { objectsOf, splitObjectKey, keyOf, nameIn } from '../../../../read-cluster/objects.ts';
+import type { World } from '../../../state/index.ts';
 import type {
   FollowedRequest,
   MachineRecord,
@@ -6,21 +10,16 @@ import type {
   TallyRecord,
 } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
-import { isPoweredOff } from '../../../../read-cluster/nodes.ts';
+import { isCut, isPoweredOff, isProxyDown } from '../../../../read-cluster/nodes.ts';
 import { topOwnerKeyOf } from '../../../../read-cluster/owners.ts';
 import { isActive, nodeNameOf } from '../../../../read-cluster/pods.ts';
-import { selects } from '../../../../read-cluster/selectors.ts';
 import { askedName, ipOf, isResolved, mainOf, onwardOf, portOf } from '../../../../read-cluster/traced-requests.ts';
 import { selectorFromSet } from '../../../../simulation/apimachinery/labels.ts';
-import { shortPodName } from '../../../kit/names/pod-names.ts';
-import { endpointsOf, portsOf } from '../../../../read-cluster/endpoints.ts';
-import type { World } from '../../../state/index.ts';
+import { shortPodName } from '../../../../read-cluster/pod-names.ts';
+import { backendsOf, calledService, endpointsOf, portsOf } from '../../../../read-cluster/endpoints.ts';
 import { recordingOf } from '../../../../world/recording.ts';
 import { lastAction } from '../../../state/queries/actions.ts';
-import { keyOf, nameIn, objectsOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
-import { readingOf } from './pod-signs.ts';
-import type { Moment, Signs } from './signs.ts';
-import { calledService } from '../../../state/queries/calls.ts';
+import type { Moment, Signs } from '../../../../diagnosis/signs/signs.ts';
 
 /** Where a request stopped. If a proxy or an app made another request to answer it, this is about that one. */
 export interface Stop {
@@ -129,21 +128,10 @@ export interface RequestSigns extends Signs {
   readonly isTargetDown: boolean;
   /** Whether the cluster was changed, or the pod's container started, after the request was sent. */
   readonly isOutdated: boolean;
-  readonly isBlocked: boolean;
 }
 
 /** A container may take this long to open its port. */
 const OPENING_US = 5 * SECOND_US;
-
-const isCut = (world: World, ends: (a: string, b: string) => boolean): boolean =>
-  [...world.tables.links.values()].some(({ a, b, cut }) => cut && (ends(a, b) || ends(b, a)));
-
-/** Whether a node's kube-proxy isn't running or can't reach the API server. */
-export function isProxyDown(world: World, node: string): boolean {
-  const proxy = `${node}/kube-proxy`;
-  if ((world.get('actors', proxy)?.state ?? 'running') !== 'running') return true;
-  return isCut(world, (a, b) => [node, proxy].includes(a) && /kube-apiserver$|^\*$/.test(b));
-}
 
 function deadEntriesOf(world: World, { service, rule, entered, ip }: Stop): string[] {
   const addressed = objectsOf(world, 'nodes')
@@ -170,14 +158,6 @@ const lastOffUs = (world: World, machine: string, atUs: number): number =>
     .versions<MachineRecord>('machines', machine, atUs)
     .findLast(({ record }) => record?.powered === false)?.atUs ?? -Infinity;
 
-/** The number of the pod's port that a Service port leads to. Undefined if it names a port that the pod doesn't have. */
-function targetPortOf(wanted: number | string | undefined, pod: ObjectRecord | undefined): number | undefined {
-  const containers: readonly { ports?: { name?: string; containerPort: number }[] }[] =
-    pod?.object['spec'].containers ?? [];
-  if (typeof wanted !== 'string') return wanted;
-  return containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === wanted)?.containerPort;
-}
-
 /** The names of a namespace's NetworkPolicies: those of `policies` that still exist, or all if it's empty. */
 const policiesIn = (world: World, namespace: string, policies: readonly string[]): string[] =>
   objectsOf(world, 'networkpolicies')
@@ -191,9 +171,8 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
   const { namespace, name } = splitObjectKey(key);
   const service = world.object(key);
   const pods = objectsOf(world, 'pods').filter((pod) => isActive(pod) || pod.object['status']?.phase === 'Running');
-  const isSelected = ({ object }: ObjectRecord, labels = object.metadata.labels): boolean =>
-    selects(service, { metadata: { namespace: object.metadata.namespace, labels } });
-  const selected = pods.filter((pod) => isSelected(pod) && isActive(pod));
+  const backends = backendsOf(world, service, 'pods');
+  const selected = backends.filter(isActive);
   const ready = endpointsOf(world, key).filter((endpoint) => endpoint.ready);
   const target = pods.find(
     ({ object }) => stop.ip && object['status']?.podIP === stop.ip && !object['spec'].hostNetwork,
@@ -213,21 +192,20 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
   const fencedIn = fenced.split('/')[0] || namespace;
   const existing = policiesIn(world, fencedIn, policies);
   return {
+    symptom: 'requests',
     key: service ? key : target ? keyOf(target) : '',
     group: stop.host ?? stop.service ?? stop.ip ?? '',
     sinceUs: stop.askedUs,
     stop,
     service,
     selected,
-    hasLostPods: objectsOf(world, 'pods').some((pod) => isSelected(pod) && !isActive(pod)),
-    workloads: ['deployments', 'statefulsets']
-      .flatMap((resource) => objectsOf(world, resource))
-      .filter((workload) => isSelected(workload, workload.object['spec'].template.metadata?.labels)),
+    hasLostPods: backends.length > selected.length,
+    workloads: backendsOf(world, service, 'deployments', 'statefulsets'),
     hasEndpoints: ready.length > 0,
     target,
     isStale:
       stop.rule !== undefined && stop.entered !== '' && !isListed && (isApiDown || isProxyDown(world, stop.entered)),
-    isWrongPort: isUp && !listening.includes(targetPortOf(wanted, sample) ?? -1),
+    isWrongPort: isUp && !listening.includes(containerPortOf(sample!, wanted) ?? -1),
     deadEntries: deadEntriesOf(world, stop),
     isTargetOff: isPoweredOff(world, node),
     isTargetRebooted: readings.length > 0 && readings.every((one) => one.startedAtUs < lastOffUs(world, node, atUs)),
@@ -235,7 +213,6 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
     isTargetHung: target !== undefined && readings.some(({ hangs, exit }) => hangs && !exit),
     isTargetDown: target !== undefined && !isUp,
     isOutdated: Math.max(lastAction(world, atUs)?.atUs ?? 0, ...readings.map((one) => one.startedAtUs)) > stop.askedUs,
-    isBlocked: stop.blocked !== undefined && existing.length > 0,
     values: {
       name: stop.service && name,
       namespace: stop.blocked ? fencedIn : namespace,
@@ -250,9 +227,17 @@ export function requestSigns({ world, atUs }: Moment, stop: Stop, isApiDown: boo
       cpuLimit: sample?.object['spec'].containers[0].resources?.limits?.cpu,
       target: sample?.object.metadata.name,
       policies: existing.join(', '),
-      policy: existing[0],
+      policy: stop.blocked && existing[0],
       status: stop.status,
       host: stop.host ?? stop.unrouted,
     },
   };
+}
+
+/** Whether the host that DNS doesn't know is a Service that the user has deleted, so that its name is no typo. */
+export function isDeletedService({ host = '', callers }: Stop, actions: readonly ActionRecord[]): boolean {
+  const caller = callers?.at(-1);
+  const [name, namespace = caller ? splitObjectKey(caller).namespace : 'default'] = host.split('.');
+  const last = actions.findLast(({ subjects }) => subjects.includes(`services/${namespace}/${name}`));
+  return last?.kind === 'delete' || last?.params['verb'] === 'deleted';
 }

@@ -6,7 +6,7 @@ import { revisionNumberOf, revisionsOf } from '../../../../read-cluster/revision
 import { namespaceFlag, type World } from '../../../state/index.ts';
 import { conditionOf, isReady, objectsOf } from '../../../../read-cluster/objects.ts';
 import type { ClusterProblem } from './diagnose.ts';
-import { namesOf } from './signs.ts';
+import { namesOf } from '../../../../diagnosis/signs/signs.ts';
 
 /** An unfinished rollout whose new pods have a problem. */
 export interface StuckRollout {

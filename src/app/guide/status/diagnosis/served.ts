@@ -2,8 +2,8 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
+import { isProxyDown } from '../../../../read-cluster/nodes.ts';
 import type { Store } from '../../../state/index.ts';
-import { isProxyDown } from './request-signs.ts';
 
 const LATELY_US = 5 * SECOND_US;
 

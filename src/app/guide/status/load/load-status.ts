@@ -1,4 +1,5 @@
 // Follows a change of load: the overload, the scaling and the recovery.
+import { isOneOf } from '../../../../protocol/collections.ts';
 import { conditionOf, keyOf } from '../../../../read-cluster/objects.ts';
 import { translate, type Language } from '../../../i18n/index.ts';
 import { calculationOf, phaseOf } from '../../../kit/steps/autoscaling.ts';
@@ -32,7 +33,7 @@ export interface LoadStatus {
 
 /** The problems that an overload causes. */
 export const isOverloadEffect = ({ cause }: Explanation): boolean =>
-  /^(overload|overloaded|throttled|recovering)$/.test(cause);
+  isOneOf(cause, 'overload', 'overloaded', 'throttled', 'recovering');
 
 /** An HPA calculates every 15 seconds, so it has acted by this long after its window ends. */
 const SYNC_US = 16_000_000;

@@ -5,7 +5,7 @@ import type { ActionRecord } from '../../../../protocol/index.ts';
 import { nameIn } from '../../../../read-cluster/objects.ts';
 import { formatDuration, translate, type Language } from '../../../i18n/index.ts';
 import { stepOf } from '../../../kit/steps/names.ts';
-import { shortPodName } from '../../../kit/names/pod-names.ts';
+import { shortPodName } from '../../../../read-cluster/pod-names.ts';
 import { store } from '../../../state/index.ts';
 import type { Action } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';

@@ -1,6 +1,7 @@
 // A pod's calls are forgotten with the pod. The history fills that gap, so that a restart doesn't change the layout.
 import type { CallsReading, ObjectRecord } from '../../../../protocol/index.ts';
-import { calledService, callsReadingOf, workloadCalls, type WorkloadCall } from '../../../state/queries/calls.ts';
+import { calledService } from '../../../../read-cluster/endpoints.ts';
+import { callsReadingOf, workloadCalls, type WorkloadCall } from '../../../state/queries/calls.ts';
 import { recordingOf } from '../../../../world/recording.ts';
 import type { Snapshot } from '../../drawing/snapshot.ts';
 import type { Row } from '../model.ts';

@@ -1,34 +1,40 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
-import { Cluster, type ClusterSource, failuresIn, resourceOf, withFailures } from '../../../../diagnosis/cluster.ts';
-import { limitBehind, type ReadData, type Symptom } from '../../../../read-cluster/import-limit.ts';
-import { applyChange, emptyTables } from '../../../../protocol/records/diff.ts';
-import type { ContainerReading, Reading, TrafficInspection } from '../../../../protocol/index.ts';
-import { type ContainerSigns, type NotReady, whyNotReady } from '../../../../read-cluster/not-ready.ts';
+import {
+  Cluster,
+  type ClusterSource,
+  failuresIn,
+  keyOfObject,
+  resourceOf,
+  withFailures,
+} from '../../../../diagnosis/cluster.ts';
+import { type ImageProblem, imageProblemsAt } from '../../../../diagnosis/signs/images.ts';
+import { WORKLOAD_KINDS } from '../../../../diagnosis/workloads.ts';
+import type { ImportLimit } from '../../../../diagnosis/signs/import-limit.ts';
+import { type ContainerReading, type Reading, type TrafficInspection, isFleet } from '../../../../protocol/index.ts';
+import { type NotReady, whyNotReady } from '../../../../read-cluster/not-ready.ts';
 import { HeadlessCluster, isPodReady, type PodObject } from '../../../../session/index.ts';
-import { containersOf } from '../objects.ts';
-import type { AppOutcome, AppSummary } from '../types.ts';
+import { recordOf } from '../../../../simulation/cluster/observe/object-record.ts';
+import { Marks } from '../../../../world/marks.ts';
+import { World } from '../../../../world/world.ts';
+import type { AppOutcome } from '../types.ts';
 import { reviewApp } from './review.ts';
 
 const FRESH_US = 14_000_000;
+const DIAGNOSED_KINDS = [...WORKLOAD_KINDS, 'Node', 'Event', 'PersistentVolumeClaim'];
 
+const isImportLimit = (one: ImageProblem): one is ImageProblem & ImportLimit => one.detail !== undefined;
 const podKey = ({ metadata }: Pod): string => `pods/${metadata!.namespace}/${metadata!.name}`;
-const distinctBy = <T>(items: readonly T[], key: (item: T) => string): T[] => [
-  ...new Map(items.map((item) => [key(item), item])).values(),
-];
 
 /** A cluster that, if it's observed, has the readings that a page would. */
 export class TrialCluster extends HeadlessCluster {
-  private readonly tables = emptyTables();
-  private readonly history = new Map<string, ContainerReading[]>();
+  private readonly world = new World();
+  private readonly marks = new Marks();
 
   readings(): ReadonlyMap<string, Reading> {
-    for (const change of this.takeRecords().changes) {
-      applyChange(this.tables, change);
-      const reading = this.tables.readings.get(change.key) as Reading | undefined;
-      if (reading?.type === 'container')
-        this.history.set(change.key, [...(this.history.get(change.key) ?? []), reading]);
-    }
-    return this.tables.readings as ReadonlyMap<string, Reading>;
+    const { changes, marks } = this.takeRecords();
+    this.world.append(changes, true);
+    this.marks.take(marks);
+    return this.world.tables.readings as ReadonlyMap<string, Reading>;
   }
 
   streams(): TrafficInspection['streams'] {
@@ -36,11 +42,16 @@ export class TrialCluster extends HeadlessCluster {
   }
 
   source(isObserved: boolean): ClusterSource {
+    const { world, marks, nowUs: atUs } = this;
+    if (isObserved) this.readings();
+    // A copy of a cluster has no observer, and that of a large cluster leaves out pods, nodes and events.
+    const unseen = DIAGNOSED_KINDS.flatMap((kind) => this.objects(resourceOf(kind)))
+      .filter((object) => !world.object(keyOfObject(object)))
+      .map((one) => ({ atUs, span: 0, key: keyOfObject(one), after: recordOf(resourceOf(one.kind), one) }));
+    for (const one of unseen) world.append([{ ...one, table: 'objects' }], true);
     return {
       list: (kind) => this.objects(resourceOf(kind)),
-      nowUs: this.nowUs,
-      ...(isObserved && { readings: this.readings() }),
-      history: (key) => this.history.get(key) ?? [],
+      run: { world, marks, atUs, isFinal: true, ignoresNodes: isFleet(this.topology) },
       streams: this.streams().map((one) => withFailures(one, one)),
     };
   }
@@ -69,37 +80,16 @@ export function waitForCrashes(cluster: TrialCluster): void {
   while (cluster.nowUs < endUs && [...cluster.readings().values()].some(isFresh)) cluster.advance(FRESH_US / 2);
 }
 
-function limitsOf(
-  cluster: TrialCluster,
-  pods: readonly Pod[],
-  app: AppSummary,
-  requestsFail: boolean,
-): NonNullable<AppOutcome['limits']> {
-  const read: ReadData = (key) => cluster.object(key) && (cluster.object(key)!.data ?? {});
-  const isUnexplained = requestsFail && pods.every((pod) => isPodReady(pod as PodObject));
-  const asSymptom = ({ status: { ready, state }, exit, crashLog }: ContainerSigns): Symptom | undefined => {
-    if (crashLog !== undefined) return { log: crashLog };
-    if (ready) return isUnexplained && state?.running ? 'requests' : undefined;
-    return (exit ?? state?.running) && exit?.reason !== 'OOMKilled' ? 'stuck' : undefined;
-  };
-  return pods.flatMap((pod) =>
-    cluster.whyNotReady(pod).containers.flatMap((signs) => {
-      const container = containersOf(pod.spec!).find(({ name }) => name === signs.status.name)!;
-      const symptom = app.simulated.includes(container.image!) && asSymptom(signs);
-      const limit = symptom && limitBehind(symptom, pod, container, read);
-      return limit ? { image: container.image!, ...limit } : [];
-    }),
-  );
-}
-
 /** What became of an app's requests, and which of its failures may not be its own. */
-export function outcomeOf(cluster: TrialCluster, pods: readonly Pod[], app: AppSummary): AppOutcome {
+export function outcomeOf(cluster: TrialCluster, pods: readonly Pod[]): AppOutcome {
   const streams = cluster.streams();
   const succeeded = streams.reduce((sum, { answered }) => sum + answered, 0);
   const failed = streams.reduce((sum, one) => sum + failuresIn(one), 0);
+  const source = cluster.source(true);
+  const requestsFail = failed > 0 && pods.every((pod) => isPodReady(pod as PodObject));
   return {
-    review: reviewApp(new Cluster(cluster.source(true))),
+    review: reviewApp(new Cluster(source)),
     ...(streams.length > 0 && { requests: { succeeded, failed } }),
-    limits: distinctBy(limitsOf(cluster, pods, app, failed > 0), ({ image }) => image),
+    limits: imageProblemsAt(source.run!, pods.map(podKey), { requestsFail }).filter(isImportLimit),
   };
 }

@@ -55,13 +55,17 @@ export const rejectionsIn = (problems: readonly Rejection[]): Mistake[] =>
       };
     });
 
-export const filesOf = ({ added, written, problems, cluster, limitations }: ImportSummary): ClusterSource['files'] => ({
-  added,
-  rejected: [...(written?.rejected ?? []), ...problems.flatMap(({ object, path }) => (path && object) || [])],
-  custom: limitations.flatMap(({ code, object }) => (code === 'unknown-kind' || code === 'operator' ? object : [])),
-  hasInventedNodes: !cluster,
-  isCopy: !written,
-});
+export function filesOf(summary: ImportSummary): ClusterSource['files'] {
+  const { added, written, problems, limitations } = summary;
+  return {
+    added,
+    rejected: [...(written?.rejected ?? []), ...problems.flatMap(({ object, path }) => (path && object) || [])],
+    custom: limitations.flatMap(({ code, object }) => (code === 'unknown-kind' || code === 'operator' ? object : [])),
+    mistakes: (cluster) => fileMistakes(summary, cluster),
+    hasInventedNodes: !summary.cluster,
+    isCopy: !written,
+  };
+}
 
 /** The user may have given a misspelled image a stand-in, or corrected it. */
 function stillHolds({ rule, sides: [{ object, field = [], value }] }: Mistake, cluster: Cluster): boolean {
@@ -75,5 +79,7 @@ function stillHolds({ rule, sides: [{ object, field = [], value }] }: Mistake, c
 /** The rejections, and the mistakes that the running cluster can't show. */
 export const fileMistakes = ({ problems, written, app }: ImportSummary, cluster: Cluster): Mistake[] => [
   ...rejectionsIn(problems),
-  ...[...(written?.mistakes ?? []), ...(app?.secretMistakes ?? [])].filter((one) => stillHolds(one, cluster)),
+  ...[...(written?.mistakes ?? []), ...(app?.secretMistakes ?? [])]
+    .filter((one) => stillHolds(one, cluster))
+    .map((one): Mistake => (one.rule === 'image' ? { ...one, causes: ['image'] } : one)),
 ];

@@ -1,13 +1,12 @@
 // How the user gets back to the editor while the guide or the inspector has its place.
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { clusterAt, importedFiles } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
+import { clusterAt } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { useOpenSources } from '../../../../app/feature-api/index.ts';
 import { showGuide } from '../../../../app/shell/column/panes.ts';
 import { pageState, type PlaybackState, store, type Target, viewUs } from '../../../../app/state/index.ts';
 import { Button, Glyph, useThrottled } from '../../../../app/ui/index.ts';
-import { filesOf } from '../../logic/check/file-mistakes.ts';
 import { yamlPanel } from '../open.ts';
 import { currentFileMistakes, mistakeFinding } from '../verdict/mistake-findings.ts';
 import { bySeverity } from '../verdict/finding.ts';
@@ -22,7 +21,7 @@ const wholeState = (state: PlaybackState): PlaybackState => state;
 
 const reopen = (): void => (yamlPanel.setState('open'), showGuide());
 
-/** The guide knows nothing of rejected objects and finished Jobs, so the first of those is named above it. */
+/** Names the first rejected object or the outcome of a Job, above the guide. */
 export function EditorLink() {
   const { t } = useTexts('ownYaml');
   const language = useLanguage();
@@ -30,10 +29,6 @@ export function EditorLink() {
   const isCovered = useOpenSources().length > 0;
   const isOpen = useStore(yamlPanel) === 'open';
   const run = openRun();
-  useEffect(() => {
-    importedFiles.setState(run && filesOf(run.summary), true);
-    return () => importedFiles.setState(undefined, true);
-  }, [run]);
   useEffect(() => {
     if (!isCovered && run && yamlPanel.getState() === 'behind') yamlPanel.setState('open');
   }, [isCovered, run]);

@@ -1,17 +1,17 @@
 // Puts the verdict together: the mistakes, and what else the running cluster shows.
 import { compact } from '../../../../app/guide/document/model.ts';
-import { isBehind } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
-import { warningsOf } from '../../../../app/guide/status/diagnosis/signs.ts';
+import type { KnownProblem } from '../../../../app/guide/status/diagnosis/diagnoser.ts';
+import { mistakesIn } from '../../../../diagnosis/index.ts';
 import { outOfServiceOffer } from '../../../../app/guide/status/out-of-service.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { SYSTEM_NAMESPACE } from '../../../../diagnosis/cluster.ts';
-import { findMistakes } from '../../../../diagnosis/mistakes.ts';
-import { byEvidence, objectsIn } from '../../../../diagnosis/model.ts';
+import { objectsIn } from '../../../../diagnosis/model.ts';
 import { selectedBy, WORKLOAD_KINDS } from '../../../../diagnosis/workloads.ts';
+import { isOneOf } from '../../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { isReady, isTerminating, keyOf, objectsOf } from '../../../../read-cluster/objects.ts';
-import { controllerOf, lineageOf, workloadKeyOf } from '../../../../read-cluster/owners.ts';
+import { controllerOf, lineageOf } from '../../../../read-cluster/owners.ts';
 import { nodeNameOf } from '../../../../read-cluster/pods.ts';
 import { isSameObject } from '../../logic/user-files/outline.ts';
 import type { Run } from '../editor/last-run.ts';
@@ -19,8 +19,8 @@ import { entryOf } from '../editor/link.ts';
 import { appliedFindings, terminalFindings } from './applied.ts';
 import { bySeverity, type Evidence, type Finding } from './finding.ts';
 import { cronJobFindings, jobFindings } from './job-findings.ts';
-import { currentFileMistakes, mistakeFinding } from './mistake-findings.ts';
-import { placesOf, problemFinding } from './problem-findings.ts';
+import { mistakeFinding } from './mistake-findings.ts';
+import { placesOf, problemFinding, withWholeNames } from './problem-findings.ts';
 
 type Texts = Translate<'ownYaml'>;
 
@@ -37,7 +37,7 @@ function orphanFindings({ run: { summary }, cluster }: Evidence, t: Texts): Find
     .filter((one) => one.spec.selector && selectedBy(cluster, one).length === 0)
     .flatMap(({ metadata: { name = '', namespace } }) => {
       const isOrphan = summary.written?.orphans.includes(`${namespace}/${name}`);
-      const explains = { key: `services/${namespace}/${name}`, causes: /^(selector|noEndpoints)$/ };
+      const explains = `services/${namespace}/${name}`;
       return { tone: 'done', title: t(isOrphan ? 'orphan' : 'likelyOrphan', { name }), explains };
     });
 }
@@ -88,31 +88,6 @@ function unreplacedFindings({ run, language }: Evidence): Finding[] {
   });
 }
 
-/** A pod looks healthy between two restarts that are minutes apart. There is one finding for each workload. */
-function restartFindings({ run, diagnosis }: Evidence, t: Texts): Finding[] {
-  const { world } = store();
-  const restarted = ownObjects('pods', run).filter((pod) => pod.pod!.restarts > 0 && isReady(pod));
-  return [...new Map(restarted.map((pod) => [workloadKeyOf(world, pod), pod]))]
-    .filter(([workload]) => !diagnosis?.problems.some(({ keys }) => keys.includes(workload)))
-    .map(
-      ([
-        workload,
-        {
-          object: { metadata },
-          pod,
-        },
-      ]) => ({
-        tone: 'wait',
-        title: t('restarts', { name: metadata.name!, count: pod!.restarts }),
-        text: t('restartsText'),
-        detail: warningsOf(world)
-          .get(metadata.uid!)
-          ?.find(({ message }) => /^(Liveness|Startup)/.test(message))?.message,
-        places: placesOf([workload], run),
-      }),
-    );
-}
-
 /** How the pods that aren't a Job's are doing, and their users. */
 function overallFinding(
   { run, facts: { users }, diagnosis, cluster }: Evidence,
@@ -155,23 +130,25 @@ export function findingsOf(evidence: Evidence): Finding[] {
   const { run, facts, diagnosis, language, cluster } = evidence;
   const t = translate('ownYaml', language);
   if (run.isForDrill) return [{ tone: 'done', title: t('drillCopy.title'), text: t('drillCopy.text') }];
-  const problems = diagnosis?.problems ?? [];
-  const mistakes = [...currentFileMistakes(run.summary, cluster), ...findMistakes(cluster)].sort(byEvidence);
-  const known = [...jobFindings(store(), facts.nowUs, language), ...orphanFindings(evidence, t)];
-  const isExplained = (problem: (typeof problems)[number]): boolean =>
-    mistakes.some((one) => isBehind(one, problem)) ||
-    known.some(
-      ({ explains }) => explains && problem.keys.includes(explains.key) && explains.causes.test(problem.cause),
-    );
+  const { problems = [], recovered = [] } = diagnosis ?? {};
+  const mistakes = mistakesIn(cluster);
+  const [jobs, orphans] = [jobFindings(store(), facts.nowUs, language), orphanFindings(evidence, t)];
+  const isTold = ({ mistakes: behind, cause, keys }: KnownProblem): boolean =>
+    behind.length > 0 ||
+    cause === 'jobFailed' ||
+    (isOneOf(cause, 'selector', 'noEndpoints') && orphans.some(({ explains }) => keys.includes(explains!)));
+  const effects = problems.flatMap((one) => one.effects).filter((title) => !jobs.some((job) => job.title === title));
   const failing = mistakes.filter(({ symptom }) => symptom).flatMap(objectsIn);
   const isNew = ({ places = [] }: Finding): boolean =>
     !places.some(({ object }) => failing.some((one) => isSameObject(one, object!)));
   const found: Finding[] = [
     ...mistakes.filter(({ symptom }) => symptom).map((one) => mistakeFinding(one, language)),
-    ...known,
     ...unreplacedFindings(evidence),
-    ...problems.filter((one) => !isExplained(one)).map((one) => problemFinding(one, evidence)),
-    ...[...restartFindings(evidence, t), ...idleFindings(evidence, t)].filter(isNew),
+    ...[...problems, ...recovered].filter((one) => !isTold(one)).map((one) => problemFinding(one, evidence)),
+    ...jobs,
+    ...orphans,
+    ...effects.map((title): Finding => ({ tone: 'done', title: withWholeNames(title) })),
+    ...idleFindings(evidence, t).filter(isNew),
     ...mistakes.filter(({ symptom }) => !symptom).map((one) => mistakeFinding(one, language)),
     ...cronJobFindings(store(), t),
   ];

@@ -33,8 +33,8 @@ export interface Finding {
   readonly actions?: readonly Action[];
   /** The commands and views that show more. */
   readonly offers?: readonly Block[];
-  /** The guide's diagnosis of these causes for this object says nothing new. */
-  readonly explains?: { readonly key: string; readonly causes: RegExp };
+  /** The key of a Service whose lack of endpoints this explains. */
+  readonly explains?: string;
 }
 
 const TONES: readonly Finding['tone'][] = ['bad', 'wait', 'ok', 'done'];

@@ -1,15 +1,15 @@
 // The table's mistakes as findings, for as long as they're true of the running cluster.
-import { keysOf, sayIn } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
+import { importedFiles, sayIn } from '../../../../app/guide/status/diagnosis/page-cluster.ts';
 import { type Language, translate } from '../../../../app/i18n/index.ts';
 import type { ValueTag } from '../../../../app/state/navigation/highlight.ts';
 import { store } from '../../../../app/state/index.ts';
-import { type Cluster, objectKeyOf } from '../../../../diagnosis/cluster.ts';
+import { type Cluster, keysOf, objectKeyOf } from '../../../../diagnosis/cluster.ts';
 import type { Mistake } from '../../../../diagnosis/model.ts';
 import { fieldName } from '../../../../diagnosis/sides.ts';
 import { isRejection, wordsOf } from '../../../../diagnosis/words.ts';
-import { fileMistakes } from '../../logic/check/file-mistakes.ts';
+import { fileMistakes, filesOf } from '../../logic/check/file-mistakes.ts';
 import type { ImportSummary } from '../../logic/types.ts';
-import { runFiles, runState } from '../editor/run.ts';
+import { openRun, runFiles, runState } from '../editor/run.ts';
 import { isAppliedSinceImport } from './applied.ts';
 import type { Finding } from './finding.ts';
 
@@ -21,6 +21,11 @@ export const currentFileMistakes = (summary: ImportSummary, cluster: Cluster): M
   fileMistakes(summary, cluster).filter(
     ({ rule, sides: [side] }) => rule === 'image' || !side?.object || !isAppliedSinceImport(store().world, side.object),
   );
+
+importedFiles.read = () => {
+  const summary = openRun()?.summary;
+  return summary && { ...filesOf(summary), mistakes: (cluster) => currentFileMistakes(summary, cluster) };
+};
 
 export function mistakeFinding(mistake: Mistake, language: Language): Finding {
   const { rule, sides, assumes, symptom, detail } = mistake;

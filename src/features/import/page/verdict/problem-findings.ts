@@ -2,7 +2,8 @@
 import { compact } from '../../../../app/guide/document/model.ts';
 import type { KnownProblem } from '../../../../app/guide/status/diagnosis/diagnoser.ts';
 import { type Translate, translate } from '../../../../app/i18n/index.ts';
-import { shortPodName } from '../../../../app/kit/names/pod-names.ts';
+import { isOneOf } from '../../../../protocol/collections.ts';
+import { shortPodName } from '../../../../read-cluster/pod-names.ts';
 import { store } from '../../../../app/state/index.ts';
 import type { Side } from '../../../../diagnosis/model.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
@@ -24,7 +25,7 @@ export const placesOf = (keys: readonly string[], { files }: Run): Side[] =>
     .slice(0, 1);
 
 /** The guide shortens pod names as the Cluster view does, but here they're typed into the terminal. */
-function withWholeNames(text: string): string {
+export function withWholeNames(text: string): string {
   const names = store()
     .world.byResource.keys('pods')
     .map((key) => splitObjectKey(key).name);
@@ -62,10 +63,11 @@ export function problemFinding(problem: KnownProblem, evidence: Evidence): Findi
   const t = translate('ownYaml', language);
   const { title, text } = wordsOf(problem, evidence, t);
   const images = (facts.imageProblems ?? []).filter(
-    ({ image, detail }) => run.summary.images.includes(image) && (detail ? isOwnLimit : /image$/i.test(cause)),
+    ({ image, detail }) =>
+      run.summary.images.includes(image) && (detail ? isOwnLimit : isOneOf(cause, 'image', 'unknownImage')),
   );
   return {
-    tone: (isQuiet && !failsRequests && cause !== 'failed') || isOwnLimit ? 'wait' : 'bad',
+    tone: (!failsRequests && (isQuiet ? cause !== 'failed' : cause === 'dependency')) || isOwnLimit ? 'wait' : 'bad',
     title: withWholeNames(title).replace('ingress-nginx-controller', t('ingress')),
     text: compact(withWholeNames(text), isControllerDown(run) && failsRequests && t('controllerDown')).join(' '),
     detail: problem.logLine || problem.detail,

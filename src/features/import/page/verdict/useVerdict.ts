@@ -12,7 +12,7 @@ import { store } from '../../../../app/state/index.ts';
 import { isLoaded } from '../../../../app/state/time/waiting.ts';
 import { LINE_MARKER } from '../../../../diagnosis/words.ts';
 import { reviewApp } from '../../logic/app/review.ts';
-import { filesOf, rejectionsIn } from '../../logic/check/file-mistakes.ts';
+import { rejectionsIn } from '../../logic/check/file-mistakes.ts';
 import type { Location } from '../../logic/check/places.ts';
 import type { ImportFile, Rejection } from '../../logic/types.ts';
 import type { LineMark } from '../editor/FileEditor.tsx';
@@ -155,7 +155,7 @@ export function useVerdict(): VerdictState {
       return { all: attemptFindings(attempt ?? { files: [], summary: own?.summary }, language) };
     if (!run) return { all: [{ tone: 'done', title: t('notRunning'), text: t('otherCluster') }] };
     const diagnosis = needsDiagnosis(store(), facts) ? found : { problems: [] };
-    const cluster = clusterAt(store(), facts.nowUs, filesOf(run.summary));
+    const cluster = clusterAt(store(), facts.nowUs);
     const review = run.summary.written ? reviewApp(cluster) : { untested: [], lacksCalls: false };
     const evidence = { run, facts, diagnosis, cluster, review, language };
     return { all: findingsOf(evidence), notTested: run.isForDrill ? [] : notTestedIn(evidence) };

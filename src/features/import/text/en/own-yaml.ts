@@ -76,14 +76,10 @@ export const ownYaml = {
   lookInto: 'Look into it',
   orphan: 'The Service {{name}} has no pods, because the workload that it selects was not created.',
   ownLimit: 'Something fails, but it may be a limit of Kubeglass.',
-  restarts_one: 'The pod {{name}} has restarted once.',
-  restarts_other: 'The pod {{name}} has restarted {{count}} times.',
   notInTerminal: "{{path}} is only in this editor, so the terminal can't find it.",
   likelyOrphan:
     'The Service {{name}} has no pods. Either its selector is wrong, or they belong to a workload that was not created.',
   lostLine: 'The text with this error is no longer in the editor.',
-  restartsText:
-    "It's Ready for now. If a probe failed, check the probe's port, path and timing. Otherwise, see `kubectl logs --previous`.",
   ownImage: "It's my own image: use a stand-in",
   ingress: 'the Ingress',
   controllerDown:
@@ -106,11 +102,6 @@ export const ownYaml = {
     complete: 'The Job {{name}} finished successfully.',
     succeeded_one: 'Its pod exited with code 0.',
     succeeded_other: '{{count}} pods exited with code 0.',
-    failed: 'The Job {{name}} failed.',
-    BackoffLimitExceeded: "It reached its `backoffLimit` of {{limit}}, so it won't try again.",
-    DeadlineExceeded: 'It ran for longer than its `activeDeadlineSeconds` of {{seconds}}.',
-    cannotStart: "The command of the container `{{name}}` couldn't be started.",
-    exited: 'The container `{{name}}` last exited with code {{code}} (`{{reason}}`).',
   },
   idle: {
     noPods: 'The {{object}} runs no pods.',

@@ -79,13 +79,9 @@ export const ownYaml: Translation<typeof english> = {
   lookInto: '자세히 살펴보기',
   orphan: '{{name}} 서비스가 선택하는 워크로드가 생성되지 않아 파드가 없습니다.',
   ownLimit: '실패했지만 Kubeglass의 한계 때문일 수 있습니다.',
-  restarts_one: '{{name}} 파드가 {{count}}번 재시작되었습니다.',
-  restarts_other: '{{name}} 파드가 {{count}}번 재시작되었습니다.',
   notInTerminal: '{{path}} 파일은 이 편집기에만 있어 터미널에서 찾을 수 없습니다.',
   likelyOrphan: '{{name}} 서비스에 파드가 없습니다. 셀렉터가 틀렸거나, 생성되지 않은 워크로드의 파드일 수 있습니다.',
   lostLine: '이 오류가 있던 내용은 지금 편집기에 없습니다.',
-  restartsText:
-    '지금은 Ready 상태입니다. 프로브가 실패했다면 프로브의 포트, 경로, 시간을 확인하세요. 아니라면 `kubectl logs --previous`를 확인하세요.',
   ownImage: '직접 만든 이미지: 모의 프로그램 사용',
   ingress: '인그레스',
   fix: {
@@ -105,11 +101,6 @@ export const ownYaml: Translation<typeof english> = {
     complete: '{{name}} 잡이 성공적으로 완료되었습니다.',
     succeeded_one: '파드 {{count}}개가 코드 0으로 종료되었습니다.',
     succeeded_other: '파드 {{count}}개가 코드 0으로 종료되었습니다.',
-    failed: '{{name}} 잡이 실패했습니다.',
-    BackoffLimitExceeded: '`backoffLimit`({{limit}})에 도달해 더는 재시도하지 않습니다.',
-    DeadlineExceeded: '`activeDeadlineSeconds`({{seconds}}초)보다 오래 실행되었습니다.',
-    cannotStart: '`{{name}}` 컨테이너의 명령을 시작하지 못했습니다.',
-    exited: '`{{name}}` 컨테이너의 마지막 종료 코드는 {{code}}(`{{reason}}`)입니다.',
   },
   idle: {
     noPods: '{{object}}에 실행할 파드가 없습니다.',

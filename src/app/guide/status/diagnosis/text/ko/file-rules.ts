@@ -22,11 +22,8 @@ export const fileRules = {
     text: '마지막 정의만§1 실행됩니다.',
   },
   unexplained: {
-    title: '{{object}}에 동작하지 않는 파드가 있습니다.',
+    title: '{{object}}에 보낸 요청이 실패합니다.',
     text: 'Kubeglass가 원인이 되는 필드를 찾지 못했습니다.',
-    title_jobFailed: '{{object}}이(가) 실패했습니다.',
-    title_noPods: '{{object}}이(가) 파드를 생성하지 못합니다.',
-    title_requests: '{{object}}에 보낸 요청이 실패합니다.',
     title_zero: '{{other}}(으)로 가는 요청이 실패합니다.',
     text_zero: '{{object}}이(가) `replicas: 0`입니다.',
     title_call: '{{object}}에서 {{host}}에 연결할 수 없습니다.',

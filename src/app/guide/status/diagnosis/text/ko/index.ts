@@ -1,7 +1,9 @@
+import { causes } from './causes.ts';
 import { clusterRules } from './cluster-rules.ts';
 import { fileRules, hints } from './file-rules.ts';
 
-export const mistakes = {
+export const korean = {
+  ...causes,
   rules: { ...clusterRules, ...fileRules },
   hints,
   headline: {

@@ -1,10 +1,9 @@
-import { type ActorState, isWorker } from '../../../../protocol/index.ts';
-import { parseTime, SECOND_US } from '../../../../protocol/time.ts';
-import { pressuresOf } from '../../../../read-cluster/nodes.ts';
-import { isActive } from '../../../../read-cluster/pods.ts';
-import { movablePods, nodeFailureOf, type NodeFailure } from '../../../../read-cluster/node-failure.ts';
-import { conditionOf, createdUs, isReady, objectsOf } from '../../../../read-cluster/objects.ts';
-import { isProxyDown } from './request-signs.ts';
+import { type ActorState, isWorker } from '../../protocol/index.ts';
+import { parseTime, SECOND_US } from '../../protocol/time.ts';
+import { isProxyDown, pressuresOf } from '../../read-cluster/nodes.ts';
+import { isActive } from '../../read-cluster/pods.ts';
+import { movablePods, nodeFailureOf, type NodeFailure } from '../../read-cluster/node-failure.ts';
+import { conditionOf, createdUs, isReady, objectsOf } from '../../read-cluster/objects.ts';
 import type { Moment, Signs } from './signs.ts';
 
 export interface NodeSigns extends Signs {
@@ -48,6 +47,7 @@ function nodeSigns({ world, marks, atUs }: Moment, node: string): NodeSigns | un
   });
   const phase = failure?.believed === 'Ready' ? 'unnoticed' : remaining > 0 ? 'waiting' : 'over';
   return {
+    symptom: 'node',
     key,
     group: key,
     sinceUs: faults.length > 0 ? Math.max(...faults) : parseTime(condition?.lastTransitionTime),

@@ -1,6 +1,6 @@
-// Tells a failure that comes from the import or the simulation from a bug in the app. The import's trial and the
-// page both use it, so that they agree.
+// Tells a failure that comes from the import or the simulation from a bug in the app.
 import type { Container, Pod } from 'kubernetes-types/core/v1.d.ts';
+import { World } from '../../world/world.ts';
 
 /**
  * `secret`: a Secret's value was replaced. `configMap`: a ConfigMap wasn't in the files. `hidden`: a link left a value
@@ -11,9 +11,6 @@ export interface ImportLimit {
   /** The variable, the mount path or the object that has a placeholder, or the program's own message. */
   readonly detail: string;
 }
-
-/** The data of the Secret or ConfigMap with a key such as `secrets/default/db`. */
-export type ReadData = (key: string) => Readonly<Record<string, string>> | undefined;
 
 interface Placeholder extends ImportLimit {
   readonly use: 'variable' | 'mount' | 'all-variables';
@@ -34,9 +31,11 @@ const LOGIN_FAILURE =
   /authentication failed|access denied|WRONGPASS|(role|database) "\w+" does not exist|unknown database/i;
 const DATABASE_CLIENT = /\b(psql|mysql|mariadb|mongo(sh)?|redis-cli) /;
 
-function* placeholdersIn({ metadata, spec }: Pod, container: Container, read: ReadData): Generator<Placeholder> {
-  const source = (secret?: string, configMap?: string) =>
-    (secret ?? configMap) && read(`${secret ? 'secrets' : 'configmaps'}/${metadata!.namespace}/${secret ?? configMap}`);
+function* placeholdersIn({ metadata, spec }: Pod, container: Container, world: World): Generator<Placeholder> {
+  const source = (secret?: string, configMap?: string) => {
+    const found = world.object(`${secret ? 'secrets' : 'configmaps'}/${metadata!.namespace}/${secret ?? configMap}`);
+    return found && ((found.object.data ?? {}) as Record<string, string>);
+  };
   const variable = (detail: string, value = '', isFromConfigMap = false): Placeholder[] => {
     const cause = value.startsWith('hidden-')
       ? 'hidden'
@@ -94,14 +93,14 @@ function explains({ cause, detail, use }: Placeholder, symptom: Symptom, contain
 }
 
 /** The limit that may explain why a simulated program fails. Undefined if nothing links the failure to one. */
-export function limitBehind(symptom: Symptom, pod: Pod, container: Container, read: ReadData): ImportLimit | undefined {
+export function limitBehind(symptom: Symptom, pod: Pod, container: Container, world: World): ImportLimit | undefined {
   const log = typeof symptom === 'object' ? symptom.log : '';
   const script = [container.command, container.args].flat().join(' ');
   const [message] =
     UNSUPPORTED.exec(log) ?? SQL_ERROR.exec(log) ?? (INSTALLS.test(script) ? NOT_FOUND.exec(log) : null) ?? [];
   if (message) return { cause: 'unsupported', detail: message };
   if (OWN_FAULT.test(log) && !/\bhidden-\d/.test(log)) return undefined;
-  const found = [...placeholdersIn(pod, container, read)].find((one) => explains(one, symptom, container));
+  const found = [...placeholdersIn(pod, container, world)].find((one) => explains(one, symptom, container));
   if (found) return { cause: found.cause, detail: found.detail };
   const isWaiting = symptom === 'stuck' && pod.spec!.initContainers?.includes(container);
   const [host] =

@@ -1,4 +1,4 @@
-import { SECOND_US } from '../../../../protocol/time.ts';
+import { SECOND_US } from '../../protocol/time.ts';
 import type { Moment, Signs } from './signs.ts';
 
 /** A component that lost its lease tries again within this time, even in its first restart back-offs. */
@@ -16,5 +16,5 @@ export function certificateSigns({ world, marks, atUs }: Moment): Signs | undefi
     )
     .find((one) => atUs - one.atUs < RECENT_US);
   if (!mark) return undefined;
-  return { key: '', group: mark.method, sinceUs: mark.atUs, values: {} };
+  return { symptom: 'controlPlane', key: '', group: mark.method, sinceUs: mark.atUs, values: {} };
 }

@@ -1,19 +1,6 @@
-import type { ContainerReading, LoadReading, ProbeReading } from '../../../../protocol/index.ts';
-import { SECOND_US } from '../../../../protocol/time.ts';
-import { recordingOf } from '../../../../world/recording.ts';
-import { loadKeyOf } from '../../../state/queries/traffic.ts';
+import type { ContainerReading, ProbeReading } from '../../protocol/index.ts';
+import { recordingOf } from '../../world/recording.ts';
 import type { Moment } from './signs.ts';
-
-/** Whether the pod at `ip` was busy while a request waited in it. */
-export function wasBusy(
-  { world }: Pick<Moment, 'world'>,
-  { ip, askedUs }: { readonly ip: string | undefined; readonly askedUs: number },
-): boolean {
-  const pod = world.ownPods.keys('').find((key) => world.object(key)!.object['status']?.podIP === ip) ?? '';
-  return !!recordingOf(world)
-    .versions<LoadReading>('readings', loadKeyOf(pod), askedUs + 2 * SECOND_US)
-    .at(-1)?.record;
-}
 
 /** The shortage of CPU time that made a probe fail. */
 export type CpuShortage = NonNullable<ProbeReading['cpu']> & {
@@ -30,7 +17,7 @@ const RECENT_FAILURES = 3;
  * started. A busy container can have a wrong port or path too. `key` is the pod's, and `message` its latest warning.
  */
 export function cpuShortageOf(
-  { world, atUs }: Pick<Moment, 'world' | 'atUs'>,
+  { world, atUs }: Moment,
   key: string,
   container: string,
   message: string,

@@ -1,9 +1,5 @@
 import type { NodeSpec } from 'kubernetes-types/core/v1.d.ts';
-import {
-  parseSchedulerMessage,
-  type ReasonKind,
-  type SchedulerReason,
-} from '../../../read-cluster/scheduler-message.ts';
+import { parseSchedulerMessage, type ReasonKind, type SchedulerReason } from './scheduler-message.ts';
 
 type Reason = Exclude<ReasonKind, 'antiAffinity' | 'spread'> | 'cpu' | 'memory';
 

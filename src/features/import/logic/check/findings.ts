@@ -1,0 +1,121 @@
+// Presents a run's diagnosis as the findings of `kubeglass check`. What no field explains has the rule `unexplained`.
+import { Cluster, keyOfObject } from '../../../../diagnosis/cluster.ts';
+import { connectionsIn, isFailed } from '../../../../diagnosis/connections.ts';
+import { diagnose } from '../../../../diagnosis/index.ts';
+import { mayFailRequests } from '../../../../diagnosis/mistakes.ts';
+import { byEvidence, type Mistake, type Symptom } from '../../../../diagnosis/model.ts';
+import { type Problem, problemsWhere, rootOf, summaryOf } from '../../../../diagnosis/problems.ts';
+import { routesOf } from '../../../../diagnosis/routes.ts';
+import { nodeAssumption } from '../../../../diagnosis/rules/placement.ts';
+import { at, nameOf, present } from '../../../../diagnosis/sides.ts';
+import type { Signs } from '../../../../diagnosis/signs/signs.ts';
+import { lacksFiles, selectedBy, type Workload, workloadsIn } from '../../../../diagnosis/workloads.ts';
+import { groupBy } from '../../../../protocol/collections.ts';
+import { isReady } from '../../../../read-cluster/objects.ts';
+import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
+import { containersOf } from '../objects.ts';
+import type { AppOutcome } from '../types.ts';
+
+type Limits = NonNullable<AppOutcome['limits']>;
+
+/** The problems of a workload and of its current pods, if they fail the check. */
+function failuresOf(cluster: Cluster, problems: readonly Problem[], { object, pods }: Workload): Problem[] {
+  const isProbed = (pod: KubeObject) =>
+    cluster.warningsOf(pod).some(({ message }) => /^(Liveness|Startup)/.test(message));
+  // A client that restarts until its server is up has recovered.
+  const failing = pods.filter((pod) => !isReady(pod) || isProbed(pod)).map(keyOfObject);
+  const isOwn = ({ key, group }: Signs) =>
+    key.startsWith('pods/') ? failing.includes(key) : group === keyOfObject(object);
+  // A CronJob may have started a pod just now.
+  const isStarting = ({ cause, isQuiet }: Problem) => object.kind === 'CronJob' && cause.id === 'notReady' && isQuiet;
+  return problemsWhere(problems, isOwn).filter((one) => !isStarting(one));
+}
+
+/** An effect is only as certain as its root cause. */
+function assumptionOf(cluster: Cluster, root: Problem, workload: Workload, limits: Limits): Mistake['assumes'] {
+  if (root.mistakes.length > 0) return root.mistakes[0].assumes;
+  const isLimited = containersOf(workload.spec).some(({ image }) => limits.some((one) => one.image === image));
+  if (isLimited || lacksFiles(cluster, workload)) return 'limit';
+  return root.symptom === 'pending' ? nodeAssumption(cluster) : undefined;
+}
+
+/** One finding for each workload with a problem that no mistake explains. An effect has its root cause as a second side. */
+function* failingWorkloads(cluster: Cluster, problems: readonly Problem[], limits: Limits): Generator<Mistake> {
+  for (const workload of workloadsIn(cluster)) {
+    const own = failuresOf(cluster, problems, workload);
+    const problem = own.find(
+      ({ mistakes, because }) => mistakes.length === 0 && !own.some(({ id }) => id === because?.id),
+    );
+    if (!problem) continue;
+    const [root, summary, { detail, lastRun }] = [rootOf(problem), summaryOf(problem), problem.signs];
+    const culprit = workloadsIn(cluster).find(({ object }) => keyOfObject(object) === root.signs.group) ?? workload;
+    yield {
+      rule: 'unexplained',
+      symptom: (own.find(({ symptom }) => symptom === 'jobFailed') ?? problem).symptom as Symptom,
+      // A generated pod name means nothing once the run is over.
+      problem: workload.object.kind === 'Pod' ? summary : { ...summary, values: { ...summary.values, pod: undefined } },
+      sides: [...new Set([workload, culprit])].map(({ object }) => ({ object: nameOf(object) })),
+      detail: (problem.cause.quotes === 'log' && lastRun?.lastLogLine) || (detail ?? workload.trouble?.progress),
+      assumes: assumptionOf(cluster, root, culprit, limits),
+    };
+  }
+}
+
+/** The first call or stream of requests that fails. Only the page can trace it further. */
+function failingRequests(cluster: Cluster, limits: Limits): Omit<Mistake, 'rule'> | undefined {
+  const connection = connectionsIn(cluster).find(
+    ({ call, service }) => isFailed(call) && (service ?? call!.isDeclared),
+  );
+  if (connection) {
+    const { call, host, program } = connection;
+    const sides = [{ object: nameOf(program.workload.object) }];
+    const detail = present<string | number>(call!.outcome, call!.status).join(' ');
+    return {
+      variant: 'call',
+      values: { host },
+      symptom: 'call',
+      sides,
+      detail,
+      assumes: program.isReal ? undefined : 'call',
+    };
+  }
+  const stream = cluster.source.streams?.find(({ fails }) => fails);
+  if (!stream) return undefined;
+  const [[route], [namespace, name]] = [routesOf(cluster, stream), stream.service.split('/')];
+  const object = route ? nameOf(route.object) : { kind: 'Service', namespace, name };
+  const service = route ? route.service : cluster.get('Service', namespace, name);
+  const [served] = service ? selectedBy(cluster, service) : [];
+  if (served?.object.spec.replicas === 0) {
+    const sides = [at(served.object, 'spec.replicas'), { object }];
+    return {
+      variant: 'zero',
+      symptom: 'someRequests',
+      sides,
+      assumes: 'intent',
+      problem: { cause: 'scaledToZero', values: {} },
+    };
+  }
+  const detail = `GET ${stream.host ?? ''}${stream.path ?? '/'}`;
+  return {
+    symptom: 'someRequests',
+    sides: [{ object }],
+    detail,
+    assumes: limits.length > 0 || !served ? 'limit' : 'url',
+  };
+}
+
+/** The mistakes, each with the problem that it's behind, and whatever else fails. Effects come last. */
+export function findingsIn(cluster: Cluster, limits: Limits = []): Mistake[] {
+  const { problems, mistakes } = diagnose(cluster);
+  const traced = mistakes.map((mistake) => {
+    const problem = problems.find((one) => one.mistakes.includes(mistake));
+    return { ...mistake, problem: problem && summaryOf(problem) };
+  });
+  const untraced = groupBy(failingWorkloads(cluster, problems, limits), ({ sides }) =>
+    sides.length > 1 ? 'effects' : 'roots',
+  );
+  const roots: Mistake[] = [...traced, ...(untraced.get('roots') ?? [])];
+  const requests = !roots.some(mayFailRequests) && failingRequests(cluster, limits);
+  if (requests) roots.push({ rule: 'unexplained', ...requests });
+  return [...roots.sort(byEvidence), ...(untraced.get('effects') ?? [])];
+}
