@@ -1,6 +1,6 @@
 // What is wrong with a cluster's nodes, workloads and pods, and why. It needs no DOM.
 import { nodeCauses, podCauses, workloadCauses } from './causes.ts';
-import { Cluster, keyOfObject } from './cluster.ts';
+import { type Cluster, keyOfObject } from './cluster.ts';
 import { findMistakes } from './mistakes.ts';
 import { byEvidence, type Mistake } from './model.ts';
 import { nodeProblemOf, type Problem, problemBehind, problemsOf } from './problems.ts';
@@ -14,7 +14,7 @@ import { backendsOf } from '../read-cluster/endpoints.ts';
 import { isTrue, nameIn, objectsOf } from '../read-cluster/objects.ts';
 import { isActive } from '../read-cluster/pods.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
-import { World } from '../world/world.ts';
+import type { World } from '../world/world.ts';
 
 export interface ClusterDiagnosis {
   /** Root causes come before their effects. */

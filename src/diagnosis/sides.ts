@@ -30,11 +30,6 @@ export const podLabel = ({ object }: { readonly object: KubeObject }, ...key: re
 
 export const fieldName = ({ field = [] }: Side): string => field.findLast((step) => !/^\d+$/.test(step)) ?? '';
 
-export const labelsText = (labels: object = {}): string =>
-  Object.entries(labels)
-    .map((pair) => pair.join('='))
-    .join(', ');
-
 export const listText = (items: readonly (string | number | undefined)[]): string => [...new Set(items)].join(', ');
 
 export const present = <T>(...items: readonly (T | false | '' | 0 | undefined)[]): T[] => items.filter(Boolean) as T[];

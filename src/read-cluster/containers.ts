@@ -1,7 +1,7 @@
 import type { Container, ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import type { ContainerReading, ObjectRecord } from '../protocol/index.ts';
 import { keyOf } from './objects.ts';
-import type { ClusterReader } from './reader.ts';
+import type { World } from '../world/world.ts';
 import { STAND_IN_DIGEST } from '../protocol/behaviors/stand-in.ts';
 
 /** The statuses of a pod's init containers and containers. */
@@ -22,7 +22,7 @@ export const isStandIn = (status: ContainerStatus): boolean =>
 
 export const runsStandIn = (pod: ObjectRecord): boolean => statusesOf(pod).some(isStandIn);
 
-export const readingOf = (world: ClusterReader, pod: ObjectRecord, container: string): ContainerReading | undefined =>
+export const readingOf = (world: World, pod: ObjectRecord, container: string): ContainerReading | undefined =>
   world.get('readings', `${keyOf(pod)}/${container}`) as ContainerReading | undefined;
 
 /** The number of a pod's port. Undefined for a name that the pod doesn't declare. */

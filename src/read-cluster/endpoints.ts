@@ -1,6 +1,6 @@
 import type { ObjectRecord, CallState } from '../protocol/index.ts';
-import { objectOf, objectsOf } from './objects.ts';
-import type { AnyObject, ClusterReader } from './reader.ts';
+import { type AnyObject, objectOf, objectsOf } from './objects.ts';
+import type { World } from '../world/world.ts';
 import { selects } from './selectors.ts';
 import { templateOf } from './workloads.ts';
 import { isPoweredOff } from './nodes.ts';
@@ -31,13 +31,13 @@ export function serviceOfSlice(slice: AnyObject): string {
 export const endpointsIn = (slice: AnyObject): readonly SliceEndpoint[] => objectOf(slice).endpoints ?? [];
 
 /** The EndpointSlices of the Service with this key. */
-export const slicesOf = (world: ClusterReader, service: string): ObjectRecord[] =>
+export const slicesOf = (world: World, service: string): ObjectRecord[] =>
   objectsOf(world, 'endpointslices').filter((slice) => `services/${serviceOfSlice(slice)}` === service);
 
 const slicesByService = new WeakMap<readonly string[], ReadonlyMap<string, readonly string[]>>();
 
 /** `slicesOf` for each frame. The slices are grouped again only when one comes or goes, not when a label changes. */
-function cachedSlicesOf(world: ClusterReader, service: string): ObjectRecord[] {
+function cachedSlicesOf(world: World, service: string): ObjectRecord[] {
   const all = world.byResource.keys('endpointslices');
   const serviceOf = (key: string): string => `services/${serviceOfSlice(world.object(key)!)}`;
   if (!slicesByService.has(all)) slicesByService.set(all, groupBy(all, serviceOf));
@@ -45,7 +45,7 @@ function cachedSlicesOf(world: ClusterReader, service: string): ObjectRecord[] {
 }
 
 /** A Service's endpoints. A pod counts once, even if it has two addresses. */
-export function endpointsOf(world: ClusterReader, service: string): Endpoint[] {
+export function endpointsOf(world: World, service: string): Endpoint[] {
   const listed = cachedSlicesOf(world, service).flatMap(endpointsIn);
   // In a large cluster, the page has few of the pods.
   const hasAllPods = world.machinesByRole.count('worker') <= MAX_DETAILED_NODES;
@@ -62,7 +62,7 @@ export function endpointsOf(world: ClusterReader, service: string): Endpoint[] {
 export const isUnready = ({ ready, terminating }: Endpoint): boolean => !ready && !terminating;
 
 /** The Services that have no ready endpoint or one that can't respond, and after them those with an unready one. */
-export function troubledServices(world: ClusterReader, services: readonly string[]): string[] {
+export function troubledServices(world: World, services: readonly string[]): string[] {
   const all = services
     .filter((key) => world.object(key)?.object['spec']?.type !== 'ExternalName')
     .map((key) => ({ key, endpoints: endpointsOf(world, key) }));
@@ -87,11 +87,7 @@ export const portsOf = (service: AnyObject | undefined): readonly ServicePort[] 
   (service && objectOf(service).spec?.ports) ?? [];
 
 /** Accepts `db`, `db.notes`, `db.notes.svc.cluster.local`, the name of a pod behind it, and a cluster IP. */
-export function calledService(
-  world: ClusterReader,
-  namespace: string,
-  { host, ip = host }: CallState,
-): string | undefined {
+export function calledService(world: World, namespace: string, { host, ip = host }: CallState): string | undefined {
   const labels = host.replace(/(\.svc(\.cluster\.local)?)?\.?$/, '').split('.');
   const named = [labels, labels.slice(1)]
     .filter(({ length }) => length <= 2)
@@ -103,9 +99,5 @@ export function calledService(
 }
 
 /** The objects of these resources whose pods a Service selects. A pod counts as its own. */
-export const backendsOf = (
-  world: ClusterReader,
-  service: AnyObject | undefined,
-  ...resources: string[]
-): ObjectRecord[] =>
+export const backendsOf = (world: World, service: AnyObject | undefined, ...resources: string[]): ObjectRecord[] =>
   resources.flatMap((resource) => objectsOf(world, resource)).filter((one) => selects(service, templateOf(one)));

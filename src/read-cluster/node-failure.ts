@@ -4,7 +4,7 @@ import { parseTime, SECOND_US } from '../protocol/time.ts';
 import { conditionOf, isTerminating } from './objects.ts';
 import { ownersOf } from './owners.ts';
 import { isNodeBound, isRunning, podsOn } from './pods.ts';
-import type { ClusterReader } from './reader.ts';
+import type { World } from '../world/world.ts';
 
 /** The phases of recovery after a node stops sending heartbeats, in order. */
 export type RecoveryPhase = 'silent' | 'given-up' | 'toleration' | 'replacing' | 'back' | 'returning';
@@ -36,7 +36,7 @@ export const DEFAULT_TOLERATION_US = 300_000_000;
 const UNREACHABLE = /^node\.kubernetes\.io\/(unreachable|not-ready)$/;
 
 /** Why a machine is down, or `restarted` while it boots. Undefined if it is healthy. */
-export function breakageOf(world: ClusterReader, node: string): NodeFailureCause | undefined {
+export function breakageOf(world: World, node: string): NodeFailureCause | undefined {
   const machine = world.get('machines', node);
   const stateOf = (process: string): string | undefined => world.get('actors', `${node}/${process}`)?.state;
   if (machine?.powered === false) return 'off';
@@ -49,11 +49,11 @@ export function breakageOf(world: ClusterReader, node: string): NodeFailureCause
   return isCut ? 'cut' : undefined;
 }
 
-const isIsolated = (world: ClusterReader, node: string): boolean =>
+const isIsolated = (world: World, node: string): boolean =>
   [...world.tables.links.values()].some(({ a, b, cut }) => cut && [a, b].includes(node) && [a, b].includes('*'));
 
 /** A node's failure status. Undefined if the node is healthy or never joined the cluster. */
-export function nodeFailureOf(world: ClusterReader, node: string, graceUs: number): NodeFailure | undefined {
+export function nodeFailureOf(world: World, node: string, graceUs: number): NodeFailure | undefined {
   const record = world.object(`nodes/${node}`);
   if (!record || world.isConcealed) return undefined;
   const ready = conditionOf(record, 'Ready');
@@ -99,7 +99,7 @@ export function nodeFailureOf(world: ClusterReader, node: string, graceUs: numbe
 type Stand = Pick<NodeFailure, 'recoveryPhase' | 'fromUs' | 'untilUs'>;
 
 function afterGivingUp(
-  world: ClusterReader,
+  world: World,
   node: ObjectRecord,
   pods: readonly ObjectRecord[],
   tolerationUs: number,
@@ -123,11 +123,11 @@ function afterGivingUp(
 }
 
 /** The pods on a node that can be replaced elsewhere. DaemonSet pods and static pods are tied to their node. */
-export const movablePods = (world: ClusterReader, node: string): readonly ObjectRecord[] =>
+export const movablePods = (world: World, node: string): readonly ObjectRecord[] =>
   podsOn(world, node).filter((pod) => !isNodeBound(pod));
 
 /** Whether the pod's ReplicaSet has its desired number of ready pods. True if it has no ReplicaSet. */
-function isReplaced(world: ClusterReader, pod: ObjectRecord): boolean {
+function isReplaced(world: World, pod: ObjectRecord): boolean {
   const [owner] = ownersOf(world, pod);
   const copies = owner?.kind === 'ReplicaSet' && owner.object ? copiesOf(owner.object) : undefined;
   return copies === undefined || copies.have >= copies.want;

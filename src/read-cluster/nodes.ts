@@ -2,7 +2,7 @@ import type { MachineRecord, ObjectRecord, Amounts } from '../protocol/index.ts'
 import { groupBy, memoized } from '../protocol/collections.ts';
 import { type Condition, conditionOf } from './objects.ts';
 import type { Tone } from './pod-status.ts';
-import type { ClusterReader } from './reader.ts';
+import type { World } from '../world/world.ts';
 
 export const GPU = 'nvidia.com/gpu';
 
@@ -68,11 +68,10 @@ export const isNodeLost = (machine: MachineRecord | undefined, health: NodeHealt
 export const isCordoned = (node: ObjectRecord | undefined): boolean => node?.object.spec?.unschedulable === true;
 
 /** Whether a machine exists and has power. Its Node can stay Ready for a while without power. */
-export const hasPower = (world: ClusterReader, name: string): boolean => world.get('machines', name)?.powered === true;
+export const hasPower = (world: World, name: string): boolean => world.get('machines', name)?.powered === true;
 
 /** Whether a machine exists and has no power. An unscheduled pod's node, '', is neither on nor off. */
-export const isPoweredOff = (world: ClusterReader, name: string): boolean =>
-  world.get('machines', name)?.powered === false;
+export const isPoweredOff = (world: World, name: string): boolean => world.get('machines', name)?.powered === false;
 
 /** A node's active problem conditions, such as MemoryPressure. */
 export const pressuresOf = ({ object }: ObjectRecord): readonly string[] =>
@@ -87,11 +86,11 @@ export function nodeAddress(node: ObjectRecord | undefined): string | undefined 
 }
 
 /** Whether a link is cut whose two ends pass the test, in either order. */
-export const isCut = (world: ClusterReader, ends: (a: string, b: string) => boolean): boolean =>
+export const isCut = (world: World, ends: (a: string, b: string) => boolean): boolean =>
   [...world.tables.links.values()].some(({ a, b, cut }) => cut && (ends(a, b) || ends(b, a)));
 
 /** Whether a node's kube-proxy isn't running or can't reach the API server. */
-export function isProxyDown(world: ClusterReader, node: string): boolean {
+export function isProxyDown(world: World, node: string): boolean {
   const proxy = `${node}/kube-proxy`;
   if ((world.get('actors', proxy)?.state ?? 'running') !== 'running') return true;
   return isCut(world, (a, b) => [node, proxy].includes(a) && /kube-apiserver$|^\*$/.test(b));

@@ -79,12 +79,15 @@ function containerSigns(status: ContainerStatus, { atUs, readingOf }: PodContext
   };
 }
 
+/** Whether a warning is about a probe whose failures make the kubelet restart the container. */
+export const isFatalProbe = ({ message }: Warning): boolean => /^(Liveness|Startup)/.test(message);
+
 function relevantWarning(
   troubled: ContainerSigns | undefined,
   { warnings, isKilledByProbe }: PodContext,
 ): Warning | undefined {
   if (!warnings?.length) return undefined;
-  if (isKilledByProbe?.(troubled)) return warnings.find(({ message }) => /^(Liveness|Startup)/.test(message));
+  if (isKilledByProbe?.(troubled)) return warnings.find(isFatalProbe);
   const startedUs = parseTime(troubled?.status.state?.running?.startedAt) || 0;
   return warnings.find(({ atUs, reason }) => atUs >= startedUs && reason !== 'FailedScheduling');
 }

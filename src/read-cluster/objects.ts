@@ -1,8 +1,11 @@
 // Keys, lists, metadata and conditions, for objects of any kind.
 import type { ObjectRecord } from '../protocol/index.ts';
-import { parseTime } from '../protocol/time.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
-import type { AnyObject, ClusterReader } from './reader.ts';
+import { parseTime } from '../protocol/time.ts';
+import type { World } from '../world/world.ts';
+
+/** An API object, bare as in a headless cluster or a manifest, or in its record as on the page. */
+export type AnyObject = KubeObject | ObjectRecord;
 
 export const objectOf = (one: AnyObject): KubeObject => ('metadata' in one ? one : one.object);
 
@@ -26,11 +29,11 @@ export const keyOf = ({ resource, object: { metadata } }: ObjectRecord): string 
 export const nameIn = (key = ''): string => key.slice(key.lastIndexOf('/') + 1);
 
 /** All objects of a resource such as `pods`, ordered by key. */
-export const objectsOf = (world: ClusterReader, resource: string): ObjectRecord[] =>
+export const objectsOf = (world: World, resource: string): ObjectRecord[] =>
   world.byResource.keys(resource).map((key) => world.object(key)!);
 
 /** The objects of a resource that the namespace filter shows. */
-export const shownOf = (world: ClusterReader, resource: string): ObjectRecord[] =>
+export const shownOf = (world: World, resource: string): ObjectRecord[] =>
   world.byResource.keys(resource).flatMap((key) => (world.filter.shows(key) ? world.object(key)! : []));
 
 export const createdUs = ({ object }: ObjectRecord): number => parseTime(object.metadata.creationTimestamp);

@@ -1,7 +1,7 @@
 import { type ActorRecord, inspectionOf } from '../protocol/index.ts';
 import { parseTime, SECOND_US } from '../protocol/time.ts';
 import { isPoweredOff } from './nodes.ts';
-import type { ClusterReader } from './reader.ts';
+import type { World } from '../world/world.ts';
 
 /** The control plane components and the cloud provider, from the most to the least critical. */
 const components = [
@@ -74,19 +74,19 @@ const watchers: readonly Component[] = ['kube-apiserver', 'etcd', 'kube-controll
 const candidacyOf = (member: ActorRecord) => inspectionOf(member, ...elected);
 
 /** All control plane outages, the most critical first. */
-export const outagesOf = (world: ClusterReader, nowUs: number, elections: Elections): readonly Outage[] =>
+export const outagesOf = (world: World, nowUs: number, elections: Elections): readonly Outage[] =>
   world.isConcealed ? [] : components.flatMap((component) => outageOf(world, component, nowUs, elections) ?? []);
 
 /** Whether the outage is in a cloud component, and so doesn't affect existing nodes and pods. */
 export const isOfCloud = ({ component }: Outage): boolean => /^(cloud|cluster-autoscaler)/.test(component);
 
 /** Whether node Leases are being monitored. If they aren't, a failed node isn't marked NotReady. */
-export const isWatched = (world: ClusterReader, nowUs: number): boolean =>
+export const isWatched = (world: World, nowUs: number): boolean =>
   outagesOf(world, nowUs, { renewDeadlineUs: 0 }).every(
     ({ component, next }) => next === 'spare' || !watchers.includes(component),
   );
 
-function outageOf(world: ClusterReader, component: Component, nowUs: number, elections: Elections): Outage | undefined {
+function outageOf(world: World, component: Component, nowUs: number, elections: Elections): Outage | undefined {
   const everybody = membersOf(world, component);
   const voters = component === 'etcd' ? votersOf(everybody) : undefined;
   const all = voters ? everybody.filter(({ machine }) => voters.includes(machine)) : everybody;
@@ -110,7 +110,7 @@ function outageOf(world: ClusterReader, component: Component, nowUs: number, ele
 }
 
 /** etcd's number of voting members, its quorum, and its number of healthy members. */
-export function quorumOf(world: ClusterReader): NonNullable<Outage['few']> {
+export function quorumOf(world: World): NonNullable<Outage['few']> {
   const members = membersOf(world, 'etcd');
   const voters = votersOf(members) ?? members.map(({ machine }) => machine);
   const well = members.filter((member) => voters.includes(member.machine) && !stateOf(world, member));
@@ -128,14 +128,14 @@ function votersOf(members: readonly ActorRecord[]): readonly string[] | undefine
   return known?.filter(({ is }) => is !== 'learner').map(({ machine }) => machine);
 }
 
-const whatIs = (world: ClusterReader, component: Component, member: ActorRecord) =>
+const whatIs = (world: World, component: Component, member: ActorRecord) =>
   ({
     component,
     actor: member.id,
     state: stateOf(world, member) ?? (component === 'etcd' ? 'few' : 'restarted'),
   }) as const;
 
-const membersOf = (world: ClusterReader, component: Component): readonly ActorRecord[] =>
+const membersOf = (world: World, component: Component): readonly ActorRecord[] =>
   (component === 'cloud' ? (['outside'] as const) : (['control-plane', 'etcd'] as const))
     .flatMap((role) => world.machinesByRole.keys(role))
     .flatMap((machine) => world.get('actors', `${machine}/${component}`) ?? [])
@@ -143,7 +143,7 @@ const membersOf = (world: ClusterReader, component: Component): readonly ActorRe
     .filter(({ starts }) => starts > 0);
 
 /** How a process has failed. Undefined if it is healthy. */
-function stateOf(world: ClusterReader, { id, machine, component, state }: ActorRecord): State | undefined {
+function stateOf(world: World, { id, machine, component, state }: ActorRecord): State | undefined {
   if (isPoweredOff(world, machine)) return 'off';
   if (state !== 'running') return state;
   // A cut link to the API server counts as an outage of its client only.
@@ -157,7 +157,7 @@ function stateOf(world: ClusterReader, { id, machine, component, state }: ActorR
 }
 
 /** Whether etcd on a machine needs that machine's link to `peer`. An API server beside it doesn't use the network. */
-const needsLink = (world: ClusterReader, machine: string, peer: string): boolean =>
+const needsLink = (world: World, machine: string, peer: string): boolean =>
   !world.get('actors', `${machine}/kube-apiserver`) ||
   (peer !== 'kube-apiserver' && membersOf(world, 'etcd').length > 1);
 
@@ -167,7 +167,7 @@ interface Held {
   readonly durationUs: number;
 }
 
-function leaseOf(world: ClusterReader, component: string): Held | undefined {
+function leaseOf(world: World, component: string): Held | undefined {
   const spec = world.object(`leases/kube-system/${component}`)?.object['spec'];
   if (!spec?.holderIdentity) return undefined;
   return {
@@ -179,7 +179,7 @@ function leaseOf(world: ClusterReader, component: string): Held | undefined {
 
 /** The outage of a component that has no working leader. Source: client-go v0.32 tools/leaderelection. */
 function unled(
-  world: ClusterReader,
+  world: World,
   component: Component,
   broken: readonly ActorRecord[],
   candidates: readonly ActorRecord[],
@@ -219,7 +219,7 @@ function unled(
 
 /** The outage of the API server, etcd or the cloud. Without the first two, leaders can't renew their Leases. */
 function unserved(
-  world: ClusterReader,
+  world: World,
   component: Component,
   member: ActorRecord,
   nowUs: number,

@@ -1,8 +1,13 @@
 // From an object up to its owners. workloads.ts goes down, from a workload to its pods.
 import type { ObjectRecord } from '../protocol/index.ts';
 import type { OwnerReference } from '../simulation/apimachinery/meta.ts';
-import { keyOf, objectOf } from './objects.ts';
-import type { AnyObject, ClusterReader, ObjectsByKey } from './reader.ts';
+import { type AnyObject, keyOf, objectOf } from './objects.ts';
+import type { World } from '../world/world.ts';
+
+/** Finds an object by a key such as `pods/default/web`. A `World` and a `HeadlessCluster` do. */
+interface ObjectsByKey<T extends AnyObject> {
+  object(key: string): T | undefined;
+}
 
 /** A controller that an object names. `object` is undefined if the cluster has nothing at `key`. */
 export interface Owner<T = ObjectRecord> extends Pick<OwnerReference, 'apiVersion' | 'kind' | 'name'> {
@@ -45,7 +50,7 @@ export function ownersOf<T extends AnyObject>(cluster: ObjectsByKey<T>, child: T
 }
 
 /** An object's key, and then the keys of the existing built-in workloads above it: pod, ReplicaSet, Deployment. */
-export function lineageOf(world: ClusterReader, record: ObjectRecord): string[] {
+export function lineageOf(world: World, record: ObjectRecord): string[] {
   const keys = [keyOf(record)];
   for (const { key, kind, object } of ownersOf(world, record)) {
     if (!object || !WORKLOAD_KIND.test(kind)) break;
@@ -55,16 +60,16 @@ export function lineageOf(world: ClusterReader, record: ObjectRecord): string[] 
 }
 
 /** The key of the workload that an object belongs to, such as a Deployment or a CronJob. A bare pod is its own. */
-export const workloadKeyOf = (world: ClusterReader, record: ObjectRecord): string => lineageOf(world, record).at(-1)!;
+export const workloadKeyOf = (world: World, record: ObjectRecord): string => lineageOf(world, record).at(-1)!;
 
 /** A key to group pods by. Unlike `workloadKeyOf`, the key may be that of a custom resource or of a deleted owner. */
-export function topOwnerKeyOf(world: ClusterReader, pod: ObjectRecord): string {
+export function topOwnerKeyOf(world: World, pod: ObjectRecord): string {
   const [parent, grandparent] = ownersOf(world, pod);
   return (grandparent ?? parent)?.key ?? keyOf(pod);
 }
 
 /** The owner whose template a pod follows: a Deployment instead of its ReplicaSet, but a Job and not its CronJob. */
-export function templateOwnerOf(world: ClusterReader, pod: ObjectRecord): Owner | undefined {
+export function templateOwnerOf(world: World, pod: ObjectRecord): Owner | undefined {
   const [parent, grandparent] = ownersOf(world, pod);
   return parent?.kind === 'ReplicaSet' ? (grandparent ?? parent) : parent;
 }

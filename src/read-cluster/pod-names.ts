@@ -1,7 +1,7 @@
 import type { ObjectRecord } from '../protocol/index.ts';
 import { nameIn } from './objects.ts';
 import { controllerOf } from './owners.ts';
-import type { ClusterReader } from './reader.ts';
+import type { World } from '../world/world.ts';
 
 /** Splits a pod's name into its workload's name and the suffix that tells it from its siblings. */
 export function nameParts(record: ObjectRecord): { readonly workload: string; readonly suffix: string } {
@@ -18,7 +18,7 @@ export function nameParts(record: ObjectRecord): { readonly workload: string; re
 }
 
 /** The name of a pod's workload, with its namespace if another workload has the same. */
-export const workloadLabel = ({ filter }: Pick<ClusterReader, 'filter'>, pod: ObjectRecord): string =>
+export const workloadLabel = ({ filter }: Pick<World, 'filter'>, pod: ObjectRecord): string =>
   filter.labelOf(pod.object.metadata.namespace ?? '', nameParts(pod).workload);
 
 /** Leaves the ReplicaSet's hash out of a pod's name: `shop-5d8c7b6f9d-m3x8q` becomes `shop-m3x8q`. */

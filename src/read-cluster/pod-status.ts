@@ -5,7 +5,7 @@ import { hasFinished, nodeNameOf } from './pods.ts';
 import { memoized } from '../protocol/collections.ts';
 import { runsStandIn } from './containers.ts';
 import { isReady } from './objects.ts';
-import type { ClusterReader } from './reader.ts';
+import type { World } from '../world/world.ts';
 
 /** How well something is doing. The page gives each tone a color and a sign. */
 export type Tone = 'ok' | 'wait' | 'bad' | 'lost' | 'done';
@@ -74,7 +74,7 @@ export function shortImage(reference: string): ShortImage {
 }
 
 /** A pod's tone, unless its node has no power (`dead`) or has stopped reporting (`unreachable`). */
-export function podStateOf(world: ClusterReader, record: ObjectRecord): Tone | 'dead' | 'unreachable' {
+export function podStateOf(world: World, record: ObjectRecord): Tone | 'dead' | 'unreachable' {
   const node = nodeNameOf(record);
   const { tone } = podStatusOf(record);
   if (hasFinished(record)) return tone;

@@ -1,14 +1,14 @@
 // Where a pod runs, and whether it still counts.
 import type { Amounts, ObjectRecord } from '../protocol/index.ts';
-import { isTerminating, objectOf } from './objects.ts';
+import { type AnyObject, isTerminating, objectOf } from './objects.ts';
 import { controllerOf } from './owners.ts';
-import type { AnyObject, ClusterReader } from './reader.ts';
+import type { World } from '../world/world.ts';
 
 /** Returns the node that a pod is bound to, or '' if it isn't scheduled yet. */
 export const nodeNameOf = (pod: ObjectRecord): string => (pod.object['spec']?.nodeName as string | undefined) ?? '';
 
 /** The pods that are bound to a node, ordered by key. */
-export const podsOn = (world: ClusterReader, node: string): ObjectRecord[] =>
+export const podsOn = (world: World, node: string): ObjectRecord[] =>
   world.podsByNode.keys(node).map((key) => world.object(key)!);
 
 /** Whether a pod has succeeded or failed. The scheduler no longer counts its requests. */

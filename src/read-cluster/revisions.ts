@@ -1,6 +1,6 @@
 import type { ObjectRecord } from '../protocol/index.ts';
-import { objectOf } from './objects.ts';
-import type { AnyObject, ClusterReader } from './reader.ts';
+import { type AnyObject, objectOf } from './objects.ts';
+import type { World } from '../world/world.ts';
 
 export const REVISION = 'deployment.kubernetes.io/revision';
 
@@ -12,7 +12,7 @@ export const revisionNumberOf = (revision: ObjectRecord): number =>
   Number(revision.object['revision'] ?? revisionOf(revision));
 
 /** A workload's ReplicaSets or ControllerRevisions, newest first. */
-export const revisionsOf = (world: ClusterReader, workload: ObjectRecord): ObjectRecord[] =>
+export const revisionsOf = (world: World, workload: ObjectRecord): ObjectRecord[] =>
   world
     .childrenOf(workload)
     .filter(({ resource }) => /^(replicasets|controllerrevisions)$/.test(resource))

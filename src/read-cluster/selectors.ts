@@ -1,8 +1,7 @@
 import type { ObjectRecord } from '../protocol/index.ts';
 import { selectorFromLabelSelector, selectorFromSet, type Labels } from '../simulation/apimachinery/labels.ts';
 import type { LabelSelector } from '../simulation/apimachinery/meta.ts';
-import { objectOf } from './objects.ts';
-import type { AnyObject } from './reader.ts';
+import { type AnyObject, objectOf } from './objects.ts';
 import type { PodLike } from './workloads.ts';
 
 export type Selector = LabelSelector;
@@ -45,3 +44,8 @@ export function selects(one: AnyObject | undefined, pod: PodLike | ObjectRecord)
   const { namespace, labels } = ('metadata' in pod ? pod : pod.object).metadata;
   return one !== undefined && objectOf(one).metadata.namespace === namespace && selectsLabels(one, labels);
 }
+
+export const labelsText = (labels: object = {}): string =>
+  Object.entries(labels)
+    .map((pair) => pair.join('='))
+    .join(', ');

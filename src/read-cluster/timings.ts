@@ -1,8 +1,8 @@
 import { inspectionOf, timingFields, type TimingName, type Topology, usesKubeadm } from '../protocol/index.ts';
-import type { ClusterReader } from './reader.ts';
+import type { World } from '../world/world.ts';
 
 /** A timing of the leading controller manager, in the unit of `timingFields`. With kubeadm, its flags can change it. */
-export function controllerTiming(world: ClusterReader, topology: Topology | null, name: TimingName): number {
+export function controllerTiming(world: World, topology: Topology | null, name: TimingName): number {
   const managers = (usesKubeadm(topology) ? world.machinesByRole.keys('control-plane') : []).flatMap(
     (machine) => world.get('actors', `${machine}/kube-controller-manager`) ?? [],
   );

@@ -1,9 +1,14 @@
 // From a workload down to its pods. owners.ts goes up, from a pod to its workload.
 import type { ObjectRecord } from '../protocol/index.ts';
-import { isReady, objectOf, objectsOf } from './objects.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
+import { type AnyObject, isReady, objectOf, objectsOf } from './objects.ts';
 import { referencedKey } from './owners.ts';
-import type { AnyObject, ClusterReader, ObjectsByOwner } from './reader.ts';
+import type { World } from '../world/world.ts';
+
+/** Lists the objects whose controller has an owner's UID. A `World` and the diagnosis's `Cluster` do. */
+interface ObjectsByOwner<T extends AnyObject> {
+  childrenOf(owner: T): readonly T[];
+}
 
 /** A pod, or a workload's pod template in the workload's namespace. */
 export type PodLike = Pick<KubeObject, 'metadata'> & { readonly spec?: KubeObject['spec'] };
@@ -46,5 +51,5 @@ export function countsOf(record: ObjectRecord): { readonly desired: number; read
 export const scaledBy = (hpa: ObjectRecord): string => referencedKey(hpa, hpa.object.spec.scaleTargetRef);
 
 /** The HorizontalPodAutoscalers that scale the workload with this key, ordered by key. */
-export const autoscalersOf = (world: ClusterReader, workload: string): ObjectRecord[] =>
+export const autoscalersOf = (world: World, workload: string): ObjectRecord[] =>
   objectsOf(world, 'horizontalpodautoscalers').filter((one) => scaledBy(one) === workload);

@@ -14,7 +14,6 @@ import {
 } from '../protocol/index.ts';
 import { controllerOf } from '../read-cluster/owners.ts';
 import { isOwnPod, isRunning, nodeNameOf } from '../read-cluster/pods.ts';
-import type { ClusterReader } from '../read-cluster/reader.ts';
 import { BucketIndex } from './bucket-index.ts';
 import { Cells, type Cell } from './cell.ts';
 import { History } from './history.ts';
@@ -48,7 +47,7 @@ const address = (table: TableName, key: string): string => `${table}:${key}`;
  * The cluster's state at one time, present or past. Subscribe to a record by key or to a list by bucket. A subscriber
  * is called only when that record or list changes. Treat records as immutable.
  */
-export class World implements ClusterReader {
+export class World {
   private readonly dirty = new Set<string>();
   private readonly history = new History(emptyTables(), (table, key, from, to) => this.onPut(table, key, from, to));
   /** While the world is concealed, the records that its readers get. */

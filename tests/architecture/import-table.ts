@@ -101,9 +101,9 @@ export const importTable: readonly Room[] = [
     typesOnly: ['simulation/apimachinery'],
     packages: [...types, 'zod', 'fflate'],
   },
-  { room: 'read-cluster', mayImport: ['protocol', 'simulation/apimachinery'], packages: types },
+  { room: 'read-cluster', mayImport: ['protocol', 'simulation/apimachinery'], typesOnly: ['world'], packages: types },
   { room: 'world', mayImport: ['protocol', 'read-cluster'], packages: ['zustand/vanilla'] },
-  // It evaluates NetworkPolicies with the network plugin's rules, and takes only base64 from the kinds.
+  // It evaluates NetworkPolicies with the network plugin's rules, and takes only base64 and tolerations from the kinds.
   {
     room: 'diagnosis',
     mayImport: [

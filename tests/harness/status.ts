@@ -1,6 +1,7 @@
+import type { Picked } from '../../src/app/guide/status/focus.ts';
 import './features.ts';
 import { stepsOf } from '../../src/app/guide/status/steps/waits.ts';
-import { chooseStatus, voiceFor, type Picked } from '../../src/app/guide/status/choose.ts';
+import { chooseStatus, voiceFor } from '../../src/app/guide/status/choose.ts';
 import { composeStatus } from '../../src/app/guide/status/compose.ts';
 import { diagnosisOf } from '../../src/app/guide/status/diagnosis/diagnoser.ts';
 import { diagnosisTexts } from '../../src/app/guide/status/diagnosis/text/index.ts';

@@ -1,4 +1,5 @@
 // Commands and arguments that don't mean what they seem to.
+import { isFatalProbe } from '../../read-cluster/not-ready.ts';
 import { isTrue } from '../../read-cluster/objects.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Fix, Mistake, Side } from '../model.ts';
@@ -160,8 +161,7 @@ export function* exits(cluster: Cluster): Generator<Mistake> {
       /exec: "([^"]+)": .*(?:not found|no such file)/.exec(failure.detail ?? '') ??
       /([^\s:]+): (?:command )?not found$/.exec(failure.detail ?? '') ??
       [];
-    const isKilled =
-      trouble && cluster.warningsOf(trouble.pod).some(({ message }) => /^(Liveness|Startup)/.test(message));
+    const isKilled = trouble && cluster.warningsOf(trouble.pod).some(isFatalProbe);
     const isEndless =
       listening.length > 0 ||
       /while (true|:)(?![^]*\b(break|exit)\b)|tail -[fF]|sleep infinity/.test(

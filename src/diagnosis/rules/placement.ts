@@ -4,6 +4,7 @@ import { isReady } from '../../read-cluster/objects.ts';
 import { parseSchedulerMessage } from '../../read-cluster/scheduler-message.ts';
 import { selectorFromLabelSelector } from '../../simulation/apimachinery/labels.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
+import { findUntoleratedTaint } from '../../simulation/kinds/core/node/taints.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Assumption, Mistake, Side } from '../model.ts';
 import { isSimilar } from '../names.ts';
@@ -73,14 +74,7 @@ function labels(cluster: Cluster, workload: Workload): PlacementMistake {
 function taint(cluster: Cluster, workload: Workload): PlacementMistake {
   const { tolerations = [], nodeSelector = {} } = workload.spec;
   const untolerated = (node: KubeObject): Taint | undefined =>
-    taintsOf(node).find(
-      (one) =>
-        one.effect !== 'PreferNoSchedule' &&
-        !tolerations.some(
-          ({ key = one.key, effect = one.effect, operator, value }) =>
-            key === one.key && effect === one.effect && (operator === 'Exists' || value === one.value),
-        ),
-    );
+    findUntoleratedTaint(taintsOf(node), tolerations, ({ effect }) => effect !== 'PreferNoSchedule');
   const nodes = [...workersIn(cluster), ...cluster.ofKind('Node')].filter(({ metadata }) =>
     Object.entries(nodeSelector).every(([key, value]) => metadata.labels?.[key] === value),
   );

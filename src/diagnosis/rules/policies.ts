@@ -2,6 +2,7 @@
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from 'kubernetes-types/networking/v1.d.ts';
 import { memoized } from '../../protocol/collections.ts';
 import { portsOf } from '../../read-cluster/endpoints.ts';
+import { labelsText } from '../../read-cluster/selectors.ts';
 import { selectorFromLabelSelector } from '../../simulation/apimachinery/labels.ts';
 import type { KubeObject, Typed } from '../../simulation/apimachinery/meta.ts';
 import { type Direction, type Door, type End, PolicyRules } from '../../simulation/components/cni/policy/rules.ts';
@@ -10,7 +11,7 @@ import { connectionsIn } from '../connections.ts';
 import { portNumber } from '../listening.ts';
 import type { Fix, Mistake } from '../model.ts';
 import { routesIn } from '../routes.ts';
-import { append, at, change, labelsText, listText, nameOf, podLabel, present, set } from '../sides.ts';
+import { append, at, change, listText, nameOf, podLabel, present, set } from '../sides.ts';
 import { routeSymptom, usersSymptom } from '../symptoms.ts';
 import { selectedBy, serversOf, type Workload, workloadsIn } from '../workloads.ts';
 import { evidenceOf } from './addresses.ts';

@@ -1,25 +1,12 @@
 import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import { portsOf, serviceOfSlice } from '../../read-cluster/endpoints.ts';
-import { selectsLabels } from '../../read-cluster/selectors.ts';
+import { labelsText, selectsLabels } from '../../read-cluster/selectors.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
 import { answers, openPortsOf } from '../listening.ts';
 import type { Fix, Mistake, Side } from '../model.ts';
 import { isSimilar, onlyOne } from '../names.ts';
-import {
-  along,
-  at,
-  change,
-  labelsText,
-  listText,
-  moveInto,
-  nameOf,
-  podLabel,
-  present,
-  remove,
-  rename,
-  set,
-} from '../sides.ts';
+import { along, at, change, listText, moveInto, nameOf, podLabel, present, remove, rename, set } from '../sides.ts';
 import { failingClientsOf, serviceSymptom } from '../symptoms.ts';
 import { selectedBy, serversOf, type Workload, WORKLOAD_KINDS, workloadsIn } from '../workloads.ts';
 

@@ -1,12 +1,13 @@
 // Services whose pods don't answer on their port.
 import type { ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import { portsOf } from '../../read-cluster/endpoints.ts';
+import { labelsText } from '../../read-cluster/selectors.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
 import { sideOfSetting } from '../connections.ts';
 import { answers, doubtOf, isSeenListening, openPortsOf, portNumber, renumbered } from '../listening.ts';
 import type { Mistake } from '../model.ts';
-import { at, change, labelsText, listText, nameOf, podLabel, present, replace, set } from '../sides.ts';
+import { at, change, listText, nameOf, podLabel, present, replace, set } from '../sides.ts';
 import { declaredPorts } from '../spec/ports.ts';
 import { type Program, programsIn, selectedBy, serversOf, type Workload } from '../workloads.ts';
 import { effectsOf, passedOver } from './selectors.ts';

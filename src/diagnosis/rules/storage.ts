@@ -1,11 +1,12 @@
 import { memoized } from '../../protocol/collections.ts';
+import { labelsText } from '../../read-cluster/selectors.ts';
 import { selectorFromLabelSelector } from '../../simulation/apimachinery/labels.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import { compareQuantities } from '../../simulation/apimachinery/quantity.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Mistake, Side } from '../model.ts';
 import { isSimilar } from '../names.ts';
-import { at, change, inPod, labelsText, listText, nameOf, present, remove, set } from '../sides.ts';
+import { at, change, inPod, listText, nameOf, present, remove, set } from '../sides.ts';
 import { referencesOf } from '../spec/references.ts';
 import { type Workload, workloadsIn } from '../workloads.ts';
 

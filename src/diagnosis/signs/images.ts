@@ -1,7 +1,7 @@
 // Which failures may come from Kubeglass and not from the app. The page needs this before the rules have loaded.
-import type { ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectRecord } from '../../protocol/index.ts';
-import { type ImportLimit, limitBehind, type Symptom } from './import-limit.ts';
+import type { ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
+import { type ImportLimit, limitBehind, type Failing } from './import-limit.ts';
 import { parseTime, SECOND_US } from '../../protocol/time.ts';
 import { isTerminating, keyOf } from '../../read-cluster/objects.ts';
 import { failsToPull, isStandIn, readingOf, specOf, statusesOf } from '../../read-cluster/containers.ts';
@@ -21,7 +21,7 @@ const RESTART_US = 120_000_000;
 /** An init container that runs for longer than this is probably waiting for something. */
 const STUCK_US = 60_000_000;
 
-function isFailing({ marks, atUs: nowUs }: Moment, pod: ObjectRecord, status: ContainerStatus): boolean {
+function isFailing(moment: Moment, pod: ObjectRecord, status: ContainerStatus): boolean {
   const { waiting, running, terminated } = status.state ?? {};
   if (waiting) return /^(CrashLoop|RunContainer)/.test(waiting.reason ?? '');
   if (terminated?.reason === 'Error' || terminated?.reason === 'OOMKilled') return true;
@@ -32,18 +32,10 @@ function isFailing({ marks, atUs: nowUs }: Moment, pod: ObjectRecord, status: Co
       (sum, probe) => sum + (probe ? (probe.initialDelaySeconds ?? 0) + 2 * (probe.periodSeconds ?? 10) : 0),
       0,
     );
-    if (seconds > 0 && nowUs - parseTime(running.startedAt) > (seconds + 2) * SECOND_US) return true;
+    if (seconds > 0 && moment.atUs - parseTime(running.startedAt) > (seconds + 2) * SECOND_US) return true;
   }
-  return marks
-    .about(keyOf(pod))
-    .some(
-      ({ method, params, atUs }) =>
-        method === 'kubelet.killing' &&
-        atUs <= nowUs &&
-        atUs > nowUs - RESTART_US &&
-        params['container'] === status.name &&
-        String(params['reason']).includes(' probe'),
-    );
+  const kill = probeKillOf(moment, keyOf(pod));
+  return kill?.params['container'] === status.name && kill.atUs > moment.atUs - RESTART_US;
 }
 
 /** Whether the user has broken the container on purpose. */
@@ -57,7 +49,7 @@ function symptomOf(
   pod: ObjectRecord,
   status: ContainerStatus,
   requestsFail: boolean,
-): Symptom | undefined {
+): Failing | undefined {
   const { exit, lastLogLine: log } = readingOf(moment.world, pod, status.name) ?? {};
   if (exit?.reason === 'OOMKilled') return undefined;
   if (isFailing(moment, pod, status))
@@ -92,4 +84,11 @@ export function imageProblemsAt(
       if (problem) problems.set(image, { image, ...problem });
     }
   return [...problems.values()].sort((a, b) => Number(a.cause === 'pull') - Number(b.cause === 'pull'));
+}
+
+/** The kubelet's latest kill of one of a pod's containers, if a probe caused it. */
+export function probeKillOf({ marks, atUs }: Moment, key: string) {
+  const mark = marks.about(key).findLast((one) => one.method === 'kubelet.killing' && one.atUs <= atUs);
+  const probe = /(liveness|startup) probe/i.exec(String(mark?.params['reason']))?.[1].toLowerCase();
+  return probe ? { ...mark!, probe } : undefined;
 }

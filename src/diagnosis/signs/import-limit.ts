@@ -1,6 +1,6 @@
 // Tells a failure that comes from the import or the simulation from a bug in the app.
 import type { Container, Pod } from 'kubernetes-types/core/v1.d.ts';
-import { World } from '../../world/world.ts';
+import type { World } from '../../world/world.ts';
 
 /**
  * `secret`: a Secret's value was replaced. `configMap`: a ConfigMap wasn't in the files. `hidden`: a link left a value
@@ -67,9 +67,9 @@ function* placeholdersIn({ metadata, spec }: Pod, container: Container, world: W
 }
 
 /** How a container fails: with the end of its log after an exit, by never getting Ready, or by failing requests. */
-export type Symptom = { readonly log: string } | 'stuck' | 'requests';
+export type Failing = { readonly log: string } | 'stuck' | 'requests';
 
-function explains({ cause, detail, use }: Placeholder, symptom: Symptom, container: Container): boolean {
+function explains({ cause, detail, use }: Placeholder, symptom: Failing, container: Container): boolean {
   const isCredential = use === 'variable' && CREDENTIAL.test(detail);
   if (symptom === 'requests')
     return use === 'variable'
@@ -93,7 +93,7 @@ function explains({ cause, detail, use }: Placeholder, symptom: Symptom, contain
 }
 
 /** The limit that may explain why a simulated program fails. Undefined if nothing links the failure to one. */
-export function limitBehind(symptom: Symptom, pod: Pod, container: Container, world: World): ImportLimit | undefined {
+export function limitBehind(symptom: Failing, pod: Pod, container: Container, world: World): ImportLimit | undefined {
   const log = typeof symptom === 'object' ? symptom.log : '';
   const script = [container.command, container.args].flat().join(' ');
   const [message] =

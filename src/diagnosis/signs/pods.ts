@@ -25,6 +25,7 @@ import { referencesOf } from '../spec/references.ts';
 import { pastOf } from './containers.ts';
 import type { World } from '../../world/world.ts';
 import { cpuShortageOf, type CpuShortage } from './cpu.ts';
+import { probeKillOf } from './images.ts';
 import { type Moment, namesOf, type Signs, warningsAt } from './signs.ts';
 
 /** A pod that isn't Ready, hangs, has restarted or is being deleted. */
@@ -59,14 +60,13 @@ function unboundClaim(world: World, { object: { metadata, spec } }: ObjectRecord
 }
 
 /** The probe that made the kubelet kill a container just now, or just before the `troubled` one ended. */
-function killingProbe({ marks, atUs }: Moment, key: string, troubled: ContainerSigns | undefined): string | undefined {
-  const killing = marks.about(key).findLast((mark) => mark.method === 'kubelet.killing' && mark.atUs <= atUs);
+function killingProbe(moment: Moment, key: string, troubled: ContainerSigns | undefined): string | undefined {
+  const [killing, { atUs }] = [probeKillOf(moment, key), moment];
   if (!killing) return undefined;
   // An old exit doesn't explain why a container isn't Ready now.
   const endedUs = ((!troubled?.isSteady || troubled.status.ready) && parseTime(troubled?.exit?.finishedAt)) || atUs;
   const graceUs = (Number(killing.params['gracePeriodSeconds']) + 5) * SECOND_US;
-  const [, probe] = /(liveness|startup) probe/i.exec(String(killing.params['reason'])) ?? [];
-  return endedUs < killing.atUs + graceUs ? probe?.toLowerCase() : undefined;
+  return endedUs < killing.atUs + graceUs ? killing.probe : undefined;
 }
 
 const controlPlaneNodes = (world: World): number =>

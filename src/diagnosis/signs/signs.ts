@@ -4,7 +4,7 @@ import { warningsByObject } from '../../read-cluster/not-ready.ts';
 import { objectOf, objectsOf } from '../../read-cluster/objects.ts';
 import type { Symptom, Values } from '../model.ts';
 import type { Obstacle } from '../../read-cluster/obstacles.ts';
-import { Marks } from '../../world/marks.ts';
+import type { Marks } from '../../world/marks.ts';
 import type { World } from '../../world/world.ts';
 
 /** A cluster at one virtual time: the page's, or that of a headless run. */

@@ -1,7 +1,8 @@
 import type { ActionRecord } from '../../../protocol/index.ts';
 import type { Language } from '../../i18n/index.ts';
 import type { Action } from '../document/model.ts';
-import { nameForViewer, voiceFor, type ChosenStatus, type Picked } from './choose.ts';
+import { nameForViewer, voiceFor, type ChosenStatus } from './choose.ts';
+import type { Picked } from './focus.ts';
 import { stepsOf } from './steps/waits.ts';
 import type { StatusFacts } from './facts.ts';
 import type { StepList } from './model.ts';

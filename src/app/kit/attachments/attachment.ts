@@ -1,7 +1,7 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { keyOf } from '../../../read-cluster/objects.ts';
-import { selects } from '../../../read-cluster/selectors.ts';
+import { labelsText, selects } from '../../../read-cluster/selectors.ts';
 import type { PodLike } from '../../../read-cluster/workloads.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import type { Marks, World } from '../../state/index.ts';
@@ -65,12 +65,7 @@ const GENERATED_LABEL =
 
 /** A pod's labels as its author wrote them. */
 export const ownLabels = ({ metadata: { labels = {} } }: PodLike): string =>
-  labelText(Object.fromEntries(Object.entries(labels).filter(([key]) => !GENERATED_LABEL.test(key))));
-
-export const labelText = (labels: object = {}): string =>
-  Object.entries(labels)
-    .map(([key, value]) => `${key}=${value}`)
-    .join(', ');
+  labelsText(Object.fromEntries(Object.entries(labels).filter(([key]) => !GENERATED_LABEL.test(key))));
 
 /** The latest mark about a pod whose method starts with `method` and whose parameters pass. */
 export const lastMark = (

@@ -1,6 +1,7 @@
 import { SECOND_US } from '../../../protocol/time.ts';
 import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
-import { keyIn, labelText, lastMark, selecting, type AttachmentKind } from './attachment.ts';
+import { labelsText } from '../../../read-cluster/selectors.ts';
+import { keyIn, lastMark, selecting, type AttachmentKind } from './attachment.ts';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 
 const ipOf = ({ object }: ObjectRecord): string => String(object['status']?.podIP ?? '');
@@ -12,7 +13,7 @@ export const service: AttachmentKind = {
   describe: (key, { world, t }) => ({
     kind: 'Service',
     name: nameIn(key),
-    status: t('attached.selects', { labels: labelText(world.object(key)!.object['spec']?.selector) }),
+    status: t('attached.selects', { labels: labelsText(world.object(key)!.object['spec']?.selector) }),
     markOf: (pod) => ipMark(pod),
   }),
 };

@@ -3,8 +3,9 @@ import { GPU } from '../../../read-cluster/nodes.ts';
 import { conditionOf, nameIn } from '../../../read-cluster/objects.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { parseSchedulerMessage, type SchedulerReason } from '../../../read-cluster/scheduler-message.ts';
+import { labelsText } from '../../../read-cluster/selectors.ts';
 import type { PodLike } from '../../../read-cluster/workloads.ts';
-import { keyIn, labelText, ownLabels, lastMark, RECENT_US, selecting, type AttachmentKind } from './attachment.ts';
+import { keyIn, ownLabels, lastMark, RECENT_US, selecting, type AttachmentKind } from './attachment.ts';
 
 type Container = { readonly resources?: { readonly limits?: Readonly<Record<string, string>> } };
 
@@ -59,7 +60,7 @@ export const nodeSelector: AttachmentKind = {
   find: (pod) => (pod.spec?.nodeSelector ? [keyIn(pod, 'nodeselectors')] : []),
   describe: (_, { sample, pods }) => ({
     kind: 'nodeSelector',
-    name: labelText(sample.spec?.nodeSelector),
+    name: labelsText(sample.spec?.nodeSelector),
     cause: reasonsOf(pods).some(({ kind }) => kind === 'labels') ? 'wait' : undefined,
   }),
 };
@@ -70,7 +71,7 @@ export const selector: AttachmentKind = {
   find: (pod) => (pod.metadata.labels ? [keyIn(pod, 'selectors')] : []),
   describe(_, { t, workload, sample }) {
     const labels = workload.object['spec']?.selector?.matchLabels as object | undefined;
-    const name = labels ? labelText(labels) : ownLabels(sample) || t('attached.noLabels');
+    const name = labels ? labelsText(labels) : ownLabels(sample) || t('attached.noLabels');
     return { kind: t(labels ? 'attached.selector' : 'attached.labels'), name, markOf: () => ({ text: name }) };
   },
 };

@@ -1,7 +1,6 @@
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { nameIn } from '../../../read-cluster/objects.ts';
 import { templateOwnerOf } from '../../../read-cluster/owners.ts';
-import type { ClusterReader } from '../../../read-cluster/reader.ts';
 import {
   comparedFailure,
   programsOf,
@@ -123,7 +122,7 @@ function kubernetesAt(world: World, lossUs: number | undefined, nowUs: number, c
 }
 
 /** The name of a pod's workload if the pod's name starts with that, and otherwise the pod's own name. */
-function appName(world: ClusterReader, pod: string): string {
+function appName(world: World, pod: string): string {
   const owner = templateOwnerOf(world, world.object(pod)!);
   return owner && nameIn(pod).startsWith(`${owner.name}-`) ? owner.name : nameIn(pod);
 }

@@ -1,5 +1,6 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
-import { Cluster } from '../../../diagnosis/cluster.ts';
+import { Cluster, keyOfObject } from '../../../diagnosis/cluster.ts';
+import { troubledPods } from '../../../diagnosis/signs/pods.ts';
 import { SETTLED_US } from '../../../protocol/sessions/fresh-session.ts';
 import { whyNotReady } from '../../../read-cluster/not-ready.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
@@ -58,12 +59,13 @@ export function tryImport({ summary, session, startupSeconds, places, isChecked 
   cluster.advanceTo(tried.playheadUs);
   if (app) waitForCrashes(cluster);
   const pods = activePods(cluster).filter(({ metadata }) => !addOns.has(metadata.uid));
+  const signs = app && troubledPods(cluster.source(true).run!);
   const notReady = pods
     .filter((pod) => !isPodReady(pod as PodObject))
     .map((pod) => {
-      const { crashLog, message, progress } = app ? cluster.whyNotReady(pod as Pod) : whyNotReady(pod as Pod);
+      const { message, progress } = whyNotReady(pod as Pod);
       const reported = wasNotReady(pod as Pod) ? "It wasn't Ready in the dump." : (message ?? progress);
-      return { pod: nameOf(pod), message: crashLog ?? reported };
+      return { pod: nameOf(pod), message: signs?.get(keyOfObject(pod))?.crashLog ?? reported };
     });
   const imported: ImportResult = {
     session: { ...tried, playheadUs: cluster.nowUs },
@@ -74,7 +76,7 @@ export function tryImport({ summary, session, startupSeconds, places, isChecked 
     },
     readyPods: pods.length - notReady.length,
     notReady,
-    ...(app && outcomeOf(cluster, pods as Pod[])),
+    ...(app && outcomeOf(cluster, pods)),
   };
   return isChecked ? withMistakes(imported, cluster) : imported;
 }

@@ -4,11 +4,11 @@ import { isOneOf } from '../../../../protocol/collections.ts';
 import { topOwnerKeyOf } from '../../../../read-cluster/owners.ts';
 import { type Language, translate } from '../../../i18n/index.ts';
 import { endpointsOf } from '../../../../read-cluster/endpoints.ts';
-import { requestOutcomesOf } from '../../../kit/traffic/request-outcomes.ts';
 import { isFailingCall, type WorkloadCall, workloadCalls } from '../../../state/queries/calls.ts';
 import { keyOf, nameIn } from '../../../../read-cluster/objects.ts';
 import type { World } from '../../../../world/world.ts';
 import type { ClusterProblem } from './diagnose.ts';
+import { shareOf } from './failures.ts';
 import type { RequestSigns } from './request-signs.ts';
 import type { diagnosis } from './text/en.ts';
 
@@ -32,12 +32,10 @@ export interface Chain {
   readonly title: string;
   /** Who calls whom. */
   readonly path: string;
-  /** Set if the failing call is a guess. */
-  readonly guess: string | undefined;
+  /** That the failing call is a guess, and that guesses keep the failure from reaching the users. */
+  readonly remarks: readonly (string | false)[];
   /** The key of a pod that makes that guess. */
   readonly guesser: string | undefined;
-  /** Set if guesses keep the failure from reaching the users. */
-  readonly unnoticed: string | undefined;
   /** The key of the object that most likely needs a change. */
   readonly culprit: string | undefined;
 }
@@ -87,17 +85,16 @@ export function chainOf(problem: ClusterProblem, world: World, atUs: number, lan
   const reason = reasonOf(problem);
   const values = { from: names.at(-2)!, to };
   // The sentence names no Service, so it can give a number only if that is the share of all requests.
-  const share =
-    'share' in requests && (requests.isOnly && requests.share > 0 ? requestOutcomesOf(requests.share) : 'few');
-  const symptom = share ? t(`chain.share.${share as 'few'}`) : t('chain.call', { from: names[0]! });
+  const share = 'share' in requests && shareOf(requests.isOnly ? requests.share : 0);
+  const symptom = share ? t(`chain.share.${share.key as 'oneIn'}`, share) : t('chain.call', { from: names[0]! });
   const steps = callers.map((_, at) => t('chain.step', { from: names[at]!, to: names[at + 1]! }));
+  const guess = call?.guessedFrom !== undefined && t('chain.guess', { ...values, source: call.guessedFrom });
+  const unnoticed = !share && isOnlyGuessedAt(world, all, callers[0]!) && t('chain.unnoticed', { name: names[0]! });
   return {
     title: t('chain.title', { symptom, because: t(`chain.because.${reason}`, values) }),
     path: t('chain.path', { steps: steps.join(t('chain.and')) }),
-    guess: call?.guessedFrom === undefined ? undefined : t('chain.guess', { ...values, source: call.guessedFrom }),
+    remarks: [guess, unnoticed],
     guesser: call?.guessedFrom === undefined ? undefined : call.pods[0],
-    unnoticed:
-      !share && isOnlyGuessedAt(world, all, callers[0]!) ? t('chain.unnoticed', { name: names[0]! }) : undefined,
     culprit: culpritOf(reason, signs, callee),
   };
 }

@@ -7,13 +7,12 @@ import { isOneOf } from '../../../../protocol/collections.ts';
 import { isCordoned } from '../../../../read-cluster/nodes.ts';
 import { extendedIn } from '../../../../read-cluster/scheduler-message.ts';
 import { templateOf } from '../../../../read-cluster/workloads.ts';
-import { World } from '../../../../world/world.ts';
+import type { World } from '../../../../world/world.ts';
 import { type Language, fillIn, whyText } from '../../../i18n/index.ts';
 import { type Store, namespaceFlag } from '../../../state/index.ts';
 import type { ViewName } from '../../../../protocol/teaching/views.ts';
 import { nameIn, objectsOf, splitObjectKey } from '../../../../read-cluster/objects.ts';
 import { shortPodName } from '../../../../read-cluster/pod-names.ts';
-import { requestOutcomesOf } from '../../../kit/traffic/request-outcomes.ts';
 import { compact } from '../../document/model.ts';
 import type { StatusFacts } from '../facts.ts';
 import { sentencesIn } from '../model.ts';
@@ -21,6 +20,7 @@ import { outageWords } from '../outage-words.ts';
 import { outageCauses } from '../../../../diagnosis/causes.ts';
 import { shortDetail } from './detail.ts';
 import type { ClusterProblem } from './diagnose.ts';
+import { shareOf } from './failures.ts';
 import { sayIn } from './page-cluster.ts';
 import { isDeletedService, type RequestSigns } from './request-signs.ts';
 import { outdatedPodFix, stuckRolloutOf, type StuckRollout } from './rollout.ts';
@@ -162,14 +162,13 @@ function wordsOf(problem: ClusterProblem, context: Context): Words {
   return { title: requests ? symptomOf(requests, language) : title(), text: sentences.join(' ') };
 }
 
-/** Gives the share of failing requests in the same steps as the stage does. */
 function symptomOf(requests: NonNullable<ClusterProblem['requests']>, language: Language): string {
   if ('by' in requests) {
     const from = requests.by.startsWith('pods/') ? 'pod' : 'you';
     return sayIn(language)(`sent.${from}`, { pod: shortPodName(nameIn(requests.by)) });
   }
-  const share = requests.share > 0 ? requestOutcomesOf(requests.share) : 'few';
-  return sayIn(language)(`failing.${share}`, { name: nameIn(requests.service) });
+  const { key, total } = shareOf(requests.share);
+  return sayIn(language)(`failing.${key}`, { total, name: nameIn(requests.service) });
 }
 
 function commandOf({ cause: { id, command }, signs }: Problem, world: World): string {
@@ -276,17 +275,13 @@ function explainInCluster(problem: ClusterProblem, context: Context): Explanatio
   // The title already says that the Service has no working pod.
   const why =
     reason && problem.cause.id === 'noEndpoints' && !rollout ? `${reason.title} ${reason.text}` : explanation.text;
+  const isLogEnough = cause.id === 'crashLoop' && explanation.logLine && !rollout && !mistake;
+  const { path, remarks, culprit, ...words } = chain;
   return {
     ...explanation,
-    title: chain.title,
-    text: compact(
-      chain.path,
-      !(cause.id === 'crashLoop' && explanation.logLine && !rollout && !mistake) && why,
-      chain.guess,
-      chain.unnoticed,
-    ).join(' '),
-    edit: mistake ? explanation.edit : chain.culprit,
-    guesser: chain.guesser,
+    ...words,
+    text: compact(path, !isLogEnough && why, ...remarks).join(' '),
+    edit: mistake ? explanation.edit : culprit,
     view: { name: 'app', subject: undefined },
   };
 }

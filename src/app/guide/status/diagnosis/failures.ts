@@ -1,10 +1,11 @@
 // Collects the failed requests that the diagnosis explains.
+import { isOneOf } from '../../../../protocol/collections.ts';
 import type { FollowedRequest, RequestRecord, TallyRecord } from '../../../../protocol/index.ts';
 import { SECOND_US } from '../../../../protocol/time.ts';
 import { recordingOf } from '../../../../world/recording.ts';
 import { loadKeyOf } from '../../../state/queries/traffic.ts';
 import { mainOf } from '../../../../read-cluster/traced-requests.ts';
-import { failingShare, RECENT_US } from '../../../kit/traffic/request-outcomes.ts';
+import { failingShare, RECENT_US, requestOutcomesOf } from '../../../kit/traffic/request-outcomes.ts';
 import { detailsOf, type Store } from '../../../state/index.ts';
 import type { StatusFacts } from '../facts.ts';
 import { workloadCalls } from '../../../state/queries/calls.ts';
@@ -32,6 +33,12 @@ export interface Failure {
     { readonly service: string; readonly share: number; readonly isOnly: boolean } | { readonly by: string };
   /** Each different way in which they stopped, newest first. */
   readonly stops: readonly Stop[];
+}
+
+/** The key and the value of the text for a share of failing requests. The steps are the same as on the stage. */
+export function shareOf(share: number) {
+  const outcome = share > 0 ? requestOutcomesOf(share) : 'few';
+  return { key: isOneOf(outcome, 'none', 'most', 'few') ? outcome : 'oneIn', total: Math.round(1 / share) };
 }
 
 /** Whether the pod that a request was sent to was busy while the request waited in it. */

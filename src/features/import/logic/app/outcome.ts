@@ -10,9 +10,10 @@ import {
 import { type ImageProblem, imageProblemsAt } from '../../../../diagnosis/signs/images.ts';
 import { WORKLOAD_KINDS } from '../../../../diagnosis/workloads.ts';
 import type { ImportLimit } from '../../../../diagnosis/signs/import-limit.ts';
-import { type ContainerReading, type Reading, type TrafficInspection, isFleet } from '../../../../protocol/index.ts';
-import { type NotReady, whyNotReady } from '../../../../read-cluster/not-ready.ts';
-import { HeadlessCluster, isPodReady, type PodObject } from '../../../../session/index.ts';
+import { type Reading, type TrafficInspection, isFleet } from '../../../../protocol/index.ts';
+import { whyNotReady } from '../../../../read-cluster/not-ready.ts';
+import { isReady } from '../../../../read-cluster/objects.ts';
+import { HeadlessCluster, type KubeObject } from '../../../../session/index.ts';
 import { recordOf } from '../../../../simulation/cluster/observe/object-record.ts';
 import { Marks } from '../../../../world/marks.ts';
 import { World } from '../../../../world/world.ts';
@@ -23,7 +24,6 @@ const FRESH_US = 14_000_000;
 const DIAGNOSED_KINDS = [...WORKLOAD_KINDS, 'Node', 'Event', 'PersistentVolumeClaim'];
 
 const isImportLimit = (one: ImageProblem): one is ImageProblem & ImportLimit => one.detail !== undefined;
-const podKey = ({ metadata }: Pod): string => `pods/${metadata!.namespace}/${metadata!.name}`;
 
 /** A cluster that, if it's observed, has the readings that a page would. */
 export class TrialCluster extends HeadlessCluster {
@@ -55,13 +55,6 @@ export class TrialCluster extends HeadlessCluster {
       streams: this.streams().map((one) => withFailures(one, one)),
     };
   }
-
-  whyNotReady(pod: Pod): NotReady {
-    const readings = this.readings();
-    return whyNotReady(pod, {
-      readingOf: (name) => readings.get(`${podKey(pod)}/${name}`) as ContainerReading | undefined,
-    });
-  }
 }
 
 /** A crashing container can be Ready for a few seconds after each start, so the trial doesn't end during those. */
@@ -71,7 +64,7 @@ export function waitForCrashes(cluster: TrialCluster): void {
     one.type === 'probe' &&
     one.probe === 'liveness' &&
     !one.passed &&
-    !cluster.whyNotReady((cluster.object(one.about) as Pod) ?? {}).troubled;
+    !whyNotReady((cluster.object(one.about) as Pod) ?? {}).troubled;
   const graceEndUs = cluster.nowUs + 5 * FRESH_US;
   while (cluster.nowUs < graceEndUs && [...cluster.readings().values()].some(isDoomed)) cluster.advance(FRESH_US / 2);
   const endUs = cluster.nowUs + 2 * FRESH_US;
@@ -81,15 +74,15 @@ export function waitForCrashes(cluster: TrialCluster): void {
 }
 
 /** What became of an app's requests, and which of its failures may not be its own. */
-export function outcomeOf(cluster: TrialCluster, pods: readonly Pod[]): AppOutcome {
+export function outcomeOf(cluster: TrialCluster, pods: readonly KubeObject[]): AppOutcome {
   const streams = cluster.streams();
   const succeeded = streams.reduce((sum, { answered }) => sum + answered, 0);
   const failed = streams.reduce((sum, one) => sum + failuresIn(one), 0);
   const source = cluster.source(true);
-  const requestsFail = failed > 0 && pods.every((pod) => isPodReady(pod as PodObject));
+  const requestsFail = failed > 0 && pods.every(isReady);
   return {
     review: reviewApp(new Cluster(source)),
     ...(streams.length > 0 && { requests: { succeeded, failed } }),
-    limits: imageProblemsAt(source.run!, pods.map(podKey), { requestsFail }).filter(isImportLimit),
+    limits: imageProblemsAt(source.run!, pods.map(keyOfObject), { requestsFail }).filter(isImportLimit),
   };
 }

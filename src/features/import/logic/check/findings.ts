@@ -1,5 +1,5 @@
 // Presents a run's diagnosis as the findings of `kubeglass check`. What no field explains has the rule `unexplained`.
-import { Cluster, keyOfObject } from '../../../../diagnosis/cluster.ts';
+import { type Cluster, keyOfObject } from '../../../../diagnosis/cluster.ts';
 import { connectionsIn, isFailed } from '../../../../diagnosis/connections.ts';
 import { diagnose } from '../../../../diagnosis/index.ts';
 import { mayFailRequests } from '../../../../diagnosis/mistakes.ts';
@@ -11,8 +11,8 @@ import { at, nameOf, present } from '../../../../diagnosis/sides.ts';
 import type { Signs } from '../../../../diagnosis/signs/signs.ts';
 import { lacksFiles, selectedBy, type Workload, workloadsIn } from '../../../../diagnosis/workloads.ts';
 import { groupBy } from '../../../../protocol/collections.ts';
+import { isFatalProbe } from '../../../../read-cluster/not-ready.ts';
 import { isReady } from '../../../../read-cluster/objects.ts';
-import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { containersOf } from '../objects.ts';
 import type { AppOutcome } from '../types.ts';
 
@@ -20,10 +20,8 @@ type Limits = NonNullable<AppOutcome['limits']>;
 
 /** The problems of a workload and of its current pods, if they fail the check. */
 function failuresOf(cluster: Cluster, problems: readonly Problem[], { object, pods }: Workload): Problem[] {
-  const isProbed = (pod: KubeObject) =>
-    cluster.warningsOf(pod).some(({ message }) => /^(Liveness|Startup)/.test(message));
   // A client that restarts until its server is up has recovered.
-  const failing = pods.filter((pod) => !isReady(pod) || isProbed(pod)).map(keyOfObject);
+  const failing = pods.filter((pod) => !isReady(pod) || cluster.warningsOf(pod).some(isFatalProbe)).map(keyOfObject);
   const isOwn = ({ key, group }: Signs) =>
     key.startsWith('pods/') ? failing.includes(key) : group === keyOfObject(object);
   // A CronJob may have started a pod just now.
@@ -85,23 +83,13 @@ function failingRequests(cluster: Cluster, limits: Limits): Omit<Mistake, 'rule'
   const object = route ? nameOf(route.object) : { kind: 'Service', namespace, name };
   const service = route ? route.service : cluster.get('Service', namespace, name);
   const [served] = service ? selectedBy(cluster, service) : [];
+  const failure = { symptom: 'someRequests', sides: [{ object }] } as const;
   if (served?.object.spec.replicas === 0) {
     const sides = [at(served.object, 'spec.replicas'), { object }];
-    return {
-      variant: 'zero',
-      symptom: 'someRequests',
-      sides,
-      assumes: 'intent',
-      problem: { cause: 'scaledToZero', values: {} },
-    };
+    return { ...failure, variant: 'zero', sides, assumes: 'intent', problem: { cause: 'scaledToZero', values: {} } };
   }
   const detail = `GET ${stream.host ?? ''}${stream.path ?? '/'}`;
-  return {
-    symptom: 'someRequests',
-    sides: [{ object }],
-    detail,
-    assumes: limits.length > 0 || !served ? 'limit' : 'url',
-  };
+  return { ...failure, detail, assumes: limits.length > 0 || !served ? 'limit' : 'url' };
 }
 
 /** The mistakes, each with the problem that it's behind, and whatever else fails. Effects come last. */

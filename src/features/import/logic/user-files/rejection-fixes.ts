@@ -1,19 +1,10 @@
 import type { Fix, Side } from '../../../../diagnosis/model.ts';
 import { likeliest } from '../../../../diagnosis/names.ts';
 import { listOf } from '../../../../diagnosis/routes.ts';
-import {
-  along,
-  change,
-  fieldName,
-  labelsText,
-  present,
-  remove,
-  rename,
-  set,
-  valueAt,
-} from '../../../../diagnosis/sides.ts';
+import { along, change, fieldName, present, remove, rename, set, valueAt } from '../../../../diagnosis/sides.ts';
 import { podSpecPath } from '../../../../diagnosis/spec/references.ts';
 import { nearest } from '../../../../protocol/validation/nearest.ts';
+import { labelsText } from '../../../../read-cluster/selectors.ts';
 import type { KubeObject } from '../../../../simulation/apimachinery/meta.ts';
 import { stepsOf } from '../../../../yaml/index.ts';
 import { variantOf } from '../check/file-mistakes.ts';

@@ -5,6 +5,7 @@ import { compact } from '../../../../app/guide/document/model.ts';
 import type { Translate } from '../../../../app/i18n/index.ts';
 import { lastApply } from '../../../../app/state/commands/act-and-notify.ts';
 import { store, type World } from '../../../../app/state/index.ts';
+import { nameOf } from '../../../../diagnosis/sides.ts';
 import { shortLabel } from '../../../../diagnosis/words.ts';
 import { memoized } from '../../../../protocol/collections.ts';
 import type { ObjectRecord } from '../../../../protocol/index.ts';
@@ -25,7 +26,6 @@ import type { Finding } from './finding.ts';
 const IMMUTABLE = /immutable|Forbidden: (pod )?updates|may not change|cannot change roleRef|can ?not be less than/;
 const ADDED_FILE = 'applied.yaml';
 
-const nameOf = ({ kind, metadata: { name = '', namespace } }: KubeObject): ObjectName => ({ kind, name, namespace });
 const lastAppliedOf = (object?: KubeObject): string | undefined => object?.metadata?.annotations?.[LAST_APPLIED];
 
 const objectsIn = memoized(({ manifest }: { manifest: string }) =>
