@@ -1,5 +1,6 @@
 import { afterAll, expect, test, vi } from 'vitest';
 import type { CauseId } from '../../src/diagnosis/model.ts';
+import { CAUSE_CASES, object, probe, shell, web } from '../harness/cause-cases.ts';
 import { statusOf } from '../harness/status.ts';
 import { workers, type SimulationCommand } from '../../src/protocol/index.ts';
 import { startCluster } from '../harness/random-cluster.ts';
@@ -25,31 +26,6 @@ async function perform(step: Step): Promise<void> {
   expect(exitCode, stderr).toBe(0);
 }
 
-const object = (apiVersion: string, kind: string, name: string, spec: object) => ({
-  apiVersion,
-  kind,
-  metadata: { name },
-  spec,
-});
-
-function web(container: object = {}, pod: object = {}, replicas = 1) {
-  const labels = { app: 'web' };
-  const spec = {
-    terminationGracePeriodSeconds: 1,
-    containers: [{ name: 'main', image: 'nginx:1.27', ...container }],
-    ...pod,
-  };
-  return object('apps/v1', 'Deployment', 'web', {
-    replicas,
-    selector: { matchLabels: labels },
-    template: { metadata: { labels }, spec },
-  });
-}
-
-const shell = (script: string) => ({ image: 'busybox:1.36', command: ['sh', '-c', script] });
-const probe = (port: number) => ({ httpGet: { port }, periodSeconds: 2 });
-const volume = (source: object) =>
-  web({ volumeMounts: [{ name: 'v', mountPath: '/v' }] }, { volumes: [{ name: 'v', ...source }] });
 const firstPod = () =>
   store.world.object(store.world.byResource.keys('pods').find((key) => key.startsWith(`pods/${namespace}/`))!)!.object;
 const fault = (name: string, target: string, more: object = {}) =>
@@ -77,13 +53,6 @@ const viaIngress = (requestsPerSecond: number, host: string): SimulationCommand 
   host,
 });
 const ingress = 'create ingress web --class=nginx --rule=web.example/*=web:80';
-const antiAffinity = {
-  podAntiAffinity: {
-    requiredDuringSchedulingIgnoredDuringExecution: [
-      { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'web' } } },
-    ],
-  },
-};
 const stopped = (cause: CauseId, says: RegExp): Case => [
   cause,
   says,
@@ -94,12 +63,7 @@ const stopped = (cause: CauseId, says: RegExp): Case => [
 type Case = readonly [cause: CauseId, says: RegExp, steps: readonly Step[], undo?: readonly Step[]];
 
 const cases: readonly Case[] = [
-  ['resources', /no node can run it.*enough CPU on 3 nodes/, [web({ resources: { requests: { cpu: '64' } } }), 2]],
-  [
-    'resources',
-    /2 pods of web are Pending.*enough memory/,
-    [web({ resources: { requests: { memory: '64Gi' } } }, {}, 2), 2],
-  ],
+  ...CAUSE_CASES,
   ['cordon', /disabled on 3 nodes/, ['cordon node-1 node-2 node-3', web(), 2], ['uncordon node-1 node-2 node-3']],
   [
     'taint',
@@ -107,44 +71,18 @@ const cases: readonly Case[] = [
     ['taint nodes node-1 node-2 node-3 a=b:NoSchedule', web(), 2],
     ['taint nodes node-1 node-2 node-3 a-'],
   ],
-  ['nodeSelector', /node selector/, [web({}, { nodeSelector: { disk: 'ssd' } }), 2]],
-  ['affinity', /anti-affinity rules out 3 nodes/, [web({}, { affinity: antiAffinity }, 4), 2]],
-  ['unschedulable', /host port/, [web({ ports: [{ containerPort: 80, hostPort: 8099 }] }, {}, 4), 2]],
-  ['gated', /schedulingGates/, [web({}, { schedulingGates: [{ name: 'wait' }] }), 10]],
-  ['noScheduler', /`other`/, [web({}, { schedulerName: 'other' }), 10]],
-  ['claim', /`data`/, [volume({ persistentVolumeClaim: { claimName: 'data' } }), 10]],
-  ['volume', /mount/, [volume({ hostPath: { path: '/missing', type: 'Directory' } }), 10]],
-  ['configMap', /ConfigMap/, [web({ envFrom: [{ configMapRef: { name: 'settings' } }] }), 10]],
-  ['secret', /Secret/, [volume({ secret: { secretName: 'token' } }), 10]],
-  ['image', /`nginx:no-such-tag`/, [web({ image: 'nginx:no-such-tag' }), 10]],
   [
     'unknownImage',
     /can't run this image/,
     [web({ image: 'ghcr.io/acme/worker:1', readinessProbe: { exec: { command: ['false'] }, periodSeconds: 1 } }), 30],
   ],
-  ['cannotStart', /`main`/, [web({ command: ['no-such-program'] }), 10]],
-  ['crashLoop', /keeps crashing.*code 3/, [web(shell('exit 3')), 25]],
-  ['completes', /code 0/, [web(shell('true')), 25]],
   ['crashed', /code 137.*restarted/, [web(), 8, onPod('crash-container'), 4]],
   ['failed', /`Error`/, ['run once --image=busybox:1.36 --restart=Never -- false', 12]],
-  [
-    'oomKilled',
-    /limit is 2Mi/,
-    [
-      web({
-        resources: { limits: { memory: '2Mi' } },
-        ...{ image: 'polinux/stress', command: ['stress', '--vm', '1', '--vm-bytes', '250M'] },
-      }),
-      25,
-    ],
-  ],
-  ['liveness', /liveness probe/, [web({ livenessProbe: probe(81) }), 25]],
   [
     'readiness',
     /^All requests to web.*no ready endpoints.*readiness probe/,
     served(web({ readinessProbe: probe(81) })),
   ],
-  ['notReady', /Init:0\/1/, [web({}, { initContainers: [{ name: 'wait', ...shell('sleep 999') }] }), 45]],
   ['quota', /quota keeps web/, ['create quota few --hard=pods=1', 1, web({}, {}, 2), 8]],
   [
     'webhook',
@@ -169,7 +107,6 @@ const cases: readonly Case[] = [
     ],
     ['delete validatingwebhookconfiguration guard'],
   ],
-  ['admission', /can't create its pods/, [web({}, { serviceAccountName: 'missing' }), 3]],
   [
     'finalizer',
     /finalizer/,
@@ -322,12 +259,12 @@ test.each(cases.map((row, index) => [row[0], index, row] as const))('names %s (c
     const [korean] = (await statusOf(store, 'ko')).problems;
     expect(korean!.title + korean!.text).toMatch(/[가-힣]/);
     expect(JSON.stringify([lead, korean])).not.toMatch(/\{\{|undefined|``|\(가\)|\(를\)|\(는\)|cause\./);
+    const thenUs = store.playback.getState().nowUs;
     // The command is valid. Without the API it fails, and so does describing a missing claim, which is the point.
     if (!/^(kube-apiserver|etcd|claim)$/.test(cause)) await perform({ type: 'kubectl', line: lead!.command });
     // The past is explained as it was.
-    const thenUs = store.playback.getState().nowUs;
     for (const step of undo) await perform(step);
-    await perform('delete deployments,ingresses --all --wait=false');
+    await perform('delete deployments,jobs,ingresses --all --wait=false');
     store.seek(thenUs);
     if (!lead!.title.startsWith('A request')) expect((await statusOf(store)).problems[0]?.cause).toBe(cause);
   } finally {

@@ -109,3 +109,23 @@ test("a fix never selects a Job's pods by the UID that the Job got in this run",
   expect(out).toContain('job-name');
   expect(out).not.toContain('controller-uid');
 });
+
+test("a failure without a field has its cause and the end of its log, even after the Job's pod is gone", async () => {
+  const path = write('job.yaml', job('[sh, -c, "seq 7; exit 4"]'));
+  const { code, out } = await check(path, '--json');
+  expect([code, JSON.parse(out).findings]).toMatchObject([
+    1,
+    [{ rule: 'unexplained', cause: 'jobFailed', symptom: 'jobFailed', detail: '7', log: ['3', '4', '5', '6', '7'] }],
+  ]);
+  expect((await check(path)).out).toMatch(
+    /^job.yaml:1: The Job count failed\..* code 4 \(Error\)\.\n( {4}log \| \d\n){5}\n/,
+  );
+});
+
+test.each([
+  ['a dump', deployment('resources: {requests: {cpu: 64}}').replace('name: web', '$&\n  uid: a'), [], 'resources'],
+  ['a large cluster', deployment('command: ["false"]', '', 'busybox'), ['--nodes', '61'], 'crashLoop'],
+])('%s gets causes too, although no observer sends its pods', async (_, text, flags, cause) => {
+  const { out } = await check(write('large.yaml', text), '--json', ...flags);
+  expect(JSON.parse(out).findings).toMatchObject([{ rule: 'unexplained', cause }]);
+});

@@ -387,7 +387,7 @@ export const MISTAKE_CASES: readonly (readonly [expected: string, ...documents: 
     named('db', joined(deployment(env('POSTGRES_PASSWORD', 'a'), '', 'postgres'), service('port: 5432'))),
   ],
   ['unexplained restarts', busybox('command: [sh, -c, "echo no; exit 3"]')],
-  ['unexplained.jobFailed jobFailed', job('["false"]')],
+  ['unexplained jobFailed', job('["false"]')],
   ['', busybox('command: [sleep, infinity]'), service()],
   ['', app('args: [--health-address=:8081]\nlivenessProbe: {httpGet: {port: 8081}}'), exposed()],
   ['', nginx(), service('name: a, port: 80}, {name: b, port: 443')],

@@ -1,0 +1,24 @@
+import { onTestFinished } from 'vitest';
+import { openShop, statusOf } from '../../../../tests/harness/status.ts';
+import '../../../session/preload.ts';
+import { filesOf } from '../logic/check/file-mistakes.ts';
+import { runImport } from '../logic/index.ts';
+import type { ImportResult } from '../logic/types.ts';
+import { importedFiles } from '../../../app/guide/status/diagnosis/page-cluster.ts';
+
+/** Checks a manifest, and then opens the same run in a page to ask the guide. */
+export async function bothDiagnoses(text: string) {
+  const {
+    session,
+    summary,
+    mistakes = [],
+  } = runImport([{ path: 'app.yaml', text }], { runsApp: true }) as ImportResult;
+  const [tab, { read }] = [await openShop(session), importedFiles];
+  importedFiles.read = () => filesOf(summary);
+  onTestFinished(() => {
+    importedFiles.read = read;
+    tab.close();
+  });
+  await tab.until(() => tab.store.playback.getState().nowUs >= session.playheadUs);
+  return { summary, findings: mistakes, guide: await statusOf(tab.store), tab };
+}
