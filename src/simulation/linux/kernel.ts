@@ -86,7 +86,6 @@ export class Kernel {
     // The process exits by itself once it has finished shutting down.
     if (onTerminate.afterUs === Infinity) return;
     process.terminating = true;
-    onTerminate.heard?.();
     if (onTerminate.afterUs === 0) this.end(process, onTerminate.exitCode);
     else this.actor.spawn(this.endLater(process, onTerminate.afterUs, onTerminate.exitCode));
   }
