@@ -4,32 +4,32 @@ import type { ViewName } from '../protocol/teaching/views.ts';
 import type { CauseId, Values } from './model.ts';
 import { extendedIn } from '../read-cluster/scheduler-message.ts';
 import type { NodeSigns } from './signs/nodes.ts';
-import type { PodSigns } from './signs/pods.ts';
+import { isOverLimit, type PodSigns } from './signs/pods.ts';
 import type { Signs } from './signs/signs.ts';
 
 interface Traits<S> {
   /** Selects `title_VARIANT` and `text_VARIANT`, where the cause has them. */
   readonly variant?: (signs: S) => Values[string] | false;
-  /** Whether it says little more than the symptom, so that any rule for that symptom can explain it. */
+  /** Set if the cause says little more than the symptom, so that any rule for that symptom can explain it. */
   readonly isGeneral?: true;
-  /** What is shown beside its text, if that isn't Kubernetes' message. */
+  /** What is quoted beside the cause's text. Default: Kubernetes' message. */
   readonly quotes?: 'log' | 'nothing';
-  /** Whether it harms nothing right now. It then gives way to news, and doesn't open its view. */
+  /** Whether the problem harms nothing right now. The guide then prefers other news to it. */
   readonly isQuiet?: (signs: S) => boolean;
-  /** Whether it is only the effect of a problem with the pods or nodes that the request needed. */
+  /** Set if the request failed only because of a problem with the pods or nodes that it needed. */
   readonly isEffect?: true;
-  /** Whether only the request shows it, so that it may have ended with any later change to the cluster. */
+  /** Set if only the request shows the cause, which any later change to the cluster may have ended. */
   readonly isUnconfirmed?: true;
-  /** Whether the request names none of the objects that may be at fault. */
+  /** Set if the request names none of the objects that may be at fault. */
   readonly isUnplaced?: true;
 }
 
 export interface CauseRule<S extends Signs = never> extends Traits<S> {
   readonly id: CauseId;
-  /** The view that shows it, and the ID of the lesson that explains it. */
+  /** The view that shows the problem, and the ID of the lesson that explains it. */
   readonly view: ViewName;
   readonly lesson: string;
-  /** The arguments of the kubectl command that reveals it. `{{ns}}` is the namespace flag. */
+  /** The arguments of the kubectl command that reveals the problem. `{{ns}}` is the namespace flag. */
   readonly command: string;
   readonly matches: (signs: S) => unknown;
 }
@@ -82,7 +82,7 @@ export const podCauses: readonly CauseRule<PodSigns>[] = [
   row('restarted', ['pod', 'pod-dies', LOGS], (pod) => pod.hasRecovered && !pod.isKilled, { ...EXITED, ...QUIET }),
   row('evicted', ['cluster', 'requests-limits', POD], ({ pod }) => pod.status?.reason === 'Evicted', {
     ...QUIET,
-    variant: ({ detail = '' }) => /exceed.* limit/.test(detail) && 'limit',
+    variant: ({ detail }) => isOverLimit(detail) && 'limit',
   }),
   row('claim', ['storage', 'volumes', 'describe pvc {{claim}}{{ns}}'], (pod) => pod.values['claim'] && waited(pod, 8)),
   row('resources', ['capacity', 'pending', POD], obstacle('cpu', 'memory', 'resources'), {

@@ -7,6 +7,7 @@ import type { Side } from './model.ts';
 import { at } from './sides.ts';
 import { hostsIn, isClearlyHost, isForBrowser, mayBeCalled, portSettingFor, serviceAt, wordsOf } from './spec/hosts.ts';
 import type { Setting } from './spec/settings.ts';
+import { HOST_ARGUMENT } from './spec/tools.ts';
 import { type Program, programsIn } from './workloads.ts';
 
 /** An older call was made while the app was starting, or before a change. */
@@ -15,9 +16,6 @@ const RECENT_US = 20_000_000;
 /** The server's own name. */
 const OWN_NAME =
   /^_?((app|http|server|base|site|root|web|nginx)_)?(host(_?name)?|addr(ess)?|url)$|(^|_)(site|root|nextauth)_url$/;
-/** The commands that wait for a server, and take its bare name. */
-const HOST_ARGUMENT =
-  /\b(?:(?:nslookup|getent hosts|nc(?: -\w+| \d+)*)|(?:psql|pg_isready|mysql\w*|redis-cli)\b[^;|&\n]{0,80}? -h) ([a-z][\w.-]*[a-z\d])(?![\w.$-])(?: (?:-p )?(\d+)\b(?!>))?/g;
 
 export interface Connection {
   readonly program: Program;

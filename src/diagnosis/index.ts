@@ -19,7 +19,7 @@ import type { World } from '../world/world.ts';
 export interface ClusterDiagnosis {
   /** Root causes come before their effects. */
   readonly problems: readonly Problem[];
-  /** Those that the run showed come first. A mistake need not be behind any problem. */
+  /** The mistakes that the run showed come first. A mistake need not be behind any problem. */
   readonly mistakes: readonly Mistake[];
   /** The names of the nodes that don't report, so that the status of their pods is out of date. */
   readonly silentNodes: readonly string[];
@@ -34,16 +34,16 @@ function isCurrent({ world }: Moment, silentNodes: readonly string[], { metadata
   return (!metadata.deletionTimestamp || !!metadata.finalizers?.length) && !job?.object.status?.completionTime;
 }
 
-/** The problem that directly causes another: a node's pressure, a Job's pod, or the pods of an awaited Service. */
+/** The problem that directly causes another: a node's pressure, the pods of an awaited Service, or a Job's pod. */
 function reasonFor({ cause, signs, mistakes }: Problem, all: readonly Problem[], world: World): Problem | undefined {
   if (cause.id === 'evicted') {
     const pressures = all.filter((one) => isOneOf(one.cause.id, 'diskPressure', 'memoryPressure'));
     return nodeProblemOf(pressures, [signs.group]);
   }
-  if (!isOneOf(cause.id, 'dependency', 'jobFailed')) return undefined;
-  if (!signs.awaited || mistakes.length > 0)
-    return all.find((one) => one.signs !== signs && one.signs.group === signs.group && cause.id === 'jobFailed');
-  return problemBehind(all, backendsOf(world, signs.awaited, 'pods', 'deployments', 'statefulsets').filter(isActive));
+  if (signs.awaited && mistakes.length === 0 && isOneOf(cause.id, 'dependency', 'jobFailed'))
+    return problemBehind(all, backendsOf(world, signs.awaited, 'pods', 'deployments', 'statefulsets').filter(isActive));
+  if (cause.id !== 'jobFailed') return undefined;
+  return all.find((one) => one.signs !== signs && one.signs.group === signs.group);
 }
 
 /** Sets `because`. Of pods that wait for each other, none is the effect. */
@@ -56,7 +56,10 @@ function linkEffects(problems: readonly Problem[], world: World): void {
   }
 }
 
-/** The cluster must have run. The rules are slow, so a caller may reuse a cluster with a later `moment`. */
+/**
+ * Finds the problems of a cluster that has run. The rules for mistakes are slow and are cached by `cluster`, so a caller
+ * may pass the same cluster again with a later `moment`.
+ */
 export function diagnose(cluster: Cluster, moment = cluster.source.run!): ClusterDiagnosis {
   const mistakes = mistakesIn(cluster);
   const nodes = moment.ignoresNodes ? [] : troubledNodes(moment);

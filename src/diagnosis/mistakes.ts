@@ -20,7 +20,7 @@ import { requiredVariables, serviceLinks, variables } from './rules/variables.ts
 
 interface Rule extends Explains {
   readonly find: (cluster: Cluster) => Iterable<Mistake>;
-  /** Set if it starts from a symptom, so that it applies only where no earlier rule has explained that. */
+  /** Set if the rule starts from a symptom, and so applies only where no earlier rule has explained that symptom. */
   readonly isFallback?: true;
 }
 
@@ -88,7 +88,7 @@ const RULES: readonly Rule[] = [
 export const failsRequests = ({ symptom }: Mistake): boolean => isOneOf(symptom, ...REQUESTS);
 export const failsPods = ({ symptom }: Mistake): boolean =>
   isOneOf(symptom, 'noPods', 'pending', 'forbidden', ...CONTAINER);
-/** Any failure on their way can make requests fail. */
+/** Whether the run showed a failure that requests may run into. */
 export const mayFailRequests = ({ symptom }: Mistake): boolean =>
   !isOneOf(symptom, undefined, 'noScaling', 'unusedVolume', 'unbound');
 

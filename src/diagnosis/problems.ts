@@ -15,25 +15,27 @@ export interface Problem {
   readonly id: string;
   readonly symptom: Signs['symptom'];
   readonly cause: CauseRule;
-  /** The signs of each object that it affects, their keys, and the first of the signs. */
+  /** The signs of each affected object. `keys` are those objects' keys, and `signs` is the first one's. */
   readonly evidence: readonly Signs[];
   readonly keys: readonly string[];
   readonly signs: Signs;
   readonly isQuiet: boolean;
-  /** The mistakes that trace it to fields, the likeliest first. */
+  /** The mistakes that trace the problem to fields, the likeliest first. */
   readonly mistakes: readonly Mistake[];
   /** The problem that this one is an effect of. */
   because?: Problem | undefined;
 }
 
 /** Whether the mistake's rule declares the symptom or the cause, and the mistake is where the signs are. */
-function explains(mistake: Mistake, cause: CauseRule, { symptom, key, group, awaited }: Signs): boolean {
+function explains(mistake: Mistake, cause: CauseRule, { symptom, key, group, unreached }: Signs): boolean {
   const { symptoms = [], causes = [] } = mistake;
   if (!causes.includes(cause.id) && !(cause.isGeneral && isOneOf(symptom, ...symptoms))) return false;
   if (cause.isUnplaced) return failsRequests(mistake) || (failsPods(mistake) && causes.includes('dependency'));
   const keys = keysOf(mistake);
   if (!keys.includes(key) && !keys.includes(group)) return false;
-  return cause.id === 'dependency' ? keys.includes(keyOf(awaited!)) : symptom === 'requests' || failsPods(mistake);
+  // A mistake in a Service also holds up the pods that wait for that Service.
+  if (unreached && keys.includes(keyOf(unreached))) return true;
+  return cause.id !== 'dependency' && (symptom === 'requests' || failsPods(mistake));
 }
 
 function problemOf(cause: CauseRule, evidence: readonly Signs[], all: readonly Mistake[]): Problem {
@@ -71,6 +73,7 @@ export const problemBehind = (problems: readonly Problem[], objects: readonly Ob
   problems.find(({ keys, signs }) => !signs.hasRecovered && objects.some((one) => keys.includes(keyOf(one)))) ??
   nodeProblemOf(problems, objects.map(nodeNameOf));
 
+/** The plain data that the problem's words need. */
 export function summaryOf({ cause, signs, keys }: Problem): ProblemSummary {
   const { values, detail, awaited, lastRun } = signs;
   const context = cause.variant?.(signs as never) || values['extent'];

@@ -1,7 +1,8 @@
 // The user's workloads, with what the run showed of their pods and containers.
-import type { Container, ContainerStatus, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { groupBy, memoized } from '../protocol/collections.ts';
 import { STAND_IN_DIGEST } from '../protocol/behaviors/stand-in.ts';
+import { statusesOf } from '../read-cluster/containers.ts';
 import { isTrue } from '../read-cluster/objects.ts';
 import { controllerOf } from '../read-cluster/owners.ts';
 import { revisionOf } from '../read-cluster/revisions.ts';
@@ -106,10 +107,7 @@ export const programsIn = memoized((cluster: Cluster): Program[] => {
       const { pods, trouble } = workload;
       const readings = pods.slice(0, MAX_SAMPLED_PODS).flatMap((pod) => cluster.historyOf(pod, container.name));
       const isPulled = pods
-        .flatMap(({ status }): ContainerStatus[] => [
-          ...(status?.initContainerStatuses ?? []),
-          ...(status?.containerStatuses ?? []),
-        ])
+        .flatMap(statusesOf)
         .some(({ name, imageID }) => name === container.name && imageID && !imageID.endsWith(STAND_IN_DIGEST));
       return {
         workload,

@@ -90,6 +90,17 @@ export const CAUSE_CASES: readonly (readonly [
   ['notReady', /Init:0\/1/, [web({}, { initContainers: [{ name: 'wait', ...shell('sleep 999') }] }), 45]],
   ['admission', /can't create its pods/, [web({}, { serviceAccountName: 'missing' }), 3]],
   ['readiness', /failing its readiness probe/, [web({ readinessProbe: failing }), 20]],
+  [
+    'evicted',
+    /web.* evicted\. .*its own limit/,
+    [
+      web({
+        ...shell('dd if=/dev/zero of=/tmp/x bs=1M count=50; sleep 999'),
+        resources: { limits: { 'ephemeral-storage': '10Mi' } },
+      }),
+      40,
+    ],
+  ],
   ['jobFailed', /`backoffLimit` of 1.*code 4/, [job('exit 4', { backoffLimit: 1 }), 30]],
   ['jobFailed', /`activeDeadlineSeconds` of 3/, [job('sleep 99', { activeDeadlineSeconds: 3 }), 15]],
 ];

@@ -3,7 +3,7 @@ export const causes = {
   who: '{{count}} pods of {{app}}',
   who_single: '{{pod}}',
   who_any: 'A pod of {{app}}',
-  effect: 'That follows from the problem of the {{other}}§2.',
+  effect: 'The root cause is in the {{other}}§2.',
   ended: 'The container `{{container}}` last exited with code {{code}} (`{{ended}}`).',
   ended_StartError: "The command of the container `{{container}}` couldn't be started.",
   pending_one: '{{who}} is Pending because no node can run it.',
@@ -33,6 +33,8 @@ export const causes = {
     evicted: {
       title_one: '{{who}} was evicted from {{node}}.',
       title_other: '{{count}} pods were evicted from {{node}}.',
+      title_limit_one: '{{who}} was evicted.',
+      title_limit_other: '{{who}} were evicted.',
       text: "The node was low on disk space or memory. An evicted pod doesn't restart, and stays listed until it's deleted.",
       text_limit: "The pod used more disk space than its own limit allows. An evicted pod doesn't restart.",
     },

@@ -54,7 +54,7 @@ export const english = {
     nginx: 'This assumes that your ingress controller is ingress-nginx.',
     controller: 'This assumes that your controller runs in that namespace, with the usual labels.',
     prefix: 'This assumes that the app serves its pages from `/`.',
-    ownImage: "This assumes that it isn't an image that you built yourself.",
+    ownImage: "This assumes that you didn't build the image yourself.",
     limit: 'This may be a limit of Kubeglass rather than a mistake.',
     script: "This assumes that it's meant as a shell command line.",
     url: 'This assumes that your app should answer that URL without a login.',

@@ -1,5 +1,5 @@
 // Names of keys and containers that their object doesn't have.
-import { groupBy } from '../../protocol/collections.ts';
+import { groupBy, isOneOf } from '../../protocol/collections.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../cluster.ts';
 import { keyOfName, type Mistake, type Side } from '../model.ts';
@@ -13,11 +13,8 @@ export const keysIn = ({ data, stringData, binaryData }: KubeObject): string[] =
 
 /** The symptom and the message of pods that wait for something with this name. */
 export const blockedBy = ({ trouble }: Workload, name: string): Pick<Mistake, 'symptom' | 'detail'> =>
-  trouble && /pending|cannotStart/.test(trouble.symptom)
-    ? {
-        symptom: trouble.symptom,
-        detail: trouble.message?.includes(name) ? trouble.message.replace(/ preemption:.*/, '') : undefined,
-      }
+  trouble && isOneOf(trouble.symptom, 'pending', 'cannotStart')
+    ? { symptom: trouble.symptom, detail: trouble.detail?.includes(name) ? trouble.detail : undefined }
     : {};
 
 /** A key that an object lacks, with the one that was most likely meant. */

@@ -9,12 +9,12 @@ import type { Moment, Signs } from './signs.ts';
 export interface NodeSigns extends Signs {
   readonly failure: NodeFailure | undefined;
   readonly runtime: ActorState;
-  /** Whether its runtime has exited and is about to be restarted. */
+  /** Whether the container runtime has exited and is about to be restarted. */
   readonly isRestarting: boolean;
   readonly pressures: readonly string[];
-  /** What it is still short of. A pressure condition outlasts the shortage. */
+  /** What the node is still short of. A pressure condition outlasts the shortage. */
   readonly shortages: readonly string[];
-  /** Whether its kubelet reports that it isn't Ready, although it has had time to start. */
+  /** Whether the node isn't Ready, although it has had time to start. */
   readonly isNotReady: boolean;
 }
 

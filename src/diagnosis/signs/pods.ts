@@ -32,20 +32,20 @@ import { type Moment, namesOf, type Signs, warningsAt } from './signs.ts';
 export interface PodSigns extends Signs, Omit<NotReady, 'warning'> {
   readonly symptom: Symptom;
   readonly pod: KubeObject;
-  /** What its troubled container logged last before it exited, or ''. */
+  /** What the troubled container logged last before it exited, or ''. */
   readonly log: string;
   readonly isReady: boolean;
-  /** How long it has not been Ready since its container started, or how long ago its deletion was due. */
+  /** How long the pod has not been Ready since its container started, or how long ago its deletion was due. */
   readonly waitedUs: number;
   /** Whether the cluster has no node for ordinary pods. */
   readonly hasNoNodes: boolean;
-  /** Why its troubled container is waiting, such as `ImagePullBackOff`, or ''. */
+  /** Why the troubled container is waiting, such as `ImagePullBackOff`, or ''. */
   readonly waiting: string;
   /** How that container ended, if it did recently. */
   readonly exit: { readonly exitCode: number; readonly reason?: string } | undefined;
   /** Whether the kubelet recently killed a container because of a probe. */
   readonly isKilled: boolean;
-  /** The reason of its latest Warning event that still applies, or ''. */
+  /** The reason of the pod's latest Warning event that still applies, or ''. */
   readonly warning: string;
   readonly cpu: CpuShortage | undefined;
   readonly isUnknownImage: boolean;
@@ -68,6 +68,9 @@ function killingProbe(moment: Moment, key: string, troubled: ContainerSigns | un
   const graceUs = (Number(killing.params['gracePeriodSeconds']) + 5) * SECOND_US;
   return endedUs < killing.atUs + graceUs ? killing.probe : undefined;
 }
+
+/** Whether the kubelet's message blames an eviction on the pod's own storage limit, and not on its node. */
+export const isOverLimit = (message = ''): boolean => /exceed.* limit/.test(message);
 
 const controlPlaneNodes = (world: World): number =>
   [...world.machinesByRole.keys('control-plane')].filter(
@@ -119,7 +122,7 @@ export function podSigns(moment: Moment, pod: ObjectRecord): PodSigns | undefine
     key,
     pod: pod.object,
     log: past?.lastRun?.lastLogLine ?? '',
-    group: isEvicted ? nodeNameOf(pod) : root,
+    group: isEvicted && !isOverLimit(message) ? nodeNameOf(pod) : root,
     sinceUs: faultUs || (status?.restartCount === 1 || podStatus.phase === 'Failed' ? changedUs : firstUs),
     isReady: ready,
     hasRecovered: ready && isSteady && !hangs && !isTerminating(pod),

@@ -28,15 +28,17 @@ export interface Signs {
   /** Things with the same cause and group are one problem, such as the pods of a Deployment. */
   readonly group: string;
   readonly sinceUs: number;
-  /** The values for the cause's text and command.  */
+  /** The values for the cause's text and command. */
   readonly values: Values;
-  /** Kubernetes' own message about it. */
+  /** Kubernetes' own message about the trouble. */
   readonly detail?: string | undefined;
   /** The scheduler's reasons, most common first. Set only for a pod that has found no node. */
   readonly obstacles?: readonly Obstacle[] | undefined;
   /** The failed container's latest run that has ended, with the end of its log. */
   readonly lastRun?: ContainerReading | undefined;
-  /** The Service without a working pod that the container fails to reach. */
+  /** The Service that the container tries to reach, and fails to. */
+  readonly unreached?: ObjectRecord | undefined;
+  /** The same Service, if it has no working pod. */
   readonly awaited?: ObjectRecord | undefined;
   /** Set for a pod that has restarted, but has been running for a minute and is Ready. */
   readonly hasRecovered?: boolean;

@@ -5,24 +5,15 @@ import { whyNotReady } from '../../read-cluster/not-ready.ts';
 import type { ObjectRecord } from '../../protocol/index.ts';
 import { ownerKeyOf, workloadKeyOf } from '../../read-cluster/owners.ts';
 import { isActive } from '../../read-cluster/pods.ts';
-import { podsOf } from '../../read-cluster/workloads.ts';
-import {
-  conditionOf,
-  createdUs,
-  isTerminating,
-  isTrue,
-  keyOf,
-  objectsOf,
-  splitObjectKey,
-} from '../../read-cluster/objects.ts';
+import { countsOf, podsOf } from '../../read-cluster/workloads.ts';
+import { conditionOf, createdUs, isTerminating, isTrue, keyOf, nameIn, objectsOf } from '../../read-cluster/objects.ts';
 import { pastOf } from './containers.ts';
 import { recordingOf } from '../../world/recording.ts';
 import { type Moment, namesOf, type Signs, warningsAt } from './signs.ts';
 
-function desiredOf({ resource, object: { spec, status } }: ObjectRecord): number {
-  if (resource === 'jobs') return status?.conditions?.length ? 0 : 1;
-  return spec.replicas ?? status?.desiredNumberScheduled ?? 0;
-}
+/** A Job needs a pod until it has a condition, such as Complete or Suspended. */
+const desiredOf = (record: ObjectRecord): number =>
+  record.resource === 'jobs' ? Number(!record.object.status?.conditions?.length) : countsOf(record).desired;
 
 /** The workloads that have too few pods because the API server refused to create them. */
 export const refusedWorkloads = memoized((moment: Moment): Signs[] => {
@@ -41,7 +32,7 @@ export const refusedWorkloads = memoized((moment: Moment): Signs[] => {
       if (!detail) return [];
       if (podsOf(world, record).filter(isActive).length >= desiredOf(record)) return [];
       const key = workloadKeyOf(world, record);
-      const values = { ...namesOf(record), kind: record.resource.slice(0, -1), app: splitObjectKey(key).name };
+      const values = { ...namesOf(record), kind: record.resource.slice(0, -1), app: nameIn(key) };
       return { symptom: 'noPods', key, group: key, sinceUs: refusals.at(-1)?.atUs ?? 0, detail, values };
     });
 });

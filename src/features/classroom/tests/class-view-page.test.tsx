@@ -127,3 +127,13 @@ test.each([
   ['José Li', 'run jose-web joseli2 --list', 'run •••-web •••2 --list'],
   ['김민준', 'echo 김민준; curl web.student-ada-2.svc', 'echo •••; curl web.student-•••.svc'],
 ])("%s's commands are masked", (name, text, masked) => expect(withoutNames(text, name)).toBe(masked));
+
+test('a tile names the Service that a pod waits for, and not the waiting pod', async () => {
+  const patch = `{"spec":{"template":{"spec":{"initContainers":[{"name":"wait","image":"busybox","command":["sh","-c","until nc -z web 80; do sleep 2; done"]}]}}}}`;
+  const waiting = ['create deployment app --image=nginx --replicas=0', `patch deployment app -p '${patch}'`];
+  const { app } = await startClass({
+    Ada: [WEB, 'expose deployment web --port=80 --target-port=81', ...waiting, 'scale deployment app --replicas=1'],
+  });
+  await app.advanceBy(150_000);
+  expect(readWork(store(), 'en').get('student-ada')!.troubles).toMatchObject([{ label: 'Wrong targetPort' }]);
+});

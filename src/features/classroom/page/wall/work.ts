@@ -43,11 +43,11 @@ function labelOf({ symptom, cause: { id }, signs }: Problem, { world }: Store, l
 function mistakeTrouble(mistake: Mistake, language: Language): Trouble | undefined {
   const { rule, symptom, assumes } = mistake;
   const isWrongPort = rule === 'targetPort' && !assumes;
-  const isShown = failsRequests(mistake) || isOneOf(symptom, 'noEndpoints', 'unbound', 'noScaling', 'forbidden');
-  if (!isWrongPort && !isShown) return undefined;
+  const isEmpty = symptom === 'noEndpoints' || (rule === 'selector' && symptom);
+  const own = isWrongPort ? 'targetPort' : isEmpty && 'noEndpoints';
+  if (!own && !failsRequests(mistake) && !isOneOf(symptom, 'unbound', 'noScaling', 'forbidden')) return undefined;
   const say = sayIn(language);
   const words = wordsOf(mistake, say);
-  const own = isWrongPort ? 'targetPort' : (rule === 'selector' || symptom === 'noEndpoints') && 'noEndpoints';
   return {
     label: own ? translate('classroom', language)(`trouble.${own}`) : say(`symptoms.${symptom}`),
     explain: () => ({ title: words.title, text: withoutLines(words) }),
@@ -73,20 +73,22 @@ function workIn(found: ClusterDiagnosis, objects: readonly ObjectRecord[], store
     ),
     ...problemsWhere(problems, ({ key }) => lost.some((pod) => key === `nodes/${nodeNameOf(pod)}`)),
   ];
-  const troubles = own
-    .filter((one) => !own.some(({ id }) => id === one.because?.id))
-    .map((one) => ({
-      label: labelOf(one, store, language),
-      isOfNode: one.symptom === 'node',
-      explain: () =>
-        explainCause(
-          { ...one, because: undefined, isQuiet: false },
-          { store, facts: readFacts(store), language, mistakes },
-        ),
-    }));
-  const others = mistakes.filter(
-    (one) => one.sides[0]?.object?.namespace === namespace && !own.some((problem) => problem.mistakes.includes(one)),
-  );
+  const ownMistakes = mistakes.filter(({ sides }) => sides[0]?.object?.namespace === namespace);
+  // A tile names the root cause instead of the pod that waits for it.
+  const isEffect = ({ because, signs, mistakes: behind }: Problem): boolean =>
+    own.some(({ id }) => id === because?.id) ||
+    (!!signs.unreached && behind.some((one) => ownMistakes.includes(one) && mistakeTrouble(one, language)));
+  const roots = own.filter((one) => !isEffect(one));
+  const troubles = roots.map((one) => ({
+    label: labelOf(one, store, language),
+    isOfNode: one.symptom === 'node',
+    explain: () =>
+      explainCause(
+        { ...one, because: undefined, isQuiet: false },
+        { store, facts: readFacts(store), language, mistakes },
+      ),
+  }));
+  const others = ownMistakes.filter((one) => !roots.some((problem) => problem.mistakes.includes(one)));
   return {
     pods: records.map((pod) => (lost.includes(pod) ? { ...podStatusOf(pod), tone: 'lost' } : podStatusOf(pod))),
     troubles: [...troubles, ...others.flatMap((one) => mistakeTrouble(one, language) ?? [])].sort(ownFirst),

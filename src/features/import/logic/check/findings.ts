@@ -9,8 +9,8 @@ import { routesOf } from '../../../../diagnosis/routes.ts';
 import { nodeAssumption } from '../../../../diagnosis/rules/placement.ts';
 import { at, nameOf, present } from '../../../../diagnosis/sides.ts';
 import type { Signs } from '../../../../diagnosis/signs/signs.ts';
+import { shortLabel } from '../../../../diagnosis/words.ts';
 import { lacksFiles, selectedBy, type Workload, workloadsIn } from '../../../../diagnosis/workloads.ts';
-import { groupBy } from '../../../../protocol/collections.ts';
 import { isFatalProbe } from '../../../../read-cluster/not-ready.ts';
 import { isReady } from '../../../../read-cluster/objects.ts';
 import { containersOf } from '../objects.ts';
@@ -47,11 +47,13 @@ function* failingWorkloads(cluster: Cluster, problems: readonly Problem[], limit
     if (!problem) continue;
     const [root, summary, { detail, lastRun }] = [rootOf(problem), summaryOf(problem), problem.signs];
     const culprit = workloadsIn(cluster).find(({ object }) => keyOfObject(object) === root.signs.group) ?? workload;
+    const app = shortLabel(nameOf(workload.object));
+    // A generated pod name means nothing once the run is over.
+    const values = { ...summary.values, app, pod: workload.object.kind === 'Pod' ? app : undefined };
     yield {
       rule: 'unexplained',
       symptom: (own.find(({ symptom }) => symptom === 'jobFailed') ?? problem).symptom as Symptom,
-      // A generated pod name means nothing once the run is over.
-      problem: workload.object.kind === 'Pod' ? summary : { ...summary, values: { ...summary.values, pod: undefined } },
+      problem: { ...summary, values },
       sides: [...new Set([workload, culprit])].map(({ object }) => ({ object: nameOf(object) })),
       detail: (problem.cause.quotes === 'log' && lastRun?.lastLogLine) || (detail ?? workload.trouble?.progress),
       assumes: assumptionOf(cluster, root, culprit, limits),
@@ -99,11 +101,9 @@ export function findingsIn(cluster: Cluster, limits: Limits = []): Mistake[] {
     const problem = problems.find((one) => one.mistakes.includes(mistake));
     return { ...mistake, problem: problem && summaryOf(problem) };
   });
-  const untraced = groupBy(failingWorkloads(cluster, problems, limits), ({ sides }) =>
-    sides.length > 1 ? 'effects' : 'roots',
-  );
-  const roots: Mistake[] = [...traced, ...(untraced.get('roots') ?? [])];
+  const untraced = [...failingWorkloads(cluster, problems, limits)];
+  const roots: Mistake[] = [...traced, ...untraced.filter(({ sides }) => sides.length === 1)];
   const requests = !roots.some(mayFailRequests) && failingRequests(cluster, limits);
   if (requests) roots.push({ rule: 'unexplained', ...requests });
-  return [...roots.sort(byEvidence), ...(untraced.get('effects') ?? [])];
+  return [...roots.sort(byEvidence), ...untraced.filter((one) => !roots.includes(one))];
 }

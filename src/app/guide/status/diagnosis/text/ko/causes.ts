@@ -2,7 +2,7 @@ export const causes = {
   who: '{{app}}의 파드 {{count}}개',
   who_single: '{{pod}} 파드',
   who_any: '{{app}}의 파드',
-  effect: '{{other}}§2의 문제 때문에 생긴 결과입니다.',
+  effect: '근본 원인은 {{other}}§2에 있습니다.',
   ended: '`{{container}}` 컨테이너의 마지막 종료 코드는 {{code}}(`{{ended}}`)입니다.',
   ended_StartError: '`{{container}}` 컨테이너의 명령을 시작하지 못했습니다.',
   pending_one: '{{who}}는 실행할 노드가 없어 Pending 상태입니다.',
@@ -32,6 +32,8 @@ export const causes = {
     evicted: {
       title_one: '{{node}}에서 {{who}}가 축출되었습니다.',
       title_other: '{{node}}에서 파드 {{count}}개가 축출되었습니다.',
+      title_limit_one: '{{who}}가 축출되었습니다.',
+      title_limit_other: '{{who}}가 축출되었습니다.',
       text: '노드의 디스크나 메모리가 부족했습니다. 축출된 파드는 재시작되지 않으며, 삭제할 때까지 목록에 남습니다.',
       text_limit: '파드가 자신의 제한보다 많은 디스크 공간을 사용했습니다. 축출된 파드는 재시작되지 않습니다.',
     },
