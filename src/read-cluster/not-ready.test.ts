@@ -1,6 +1,5 @@
 import type { ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
 import { expect, test } from 'vitest';
-import type { ContainerReading } from '../protocol/index.ts';
 import { warningsByObject, whyNotReady } from './not-ready.ts';
 
 const podWith = (status: Partial<ContainerStatus>): Pod => ({
@@ -38,12 +37,4 @@ test('a restarted container is troubled for a minute', () => {
   const pod = podWith({ ready: true, state, lastState: { terminated: { exitCode: 3 } } });
   expect(whyNotReady(pod, { atUs: 60_000_000 }).troubled).toMatchObject({ exit: { exitCode: 3 }, isSteady: false });
   expect(whyNotReady(pod, { atUs: 61_000_000 }).troubled?.isSteady).toBe(true);
-});
-
-test.each([
-  [1, 'no database'],
-  [137, undefined],
-])('the crash log after exit code %i is %s', (code, log) => {
-  const reading = { exit: { code, reason: 'Error' }, lastLogLine: 'no database' } as ContainerReading;
-  expect(whyNotReady(podWith({}), { readingOf: () => reading }).crashLog).toBe(log);
 });

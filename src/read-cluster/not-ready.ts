@@ -2,6 +2,7 @@ import type { ContainerStateTerminated, ContainerStatus, Pod } from 'kubernetes-
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import type { ContainerReading } from '../protocol/index.ts';
 import { parseTime } from '../protocol/time.ts';
+import { unfinishedInitsOf } from './containers.ts';
 
 /** A Warning event. */
 export interface Warning {
@@ -29,8 +30,6 @@ export interface ContainerSigns {
   readonly exit: ContainerStateTerminated | undefined;
   readonly isSteady: boolean;
   readonly hangs: boolean;
-  /** Its last log line, if it has exited by itself with an error. '' if it logged nothing. */
-  readonly crashLog: string | undefined;
 }
 
 export interface NotReady {
@@ -41,8 +40,6 @@ export interface NotReady {
   /** The latest Warning event that still applies. */
   readonly warning: Warning | undefined;
   readonly isUnschedulable: boolean;
-  /** The first `crashLog` of any container that isn't empty. */
-  readonly crashLog: string | undefined;
   /** The cause in Kubernetes' own words, if it reports one. */
   readonly message: string | undefined;
   /** How far the pod has come, such as `ContainerCreating`. Use it if there is no `message`. */
@@ -66,7 +63,7 @@ export function warningsByObject(events: readonly KubeObject[]): ReadonlyMap<str
 }
 
 function containerSigns(status: ContainerStatus, { atUs, readingOf }: PodContext): ContainerSigns {
-  const { hangs = false, exit, lastLogLine } = readingOf?.(status.name) ?? {};
+  const { hangs = false, exit } = readingOf?.(status.name) ?? {};
   const ended = status.state?.terminated ?? status.lastState?.terminated;
   return {
     status,
@@ -75,7 +72,6 @@ function containerSigns(status: ContainerStatus, { atUs, readingOf }: PodContext
     exit: ended?.reason?.endsWith('Unknown') ? undefined : ended,
     isSteady: atUs !== undefined && atUs - parseTime(status.state?.running?.startedAt) > RESTARTED_US,
     hangs: hangs && !exit,
-    crashLog: exit?.reason === 'Error' && exit.code < 128 ? lastLogLine : undefined,
   };
 }
 
@@ -111,8 +107,7 @@ function progressOf(
 
 /** Explains why a pod isn't Ready. It doesn't check whether the pod is Ready, finished or being deleted. */
 export function whyNotReady({ spec, status = {} }: Pick<Pod, 'spec' | 'status'>, context: PodContext = {}): NotReady {
-  const inits = status.initContainerStatuses?.filter(({ state }) => state?.terminated?.exitCode !== 0) ?? [];
-  const statuses = [...inits, ...(status.containerStatuses ?? [])];
+  const statuses = [...unfinishedInitsOf(status), ...(status.containerStatuses ?? [])];
   const containers = statuses.map((one) => containerSigns(one, context));
   const troubled =
     containers.find(({ hangs }) => hangs) ??
@@ -127,7 +122,6 @@ export function whyNotReady({ spec, status = {} }: Pick<Pod, 'spec' | 'status'>,
     troubled,
     warning,
     isUnschedulable,
-    crashLog: containers.map(({ crashLog }) => crashLog).find(Boolean),
     message: isUnschedulable
       ? scheduled.message
       : (status.message ?? waitingMessage(troubled?.status, context.warnings) ?? warning?.message),

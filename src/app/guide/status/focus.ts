@@ -103,7 +103,7 @@ function isRedundant(one: KnownProblem, action: ActionRecord | undefined, facts:
   return one.isQuiet && facts.actions.some((other) => (other === action || !other.result) && concerns(one, other));
 }
 
-/** Whether it only led up to the `next` action: a load that a slider passed, or the behavior of a new app. */
+/** Whether an action only led up to the `next` one: a load that a slider passed, or the behavior of a new app. */
 function isPassed(action: ActionRecord, next: ActionRecord | undefined): boolean {
   if (action.params['standIn'] !== undefined)
     return next?.kind === 'create' && next.atUs - action.atUs < SAME_GESTURE_US;

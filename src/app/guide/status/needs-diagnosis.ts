@@ -12,8 +12,7 @@ const STARTING_US = 8_000_000;
 
 /**
  * Whether something may be wrong, the load was changed, or the user wrote an object that may have a mistake.
- * It's a quick test that errs toward yes, so that the diagnosis is downloaded and run
- * only when it may have something to say.
+ * The test is quick and errs toward yes. The diagnosis is downloaded and run only if it passes.
  */
 export function needsDiagnosis({ world, marks, session, activity, playback }: Store, facts: StatusFacts): boolean {
   const { nowUs, users, actions, outage, preset } = facts;

@@ -1,5 +1,6 @@
 // Who calls whom, from what each container reports about its own calls.
 import type { CallsReading, CallState } from '../../../protocol/index.ts';
+import { unfinishedInitsOf } from '../../../read-cluster/containers.ts';
 import { calledService } from '../../../read-cluster/endpoints.ts';
 import { isPoweredOff } from '../../../read-cluster/nodes.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
@@ -33,13 +34,7 @@ function callsOfPod(world: World, key: string, atUs: number): WorkloadCall[] {
   if (!isActive(pod)) return [];
   const isPowered = !isPoweredOff(world, nodeNameOf(pod));
   // An init container that waits for a Service explains why its pod doesn't start.
-  const inits: readonly { name: string; state?: { terminated?: { exitCode: number } } }[] =
-    status?.initContainerStatuses ?? [];
-  const containers: readonly { readonly name: string }[] = [
-    ...inits.filter(({ state }) => state?.terminated?.exitCode !== 0),
-    ...spec.containers,
-  ];
-  return containers
+  return [...unfinishedInitsOf(status), ...spec.containers]
     .flatMap(({ name }) => callsReadingOf(world, key, name)?.calls ?? [])
     .map((call) => {
       const isRecent = isPowered && call.outcome !== undefined && atUs - call.atUs! < STALE_US;

@@ -1,4 +1,5 @@
-import type { ContainerReading, Lookup, LookupsReading, LookupTry, ObjectRecord } from '../../../protocol/index.ts';
+import type { Lookup, LookupTry, ObjectRecord } from '../../../protocol/index.ts';
+import { lookupsOf, readingOf } from '../../../read-cluster/containers.ts';
 import { createdUs, isTerminating, keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { topOwnerKeyOf } from '../../../read-cluster/owners.ts';
 import { podStateOf } from '../../../read-cluster/pod-status.ts';
@@ -45,16 +46,13 @@ export const isAnswered = ({ code }: LookupTry): boolean => code !== undefined &
 /** How many of a lookup's queries got a response. */
 export const queriesOf = ({ tries, types }: Lookup): number => tries.filter(isAnswered).length * types.length;
 
-const readingOf = (world: World, pod: ObjectRecord): LookupsReading | undefined =>
-  world.get('readings', `${keyOf(pod)}/@lookups`) as LookupsReading | undefined;
-
 /** Whether the server keeps the lookups from this viewer. */
 export const areWithheld = (world: World): boolean =>
-  objectsOf(world, 'pods').some((pod) => readingOf(world, pod)?.lookups.length === 0);
+  objectsOf(world, 'pods').some((pod) => lookupsOf(world, pod)?.lookups.length === 0);
 
 function lookupsIn({ world, atUs }: Snapshot): Asker[] {
   return objectsOf(world, 'pods').flatMap((pod) => {
-    const reading = readingOf(world, pod);
+    const reading = lookupsOf(world, pod);
     return (reading?.lookups ?? []).map((lookup) => {
       const isCurrent = atUs - lookup.atUs < STALE_US && !isTerminating(pod);
       const id = [topOwnerKeyOf(world, pod), lookup.host, lookup.ndots, lookup.isCommand].join(' ');
@@ -84,7 +82,7 @@ const serversOf = (world: World): DnsServer[] =>
     .sort((a, b) => keyOf(a).localeCompare(keyOf(b)))
     .map((pod) => {
       const { name } = specsOf(pod).find(({ role }) => role === 'app')!;
-      const run = world.get('readings', `${keyOf(pod)}/${name}`) as ContainerReading | undefined;
+      const run = readingOf(world, pod, name);
       const isRunning = !run?.exit && podStateOf(world, pod) !== 'dead';
       return {
         pod,

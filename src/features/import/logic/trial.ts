@@ -65,7 +65,9 @@ export function tryImport({ summary, session, startupSeconds, places, isChecked 
     .map((pod) => {
       const { message, progress } = whyNotReady(pod as Pod);
       const reported = wasNotReady(pod as Pod) ? "It wasn't Ready in the dump." : (message ?? progress);
-      return { pod: nameOf(pod), message: signs?.get(keyOfObject(pod))?.crashLog ?? reported };
+      // The log says why only if the container exited by itself, and not from a signal.
+      const { exit, log } = signs?.get(keyOfObject(pod)) ?? {};
+      return { pod: nameOf(pod), message: (exit?.reason === 'Error' && exit.exitCode < 128 && log) || reported };
     });
   const imported: ImportResult = {
     session: { ...tried, playheadUs: cluster.nowUs },

@@ -1,7 +1,7 @@
 import type { Fix, Mistake, Side } from '../../../diagnosis/model.ts';
 import type { FieldPath } from '../../../diagnosis/spec/references.ts';
 import type { ImportProblem, ObjectName } from '../../../protocol/commands/import.ts';
-import type { ImportLimit } from '../../../diagnosis/signs/import-limit.ts';
+import type { ImageProblem } from '../../../diagnosis/signs/images.ts';
 import type { KubernetesVersion } from '../../../protocol/index.ts';
 import type { SessionFile } from '../../../protocol/sessions/session-file.ts';
 
@@ -231,7 +231,7 @@ export interface AppOutcome {
   /** How the users' requests ended. Absent if there are no users. */
   readonly requests?: { readonly succeeded: number; readonly failed: number };
   /** The images that may fail only because of Kubeglass. */
-  readonly limits?: readonly (ImportLimit & { readonly image: string })[];
+  readonly limits?: readonly ImageProblem[];
 }
 
 /** The result of running an import in a headless cluster. */

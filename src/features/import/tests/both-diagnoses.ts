@@ -11,6 +11,7 @@ export async function bothDiagnoses(text: string) {
   const {
     session,
     summary,
+    notReady,
     mistakes = [],
   } = runImport([{ path: 'app.yaml', text }], { runsApp: true }) as ImportResult;
   const [tab, { read }] = [await openShop(session), importedFiles];
@@ -20,5 +21,5 @@ export async function bothDiagnoses(text: string) {
     tab.close();
   });
   await tab.until(() => tab.store.playback.getState().nowUs >= session.playheadUs);
-  return { summary, findings: mistakes, guide: await statusOf(tab.store), tab };
+  return { notReady, findings: mistakes, guide: await statusOf(tab.store), tab };
 }

@@ -32,6 +32,16 @@ test.each([
     [runs('app', until('nc -z db 80'), 'livenessProbe: {tcpSocket: {port: 80}}'), crashing],
     'db crashLoop, app<db dependency',
   ],
+  [
+    'a client whose readiness probe connects to the Service',
+    [runs('app', 'sleep 9999', 'readinessProbe: {exec: {command: [nc, -z, db, "80"]}}'), crashing],
+    'db crashLoop, app<db dependency',
+  ],
+  [
+    'a client whose readiness probe requests a URL',
+    [runs('app', 'sleep 9999', 'readinessProbe: {exec: {command: [wget, -qO-, "http://db/"]}}'), crashing],
+    'db crashLoop, app<db dependency',
+  ],
   ['a Job', [job('[wget, -T, "2", db]'), crashing], 'db crashLoop, count<db jobFailed'],
   [
     'a lookup of a headless Service',
@@ -48,6 +58,24 @@ test.each([
   expect(findings.map(brief).join(', ')).toBe(expected);
   const roots = findings.flatMap(({ sides, problem }) => (sides.length === 1 ? problem!.cause : []));
   expect(guide.problems.map(({ cause }) => cause)).toEqual(roots);
+});
+
+test.each([
+  ['selector', service('db').replace('app: db', 'app: dbb')],
+  ['targetPort', service('db').replace('port: 80', 'port: 80, targetPort: 81')],
+])('a pod that waits for a Service with a wrong %s is no finding of its own', async (rule, wrong) => {
+  const server = named('db', deployment('', '', 'nginx'));
+  const { findings, guide } = await bothDiagnoses(joined(waits('app', 'nc -z db 80'), server, wrong));
+  expect(findings).toMatchObject([{ rule }]);
+  expect(new Set(guide.problems.map(({ mistake }) => mistake?.rule))).toEqual(new Set([rule]));
+});
+
+test.each([
+  [1, 'no database'],
+  [137, expect.stringMatching(/^back-off/)],
+])('an import quotes the log of a pod only if it exited by itself (code %i)', async (code, message) => {
+  const { notReady } = await bothDiagnoses(runs('app', `echo no database; exit ${code}`));
+  expect(notReady).toMatchObject([{ message }]);
 });
 
 test('failing requests lead past each pod that waits, until the root cause is fixed', async () => {

@@ -18,7 +18,7 @@ import type { Moment, Signs } from '../../../../diagnosis/signs/signs.ts';
 
 export interface ClusterProblem extends Problem {
   readonly requests?: Failure['requests'];
-  /** The problems that follow from its root cause. They aren't listed by themselves. */
+  /** The other problems with the same root cause. They aren't listed by themselves. */
   readonly effects?: readonly Problem[];
 }
 
@@ -43,7 +43,7 @@ function reasonFor(signs: RequestSigns, problems: readonly ClusterProblem[]): Cl
   return nodeProblemOf(problems, selected.map(nodeNameOf)) ?? failed ?? own;
 }
 
-/** Whether it names nothing that could be fixed. */
+/** Whether a problem names nothing that could be fixed. */
 const isVague = ({ because, isQuiet, cause }: ClusterProblem): boolean =>
   !because && (isQuiet || cause === unknownCause);
 
@@ -84,16 +84,12 @@ function rankOf({ requests, cause, isQuiet, signs, because }: ClusterProblem): n
   return isQuiet ? 4 : requests || cause.id === 'unhealthyNodes' ? 3 : 2;
 }
 
-/** The keys of the nodes whose failure or return is one of the actions, the latest last. */
-const failedNodesOf = ({ actions }: StatusFacts): string[] =>
-  actions.flatMap(({ kind, subjects }) => (kind === 'node-failure' || kind === 'node-repair' ? subjects : []));
-
 /** Orders problems by rank, and then whatever started last. Of several failed nodes, that is the last action's. */
 function ranked(problems: readonly ClusterProblem[], facts: StatusFacts): ClusterProblem[] {
-  const latest = failedNodesOf(facts).at(-1) ?? '';
+  const latest = facts.actions.findLast(({ kind }) => isOneOf(kind, 'node-failure', 'node-repair'))?.subjects.at(-1);
   const failed = problems.filter(({ signs }) => signs.values['phase'] !== undefined);
   const sinceUs = ({ keys, signs }: ClusterProblem): number =>
-    keys.includes(latest) ? Math.max(...failed.map((one) => one.signs.sinceUs)) + 1 : signs.sinceUs;
+    keys.includes(latest ?? '') ? Math.max(...failed.map((one) => one.signs.sinceUs)) + 1 : signs.sinceUs;
   // A failed node still matters after its pods were evicted, if their replacements have nowhere to go.
   const isBlocking = problems.some(({ cause }) => cause.id === 'unhealthyNodes');
   return problems

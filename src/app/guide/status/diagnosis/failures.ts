@@ -14,13 +14,12 @@ import { calledBy, hasFailed, stopOfTally, stopOfTrace, withDeadEndpoints, type 
 const FAILING_US = 3 * SECOND_US;
 const MAX_SERVICES = 3;
 
-/** The host is asked once for each sample request. */
-const traces = new WeakMap<RequestRecord, Promise<readonly FollowedRequest[]>>();
+type Traces = Promise<readonly FollowedRequest[]>;
 
-const askFor = (
-  { session }: Store,
-  topic: `${'packet' | 'pods' | 'recent'}/${string}`,
-): Promise<readonly FollowedRequest[]> =>
+/** The host is asked once for each sample request. */
+const traces = new WeakMap<RequestRecord, Traces>();
+
+const askFor = ({ session }: Store, topic: `${'packet' | 'pods' | 'recent'}/${string}`): Traces =>
   detailsOf(session, 'traffic', 'users/traffic', topic).then(
     (found) => found ?? [],
     // Without its trace, a request is explained from its sample alone.
@@ -91,10 +90,10 @@ function userFailures(store: Store, { users, nowUs }: StatusFacts): Promise<Fail
 /** How long a failed request of a pod or of the terminal is explained. */
 const SENT_US = 15 * SECOND_US;
 
-let lastRecent: { readonly moment: string; readonly requests: Promise<readonly FollowedRequest[]> } | undefined;
+let lastRecent: { readonly moment: string; readonly requests: Traces } | undefined;
 
 /** The host's selection leaves out a lookup until its last retry has ended, so a pod that was blocked is asked too. */
-async function recentRequests(store: Store, nowUs: number): Promise<readonly FollowedRequest[]> {
+async function recentRequests(store: Store, nowUs: number): Traces {
   const recent = await askFor(store, `recent/${nowUs}`);
   const pod = store.marks.lastBefore(nowUs, ({ method }) => method === 'network-policy.kept-from-names')?.about;
   if (!pod || recent.some(({ by }) => by === pod)) return recent;
@@ -130,7 +129,7 @@ async function otherFailures(store: Store, { nowUs }: StatusFacts): Promise<Fail
     .map((trace) => ({ stops: [stopOfTrace(store.world, trace)], requests: { by: trace.by } }));
 }
 
-let lastCalls: { readonly moment: string; readonly requests: Promise<readonly FollowedRequest[]> } | undefined;
+let lastCalls: { readonly moment: string; readonly requests: Traces } | undefined;
 
 /** A behavior's call that fails although no user's request may reach it, such as a guess in a deeper tier. */
 async function callFailures(store: Store, { nowUs, users }: StatusFacts): Promise<Failure[]> {

@@ -1,8 +1,8 @@
-import type { ActionRecord } from '../../../../protocol/index.ts';
 import { containerPortOf, readingOf } from '../../../../read-cluster/containers.ts';
 import { objectsOf, splitObjectKey, keyOf, nameIn } from '../../../../read-cluster/objects.ts';
 import type { World } from '../../../state/index.ts';
 import type {
+  ActionRecord,
   FollowedRequest,
   MachineRecord,
   ObjectRecord,

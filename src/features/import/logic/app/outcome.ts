@@ -7,9 +7,8 @@ import {
   resourceOf,
   withFailures,
 } from '../../../../diagnosis/cluster.ts';
-import { type ImageProblem, imageProblemsAt } from '../../../../diagnosis/signs/images.ts';
+import { imageProblemsAt } from '../../../../diagnosis/signs/images.ts';
 import { WORKLOAD_KINDS } from '../../../../diagnosis/workloads.ts';
-import type { ImportLimit } from '../../../../diagnosis/signs/import-limit.ts';
 import { type Reading, type TrafficInspection, isFleet } from '../../../../protocol/index.ts';
 import { whyNotReady } from '../../../../read-cluster/not-ready.ts';
 import { isReady } from '../../../../read-cluster/objects.ts';
@@ -22,8 +21,6 @@ import { reviewApp } from './review.ts';
 
 const FRESH_US = 14_000_000;
 const DIAGNOSED_KINDS = [...WORKLOAD_KINDS, 'Node', 'Event', 'PersistentVolumeClaim'];
-
-const isImportLimit = (one: ImageProblem): one is ImageProblem & ImportLimit => one.detail !== undefined;
 
 /** A cluster that, if it's observed, has the readings that a page would. */
 export class TrialCluster extends HeadlessCluster {
@@ -83,6 +80,6 @@ export function outcomeOf(cluster: TrialCluster, pods: readonly KubeObject[]): A
   return {
     review: reviewApp(new Cluster(source)),
     ...(streams.length > 0 && { requests: { succeeded, failed } }),
-    limits: imageProblemsAt(source.run!, pods.map(keyOfObject), { requestsFail }).filter(isImportLimit),
+    limits: imageProblemsAt(source.run!, pods.map(keyOfObject), { requestsFail }).filter(({ detail }) => detail),
   };
 }

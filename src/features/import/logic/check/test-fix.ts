@@ -11,6 +11,7 @@ import {
 } from '../../../../diagnosis/model.ts';
 import { present } from '../../../../diagnosis/sides.ts';
 import { isRejection, type Say, wordsOf } from '../../../../diagnosis/words.ts';
+import { isOneOf } from '../../../../protocol/collections.ts';
 import type { ImportResult } from '../types.ts';
 
 /** What a run of the files showed. */
@@ -44,7 +45,7 @@ function proofOf(
   const key =
     PROOFS[symptom] ?? (finishedPods && (readyPods === 0 || symptom.endsWith('Failed')) ? 'finished' : undefined);
   if (key) return { key };
-  if (/requests/i.test(symptom))
+  if (isOneOf(symptom, 'requests', 'someRequests'))
     return requests?.succeeded
       ? { key: 'requests', values: { answered: requests.succeeded, total: requests.succeeded + requests.failed } }
       : undefined;
@@ -67,7 +68,7 @@ function breaksSomething(mistake: Mistake, { edits, isUntestable }: Fix, before:
   const added = new Set(before.summary.added.map(keyOfName));
   const renamed = edits.filter((edit) => 'rename' in edit || /^metadata,name/.test(String(edit.side.field)));
   const missesOldName = ({ rule, sides }: Mistake): boolean =>
-    /^(missing\w+|selector|host|serviceName)$/.test(rule) &&
+    isOneOf(rule, 'missingObject', 'missingKey', 'missingContainer', 'selector', 'host', 'serviceName') &&
     renamed.some(
       ({ side: { object } }) =>
         sides[1]?.object?.kind === object!.kind ||

@@ -8,7 +8,7 @@ import { showGuide } from '../../../../app/shell/column/panes.ts';
 import { pageState, type PlaybackState, store, type Target, viewUs } from '../../../../app/state/index.ts';
 import { Button, Glyph, useThrottled } from '../../../../app/ui/index.ts';
 import { yamlPanel } from '../open.ts';
-import { currentFileMistakes, mistakeFinding } from '../verdict/mistake-findings.ts';
+import { mistakeFinding } from '../verdict/mistake-findings.ts';
 import { bySeverity } from '../verdict/finding.ts';
 import { jobFindings } from '../verdict/job-findings.ts';
 import { entryOf, link, showObject } from './link.ts';
@@ -34,12 +34,9 @@ export function EditorLink() {
   }, [isCovered, run]);
   if (pageState.getState().presenting || isOpen) return null;
   if (isCovered) return run?.isForDrill && <p className="own-yaml__link tone--wait">{t('drillCopy.warning')}</p>;
-  const [first] = [
-    ...(run ? currentFileMistakes(run.summary, clusterAt(store(), nowUs)) : []).map((one) =>
-      mistakeFinding(one, language),
-    ),
-    ...jobFindings(store(), nowUs, language),
-  ].sort(bySeverity);
+  const cluster = clusterAt(store(), nowUs);
+  const mistakes = cluster.source.files?.mistakes?.(cluster).map((one) => mistakeFinding(one, language)) ?? [];
+  const [first] = [...mistakes, ...jobFindings(store(), nowUs, language)].sort(bySeverity);
   return (
     (run ?? first) && (
       <div className={`own-yaml__link tone--${first?.tone}`}>

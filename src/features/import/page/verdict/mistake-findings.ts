@@ -3,12 +3,11 @@ import { importedFiles, sayIn } from '../../../../app/guide/status/diagnosis/pag
 import { type Language, translate } from '../../../../app/i18n/index.ts';
 import type { ValueTag } from '../../../../app/state/navigation/highlight.ts';
 import { store } from '../../../../app/state/index.ts';
-import { type Cluster, keysOf, objectKeyOf } from '../../../../diagnosis/cluster.ts';
+import { keysOf, objectKeyOf } from '../../../../diagnosis/cluster.ts';
 import type { Mistake } from '../../../../diagnosis/model.ts';
 import { fieldName } from '../../../../diagnosis/sides.ts';
 import { isRejection, wordsOf } from '../../../../diagnosis/words.ts';
 import { fileMistakes, filesOf } from '../../logic/check/file-mistakes.ts';
-import type { ImportSummary } from '../../logic/types.ts';
 import { openRun, runFiles, runState } from '../editor/run.ts';
 import { isAppliedSinceImport } from './applied.ts';
 import type { Finding } from './finding.ts';
@@ -16,15 +15,13 @@ import type { Finding } from './finding.ts';
 export const runWithStandIns = (images: readonly string[]): void =>
   runFiles({ chosenStandIns: [...(runState.getState().choices.chosenStandIns ?? []), ...images] });
 
-/** What the import found, without the objects that have been applied since. */
-export const currentFileMistakes = (summary: ImportSummary, cluster: Cluster): Mistake[] =>
-  fileMistakes(summary, cluster).filter(
-    ({ rule, sides: [side] }) => rule === 'image' || !side?.object || !isAppliedSinceImport(store().world, side.object),
-  );
+/** What the import found in an object no longer holds once that object has been applied again. */
+const isCurrent = ({ rule, sides: [side] }: Mistake): boolean =>
+  rule === 'image' || !side?.object || !isAppliedSinceImport(store().world, side.object);
 
 importedFiles.read = () => {
   const summary = openRun()?.summary;
-  return summary && { ...filesOf(summary), mistakes: (cluster) => currentFileMistakes(summary, cluster) };
+  return summary && { ...filesOf(summary), mistakes: (cluster) => fileMistakes(summary, cluster).filter(isCurrent) };
 };
 
 export function mistakeFinding(mistake: Mistake, language: Language): Finding {

@@ -1,7 +1,7 @@
 // The guide's diagnosis as a finding, for a failure that the table of mistakes has no cause for.
 import { compact } from '../../../../app/guide/document/model.ts';
 import type { KnownProblem } from '../../../../app/guide/status/diagnosis/diagnoser.ts';
-import { type Translate, translate } from '../../../../app/i18n/index.ts';
+import { translate } from '../../../../app/i18n/index.ts';
 import { isOneOf } from '../../../../protocol/collections.ts';
 import { shortPodName } from '../../../../read-cluster/pod-names.ts';
 import { store } from '../../../../app/state/index.ts';
@@ -14,8 +14,6 @@ import type { Run } from '../editor/last-run.ts';
 import { entryOf } from '../editor/link.ts';
 import { runWithStandIns } from './mistake-findings.ts';
 import type { Evidence, Finding } from './finding.ts';
-
-type Texts = Translate<'ownYaml'>;
 
 /** The first of the objects that is in the files. A Service that only passes failing requests on doesn't count. */
 export const placesOf = (keys: readonly string[], { files }: Run): Side[] =>
@@ -32,19 +30,18 @@ export function withWholeNames(text: string): string {
   return text.replace(/[\w.-]+-\w{5}\b/g, (word) => names.find((name) => shortPodName(name) === word) ?? word);
 }
 
-function wordsOf(problem: KnownProblem, { run, facts, language }: Evidence, t: Texts): { title: string; text: string } {
-  const { title, text, cause, isOwnLimit } = problem;
+function textOf({ text, cause, isOwnLimit }: KnownProblem, { run, facts, language }: Evidence): string {
   if (isOwnLimit) {
     const limits = (facts.imageProblems ?? []).filter((one) => one.detail);
     const reasons = limits.map(
       (one) => `\`${one.image}\`: ${translate('standIns', language)(one.cause)} \`${one.detail}\``,
     );
-    return { title: t('ownLimit'), text: [text, ...reasons].join(' ') };
+    return [text, ...reasons].join(' ');
   }
   // That cause blames the latest change.
   if (cause === 'recovering' && facts.actions.every(({ atUs }) => atUs < run.startUs))
-    return { title, text: translate('diagnosis', language)('cause.unknown.text') };
-  return { title, text };
+    return translate('diagnosis', language)('cause.unknown.text');
+  return text;
 }
 
 /** Whether the ingress controller that Kubeglass added has no pod that can answer. */
@@ -58,10 +55,10 @@ function isControllerDown({ files }: Run): boolean {
 }
 
 export function problemFinding(problem: KnownProblem, evidence: Evidence): Finding {
-  const { cause, keys, isQuiet, isOwnLimit, failsRequests } = problem;
+  const { title, cause, keys, isQuiet, isOwnLimit, failsRequests } = problem;
   const { run, facts, language } = evidence;
   const t = translate('ownYaml', language);
-  const { title, text } = wordsOf(problem, evidence, t);
+  const text = textOf(problem, evidence);
   const images = (facts.imageProblems ?? []).filter(
     ({ image, detail }) =>
       run.summary.images.includes(image) && (detail ? isOwnLimit : isOneOf(cause, 'image', 'unknownImage')),

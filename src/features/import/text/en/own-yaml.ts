@@ -75,7 +75,6 @@ export const ownYaml = {
   lineOfFile_range: '{{path}}, lines {{line}}–{{last}}',
   lookInto: 'Look into it',
   orphan: 'The Service {{name}} has no pods, because the workload that it selects was not created.',
-  ownLimit: 'Something fails, but it may be a limit of Kubeglass.',
   notInTerminal: "{{path}} is only in this editor, so the terminal can't find it.",
   likelyOrphan:
     'The Service {{name}} has no pods. Either its selector is wrong, or they belong to a workload that was not created.',

@@ -78,7 +78,6 @@ export const ownYaml: Translation<typeof english> = {
   lineOfFile_range: '{{path}} {{line}}–{{last}}번째 줄',
   lookInto: '자세히 살펴보기',
   orphan: '{{name}} 서비스가 선택하는 워크로드가 생성되지 않아 파드가 없습니다.',
-  ownLimit: '실패했지만 Kubeglass의 한계 때문일 수 있습니다.',
   notInTerminal: '{{path}} 파일은 이 편집기에만 있어 터미널에서 찾을 수 없습니다.',
   likelyOrphan: '{{name}} 서비스에 파드가 없습니다. 셀렉터가 틀렸거나, 생성되지 않은 워크로드의 파드일 수 있습니다.',
   lostLine: '이 오류가 있던 내용은 지금 편집기에 없습니다.',
