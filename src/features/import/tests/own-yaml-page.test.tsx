@@ -119,6 +119,11 @@ test('a Job says how it ended, after its pod or the Job itself is gone', async (
     await leadsWith('A Job failed: the Job count runs a script without a shell.'),
   );
   expect(store().world.ownPods.count('')).toBe(0);
+  await press('Close the editor');
+  await find('heading', 'The Job count failed.');
+  expect(document.querySelector('.own-yaml__link')).toHaveTextContent(/^Back to your YAML$/);
+  await press('Back to your YAML');
+  await find('textbox', 'Your YAML');
   await paste(job('[echo, hi]', 'ttlSecondsAfterFinished: 0'));
   await leadsWith('The Job count finished successfully.');
   expect(store().world.object('jobs/default/count')).toBeUndefined();

@@ -21,7 +21,7 @@ const wholeState = (state: PlaybackState): PlaybackState => state;
 
 const reopen = (): void => (yamlPanel.setState('open'), showGuide());
 
-/** Names the first rejected object or the outcome of a Job, above the guide. */
+/** Names what the guide doesn't: a rejected object, or a Job that hasn't failed or no longer exists. */
 export function EditorLink() {
   const { t } = useTexts('ownYaml');
   const language = useLanguage();
@@ -36,7 +36,8 @@ export function EditorLink() {
   if (isCovered) return run?.isForDrill && <p className="own-yaml__link tone--wait">{t('drillCopy.warning')}</p>;
   const cluster = clusterAt(store(), nowUs);
   const mistakes = cluster.source.files?.mistakes?.(cluster).map((one) => mistakeFinding(one, language)) ?? [];
-  const [first] = [...mistakes, ...jobFindings(store(), nowUs, language)].sort(bySeverity);
+  const jobs = jobFindings(store(), nowUs, language).filter(({ explains = '' }) => !store().world.object(explains));
+  const [first] = [...mistakes, ...jobs].sort(bySeverity);
   return (
     (run ?? first) && (
       <div className={`own-yaml__link tone--${first?.tone}`}>

@@ -33,7 +33,7 @@ export interface Finding {
   readonly actions?: readonly Action[];
   /** The commands and views that show more. */
   readonly offers?: readonly Block[];
-  /** The key of a Service whose lack of endpoints this explains. */
+  /** The key of the object whose problem this finding explains: a Service without endpoints, or a failed Job. */
   readonly explains?: string;
 }
 

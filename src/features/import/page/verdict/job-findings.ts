@@ -28,7 +28,7 @@ function jobFinding(moment: Moment, job: ObjectRecord, language: Language): Find
     return { tone: 'ok', title: t('job.complete', { name }), text, detail, places };
   }
   const { title, text } = problemWords(summaryOf(problemsOf(workloadCauses, [signs])[0]!), sayIn(language));
-  return { tone: 'bad', title: title(), text, detail, places };
+  return { tone: 'bad', title: title(), text, detail, places, explains: signs.key };
 }
 
 /** What became of each Job, even after its `ttlSecondsAfterFinished`. For a CronJob, it's the last that has ended. */
