@@ -3,17 +3,15 @@ import { openShop, statusOf } from '../../../../tests/harness/status.ts';
 import '../../../session/preload.ts';
 import { filesOf } from '../logic/check/file-mistakes.ts';
 import { runImport } from '../logic/index.ts';
-import type { ImportResult } from '../logic/types.ts';
+import type { ImportOptions, ImportResult } from '../logic/types.ts';
 import { importedFiles } from '../../../app/guide/status/diagnosis/page-cluster.ts';
 
+export const checked = (text: string, options: ImportOptions = {}) =>
+  runImport([{ path: 'app.yaml', text }], { runsApp: true, ...options }) as ImportResult;
+
 /** Checks a manifest, and then opens the same run in a page to ask the guide. */
-export async function bothDiagnoses(text: string) {
-  const {
-    session,
-    summary,
-    notReady,
-    mistakes = [],
-  } = runImport([{ path: 'app.yaml', text }], { runsApp: true }) as ImportResult;
+export async function bothDiagnoses(text: string, options?: ImportOptions) {
+  const { session, summary, mistakes = [] } = checked(text, options);
   const [tab, { read }] = [await openShop(session), importedFiles];
   importedFiles.read = () => filesOf(summary);
   onTestFinished(() => {
@@ -21,5 +19,5 @@ export async function bothDiagnoses(text: string) {
     tab.close();
   });
   await tab.until(() => tab.store.playback.getState().nowUs >= session.playheadUs);
-  return { notReady, findings: mistakes, guide: await statusOf(tab.store), tab };
+  return { findings: mistakes, guide: await statusOf(tab.store), tab };
 }

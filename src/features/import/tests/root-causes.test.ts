@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { statusOf } from '../../../../tests/harness/status.ts';
 import type { Mistake } from '../../../diagnosis/model.ts';
-import { bothDiagnoses } from './both-diagnoses.ts';
+import { bothDiagnoses, checked } from './both-diagnoses.ts';
 import { core, deployment, job, joined } from './manifests.ts';
 
 const named = (name: string, text: string) => text.replace(/\bweb\b/g, name);
@@ -73,8 +73,8 @@ test.each([
 test.each([
   [1, 'no database'],
   [137, expect.stringMatching(/^back-off/)],
-])('an import quotes the log of a pod only if it exited by itself (code %i)', async (code, message) => {
-  const { notReady } = await bothDiagnoses(runs('app', `echo no database; exit ${code}`));
+])('an import quotes the log of a pod only if it exited by itself (code %i)', (code, message) => {
+  const { notReady } = checked(runs('app', `echo no database; exit ${code}`));
   expect(notReady).toMatchObject([{ message }]);
 });
 

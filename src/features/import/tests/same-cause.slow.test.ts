@@ -5,7 +5,8 @@ import { english } from '../../../diagnosis/english/index.ts';
 import { idOf } from '../../../diagnosis/model.ts';
 import { wordsOf } from '../../../diagnosis/words.ts';
 import { sayerOf } from '../../../protocol/text/say.ts';
-import { bothDiagnoses } from './both-diagnoses.ts';
+import type { ImportOptions } from '../logic/types.ts';
+import { bothDiagnoses, checked } from './both-diagnoses.ts';
 import { joined } from './manifests.ts';
 import { MISTAKE_CASES } from './mistake-cases.ts';
 
@@ -13,8 +14,8 @@ import { MISTAKE_CASES } from './mistake-cases.ts';
 const shared = (causes: readonly string[]) =>
   [...new Set(causes)].filter((cause) => !requestCauses.some(({ id }) => id === cause)).sort();
 
-async function agreedCauses(text: string) {
-  const { findings, guide } = await bothDiagnoses(text);
+async function agreedCauses(text: string, options?: ImportOptions) {
+  const { findings, guide } = await bothDiagnoses(text, options);
   const causes = shared(findings.flatMap(({ problem }) => problem?.cause ?? []));
   expect(shared(guide.problems.map(({ cause }) => cause))).toEqual(causes);
   expect(findings.map(idOf)).toEqual(
@@ -24,12 +25,14 @@ async function agreedCauses(text: string) {
   return causes;
 }
 
-/** An import supplies what these cases lack, so neither of the two has anything to find. */
-const SUPPLIED = ['nodeSelector', 'noScheduler', 'claim', 'volume', 'configMap', 'secret', 'image', 'admission'];
+/** An import always leaves out `schedulerName` and creates a host path, so these cases can't fail. */
+const SUPPLIED = ['noScheduler', 'volume'];
 
 test.each(CAUSE_CASES)('the guide and check both name %s (case %#)', async (cause, _, steps) => {
   const documents = steps.flatMap((step) => (typeof step === 'number' ? [] : `${JSON.stringify(step)}\n`));
-  expect(await agreedCauses(joined(...documents))).toEqual(SUPPLIED.includes(cause) ? [] : [cause]);
+  const text = joined(...documents);
+  const options = { asWritten: true, without: checked(text, { asWritten: true }).summary.added };
+  expect(await agreedCauses(text, options)).toEqual(SUPPLIED.includes(cause) ? [] : [cause]);
 });
 
 // A file whose only object is rejected has no run.
