@@ -1,6 +1,6 @@
 import type { Translation } from '../../../../i18n/translation.ts';
 import type { diagnosis as english } from './en.ts';
-import { korean } from './ko/index.ts';
+import { korean } from './ko/shared/index.ts';
 
 export const diagnosis: Translation<typeof english> = {
   ...korean,
