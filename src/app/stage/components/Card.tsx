@@ -1,4 +1,3 @@
-import { Cloud, Cog, Compass, Database, RefreshCw, Scaling, type LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
@@ -7,6 +6,7 @@ import { useIsMarked } from '../steps/marked.ts';
 import { LEAST_NUMBER_WIDTH, NUMBER_WIDTH, StepNumbers, useNumbersIn } from '../steps/StepNumbers.tsx';
 import { classNames } from '../../ui/class-names.ts';
 import { placeOf } from '../layout/route.ts';
+import { componentIcon } from '../../kit/look/component-icons.ts';
 import { textWidth } from '../../kit/look/text-width.ts';
 import { type ShownState, useSelected } from './useActor.ts';
 
@@ -50,14 +50,6 @@ const TRACKING = 0.965;
 /** The widths that an icon takes on its tile and without it, in pixels. */
 const [TILE_WIDTH, ICON_WIDTH] = [28, 16];
 
-const ICONS: Readonly<Record<string, LucideIcon>> = {
-  'kube-scheduler': Compass,
-  'kube-controller-manager': RefreshCw,
-  etcd: Database,
-  'cloud-controller-manager': Cloud,
-  'cluster-autoscaler': Scaling,
-};
-
 /** The card of a control plane component. */
 export function Card({ subject, title, aside, state = 'running', explainsState, width, height, ...rest }: CardProps) {
   const { t } = useTexts('stage');
@@ -65,7 +57,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
   const restarts = useStore(useAppStore().world.cell('actors', subject), (actor) => actor?.restart !== undefined);
   const size = height < TWO_LINES ? 'component--line' : height < ROOMY ? 'component--low' : '';
   const isMarked = useIsMarked(subject);
-  const Icon = ICONS[placeOf(subject).component] ?? Cog;
+  const Icon = componentIcon(placeOf(subject).component);
   const roomAt = (size: number): number =>
     width - sidesOf(height) - (rest.asideWidth ?? 0) - textWidth(title, { size }) * TRACKING;
   const isHigh = height >= ROOMY && !rest.hasLowHead;

@@ -2,7 +2,7 @@ import { ArrowUp, Cpu, Key, Tag, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { Rect } from '../drawing/model.ts';
-import { BADGE_HEIGHT, drawBadge, drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { BADGE_HEIGHT, drawBadge, drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { drawResizes, resizingOf } from './draw-resize.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText } from './resources.ts';
@@ -189,7 +189,7 @@ export interface Rows {
 }
 
 export const heightUnderFloor = ({ labels, resizes, unsized, verdict }: Rows): number =>
-  NODE_HEADER_HEIGHT + labels + resizes + unsized + verdict;
+  HEADER_HEIGHT + labels + resizes + unsized + verdict;
 
 /** Draws a node as a bin that stands on its name bar, with the subject's fate above and below it. */
 export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined, rows: Rows, column: Rect): void {
@@ -242,7 +242,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined,
       height: LID_HEIGHT,
     });
   drawNodeHeader(sheet, world, bin.name, { x, y: floor, width }, { label: labelOf(bin.name) });
-  let top = floor + NODE_HEADER_HEIGHT;
+  let top = floor + HEADER_HEIGHT;
   traitsOf(bin).forEach(([icon, text], row) => {
     sheet.icon(icon, { x, y: top + row * LINE + 4 }, 12, 'ink-soft');
     sheet.text(text, { x: x + 15, y: top + row * LINE + 2, size: 12, mono: true, maxWidth: width - 15 });

@@ -5,7 +5,7 @@ import { nameParts, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import { sharedPrefix, shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
-import { BADGE_HEIGHT, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { BADGE_HEIGHT, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { CHIP_ROW, drawBin, heightUnderFloor, LID_HEIGHT, LINE, traitsOf, unsizedOf, type Rows } from './draw-bin.ts';
 import type { Scene } from './draw-block.ts';
@@ -175,7 +175,7 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
         width,
         height: space + heightUnderFloor(rows),
       };
-      offerBin(scene, bin, { ...column, y: column.y + PADDING, height: space - PADDING + NODE_HEADER_HEIGHT });
+      offerBin(scene, bin, { ...column, y: column.y + PADDING, height: space - PADDING + HEADER_HEIGHT });
       drawBin(scene, bin, verdicts.get(bin), rows, column);
     });
     top += space + fixed + 4;

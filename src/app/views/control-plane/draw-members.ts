@@ -4,7 +4,7 @@ import { hasLostLease } from '../../kit/failures/lost-lease.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { conditionOf, isUp, leaseOf, type Etcd, type Member } from './members.ts';
@@ -179,7 +179,7 @@ function drawMachine(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, machine: stri
   sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', radius: 7 });
   drawNodeHeader(sheet, snapshot.world, machine, box, etcd.quorum === 'lost' ? { note: '' } : {});
   COMPONENTS.forEach((component, at) => {
-    const row = { x: box.x + 2, y: box.y + NODE_HEADER_HEIGHT + 2 + at * ROW, width: box.width - 4, height: ROW };
+    const row = { x: box.x + 2, y: box.y + HEADER_HEIGHT + 2 + at * ROW, width: box.width - 4, height: ROW };
     const [status, icon, tone] = statusOf(snapshot, etcd, machine, component);
     const isLeader = icon === Crown;
     sheet.thing(
@@ -215,7 +215,7 @@ export function drawLeaders(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, top: n
   const columns = Math.max(1, Math.min(machines.length, Math.floor(sheet.room.width / 212)));
   const width = Math.min(400, (sheet.room.width + 8) / columns - 8);
   const left = (sheet.room.width - columns * (width + 8) + 8) / 2;
-  const height = NODE_HEADER_HEIGHT + COMPONENTS.length * ROW + 5;
+  const height = HEADER_HEIGHT + COMPONENTS.length * ROW + 5;
   machines.forEach((machine, at) => {
     const [x, y] = [left + (at % columns) * (width + 8), top + Math.floor(at / columns) * (height + 8)];
     drawMachine(sheet, snapshot, etcd, machine, { x, y, width, height });

@@ -9,7 +9,7 @@ import type { World } from '../../state/index.ts';
 import { componentOf, machineOf } from '../../state/activities/story-steps.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Figure, Level, Rect, Style } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawSteps } from './draw-steps.ts';
@@ -142,7 +142,7 @@ function drawNode(scene: Scene, place: NodePlan): void {
   const { pod, node, steps, container } = scene.facts;
   const runtimeId = readMachine(scene.snapshot, name)?.runtime.id ?? `${name}/containerd`;
   sheet.shape('box', frame, { fill: 'well', stroke: 'edge-strong', radius: 8 });
-  drawNodeHeader(sheet, world, name, { ...frame, y: bottomOf(frame) - NODE_HEADER_HEIGHT });
+  drawNodeHeader(sheet, world, name, { ...frame, y: bottomOf(frame) - HEADER_HEIGHT });
   drawComponent(scene, `${name}/kubelet`, kubelet, `kubelet (${name})`);
   drawComponent(scene, runtimeId, runtime, `${componentOf(runtimeId)} (${name})`);
   if (!pod || node !== name) return;

@@ -1,7 +1,7 @@
 // Where the components are: the API server's clients above its bar, and up to two nodes under it.
 import { bottomOf, clamp, splitColumns } from '../../kit/look/geometry.ts';
 import type { Rect, Room } from '../drawing/model.ts';
-import { NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { HEADER_HEIGHT } from '../drawing/parts.ts';
 
 export interface NodePlan {
   readonly name: string;
@@ -59,7 +59,7 @@ function nodePlan(name: string, frame: Rect, shape: Shape): NodePlan {
     x: inner.x + (inner.width - width) / 2,
     y,
     width,
-    height: bottomOf(frame) - NODE_HEADER_HEIGHT - pad - y,
+    height: bottomOf(frame) - HEADER_HEIGHT - pad - y,
   };
   return { name, frame, kubelet, runtime, pod };
 }

@@ -1,19 +1,26 @@
 // The things that several views draw, so that each looks the same everywhere.
-import { Box, Check, Clock, PowerOff, Trash2, X, type LucideIcon } from 'lucide-react';
+import { Box, Check, Clock, PowerOff, Server, Trash2, X, type LucideIcon } from 'lucide-react';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { isPoweredOff, nodeHealthOf } from '../../../read-cluster/nodes.ts';
 import { isTerminating, keyOf } from '../../../read-cluster/objects.ts';
 import { describePod, podStateOf, podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts, workloadLabel } from '../../../read-cluster/pod-names.ts';
+import { componentIcon } from '../../kit/look/component-icons.ts';
+import { rightOf } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
-import type { PodItem, PodState, Point, Rect } from './model.ts';
+import type { Paint, PodItem, PodState, Point, Rect } from './model.ts';
 import type { Sheet } from './sheet.ts';
 
 export const BADGE_HEIGHT = 20;
-export const NODE_HEADER_HEIGHT = 26;
+/** The height of the line with a node's or a component's name. */
+export const HEADER_HEIGHT = 26;
+/** A card at rest. Only the current subject gets an `accent` border, and only a state gets a tone. */
+export const CARD = { fill: 'card', stroke: 'edge-strong' } as const;
+
+type Line = Point & { readonly width: number };
 
 export interface PodOptions {
   /** The first line. Default: its workload's name. */
@@ -47,9 +54,9 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
     const hasDetail = height >= 38 && detail !== '';
     const top = y + Math.min(8, (height - (hasDetail ? 33 : 17)) / 2);
     // The usual icon gives way to the name.
-    const left = icon === Box && sheet.widthOf(label, { bold: true }) > width - 30 ? 7 : 25;
-    if (left > 7) sheet.icon(icon, { x: x + 7, y: top + 1.5 }, 14);
-    sheet.text(label, { x: x + left, y: top, bold: true, maxWidth: width - left - 5 });
+    const hasIcon = icon !== Box || sheet.widthOf(label, { bold: true }) <= width - 30;
+    if (hasIcon) sheet.icon(icon, { x: x + width - 20, y: top + 1.5 }, 14);
+    sheet.text(label, { x: x + 7, y: top, bold: true, maxWidth: width - (hasIcon ? 30 : 12) });
     if (hasDetail) sheet.text(detail, { x: x + 7, y: top + 17, size: 12, mono: true, maxWidth: width - 12 });
   };
   const { isStandIn } = view;
@@ -65,33 +72,72 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
   sheet.pod({ x, y, width, height, ...facts, state, isOpen, isStandIn, description }, options.draw ?? face);
 }
 
-/**
- * Draws a node's dark name bar, `NODE_HEADER_HEIGHT` high, as the node's `group`. `note` goes at its right end, if there
- * is room, and defaults to the STATUS column of `kubectl get nodes`.
- */
-export function drawNodeHeader(
-  sheet: Sheet,
-  world: World,
-  name: string,
-  { x, y, width }: Point & { readonly width: number },
-  { label = name, note }: { readonly label?: string; readonly note?: string } = {},
-): void {
+export interface HeaderOptions {
+  /** Replaces the name. */
+  readonly label?: string;
+  /** Goes at the right end, if there is room. */
+  readonly note?: string;
+}
+
+const NOTE = { size: 12, paint: 'ink-soft' } as const;
+
+/** Draws an icon and a name in a line `HEADER_HEIGHT` high. The icon gives way to the name. Returns the name's box. */
+function drawTitle(sheet: Sheet, [icon, paint]: [LucideIcon, Paint], name: string, { x, y, width }: Line): Rect {
+  const left = sheet.widthOf(name, { bold: true }) <= width - 32 ? 27 : 6;
+  if (left > 6) sheet.icon(icon, { x: x + 8, y: y + 6 }, 14, paint);
+  return sheet.text(name, { x: x + left, y: y + 4.5, bold: true, paint: 'ink', maxWidth: width - left - 4 });
+}
+
+/** Draws a node's name and status as the node's `group`. The default `note` is the STATUS of `kubectl get nodes`. */
+export function drawNodeHeader(sheet: Sheet, world: World, name: string, at: Line, options: HeaderOptions = {}): void {
   const record = world.object(`nodes/${name}`);
   const isOff = isPoweredOff(world, name);
   const status = isOff ? translate('views')('noPower') : (record?.node?.status ?? '');
-  const box = { x, y, width, height: NODE_HEADER_HEIGHT };
+  const { label = name, note = status } = options;
+  const box = { x: at.x, y: at.y, width: at.width, height: HEADER_HEIGHT };
   sheet.thing({ ...box, name, description: status, target: { kind: 'object', key: `nodes/${name}` } }, () => {
-    const { tone } = nodeHealthOf(record);
-    sheet.shape('box', box, { fill: isOff ? 'no-power' : 'well', radius: 7 });
-    if (isOff) sheet.icon(PowerOff, { x: x + 6, y: y + 6 }, 14, 'ink');
-    else if (tone === 'ok') sheet.shape('pill', { x: x + 8, y: y + 8, width: 10, height: 10 }, { fill: 'ok-fill' });
-    else sheet.icon(X, { x: x + 6, y: y + 6 }, 14, 'bad');
-    const font = { bold: true, paint: 'ink' } as const;
-    const title = sheet.text(label, { x: x + 24, y: y + 4.5, maxWidth: width - 28, ...font });
-    const right = note ?? status;
-    if (sheet.widthOf(right, { size: 12 }) <= width - title.width - 40)
-      sheet.text(right, { x: x + width - 8, y: y + 5, align: 'end', size: 12, paint: 'ink-soft' });
+    const isReady = !isOff && nodeHealthOf(record).tone === 'ok';
+    // A node that isn't Ready keeps its sign, even if that shortens its name.
+    const width = box.width - (isReady ? 0 : 20);
+    const free = rightOf(box) - rightOf(drawTitle(sheet, [Server, 'ink-soft'], label, { ...box, width })) - 26;
+    const text = sheet.widthOf(note, NOTE) + 4 <= free ? note : '';
+    const x = sheet.text(text, { x: rightOf(box) - (text ? 8 : 2), y: box.y + 5, align: 'end', ...NOTE }).x - 18;
+    if (!isReady) sheet.icon(isOff ? PowerOff : X, { x, y: box.y + 6 }, 14, isOff ? 'ink' : 'bad');
+    else if (free >= 0) sheet.shape('pill', { x: x + 4, y: box.y + 9, width: 8, height: 8 }, { fill: 'ok-fill' });
   });
+}
+
+/** Draws a node as a card with its header at the top. */
+export function drawNode(sheet: Sheet, world: World, name: string, box: Rect, options?: HeaderOptions): void {
+  sheet.shape('box', box, isPoweredOff(world, name) ? { ...CARD, fill: 'no-power' } : CARD);
+  drawNodeHeader(sheet, world, name, box, options);
+}
+
+const COMPONENT_STYLES = {
+  running: CARD,
+  subject: { ...CARD, stroke: 'accent' },
+  stopped: { fill: 'bad-soft', stroke: 'bad-fill', dashed: true },
+} as const;
+
+/**
+ * Draws a component, such as `kube-apiserver` or `etcd`, as a card with its icon and name at the top. A card that is too
+ * low for anything else has them in the middle. Wrap it in a `thing` to make it selectable. Returns the name's box.
+ */
+export function drawComponent(
+  sheet: Sheet,
+  component: string,
+  box: Rect,
+  { label = component, note = '', state = 'running' }: HeaderOptions & { state?: keyof typeof COMPONENT_STYLES } = {},
+): Rect {
+  const y = box.y + (box.height < HEADER_HEIGHT + 16 ? (box.height - HEADER_HEIGHT) / 2 : 1);
+  sheet.shape('box', box, COMPONENT_STYLES[state]);
+  const name = drawTitle(sheet, [componentIcon(component), state === 'stopped' ? 'bad' : 'accent'], label, {
+    ...box,
+    y,
+  });
+  if (sheet.widthOf(note, NOTE) <= rightOf(box) - rightOf(name) - 16)
+    sheet.text(note, { x: rightOf(box) - 8, y: y + 5, align: 'end', ...NOTE });
+  return name;
 }
 
 const badgeIcons: Partial<Record<Tone, LucideIcon>> = { ok: Check, bad: X, wait: Clock };

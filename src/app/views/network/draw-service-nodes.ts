@@ -9,7 +9,7 @@ import { shortNames } from '../../kit/names/short-names.ts';
 import type { Endpoint } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { LINK } from './draw-endpoints.ts';
@@ -85,7 +85,7 @@ function drawContents(
   { isStacked, hasProxy }: NodeDetail,
 ): void {
   const width = isStacked ? box.width - 8 : Math.min(210, box.width - 116);
-  const y = box.y + NODE_HEADER_HEIGHT + PADDING + (hasProxy ? PROXY_HEIGHT : 0);
+  const y = box.y + HEADER_HEIGHT + PADDING + (hasProxy ? PROXY_HEIGHT : 0);
   const table = { x: box.x + 4, y, width, height: tableHeight(rules) };
   const [x, top] = isStacked ? [table.x, table.y + table.height + 4] : [table.x + width + 4, table.y];
   if (hasProxy) drawProxy(sheet, node, problemOf(world, node), table);
@@ -131,7 +131,7 @@ export function drawNodes(
   let y = service.y + service.height + gap;
   for (let first = 0; first < shown.length; first += columns) {
     const row = shown.slice(first, first + columns);
-    const height = NODE_HEADER_HEIGHT + Math.max(...row.map(heightOf)) + 2 * PADDING + (hasProxy ? PROXY_HEIGHT : 0);
+    const height = HEADER_HEIGHT + Math.max(...row.map(heightOf)) + 2 * PADDING + (hasProxy ? PROXY_HEIGHT : 0);
     for (const [at, facts] of row.entries()) {
       const box = { x: left + at * (width + GAP), y, width, height };
       const from = { x: service.x + service.width / 2 + (at - (columns - 1) / 2) * 24, y: y - gap };

@@ -1,7 +1,7 @@
 // Places a request's stations from left to right, in as many rows as the width requires. Consecutive stations on one
 // node share a frame, and what a station consulted hangs under its row.
 import type { Rect } from '../drawing/model.ts';
-import { NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { stationSize, type Size } from './draw-station.ts';
 import { tableHeight, tableWidth } from './draw-table.ts';
@@ -140,7 +140,7 @@ export function placePath(
     const { lefts, width: used } = spread(row, sizes, Math.min(MAX_GAP, spare / Math.max(1, row.length - 1)));
     const left = MARGIN + indent + (isWrapped ? 0 : (room - used) / 2);
     const y = placement.bottom;
-    const header = row.some(({ node }) => node) ? NODE_HEADER_HEIGHT : 0;
+    const header = row.some(({ node }) => node) ? HEADER_HEIGHT : 0;
     const tallest = Math.max(56, ...row.map((station) => sizes.get(station)!.height));
     const middle = y + header + 17 + air / 2 + tallest / 2;
     row.forEach((station, at) => {

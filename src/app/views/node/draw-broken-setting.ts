@@ -3,7 +3,7 @@ import type { HostRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { clamp } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { drawFolder, PATH } from './draw-disk.ts';
 import type { Scene } from './draw-pods.ts';
@@ -48,7 +48,7 @@ export function drawBrokenSetting({ sheet, snapshot, machine }: Scene, setting: 
   const frame = { x: 0, y: 0, width, height: 198 + 3 * spare };
   sheet.shape('box', frame, { fill: 'card', stroke: 'edge-strong', radius: 8 });
   drawNodeHeader(sheet, snapshot.world, machine.name, frame, { note: '' });
-  const page = { x: 6, y: NODE_HEADER_HEIGHT + 4, width: width - 12, height: 58 + spare };
+  const page = { x: 6, y: HEADER_HEIGHT + 4, width: width - 12, height: 58 + spare };
   const text = { x: 12, maxWidth: width - 26, mono: true, size: width > 500 && spare > 20 ? 18 : 12 } as const;
   sheet.shape('document', page, { fill: 'card', stroke: 'done-fill' });
   sheet.text(file, { ...text, y: page.y + 4, size: 12, paint: 'ink-soft' });

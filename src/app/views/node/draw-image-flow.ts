@@ -4,7 +4,7 @@ import { inspectionOf, type ActorRecord } from '../../../protocol/index.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import type { Figure, Level, Point, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { pullOf } from './draw-outside.ts';
@@ -96,7 +96,7 @@ const podsOn = ({ snapshot, machine }: Omit<Scene, 'sheet'>) =>
 function drawNode(scene: Scene, own: readonly string[], area: Omit<Rect, 'height'>, detail: Detail): void {
   const { sheet, snapshot, machine } = scene;
   const inner = { x: area.x + PAD, width: area.width - 2 * PAD };
-  const processes = { ...inner, y: area.y + NODE_HEADER_HEIGHT + PAD, height: detail.isBrief ? 44 : 92 };
+  const processes = { ...inner, y: area.y + HEADER_HEIGHT + PAD, height: detail.isBrief ? 44 : 92 };
   const list = { ...inner, y: processes.y + processes.height + 4, height: detail.images * ROW };
   const [podsY, columns] = [list.y + list.height + 3, detail.isBrief ? 1 : 2];
   const height = podsY + Math.ceil(detail.pods / columns) * 42 + 2 - area.y;

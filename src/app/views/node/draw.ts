@@ -6,7 +6,7 @@ import { translate } from '../../i18n/index.ts';
 import { clamp } from '../../kit/look/geometry.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { closeUpFigure } from './close-up.ts';
@@ -134,7 +134,7 @@ function drawUplink(scene: Scene, points: readonly Point[]): void {
 /** Draws the gauges, and the kubelet's files with arrows to the middle `column`. Returns the bottom. */
 function drawFiles(scene: Scene, pods: Pods, left: Omit<Column, 'y'>, column: Column, isBrief: boolean): number {
   const { sheet, machine } = scene;
-  const configY = isBrief ? NODE_HEADER_HEIGHT + 4 : drawGauges(scene, { ...left, y: NODE_HEADER_HEIGHT + 8 }) + 2;
+  const configY = isBrief ? HEADER_HEIGHT + 4 : drawGauges(scene, { ...left, y: HEADER_HEIGHT + 8 }) + 2;
   const configEnd = drawConfig(scene, { ...left, y: configY });
   const config = [configEnd + 4, column.x].map((x) => ({ x, y: configY + FOLDER_TOP + 10 }));
   if (machine.host.hasConfig) sheet.line(config, { stroke: 'accent', strokeWidth: 2, arrow: true });
@@ -148,7 +148,7 @@ function drawWide(scene: Scene, pods: Pods, frame: Column, detail: Detail): numb
   const { width, height } = sheet.room;
   const left = { x: PAD, width: detail === 'runtime' ? 116 : clamp(width - 520, 170, 238) };
   const middle = { x: left.x + left.width + 16, width: frame.width - left.width - 16 - 2 * PAD };
-  const top = NODE_HEADER_HEIGHT + 18;
+  const top = HEADER_HEIGHT + 18;
   const [isBrief, isRuntime] = [detail === 'brief', detail === 'runtime'];
   const { kubelet, runtime } = drawServices(scene, { ...middle, y: top, height: serviceHeight(detail) });
   const networkY = top + kubelet.height + 8;
@@ -190,8 +190,8 @@ function drawNarrow(scene: Scene, pods: Pods, frame: Column, detail: Detail): nu
   const all = { x: PAD, width: frame.width - 2 * PAD };
   const half = { x: PAD, width: (all.width - PAD) / 2 };
   const other = { ...half, x: half.width + 2 * PAD };
-  drawServices(scene, { ...all, y: NODE_HEADER_HEIGHT + 6, height: serviceHeight(detail) });
-  let y = NODE_HEADER_HEIGHT + serviceHeight(detail) + 12;
+  drawServices(scene, { ...all, y: HEADER_HEIGHT + 6, height: serviceHeight(detail) });
+  let y = HEADER_HEIGHT + serviceHeight(detail) + 12;
   const column = { x: all.x + 142, y: y + FOLDER_TOP, width: all.width - 145 };
   if (pods.manifests.length > 0) y = drawManifests(scene, pods.manifests, { ...all, y }, column) + 6;
   y = drawOthers(scene, pods, { ...all, y }, detail);

@@ -3,7 +3,7 @@ import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
@@ -75,7 +75,7 @@ const containersOf = ({ pod }: ManifestFacts): readonly { readonly name: string;
   pod.object['spec'].containers;
 
 const nodeHeight = (containers: number, width: number): number =>
-  NODE_HEADER_HEIGHT + 2 * GAP + podTitleHeight(width - 2 * GAP) + containers * CONTAINER_PITCH + 4;
+  HEADER_HEIGHT + 2 * GAP + podTitleHeight(width - 2 * GAP) + containers * CONTAINER_PITCH + 4;
 
 /** Draws the pod on its node. A container that isn't running is an outline. */
 function drawNode(sheet: Sheet, world: World, facts: ManifestFacts, box: Rect): void {
@@ -84,7 +84,7 @@ function drawNode(sheet: Sheet, world: World, facts: ManifestFacts, box: Rect): 
   sheet.shape('box', box, node ? { fill: 'well', stroke: 'edge-strong' } : { stroke: 'ink-faint', dashed: true });
   if (node) drawNodeHeader(sheet, world, node, box);
   else sheet.text(translate('dataView')('manifest.noNode'), { x: box.x + GAP, y: box.y + GAP, ...SOFT });
-  const top = NODE_HEADER_HEIGHT + GAP;
+  const top = HEADER_HEIGHT + GAP;
   const inner = { x: box.x + GAP, y: box.y + top, width: box.width - 2 * GAP, height: box.height - top - GAP };
   const statuses: readonly { readonly name: string; readonly state?: { readonly running?: object } }[] =
     pod.object['status']?.containerStatuses ?? [];

@@ -4,7 +4,7 @@ import { clockText, translate } from '../../i18n/index.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { describeFiles, drawFiles, drawOpenPod, filesHeight, linesOf, podTitleHeight, SOFT } from './draw-parts.ts';
 import type { Folder, PodFacts, StorageFacts } from './storage-facts.ts';
@@ -129,7 +129,7 @@ export function nodesHeight(sheet: Sheet, { slots, files, hasZones }: NodesDetai
   });
   return (
     (hasZones ? ZONE_TITLE_HEIGHT + GAP : 0) +
-    NODE_HEADER_HEIGHT +
+    HEADER_HEIGHT +
     3 * GAP +
     podTitleHeight(width) +
     Math.max(40, ...heights)
@@ -189,8 +189,8 @@ export function drawNodes(
     if (!pod) return;
     const box = {
       ...span([at, 1], 13),
-      y: top + NODE_HEADER_HEIGHT + GAP,
-      height: inner - NODE_HEADER_HEIGHT - 2 * GAP,
+      y: top + HEADER_HEIGHT + GAP,
+      height: inner - HEADER_HEIGHT - 2 * GAP,
     };
     const plug = drawPodWithFolders(sheet, world, pod, box, files);
     if (pod.deletedAtUs === undefined && pod.folders.at(-1)?.listing) plugs.set(node, plug);

@@ -3,7 +3,7 @@ import { clockText, translate } from '../../i18n/index.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, LineStyle, Paint, Point, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { drawNodes, nodeLabels, nodesHeight, slotsOf, type NodesDetail, type Slot } from './draw-nodes.ts';
@@ -228,7 +228,7 @@ const drawSmall: Arrangement = (sheet, world, facts, { slots, files }, { top }) 
   const labelOf = nodeLabels(sheet, nodes, width - 30);
   nodes.forEach((node, at) => {
     const pods = slots.flatMap((slot) => (slot.node === node && slot.pod) || []);
-    const box = { x: 2, y: disk.y + at * 63, width, height: NODE_HEADER_HEIGHT + 4 + 28 * Math.max(1, pods.length) };
+    const box = { x: 2, y: disk.y + at * 63, width, height: HEADER_HEIGHT + 4 + 28 * Math.max(1, pods.length) };
     sheet.shape(
       'box',
       box,
@@ -239,7 +239,7 @@ const drawSmall: Arrangement = (sheet, world, facts, { slots, files }, { top }) 
     for (const [row, pod] of pods.entries()) {
       drawClosedPod(sheet, world, pod, {
         x: 6,
-        y: box.y + NODE_HEADER_HEIGHT + 4 + row * 28,
+        y: box.y + HEADER_HEIGHT + 4 + row * 28,
         width: width - 8,
         height: 24,
       });

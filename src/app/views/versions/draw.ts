@@ -4,7 +4,7 @@ import { translate } from '../../i18n/index.ts';
 import { shortNames } from '../../kit/names/short-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawVersion } from './draw-version.ts';
@@ -39,7 +39,7 @@ const TIGHT: Rows = [
   ['pods', 24],
 ];
 
-const heightOf = (rows: Rows): number => rows.reduce((sum, [, row]) => sum + row + GAP, NODE_HEADER_HEIGHT + GAP + 1);
+const heightOf = (rows: Rows): number => rows.reduce((sum, [, row]) => sum + row + GAP, HEADER_HEIGHT + GAP + 1);
 
 function stretched(rows: Rows, height: number): Rows {
   const spare = Math.max(0, Math.min(MAX_SPARE, Math.floor((height - heightOf(rows)) / rows.length)));
@@ -138,7 +138,7 @@ function drawNodes(
     sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', radius: 8 });
     drawNodeHeader(sheet, world, name, box, { label: names.get(name)! });
   });
-  let y = top + NODE_HEADER_HEIGHT + GAP;
+  let y = top + HEADER_HEIGHT + GAP;
   for (const [row, rowHeight] of rows) {
     const font = row === 'kubelet' ? ({ size: 15, bold: true } as const) : SOFT;
     sheet.text(labelOf(row), {
