@@ -54,8 +54,8 @@ function drawTry(sheet: Sheet, lookup: Lookup, one: LookupTry, row: Rect): void 
   const response = sheet.text(words, { ...look, x: x + width - 8, y: isTall ? y + 2 : y - 17, maxWidth: 0.62 * width });
   const rest = width - response.width - 14;
   drawName(sheet, lookup, one, { x, y: y - (isTall ? 19 : 17), width: isTall ? width : rest });
-  if (isTall && isAnswered(one) && sheet.widthOf(queries, { size: 12 }) <= rest)
-    sheet.text(queries, { x, y: y + 2, size: 12, paint: 'ink-soft' });
+  const note = isTall && one === lookup.tries.find(isAnswered) ? t('perName', { queries }) : '';
+  if (sheet.widthOf(note, { size: 12 }) <= rest) sheet.text(note, { x, y: y + 2, size: 12, paint: 'ink-soft' });
   sheet.say(`${one.name} ${isAnswered(one) ? `${queries}. ` : ''}${responseOf(lookup, one, false)}`);
 }
 

@@ -86,7 +86,7 @@ function drawWide(world: World, facts: DnsFacts, room: Room, count: number): Dra
   }
   drawAsker(sheet, world, asker, { x: 1, y: middle - 26, width: 92, height: 52 });
   drawTries(sheet, lookup, rows);
-  drawServers(sheet, facts, { x: right, y: top, width: 170, height }, servers);
+  drawServers(sheet, world, facts, { x: right, y: top, width: 170, height }, servers);
   const { text, paint } = totalOf(asker);
   sheet.text(text, { x: (left + right) / 2, y: top + height + 6, align: 'center', size: 15, bold: true, paint });
   return sheet.finish();
@@ -124,7 +124,7 @@ function drawNarrow(world: World, facts: DnsFacts, room: Room, count: number): D
   // Its whole list of pods needs the tall card.
   const servers = Math.min(facts.servers.length, count > lookup.tries.length ? Infinity : 2);
   const height = servers > 2 ? leastServersHeight(servers) : card;
-  drawServers(sheet, facts, { x: 1, y: bottom, width: room.width - 2, height }, servers);
+  drawServers(sheet, world, facts, { x: 1, y: bottom, width: room.width - 2, height }, servers);
   return sheet.finish();
 }
 

@@ -17,6 +17,7 @@ export const dnsView = {
   noNdots: 'This program ignores ndots',
   queries_one: '{{count}} query ({{types}})',
   queries_other: '{{count}} queries ({{types}})',
+  perName: '{{queries}} per name',
   response: {
     NXDOMAIN: 'No such name (NXDOMAIN)',
     NOERROR: 'No records',
@@ -37,7 +38,6 @@ export const dnsView = {
   failed: "The lookup failed: DNS didn't answer",
   rate: '{{rate}} queries a second',
   noneRunning: 'No pod is running',
-  pod: 'Pod {{name}}',
   restarts_one: '{{count}} restart',
   restarts_other: '{{count}} restarts',
   memory: 'Memory: {{used}}',

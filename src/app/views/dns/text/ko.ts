@@ -18,6 +18,7 @@ export const dnsView = {
   noNdots: '이 프로그램은 ndots를 따르지 않음',
   queries_one: '쿼리 {{count}}개({{types}})',
   queries_other: '쿼리 {{count}}개({{types}})',
+  perName: '이름마다 {{queries}}',
   response: {
     NXDOMAIN: '없는 이름(NXDOMAIN)',
     NOERROR: '레코드 없음',
@@ -38,7 +39,6 @@ export const dnsView = {
   failed: '조회 실패: DNS가 응답하지 않음',
   rate: '초당 쿼리 {{rate}}개',
   noneRunning: '실행 중인 파드 없음',
-  pod: '파드 {{name}}',
   restarts_one: '재시작 {{count}}회',
   restarts_other: '재시작 {{count}}회',
   memory: '메모리: {{used}}',
