@@ -7,7 +7,7 @@ import type { World } from '../../state/index.ts';
 import { percentOf } from '../../state/queries/traffic.ts';
 import { drawMeter } from '../drawing/meter.ts';
 import type { Drawing, Figure, Rect, Room } from '../drawing/model.ts';
-import { drawPod } from '../drawing/parts.ts';
+import { drawComponent, drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { handlerText } from '../pod/spec.ts';
 import { drawTrack, placeIn } from './draw-lane.ts';
@@ -35,15 +35,10 @@ function drawKubelet(sheet: Sheet, lane: Lane, box: Rect): void {
   if (!node) return;
   const name = translate('queueView')('kubelet', { node });
   const { text, paint } = verdictOf(lane);
-  const line = { x: box.x + 8, y: box.y + box.height / 2 - 17, maxWidth: box.width - 12 };
   const part = lane.probe?.last?.passed === false && ({ part: 'queue/probe' } as const);
   sheet.thing({ ...box, ...part, name, description: text, target: { kind: 'actor', key: `${node}/kubelet` } }, () => {
-    sheet.shape('box', box, {
-      fill: paint === 'bad' ? 'bad-soft' : 'card',
-      stroke: paint === 'bad' ? 'bad' : 'edge-strong',
-    });
-    sheet.text(name, { ...line, size: 12, paint: 'ink-soft' });
-    sheet.text(text, { ...line, y: line.y + 16, bold: true, paint });
+    drawComponent(sheet, 'kubelet', box, { label: name });
+    sheet.text(text, { x: box.x + 8, y: box.y + box.height / 2 + 1, maxWidth: box.width - 12, bold: true, paint });
   });
 }
 
@@ -107,7 +102,7 @@ function drawRows(world: World, { lanes: all }: QueueFacts, sizes: typeof WIDE, 
     const [y, above] = [topOf(at), height >= 66 ? 27 : 19];
     const track = { ...across, y: y + above, height: height - above };
     const isRunning = lane.state === 'running';
-    const card = Math.max(40, track.height);
+    const card = Math.max(46, track.height);
     if (sizes.kubelet) drawKubelet(sheet, lane, { x: 1, y: y + height - card, width: sizes.kubelet, height: card });
     drawTrack(sheet, lane, track, { spanUs, fromX: sizes.kubelet + 1 });
     const { text, paint } = verdictOf(lane);
