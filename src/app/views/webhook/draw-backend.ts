@@ -7,7 +7,7 @@ import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf } from '../../kit/look/geometry.ts';
 import type { Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
+import { drawNode, drawPod, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import type { WebhookFacts } from './facts.ts';
 import { arrowOf, drawOutcome, GAP, NOTE, OUTCOME, type Outcome, type Scene } from './scene.ts';
@@ -31,7 +31,7 @@ function callOf({ lastCall, endpoints, webhook }: WebhookFacts): Outcome {
 const hasEmptySlot = ({ missingPods, pods, endpoints }: WebhookFacts): boolean =>
   missingPods > 0 || (endpoints === 0 && pods.length === 0);
 
-const podHeight = ({ isTall }: Scene): number => POD_HEIGHT + (isTall ? HEADER_HEIGHT + 2 * GAP : 0);
+const podHeight = ({ isTall }: Scene): number => POD_HEIGHT + (isTall ? HEADER_HEIGHT + GAP : 0);
 const slotHeight = ({ isTall }: Scene): number => (isTall ? 56 : POD_HEIGHT);
 
 /** The height above the Service, for the call's label. */
@@ -102,9 +102,13 @@ function drawPodOnNode({ sheet, world, isTall }: Scene, pod: ObjectRecord, box: 
   sheet.say(`${name}: ${[status, node, power].filter(Boolean).join(', ')}`);
   if (!node) return drawPod(sheet, world, pod, box);
   if (!isTall) return drawPod(sheet, world, pod, box, { detail: status === 'Running' ? node : status, note: node });
-  sheet.shape('box', box, { fill: 'well', stroke: 'edge-strong', radius: 8 });
-  drawNodeHeader(sheet, world, node, { ...box, y: bottomOf(box) - HEADER_HEIGHT });
-  drawPod(sheet, world, pod, { x: box.x + GAP, y: box.y + GAP, width: box.width - 2 * GAP, height: POD_HEIGHT });
+  drawNode(sheet, world, node, box);
+  drawPod(sheet, world, pod, {
+    x: box.x + GAP,
+    y: box.y + HEADER_HEIGHT,
+    width: box.width - 2 * GAP,
+    height: POD_HEIGHT,
+  });
 }
 
 /** The place of the pods that don't exist, with the number of nodes that could run them. */

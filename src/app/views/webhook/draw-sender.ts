@@ -6,6 +6,7 @@ import { translate } from '../../i18n/index.ts';
 import { bottomOf, centerOf, equal, rightOf, splitColumns } from '../../kit/look/geometry.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Rect } from '../drawing/model.ts';
+import { CARD } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import type { Sender } from './facts.ts';
 import { arrowOf, drawOutcome, NOTE, OUTCOME, type Outcome, type Scene } from './scene.ts';
@@ -72,7 +73,7 @@ export function drawSender(scene: Scene, sender: Sender, box: Rect, toX: number)
     const line = { x: box.x + pad, maxWidth: box.width - 2 * pad };
     const y = middle - (isWide ? 18 : 24) - (hasSlots ? 13 : 0);
     const font = { size: isWide ? 15 : 12, bold: true } as const;
-    sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong' });
+    sheet.shape('box', box, CARD);
     const title = sheet.text(sheet.widthOf(name, font) <= line.maxWidth ? name : sender.name, { ...line, ...font, y });
     const paint = pods.length < (wanted ?? 0) ? 'bad' : 'ink-soft';
     const next = bottomOf(sheet.text(detail, { ...line, size: 12, y: bottomOf(title), paint }));

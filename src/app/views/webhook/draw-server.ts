@@ -2,6 +2,7 @@ import { translate } from '../../i18n/index.ts';
 import { requirementsOf, type Selector } from '../../../read-cluster/selectors.ts';
 import { lineHeight } from '../drawing/measure.ts';
 import type { Font, Paint, Rect } from '../drawing/model.ts';
+import { drawComponent, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import type { Webhook } from './facts.ts';
 import type { Scene } from './scene.ts';
@@ -46,7 +47,7 @@ function fieldsOf({ spec }: Webhook): Field[] {
 }
 
 const padOf = ({ isWide }: Scene): number => (isWide ? 7 : 3);
-const headerOf = ({ isTall }: Scene): number => (isTall ? 32 : 22);
+const headerOf = ({ isTall }: Scene): number => HEADER_HEIGHT + (isTall ? 4 : 0);
 const heightOf = (lines: readonly Line[]): number => lines.reduce((sum, line) => sum + lineHeight(line), 0);
 
 /** Breaks the webhook's fields into lines. With `isBrief`, each value gets one, and only the first and last fields stay. */
@@ -81,17 +82,10 @@ export function planServer(scene: Scene, width: number, isBrief: boolean): Serve
 /** Draws the API server, with the webhook's configuration inside it. */
 export function drawServer(scene: Scene, { lines }: ServerPlan, box: Rect): void {
   const t = translate('webhookView');
-  const { sheet, facts, isWide } = scene;
+  const { sheet, facts } = scene;
   const { webhook } = facts;
   const [pad, header] = [padOf(scene), headerOf(scene)];
-  sheet.shape('box', box, { fill: 'card', stroke: 'accent', radius: isWide ? 14 : 8 });
-  const font = { size: isWide ? 15 : 13, bold: true, paint: 'accent' } as const;
-  sheet.text(t('server'), {
-    ...font,
-    x: box.x + box.width / 2,
-    y: box.y + (header - lineHeight(font)) / 2,
-    align: 'center',
-  });
+  drawComponent(sheet, 'kube-apiserver', box, { label: t('server') });
   const page = { x: box.x + pad, y: box.y + header, width: box.width - 2 * pad, height: box.height - header - pad };
   const name = `${t(webhook.stage)} ${webhook.spec.name}`;
   const fields = fieldsOf(webhook).map((field) => `${field.name}: ${field.value}.`);
