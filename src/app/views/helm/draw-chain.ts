@@ -1,6 +1,7 @@
 // The upper part of the view: the two sources of values, the template lines and the rendered lines.
 import { translate } from '../../i18n/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
+import { CARD } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { HelmFacts } from './facts.ts';
 import { CODE, drawPieces, joined, LOOKS, NOTE, piecesWidth } from './pieces.ts';
@@ -126,8 +127,7 @@ function drawCard(sheet: Sheet, name: CardName, { title, aside, rows }: Card, bo
   const description = texts.join('; ');
   sheet.say(`${title}${aside && ` (${aside})`}: ${description}`);
   sheet.thing({ ...box, name: title, description, part: `helm/${name}` }, () => {
-    const stroke = name === 'defaults' || name === 'values' ? LOOKS[name].line : 'edge-strong';
-    sheet.shape('document', box, { fill: 'card', stroke });
+    sheet.shape('document', box, CARD);
     const [x, y, maxWidth] = [box.x + padding, box.y + (header - 18) / 2, box.width - 2 * padding];
     const paint = name === 'values' ? 'accent' : 'ink';
     const { width } = sheet.text(title, { x, y, maxWidth, paint, bold: true, size: isWide ? 13 : 12 });

@@ -10,7 +10,10 @@ import { CODE, NOTE } from './pieces.ts';
 import { listAt, textAt } from './releases.ts';
 
 const GAP = 5;
-const TWO_LINES = 36;
+/** The least height and width, in pixels, at which `drawPod` shows two lines of text. */
+const [TWO_LINES, LEAST_WIDTH] = [38, 64];
+/** The width, in pixels, that a pod's icon and padding take from its first line. */
+const ICON_WIDTH = 30;
 
 const imageOf = ({ object }: ObjectRecord): string =>
   textAt(listAt(object, 'spec.containers')[0], 'image').replaceAll(/^.*\/|@.*/g, '');
@@ -18,17 +21,13 @@ const imageOf = ({ object }: ObjectRecord): string =>
 function drawReleasePod(sheet: Sheet, { world, removed }: HelmFacts, pod: ObjectRecord, box: Rect): void {
   const t = translate('helmView');
   const [isGone, image, { tone, status }] = [removed.includes(pod), imageOf(pod), podStatusOf(pod)];
-  const place = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 6 } as const;
-  const draw = (): void => {
-    const middle = box.y + box.height / 2;
-    const name = workloadLabel(world, pod);
-    const label = isGone ? t('removed') : tone === 'ok' || status === 'Running' ? name : status;
-    const hasLabel = box.height >= TWO_LINES && place.maxWidth >= Math.min(56, sheet.widthOf(label, NOTE));
-    if (hasLabel) sheet.text(label, { ...place, y: middle - 16, size: 12, bold: !isGone });
-    const tag = sheet.widthOf(image, CODE) <= place.maxWidth ? image : image.replace(/^.*?:/, '');
-    sheet.text(tag, { ...CODE, ...place, y: hasLabel ? middle : middle - 8, struck: isGone && !hasLabel });
-  };
-  drawPod(sheet, world, pod, box, { draw, note: image, ...(isGone && { state: 'gone' }) });
+  const state = isGone ? t('removed') : tone === 'ok' || status === 'Running' ? '' : status;
+  const isCut = isGone && sheet.widthOf(state, { bold: true }) > box.width - ICON_WIDTH;
+  const name = state && !isCut ? state : workloadLabel(world, pod);
+  const hasTwoLines = box.height >= TWO_LINES;
+  const tag = hasTwoLines && sheet.widthOf(image, CODE) <= box.width - 12 ? image : image.replace(/^.*?:/, '');
+  const face = { label: hasTwoLines ? name : tag, detail: tag };
+  drawPod(sheet, world, pod, box, { ...face, note: image, ...(isGone && { state: 'gone' }) });
 }
 
 /** Draws the pods and the traces of removed ones. Their number goes above them, or before them if the area is one row. */
@@ -43,10 +42,11 @@ export function drawPods(sheet: Sheet, facts: HelmFacts, area: Rect, showsAll: b
     const { name, status } = podStatusOf(pod);
     sheet.say(`${name}: ${imageOf(pod)}, ${removed.includes(pod) ? t('removed') : status}`);
   }
-  const [left, top] = isRow ? [label.width + 6, 0] : [0, 20];
+  const [left, top] = isRow ? [label.width + 6, 0] : [0, 17];
   const span = area.width - left + GAP;
-  const columns = Math.max(4, Math.min(pods.length + removed.length, Math.floor(span / (isRow ? 40 : 80))));
-  const slots = isRow ? columns : 2 * columns;
+  const columns = Math.min(Math.max(4, pods.length + removed.length), Math.floor(span / (LEAST_WIDTH + GAP)));
+  // On a phone, one row is too short for the pods and the traces of those that they replaced.
+  const slots = !isRow || (showsAll && columns < 6) ? 2 * columns : columns;
   const shown = [...pods, ...removed].slice(0, showsAll ? Math.max(slots, pods.length) : slots);
   sheet.omit('pods', pods.length - shown.length);
   const height = isRow ? area.height : (area.height - top - GAP) / 2;

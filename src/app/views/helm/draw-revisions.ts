@@ -1,6 +1,7 @@
 import { Check, Clock, Undo2, X } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
+import { CARD } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { HelmFacts } from './facts.ts';
 import { drawPieces, NOTE } from './pieces.ts';
@@ -72,8 +73,8 @@ export function drawRevisions(sheet: Sheet, facts: HelmFacts, area: Rect, select
     const isPressed = revision === selected;
     const onPress = (): void => select(number);
     sheet.thing({ ...box, name, description, part: `helm/revision-${number}`, isPressed, onPress }, () => {
-      const stroke = revision.status === 'failed' ? 'bad' : isPressed ? 'ink' : 'edge-strong';
-      sheet.shape('box', box, { fill: isPressed ? 'card' : 'well', stroke, strokeWidth: isPressed ? 2 : 1, radius: 7 });
+      const stroke = isPressed ? 'accent' : revision.status === 'failed' ? 'bad' : CARD.stroke;
+      sheet.shape('box', box, { ...CARD, stroke, ...(isPressed && { strokeWidth: 2 }) });
       drawFace(sheet, facts, revision, box);
     });
   }

@@ -65,7 +65,7 @@ function drawRelease(facts: HelmFacts, layout: Layout, room: Room, count: number
   const row = { x: 0, y: bottom + gap, width, height: revisionHeight };
   const pods = podHeight
     ? { ...row, y: row.y + (revisionHeight && revisionHeight + gap), height: podHeight }
-    : { ...row, x: width * 0.59 + 24, width: width * 0.41 - 24 };
+    : { ...row, x: width * 0.53 + 24, width: width * 0.47 - 24 };
   if (facts.install) {
     drawNotInstalled(sheet, facts.install, { ...row, height: Math.max(38, pods.y + pods.height - row.y) });
     return sheet.finish();
