@@ -76,13 +76,13 @@ test.for([
   [8080, 'Listens on 80', 'bad'],
   ['http', 'No named port', 'bad'],
   [80, 'Listens on 80', 'ink-soft'],
-] as const)('with the target port %s, a pod has the caption "%s"', async ([targetPort, caption, paint]) => {
+] as const)('with the target port %s, the pods share the caption "%s"', async ([targetPort, caption, paint]) => {
   const patch = JSON.stringify({ spec: { ports: [{ port: 80, targetPort }] } });
   await cluster.kubectl(`kubectl patch service cart -p '${patch}'`);
   await cluster.wait(2);
   const snapshot = { ...snapshotOf(store), subjects: store.world.byResource.keys('endpointslices') };
   const texts = itemsOf(fitAndOpen(serviceFigure(snapshot, 'services/default/cart')), 'text');
-  expect(texts.filter(({ text }) => text === caption)).toMatchObject([{ paint }, { paint }]);
+  expect(texts.filter(({ text }) => text === caption)).toMatchObject([{ paint }]);
 });
 
 test('a step can leave the nodes’ rules open', () => {

@@ -32,6 +32,7 @@ for (const line of [
   'expose deployment shop --port=80 --target-port=8080',
   'create service clusterip empty --tcp=80',
   'create ingress store --class=nginx --rule=shop.example/cart*=cart:80 --rule=shop.example/empty*=empty:80',
+  'create ingress typos --class=nginx --rule=typo.example/name=lost:80 --rule=typo.example/port=cart:81 --rule=typo.example/ok=cart:80',
   ...['blog', 'till'].map(
     (name) =>
       `run ${name} --image=busybox:1.36 --labels=app=${name} --overrides='{"spec":{"nodeName":"node-1"}}' -- sleep 9999`,
@@ -137,6 +138,8 @@ test.for([
     'shop.example/empty',
     'but empty has no ready endpoints for the rule’s port. The controller responds with 503.',
   ],
+  [OUTSIDE, 'typo.example/name', 'but the Service lost doesn’t exist. The controller responds with 503.'],
+  [OUTSIDE, 'typo.example/port', 'but names a port that cart doesn’t have. The controller responds with 503.'],
   [OUTSIDE, 'node-2:31999', 'Nothing in node-2 is listening on port 31999'],
   [BLOG, 'empty', 'The rules on node-1 reject it, because the Service empty has no ready endpoints.'],
   [BLOG, 'cart:81', 'because the Service cart has no port 81.'],
@@ -149,7 +152,11 @@ test.for([
 test('a Gateway shows the HTTPRoute that matched', async () => {
   const apiVersion = 'gateway.networking.k8s.io/v1';
   const listeners = [{ name: 'http', port: 80, protocol: 'HTTP' }];
-  const rules = [{ backendRefs: [{ name: 'shop', port: 80 }] }];
+  const rule = (value: string, name: string, port: number) => ({
+    matches: [{ path: { value } }],
+    backendRefs: [{ name, port }],
+  });
+  const rules = [rule('/', 'shop', 80), rule('/name', 'lost', 80), rule('/port', 'shop', 81)];
   const items = [
     { apiVersion, kind: 'Gateway', metadata: { name: 'public' }, spec: { gatewayClassName: 'nginx', listeners } },
     {
@@ -164,6 +171,11 @@ test('a Gateway shows the HTTPRoute that matched', async () => {
   const { texts, pods } = await send(OUTSIDE, 'new.example/');
   expect(texts).toEqual(expect.arrayContaining(['HTTPRoute shop', '→ shop', 'HTTP 200']));
   expect(pods.at(-1)).toBe('shop');
+  expect((await send(OUTSIDE, 'new.example/port')).steps.at(-1)).toContain('names a port that shop doesn’t have');
+  expect((await send(OUTSIDE, 'new.example/name')).steps.at(-1)).toContain('the Service lost doesn’t exist');
+  // A repair doesn't change why an earlier request failed.
+  await cluster.kubectl('kubectl create service clusterip lost --tcp=80');
+  expect((await look()).steps.at(-1)).toContain('the Service lost doesn’t exist');
   await inEveryRoom(() => routesFigure(world, 'gateways/default/public'));
   for (const key of ['httproutes/default/shop', 'gateways/default/public'])
     expect(subjectService({ ...snapshotOf(store), subjects: [key] })).toBe('services/default/shop');

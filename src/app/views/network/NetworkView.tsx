@@ -94,21 +94,16 @@ function Network({ room }: ViewProps) {
   const requests = request ? [request, ...recent.filter(({ id }) => id !== request.id)] : recent;
   // The example of a stream changes several times a second, so the options are keyed by their text.
   const byLabel = new Map<string, FollowedRequest>();
+  const labelOf = (one: FollowedRequest, what: string): string =>
+    t('option', { what, who: senderOf(one), outcome: outcomeOf(one).label });
   for (const one of requests) {
-    const label = t('option', { what: titleOf(one), who: senderOf(one), outcome: outcomeOf(one).label });
+    const label = labelOf(one, titleOf(one));
     const id =
       one.isCommand || one === request ? label : `${one.by} ${one.service} ${one.packet?.host} ${one.packet?.path}`;
     if (!byLabel.has(id)) byLabel.set(id, one);
   }
   const options = [
-    ...[...byLabel].map(([value, one]) => ({
-      value,
-      label: t('option', {
-        what: one.service ? streamOf(one) : titleOf(one),
-        who: senderOf(one),
-        outcome: outcomeOf(one).label,
-      }),
-    })),
+    ...[...byLabel].map(([value, one]) => ({ value, label: labelOf(one, subjectOf(one)) })),
     ...objectOptions(snapshot, unexposed),
     ...(hasPolicies ? [{ value: POLICIES, label: t('access.option') }] : []),
     ...(service ? [{ value: MODES, label: t('modes.option') }] : []),
@@ -142,9 +137,11 @@ function Network({ room }: ViewProps) {
   );
 }
 
-/** Names a stream of the users' traffic without the node address, which changes with each request. */
-const streamOf = ({ service = '', packet }: FollowedRequest): string =>
-  `GET ${packet?.host ?? service.replace(/^default\//, '')}${packet?.path ?? ''}`;
+/** A request's title. A stream of the users' traffic has no node address, which changes with each request. */
+function subjectOf(request: FollowedRequest): string {
+  const { service, packet } = request;
+  return service ? `GET ${packet?.host ?? service.replace(/^default\//, '')}${packet?.path ?? ''}` : titleOf(request);
+}
 
 /** A journey is worked out once for each request and language, because it has to look back through history. */
 const journeys = new WeakMap<FollowedRequest, { readonly language: string; readonly journey: Journey }>();
@@ -169,7 +166,7 @@ function RequestPicture({ request, recent, snapshot, room }: RequestPictureProps
   const figure = useMemo(() => {
     const go = (next: number | undefined): void => setStep({ id: request.id, at: next });
     const peers = peersOf(journey, recent, snapshot);
-    const subject = `${request.by} ${request.service ? streamOf(request) : titleOf(request)}`;
+    const subject = `${request.by} ${subjectOf(request)}`;
     return requestFigure({ world: snapshot.world, journey, peers, stepper: { at, go } }, subject);
   }, [request, journey, recent, snapshot, at]);
   return <FittedPicture figure={figure} room={room} />;

@@ -23,7 +23,7 @@ export interface Destination {
   readonly protocol: string;
 }
 
-interface Rule {
+export interface Rule {
   readonly from?: readonly NetworkPolicyPeer[];
   readonly to?: readonly NetworkPolicyPeer[];
   readonly ports?: readonly NetworkPolicyPort[];

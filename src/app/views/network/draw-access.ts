@@ -19,6 +19,7 @@ import {
   type Destination,
 } from './access.ts';
 import { flow, tablePart } from './draw-service.ts';
+import { drawServicePill } from './draw-station.ts';
 import type { Table } from './model.ts';
 import { MARGIN } from './place-path.ts';
 import { policyTable, selectorText } from './tables.ts';
@@ -48,7 +49,7 @@ function drawCell(sheet: Sheet, { world, topology }: Snapshot, client: ObjectRec
     const hasReason = note !== '' && box.height >= 38;
     const y = box.y + (box.height - (hasReason ? 34 : 17)) / 2;
     const center = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 4 } as const;
-    sheet.shape('box', box, { fill: `${tone}-soft`, stroke: tone, strokeWidth: 1, radius: 6 });
+    sheet.shape('box', box, { fill: `${tone}-soft`, radius: 6 });
     sheet.text(verdict, { ...center, y, bold: true, paint: tone });
     if (hasReason) sheet.text(note, { ...center, y: y + 17, size: 12 });
   });
@@ -68,10 +69,10 @@ function drawGrid(
   sheet.text(translate('networkView')('access.axes'), { ...heading, x: x + width / 2, paint: 'ink-soft' });
   columns.forEach((to, at) => {
     const box = { x: xOf(at), y: top, width, height: 26 };
-    sheet.thing({ ...box, name: labelOf(to), target: { kind: 'object', key: to.service } }, () => {
-      sheet.shape('pill', box, { fill: 'card', stroke: 'accent', dashed: true });
-      sheet.text(labelOf(to), { ...heading, x: box.x + width / 2, bold: true });
-    });
+    const name = labelOf(to);
+    sheet.thing({ ...box, name, target: { kind: 'object', key: to.service } }, () =>
+      drawServicePill(sheet, [name], box),
+    );
   });
   let y = top + 26 + GAP;
   for (const client of clients) {

@@ -5,7 +5,7 @@ import { translate } from '../../i18n/index.ts';
 import { nameParts, shortPodName } from '../../../read-cluster/pod-names.ts';
 import type { Endpoint } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
-import type { Point, Rect } from '../drawing/model.ts';
+import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
@@ -75,12 +75,18 @@ interface PodsDetail {
   readonly captions: (pod: ObjectRecord) => readonly Caption[];
 }
 
-function drawCaptions(sheet: Sheet, name: string, captions: readonly Caption[], { x, y }: Point): void {
+/** Draws the captions of the pods in a box under it. Those of several pods hang from a bracket. Returns the bottom. */
+function drawCaptions(sheet: Sheet, captions: readonly Caption[], { x, y, width, height }: Rect): number {
+  const hasBracket = width > POD_PITCH && captions.length > 0;
+  const top = y + height + (hasBracket ? 12 : 3);
+  const bracket = [8, 4, 4, 8].map((up, at) => ({ x: at < 2 ? x : x + width, y: top - up }));
+  if (hasBracket) sheet.line(bracket);
+  const center = { x: x + width / 2, align: 'center', maxWidth: width + 6 } as const;
   captions.forEach(({ text, isMismatch }, line) => {
     const font = { size: 12, bold: isMismatch, paint: isMismatch ? 'bad' : 'ink-soft' } as const;
-    sheet.text(text, { x, y: y + line * CAPTION_HEIGHT, align: 'center', maxWidth: POD_PITCH - 2, ...font });
-    sheet.say(isMismatch ? translate('networkView')('pod.mismatch', { name, text }) : `${name}: ${text}.`);
+    sheet.text(text, { ...center, ...font, y: top + line * CAPTION_HEIGHT });
   });
+  return top - 3 + captions.length * CAPTION_HEIGHT;
 }
 
 /** Draws at most `limit` pods, `gap` under a box, and keeps those that aren't ready. Returns the bottom. */
@@ -95,6 +101,8 @@ export function drawEndpointPods(
   const kept = new Set(listed.toSorted((a, b) => Number(a.ready) - Number(b.ready)).slice(0, limit));
   const columns = Math.min(kept.size, Math.floor((sheet.room.width - MARGIN) / POD_PITCH));
   const [center, from] = [above.x + above.width / 2, above.y + above.height];
+  const [first = [], ...others] = [...kept].map(({ pod }) => captions(world.object(pod)!));
+  const isShared = others.every((lines) => JSON.stringify(lines) === JSON.stringify(first));
   let [y, bottom] = [from + gap, from];
   for (const [at, { pod: key, ip, ready }] of listed.filter((one) => kept.has(one)).entries()) {
     const pod = world.object(key)!;
@@ -109,10 +117,13 @@ export function drawEndpointPods(
         ],
         lines.some(({ isMismatch }) => isMismatch) ? { ...LINK, stroke: 'bad', dashed: true } : LINK,
       );
-    drawPod(sheet, world, pod, { x: x - POD.width / 2, y, ...POD }, { label: nameParts(pod).workload, detail: ip });
-    drawCaptions(sheet, nameIn(key), lines, { x, y: y + POD.height + 3 });
-    bottom = Math.max(bottom, y + POD.height + lines.length * CAPTION_HEIGHT);
+    const [box, name] = [{ x: x - POD.width / 2, y, ...POD }, nameIn(key)];
+    drawPod(sheet, world, pod, box, { label: nameParts(pod).workload, detail: ip });
+    bottom = Math.max(bottom, drawCaptions(sheet, isShared ? [] : lines, box));
+    for (const { text, isMismatch } of lines)
+      sheet.say(isMismatch ? translate('networkView')('pod.mismatch', { name, text }) : `${name}: ${text}.`);
   }
+  const width = columns * POD_PITCH - 8;
   sheet.omit('pods', listed.length - kept.size);
-  return bottom;
+  return isShared && columns > 0 ? drawCaptions(sheet, first, { ...POD, x: center - width / 2, y, width }) : bottom;
 }

@@ -7,7 +7,7 @@ import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
-import { drawBadge } from '../drawing/parts.ts';
+import { drawBadge, drawComponent } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { MARGIN } from './place-path.ts';
 import { stretch } from './stretch.ts';
@@ -84,26 +84,20 @@ function drawPath(
 ): number {
   const t = translate('networkView');
   const isRelayed = mode === 'userspace';
-  const proxy = { x: x + width - 80, y, width: 80, height: 22 };
+  const proxy = { x: x + width - 108, y, width: 108, height: 22 };
   const kernel = { x, y: y + 22 + air, width: width - 14, height: (example.addresses.length + 1) * ROW + 6 };
   const [entry, floor] = [{ x: x + 8, y: kernel.y }, kernel.y + kernel.height];
   sheet.text(t('modes.packet'), { x, y: y + 3, bold: true, paint: 'accent', ...SMALL });
-  sheet.shape('box', proxy, {
-    fill: isRelayed ? 'wait-soft' : 'card',
-    stroke: isRelayed ? 'wait-fill' : 'edge-strong',
-    radius: 6,
-  });
-  const name = { x: proxy.x + 40, y: y + 3, align: 'center', maxWidth: 76, ...SMALL } as const;
-  sheet.text('kube-proxy', name);
+  drawComponent(sheet, 'kube-proxy', proxy, { state: isRelayed ? 'subject' : 'running' });
   sheet.shape('box', kernel, { fill: 'well', stroke: 'edge-strong', radius: 8 });
   sheet.line([{ ...entry, y: y + 20 }, entry], { ...PACKET, arrow: false });
   drawLookup(sheet, mode, example, kernel, entry);
-  const link = [y + 22, kernel.y].map((end) => ({ x: proxy.x + 54, y: end }));
+  const link = [y + 22, kernel.y].map((end) => ({ x: proxy.x + 82, y: end }));
   sheet.line(
     isRelayed ? link.toReversed() : link,
     isRelayed ? PACKET : { stroke: 'ink-soft', dashed: true, arrow: true },
   );
-  const label = { x: proxy.x + 46, y: y + 14 + air / 2, align: 'end', maxWidth: width - 50, ...SMALL } as const;
+  const label = { x: proxy.x + 74, y: y + 14 + air / 2, align: 'end', maxWidth: width - 50, ...SMALL } as const;
   sheet.text(t(isRelayed ? 'modes.redirects' : 'modes.writes'), { ...label, paint: isRelayed ? 'accent' : 'ink-soft' });
   const top = floor + air;
   const left = x + (kernel.width - example.versions.length * 28) / 2;
@@ -169,7 +163,7 @@ function drawModes(
     const lines = Math.max(...proxyModes.map((one) => sheet.wrap(t(`rules.${one}`), text.maxWidth, SMALL).length));
     const box = { x, y: top, width, height: y + (hasWords ? lines * 16 + 6 : 0) - top };
     if (hasWords) sheet.paragraph(explanation, text);
-    sheet.shape('box', box, { stroke: running.has(mode) ? 'ink-soft' : 'edge', radius: 10 });
+    sheet.shape('box', box, { stroke: running.has(mode) ? 'accent' : 'edge-strong' });
     sheet.say(running.has(mode) ? `${t('modes.inUse')}: ${explanation}` : explanation);
     bottom = top + box.height + GAP;
   });

@@ -1,6 +1,7 @@
 // The kube-proxy process on a node, above the rules that it writes into the kernel.
 import { translate } from '../../i18n/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
+import { drawComponent } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
@@ -26,12 +27,9 @@ export function drawProxy(sheet: Sheet, node: string, problem: string | undefine
   const [name, description] = [t('rules.proxy', { node }), problem ?? t('modes.writes')];
   sheet.say(`${name}: ${description}.`);
   const target = { kind: 'actor', key: `${node}/kube-proxy` } as const;
-  sheet.thing({ ...box, name, description, target, part: `network/proxy-${node}` }, () => {
-    const paint = problem ? 'bad' : 'accent';
-    const at = { x: from.x, y: box.y + 4, align: 'center', maxWidth: box.width - 6 } as const;
-    sheet.shape('box', box, { fill: `${paint}-soft`, stroke: paint, dashed: Boolean(problem), radius: 7 });
-    sheet.text(problem ?? 'kube-proxy', { ...at, size: 12, bold: true, paint });
-  });
+  sheet.thing({ ...box, name, description, target, part: `network/proxy-${node}` }, () =>
+    drawComponent(sheet, 'kube-proxy', box, problem ? { label: problem, state: 'stopped' } : {}),
+  );
   if (problem) return;
   sheet.line([from, { ...from, y: rules.y }], CONTROL_LINE);
   sheet.text(description, { x: from.x + 7, y: from.y + 2, size: 12, paint: 'ink-soft' });

@@ -2,17 +2,14 @@ import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import type { Figure, Level, LineStyle, Point, Rect } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import { drawMark, drawMetPod, drawNodeFrame, drawStation, inset } from './draw-station.ts';
+import { drawMark, drawMetPod, drawNodeFrame, drawStation, inset, leftOf, rightOf } from './draw-station.ts';
 import { drawNumber, drawSteps, drawSummary, drawTitle, keySteps, type Stepper, type StepsLook } from './draw-steps.ts';
 import { drawTable, tableHeight, tableWidth, trimmed } from './draw-table.ts';
 import type { Journey, Peer, Station, Table } from './model.ts';
-import { DNS_SERVER_WIDTH, MARGIN, placePath, type Placement } from './place-path.ts';
+import { DNS_SERVER_WIDTH, legStyle, MARGIN, placePath, type Placement } from './place-path.ts';
 import { proxyWarning } from './node-rules.ts';
 import { stretch } from './stretch.ts';
 
-const TRAVELED: LineStyle = { stroke: 'accent', strokeWidth: 2, arrow: true };
-const AHEAD: LineStyle = { stroke: 'wire', dashed: true };
-const LOST: LineStyle = { stroke: 'bad-fill', strokeWidth: 3, dashed: true };
 /** The width that the steps need to have their destinations beside them. */
 const WIDE = 500;
 
@@ -25,9 +22,6 @@ interface Scene {
 
 /** Draws what is between the title and the steps, and returns where the steps start. */
 type DrawBody = (sheet: Sheet, scene: Scene, top: number, air: number) => number;
-
-const leftOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
-const rightOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width, y: y + height / 2 });
 
 /** A copy of the journey with at most `limit` rows in each table, and with each kube-proxy's present state. */
 function abridged({ world, journey, peers, stepper }: Scene, limit: number): Scene {
@@ -56,13 +50,9 @@ function drawFrames(sheet: Sheet, world: World, { frames }: Placement): void {
   });
 }
 
-/** Connects the stations. The line is solid as far as `reached`. */
-function drawPath(
-  sheet: Sheet,
-  { stations, end, isLost }: Journey,
-  { boxes, rows }: Placement,
-  reached: Station,
-): void {
+/** Connects the stations. */
+function drawPath(sheet: Sheet, journey: Journey, { boxes, rows }: Placement, reached: Station): void {
+  const { stations } = journey;
   stations.slice(1).forEach((station, at) => {
     const [from, to] = [rightOf(boxes.get(stations[at]!)!), leftOf(boxes.get(station)!)];
     const row = rows.find((one) => one.stations.at(-1) === stations[at]);
@@ -75,8 +65,7 @@ function drawPath(
           { x: left, y: to.y },
         ]
       : [];
-    const isStopped = station === end && (isLost || station.fence?.ingress === 'blocked');
-    sheet.line([from, ...around, to], at >= stations.indexOf(reached) ? AHEAD : isStopped ? LOST : TRAVELED);
+    sheet.line([from, ...around, to], legStyle(journey, at, reached));
   });
 }
 

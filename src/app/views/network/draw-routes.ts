@@ -6,9 +6,10 @@ import { translate } from '../../i18n/index.ts';
 import { endpointsOf } from '../../../read-cluster/endpoints.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
-import { drawPod } from '../drawing/parts.ts';
+import { CARD, drawPod } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/values.ts';
 import { Sheet } from '../drawing/sheet.ts';
+import { drawServicePill } from './draw-station.ts';
 import { drawTable, tableHeight, tableWidth } from './draw-table.ts';
 import { MARGIN } from './place-path.ts';
 import { routingOf, type Backend, type Routing, type RuleSet } from './routers.ts';
@@ -70,10 +71,11 @@ function drawPods(sheet: Sheet, world: World, service: string, layout: Layout, t
   sheet.omit('pods', pods.length - shown.length);
 }
 
+/** Without `isServed`, no rule leads to it. */
 function drawBackend(
   sheet: Sheet,
   world: World,
-  backend: Backend & { readonly isServed: boolean; readonly isUnrouted?: boolean },
+  backend: Omit<Backend, 'from'> & { readonly isServed?: boolean },
   layout: Layout,
   y: number,
 ): void {
@@ -84,26 +86,17 @@ function drawBackend(
   const stroke = !works ? 'bad' : isServed ? 'accent' : 'edge-strong';
   const ends = [left, x].map((end) => ({ x: end, y: level }));
   const strokeWidth = percent === undefined ? 2 : 1 + percent / 40;
-  if (!backend.isUnrouted)
+  if (isServed !== undefined)
     sheet.line(ends, { stroke, strokeWidth, arrow: true, dashed: !works || !isServed || percent === 0 });
   if (percent !== undefined) sheet.text(`${percent}%`, { x: left + 4, y: level - 20, bold: true, ...SMALL });
   const box = { x, y, width: pill, height: PILL_HEIGHT };
   const name = `Service ${nameIn(service)}`;
   sheet.thing({ ...box, name, description: diagnosis, ...(exists && { target: objectTarget(service) }) }, () => {
-    sheet.shape('pill', box, { fill: 'card', stroke: exists ? 'accent' : 'bad', strokeWidth: 2, dashed: true });
-    const text = sheet.widthOf(`Service ${to}`, { bold: true }) <= pill - 20 ? `Service ${to}` : to;
-    sheet.text(text, { x: x + pill / 2, y: y + 6, align: 'center', bold: true, struck: !exists, maxWidth: pill - 20 });
+    drawServicePill(sheet, [`Service ${to}`, to], box, exists ? undefined : 'bad');
   });
   drawPods(sheet, world, service, layout, y + 3);
-  const paint = works ? 'ink-soft' : 'bad';
-  sheet.paragraph(diagnosis, {
-    x,
-    y: y + heightOf(world, service, layout) + 2,
-    maxWidth: width,
-    paint,
-    bold: !works,
-    ...SMALL,
-  });
+  const under = { x, y: y + heightOf(world, service, layout) + 2, maxWidth: width };
+  sheet.paragraph(diagnosis, { ...under, paint: works ? 'ink-soft' : 'bad', bold: !works, ...SMALL });
 }
 
 /** Returns the bottom of the document. */
@@ -126,7 +119,7 @@ function drawRuleSet(
   const box = { x: MARGIN, y: top, width: layout.document, height: tops.at(-1)! - top };
   const name = `${kind} ${nameIn(key)}`;
   sheet.thing({ ...box, name, description: status.text, target: objectTarget(key) }, () => {
-    sheet.shape('document', box, { fill: 'card', stroke: 'done-fill' });
+    sheet.shape('document', box, CARD);
     sheet.icon(Signpost, { x: text.x, y: top + 6 }, 14);
     sheet.text(kind, { x: text.x + 18, y: top + 5, paint: 'ink-soft', ...SMALL });
     sheet.text(nameIn(key), { ...text, y: top + 22, bold: true });
@@ -191,13 +184,7 @@ function drawRoutes(
   }
   for (const service of hasHead ? routing.unrouted : []) {
     const [to, diagnosis] = [nameIn(service), translate('networkView')('route.unrouted')];
-    drawBackend(
-      sheet,
-      world,
-      { from: '', service, to, diagnosis, works: true, isServed: false, isUnrouted: true },
-      layout,
-      y,
-    );
+    drawBackend(sheet, world, { service, to, diagnosis, works: true }, layout, y);
     sheet.say(`Service ${to}: ${diagnosis}.`);
     y += heightOf(world, service, layout) + LINE + layout.gap;
   }

@@ -6,13 +6,14 @@ import { selects } from '../../../read-cluster/selectors.ts';
 import { translate } from '../../i18n/index.ts';
 import { type Endpoint, endpointsOf, portsOf } from '../../../read-cluster/endpoints.ts';
 import { entriesOf } from '../../kit/traffic/entries.ts';
+import type { Size } from '../../kit/look/geometry.ts';
 import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { drawEndpointPods, drawSlice, formerEndpoints, isAboutEndpoints, LINK, sliceTable } from './draw-endpoints.ts';
 import { hidesProxy, isAboutRules } from './draw-proxy.ts';
 import { drawNodes, nodesOf, widthOfNodes, type NodeDetail, type NodeFacts } from './draw-service-nodes.ts';
-import { drawStation, stationSize, type Size } from './draw-station.ts';
+import { drawServicePill, drawStation, leftOf, rightOf, stationSize } from './draw-station.ts';
 import { drawTable, tableHeight, tableWidth, trimmed } from './draw-table.ts';
 import type { Station, Table } from './model.ts';
 import { MARGIN } from './place-path.ts';
@@ -138,13 +139,12 @@ function servicePart(
   const draw = (box: Rect): void =>
     sheet.thing({ ...box, name, description, target: { kind: 'object', key } }, () => {
       const center = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 36 } as const;
-      sheet.shape('pill', box, { fill: 'card', stroke: 'accent', dashed: true });
-      sheet.text(name, { ...center, y: box.y + 5, bold: true });
-      sheet.text(address, { ...center, y: box.y + 22, size: 12, mono: true });
-      sheet.text(description, { ...center, y: box.y + 38, size: 12, paint: ready === 0 ? 'bad' : 'ink-soft' });
+      drawServicePill(sheet, [name], box, 'accent');
+      sheet.text(address, { ...center, y: box.y + 23, size: 12, mono: true });
+      sheet.text(description, { ...center, y: box.y + 39, size: 12, paint: ready === 0 ? 'bad' : 'ink-soft' });
     });
   sheet.say(`${name}: ${address}. ${description}`);
-  return { width: Math.min(340, Math.max(250, sheet.widthOf(name, { bold: true }) + 40)), height: 60, draw };
+  return { width: Math.min(340, Math.max(250, sheet.widthOf(name, { bold: true }) + 70)), height: 60, draw };
 }
 
 /** Draws the Service's selector to the left of its box, or returns it as a note if there is no room. */
@@ -172,15 +172,7 @@ function drawHead(
   const hasWays = !isAboutRules(snapshot);
   if (around === 'all') {
     const topic = hasWays ? 'title' : hidesProxy(snapshot) ? 'rulesTitle' : 'proxyTitle';
-    const title = sheet.text(t(`ways.${topic}`, { name: nameIn(key) }), {
-      x: MARGIN,
-      y: 4,
-      size: 15,
-      bold: true,
-      maxWidth,
-    });
-    if (hasWays && sheet.widthOf(t('ways.hint')) < maxWidth - title.width - 12)
-      sheet.text(t('ways.hint'), { x: title.x + title.width + 10, y: 5, paint: 'ink-soft' });
+    sheet.text(t(`ways.${topic}`, { name: nameIn(key) }), { x: MARGIN, y: 4, size: 15, bold: true, maxWidth });
   }
   const parts = hasWays ? waysIn(sheet, snapshot, key, rows) : [];
   const top = around === 'all' ? 22 + gap / 2 : 1;
@@ -188,19 +180,13 @@ function drawHead(
   if (around === 'nothing') sheet.omit('details', parts.length);
   const service = servicePart(sheet, snapshot.world.object(key)!, key, endpoints);
   const [pill] = flow(sheet, [service], ways[0] ? ways[0].y + ways[0].height + gap : top, 0) as [Rect];
-  ways.forEach(({ x, y, width, height }, at) => {
+  ways.forEach((way, at) => {
     // A load balancer forwards to the node port beside it.
     const port = parts[at]!.kind === 'balancer' && parts[at + 1]?.kind === 'port' && ways[at + 1];
-    if (port)
-      return sheet.line(
-        [
-          { x: x + width, y: y + height / 2 },
-          { x: port.x, y: port.y + (port.height - PORT_CAPTION) / 2 },
-        ],
-        { ...LINK, curve: 'x' },
-      );
+    const entry = port && leftOf({ ...port, height: port.height - PORT_CAPTION });
+    if (entry) return sheet.line([rightOf(way), entry], { ...LINK, curve: 'x' });
     const to = { x: pill.x + pill.width / 2 + (at - (ways.length - 1) / 2) * 24, y: pill.y };
-    sheet.line([{ x: x + width / 2, y: y + height }, to], LINK);
+    sheet.line([{ x: way.x + way.width / 2, y: way.y + way.height }, to], LINK);
   });
   return pill;
 }

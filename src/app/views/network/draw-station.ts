@@ -3,6 +3,7 @@ import {
   CircleHelp,
   Clock,
   Globe,
+  Network,
   Server,
   Shield,
   SquareTerminal,
@@ -17,13 +18,12 @@ import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../../read-cluster/pod-names.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
-import type { Point, Rect } from '../drawing/model.ts';
-import { drawNodeHeader, drawPod } from '../drawing/parts.ts';
+import type { Size } from '../../kit/look/geometry.ts';
+import type { Paint, Point, Rect } from '../drawing/model.ts';
+import { CARD, drawNode, drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { drawTable, tableHeight } from './draw-table.ts';
 import type { Station } from './model.ts';
-
-export type Size = Pick<Rect, 'width' | 'height'>;
 
 const RULES_WIDTH = 196;
 const POD_HEIGHT = 48;
@@ -44,6 +44,9 @@ export const inset = ({ x, y, width, height }: Rect, by: number): Rect => ({
   width: width - 2 * by,
   height: height - 2 * by,
 });
+
+export const leftOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
+export const rightOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width, y: y + height / 2 });
 
 /** A StatefulSet's pods aren't interchangeable, so they keep their ordinals. */
 const podLabel = (pod: ObjectRecord, showsNamespace = false): string =>
@@ -69,10 +72,19 @@ export function stationSize(
 /** Draws a node with its address, or with its status if it isn't Ready. */
 export function drawNodeFrame(sheet: Sheet, world: World, node: string, label: string, box: Rect): void {
   const record = world.object(`nodes/${node}`);
-  const isOff = isPoweredOff(world, node);
-  const address = !isOff && record?.node?.status === 'Ready' ? nodeAddress(record) : undefined;
-  sheet.shape('box', box, { fill: isOff ? 'no-power' : 'card', stroke: 'edge-strong', radius: 8 });
-  drawNodeHeader(sheet, world, node, box, { label, ...(address ? { note: address } : {}) });
+  const address = !isPoweredOff(world, node) && record?.node?.status === 'Ready' ? nodeAddress(record) : undefined;
+  drawNode(sheet, world, node, box, { label, ...(address ? { note: address } : {}) });
+}
+
+/** Draws a Service with the first of its names that fits. A `bad` one doesn't exist. The icon gives way to the name. */
+export function drawServicePill(sheet: Sheet, names: string[], box: Rect, stroke: Paint = 'done-fill'): void {
+  const [font, maxWidth] = [{ bold: true, struck: stroke === 'bad' }, box.width - 12];
+  const name = names.find((one) => sheet.widthOf(one, font) <= maxWidth - 28) ?? names.at(-1)!;
+  const icon = sheet.widthOf(name, font) <= maxWidth - 28 ? 20 : 0;
+  const at = { x: box.x + (box.width + icon) / 2, y: box.y + Math.min(6, box.height / 2 - 8.5) };
+  sheet.shape('pill', box, { ...CARD, stroke, dashed: true });
+  const { x } = sheet.text(name, { ...at, ...font, align: 'center', maxWidth });
+  if (icon > 0) sheet.icon(Network, { x: x - icon, y: at.y + 1.5 }, 14, font.struck ? 'bad' : 'accent');
 }
 
 /** Draws a pod that a request met, in the state that it has now. */
@@ -120,15 +132,15 @@ export function drawStation(sheet: Sheet, world: World, station: Station, box: R
       sheet.icon(icon, { x: center.x - 16, y: y + 2 }, 32);
       sheet.text(label, { ...center, y: y + 35, size: 12, bold: true });
     } else if (kind === 'port') {
-      sheet.shape('box', inner, { fill: 'accent-soft', stroke: 'accent-edge', radius: 6 });
-      sheet.text(address, { ...center, y: y + 6, paint: 'accent', bold: true, ...CODE });
+      sheet.shape('box', inner, { ...CARD, radius: 6 });
+      sheet.text(address, { ...center, y: y + 6, bold: true, ...CODE });
       sheet.text(label, { ...center, y: y + height + 2, size: 12, paint: 'ink-soft' });
     } else if (kind === 'balancer') {
-      sheet.shape('pointer', inner, { fill: 'card', stroke: 'edge-strong' });
+      sheet.shape('pointer', inner, CARD);
       sheet.text(label, { x: x + 7, y: y + 7, size: 12, bold: true });
       sheet.text(address, { x: x + 7, y: y + 25, ...CODE });
     } else {
-      sheet.shape('box', inner, { fill: 'card', stroke: 'done-fill', dashed: kind === 'nobody' });
+      sheet.shape('box', inner, { ...CARD, dashed: kind === 'nobody' });
       sheet.icon(icon, { x: x + 7, y: y + 8 }, 14);
       sheet.text(label, { x: x + 25, y: y + 6, bold: true, maxWidth: width - 30 });
       sheet.text(address, { x: x + 7, y: y + 25, maxWidth: width - 12, ...CODE });

@@ -3,11 +3,11 @@ import { Box, ChevronLeft, ChevronRight, DoorOpen, ListTree, Split } from 'lucid
 import { translate } from '../../i18n/index.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Point } from '../drawing/model.ts';
-import { badgeWidth, drawBadge } from '../drawing/parts.ts';
+import { badgeWidth, CARD, drawBadge } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { drawMark, stationIcons } from './draw-station.ts';
+import { drawMark, inset, stationIcons } from './draw-station.ts';
 import type { Journey, Step } from './model.ts';
-import { MARGIN } from './place-path.ts';
+import { legStyle, MARGIN } from './place-path.ts';
 
 /** Which step the user is looking at. Without one, the whole path is shown. */
 export interface Stepper {
@@ -26,15 +26,9 @@ export interface StepsLook {
 }
 
 export function drawNumber(sheet: Sheet, { x, y }: Point, at: number, isCurrent: boolean): void {
-  sheet.shape('pill', { x: x - 9, y: y - 9, width: 18, height: 18 }, { fill: isCurrent ? 'wait-fill' : 'accent-soft' });
-  sheet.text(String(at + 1), {
-    x,
-    y: y - 8,
-    align: 'center',
-    size: 12,
-    bold: true,
-    paint: isCurrent ? 'on-wait-fill' : 'accent',
-  });
+  const [fill, paint] = isCurrent ? (['accent', 'on-accent'] as const) : (['accent-soft', 'accent'] as const);
+  sheet.shape('pill', { x: x - 9, y: y - 9, width: 18, height: 18 }, { fill });
+  sheet.text(String(at + 1), { x, y: y - 8, align: 'center', size: 12, bold: true, paint });
 }
 
 /** Returns its bottom. */
@@ -60,7 +54,7 @@ export function drawTitle(
   arrows.forEach(({ name: label, icon, to }, index) => {
     const box = { x: right + index * (ARROW + 4), y: 1, width: ARROW, height: 24 };
     sheet.thing({ ...box, name: label, onPress: () => go(to) }, () => {
-      sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', strokeWidth: 1, radius: 6 });
+      sheet.shape('box', box, { ...CARD, radius: 6 });
       sheet.icon(icon, { x: box.x + 5, y: box.y + 4 });
     });
   });
@@ -68,40 +62,27 @@ export function drawTitle(
 }
 
 /** The whole path as a row of icons. Returns its bottom. */
-export function drawSummary(
-  sheet: Sheet,
-  { stations, steps, end, outcome, isLost }: Journey,
-  { at }: Stepper,
-  top: number,
-): number {
+export function drawSummary(sheet: Sheet, journey: Journey, { at }: Stepper, top: number): number {
+  const { stations, steps, end, outcome } = journey;
   const width = sheet.room.width - 2 * MARGIN;
   const step = steps[at ?? steps.length - 1]!;
   const pitch = width / stations.length;
-  const reached = stations.indexOf(step.station);
   const center = (index: number): Point => ({ x: MARGIN + (index + 0.5) * pitch, y: top + 22 });
   stations.slice(1).forEach((_, index) => {
     const points = [
       { ...center(index), x: center(index).x + 15 },
       { ...center(index), x: center(index + 1).x - 15 },
     ];
-    const passed = { stroke: 'accent', strokeWidth: 2, arrow: true } as const;
-    const isStopped = stations[index + 1] === end && (isLost || end.fence?.ingress === 'blocked');
-    if (index >= reached) sheet.line(points, { stroke: 'wire', dashed: true });
-    else sheet.line(points, isStopped ? { stroke: 'bad', strokeWidth: 3, dashed: true } : passed);
+    sheet.line(points, legStyle(journey, index, step.station));
   });
   stations.forEach((station, index) => {
     const { x, y } = center(index);
     const { kind, pod, fence, label } = station;
     const fill = pod ? (`workload:${versionOf(pod)}` as const) : 'card';
-    if (fence)
-      sheet.shape(
-        'box',
-        { x: x - 20, y: y - 20, width: 40, height: 40 },
-        { stroke: 'ink', strokeWidth: 2, dashed: true },
-      );
     const box = { x: x - 15, y: y - 15, width: 30, height: 30 };
+    if (fence) sheet.shape('box', inset(box, -5), { stroke: 'done-fill', strokeWidth: 2, dashed: true });
     sheet.thing({ ...box, name: label, description: station.address, part: `network/${kind}` }, () => {
-      sheet.shape('box', box, { fill, stroke: 'edge-strong', radius: 8 });
+      sheet.shape('box', box, { ...CARD, fill, radius: 8 });
       sheet.icon(summaryIcons[kind] ?? Box, { x: x - 9, y: y - 9 }, 18, pod ? 'on-color' : 'ink');
     });
     if (station === end) drawMark(sheet, { x: x + 17, y: y - 13 }, step.tone ?? outcome.tone);
@@ -140,7 +121,7 @@ export function drawSteps(
     sheet.wrap(text, maxWidth, { size }).length * (size + 4) + padding + (destinations === 'under' ? 18 : 0);
   const total = shown.reduce((sum, step) => sum + heightOf(step), header + 3);
   sheet.omit('steps', steps.length - shown.length);
-  sheet.shape('box', { x: MARGIN, y: top, width, height: total }, { fill: 'card', stroke: 'edge' });
+  sheet.shape('box', { x: MARGIN, y: top, width, height: total }, CARD);
   if (hasHeader) {
     sheet.text(t('happens'), { x: left, y: top + 5, size: 12, bold: true, paint: 'ink-soft' });
     sheet.text(t('destination'), { x: right, y: top + 5, size: 12, paint: 'ink-soft', maxWidth: column - 4 });

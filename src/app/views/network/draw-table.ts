@@ -1,6 +1,7 @@
 import { BookA, Shield, Signpost, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
+import { CARD } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Row, Table } from './model.ts';
 
@@ -75,9 +76,7 @@ export function drawTable(sheet: Sheet, table: Table, box: Rect): void {
   sheet.say(`${name}${note && ` (${note})`}: ${describeTable(table)}.`);
   sheet.omit(kind === 'names' || kind === 'endpoints' ? 'details' : 'rules', table.hidden ?? 0);
   sheet.thing({ ...box, name, description, ...target, ...(part && { part }) }, () => {
-    if (isRules || kind === 'names')
-      sheet.shape('box', box, { fill: isRules ? 'ground' : 'card', stroke: 'edge-strong', radius: 8 });
-    else sheet.shape('document', box, { fill: 'card', stroke: 'done-fill' });
+    sheet.shape(isRules || kind === 'names' ? 'box' : 'document', box, isRules ? { ...CARD, fill: 'ground' } : CARD);
     const icon = icons[kind];
     if (icon) sheet.icon(icon, { x: x + 8, y: y + 6 }, 14);
     const left = x + (icon ? 26 : 8);

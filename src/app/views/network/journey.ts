@@ -27,6 +27,7 @@ import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Journey, Peer, Station, Step, Table } from './model.ts';
 import { Past } from './past.ts';
 import { outcomeOf, senderOf, titleOf } from './requests.ts';
+import { missingPart } from './routers.ts';
 import { endpointRows, namesTable, policyTable, routesTable, rulesTable } from './tables.ts';
 
 const SERVICE_NETWORK = /^10\.(9[6-9]|10\d|11[01])\./;
@@ -288,7 +289,8 @@ class JourneyBuilder {
       this.steps.push(isOwnStatus ? { ...last, text: `${last.text} ${t('step.gatewayError', values)}` } : last);
     } else if (status === undefined) this.stop(server, t('step.waiting'), server.address, 'wait');
     else {
-      const key = rule ? (status === 503 ? 'noBackend' : 'ownResponse') : 'notRouted';
+      const missing = rule && status >= 500 ? missingPart(this.snapshot.world, this.past, rule) : undefined;
+      const key = missing ?? (rule ? (status === 503 ? 'noBackend' : 'ownResponse') : 'notRouted');
       this.stop(server, t(`step.${key}`, values), server.address, status < 400 ? 'ok' : 'bad', table);
     }
   }

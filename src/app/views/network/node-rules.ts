@@ -57,10 +57,11 @@ export function nodeRules(snapshot: Snapshot, node: string, service: string, rea
   const isPlain = hidesProxy(snapshot);
   const warning = isPlain ? undefined : proxyWarning(world, node);
   const about = rules && { title: t('rules.kernel'), note: t('rules.total', { amount: rules.rules }) };
+  const table = (rest: Partial<Table>): Table => rulesTable(node, rules?.mode, { ...about, warning, ...rest });
   if (!rules || !own || own.clusterIP === 'None') {
     const isUnlisted = rules && !own && rules.services > rules.list.length;
     const text = isUnlisted ? t('more', { count: rules.services }) : t('ways.noRules');
-    return rulesTable(node, rules?.mode, { ...about, rows: [{ text }], warning });
+    return table({ rows: [{ text }] });
   }
   const rows = own.addresses.toSorted().map((text): Row => {
     if (isPlain) return { text };
@@ -70,17 +71,10 @@ export function nodeRules(snapshot: Snapshot, node: string, service: string, rea
     return { text, version: pod && versionOf(pod), ...(endpoint.dead && { note: t('rules.dead'), tone: 'bad' }) };
   });
   // In userspace mode, the rules lead to the kube-proxy process instead of the pods.
-  if (rules.mode === 'userspace' && warning)
-    return rulesTable(node, rules.mode, { ...about, rows: [{ text: t('rules.broken'), tone: 'bad' }], warning });
+  if (rules.mode === 'userspace' && warning) return table({ rows: [{ text: t('rules.broken'), tone: 'bad' }] });
   const omitted = own.endpoints - own.addresses.length;
   const missing = omitted > 0 || isPlain ? [] : ready.filter(({ ip }) => !own.addresses.includes(ip));
   if (rows.length === 0) rows.push({ text: t('rules.noEndpoints'), tone: 'bad' });
   rows.push(...missing.map(({ ip }): Row => ({ text: ip, note: t('rules.missing'), tone: 'bad' })));
-  return rulesTable(node, rules.mode, {
-    ...about,
-    heading: `${nameIn(service)} ${own.clusterIP}`,
-    rows,
-    omitted,
-    warning,
-  });
+  return table({ heading: `${nameIn(service)} ${own.clusterIP}`, rows, omitted });
 }

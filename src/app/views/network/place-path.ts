@@ -1,11 +1,12 @@
 // Places a request's stations from left to right, in as many rows as the width requires. Consecutive stations on one
 // node share a frame, and what a station consulted hangs under its row.
-import type { Rect } from '../drawing/model.ts';
+import type { Rect, Size } from '../../kit/look/geometry.ts';
+import type { LineStyle } from '../drawing/model.ts';
 import { HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
-import { stationSize, type Size } from './draw-station.ts';
+import { stationSize } from './draw-station.ts';
 import { tableHeight, tableWidth } from './draw-table.ts';
-import type { Peer, Station, Table } from './model.ts';
+import type { Journey, Peer, Station, Table } from './model.ts';
 
 export const MARGIN = 10;
 export const DNS_SERVER_WIDTH = 108;
@@ -27,6 +28,14 @@ export interface Placement {
   /** The DNS lookups whose boxes include room for the server's pod. */
   readonly withServer: Set<Table>;
   bottom: number;
+}
+
+/** The line that leaves the station at an index. The path is solid as far as `reached`. */
+export function legStyle({ stations, end, isLost }: Journey, at: number, reached: Station): LineStyle {
+  if (at >= stations.indexOf(reached)) return { stroke: 'wire', dashed: true };
+  const isStopped = stations[at + 1] === end && (isLost || end.fence?.ingress === 'blocked');
+  if (isStopped) return { stroke: 'bad-fill', strokeWidth: 3, dashed: true };
+  return { stroke: 'accent', strokeWidth: 2, arrow: true };
 }
 
 type Sizes = ReadonlyMap<Station, Size>;

@@ -1,12 +1,14 @@
 // Where the rules of an Ingress, a Gateway or an HTTPRoute lead, and what users get there.
-import type { ObjectRecord } from '../../../protocol/index.ts';
-import { nameIn } from '../../../read-cluster/objects.ts';
+import type { ObjectRecord, RouteRule } from '../../../protocol/index.ts';
+import { portsOf } from '../../../read-cluster/endpoints.ts';
+import { keyOf, nameIn } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
 import { listenersOf, parentOf, routesOf as attachedRoutes, rulesOf } from '../../kit/routing/gateway.ts';
 import { missingSecrets, routesOf } from '../../kit/routing/ingress.ts';
 import { routerStatus, type RouterStatus } from '../../kit/routing/status.ts';
 import type { World } from '../../state/index.ts';
 import type { Row, Table } from './model.ts';
+import type { Past } from './past.ts';
 
 export interface Backend {
   /** What its rule matches. Empty for the later backends of one rule. */
@@ -60,6 +62,19 @@ function backendsOf(record: ObjectRecord, world: World): Backend[] {
       ].join(' '),
     })),
   );
+}
+
+/** What a rule referred to that didn't exist when a request matched it. */
+export function missingPart(world: World, past: Past, rule: RouteRule): 'noService' | 'noPort' | undefined {
+  const key = `services/${rule.service}`;
+  const [service, router] = [past.all('services').find((one) => keyOf(one) === key), past.object(rule.object)];
+  if (!service) return rule.service ? 'noService' : undefined;
+  // The trace has no port, so it comes from the backends with this Service, preferably those of the same path.
+  const all = (router ? backendsOf(router, world) : []).filter((backend) => backend.service === key);
+  const own = all.filter(({ from }) => from.endsWith(rule.host + rule.path));
+  const known = new Set(portsOf(service).flatMap(({ name, port }) => [name, String(port)]));
+  const hasPort = (own.length > 0 ? own : all).some(({ to }) => known.has(to.split(':')[1]));
+  return all.length > 0 && !hasPort ? 'noPort' : undefined;
 }
 
 function ruleSetOf(world: World, key: string): RuleSet {

@@ -8,6 +8,7 @@ import { ipOf, isResolved, portOf, questionOf } from '../../../read-cluster/trac
 import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
 import { translate } from '../../i18n/index.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
+import type { Rule } from './access.ts';
 import type { Row, Table } from './model.ts';
 import type { Past } from './past.ts';
 
@@ -61,12 +62,6 @@ export function routesTable({ kind, rules, matched, count }: ProxyRoute, path: s
   return { kind: 'routes', title, rows, omitted: count - rules.length, key: key || undefined };
 }
 
-interface PolicyRule {
-  readonly from?: readonly NetworkPolicyPeer[];
-  readonly to?: readonly NetworkPolicyPeer[];
-  readonly ports?: readonly { readonly port?: number | string }[];
-}
-
 export const selectorText = (selector: Selector): string =>
   selectorFromLabelSelector(selector).toString().replace('kubernetes.io/metadata.name=', '');
 
@@ -83,7 +78,7 @@ export function policyTable(policy: ObjectRecord, isEnforced: boolean): Table {
   const { spec = {}, metadata } = policy.object;
   const rows = ((spec.policyTypes ?? []) as readonly string[]).flatMap((type) => {
     const direction = type === 'Egress' ? 'egress' : 'ingress';
-    const allowed = ((spec[direction] ?? []) as readonly PolicyRule[]).flatMap(({ from, to = from, ports = [] }) => {
+    const allowed = ((spec[direction] ?? []) as readonly Rule[]).flatMap(({ from, to = from, ports = [] }) => {
       const numbers = [...new Set(ports.flatMap(({ port }) => port ?? []))].map((port) => ` :${port}`).join('');
       return (to?.length ? to.map(peerText) : [t('policy.anywhere')]).map((peer) => peer + numbers);
     });

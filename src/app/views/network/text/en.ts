@@ -150,6 +150,10 @@ export const networkView = {
     noDns: 'No rule on {{node}} matches, because this cluster has no DNS Service.',
     routed: 'The controller matches the rule {{rule}} and opens a new connection to a pod of {{service}}.',
     notRouted: 'No {{kind}} rule matches {{path}}, so the controller itself responds with {{status}}.',
+    noService:
+      'The rule {{rule}} matches, but the Service {{service}} doesn’t exist. The controller responds with {{status}}.',
+    noPort:
+      'The rule {{rule}} matches, but names a port that {{service}} doesn’t have. The controller responds with {{status}}.',
     noBackend:
       'The rule {{rule}} matches, but {{service}} has no ready endpoints for the rule’s port. The controller responds with {{status}}.',
     ownResponse: 'The rule {{rule}} matches, and the controller itself responds with {{status}}.',
@@ -177,7 +181,6 @@ export const networkView = {
     title: 'How requests reach the Service {{name}}',
     proxyTitle: 'Each running kube-proxy watches the Service {{name}}',
     rulesTitle: 'Each node’s rules for the Service {{name}}',
-    hint: 'Send a request to follow it hop by hop.',
     inside: 'From pods, by name',
     insideByAddress: 'From pods, by address',
     ready: '{{ready}} of {{total}} endpoints ready',

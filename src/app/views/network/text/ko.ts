@@ -151,6 +151,9 @@ export const networkView: Translation<typeof english> = {
     noDns: '이 클러스터에는 DNS 서비스가 없어서 {{node}}에 일치하는 규칙이 없습니다.',
     routed: '컨트롤러가 {{rule}} 규칙에 따라 {{service}}의 파드로 새 연결을 엽니다.',
     notRouted: '{{path}}에 맞는 {{kind}} 규칙이 없어서 컨트롤러가 직접 {{status}}(으)로 응답합니다.',
+    noService: '{{rule}} 규칙과 일치하지만 {{service}} 서비스가 없어서 컨트롤러가 {{status}}(으)로 응답합니다.',
+    noPort:
+      '{{rule}} 규칙과 일치하지만 {{service}} 서비스에 해당 포트가 없어서 컨트롤러가 {{status}}(으)로 응답합니다.',
     noBackend:
       '{{rule}} 규칙과 일치하지만 {{service}}의 해당 포트에 Ready 엔드포인트가 없어서 컨트롤러가 {{status}}(으)로 응답합니다.',
     ownResponse: '{{rule}} 규칙과 일치하며 컨트롤러가 직접 {{status}}(으)로 응답합니다.',
@@ -178,7 +181,6 @@ export const networkView: Translation<typeof english> = {
     title: '{{name}} 서비스로 들어오는 경로',
     proxyTitle: '실행 중인 kube-proxy는 {{name}} 서비스를 워치합니다',
     rulesTitle: '{{name}} 서비스의 노드별 규칙',
-    hint: '요청을 보내면 경로를 한 단계씩 볼 수 있습니다.',
     inside: '내부 접속(이름)',
     insideByAddress: '내부 접속(IP)',
     ready: '엔드포인트 {{total}}개 중 {{ready}}개 Ready',
