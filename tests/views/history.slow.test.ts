@@ -102,6 +102,10 @@ test('a rolling update shows both revisions and its bounds, and the past shows o
       '4 of 4 ready',
     ]),
   );
+  expect(textsOf(draw(WEB)).filter((text) => text.includes('nginx:1.28'))).toHaveLength(1);
+  // The chart has the colors of the legend and the bars.
+  const fills = itemsOf(draw(WEB), 'line').map(({ fill }) => fill);
+  expect(fills).toEqual(expect.arrayContaining(read(WEB).versions.map((version) => `workload:${version}`)));
   const states = itemsOf(draw(WEB), 'pod').map(({ state }) => state);
   expect(states.join()).toBe('gone,gone,gone,gone,ok,ok,ok,ok');
   // In a low room, the newest pods stay and the others are counted.
@@ -156,7 +160,7 @@ test("the users' strip has the color of the version that answered, and counts th
   await run({ type: 'traffic', service: 'web', requestsPerSecond: 4 });
   await wait(10);
   expect(strip().description).toBe('4 requests per second, 0 failed in the last minute');
-  const color = `tint:${itemsOf(draw(WEB), 'pod').at(-1)!.version}`;
+  const color = `workload:${itemsOf(draw(WEB), 'pod').at(-1)!.version}`;
   expect(colors()).toEqual([color]);
   await kubectl('kubectl scale deployment web --replicas=0');
   await wait(10);
@@ -213,6 +217,18 @@ test('a step that names ReplicaSets sees a rollback renumber one', async () => {
   const facts = readHistory({ ...snapshotOf(store), subjects: ['deployments/default/blog'], shown: ['replicaset'] })!;
   const texts = textsOf(fitEverywhere(historyFigure(store.world, facts)));
   expect(texts).toEqual(expect.arrayContaining(['Revision 3, was 1', 'nginx:1.277', '0 pods']));
+});
+
+test('a pod that was deleted before a rollback keeps the revision that it had', async () => {
+  await kubectl('kubectl create deployment wiki --image=nginx:1.27 --replicas=4');
+  for (const line of ['set image deployment/wiki nginx=nginx:1.277', 'rollout undo deployment/wiki']) {
+    await wait(10);
+    await kubectl(`kubectl ${line}`);
+  }
+  await wait(5);
+  const lives = read('deployments/default/wiki').lifelines!.map(({ revisions }) => revisions.join('>'));
+  expect(lives.sort()).toEqual(['1', '1>3', '1>3', '1>3', '2', '2', '3']);
+  expect(draw('deployments/default/wiki').sentences.filter((one) => one.includes(': Revision 1,'))).toHaveLength(1);
 });
 
 test('an HPA without a request draws the fraction that it cannot calculate', async () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { assignColors, HUES, workloadStyle, type Colors } from './workload-colors.ts';
+import { assignColors, distinctColors, HUES, withoutShades, workloadStyle, type Colors } from './workload-colors.ts';
 
 const set = (workload: string, number: number) => `default/ReplicaSet/${workload}-7d9f8c6b${number + 4}`;
 const versions = [...'abcdefgh'].flatMap((workload) => [0, 1, 2].map((number) => set(workload, number)));
@@ -63,4 +63,19 @@ test('one release after another alternates between the two most different shades
   for (const next of [1, 2, 3])
     colors = assignColors(colors, [set('shop', next - 1), set('shop', next)], [set('shop', next - 1)]);
   expect([...colors.values()]).toEqual([0, HUES, 0, HUES]);
+});
+
+test('of many releases, those that are compared have different colors, and without shades all have one', () => {
+  const releases = [0, 1, 2, 3, 4, 5, 6, 7].map((number) => set('shop', number));
+  const colors = releases.reduce<Colors>((before, one) => assignColors(before, [one], []), new Map());
+  const property = fc.property(fc.subarray(releases, { maxLength: 6 }), (shown) => {
+    const distinct = distinctColors(colors, shown);
+    expect(new Set(shown.map((one) => distinct.get(one))).size).toBe(shown.length);
+  });
+  fc.assert(property, { seed: 25 });
+  // A release keeps its color when older ones leave the picture, and the first two look as in the other views.
+  const [early, late] = [0, 2].map((from) => [...distinctColors(colors, releases.slice(from, 4)).values()]);
+  expect(late).toEqual(early);
+  expect(early!.slice(0, 2)).toEqual([...colors.values()].slice(0, 2));
+  expect(new Set(withoutShades(colors).values())).toEqual(new Set([0]));
 });

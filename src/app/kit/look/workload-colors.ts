@@ -16,6 +16,8 @@ const SHADES = [
   { fill: 58, tint: 82, sides: ['left'] },
   { fill: 79, tint: 62, sides: ['left', 'right'] },
 ];
+/** The hues that are easiest to tell apart: teal, purple, magenta, blue and slate. */
+const DISTINCT_HUES = [2, 1, 7, 0, 3];
 /** How many versions without pods keep their color, so that rewinding or rolling back shows the same one. */
 const REMEMBERED = 200;
 
@@ -88,6 +90,27 @@ export function assignColors(before: Colors, live: readonly string[], alreadyLiv
     after.set(version, color);
   }
   return after;
+}
+
+/** For a picture in which a workload has one color, whatever its version. */
+export const withoutShades = (colors: Colors): Colors =>
+  new Map([...colors].map(([version, color]) => [version, hueOf(color)]));
+
+/**
+ * For a picture that compares more versions of one workload than there are shades. The first two keep their colors, and
+ * later ones borrow other hues in turn, skipping those that are `shown` already.
+ */
+export function distinctColors(colors: Colors, shown: readonly string[]): Colors {
+  const [first = ''] = shown;
+  const hue = hueOf(colors.get(first) ?? 0);
+  const palette = [hue, hue + HUES, ...DISTINCT_HUES.filter((other) => other !== hue)];
+  const given = new Map<string, number>();
+  for (const [at, version] of [...colors.keys()].filter((one) => workloadOf(one) === workloadOf(first)).entries()) {
+    const choices = [...palette.slice(at % palette.length), ...palette];
+    if (shown.includes(version))
+      given.set(version, choices.find((one) => ![...given.values()].includes(one)) ?? choices[0]!);
+  }
+  return new Map([...colors, ...given]);
 }
 
 const isOwnPod = (key: string): boolean => key.startsWith('pods/') && !key.startsWith('pods/kube-system/');

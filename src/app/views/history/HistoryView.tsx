@@ -1,10 +1,11 @@
 import { UnfoldHorizontal } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { useContext, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { keyOf } from '../../../read-cluster/objects.ts';
 import { formatNumber, useTexts } from '../../i18n/index.ts';
 import { useSliderGesture } from '../../state/hooks/use-slider-gesture.ts';
 import { kubectl } from '../../kit/gestures/actions.ts';
+import { ColorsContext, distinctColors } from '../../kit/look/workload-colors.ts';
 import { store, useLocked, voidsStorm } from '../../state/index.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import { Controls, EmptyNamespace, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
@@ -25,6 +26,7 @@ const RATES = [0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 30, 50, 100, 200, 500, 1_
 export function HistoryView({ room }: ViewProps) {
   const { t } = useTexts('history');
   const snapshot = useSnapshot();
+  const colors = useContext(ColorsContext);
   const [isWhole, setWhole] = useState(false);
   const [isUnfolded, setUnfolded] = useState(false);
   // The view stays on its workload until it is asked for another.
@@ -53,13 +55,13 @@ export function HistoryView({ room }: ViewProps) {
     return { value: keyOf(one), label: `${one.object.kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}` };
   });
   return (
-    <>
+    <ColorsContext value={distinctColors(colors, facts.versions)}>
       <Controls>
         <SubjectSelect label={t('workload')} value={key} options={options} />
         {facts.load && <LoadSlider key={facts.load.service} load={facts.load} />}
       </Controls>
       <FittedPicture figure={figure} room={room} />
-    </>
+    </ColorsContext>
   );
 }
 

@@ -1,6 +1,7 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { isTerminating } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
+import { CARD } from '../drawing/parts.ts';
 import type { Period, TimeChart } from '../drawing/time-chart.ts';
 import { rowsOf } from './draw-lifelines.ts';
 import type { Lifeline } from './lifelines.ts';
@@ -49,7 +50,7 @@ export function drawFold(
   const left = sheet.widthOf(name, { size: 12 }) <= box.width - 28 ? 25 : 4;
   chart.claim(box);
   sheet.thing({ ...box, name, ...(onToggle && { description, onPress: onToggle, isPressed: isOpen }) }, () => {
-    sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', strokeWidth: 1, radius: 6 });
+    sheet.shape('box', box, { ...CARD, radius: 6 });
     if (left > 4) sheet.icon(isOpen ? ChevronDown : ChevronRight, { x: 7, y: y + 5 }, 14, 'ink-soft');
     sheet.text(name, { x: left, y: y + 4, size: 12, maxWidth: box.width - left - 2 });
   });

@@ -1,6 +1,7 @@
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { clockText, formatNumber, translate } from '../../i18n/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
+import { CARD } from '../drawing/parts.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import type { Autoscaler, Calculation } from './facts.ts';
 import { missingRequest } from './missing-request.ts';
@@ -112,7 +113,7 @@ function drawCallout(
     y: Math.min(box.y + CALLOUT_HEIGHT, Math.max(box.y + 8, dot.y)),
   };
   chart.guide([dot, end], { stroke: 'ink-soft', strokeWidth: 1 });
-  sheet.shape('box', box, { fill: 'card', stroke: 'done-fill', strokeWidth: 1, radius: 8 });
+  sheet.shape('box', box, CARD);
   sheet.text(formula, { x: box.x + 8, y: box.y + 3, size: 12 });
   sheet.text(action, { x: box.x + 8, y: box.y + 19, size: 12, bold: true });
 }

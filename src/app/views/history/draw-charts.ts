@@ -37,6 +37,9 @@ function countOf(lifelines: readonly Lifeline[], counts: (span: Span) => boolean
     .map(([atUs, delta]) => ({ atUs, value: (value += delta) }));
 }
 
+/** Areas are pale, unless they have to match the legend's revisions. */
+export const areaKind = ({ revisions }: History): 'tint' | 'workload' => (revisions.size > 1 ? 'workload' : 'tint');
+
 /** Draws the Ready pods, stacked by version, against the desired count and a rolling update's bounds. */
 export function drawCounts(chart: TimeChart, facts: History, lane: Lane): void {
   const t = translate('history');
@@ -54,7 +57,7 @@ export function drawCounts(chart: TimeChart, facts: History, lane: Lane): void {
   versions.toReversed().forEach((version, at) => {
     const stacked = lifelines!.filter((one) => versions.indexOf(one.version) < versions.length - at);
     const samples = countOf(stacked, ({ isReady }) => isReady, nowUs);
-    chart.area(chart.steps(samples, yOf), floor, { fill: `tint:${version}` });
+    chart.area(chart.steps(samples, yOf), floor, { fill: `${areaKind(facts)}:${version}` });
   });
   chart.guide(chart.steps(desired, yOf), { stroke: 'ink', dashed: true });
   const count = desired.at(-1)?.value ?? 0;

@@ -3,7 +3,7 @@ import { conditionOf, isTrue, keyOf } from '../../../read-cluster/objects.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { translate } from '../../i18n/index.ts';
 import type { Tone } from '../../ui/index.ts';
-import { badgeWidth, drawBadge } from '../drawing/parts.ts';
+import { badgeWidth, CARD, drawBadge } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { arithmeticOf } from './draw-autoscaler.ts';
 import type { History } from './facts.ts';
@@ -118,12 +118,7 @@ export function drawHeader(sheet: Sheet, facts: History, actions: readonly Actio
     const box = { x: x + gap, y: top + 1, width: ROW - 2, height: ROW - 2 };
     x += gap + ROW;
     sheet.thing({ ...box, ...action }, () => {
-      sheet.shape('box', box, {
-        fill: action.isPressed ? 'accent-soft' : 'card',
-        stroke: 'edge-strong',
-        strokeWidth: 1,
-        radius: 7,
-      });
+      sheet.shape('box', box, { ...CARD, fill: action.isPressed ? 'accent-soft' : 'card', radius: 7 });
       sheet.icon(icon, { x: box.x + 5, y: box.y + 5 }, 14);
     });
   });

@@ -14,6 +14,7 @@ import { drawPod } from '../drawing/parts.ts';
 import { secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
 import type { History } from './facts.ts';
 import type { Lifeline, Span, Stage } from './lifelines.ts';
+import { revisionText } from './replica-sets.ts';
 
 const MAX_SPOKEN_SPANS = 8;
 
@@ -49,11 +50,8 @@ function wordOf({ stage, status, isReady }: Span): string {
 }
 
 /** What a span's bar can say, from the longest text to the shortest. */
-function textsOf(
-  span: Span,
-  { pod, version }: Lifeline,
-  { revisions, lifelines = [], workload, namesImage }: History,
-): string[] {
+function textsOf(span: Span, { pod, version, revisions }: Lifeline, facts: History): string[] {
+  const { lifelines = [], workload, namesImage } = facts;
   if (span.stage === 'noPower') {
     const t = translate('history');
     // Each wait has its own name and plain seconds, so that neither is taken for the whole outage.
@@ -65,23 +63,32 @@ function textsOf(
   if (/jobs$/.test(workload.resource)) return ['Running'];
   const { name, tag } = podStatusOf(pod).image;
   if (lifelines.every((one) => one.version === version)) return namesImage ? [name + tag, 'Ready'] : ['Ready'];
-  const number = revisions.get(version);
-  if (number === undefined) return [name + tag];
-  const revision = translate('history')('revision', { number });
-  return [`${revision} · ${name}${tag}`, revision];
+  if (revisions.length === 0) return [name + tag];
+  return [`${revisionText(revisions)} · ${name}${tag}`, revisionText(revisions), revisionText(revisions.slice(-1))];
+}
+
+/** Of the bars that would say the same, only the longest does, unless they are in trouble. Returns the others. */
+function repeatsIn(chart: TimeChart, lifelines: readonly Lifeline[], facts: History): Set<Span> {
+  const widthOf = ({ fromUs, toUs }: Span): number => chart.x(toUs) - chart.x(fromUs);
+  const bars = lifelines
+    .flatMap((one) => one.spans.map((span) => ({ span, text: textsOf(span, one, facts)[0] })))
+    .filter(({ span }) => span.stage !== 'failing' && span.stage !== 'noPower')
+    .sort((a, b) => widthOf(b.span) - widthOf(a.span));
+  const repeats = [...groupBy(bars, ({ text }) => text).values()].flatMap((same) => same.slice(1));
+  return new Set(repeats.map(({ span }) => span));
 }
 
 /** Draws how a pod finished and the back-off that followed, and returns them in words. */
-function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane, isLast: boolean): string {
+function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane): string {
   const t = translate('history');
   const { result, endUs, pod, isGone } = lifeline;
   const beside = { y: lane.y + lane.height / 2 - 8 };
   const hasRoom = lane.height >= 15;
   if (!result) {
-    if (!isGone) return '';
-    const text = t(isTerminating(pod) ? 'deleted' : 'left');
-    if (hasRoom && isLast) chart.label(text, { ...beside, x: chart.x(endUs) + 8, paint: 'ink-soft' });
-    return text;
+    // A deleted pod has its icon.
+    if (!isGone || isTerminating(pod)) return isGone ? t('deleted') : '';
+    if (hasRoom) chart.label(t('left'), { ...beside, x: chart.x(endUs) + 8, paint: 'ink-soft' });
+    return t('left');
   }
   const failures = facts.lifelines!.filter((one) => one.result?.isSuccess === false);
   const backOff = facts.backOffs.find(
@@ -122,7 +129,7 @@ function drawCaption(chart: TimeChart, text: string, { x, y, width, height }: Re
   );
 }
 
-function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane, isLast: boolean): string[] {
+function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane, repeats: Set<Span>): string[] {
   const { spans, version, endUs } = lifeline;
   const restarts = spans.filter(
     (span, at) => span.restarts > (spans[at - 1] ?? span).restarts && chart.has(span.fromUs),
@@ -140,11 +147,11 @@ function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane
     const paint = span.stage === 'ready' ? 'on-color' : span.stage === 'failing' ? 'bad' : 'ink-soft';
     if (!box) continue;
     const [texts, hasCaption] = [textsOf(span, lifeline, facts), waits.includes(span)];
-    chart.bar(box, styleOf(span.stage, `workload:${version}`), hasCaption ? [] : texts, paint);
+    chart.bar(box, styleOf(span.stage, `workload:${version}`), hasCaption || repeats.has(span) ? [] : texts, paint);
     if (hasCaption) drawCaption(chart, texts[1]!, box);
   }
   for (const { x, y } of marks) chart.restart({ x: x + 8, y: y + 8 });
-  const ending = drawEnding(chart, lifeline, facts, lane, isLast);
+  const ending = drawEnding(chart, lifeline, facts, lane);
   const words = spans.slice(-MAX_SPOKEN_SPANS).map((span) => `${clockText(span.fromUs)} ${wordOf(span)}`);
   return ending ? [...words, `${clockText(endUs)} ${ending}`] : words;
 }
@@ -198,9 +205,10 @@ export function drawRows(
   const names = pods.map((pod) => Object.values(nameParts(pod)).filter(Boolean).join('-'));
   const labels = names.every(fits) ? names : pods.map((pod, at) => nameParts(pod).suffix || names[at]!);
   const short = shortNames(labels, fits);
+  const repeats = repeatsIn(chart, rows.flat(), facts);
   rows.forEach((row, at) => {
     const y = lane.y + margin + pitch * at;
-    const { key, pod } = row.at(-1)!;
+    const { key, pod, revisions } = row.at(-1)!;
     const current = world.object(key);
     const place = { x: 0, y, width, height };
     const box = height < NAMED_ROW ? staggered(sheet, place, pitch, at) : place;
@@ -209,11 +217,12 @@ export function drawRows(
     chart.claim(box);
     const options = { label: short.get(labels[at]!)!, detail: '', ...(!current && ({ state: 'gone' } as const)) };
     drawPod(sheet, world, current ?? pod, box, box === place ? options : { ...options, draw });
-    const words = row.flatMap((one) => drawLifeline(chart, one, facts, { y, height }, one === row.at(-1)));
+    const words = row.flatMap((one) => drawLifeline(chart, one, facts, { y, height }, repeats));
     const { name, restarts } = podStatusOf(pod);
     const count = restarts > 0 ? t('restarts', { count: restarts }) : '';
     if (count && height >= 15) chart.label(count, { x: chart.right + 6, y: y + height / 2 - 8, paint: 'bad' });
-    const description = [...words, count].filter(Boolean).join(', ');
+    const revision = facts.revisions.size > 1 && revisions.length > 0 && revisionText(revisions);
+    const description = [revision, ...words, count].filter(Boolean).join(', ');
     sheet.thing({ x: chart.left, y, width: chart.right - chart.left, height, name: t('life', { name }), description });
     offerWaits(chart, row.at(-1)!, { y, height });
     sheet.say(`${name}: ${description}`);

@@ -32,12 +32,12 @@ function barsOf(chart: TimeChart, tallies: readonly TallyRecord[]): Bar[] {
 }
 
 /** Draws all bars as one area per color: failures at the top, and under them the versions that answered. */
-function drawBars(chart: TimeChart, users: Users, { y, height }: Lane): void {
+function drawBars(chart: TimeChart, users: Users, { y, height }: Lane, kind: 'tint' | 'workload'): void {
   const areas = new Map<Paint, Point[]>();
   for (const { from, to, tallies } of barsOf(chart, users.tallies)) {
     const [answered, failed] = sumOf(tallies);
     const known = answersByVersion(tallies, users.versions).map(
-      ([version, count]) => [`tint:${version}`, count] as const,
+      ([version, count]) => [`${kind}:${version}`, count] as const,
     );
     const unknown = known.reduce((rest, [, count]) => rest - count, answered);
     const right = Math.max(from + 1, to - GAP);
@@ -61,7 +61,7 @@ function drawBars(chart: TimeChart, users: Users, { y, height }: Lane): void {
 }
 
 /** Draws the users' request strip on the time axis, so that a failure is under its cause. */
-export function drawUsers(chart: TimeChart, users: Users, y: number): void {
+export function drawUsers(chart: TimeChart, users: Users, y: number, kind: 'tint' | 'workload'): void {
   const { sheet } = chart;
   const [t, tStage] = [translate('history'), translate('stage')];
   const [, failed] = sumOf(users.tallies);
@@ -80,7 +80,7 @@ export function drawUsers(chart: TimeChart, users: Users, y: number): void {
     if (x > 0) sheet.icon(UsersIcon, { x: 2, y: y + 5 }, 24, 'ink');
     sheet.text(title, { x, y, size: 12, bold: true, maxWidth: chart.left - x - 2 });
     sheet.text(outcome, { x, y: y + 17, maxWidth: chart.left - x - 2, ...look });
-    drawBars(chart, users, { y: y + 3, height: USERS_HEIGHT - 6 });
+    drawBars(chart, users, { y: y + 3, height: USERS_HEIGHT - 6 }, kind);
   });
   sheet.say(`${name}: ${description}. ${t('load.since', { time })}: ${outcome}`);
 }

@@ -7,10 +7,10 @@ import {
   type TallyRecord,
   type TrafficStreamInspection,
 } from '../../../protocol/index.ts';
+import { groupBy } from '../../../protocol/collections.ts';
 import { SECOND_US } from '../../../protocol/time.ts';
 import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { ownerKeyOf } from '../../../read-cluster/owners.ts';
-import { revisionOf } from '../../../read-cluster/revisions.ts';
 import { autoscalersOf } from '../../../read-cluster/workloads.ts';
 import { sumOf } from '../../kit/traffic/request-outcomes.ts';
 import { versionsByIp, type VersionsByIp } from '../../kit/traffic/version-shares.ts';
@@ -20,7 +20,7 @@ import type { Period, Sample } from '../drawing/time-chart.ts';
 import { rangeAround, rangeOver, type Moment, type TimeRange } from '../drawing/time-range.ts';
 import { lifelineOf, type Lifeline } from './lifelines.ts';
 import { serves, subjectOf } from './subject.ts';
-import { replicaSetsOf } from './replica-sets.ts';
+import { replicaSetsOf, versionOfSet } from './replica-sets.ts';
 
 export interface Calculation extends AutoscalerReading {
   readonly atUs: number;
@@ -80,8 +80,10 @@ export interface History {
   /** Whether a question offers the charts as answers, so that they matter more than the pods. */
   readonly offersCharts: boolean;
   readonly replicaSets: readonly ObjectRecord[];
-  /** Revision numbers by version, for a Deployment. */
-  readonly revisions: ReadonlyMap<string, string>;
+  /** The versions in the picture, which each get a color. A CronJob's runs aren't versions. */
+  readonly versions: readonly string[];
+  /** The revision numbers that each version's pods have had, for a Deployment. */
+  readonly revisions: ReadonlyMap<string, readonly string[]>;
 }
 
 const MAX_ENDED_PODS = 120;
@@ -201,15 +203,10 @@ function boundsOf({ spec: { replicas, strategy } }: ObjectRecord['object']): Rec
   return { most: replicas + surge, least: Math.max(0, replicas - unavailable) };
 }
 
-function revisionsOf(recording: Recording, lifelines: readonly Lifeline[], nowUs: number): Map<string, string> {
-  const owners = new Map(lifelines.map(({ version, pod }) => [version, ownerKeyOf(pod) ?? '']));
-  return new Map(
-    [...owners].flatMap(([version, owner]) => {
-      const last = recording.versions<ObjectRecord>('objects', owner, nowUs).findLast(({ record }) => record)?.record;
-      const revision = last ? revisionOf(last) : undefined;
-      return revision === undefined ? [] : [[version, revision]];
-    }),
-  );
+function revisionsOf(lifelines: readonly Lifeline[]): History['revisions'] {
+  const numbered = lifelines.filter(({ revisions }) => revisions.length > 0);
+  const groups = [...groupBy(numbered, ({ version }) => version)];
+  return new Map(groups.map(([version, pods]) => [version, pods.flatMap(({ revisions }) => revisions)]));
 }
 
 /** Reads a workload's latest episode, or all that is remembered of it. Undefined if there is no workload. */
@@ -250,7 +247,7 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     .filter(({ endUs }) => endUs >= range.fromUs)
     .sort((a, b) => startOf(a) - startOf(b) || (autoscaler ? b.endUs - a.endUs : a.endUs - b.endUs));
   const service = stream?.service ?? services[0];
-  const revisions = revisionsOf(recording, lifelines, nowUs);
+  const [revisions, replicaSets] = [revisionsOf(lifelines), replicaSetsOf(snapshot, key)];
   const offersCharts = snapshot.shown?.includes('history/counts') === true;
   const bound = (side: 'most' | 'least'): Sample[] => series((object) => boundsOf(object)[side]);
   return {
@@ -264,7 +261,8 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     // In a step, another workload's users would seem to be this one's.
     users: offersCharts || (service === undefined && snapshot.shown?.length) ? undefined : usersOf(snapshot, range),
     revisions,
-    replicaSets: replicaSetsOf(snapshot, key),
+    replicaSets,
+    versions: versions.length > 0 ? [...lifelines.map(({ version }) => version), ...replicaSets.map(versionOfSet)] : [],
     offersCharts,
     namesImage: snapshot.shown?.includes('image') === true,
     bounds:

@@ -6,13 +6,13 @@ import { Sheet } from '../drawing/sheet.ts';
 import { AXIS_HEIGHT, TimeChart, type Lane } from '../drawing/time-chart.ts';
 import { drawFold, FOLD_HEIGHT, podsToFold, type Fold } from './deleted-pods.ts';
 import { drawMetric, drawWindows, metricTitle } from './draw-autoscaler.ts';
-import { drawCounts, drawLoad, drawSchedule } from './draw-charts.ts';
+import { areaKind, drawCounts, drawLoad, drawSchedule } from './draw-charts.ts';
 import { drawHeader, type Action } from './draw-header.ts';
 import { drawRows, rowsOf, styleOf } from './draw-lifelines.ts';
 import { drawUsers, USERS_HEIGHT } from './draw-users.ts';
 import type { History } from './facts.ts';
-import type { Lifeline } from './lifelines.ts';
-import { drawReplicaSets } from './replica-sets.ts';
+import type { Lifeline, Stage } from './lifelines.ts';
+import { drawReplicaSets, revisionText } from './replica-sets.ts';
 import { drawFraction, missingRequest } from './missing-request.ts';
 import { type StagePart } from '../../../protocol/teaching/stage-names.ts';
 
@@ -72,18 +72,17 @@ function drawLegend(chart: TimeChart, { listed: lifelines, workload, revisions }
   const t = translate('history');
   const color = `workload:${lifelines.at(-1)?.version}` as const;
   const colors = revisions.size > 1 ? [...revisions] : [];
+  // A narrow legend has no room for the earlier numbers.
+  const named = (numbers: readonly string[]): string =>
+    revisionText(chart.right - chart.left < 400 ? [Math.max(...numbers.map(Number))] : numbers);
   const stages = STAGES.filter((stage) =>
     lifelines.some(({ spans }) => spans.some((span) => span.stage === stage && span.toUs > chart.range.fromUs)),
   ).filter((stage) => stage !== 'ready' || colors.length === 0);
+  const nameOf = (stage: Stage): string =>
+    stage === 'ready' && /jobs$/.test(workload.resource) ? 'Running' : t(`stage.${stage}`);
   const entries = [
-    ...colors.map(([version, number]) => [t('revision', { number }), styleOf('ready', `workload:${version}`)] as const),
-    ...stages.map(
-      (stage) =>
-        [
-          stage === 'ready' && /jobs$/.test(workload.resource) ? 'Running' : t(`stage.${stage}`),
-          styleOf(stage, color),
-        ] as const,
-    ),
+    ...colors.map(([version, numbers]) => [named(numbers), styleOf('ready', `workload:${version}`)] as const),
+    ...stages.map((stage) => [nameOf(stage), styleOf(stage, color)] as const),
   ];
   let x = chart.left;
   for (const [text, style] of entries) {
@@ -165,7 +164,7 @@ function drawLanes(
   if (hasPods) drawPods(chart, world, facts, rows, { y: y + TITLE, height: rows.length * pitch });
   else sheet.omit('pods', rowsOf(facts.listed).length);
   sheet.omit('details', hidden.length);
-  if (facts.users) drawUsers(chart, facts.users, bottom);
+  if (facts.users) drawUsers(chart, facts.users, bottom, areaKind(facts));
   chart.cursor(whole);
   const missing = facts.autoscaler?.calculations.length === 0 && missingRequest(facts.autoscaler);
   const metric = lanes.find(({ plan }) => plan === main[0]);

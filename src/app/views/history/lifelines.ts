@@ -2,8 +2,10 @@ import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import type { MachineRecord, ObjectRecord } from '../../../protocol/index.ts';
 import { parseTime } from '../../../protocol/time.ts';
 import { isTerminating } from '../../../read-cluster/objects.ts';
+import { ownerKeyOf } from '../../../read-cluster/owners.ts';
 import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { hasFinished, nodeNameOf } from '../../../read-cluster/pods.ts';
+import { revisionOf } from '../../../read-cluster/revisions.ts';
 import { versionOf } from '../../kit/look/workload-colors.ts';
 import type { Life, Recording } from '../../../world/recording.ts';
 import type { Period } from '../drawing/time-chart.ts';
@@ -32,6 +34,8 @@ export interface Lifeline {
   /** The pod as it was last seen. */
   readonly pod: ObjectRecord;
   readonly version: string;
+  /** Its ReplicaSet's revisions from its creation to its deletion. A rollback gives a ReplicaSet a new one. */
+  readonly revisions: readonly string[];
   readonly spans: readonly Span[];
   /** Whether it has been deleted, or has left the workload. */
   readonly isGone: boolean;
@@ -71,7 +75,13 @@ export function lifelineOf({ key, versions }: Life, recording: Recording, nowUs:
   const result = end?.record ? resultOf(end.record) : undefined;
   // A pod's status shows its container's exit a moment before its phase does.
   const exitUs = result && spans.at(-1)?.status === result.status ? spans.pop()!.fromUs : endUs;
-  return { key, pod, version: versionOf(pod), spans, isGone: !versions.at(-1)!.record, result, endUs: exitUs };
+  const deletedUs = versions.find(({ record }) => record && isTerminating(record))?.atUs ?? endUs;
+  const owners = recording
+    .versions<ObjectRecord>('objects', ownerKeyOf(pod) ?? '', deletedUs)
+    .filter((_, at, all) => (all[at + 1]?.atUs ?? Infinity) > versions[0]!.atUs);
+  const revisions = [...new Set(owners.flatMap(({ record }) => (record && revisionOf(record)) ?? []))];
+  const isGone = !versions.at(-1)!.record;
+  return { key, pod, version: versionOf(pod), revisions, spans, isGone, result, endUs: exitUs };
 }
 
 function resultOf(pod: ObjectRecord): Result {

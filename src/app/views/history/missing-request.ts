@@ -1,6 +1,7 @@
 // Why an HPA has nothing to chart: utilization is usage divided by a request that the pods don't have.
 import { conditionOf } from '../../../read-cluster/objects.ts';
 import { translate } from '../../i18n/index.ts';
+import { CARD } from '../drawing/parts.ts';
 import type { Lane, TimeChart } from '../drawing/time-chart.ts';
 import type { Autoscaler } from './facts.ts';
 
@@ -24,7 +25,7 @@ export function drawFraction(chart: TimeChart, resource: string, lane: Lane): vo
   const box = { x, y: middle - 37, width, height: 74 };
   const lift = font.size * 0.66;
   chart.claim(box);
-  sheet.shape('box', box, { fill: 'card', stroke: 'edge-strong', strokeWidth: 1, radius: 10 });
+  sheet.shape('box', box, CARD);
   sheet.text(usage, { ...font, x: x + 8 + bar / 2, y: middle - 17 - lift, align: 'center' });
   sheet.line(
     [x + 8, x + 8 + bar].map((end) => ({ x: end, y: middle })),

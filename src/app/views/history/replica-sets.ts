@@ -5,16 +5,27 @@ import { ownerKeyOf } from '../../../read-cluster/owners.ts';
 import { REVISION, revisionOf } from '../../../read-cluster/revisions.ts';
 import { translate } from '../../i18n/index.ts';
 import { suffixOf } from '../../../read-cluster/pod-names.ts';
+import { CARD } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 const [LEAST_WIDTH, MOST_WIDTH, HEIGHT, GAP] = [112, 220, 56, 6];
-const MAX_SQUARES = 5;
 
 const numberOf = (set: ObjectRecord): number => Number(revisionOf(set) ?? 0);
 /** A rollback gives an old ReplicaSet the next number, and keeps its earlier ones in this annotation. */
 const earlierRevisions = ({ object }: ObjectRecord): string[] =>
   object.metadata.annotations?.[`${REVISION}-history`]?.split(',') ?? [];
+
+export const versionOfSet = ({ object: { metadata } }: ObjectRecord): string =>
+  `${metadata.namespace}/ReplicaSet/${metadata.name}`;
+
+/** Names the latest of some revision numbers, and the one before it. */
+export function revisionText(numbers: readonly (string | number)[]): string {
+  const [number = 0, earlier] = [...new Set(numbers.map(Number))].sort((a, b) => b - a);
+  return earlier
+    ? translate('history')('renumbered', { number, earlier })
+    : translate('history')('revision', { number });
+}
 
 /** Those with pods first, and then the latest revisions. */
 export function replicaSetsOf({ world, shown = [] }: Snapshot, deployment: string): ObjectRecord[] {
@@ -27,34 +38,25 @@ export function replicaSetsOf({ world, shown = [] }: Snapshot, deployment: strin
 
 function drawSet(sheet: Sheet, set: ObjectRecord, x: number, y: number, width: number): void {
   const t = translate('history');
-  const { metadata, spec, status } = set.object;
-  const color = `workload:${metadata.namespace}/ReplicaSet/${metadata.name}` as const;
-  const [number, earlier] = [numberOf(set), earlierRevisions(set).at(-1)];
-  const revision = earlier ? t('renumbered', { number, earlier }) : t('revision', { number });
+  const { metadata, spec } = set.object;
+  const revision = revisionText([...earlierRevisions(set), numberOf(set)]);
   const image: string = spec.template.spec.containers[0].image;
   const pods = t('fold.pods', { count: spec.replicas });
   const [name, description] = [`ReplicaSet ${metadata.name}`, `${revision}, ${image}, ${pods}`];
   const [box, text] = [
     { x, y, width, height: HEIGHT },
-    { x: x + 7, size: 12, maxWidth: width - 12 },
+    { x: x + 15, size: 12, maxWidth: width - 18 },
   ] as const;
   sheet.thing({ ...box, name, description, target: { kind: 'object', key: keyOf(set) } }, () => {
-    sheet.shape('box', box, { fill: 'card', stroke: color, strokeWidth: 2, radius: 8 });
+    sheet.shape('box', box, CARD);
+    const stripe = { x: x + 5, y: y + 6, width: 6, height: HEIGHT - 12 };
+    sheet.shape('box', stripe, { fill: `workload:${versionOfSet(set)}` });
     const titles = [name, `ReplicaSet …${suffixOf(metadata.name!)}`];
     const title = titles.find((one) => sheet.widthOf(one, { size: 12 }) <= text.maxWidth) ?? 'ReplicaSet';
     sheet.text(title, { ...text, y: y + 3, paint: 'ink-soft' });
     sheet.text(revision, { ...text, y: y + 19, bold: true });
-    const free = text.maxWidth - sheet.text(image, { ...text, y: y + 35 }).width - 4;
-    if (spec.replicas > 0 && spec.replicas <= MAX_SQUARES && 13 * spec.replicas <= free)
-      for (let at = 0; at < spec.replicas; at++) {
-        const square = { x: x + width - 4 - 13 * (spec.replicas - at), y: y + 39, width: 10, height: 10 };
-        sheet.shape('box', square, {
-          radius: 2,
-          stroke: color,
-          fill: at < (status?.readyReplicas ?? 0) ? color : 'card',
-        });
-      }
-    else if (sheet.widthOf(pods, { size: 12 }) <= free)
+    const free = text.maxWidth - sheet.text(image, { ...text, y: y + 35 }).width - 7;
+    if (sheet.widthOf(pods, { size: 12 }) <= free)
       sheet.text(pods, { x: x + width - 6, y: y + 35, align: 'end', size: 12, paint: 'ink-soft' });
   });
   sheet.say(`${name}: ${description}`);
