@@ -55,6 +55,11 @@ test('a trial predicts the node that the scheduler then picks, and explains the 
   expect(second).toMatch(/^Best: \d+ pts \|/);
   const [total, ...parts] = first!.match(/\d+/g)!.map(Number);
   expect(parts.reduce((sum, points) => sum + points)).toBe(total);
+  // The best node's leads add up to the difference between the totals.
+  const leads = second!.match(/[+−]\d+/g)!.map((lead) => Number(lead.replace('−', '-')));
+  expect(leads.reduce((sum, lead) => sum + lead, total!)).toBe(Number(/\d+/.exec(second!)));
+  const sizes = new Map(itemsOf(draw(REPORT, { trial: 900 }), 'text').map(({ text, size }) => [text, size]));
+  expect([`Score ${total}`, 'Resource fit', 'Other scores'].map((text) => sizes.get(text))).toEqual([18, 15, 12]);
   expect(await run(resizeCommand(store.world.object(REPORT)!, 'cpu', 900)!)).toMatchObject({ exitCode: 0 });
   await wait(5);
   expect(await kubectl('kubectl get pod report -o jsonpath={.spec.nodeName}')).toBe('node-2');

@@ -1,9 +1,10 @@
-import { useMemo, useState } from 'react';
+import { useContext, useMemo, useState } from 'react';
 import { GPU } from '../../../read-cluster/nodes.ts';
 import { keyOf, objectsOf } from '../../../read-cluster/objects.ts';
 import { templateOwnerOf } from '../../../read-cluster/owners.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../kit/gestures/actions.ts';
+import { ColorsContext, withoutShades } from '../../kit/look/workload-colors.ts';
 import { shortPodName } from '../../../read-cluster/pod-names.ts';
 import { mayChange, navigate, store } from '../../state/index.ts';
 import { Button, Select, Slider } from '../../ui/index.ts';
@@ -24,6 +25,7 @@ const MAX_OPTIONS = 100;
 export function CapacityView({ room }: ViewProps) {
   const { t } = useTexts('capacity');
   const snapshot = useSnapshot();
+  const colors = useContext(ColorsContext);
   const { world, largeCluster } = snapshot;
   const [chosen, setChosen] = useState<Choices & { readonly of?: string | undefined }>({});
   const pod = candidateOf(snapshot)?.pod;
@@ -45,7 +47,7 @@ export function CapacityView({ room }: ViewProps) {
     .filter((one) => one !== GPU || (hasGpus && !largeCluster.exists))
     .map((value) => ({ value, label: t(`resource.${value === GPU ? 'gpu' : value}`) }));
   return (
-    <>
+    <ColorsContext value={withoutShades(colors)}>
       <Controls>
         <Select
           label={t('resourceLabel')}
@@ -66,7 +68,7 @@ export function CapacityView({ room }: ViewProps) {
         )}
       </Controls>
       <FittedPicture figure={figure} room={room} />
-    </>
+    </ColorsContext>
   );
 }
 

@@ -1,18 +1,21 @@
 import { ArrowUp, Cpu, Key, Tag, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { workloadLabel } from '../../../read-cluster/pod-names.ts';
-import type { Rect } from '../drawing/model.ts';
+import { rightOf, type Rect } from '../../kit/look/geometry.ts';
 import { BADGE_HEIGHT, drawBadge, drawNodeHeader, HEADER_HEIGHT } from '../drawing/parts.ts';
+import type { Sheet } from '../drawing/sheet.ts';
 import { drawResizes, resizingOf } from './draw-resize.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText } from './resources.ts';
-import { scoreRows, type FitVerdict } from './verdict.ts';
-import { drawBlock, drawPreemptor, LABELED, type Scene } from './draw-block.ts';
+import { scoreRows, signed, type FitVerdict, type ScorePart } from './verdict.ts';
+import { drawBlock, drawPreemptor, LABELED, NOTE, type Scene } from './draw-block.ts';
 
 const INSET = 4;
 export const LID_HEIGHT = 20;
 export const CHIP_ROW = 28;
 export const LINE = 16;
+/** Room that a pod would take. */
+const OUTLINE = { strokeWidth: 2, dashed: true, radius: 8 } as const;
 
 /** Draws what the namespace filter hides as one block at the bottom, and returns the space above it. */
 function drawHidden({ sheet, scale, facts }: Scene, { hidden }: Bin, space: Rect): Rect {
@@ -71,11 +74,7 @@ function drawDeferred({ sheet, scale }: Scene, { blocks, hidden, requested }: Bi
   const held = blocks.reduce((sum, { request }) => sum + request, hidden);
   const height = box.height - held * scale - 1;
   if (requested > held && height > 0)
-    sheet.shape(
-      'box',
-      { ...box, height },
-      { fill: 'wait-soft', stroke: 'wait', strokeWidth: 2, dashed: true, radius: 8 },
-    );
+    sheet.shape('box', { ...box, height }, { ...OUTLINE, fill: 'wait-soft', stroke: 'wait' });
 }
 
 /** The subject as it would sit on this node's pods. It sticks out of a node that is too full. */
@@ -89,7 +88,7 @@ function drawGhost(
   const height = Math.min(space.height, Math.max(4, request * scale));
   const box = { ...space, y: space.y + space.height - height, height };
   const tone = verdict.fits ? 'ok' : 'bad';
-  sheet.shape('box', box, { fill: `${tone}-soft`, stroke: tone, strokeWidth: 2, dashed: true, radius: 8 });
+  sheet.shape('box', box, { ...OUTLINE, fill: `${tone}-soft`, stroke: tone });
   if (height < LABELED) return;
   const isCut = request * scale > height + 1;
   if (isCut) sheet.icon(ArrowUp, { x: box.x + 4, y: box.y + 3 }, 14, tone);
@@ -149,28 +148,43 @@ function drawUnsized(scene: Scene, blocks: readonly Block[], free: Rect, { x, y,
   const text = rest > 0 ? `+${rest}` : fitInside ? t('unsized', { amount: blocks.length }) : t('noRequest');
   const left = fitInside ? 1 : shown.length * 26 + 1;
   if (rest > 0 || (shown.length > 0 && !scene.facts.isInUse && scene.sheet.widthOf(text, { size: 12 }) <= width - left))
-    scene.sheet.text(text, { x: x + left, y: y + 7, size: 12, paint: 'ink-soft' });
+    scene.sheet.text(text, { x: x + left, y: y + 7, ...NOTE });
 }
 
-function drawVerdict({ sheet }: Scene, name: string, verdict: FitVerdict, box: Rect): void {
-  const { x, y, width, height } = box;
-  const t = translate('capacity');
-  sheet.thing({ ...box, name: t('verdictOf', { name }), description: `${verdict.headline}. ${verdict.detail}` }, () => {
-    drawBadge(sheet, verdict.headline, verdict.tone, { x: x + width / 2, y, align: 'center', maxWidth: width });
-    const rows = Math.floor((height - BADGE_HEIGHT) / LINE);
-    const top = (row: number): number => y + height - (rows - row) * LINE;
-    const small = { size: 12, maxWidth: width } as const;
-    const lines = verdict.reason === '' || rows === 0 ? [] : sheet.wrap(verdict.reason, width, small);
-    [...lines.slice(0, rows - 1), lines.slice(rows - 1).join(' ')].forEach((line, row) =>
-      sheet.text(line, { x: x + width / 2, y: top(row), align: 'center', paint: verdict.tone, ...small }),
+/** One part of a score, over its bar. What the best node has more than the second best stands out. */
+function drawScore(sheet: Sheet, { label, points, most, lead }: ScorePart, { x, y, width, height }: Rect): void {
+  const size = most > 0 && height > LINE && width >= 170 ? 15 : 12;
+  const look = { y, size, bold: most > 0, paint: most > 0 ? 'ink' : 'ink-soft' } as const;
+  const end = sheet.text(String(points), { ...look, x: x + width, align: 'end' }).x - 4;
+  const name = sheet.text(label, { ...look, bold: false, x, maxWidth: end - x });
+  if ((lead > 0 || (lead < 0 && size > 12)) && sheet.widthOf(signed(lead), look) <= end - rightOf(name) - 4)
+    sheet.text(signed(lead), { ...look, x: rightOf(name) + 4, paint: lead > 0 ? 'accent' : 'ink-soft' });
+  if (most === 0) return;
+  const track = { x, y: y + name.height - 1, width, height: height > LINE ? 6 : 2 };
+  const upTo = (amount: number): Rect => ({ ...track, width: width * Math.min(1, amount / most) });
+  sheet.shape('pill', track, { fill: 'card' });
+  if (lead > 0) sheet.shape('pill', upTo(points), { fill: 'accent' });
+  sheet.shape('pill', upTo(points - Math.max(0, lead)), { fill: 'wire' });
+}
+
+/** Draws the result in a headline, and under it the reason or the parts of the score, each `line` high. */
+function drawVerdict({ sheet }: Scene, name: string, verdict: FitVerdict, box: Rect, line: number): void {
+  const { headline, detail, reason, tone, total } = verdict;
+  const center = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width } as const;
+  const top = box.y + BADGE_HEIGHT + 2;
+  const rows = Math.ceil((box.height - BADGE_HEIGHT - 3) / line);
+  const description = `${headline}. ${detail}`;
+  sheet.thing({ ...box, name: translate('capacity')('verdictOf', { name }), description }, () => {
+    const large = { size: box.width >= 170 ? 18 : 15, bold: true, paint: tone === 'ok' ? 'ok' : 'ink' } as const;
+    if (total !== undefined && line > LINE) sheet.text(headline, { ...center, y: box.y, ...large });
+    else drawBadge(sheet, headline, tone, { ...center, y: box.y });
+    const lines = reason === '' || rows <= 0 ? [] : sheet.wrap(reason, box.width, { size: 12 });
+    [...lines.slice(0, rows - 1), lines.slice(rows - 1).join(' ')].forEach((text, row) =>
+      sheet.text(text, { ...center, y: top + row * LINE, paint: tone, size: 12 }),
     );
-    scoreRows(verdict, rows).forEach(({ label, points, share }, row) => {
-      const bar = { x, y: top(row) + 1, width, height: LINE - 2 };
-      sheet.shape('box', bar, { fill: 'card', radius: 3 });
-      sheet.shape('box', { ...bar, width: width * Math.min(1, share) }, { fill: 'accent-soft', radius: 3 });
-      const number = sheet.text(String(points), { x: x + width - 3, y: top(row), align: 'end', size: 12, bold: true });
-      sheet.text(label, { x: x + 3, y: top(row), size: 12, maxWidth: width - number.width - 10 });
-    });
+    scoreRows(verdict, rows).forEach((part, row) =>
+      drawScore(sheet, part, { x: box.x + 3, y: top + row * line, width: box.width - 6, height: line }),
+    );
   });
 }
 
@@ -186,6 +200,8 @@ export interface Rows {
   readonly resizes: number;
   readonly unsized: number;
   readonly verdict: number;
+  /** The height of each part of a score. */
+  readonly line: number;
 }
 
 export const heightUnderFloor = ({ labels, resizes, unsized, verdict }: Rows): number =>
@@ -200,8 +216,8 @@ export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined,
   const rim = floor - bin.allocatable * scale;
   const inside = { x: x + INSET, y, width: width - 2 * INSET, height: floor - y };
   const level = Math.max(y, floor - bin.requested * scale);
-  sheet.shape('box', { x, y: rim, width, height: floor - rim + 8 }, { fill: 'card', radius: 0 });
-  const walls = [rim, floor + 8, floor + 8, rim].map((wallY, at) => ({ x: at < 2 ? x + 1 : x + width - 1, y: wallY }));
+  sheet.shape('box', { x, y: rim, width, height: floor - rim + 2 }, { fill: 'card', radius: 0 });
+  const walls = [rim, floor + 2, floor + 2, rim].map((wallY, at) => ({ x: at < 2 ? x + 1 : x + width - 1, y: wallY }));
   sheet.line(walls, { stroke: 'done-fill', isGuide: true });
   // Once the pod has a node, an outline on another one would look like a second placement.
   const hasGhost = verdict && facts.subject!.isLifted && (verdict.fits || verdict.isFull) && facts.subject!.request > 0;
@@ -216,14 +232,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined,
     : t('free', { free: amountText(Math.max(0, bin.allocatable - bin.requested), facts.resource) });
   const gap = level - rim - (hasGhost ? facts.subject!.request * scale : 0);
   if (gap >= 24 && !facts.isChain)
-    sheet.text(free, {
-      x: x + width / 2,
-      y: rim + 4,
-      align: 'center',
-      size: 12,
-      paint: 'ink-soft',
-      maxWidth: width - 8,
-    });
+    sheet.text(free, { ...NOTE, x: x + width / 2, y: rim + 4, align: 'center', maxWidth: width - 8 });
   const ends = [x - 3, x + width + 3].map((endX) => ({ x: endX, y: rim }));
   sheet.line(
     ends,
@@ -251,13 +260,8 @@ export function drawBin(scene: Scene, bin: Bin, verdict: FitVerdict | undefined,
   top += rows.labels + rows.resizes;
   const vacant = { ...inside, y: rim + 24, height: gap - 24 - 2 * LINE };
   if (rows.unsized > 0) drawUnsized(scene, unsizedOf(bin, facts), vacant, { x, y: top, width, height: CHIP_ROW });
-  if (verdict)
-    drawVerdict(scene, bin.name, verdict, {
-      x: x - 3,
-      y: top + rows.unsized + 4,
-      width: width + 6,
-      height: rows.verdict - 4,
-    });
+  const result = { x: x - 3, y: top + rows.unsized + 4, width: width + 6, height: rows.verdict - 4 };
+  if (verdict) drawVerdict(scene, bin.name, verdict, result, rows.line);
   describeBin(scene, bin, verdict);
 }
 

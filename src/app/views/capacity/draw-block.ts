@@ -26,6 +26,7 @@ export interface Scene {
 
 /** The least height at which a block has a label. Lower ones share a shelf, with their areas still to scale. */
 export const LABELED = 20;
+export const NOTE = { size: 12, paint: 'ink-soft' } as const;
 
 const relationIcons = { attracts: Magnet, repels: Ban, victim: Trash2 };
 

@@ -1,13 +1,12 @@
 import { Ban, MapPin } from 'lucide-react';
 import { GPU } from '../../../read-cluster/nodes.ts';
-import { podStatusOf } from '../../../read-cluster/pod-status.ts';
 import { nodeNameOf } from '../../../read-cluster/pods.ts';
 import { translate } from '../../i18n/index.ts';
 import { shortPodName, workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { LINE } from './draw-bin.ts';
-import { priorityFont, priorityOf, type Scene } from './draw-block.ts';
+import { NOTE, priorityFont, priorityOf, type Scene } from './draw-block.ts';
 import type { Subject } from './facts.ts';
 import { amountText } from './resources.ts';
 import { rulesOf } from './rules.ts';
@@ -27,25 +26,13 @@ function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, 
     priority ?? amountText(request, facts.resource) + { cpu: ' CPU', memory: '', [GPU]: ' GPU' }[facts.resource];
   const size = priority ?? (request > 0 ? t('requests', { request: amount }) : t('noRequest'));
   const { x, y, width, height } = box;
-  const draw = (): void => {
-    const isLine = height < 40;
-    const beside = isLine ? sheet.text(amount, { x: x + width - 8, y: y + 4, align: 'end', size: 12 }).width + 6 : 0;
-    sheet.text(label, { x: x + 8, y: y + 4, bold: true, maxWidth: width - 16 - beside });
-    if (isLine) return;
-    const fits = request === 0 || sheet.widthOf(size, { size: 12 }) <= width - 16;
-    const font = priority ? priorityFont(box) : ({ size: 12 } as const);
-    const line = sheet.text(fits ? size : amount, { x: x + 8, y: y + 21, maxWidth: width - 16, ...font });
-    if (height >= 58 && !nodeNameOf(pod))
-      sheet.text(podStatusOf(pod).status, {
-        x: x + 8,
-        y: line.y + line.height,
-        size: 12,
-        bold: true,
-        paint: 'wait',
-        maxWidth: width - 16,
-      });
-  };
-  drawPod(sheet, world, pod, box, { note: size, draw, part: 'waiting', ...(isTrial && { state: 'wait' }) });
+  // The amount has a line of its own under the status, or else takes the status's place, or else follows the name.
+  const hasOwnLine = height >= 62 && !nodeNameOf(pod);
+  const brief = request > 0 ? amount : size;
+  const face = hasOwnLine ? { label } : { label: height < 38 ? `${label} · ${amount}` : label, detail: brief };
+  drawPod(sheet, world, pod, box, { ...face, note: size, part: 'waiting', ...(isTrial && { state: 'wait' }) });
+  const line = { x: x + 7, y: y + 41, maxWidth: width - 14, ...(priority ? priorityFont(box) : { size: 12 as const }) };
+  if (hasOwnLine) sheet.text(sheet.widthOf(size, line) <= line.maxWidth ? size : brief, line);
 }
 
 /** Names a subject that is drawn in its node. */
@@ -68,12 +55,11 @@ function obstacleOf({ pod, decision }: Subject): string {
 export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: boolean): number {
   const { sheet, world, facts, scale } = scene;
   const t = translate('capacity');
-  const small = { size: 12, paint: 'ink-soft' } as const;
   const { isLifted } = subject;
   const x = isStrip && isLifted ? box.x + 128 : box.x;
   const width = box.x + box.width - x;
   let y = box.y + (isLifted ? 0 : drawName(scene, subject, box).height);
-  y += sheet.paragraph(headingOf(subject), { x, y, maxWidth: width, bold: isLifted, ...small });
+  y += sheet.paragraph(headingOf(subject), { x, y, maxWidth: width, bold: isLifted, ...NOTE });
   const lines = [...rulesOf(subject.pod).slice(0, 3), [Ban, obstacleOf(subject)] as const].filter(([, text]) => text);
   const large = { size: 15, bold: true } as const;
   for (const [icon, text] of lines) {
@@ -82,7 +68,7 @@ export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: bo
     sheet.icon(icon, { x, y: y + 4 }, 12, 'ink-soft');
     y += 2 + sheet.paragraph(text, { x: x + 16, y: y + 2, maxWidth: width - 16, ...font });
   }
-  const least = isStrip || nodeNameOf(subject.pod) ? 42 : 58;
+  const least = isStrip || nodeNameOf(subject.pod) ? 42 : 62;
   const height = isStrip ? least : Math.max(least, Math.min(subject.request * scale, box.y + box.height - y - 6));
   const top = isStrip ? box.y : Math.max(y + 6, box.y + box.height - height);
   if (isLifted) drawSubject(scene, subject, { x: box.x, y: top, width: isStrip ? 120 : width, height });
@@ -93,16 +79,12 @@ export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: bo
   );
   y = Math.max(y, isLifted ? top + height : 0) + 4;
   if (facts.waiting.length === 0) return y;
-  y += sheet.paragraph(t('alsoWaiting', { count: facts.waiting.length }), {
-    x: box.x,
-    y,
-    maxWidth: box.width,
-    ...small,
-  });
+  const others = t('alsoWaiting', { count: facts.waiting.length });
+  y += sheet.paragraph(others, { x: box.x, y, maxWidth: box.width, ...NOTE });
   facts.waiting
     .slice(0, Math.floor((box.width + 2) / 26))
     .forEach((pod, at) => drawPod(sheet, world, pod, { x: box.x + at * 26, y: y + 2, width: 24, height: 24 }));
-  sheet.say(t('alsoWaiting', { count: facts.waiting.length }));
+  sheet.say(others);
   return y + LINE + 14;
 }
 
@@ -110,7 +92,7 @@ export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: bo
 export function drawQueueLine(scene: Scene, subject: Subject, { x, y, width }: Rect): number {
   const { sheet, facts } = scene;
   const heading = headingOf(subject);
-  const title = sheet.text(heading, { x, y: y + 4, maxWidth: width - 138, size: 12, bold: true, paint: 'ink-soft' });
+  const title = sheet.text(heading, { x, y: y + 4, maxWidth: width - 138, bold: true, ...NOTE });
   const box = { x: x + title.width + 8, y, width: Math.min(220, width - title.width - 8), height: 24 };
   if (subject.isLifted) drawSubject(scene, subject, box);
   else drawName(scene, subject, { ...box, y: y + 3 });

@@ -3,9 +3,8 @@ import { translate } from '../../i18n/index.ts';
 import { workloadLabel } from '../../../read-cluster/pod-names.ts';
 import type { Point } from '../drawing/model.ts';
 import { BADGE_HEIGHT, drawBadge } from '../drawing/parts.ts';
-import type { Sheet } from '../drawing/sheet.ts';
-import type { World } from '../../state/index.ts';
-import type { Bin, Capacity } from './facts.ts';
+import type { Scene } from './draw-block.ts';
+import type { Bin } from './facts.ts';
 import { resizeText } from './resources.ts';
 
 export const RESIZE_ROW = BADGE_HEIGHT + 22;
@@ -18,17 +17,7 @@ export const resizingOf = ({ blocks }: Bin): ObjectRecord[] =>
 
 /** Draws the state of the last of these resizes, `RESIZE_ROW` high, and describes all of them. */
 export function drawResizes(
-  {
-    sheet,
-    world,
-    facts,
-    labelOf,
-  }: {
-    readonly sheet: Sheet;
-    readonly world: World;
-    readonly facts: Capacity;
-    readonly labelOf: (name: string) => string;
-  },
+  { sheet, world, facts, labelOf }: Scene,
   pods: readonly ObjectRecord[],
   { x, y, width }: Point & { readonly width: number },
 ): void {

@@ -1,3 +1,4 @@
+import { append } from '../../../protocol/collections.ts';
 import { translate } from '../../i18n/index.ts';
 import type { LargeCluster } from '../../state/index.ts';
 import type { Drawing, Figure, Room } from '../drawing/model.ts';
@@ -11,11 +12,7 @@ export function largeClusterFigure(cluster: LargeCluster, resource: 'cpu' | 'mem
   const zones = new Map<string, number[]>();
   for (let index = 1; index < cluster.nodes.length; index++) {
     const node = cluster.nodeNow(index);
-    if (cluster[resource][index])
-      zones
-        .set(node.zone, zones.get(node.zone) ?? [])
-        .get(node.zone)!
-        .push(node[resource]);
+    if (cluster[resource][index]) append(zones, node.zone, node[resource]);
   }
   const sorted = [...zones].sort(([a], [b]) => (a < b ? -1 : 1));
   for (const [, shares] of sorted) shares.sort((a, b) => b - a);

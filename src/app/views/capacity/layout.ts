@@ -8,7 +8,7 @@ import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
 import { BADGE_HEIGHT, HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { CHIP_ROW, drawBin, heightUnderFloor, LID_HEIGHT, LINE, traitsOf, unsizedOf, type Rows } from './draw-bin.ts';
-import type { Scene } from './draw-block.ts';
+import { NOTE, type Scene } from './draw-block.ts';
 import { drawQueue, drawQueueLine } from './draw-queue.ts';
 import { RESIZE_ROW, resizingOf } from './draw-resize.ts';
 import type { Bin, Capacity } from './facts.ts';
@@ -20,6 +20,7 @@ const AXIS_WIDTH = 40;
 const [LEAST_PITCH, MOST_WIDTH] = [116, 210];
 const ZONE_TITLE = 20;
 const PADDING = 8;
+const LARGE_LINE = 28;
 
 const chunks = <T>(all: readonly T[], size: number): T[][] =>
   Array.from({ length: Math.ceil(all.length / size) }, (_, at) => all.slice(at * size, (at + 1) * size));
@@ -52,12 +53,7 @@ function drawZones({ sheet, facts }: Scene, row: readonly Bin[], pitch: number, 
       radius: 12,
       ...(facts.namesZones && { stroke: 'accent', strokeWidth: 2 }),
     });
-    const small = {
-      y: box.y + 3,
-      ...(facts.namesZones
-        ? ({ size: 15, bold: true, paint: 'accent' } as const)
-        : ({ size: 12, paint: 'ink-soft' } as const)),
-    };
+    const small = { y: box.y + 3, ...(facts.namesZones ? ({ size: 15, bold: true, paint: 'accent' } as const) : NOTE) };
     const title = sheet.text(zone, { x: box.x + PADDING, bold: true, maxWidth: box.width - 2 * PADDING, ...small });
     const { subject } = facts;
     const isSpread = subject?.decision && subject.pod.object['spec'].topologySpreadConstraints;
@@ -76,25 +72,11 @@ function drawAxis({ sheet, facts, scale }: Scene, most: number, right: number, f
   const { resource } = facts;
   let step = tickStep(most, resource);
   while (step * scale < 20) step *= 2;
+  const look = { ...NOTE, x: right, align: 'end', maxWidth: AXIS_WIDTH } as const;
   for (let amount = step; amount <= most * 1.05; amount += step)
-    sheet.text(amountText(amount, resource), {
-      x: right,
-      y: floor - amount * scale - 8,
-      align: 'end',
-      size: 12,
-      paint: 'ink-soft',
-      maxWidth: AXIS_WIDTH,
-    });
+    sheet.text(amountText(amount, resource), { ...look, y: floor - amount * scale - 8 });
   const unit = translate('capacity')(`unit.${resource === GPU ? 'gpu' : resource}`);
-  sheet.text(unit, {
-    x: right,
-    y: floor + 5,
-    align: 'end',
-    size: 12,
-    bold: true,
-    paint: 'ink-soft',
-    maxWidth: AXIS_WIDTH,
-  });
+  sheet.text(unit, { ...look, y: floor + 5, bold: true });
 }
 
 /** In a question, people point at a node's bin and not only at the name bar under it. */
@@ -114,6 +96,8 @@ interface Detail {
   readonly hasAxis?: true;
   /** The most lines that explain a verdict. */
   readonly reasons: number;
+  /** The height of each part of a score. Default: `LINE`. */
+  readonly line?: number;
   /** The least height of the space in which the bins stand. */
   readonly space: number;
 }
@@ -137,18 +121,19 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
     ),
   );
   const traits = Math.max(...bins.map((bin) => traitsOf(bin).length));
+  const { line = LINE } = detail;
   const rows: Rows = {
+    line,
     labels: traits > 0 ? traits * LINE + 2 : 0,
     resizes: bins.some((bin) => resizingOf(bin).length > 0) ? RESIZE_ROW : 0,
     unsized: bins.some((bin) => unsizedOf(bin, facts).length > 0) ? CHIP_ROW : 0,
     // At least three lines, so that the floor stays where it is while the slider moves.
-    verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE * Math.min(detail.reasons, Math.max(3, lines)) : 0,
+    verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE + line * (Math.min(detail.reasons, Math.max(3, lines)) - 1) : 0,
   };
   const { prefix, labelOf } = labelsOf(sheet, world, facts, width);
   const note = detail.queue !== 'line' && prefix && translate('views')('prefix', { prefix });
   let top = note
-    ? sheet.text(note, { x: room.width, y: 0, align: 'end', size: 12, paint: 'ink-soft', maxWidth: room.width })
-        .height + 2
+    ? sheet.text(note, { x: room.width, y: 0, align: 'end', maxWidth: room.width, ...NOTE }).height + 2
     : 0;
   const [unscaled, strip] = [
     { sheet, world, facts, scale: 0, labelOf },
@@ -210,11 +195,14 @@ export function capacityFigure(world: World, capacity: Capacity): Figure {
         detail,
       ),
   });
+  const large = { reasons: 4, space: 150, line: LARGE_LINE };
   const levels = [
+    level({ ...large, queue: 'beside' }),
     level({ queue: 'beside', reasons: 4, space: 150 }),
     level({ queue: 'beside', reasons: 3, space: 80 }),
     level({ queue: 'beside', reasons: 2, space: 80 }, 3),
-    { ...level({ queue: 'above', hasAxis: true, reasons: 4, space: 150 }), minWidth: AXIS_WIDTH + 4 * LEAST_PITCH },
+    { ...level({ ...large, queue: 'above', hasAxis: true }), minWidth: AXIS_WIDTH + 4 * LEAST_PITCH },
+    level({ ...large, queue: 'above', reasons: 3 }),
     level({ queue: 'above', reasons: 3, space: 94 }, 2),
     level({ queue: 'line', reasons: 2, space: 70 }, 2),
     level({ queue: 'line', reasons: 0, space: 56 }, 1),

@@ -8,8 +8,10 @@ import { amountText } from './resources.ts';
 export interface ScorePart {
   readonly label: string;
   readonly points: number;
-  /** Of the most that the plugin can give, in [0, 1]. */
-  readonly share: number;
+  /** The most that the plugin can give, or 0 for a sum of several. */
+  readonly most: number;
+  /** For the best node, how many points more it has than the second best. Otherwise 0. */
+  readonly lead: number;
 }
 
 /** What the scheduler makes of one node for the subject. */
@@ -31,13 +33,15 @@ export interface FitVerdict {
   readonly total?: number | undefined;
 }
 
+export const signed = (points: number): string => (points < 0 ? `−${-points}` : `+${points}`);
+
 /** The score in at most `rows` parts. The last one is what the others leave, so that they add up. */
 export function scoreRows({ parts, total = 0 }: FitVerdict, rows: number): ScorePart[] {
   if (parts.length === 0 || rows < 2) return [];
   const named = parts.slice(0, rows - 1);
   const points = named.reduce((rest, part) => rest - part.points, total);
   const label = translate('capacity')('otherScores');
-  return [...named, { label, points, share: 0 }];
+  return [...named, { label, points, most: 0, lead: 0 }];
 }
 
 /** What a plugin's filter or score means, in words. Undefined for a plugin that has none. */
@@ -76,16 +80,22 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): FitV
     const known = values.filter((value) => value !== null);
     return Math.max(...known) - Math.min(...known);
   };
+  const total = decision.totals[at] ?? undefined;
+  const [best = 0, second = 0] = decision.totals.map((one) => one ?? 0).sort((a, b) => b - a);
+  const isBest = total === undefined || total === best;
+  const rival = total === best && best > second ? decision.totals.indexOf(second) : -1;
   const all = decision.scores
     .toSorted((a, b) => spread(b.weighted) - spread(a.weighted))
     .map(({ plugin, weight, weighted }) => ({
       label: wordsFor('score', plugin) ?? plugin,
       points: weighted[at] ?? 0,
-      share: (weighted[at] ?? 0) / (100 * weight),
+      most: 100 * weight,
+      lead: rival < 0 ? 0 : (weighted[at] ?? 0) - (weighted[rival] ?? 0),
       differs: spread(weighted) > 0,
     }));
-  const total = decision.totals[at] ?? undefined;
-  const isBest = total === undefined || total === Math.max(...decision.totals.map((one) => one ?? 0));
+  const sum = `${all.map(({ label, points }) => `${label} ${points}`).join(' + ')} = ${total}`;
+  const leads = all.filter(({ lead }) => lead !== 0).map(({ label, lead }) => `${label} ${signed(lead)}`);
+  const comparison = rival < 0 ? '' : `. ${t('ahead', { node: decision.nodes[rival]!, leads: leads.join(', ') })}`;
   const place = isHome ? 'here' : !isBest ? 'fits' : decision.tied > 1 ? 'tied' : 'best';
   return {
     tone: isHome || (isBest && subject.isLifted) ? 'ok' : 'done',
@@ -94,10 +104,7 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): FitV
         ? t(isHome ? 'placed' : bins.length > 1 ? 'onlyFit' : 'fits')
         : t(`total.${place}`, { total }),
     reason: '',
-    detail:
-      total === undefined
-        ? t('notScored')
-        : `${all.map(({ label, points }) => `${label} ${points}`).join(' + ')} = ${total}`,
+    detail: total === undefined ? t('notScored') : sum + comparison,
     fits: true,
     isFull: false,
     tolerates: true,

@@ -74,6 +74,7 @@ export const capacity = {
   stays: 'Still runs here',
   placed: 'Runs here',
   notScored: "It's the only node that fits, so the scheduler doesn't score it.",
+  ahead: 'Compared with {{node}}: {{leads}}',
   otherScores: 'Other scores',
   total: {
     here: 'Here: {{total}} pts',

@@ -77,6 +77,7 @@ export const capacity: Translation<typeof en> = {
   stays: '계속 실행 중',
   placed: '현재 노드',
   notScored: '배치할 수 있는 노드가 하나뿐이라 점수를 매기지 않습니다.',
+  ahead: '{{node}} 대비: {{leads}}',
   otherScores: '나머지 점수',
   total: { here: '현재: {{total}}점', best: '최고: {{total}}점', tied: '동점: {{total}}점', fits: '점수 {{total}}' },
   filter: {
